@@ -42,7 +42,7 @@ const packageFolders: Record<string, readonly string[]> = {
   pino: ['base/json-logger.ts'],
   'prom-client': ['http'],
   preact: ['web'],
-  diff: ['web'],
+  diff: ['web', 'features/config/compile/diff/matching.ts'],
   'cross-spawn': ['cli'],
   yauzl: ['cli/import/zip.ts'],
   commander: ['cli'],
@@ -97,6 +97,7 @@ function isAllowed(from: string, to: string): boolean {
   if (module === 'web')
     return [
       'features/console/types.ts',
+      'model/difference.ts',
       'model/problems/sentence.ts',
       'model/problems/texts.ts',
       'base/safe-text.ts',

@@ -64,6 +64,7 @@ test('plan shows what changes for whom; what it kept is applied, or refused once
     '    room@zone=bj.yaml: changes for 1 process: room-2',
     '      /more (none) → true',
     '- p/old  rN',
+    '    /a 1 → (gone)',
     '    removed, the last value stays for no live process',
     `kept in ${plan}: keeper apply ${plan}`,
     '',

@@ -6,6 +6,8 @@ import { chromiumPath } from './browser.js'
 import { Shop } from './shop.js'
 
 const stock = (pool, batch = 10) => `# 库存\npool: ${pool}\nbatch: ${batch}\n`
+const edge = (port, more = '') =>
+  `hosts: [a, ${more}b]\nconf: |\n${Array.from({ length: 30 }, (_, at) => `  listen ${at % 20 === 4 ? port : at};\n`).join('')}`
 const onWindows = (text) => `\ufeff${text.replaceAll('\n', '\r\n')}`
 
 const talker = `
@@ -40,6 +42,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('edits and logs i
       ...shop.role('cart', { count: 2 }, { rollout: { steps: [1], watch: '10m' } }),
       ...shop.role('talker', { command: [process.execPath, 'talker.cjs'] }),
       'shop/cart.yaml': 'pool: 10\n',
+      'shop/edge.yaml': edge(80),
       'shop/stock.yaml': onWindows(stock(10)),
       'shop/stock.schema.json': '{ "type": "object", "properties": { "pool": { "type": "integer" } } }',
     })
@@ -134,6 +137,24 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('edits and logs i
     await expect.poll(newest).toBeGreaterThan(later)
     expect(await oncall.page.locator('[role=log] > div').count()).toBeLessThanOrEqual(501)
     await shop.command('stop', 'shop/talker', '--yes')
+  })
+
+  test('the plan, the history and a rollback show a text by lines and a list by items, as text', async () => {
+    const lines = /5\s*- listen 80;\s*5\s*\+ listen <img src=x>;.*25\s*\+ listen <img src=x>;.*1\s*\+ "new"/
+    await edit(oncall, edge('<img src=x>', 'new, '), 'shop/edge')
+    await oncall.shows(lines, '.plan')
+    await send(oncall, 'another port')
+    await oncall.shows('shop/edge is held')
+    await oncall.go('config/shop/edge')
+    await oncall.shows(lines, '.diff')
+    expect(await oncall.page.locator('.diff img').count()).toBe(0)
+    await oncall.fitsPhone('diff')
+    await press(oncall, 'Roll shop/edge back')
+    await oncall.shows(/25\s*\+ listen 80;.*1\s*- "new"/, 'dialog')
+    await oncall.fitsPhone('diff-dialog')
+    await oncall.page.keyboard.press('Escape')
+    await edit(oncall, `# why\n${edge('<img src=x>', 'new, ')}`, 'shop/edge')
+    await oncall.shows(/Comments or layout of shop.edge.yaml\s*1\s*\+ # why/, '.plan')
   })
 
   test('a keeper that dies between plan and publish loses no text, and the others publish it once', async () => {

@@ -84,7 +84,7 @@ describe.skipIf(!chromiumPath)('the console of three keepers', () => {
     await tab.shows('/maxConnections250000push/room.yaml:2')
     await page.getByLabel(/^Old/).last().check()
     await page.reload()
-    await tab.shows('/maxConnections200000250000')
+    await tab.shows('/maxConnections 200000 → 250000', '.diff')
   })
 
   test('processes are filtered by the address and reached by keyboard', async () => {

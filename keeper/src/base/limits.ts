@@ -2,6 +2,7 @@ import { accessLimits } from './limits/access.js'
 import { clientLimits } from './limits/clients.js'
 import { consoleLimits } from './limits/console.js'
 import { deployLimits } from './limits/deploy.js'
+import { diffLimits } from './limits/diffs.js'
 import { fileLimits } from './limits/files.js'
 import { healthLimits } from './limits/health.js'
 import { problemLimits } from './limits/problems.js'
@@ -22,6 +23,7 @@ export const limits = {
   ...clientLimits,
   ...consoleLimits,
   ...deployLimits,
+  ...diffLimits,
   ...healthLimits,
   ...problemLimits,
   ...rolloutLimits,

@@ -31,6 +31,9 @@ export function shellWord(text: string): string {
   return `'${text.replaceAll("'", "'\\''").replace(invisible, (char) => `'$'${escapedBytes(char)}''`)}'`
 }
 
+/** Masks the credentials in each URL of a text, such as a line of a role file. */
+export const withoutLogins = (text: string): string => text.replace(/(https?:\/\/)[^/"\s]*@/g, '$1***@')
+
 /** Returns a changed value for a summary, with credentials in an artefact's URL masked. It may go into a CI log. */
 export const shownValue = (pointer: string, json: string): string =>
   // Only these pointers can contain the URL: the whole role file, `/deploy`, its `artefact` and its `from`.

@@ -43,8 +43,11 @@ function bareProgram(env: NodeJS.ProcessEnv, io: ProcessIo): Command {
     .option('--tls', 'use TLS with the CAs that Node trusts (env KEEPER_TLS=on)', env.KEEPER_TLS === 'on' || undefined)
     .option('--namespace <name>', 'the namespace of configs and processes', 'default')
     .addOption(
-      new Option('--output <format>', 'the output format; json prints one JSON value per line')
-        .choices(['text', 'json'])
+      new Option(
+        '--output <format>',
+        'the output format; json prints one JSON value per line; markdown is only for plan',
+      )
+        .choices(['text', 'json', 'markdown'])
         .default('text'),
     )
     .showSuggestionAfterError()
@@ -56,6 +59,7 @@ function bareProgram(env: NodeJS.ProcessEnv, io: ProcessIo): Command {
     .exitOverride()
     .hook('preAction', (_, command) => {
       refuseBlanks(command)
+      refuseMarkdown(command)
       return refuseInlineKeys(command)
     })
 }
@@ -125,6 +129,13 @@ function report(error: KeeperError, json: boolean, { env, stderr }: ProcessIo): 
       output.error(indentedLines(`${error.stack}\n${String(error.cause)}`))
   }
   return error.kind.exit
+}
+
+/** Throws E_INVALID_ARGUMENT for `--output markdown` on a command other than `plan`. */
+function refuseMarkdown(command: Command): void {
+  if (command.optsWithGlobals().output !== 'markdown' || nameOf(command) === 'plan') return
+  const message = `--output markdown is only for \`keeper plan\`; \`keeper ${nameOf(command)}\` takes text or json`
+  throw new KeeperError('E_INVALID_ARGUMENT', message)
 }
 
 /** The options and commands that accept an empty string, which means the whole value, every key, or an empty value. */

@@ -77,7 +77,10 @@ import type { ControlClient as _keeper_v1_ControlClient, ControlDefinition as _k
 import type { DeleteRequest as _keeper_v1_DeleteRequest, DeleteRequest__Output as _keeper_v1_DeleteRequest__Output } from './keeper/v1/DeleteRequest.js';
 import type { DeleteResult as _keeper_v1_DeleteResult, DeleteResult__Output as _keeper_v1_DeleteResult__Output } from './keeper/v1/DeleteResult.js';
 import type { Diagnostic as _keeper_v1_Diagnostic, Diagnostic__Output as _keeper_v1_Diagnostic__Output } from './keeper/v1/Diagnostic.js';
+import type { DiffHunk as _keeper_v1_DiffHunk, DiffHunk__Output as _keeper_v1_DiffHunk__Output } from './keeper/v1/DiffHunk.js';
+import type { DiffPart as _keeper_v1_DiffPart, DiffPart__Output as _keeper_v1_DiffPart__Output } from './keeper/v1/DiffPart.js';
 import type { DiffRequest as _keeper_v1_DiffRequest, DiffRequest__Output as _keeper_v1_DiffRequest__Output } from './keeper/v1/DiffRequest.js';
+import type { Difference as _keeper_v1_Difference, Difference__Output as _keeper_v1_Difference__Output } from './keeper/v1/Difference.js';
 import type { Discover as _keeper_v1_Discover, Discover__Output as _keeper_v1_Discover__Output } from './keeper/v1/Discover.js';
 import type { EditHeader as _keeper_v1_EditHeader, EditHeader__Output as _keeper_v1_EditHeader__Output } from './keeper/v1/EditHeader.js';
 import type { EditRequest as _keeper_v1_EditRequest, EditRequest__Output as _keeper_v1_EditRequest__Output } from './keeper/v1/EditRequest.js';
@@ -334,7 +337,10 @@ export interface ProtoGrpcType {
       DeleteRequest: MessageTypeDefinition<_keeper_v1_DeleteRequest, _keeper_v1_DeleteRequest__Output>
       DeleteResult: MessageTypeDefinition<_keeper_v1_DeleteResult, _keeper_v1_DeleteResult__Output>
       Diagnostic: MessageTypeDefinition<_keeper_v1_Diagnostic, _keeper_v1_Diagnostic__Output>
+      DiffHunk: MessageTypeDefinition<_keeper_v1_DiffHunk, _keeper_v1_DiffHunk__Output>
+      DiffPart: MessageTypeDefinition<_keeper_v1_DiffPart, _keeper_v1_DiffPart__Output>
       DiffRequest: MessageTypeDefinition<_keeper_v1_DiffRequest, _keeper_v1_DiffRequest__Output>
+      Difference: MessageTypeDefinition<_keeper_v1_Difference, _keeper_v1_Difference__Output>
       Discover: MessageTypeDefinition<_keeper_v1_Discover, _keeper_v1_Discover__Output>
       EditHeader: MessageTypeDefinition<_keeper_v1_EditHeader, _keeper_v1_EditHeader__Output>
       EditRequest: MessageTypeDefinition<_keeper_v1_EditRequest, _keeper_v1_EditRequest__Output>

@@ -4712,6 +4712,10 @@ export const descriptor: object = {
         "reportDrift": {
          "type": "bool",
          "id": 42
+        },
+        "wholeDiffOf": {
+         "type": "string",
+         "id": 60
         }
        }
       },
@@ -4913,6 +4917,10 @@ export const descriptor: object = {
         "reaches": {
          "type": "uint32",
          "id": 5
+        },
+        "diff": {
+         "type": "Difference",
+         "id": 60
         }
        }
       },
@@ -4927,6 +4935,78 @@ export const descriptor: object = {
          "id": 2
         },
         "afterJson": {
+         "type": "string",
+         "id": 3
+        }
+       }
+      },
+      "Difference": {
+       "fields": {
+        "parts": {
+         "rule": "repeated",
+         "type": "DiffPart",
+         "id": 1
+        },
+        "omitted": {
+         "type": "uint32",
+         "id": 2
+        },
+        "skipped": {
+         "type": "bool",
+         "id": 3
+        }
+       }
+      },
+      "DiffPart": {
+       "fields": {
+        "kind": {
+         "type": "string",
+         "id": 1
+        },
+        "pointer": {
+         "type": "string",
+         "id": 2
+        },
+        "overlays": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 3
+        },
+        "before": {
+         "type": "string",
+         "id": 4
+        },
+        "after": {
+         "type": "string",
+         "id": 5
+        },
+        "hunks": {
+         "rule": "repeated",
+         "type": "DiffHunk",
+         "id": 6
+        },
+        "removed": {
+         "type": "uint32",
+         "id": 7
+        },
+        "added": {
+         "type": "uint32",
+         "id": 8
+        }
+       }
+      },
+      "DiffHunk": {
+       "fields": {
+        "beforeStart": {
+         "type": "uint32",
+         "id": 1
+        },
+        "afterStart": {
+         "type": "uint32",
+         "id": 2
+        },
+        "lines": {
+         "rule": "repeated",
          "type": "string",
          "id": 3
         }
@@ -5199,6 +5279,14 @@ export const descriptor: object = {
         "pathsTotal": {
          "type": "uint32",
          "id": 24
+        },
+        "diff": {
+         "type": "Difference",
+         "id": 60
+        },
+        "fromRevision": {
+         "type": "uint64",
+         "id": 61
         }
        }
       },
@@ -6599,6 +6687,10 @@ export const descriptor: object = {
         "toRevision": {
          "type": "uint64",
          "id": 13
+        },
+        "diff": {
+         "type": "Difference",
+         "id": 60
         }
        }
       },
@@ -6651,6 +6743,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 11
+        },
+        "diff": {
+         "type": "Difference",
+         "id": 60
         }
        }
       },
@@ -6990,6 +7086,10 @@ export const descriptor: object = {
         "orOld": {
          "type": "bool",
          "id": 10
+        },
+        "wholeDiff": {
+         "type": "bool",
+         "id": 60
         }
        }
       },
@@ -7128,6 +7228,10 @@ export const descriptor: object = {
         "id": {
          "type": "string",
          "id": 2
+        },
+        "wholeDiff": {
+         "type": "bool",
+         "id": 60
         }
        }
       },

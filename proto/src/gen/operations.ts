@@ -91,6 +91,9 @@ import type { DeleteRequest as _keeper_v1_DeleteRequest, DeleteRequest__Output a
 import type { DeleteResult as _keeper_v1_DeleteResult, DeleteResult__Output as _keeper_v1_DeleteResult__Output } from './keeper/v1/DeleteResult.js';
 import type { DeployClient as _keeper_v1_DeployClient, DeployDefinition as _keeper_v1_DeployDefinition } from './keeper/v1/Deploy.js';
 import type { Diagnostic as _keeper_v1_Diagnostic, Diagnostic__Output as _keeper_v1_Diagnostic__Output } from './keeper/v1/Diagnostic.js';
+import type { DiffHunk as _keeper_v1_DiffHunk, DiffHunk__Output as _keeper_v1_DiffHunk__Output } from './keeper/v1/DiffHunk.js';
+import type { DiffPart as _keeper_v1_DiffPart, DiffPart__Output as _keeper_v1_DiffPart__Output } from './keeper/v1/DiffPart.js';
+import type { Difference as _keeper_v1_Difference, Difference__Output as _keeper_v1_Difference__Output } from './keeper/v1/Difference.js';
 import type { Discover as _keeper_v1_Discover, Discover__Output as _keeper_v1_Discover__Output } from './keeper/v1/Discover.js';
 import type { DiscoverRequest as _keeper_v1_DiscoverRequest, DiscoverRequest__Output as _keeper_v1_DiscoverRequest__Output } from './keeper/v1/DiscoverRequest.js';
 import type { EventFilter as _keeper_v1_EventFilter, EventFilter__Output as _keeper_v1_EventFilter__Output } from './keeper/v1/EventFilter.js';
@@ -382,6 +385,9 @@ export interface ProtoGrpcType {
       DeleteResult: MessageTypeDefinition<_keeper_v1_DeleteResult, _keeper_v1_DeleteResult__Output>
       Deploy: SubtypeConstructor<typeof grpc.Client, _keeper_v1_DeployClient> & { service: _keeper_v1_DeployDefinition }
       Diagnostic: MessageTypeDefinition<_keeper_v1_Diagnostic, _keeper_v1_Diagnostic__Output>
+      DiffHunk: MessageTypeDefinition<_keeper_v1_DiffHunk, _keeper_v1_DiffHunk__Output>
+      DiffPart: MessageTypeDefinition<_keeper_v1_DiffPart, _keeper_v1_DiffPart__Output>
+      Difference: MessageTypeDefinition<_keeper_v1_Difference, _keeper_v1_Difference__Output>
       Discover: MessageTypeDefinition<_keeper_v1_Discover, _keeper_v1_Discover__Output>
       DiscoverRequest: MessageTypeDefinition<_keeper_v1_DiscoverRequest, _keeper_v1_DiscoverRequest__Output>
       EventFilter: MessageTypeDefinition<_keeper_v1_EventFilter, _keeper_v1_EventFilter__Output>

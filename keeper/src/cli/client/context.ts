@@ -28,7 +28,7 @@ export interface ContextOptions {
 
 export interface GlobalOptions {
   endpoints: string
-  output: 'text' | 'json'
+  output: 'text' | 'json' | 'markdown'
   namespace: string
   cacert?: string
   cert?: string

@@ -3,13 +3,17 @@ import { parseExact, plainJson } from '@keeper/proto/wire'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { diffValues } from '../../features/config/compile/diff/diff.js'
+import { emitParts } from '../../features/config/compile/diff/parts.js'
+import { maskedPart } from '../../features/config/review/config-diff.js'
+import type { DiffPart } from '../../model/difference.js'
 import { type Context, withContext } from '../client/context.js'
 import { storedName } from '../client/stored-name.js'
 import { parseAs, parseRevision } from '../input/arguments.js'
+import { NO_LARGER_DIFF, partsLines, plainLines } from '../output/diff-view.js'
 import { paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { configLines } from '../output/plan-view.js'
-import { pathChange, printDiagnostics } from '../output/published.js'
+import { printDiagnostics } from '../output/published.js'
 import { planAgainstLive } from './plan.js'
 
 interface Options {
@@ -20,7 +24,7 @@ interface Options {
 /** `keeper diff`: compares two revisions, or the live config with a directory. */
 export function diffCommand(): Command {
   return new Command('diff')
-    .description('Compare two revisions of a config, or the live config with a directory, path by path')
+    .description('Compare two revisions of a config, or the live config with a directory, line by line')
     .argument('<name>', 'a config, such as push/room')
     .argument('[from]', 'a revision (7) or steps back (~1); default: ~1')
     .argument('[to]', 'a revision or steps back; default: the live revision')
@@ -58,12 +62,13 @@ async function diffRevisions(context: Context, name: string, from: string, to?: 
     fromStepsBack: before.stepsBack ?? 0,
     toRevision: after.revision ?? 0,
     toStepsBack: after.stepsBack ?? 0,
+    wholeDiff: true,
   })
   return show(context, found, `r${found.fromRevision} → r${found.toRevision}`)
 }
 
 async function diffLive(context: Context, name: string, dir: string): Promise<number> {
-  const { summary, configs } = await planAgainstLive(context, dir)
+  const { summary, configs } = await planAgainstLive(context, dir, name)
   if (!summary.ok) {
     printDiagnostics(context.output, summary.diagnostics, dir)
     return ExitCode.invalidConfig
@@ -80,10 +85,8 @@ function show({ output }: Context, found: PlannedConfig__Output, what: string, w
   if (output.json) output.value(plain(found))
   else if (found.kind === 'same') output.line(`${found.name} ${what}: no difference`)
   else {
-    // The first line is a heading, which the next line replaces.
-    const [, ...lines] = configLines(output, found, withAudience)
     output.line(`${paint(output, 'bold', found.name)} ${what}${found.kind === 'changed' ? '' : `: ${found.kind}`}`)
-    for (const line of lines) output.line(line)
+    output.line(plainLines(configLines(output, found, NO_LARGER_DIFF, withAudience), 2))
   }
   return ExitCode.done
 }
@@ -100,19 +103,24 @@ async function diffAs(
     client.call('configs', 'Get', { name, namespace, ...parseAs(as), ...parseRevision(revision) })
   const [before, after] = await Promise.all([get(from), get(to)])
   const value = (view: ConfigView__Output) => (view.removed ? undefined : parseExact(view.valueJson))
-  const changes = diffValues(value(before), value(after))
+  const old = value(before)
+  const fresh = value(after)
+  const changes = diffValues(old, fresh)
+  const parts: DiffPart[] = []
+  emitParts(old, fresh, (part) => parts.push(maskedPart(name, part)))
+  const diff = { parts, omitted: 0, skipped: false }
   const json = (one: unknown) => (one === undefined ? '' : plainJson(one))
   const paths = changes.map((one) => ({
     pointer: one.pointer,
     beforeJson: json(one.before),
     afterJson: json(one.after),
   }))
-  if (output.json) output.value({ name, from: Number(before.revision), to: Number(after.revision), paths })
+  if (output.json) output.value({ name, from: Number(before.revision), to: Number(after.revision), paths, diff })
   else {
     output.line(
       `${name} as ${as} r${before.revision} → r${after.revision}${paths.length === 0 ? ': no difference' : ''}`,
     )
-    for (const path of paths) output.line(`    ${pathChange(path)}`)
+    output.line(plainLines(partsLines(output, parts), 4))
   }
   return ExitCode.done
 }

@@ -5,8 +5,8 @@ import { withContext } from '../client/context.js'
 import { storedName } from '../client/stored-name.js'
 import { parseAs } from '../input/arguments.js'
 import { type Output, paint } from '../output/output.js'
+import { cut } from '../output/path-change.js'
 import { plain } from '../output/plain.js'
-import { cut } from '../output/published.js'
 
 /** `keeper explain`: where a value came from. */
 export function explainCommand(): Command {

@@ -1,4 +1,4 @@
-import type { PublishResult__Output, RollbackRequest } from '@keeper/proto'
+import type { ConfigDelta__Output, PublishResult__Output, RollbackRequest } from '@keeper/proto'
 import { Command } from 'commander'
 import { briefList } from '../../base/brief-list.js'
 import { KeeperError } from '../../base/errors.js'
@@ -9,9 +9,10 @@ import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { parseRevision } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.js'
-import { table } from '../output/output.js'
+import { changeLines, plainLines, wholeDiffCommand } from '../output/diff-view.js'
+import { type Output, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
-import { pathChange, printPublished } from '../output/published.js'
+import { printPublished } from '../output/published.js'
 import { warnIfStale } from '../output/stale.js'
 import { RevisionUsage } from '../profile/revision-usage.js'
 
@@ -82,7 +83,11 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
     ...used.cells(entry.revision),
   ])
   const head = ['REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CHANGE SET', 'REASON', ...used.head]
-  const below = request.diff ? entries.map(({ paths }) => paths.map((path) => `    ${pathChange(path)}`)) : []
+  const below = request.diff
+    ? entries.map((entry) =>
+        plainLines(changeLines(output, entry, wholeDiffCommand(request.name, entry.fromRevision, entry.revision)), 4),
+      )
+    : []
   for (const line of withBelow(table(head, rows, `${request.name} has no history`), below)) output.line(line)
   for (const line of used.linesBelow(request.name, entries)) output.line(line)
 }
@@ -105,14 +110,18 @@ async function listChangeSets({ client, output }: Context, request: Listing): Pr
     reasonText(set.reason, set.approvedBy),
   ])
   const head = ['CHANGE SET', 'REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CONFIGS', 'REASON']
-  const below = request.diff
-    ? sets.map(({ deltas }) =>
-        deltas.flatMap(({ name, kind, paths }) =>
-          paths.length > 0 ? paths.map((path) => `    ${name}${pathChange(path)}`) : [`    ${name} ${kind}`],
-        ),
-      )
-    : []
+  const below = sets.map(({ deltas, revision }) => deltas.flatMap((delta) => deltaLines(output, delta, revision)))
   for (const line of withBelow(table(head, rows, 'no change sets yet: keeper apply DIR'), below)) output.line(line)
+}
+
+/** `push/room/max 1 → 2` for each changed value, or else the name of the config and its diff below. */
+function deltaLines(output: Output, delta: ConfigDelta__Output, revision: string): string[] {
+  const { name, kind, diff, fromRevision } = delta
+  const lines = changeLines(output, delta, wholeDiffCommand(name, fromRevision, revision))
+  const hasOnlyValues = !diff || diff.parts.every((part) => part.kind === 'value' && part.overlays.length === 0)
+  if (kind === 'changed' && hasOnlyValues && lines.length > 0 && lines.every(({ role }) => role === 'change'))
+    return lines.map(({ text }) => `    ${name}${text}`)
+  return [`    ${name} ${kind}`, ...plainLines(lines, 6)]
 }
 
 /** `oldSinceMs` is 0 for a current answer. Otherwise a keeper without a quorum answered from its own copy. */

@@ -6,9 +6,10 @@ import { type Context, withContext } from '../client/context.js'
 import { parseWait, type WaitOptions, waitingOptions } from '../client/waiting.js'
 import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { authorOf } from '../input/author.js'
+import { changeLines, NO_LARGER_DIFF, plainLines } from '../output/diff-view.js'
 import { ago, type Output, paint, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
-import { pathChange, printPublished } from '../output/published.js'
+import { printPublished } from '../output/published.js'
 import { isUncounted, touchLines, UNCOUNTED } from '../output/touches.js'
 import { reportPromotion } from './rollout.js'
 
@@ -23,7 +24,7 @@ export function pendingCommand(): Command {
     )
     .action(
       withContext<object, [string | undefined]>(async ({ client, output, namespace }, [id = '']) => {
-        const { sets } = await client.call('control', 'Pending', { namespace, id })
+        const { sets } = await client.call('control', 'Pending', { namespace, id, wholeDiff: true })
         if (output.json) for (const set of sets) output.value(plain(set))
         else if (id === '') printAll(output, sets)
         else for (const set of sets) printOne(output, set)
@@ -66,7 +67,7 @@ function printOne(output: Output, set: PendingSet__Output): void {
   for (const delta of set.deltas) {
     const reach = isUncounted(delta.name, set.touches) ? UNCOUNTED : `reaches ${delta.reaches}`
     output.line(`${paint(output, 'bold', delta.name)}  ${delta.kind}  ${reach}`)
-    for (const path of delta.paths) output.line(`  ${pathChange(path)}`)
+    output.line(plainLines(changeLines(output, delta, NO_LARGER_DIFF), 2))
   }
   for (const line of touchLines(set.touches)) output.line(line)
   if (set.rejectedBy !== '') return

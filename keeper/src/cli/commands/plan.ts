@@ -4,7 +4,7 @@ import { Command } from 'commander'
 import { ExitCode, errorKinds, isErrorCode, KeeperError } from '../../base/errors.js'
 import { placeOf } from '../../base/host.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
-import { type Context, withContext } from '../client/context.js'
+import { type Context, type GlobalOptions, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
 import { sendTree } from '../client/send-tree.js'
 import { sourceHeader } from '../client/stored-name.js'
@@ -13,7 +13,8 @@ import { readDirectory } from '../files/read-directory.js'
 import { parseShare } from '../input/arguments.js'
 import { authorOf, commitOf } from '../input/author.js'
 import { plain } from '../output/plain.js'
-import { type Plan, printPlan } from '../output/plan-view.js'
+import { planComment } from '../output/plan-markdown.js'
+import { describePlan, type Plan, printPlan } from '../output/plan-view.js'
 import { printDiagnostics } from '../output/published.js'
 
 interface Options {
@@ -22,13 +23,14 @@ interface Options {
   takeover?: boolean
   maxAffected?: string
   release: string[]
+  output: GlobalOptions['output']
 }
 
 /** `keeper plan`: what an apply of a directory would change, and for which processes. */
 export function planCommand(): Command {
   return new Command('plan')
     .description(
-      'Show what applying a directory would change, path by path, and for which live processes; changes nothing',
+      'Show what applying a directory would change, line by line, and for which live processes; changes nothing',
     )
     .argument('<dir>', 'the config directory')
     .option(
@@ -46,17 +48,18 @@ export function planCommand(): Command {
     )
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper plan ./config\n  keeper plan ./config --out plan.keeper && keeper apply plan.keeper --wait\n  keeper plan ./config --output json | jq .configs[].name',
+      '\nExamples:\n  keeper plan ./config\n  keeper plan ./config --out plan.keeper && keeper apply plan.keeper --wait\n  keeper plan ./config --output json | jq .configs[].name\n  keeper plan ./config --output markdown > comment.md    # a comment for a pull request',
     )
     .action(
       withContext<Options, [string]>(async (context, [dir], options) => {
         const tree = await readDirectory(dir)
         const header = await headerOf(dir, options, context)
         const plan = await fetchPlan(context, { ...header, reportDrift: !context.output.json }, tree)
-        const code = show(context, plan, dir)
+        if (options.output === 'markdown') showComment(context, plan, dir)
+        else show(context, plan, dir)
         if (options.out !== undefined && plan.summary.ok && plan.summary.refusals.length === 0)
-          await savePlan(context, options.out, dir, header, tree, plan)
-        return code
+          await savePlan(context, options.out, dir, header, tree, plan, options.output)
+        return exitCodeOf(plan)
       }),
     )
 }
@@ -85,19 +88,31 @@ export async function fetchPlan<Header extends Sendable<ApplyHeader>>(
   return { summary, configs: pieces.flatMap(({ config }) => config ?? []) }
 }
 
-/** Compares a folder with the live configs, regardless of what its source last published. */
-export async function planAgainstLive(context: Context, dir: string): Promise<Plan> {
+/**
+ * Compares a folder with the live configs, regardless of what its source last published. Only the config
+ * `wholeDiffOf` gets a diff, with the largest limit.
+ */
+export async function planAgainstLive(context: Context, dir: string, wholeDiffOf: string): Promise<Plan> {
   const tree = await readDirectory(dir)
-  const header = { source: `dir:${resolve(dir)}`, namespace: context.namespace, againstLive: true }
+  const header = { source: `dir:${resolve(dir)}`, namespace: context.namespace, againstLive: true, wholeDiffOf }
   return fetchPlan(context, header, tree)
 }
 
-function show({ output }: Context, plan: Plan, dir: string): number {
+function show({ output }: Context, plan: Plan, dir: string): void {
   const { summary, configs } = plan
   const { diagnostics, ...rest } = summary
   printDiagnostics(output, diagnostics, dir)
   if (output.json) output.value(plain({ ...rest, configs }))
-  else if (summary.ok) printPlan(output, plan, `plan of ${dir}`)
+  else if (summary.ok) printPlan(output, plan, dir)
+}
+
+function showComment({ output }: Context, plan: Plan, dir: string): void {
+  // A comment has no colours, also on a terminal.
+  const description = describePlan({ ...output, terminal: false }, plan, dir)
+  output.line(planComment(description, plan.summary.diagnostics, dir))
+}
+
+function exitCodeOf({ summary }: Plan): number {
   const [refusal] = summary.refusals
   if (!summary.ok) return ExitCode.invalidConfig
   // A plan that a hold would block in part exits with the conflict code.
@@ -112,9 +127,13 @@ async function savePlan(
   header: ApplyHeader,
   tree: SourceTree,
   { summary, configs }: Plan,
+  format: Options['output'],
 ): Promise<void> {
   const planned = configs.map(({ name, fromRevision, digest }) => ({ name, fromRevision, digest }))
   const full = exact<ApplyHeader>()({ ...header, asPlanned: true, planned, clusterId: summary.clusterId })
   await writePlanFile(out, { header: full, tree, directory: resolve(dir), madeAt: new Date().toISOString() })
-  if (!output.json) output.line(`kept in ${out}: keeper apply ${out}`)
+  const kept = `kept in ${out}: keeper apply ${out}`
+  if (format === 'text') output.line(kept)
+  // Standard output has only the comment.
+  if (format === 'markdown') output.error(kept)
 }

@@ -11,6 +11,7 @@ import { fetchFiles, type LiveText } from '../client/live-files.js'
 import { storedName } from '../client/stored-name.js'
 import { requireOut } from '../input/arguments.js'
 import { typedError } from '../input/as-process.js'
+import { NO_LARGER_DIFF, plainLines } from '../output/diff-view.js'
 import { configLines } from '../output/plan-view.js'
 import { planAgainstLive } from './plan.js'
 
@@ -80,7 +81,7 @@ async function pullOne(context: Context, name: string, files: readonly LiveText[
  * referenced file differs.
  */
 async function differences(context: Context, name: string, dir: string, files: readonly LiveText[]): Promise<string[]> {
-  const plan = await planAgainstLive(context, dir).catch(typedError)
+  const plan = await planAgainstLive(context, dir, name).catch(typedError)
   if (plan instanceof KeeperError || !plan.summary.ok)
     return [`note · ${dir} was not compared with live: \`keeper diff ${name} --live ${dir}\` says why`]
   const found = plan.configs.find((config) => config.name === name)
@@ -91,7 +92,7 @@ async function differences(context: Context, name: string, dir: string, files: r
   )
   return [
     `warning · ${dir} still gives other values for ${name} than live, and a later apply publishes them:`,
-    ...configLines(context.output, found, false).slice(1),
+    ...plainLines(configLines(context.output, found, NO_LARGER_DIFF, false), 2),
     extra.length > 0
       ? `delete what is not live: ${extra.join(', ')}`
       : 'change the files that it refers to, or write these values into it',

@@ -9,7 +9,7 @@ import { typesOf } from '../../features/config/compile/typegen/typescript.js'
 import type { CompileOutput, SourceTree } from '../../features/config/compile/types.js'
 import { withContext } from '../client/context.js'
 import { compileDirectory, printCompilerDiagnostics } from '../files/compiled.js'
-import { counted } from '../output/plan-view.js'
+import { counted } from '../output/counted.js'
 
 interface Options {
   out: string

@@ -36,6 +36,7 @@ const cases: Record<string, readonly string[]> = {
   'keeper secret put name --from': ['--from-file'],
   'keeper types config --lang ': ['go', 'ts'],
   'keeper get push/room --output ': ['json', 'text'],
+  'keeper plan config --output ': ['json', 'markdown', 'text'],
   'keeper check fi': ['file'],
   'keeper serve --data-dir fi': ['file'],
 }

@@ -1,4 +1,5 @@
 import type { Command } from 'commander'
+import { groupBy } from '../../base/lists.js'
 import { visibleCommands } from '../help.js'
 
 /** The completions of one command. */
@@ -31,7 +32,7 @@ function nodesOf(command: Command, path: readonly string[]): Completions[] {
   const choices = new Map(
     options
       .filter((option) => option.long && (option.required || option.optional))
-      .map((option) => [option.long as string, option.argChoices ?? []]),
+      .map((option) => [option.long as string, choicesFor(option.argChoices ?? [], option.long, path)]),
   )
   const words = [...subcommands, ...long, '--help'].filter(isPlain)
   return [
@@ -39,6 +40,10 @@ function nodesOf(command: Command, path: readonly string[]): Completions[] {
     ...visibleCommands(command).flatMap((sub) => nodesOf(sub, [...path, sub.name()])),
   ]
 }
+
+/** Only `plan` takes `--output markdown`. */
+const choicesFor = (all: readonly string[], option: string | undefined, path: readonly string[]): readonly string[] =>
+  option === '--output' && path.join(' ') !== 'plan' ? all.filter((format) => format !== 'markdown') : all
 
 function inherited(command: Command): Command['options'] {
   const up = command.parent
@@ -52,7 +57,10 @@ function bash(nodes: readonly Completions[]): string {
   const paths = nodes.filter(({ path }) => path !== '').map(({ path }) => path)
   const valued = [...new Set(nodes.flatMap(({ choices }) => [...choices.keys()]))].filter(isPlain)
   const cases = nodes.map(({ path, words }) => `    '${path}') words='${words.join(' ')}' ;;`)
-  const offered = new Map(nodes.flatMap(({ choices }) => [...choices].filter(([, values]) => values.length > 0)))
+  const offered = nodes.flatMap(({ path, choices }) =>
+    [...choices].flatMap(([option, values]) => (values.length > 0 ? [[`'${path}:${option}'`, values] as const] : [])),
+  )
+  const offers = groupBy(offered, ([, values]) => values.filter(isPlain).join(' '))
   return `# keeper completion for bash: source it, or write it to /etc/bash_completion.d/keeper
 _keeper() {
   local current="\${COMP_WORDS[COMP_CWORD]}" before="\${COMP_WORDS[COMP_CWORD-1]}" path='' words='' word at
@@ -62,8 +70,10 @@ _keeper() {
       ${paths.map((path) => `'${path}'`).join('|')}) path="\${path:+$path }\${COMP_WORDS[at]}" ;;
     esac
   done
+  case "$path:$before" in
+${[...offers].map(([values, places]) => `    ${places.map(([place]) => place).join('|')}) COMPREPLY=($(compgen -W '${values}' -- "$current")); return ;;`).join('\n')}
+  esac
   case "$before" in
-${[...offered].map(([option, values]) => `    ${option}) COMPREPLY=($(compgen -W '${values.filter(isPlain).join(' ')}' -- "$current")); return ;;`).join('\n')}
     ${valued.join('|')}) COMPREPLY=($(compgen -f -- "$current")); return ;;
   esac
   case "$path" in

@@ -1,10 +1,14 @@
 import { briefList } from '../../base/brief-list.js'
 import { ExitCode } from '../../base/errors.js'
 import type { Diagnostic } from '../../features/config/compile/types.js'
+import { changesBesideValues } from '../../features/config/review/beside-values.js'
+import { changedPairs } from '../../features/config/review/value-pairs.js'
 import type { HeldName, Published, PublishResult, SourceOutcome } from '../../features/config/types.js'
 import type { LedgerEntry } from '../../session/types.js'
+import { fileOf, partSummary } from './diff-view.js'
 import { type Output, paint } from './output.js'
-import { diagnosticLine, pathChange } from './published.js'
+import { pathChange } from './path-change.js'
+import { diagnosticLine } from './published.js'
 
 /** The part of a running keeper that `Narrator` needs. */
 export interface Narrated {
@@ -159,10 +163,18 @@ function deltaLine(
   const [first, ...rest] = delta.paths
   const change =
     first && pathChange({ pointer: first.pointer, beforeJson: first.before ?? '', afterJson: first.after ?? '' })
-  // A changed config without a changed path in its base value differs only in its overlays.
-  const what = delta.kind === 'changed' ? (change ?? 'overlays') : delta.kind
+  const what = delta.kind === 'changed' ? (change ?? besideBase(delta)) : delta.kind
   const more = delta.kind === 'changed' && rest.length > 0 ? ` (+${rest.length} more)` : ''
   return `${paint(output, 'bold', `r${revision}`)} ${delta.name}  ${what}${more}${outcomeOf(output, rows, elapsed)}`
+}
+
+/** Names what changed in a config whose base value stays the same. */
+function besideBase({ sides }: PublishResult['deltas'][number]): string {
+  const { before, after } = sides
+  if (!before || !after) return 'changed'
+  const parts = changesBesideValues(before, after).map(({ part }) => partSummary(part))
+  const overlays = new Set(changedPairs(before, after).flatMap(({ overlays }) => overlays.map(fileOf)))
+  return briefList([...(overlays.size > 0 ? [`values with ${briefList([...overlays])}`] : []), ...parts]) || 'changed'
 }
 
 function outcomeOf(output: Output, rows: readonly LedgerEntry[], elapsed: number): string {

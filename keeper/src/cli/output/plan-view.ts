@@ -7,39 +7,89 @@ import type {
   TypeChange__Output,
 } from '@keeper/proto'
 import { errorKinds, isErrorCode } from '../../base/errors.js'
-import { ago, type Output, paint } from './output.js'
-import { pathChange } from './published.js'
+import { joined } from '../../model/difference.js'
+import { counted } from './counted.js'
+import {
+  fileOf,
+  indented,
+  leftOutLines,
+  liveDiffCommand,
+  note,
+  partsLines,
+  pathLines,
+  plainLines,
+  type ViewLine,
+} from './diff-view.js'
+import { ago, type Colour, type Output, paint } from './output.js'
 import { plannedLines } from './rollout-view.js'
 import { isUncounted, someNames, touchLines, UNCOUNTED } from './touches.js'
 
 const namesShown = 3
-const pathsShown = 20
 
 export interface Plan {
   readonly summary: PlanSummary__Output
   readonly configs: readonly PlannedConfig__Output[]
 }
 
-export function printPlan(output: Output, { summary, configs }: Plan, what: string): void {
-  output.line(headline(output, summary, configs, what))
-  for (const config of configs)
-    for (const line of configLines(output, config, !isUncounted(config.name, summary.touches))) output.line(line)
-  for (const line of touchLines(summary.touches)) output.line(line)
-  for (const planned of summary.rollouts) for (const line of plannedLines(output, planned)) output.line(line)
-  for (const line of [...blockerLines(output, summary), ...unknownLines(output, summary)]) output.line(line)
+/** What a plan says. The text and the Markdown comment both print it. */
+export interface PlanDescription {
+  /** The words after "plan of DIR". They have no text from a user. */
+  readonly headline: string
+  readonly configs: readonly ConfigSection[]
+  /** The touched processes, and the steps of the rollouts. */
+  readonly effects: readonly string[]
+  readonly notices: readonly Notice[]
+}
+
+export interface ConfigSection {
+  readonly title: string
+  readonly lines: readonly ViewLine[]
+  /** The command that shows the whole diff. */
+  readonly rest: string
+}
+
+/** Something to know before an apply, such as a hold. */
+export interface Notice {
+  /** One word of ours. */
+  readonly label: string
+  readonly colour: Colour
+  readonly text: string
+  readonly remedy?: string
+}
+
+/** Describes the plan of the directory `dir`. Its texts have the colours of `output`. */
+export function describePlan(output: Output, { summary, configs }: Plan, dir: string): PlanDescription {
+  if (!summary.ok) return { headline: ': the files do not compile', configs: [], effects: [], notices: [] }
+  return {
+    headline: headline(summary, configs),
+    configs: configs.map((config) => {
+      const rest = liveDiffCommand(config.name, dir)
+      const lines = configLines(output, config, rest, !isUncounted(config.name, summary.touches))
+      return { title: configTitle(output, config), lines, rest }
+    }),
+    effects: [...touchLines(summary.touches), ...summary.rollouts.flatMap((planned) => plannedLines(output, planned))],
+    notices: [...blockers(summary), ...unknowns(summary)],
+  }
+}
+
+export function printPlan(output: Output, plan: Plan, dir: string): void {
+  const { headline, configs, effects, notices } = describePlan(output, plan, dir)
+  output.line(`${paint(output, 'bold', `plan of ${dir}`)}${headline}`)
+  for (const { title, lines } of configs) output.line([title, ...plainLines(lines, 2)])
+  output.line(effects)
+  for (const { label, colour, text, remedy } of notices)
+    output.line([`${paint(output, colour, label)} · ${text}`, ...(remedy === undefined ? [] : [`        ${remedy}`])])
 }
 
 function headline(
-  output: Output,
   { revision, affected, processes, touches }: PlanSummary__Output,
   configs: readonly PlannedConfig__Output[],
-  what: string,
 ): string {
   const counts = ['added', 'changed', 'removed'].flatMap((kind) => {
     const count = configs.filter((config) => config.kind === kind).length
     return count > 0 ? [`${count} ${kind}`] : []
   })
-  const head = `${paint(output, 'bold', what)} on r${revision}: ${counts.join(', ') || 'nothing to change'}`
+  const head = ` on r${revision}: ${counts.join(', ') || 'nothing to change'}`
   if (configs.some(({ name }) => isUncounted(name, touches))) return `${head} · ${UNCOUNTED}`
   return counts.length === 0 ? head : `${head} · ${affected} of ${counted(processes, 'process')} affected`
 }
@@ -51,27 +101,38 @@ const marks: Record<string, readonly [string, 'green' | 'yellow' | 'red' | 'dim'
   same: ['=', 'dim'],
 }
 
-/**
- * The lines for one config: the change of its base value, then the change for each combination of overlays.
- * `withAudience` also lists the affected processes.
- */
-export function configLines(output: Output, config: PlannedConfig__Output, withAudience = true): string[] {
+function configTitle(output: Output, config: PlannedConfig__Output): string {
   const [mark, colour] = marks[config.kind] ?? ['~', 'yellow']
   // Revision 0 means that the config has no published value yet.
   const from = config.fromRevision === '0' ? '' : `  r${config.fromRevision}`
   const audience = config.kind === 'added' ? `  ${audienceOf(config)}` : ''
+  return `${paint(output, colour, mark)} ${paint(output, 'bold', config.name)}${from}${audience}`
+}
+
+/**
+ * The lines for one config: the change of its base value, the change for each combination of overlays, and the other
+ * changes. `rest` is the command that shows what the keeper left out. `withAudience` also lists the affected processes.
+ */
+export function configLines(
+  output: Output,
+  config: PlannedConfig__Output,
+  rest: string,
+  withAudience: boolean,
+): ViewLine[] {
   const more = config.outcomesTotal - config.outcomes.length
-  return [
-    `${paint(output, colour, mark)} ${paint(output, 'bold', config.name)}${from}${audience}`,
+  const all = joined([...config.outcomes, config].flatMap(({ diff }) => diff ?? []))
+  const lines = [
     ...config.outcomes.flatMap((outcome, at) => outcomeLines(output, config.kind, outcome, at === 0, withAudience)),
-    ...(more > 0 ? [`    and ${more} more combinations of overlays`] : []),
-    ...config.types.map((type) => typeLine(output, type)),
+    ...(more > 0 ? [note(0, `and ${more} more combinations of overlays: ${rest}`)] : []),
+    ...partsLines(output, config.diff?.parts ?? []),
+    ...leftOutLines(output, all, rest),
   ]
+  return [...indented(lines, 2), ...config.types.map((type) => note(0, typeLine(output, type)))]
 }
 
 const typeLine = (output: Output, { pointer, before, after, overlays }: TypeChange__Output): string => {
   const where = overlays.length > 0 ? ` (${overlays.map(fileOf).join(' + ')})` : ''
-  return `  ${paint(output, 'red', '!')} ${pointer || '/'} ${before} → ${after}${where}: no schema says which is right, so apply asks`
+  return `${paint(output, 'red', '!')} ${pointer || '/'} ${before} → ${after}${where}: no schema says which is right, so apply asks`
 }
 
 const audienceOf = ({ audience, nobody }: PlannedConfig__Output): string => {
@@ -85,21 +146,24 @@ function outcomeLines(
   outcome: PlannedOutcome__Output,
   isBase: boolean,
   withAudience: boolean,
-): string[] {
+): ViewLine[] {
+  const { diff, paths, pathsTotal } = outcome
+  const shown = diff?.parts.length ? partsLines(output, diff.parts) : pathLines(paths, pathsTotal)
   // A base that no process uses is shown only when it changes.
   if (isBase && outcome.processes === 0 && !outcome.changed) return []
-  // If these processes lose the config, name the overlays that they had before.
-  const overlays = outcome.hasValue ? outcome.overlays : outcome.overlaysBefore
-  const head = isBase ? '' : `${overlays.map(fileOf).join(' + ') || 'the base'}: `
-  const shown = outcome.paths.slice(0, pathsShown).map((path) => `    ${pathChange(path)}`)
-  const more = outcome.pathsTotal - shown.length
-  if (more > 0) shown.push(`    and ${more} more`)
+  const head = isBase ? '' : `${overlaysOf(outcome)}: `
   const text = withAudience ? `${head}${effectOf(kind, outcome)}${affectedProcesses(outcome)}` : head.replace(/: $/, '')
-  const summary = text === '' ? [] : [`    ${paint(output, 'dim', text)}`]
-  return isBase ? [...shown, ...summary] : [...summary, ...shown.map((line) => `  ${line}`)]
+  const summary = text === '' ? [] : [note(0, paint(output, 'dim', text))]
+  return isBase ? [...shown, ...summary] : [...summary, ...indented(shown, 2)]
 }
 
-const fileOf = (path: string): string => path.split('/').pop() ?? path
+function overlaysOf({ overlays, overlaysBefore, hasValue }: PlannedOutcome__Output): string {
+  const names = (files: readonly string[]): string => files.map(fileOf).join(' + ')
+  // If these processes lose the config, name the overlays that they had before.
+  if (!hasValue) return names(overlaysBefore) || 'the base'
+  const lost = overlaysBefore.filter((file) => !overlays.includes(file))
+  return `${names(overlays) || 'the base'}${lost.length > 0 ? `, without ${names(lost)}` : ''}`
+}
 
 function effectOf(kind: string, { changed, hadValue, hasValue }: PlannedOutcome__Output): string {
   if (!changed) return 'no change for '
@@ -113,35 +177,41 @@ function affectedProcesses({ processes, instances, away, unknown }: PlannedOutco
   return `${counted(processes, 'process')}: ${someNames(instances, processes, namesShown)}${notes.length > 0 ? ` (${notes.join(', ')})` : ''}`
 }
 
-function blockerLines(output: Output, { holds, guards, refusals }: PlanSummary__Output): string[] {
+function blockers({ holds, guards, refusals }: PlanSummary__Output): Notice[] {
   const now = Date.now()
   return [
     ...holds.map(
-      ({ name, author, wallMs, reason }) =>
-        `${paint(output, 'red', 'held')} · ${name} stays as it is, by ${author}, ${ago(Number(wallMs), now)}${reason ? `: ${reason}` : ''}; let go with --release ${name}`,
+      ({ name, author, wallMs, reason }): Notice => ({
+        label: 'held',
+        colour: 'red',
+        text: `${name} stays as it is, by ${author}, ${ago(Number(wallMs), now)}${reason ? `: ${reason}` : ''}; let go with --release ${name}`,
+      }),
     ),
     ...guards.map(
-      ({ kind, message }) =>
+      ({ kind, message }): Notice => ({
+        label: 'guard',
+        colour: 'yellow',
         // A `rollout` or `hold` guard waits for that rollout or hold to end. Every other guard waits for approval.
-        `${paint(output, 'yellow', 'guard')} · ${kind === 'rollout' || kind === 'hold' ? `an apply ${message}` : `${message}: an apply waits for \`keeper approve\``}`,
+        text:
+          kind === 'rollout' || kind === 'hold'
+            ? `an apply ${message}`
+            : `${message}: an apply waits for \`keeper approve\``,
+      }),
     ),
-    ...refusals.flatMap(({ code, message }) => [
-      `${paint(output, 'red', 'refused')} · ${message} (${code})`,
-      ...remedy(code),
-    ]),
+    ...refusals.map(
+      ({ code, message }): Notice => ({
+        label: 'refused',
+        colour: 'red',
+        text: `${message} (${code})`,
+        ...(isErrorCode(code) && { remedy: errorKinds[code].fix }),
+      }),
+    ),
   ]
 }
 
-const remedy = (code: string): string[] => (isErrorCode(code) ? [`        ${errorKinds[code].fix}`] : [])
-
-function unknownLines(output: Output, { unknown, unreachableMembers }: PlanSummary__Output): string[] {
+function unknowns({ unknown, unreachableMembers }: PlanSummary__Output): Notice[] {
   if (unreachableMembers.length === 0) return []
   const silent = `${unreachableMembers.join(', ')} ${unreachableMembers.length === 1 ? 'does' : 'do'} not answer`
-  return [
-    `${paint(output, 'yellow', 'unknown')} · ${silent}: the state of ${counted(unknown, 'affected process')} is unknown`,
-  ]
+  const text = `${silent}: the state of ${counted(unknown, 'affected process')} is unknown`
+  return [{ label: 'unknown', colour: 'yellow', text }]
 }
-
-/** `1 process`, `3 processes`, `2 configs`. */
-export const counted = (count: number, what: string): string =>
-  `${count} ${count === 1 ? what : what.endsWith('s') ? `${what}es` : `${what}s`}`

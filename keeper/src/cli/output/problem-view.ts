@@ -7,7 +7,7 @@ import type { PlainProblemText } from '../../model/problems/texts.js'
 import { instanceOf } from '../../model/process.js'
 import { FAILURE, type Problem, type Suspect } from '../../model/records/problem.js'
 import { ago, type Output, paint } from './output.js'
-import { cut } from './published.js'
+import { cut } from './path-change.js'
 
 export type DescribedProblem = Problem & PlainProblemText
 

@@ -1,10 +1,18 @@
-import type { Diagnostic__Output, LedgerRow__Output, LedgerView__Output, PublishResult__Output } from '@keeper/proto'
-import { briefList } from '../../base/brief-list.js'
+import type {
+  ConfigDelta__Output,
+  Diagnostic__Output,
+  LedgerRow__Output,
+  LedgerView__Output,
+  PublishResult__Output,
+} from '@keeper/proto'
 import { ExitCode, errorKinds, isErrorCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
-import { shownValue, visible } from '../../base/safe-text.js'
+import { shellWord } from '../../base/safe-text.js'
+import { counted } from './counted.js'
 import { deliverySummary } from './delivery.js'
+import { changeLines, fitsSummary, liveDiffCommand, partSummary, plainLines, wholeDiffCommand } from './diff-view.js'
 import { type Output, paint } from './output.js'
+import { pathChange } from './path-change.js'
 import { plain, stateWord } from './plain.js'
 import { stepsSummary } from './rollout-view.js'
 import { isUncounted, touchLines, UNCOUNTED } from './touches.js'
@@ -21,54 +29,21 @@ export function diagnosticLine(
   return `${place}${diagnostic.pointer ? ` ${diagnostic.pointer}` : ''}: ${diagnostic.message}`
 }
 
-/** Errors first, then warnings and notes, one line each. */
+/** Errors first, then warnings and notes. */
+export const bySeverity = (diagnostics: readonly Diagnostic__Output[]): Diagnostic__Output[] =>
+  ['error', 'warning', 'note'].flatMap((severity) => diagnostics.filter((one) => one.severity === severity))
+
+/** Prints one line for each diagnostic. */
 export function printDiagnostics(output: Output, diagnostics: readonly Diagnostic__Output[], folder = ''): void {
-  for (const severity of ['error', 'warning', 'note']) {
-    for (const diagnostic of diagnostics.filter((one) => one.severity === severity)) {
-      if (output.json) output.value({ diagnostic })
-      else
-        output.error(
-          `${paint(output, severity === 'error' ? 'red' : 'yellow', severity)} · ${diagnosticLine(diagnostic, folder)}`,
-        )
-    }
+  for (const diagnostic of bySeverity(diagnostics)) {
+    const { severity } = diagnostic
+    if (output.json) output.value({ diagnostic })
+    else
+      output.error(
+        `${paint(output, severity === 'error' ? 'red' : 'yellow', severity)} · ${diagnosticLine(diagnostic, folder)}`,
+      )
   }
 }
-
-/** `/maxConnections 1000 → 2000`. Long values are cut, and begin shortly before their first difference. */
-export function pathChange(change: { pointer: string; beforeJson: string; afterJson: string }): string {
-  const { pointer } = change
-  const [before, after] = [shownValue(pointer, change.beforeJson), shownValue(pointer, change.afterJson)]
-  let same = 0
-  while (same < before.length && before[same] === after[same]) same++
-  // True if truncation would hide the difference.
-  const isHidden = before !== after && cut(before) === cut(after)
-  const items = isHidden ? changedItems(before, after) : []
-  if (items.length > 0) return `${pointer || '/'} ${briefList(items)}`
-  // The cut may split a surrogate pair, so a leading low surrogate is dropped.
-  const shown = (text: string): string =>
-    cut(isHidden ? `…${text.slice(same - 20).replace(/^[\udc00-\udfff]/, '')}` : text)
-  return `${pointer || '/'} ${shown(before) || '(none)'} → ${shown(after) || '(gone)'}`
-}
-
-/** The objects that were removed from and added to a list, such as lines of the access file. Empty for other values. */
-function changedItems(...texts: [before: string, after: string]): string[] {
-  // JSON.parse would round a number of 16 digits or more.
-  if (!texts.every((text) => text.startsWith('[{') && !/[:,[]-?\d{16}/.test(text))) return []
-  try {
-    const [before = [], after = []] = texts.map((text) =>
-      (JSON.parse(text) as unknown[]).map((item) => visible(JSON.stringify(item))),
-    )
-    const only = (mark: string, own: string[], other: Set<string>): string[] =>
-      own.flatMap((item) => (other.has(item) ? [] : `${mark} ${item}`))
-    const items = [...only('-', before, new Set(after)), ...only('+', after, new Set(before))]
-    return items.every((item) => item.length <= 200) ? items : []
-  } catch {
-    // The JSON is truncated.
-    return []
-  }
-}
-
-export const cut = (text: string): string => (text.length > 60 ? `${text.slice(0, 57)}…` : text)
 
 /** Prints the result of a publish or a dry run. Returns the exit code. */
 export function printPublished(output: Output, result: PublishResult__Output, folder = ''): number {
@@ -87,12 +62,11 @@ export function printPublished(output: Output, result: PublishResult__Output, fo
     })
   else if (result.deltas.length === 0 && result.held.length === 0) output.line('nothing to change')
   else
-    for (const line of [
-      ...deltaLines(output, result),
+    output.line([
+      ...deltaLines(output, result, folder),
       ...touchLines(result.touches),
       ...rolloutPlanLines(output, result),
     ])
-      output.line(line)
   if (!output.json) for (const line of heldLines(output, result)) output.error(line)
   if (!output.json && result.parked) for (const line of parkedLines(output, result.parked)) output.error(line)
   return result.parked || result.held.length > 0 ? ExitCode.conflict : ExitCode.done
@@ -119,16 +93,38 @@ function parkedLines(output: Output, { id, guards }: { id: string; guards: reado
   ]
 }
 
-function deltaLines(output: Output, result: PublishResult__Output): string[] {
+/** One line for each config, and below it the diff, unless that line says everything. */
+function deltaLines(output: Output, result: PublishResult__Output, folder: string): string[] {
   return result.deltas.flatMap((delta) => {
-    const paths = delta.paths.map(pathChange)
-    const what = delta.kind === 'changed' ? (paths[0] ?? 'overlays') : delta.kind
-    const more = delta.kind === 'changed' && paths.length > 1 ? `  (+${paths.length - 1} more)` : ''
-    const count = delta.reaches === 1 ? '1 process' : `${delta.reaches} processes`
-    const reach = isUncounted(delta.name, result.touches) ? UNCOUNTED : count
+    const reach = isUncounted(delta.name, result.touches) ? UNCOUNTED : counted(delta.reaches, 'process')
     const when = result.changed ? `r${result.revision}` : result.parked?.id ? 'waits' : 'would change'
-    return [`${paint(output, 'bold', when)} ${delta.name}  ${what}${more}  ${paint(output, 'dim', reach)}`]
+    const summary = deltaSummary(delta)
+    const head = `${paint(output, 'bold', when)} ${delta.name}  ${summary}  ${paint(output, 'dim', reach)}`
+    const isWhole = delta.diff ? delta.kind === 'changed' && fitsSummary(delta.diff) : delta.paths.length <= 1
+    if (isWhole) return [head]
+    const lines = changeLines(output, delta, restCommand(delta, result, folder))
+    const isTitleRepeated = lines[0]?.text === summary
+    return [head, ...plainLines(isTitleRepeated ? lines.slice(1) : lines, 4)]
   })
+}
+
+function deltaSummary({ kind, diff, paths }: ConfigDelta__Output): string {
+  const changes = diff?.parts.length ? diff.parts : paths
+  const [first] = changes
+  if (kind !== 'changed' || !first) return kind
+  const more = changes.length > 1 ? `  (+${changes.length - 1} more)` : ''
+  return `${'kind' in first ? partSummary(first) : pathChange(first)}${more}`
+}
+
+/** The command that shows the part of a diff that a result has no room for. */
+function restCommand(
+  { name, fromRevision }: ConfigDelta__Output,
+  result: PublishResult__Output,
+  folder: string,
+): string {
+  if (result.changed) return wholeDiffCommand(name, fromRevision, result.revision)
+  if (result.parked?.id) return `keeper pending ${result.parked.id}`
+  return folder ? liveDiffCommand(name, folder) : `keeper diff ${shellWord(name)} ${fromRevision} REVISION`
 }
 
 const rolloutPlanLines = (output: Output, { rollouts, changed, revision }: PublishResult__Output): string[] =>

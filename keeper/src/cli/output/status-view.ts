@@ -11,8 +11,8 @@ import type {
 import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
 import { ago, type Output, paint, table } from './output.js'
+import { cut } from './path-change.js'
 import { type DescribedProblem, problemLines } from './problem-view.js'
-import { cut } from './published.js'
 import { rolloutLines } from './rollout-view.js'
 
 /** The state of processes and automation. Reading it needs a leader. */

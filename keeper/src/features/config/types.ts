@@ -84,6 +84,16 @@ export interface ConfigDelta {
   readonly paths: readonly PathDelta[]
   /** How many processes the change of this config touches. */
   readonly reaches: number
+  /** What a diff compares. A publish computes none, because a watched directory has no reader for it. */
+  readonly sides: Sides
+}
+
+/** A config before and after a change. A side is undefined if the config is not live there. */
+export interface Sides {
+  readonly before: ConfigRecord | undefined
+  readonly after: ConfigRecord | undefined
+  /** Reads a value or a file of either side by its hash. */
+  blob(hash: string): Uint8Array | undefined
 }
 
 /** Who publishes, and how. */

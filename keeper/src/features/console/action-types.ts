@@ -1,5 +1,6 @@
 /** The JSON types of the console's actions: the changes that a user makes from the web page. */
 
+import type { Difference } from '../../model/difference.js'
 import type { Problem } from '../../model/records/problem.js'
 import type { TouchGroup } from '../../model/touches/kinds.js'
 import type { StackTrace } from './evidence-types.js'
@@ -83,6 +84,7 @@ export interface Plan {
     readonly name: string
     readonly kind: string
     readonly paths: readonly PathChange[]
+    readonly diff?: Difference | null
     readonly reaches?: number
   }[]
   /** The touched processes, by their strongest touch. `processes` has the paths of the first few. */

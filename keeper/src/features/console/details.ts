@@ -3,6 +3,7 @@
 import { pprofOf } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { addProfiles } from '../../base/profile/profile.js'
+import { joined } from '../../model/difference.js'
 import { timelineKinds } from '../../model/records.js'
 import { parseLabels } from '../../model/selector.js'
 import { processRequest, searchFor, timelineFilter } from '../../model/timeline/filter.js'
@@ -89,14 +90,24 @@ async function diff(context: RequestContext<'diff'>): Promise<Details['diff']> {
   const toRevision = wholeNumber(query, 'to') || (revisions[0] ?? 0)
   const fromRevision = wholeNumber(query, 'from') || (revisions.find((revision) => revision < toRevision) ?? 0)
   if (fromRevision === 0) return { fromRevision, outcomes: [] }
-  const { outcomes } = await client.call('changes', 'Diff', {
+  const {
+    outcomes,
+    outcomesTotal,
+    diff: beside,
+  } = await client.call('changes', 'Diff', {
     name: query.name,
     fromRevision,
     toRevision,
     orOld: true,
   })
+  const diffs = outcomes.flatMap(({ diff, overlays, overlaysBefore }) => {
+    const names = [...new Set([...overlays, ...overlaysBefore])]
+    return diff ? { ...diff, parts: diff.parts.map((part) => ({ ...part, overlays: names })) } : []
+  })
+  const whole = joined(beside ? [...diffs, beside] : diffs)
   return {
     fromRevision,
+    diff: { ...whole, skipped: whole.skipped || outcomesTotal > outcomes.length },
     outcomes: outcomes
       .filter(({ changed }) => changed)
       .map(({ overlays, paths, pathsTotal }) => ({ overlays, paths, pathsTotal })),

@@ -1,7 +1,7 @@
 /** The JSON of the console's routes. The page imports this file, so it must run in a browser. Times are Unix ms. */
 
+import type { Difference } from '../../model/difference.js'
 import type { Change, Problem as Listed } from '../../model/records/problem.js'
-
 import type { Arrival, LiveFile, PathChange, Plan } from './action-types.js'
 import type { Exit, ProfileInfo, RevisionFigures, Series, Stacks } from './evidence-types.js'
 
@@ -311,6 +311,8 @@ export interface Details {
       readonly paths: readonly PathChange[]
       readonly pathsTotal: number
     }[]
+    /** The whole change. Absent if there is no earlier revision. */
+    readonly diff?: Difference
   }
   readonly preview: Plan
   readonly file: LiveFile

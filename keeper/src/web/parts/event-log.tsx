@@ -4,6 +4,7 @@ import type { Health, PathChange, TimelineEvent } from '../../features/console/t
 import { useDetail } from '../api.js'
 import { excerpts } from '../repair/draft.js'
 import { person, sentence, t } from '../words.js'
+import { partTitle } from './diff.js'
 import { configLink, mark, processLink, revisionLink, shortList } from './inline.js'
 import { ago, clock } from './time.js'
 
@@ -33,6 +34,10 @@ export function pathList(paths: readonly PathChange[], total?: number): VNode {
     ({ pointer, beforeJson, afterJson }) =>
       `${pointer} ${excerpts(shownValue(pointer, beforeJson), shownValue(pointer, afterJson)).join(' → ')}`,
   )
+  return briefTexts(texts, total)
+}
+
+function briefTexts(texts: readonly string[], total?: number): VNode {
   return (
     <span class="m paths">
       {shortList(
@@ -48,8 +53,10 @@ export function pathList(paths: readonly PathChange[], total?: number): VNode {
 
 /** What a revision changed in a config. */
 export function ChangedPaths({ name, revision }: { readonly name: string; readonly revision: number }): VNode {
-  const [outcome] = useDetail('diff', { name, to: revision }).data?.outcomes ?? []
-  return pathList(outcome?.paths ?? [], outcome?.pathsTotal)
+  const { outcomes: [outcome] = [], diff } = useDetail('diff', { name, to: revision }).data ?? {}
+  const parts = diff?.parts ?? []
+  if (outcome?.paths.length) return pathList(outcome.paths, outcome.pathsTotal)
+  return briefTexts(parts.filter(({ kind }) => kind !== 'value').map(partTitle))
 }
 
 /** Shows the text of an event, with links for the configs and processes in it. */

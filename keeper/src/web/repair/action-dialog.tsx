@@ -14,7 +14,10 @@ const processActions: readonly Intent['name'][] = ['restart', 'stop', 'start']
 
 function Preview({ name, ...query }: Omit<Intent, 'hung'>): VNode {
   const { data, error } = useDetail('preview', { action: name, ...query })
-  return data ? planView(data) : <div class="dim">{errorLine(error) ?? t('Loading…')}</div>
+  const { target, revision } = query
+  const rest = (config: string): string[] =>
+    name === 'approve' ? ['pending', target] : ['diff', config, '~0', name === 'rollback' ? String(revision) : '~1']
+  return data ? planView(data, rest) : <div class="dim">{errorLine(error) ?? t('Loading…')}</div>
 }
 
 /** Previews an action, asks for the reason, and shows the result. */

@@ -66,6 +66,14 @@ function usePlan(name: string, draft: Draft | undefined, lastChange: number): Lo
   return planned.of === draft ? planned : {}
 }
 
+/** True if the plan has the changed lines of the config's file already: for a whole text, or for comments. */
+const showsLines = ({ deltas }: Plan, config: string): boolean =>
+  deltas.some(
+    ({ name, diff }) =>
+      name === config &&
+      diff?.parts.some(({ kind, pointer }) => kind === 'comments' || (kind === 'text' && pointer === '')),
+  )
+
 function TextDiff({ before, after }: { readonly before: string; readonly after: string }): VNode {
   const patch = useMemo(() => patchOf(before, after, 1), [before, after])
   if (!patch) return <p class="dim">{t('Too many lines differ to show them.')}</p>
@@ -167,7 +175,12 @@ function FileEditor({ name, live, data: { summary, hold } }: Props & { readonly 
             {isBaseOutdated ? (
               <Conflict name={name} draft={draft} live={live} saveDraft={saveDraft} />
             ) : plan ? (
-              [planView(plan), !plan.refusal && <TextDiff before={editorText(draft.base)} after={draft.text} />]
+              [
+                planView(plan),
+                !plan.refusal && !showsLines(plan, name) && (
+                  <TextDiff before={editorText(draft.base)} after={draft.text} />
+                ),
+              ]
             ) : (
               (errorLine(error) ?? <p class="dim">{t(edited ? 'Checking…' : 'Change the text to see the plan.')}</p>)
             )}

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact'
 import type { Diagnostic, Plan } from '../../features/console/types.js'
 import { keeperCommand } from '../parts/commands.js'
+import { diffView, partTitle } from '../parts/diff.js'
 import { pathList } from '../parts/event-log.js'
 import { instanceOf, mark } from '../parts/inline.js'
 import { type Phrase, stateWord, t } from '../words.js'
@@ -34,21 +35,19 @@ function touchLine({ how, count, processes, startOnly = [] }: Plan['touches'][nu
   )
 }
 
-/**
- * Shows what a change would do. It may affect more configs than the one that the user selected. Names that begin with
- * `_` are Keeper's own files, such as role files, and are shown without a count of processes.
- */
-export const planView = ({ refusal, diagnostics, deltas, total, touches, guards }: Plan): VNode => (
-  <div class="plan">
-    {refusal && !diagnostics.some(({ severity }) => severity === 'error') && <p class="wrong">{refusal}</p>}
-    {diagnostics.map((one) => (
-      <p class={one.severity === 'error' ? 'wrong' : 'change'}>
-        <span class="m">{[one.file, one.line, one.column].filter(Boolean).join(':')}</span> {diagnosticText(one)}
-      </p>
-    ))}
-    {deltas.map(({ name, paths, kind, reaches }) => (
+/** Gives the arguments of the command that shows the whole diff of a config. */
+type RestCommand = (name: string) => string[]
+
+/** Names that begin with `_` are Keeper's own files, such as role files, and are shown without a count of processes. */
+function deltaView({ name, paths, kind, reaches, diff }: Plan['deltas'][number], rest: RestCommand | undefined): VNode {
+  const [first, second] = diff?.parts ?? []
+  const isOneValue = kind === 'changed' && !second && first?.kind === 'value' && first.overlays.length === 0
+  const isOneLine = isOneValue && diff?.omitted === 0 && !diff.skipped
+  const summary = !first && paths.length > 0 ? pathList(paths) : stateWord(kind)
+  return (
+    <>
       <p>
-        <b class="m">{name}</b> {paths.length > 0 ? pathList(paths) : stateWord(kind)}{' '}
+        <b class="m">{name}</b> {isOneLine ? <span class="m">{partTitle(first)}</span> : summary}{' '}
         {reaches !== undefined && !name.startsWith('_') && (
           <span class="dim">
             {reaches > 0
@@ -57,7 +56,21 @@ export const planView = ({ refusal, diagnostics, deltas, total, touches, guards 
           </span>
         )}
       </p>
+      {diff && !isOneLine && diffView(diff, rest?.(name))}
+    </>
+  )
+}
+
+/** Shows what a change would do, which may be more than the user selected. */
+export const planView = ({ refusal, diagnostics, deltas, total, touches, guards }: Plan, rest?: RestCommand): VNode => (
+  <div class="plan">
+    {refusal && !diagnostics.some(({ severity }) => severity === 'error') && <p class="wrong">{refusal}</p>}
+    {diagnostics.map((one) => (
+      <p class={one.severity === 'error' ? 'wrong' : 'change'}>
+        <span class="m">{[one.file, one.line, one.column].filter(Boolean).join(':')}</span> {diagnosticText(one)}
+      </p>
     ))}
+    {deltas.map((delta) => deltaView(delta, rest))}
     {total > deltas.length && <p>{t('{0} more are not shown.', total - deltas.length)}</p>}
     {touches.map(touchLine)}
     {total === 0 && !refusal && <p>{t('Nothing would change.')}</p>}

@@ -4,7 +4,8 @@ import type { VNode } from 'preact'
 import type { HistoryEntry, RevisionFigures } from '../../features/console/types.js'
 import { setQuery, type ViewProps } from '../address.js'
 import { sampleTick, useDetail } from '../api.js'
-import { errorLine, missingParts, mono, revisionLink } from '../parts/inline.js'
+import { diffView } from '../parts/diff.js'
+import { errorLine, missingParts, revisionLink } from '../parts/inline.js'
 import { type Column, Table } from '../parts/table.js'
 import { clock } from '../parts/time.js'
 import { ActionButton, useLogin } from '../repair/actions.js'
@@ -39,29 +40,7 @@ function ChangedValues({
       <h2>{t('What changed from {0} to {1}', `r${from}`, `r${to}`)}</h2>
       {errorLine(error)}
       {data?.outcomes.length === 0 && <p class="dim">{t('Nothing: both have the same values.')}</p>}
-      {data?.outcomes.map(({ overlays, paths, pathsTotal }) => (
-        <>
-          {overlays.length > 0 && <p class="dim">{t('with {0}', overlays.join(', '))}</p>}
-          {paths.length === 0 ? (
-            <p>{t('The whole value was added or removed.')}</p>
-          ) : (
-            <Table
-              rows={paths}
-              keyOf={({ pointer }) => pointer}
-              columns={[
-                { title: t('Path'), class: 'wrap', cell: ({ pointer }) => mono(pointer || '/') },
-                { title: `r${from}`, class: 'wrap', cell: ({ beforeJson }) => <span class="m was">{beforeJson}</span> },
-                {
-                  title: `r${to}`,
-                  class: 'wrap',
-                  cell: ({ afterJson }) => <b class="m">{afterJson || t('removed')}</b>,
-                },
-              ]}
-            />
-          )}
-          {pathsTotal > paths.length && <p class="dim">{t('{0} more are not shown.', pathsTotal - paths.length)}</p>}
-        </>
-      ))}
+      {data?.diff && diffView(data.diff, ['diff', name, String(from), String(to)])}
     </>
   )
 }

@@ -7,7 +7,7 @@ import type { Touches } from '../../../model/touches.js'
 import { diffValues } from '../compile/diff/diff.js'
 import { type TypeChange, typeChanges } from '../compile/diff/type-changes.js'
 import type { Json } from '../compile/text/json.js'
-import type { ConfigDelta, PathDelta, PublishView } from '../types.js'
+import type { ConfigDelta, PathDelta, PublishView, Sides } from '../types.js'
 
 /** Where the canonical JSON of values is found, by hash. */
 export interface ValueSource {
@@ -32,6 +32,24 @@ export function deltaOf(
     fromRevision: before?.modRevision ?? 0,
     paths: from === undefined || to === undefined || from === to ? [] : comparisonOf(values).paths(from, to).paths,
     reaches: byConfig.get(after.name)?.length ?? 0,
+    sides: new RecordSides(live, after, values),
+  }
+}
+
+/** The sides of a change from one record to another. Only the records are its data, so equal changes are equal. */
+export class RecordSides implements Sides {
+  readonly before: ConfigRecord | undefined
+  readonly after: ConfigRecord | undefined
+  readonly #values: ValueSource
+
+  constructor(before: ConfigRecord | undefined, after: ConfigRecord, values: ValueSource) {
+    this.before = before?.removed ? undefined : before
+    this.after = after.removed ? undefined : after
+    this.#values = values
+  }
+
+  blob(hash: string): Uint8Array | undefined {
+    return this.#values.fresh.get(hash) ?? this.#values.stored.blob(hash)
   }
 }
 

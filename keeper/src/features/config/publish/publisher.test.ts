@@ -63,6 +63,7 @@ test('what changed, path by path, and how many live processes it reaches', async
       fromRevision: expect.any(Number),
       paths: [{ pointer: '/maxConnections', before: '1000', after: '2000' }],
       reaches: 1,
+      sides: expect.anything(),
     },
   ])
 })

@@ -1,7 +1,7 @@
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { inAudience, variantFor } from '../../../model/audience.js'
-import type { ConfigRecord, ConfigVariant, Selector } from '../../../model/records/config.js'
+import type { ConfigRecord, ConfigVariant } from '../../../model/records/config.js'
 import { roleOfFile } from '../../../model/role.js'
 import type { Draft } from '../../../model/rollout/staging.js'
 import { builtInSchema } from '../compile/source/role-files.js'
@@ -9,8 +9,7 @@ import { type Comparison, comparisonOf } from '../plan/deltas.js'
 import { digestOf } from '../records/digest.js'
 import type { PublishView } from '../types.js'
 import type { LiveProcess, Outcome, ReviewedConfig } from './types.js'
-
-type Labels = Readonly<Record<string, string>>
+import { type Labels, pairFor, Repeats, variantLabels } from './value-pairs.js'
 
 /** The processes that the change of a config touches, and those in its audience that keep their value. */
 export interface Concerned {
@@ -18,11 +17,12 @@ export interface Concerned {
   readonly unchanged: readonly LiveProcess[]
 }
 
-/** Reviews the change of one config. */
+/** Reviews the change of one config. `isWhole` lists all outcomes. */
 export function reviewConfig(
   { record, before }: Draft,
   comparison: Comparison,
   { touched, unchanged }: Concerned = { touched: [], unchanged: [] },
+  isWhole = false,
 ): ReviewedConfig {
   const live = before && !before.record.removed ? before.record : undefined
   const next = record.removed ? undefined : record
@@ -31,7 +31,11 @@ export function reviewConfig(
   const concerned = [...touched, ...unchanged].sort((a, b) => (a.instance < b.instance ? -1 : 1))
   const transitions = transitionsOf(live, next, isRoleFile ? [] : concerned)
   if (isRoleFile) for (const process of concerned) transitions[0]?.processes.push(process)
-  const outcomes = transitions.map((transition) => outcomeOf(transition, comparison))
+  const outcomes = transitions.slice(0, isWhole ? undefined : limits.planOutcomesMax).map((transition) => ({
+    ...outcomeOf(transition, comparison),
+    // Processes that lose the config get no new value.
+    compared: transition.labels && transition.to.hash === '' ? undefined : pairFor(live, next, transition.labels),
+  }))
   return {
     name: record.name,
     kind: kindOf(live, next),
@@ -41,8 +45,8 @@ export function reviewConfig(
     hasSchema: next?.schemaHash !== undefined,
     processes: concerned.length,
     affected: touched.length,
-    outcomes: outcomes.slice(0, limits.planOutcomesMax),
-    outcomesTotal: outcomes.length,
+    outcomes,
+    outcomesTotal: transitions.length,
     types: next?.schemaHash === undefined ? typesOf(transitions, comparison.types) : [],
   }
 }
@@ -57,6 +61,8 @@ function kindOf(live: ConfigRecord | undefined, next: ConfigRecord | undefined):
 interface Transition {
   readonly from: Value
   readonly to: Value
+  /** Labels that make this transition; undefined for the base value. */
+  readonly labels: Labels | undefined
   readonly processes: LiveProcess[]
 }
 
@@ -76,52 +82,37 @@ function transitionsOf(
   concerned: readonly LiveProcess[],
 ): Transition[] {
   const transitions = new Map<string, Transition>()
-  const transition = (from: Value, to: Value): Transition => {
+  const transition = (from: Value, to: Value, labels?: Labels): Transition => {
     const key = `${from.hash}>${to.hash} ${from.overlays.join()}>${to.overlays.join()}`
-    const known = transitions.get(key) ?? { from, to, processes: [] }
+    const known = transitions.get(key) ?? { from, to, labels, processes: [] }
     transitions.set(key, known)
     return known
   }
   transition(baseOf(live), baseOf(next))
   for (const process of concerned)
-    transition(valueFor(live, process.labels), valueFor(next, process.labels)).processes.push(process)
+    transition(valueFor(live, process.labels), valueFor(next, process.labels), process.labels).processes.push(process)
   const [base, ...others] = [...transitions.values()]
   others.sort((a, b) => b.processes.length - a.processes.length)
   return [...(base ? [base] : []), ...others, ...unreached(live, next, [...transitions.values()])]
 }
 
-/** The transitions that change a value but apply to no live process. Each pair of old and new value appears once. */
+/**
+ * The transitions that change a value but apply to no live process. One is left out if a transition with some of its
+ * overlays has the same old and new value.
+ */
 function unreached(
   live: ConfigRecord | undefined,
   next: ConfigRecord | undefined,
   reached: readonly Transition[],
 ): Transition[] {
-  const seen = new Set(reached.map(({ from, to }) => `${from.hash}>${to.hash}`))
-  return transitionsOfAllVariants(live, next).filter((transition) => {
-    const key = `${transition.from.hash}>${transition.to.hash}`
-    if (!isChange(transition) || seen.has(key)) return false
-    seen.add(key)
-    return true
-  })
+  const repeats = new Repeats()
+  const isRepeat = ({ from, to }: Transition): boolean =>
+    repeats.isRepeat(`${from.hash}>${to.hash}`, [...from.overlays, ...to.overlays])
+  for (const transition of reached) isRepeat(transition)
+  return variantLabels(live, next)
+    .map((labels) => ({ from: valueFor(live, labels), to: valueFor(next, labels), labels, processes: [] }))
+    .filter((transition) => isChange(transition) && !isRepeat(transition))
 }
-
-/** Lists the transition for each combination of overlays. */
-function transitionsOfAllVariants(live: ConfigRecord | undefined, next: ConfigRecord | undefined): Transition[] {
-  const shape = next ?? live
-  if (!shape) return []
-  return shape.variants.map((variant) => {
-    const labels = labelsForVariant(shape, variant)
-    return { from: valueFor(live, labels), to: valueFor(next, labels), processes: [] }
-  })
-}
-
-/** Builds labels that match the selector, from the first allowed value of each label. */
-const firstOf = ({ labels }: Selector): Record<string, string> =>
-  Object.fromEntries(Object.entries(labels).map(([label, values]) => [label, [values].flat()[0] ?? '']))
-
-/** The smallest set of labels that gets this variant. */
-const labelsForVariant = ({ audience, overlays }: ConfigRecord, variant: ConfigVariant): Labels =>
-  Object.assign(firstOf(audience), ...variant.overlays.map((at) => overlays[at]?.when ?? {}))
 
 const baseOf = (record: ConfigRecord | undefined): Value =>
   record ? variantValue(record, record.variants[0]) : nothing
@@ -134,7 +125,7 @@ const variantValue = (record: ConfigRecord, variant: ConfigVariant | undefined):
     ? { hash: variant.hash, overlays: variant.overlays.flatMap((at) => record.overlays[at]?.file ?? []) }
     : nothing
 
-function outcomeOf({ from, to, processes }: Transition, comparison: Comparison): Outcome {
+function outcomeOf({ from, to, processes }: Transition, comparison: Comparison): Omit<Outcome, 'compared'> {
   const comparable = from.hash !== to.hash && from.hash !== '' && to.hash !== ''
   const { paths, total } = comparable ? comparison.paths(from.hash, to.hash) : { paths: [], total: 0 }
   const count = (state: LiveProcess['state']) => processes.filter((process) => process.state === state).length

@@ -19,6 +19,8 @@ export interface ReviewOptions {
   readonly againstLive?: boolean
   /** Gives the name under which the client may see a process. Default: its instance. */
   readonly nameOf?: (labels: LiveProcess['labels']) => string
+  /** The config whose outcomes are all listed, beyond `limits.planOutcomesMax`. */
+  readonly wholeOf?: string
 }
 
 /** Refusals that do not stop a review, because a takeover resolves them. */
@@ -33,13 +35,13 @@ export function reviewPublish(
   output: CompileOutput,
   options: PublishOptions,
   processes: readonly LiveProcess[],
-  { planned, againstLive = false, nameOf = ({ instance = '' }) => instance }: ReviewOptions = {},
+  { planned, againstLive = false, nameOf = ({ instance = '' }) => instance, wholeOf }: ReviewOptions = {},
 ): Review {
   const view = { ...stored, processes: () => processes.map(({ labels }) => labels) }
   const { plan, refusals } = againstLive ? planAgainstLive(view, output, options) : planAnyway(view, output, options)
   const stale = planned && staleness(view, planned, plan.drafts)
   return {
-    ...reviewDrafts(view, plan, output, processes, nameOf),
+    ...reviewDrafts(view, plan, output, processes, nameOf, wholeOf),
     refusals: stale ? [...refusals, stale] : refusals,
     operations: againstLive ? [] : [...plan.puts, ...plan.deletes],
     holds: plan.held,
@@ -74,6 +76,7 @@ function reviewDrafts(
   output: Pick<CompileOutput, 'blobs'>,
   processes: readonly LiveProcess[],
   nameOf: (labels: LiveProcess['labels']) => string,
+  wholeOf: string | undefined,
 ): Omit<Review, 'refusals' | 'operations' | 'holds' | 'guards' | 'rollouts'> {
   const { touches } = plan
   const sessions = processes.filter(({ labels }) => `${labels.cluster}/${labels.role}` !== AGENT_ROLE)
@@ -89,7 +92,12 @@ function reviewDrafts(
       .of(before?.record.removed ? undefined : before?.record.audience, record.removed ? undefined : record.audience)
       .filter((one) => !isTouched.has(one) && hashFor(before?.record, one.labels) === hashFor(record, one.labels))
     // A comparison keeps parsed values, so each config gets its own.
-    return reviewConfig(draft, comparisonOf({ fresh: output.blobs, stored: view }), { touched, unchanged })
+    return reviewConfig(
+      draft,
+      comparisonOf({ fresh: output.blobs, stored: view }),
+      { touched, unchanged },
+      record.name === wholeOf,
+    )
   })
   return {
     revision: view.revision,

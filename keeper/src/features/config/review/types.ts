@@ -17,6 +17,14 @@ export interface LiveProcess {
   readonly state: 'connected' | 'away' | 'unknown'
 }
 
+/** The hashes of an old and a new value. An empty hash means no value. */
+export interface ValuePair {
+  readonly from: string
+  readonly to: string
+  /** The overlays that apply on either side. */
+  readonly overlays: readonly string[]
+}
+
 /** One distinct transition from an old value to a new one, and the processes that make it. */
 export interface Outcome {
   /** The overlay files that apply after the change. `overlaysBefore` lists those that applied before it. */
@@ -25,6 +33,8 @@ export interface Outcome {
   readonly hadValue: boolean
   readonly hasValue: boolean
   readonly changed: boolean
+  /** The values that a diff compares; undefined if it has nothing to show. */
+  readonly compared: ValuePair | undefined
   /** The first `limits.deltaPathsMax` changed paths. `pathsTotal` counts all of them. */
   readonly paths: readonly PathDelta[]
   readonly pathsTotal: number

@@ -26,6 +26,7 @@ import type { ConfigDelta, Owners, PathDelta, PublishResult } from '../types.js'
 import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
 import { checkCluster, publishRequest, requireDirectory } from './publish-request.js'
 import { diagnosticOf, type TreeBounds, TreeGatherer } from './tree-gatherer.js'
+import { type Differ, differFor } from './wire-difference.js'
 import { wireTouches } from './wire-touches.js'
 
 /** Reads the directory that a client sends. Throws E_TOO_LARGE, E_FRAME_ORDER, E_INVALID_ARGUMENT. */
@@ -115,10 +116,10 @@ async function publish(
   try {
     checkCluster(header, context.member.status().identity.clusterId)
     const result = await context.publisher.publish({ ...request, ...(seen && { seen }) })
-    if (!header.reportDrift) return wireResult(result, caller.rights)
+    if (!header.reportDrift) return await wireResult(result, caller.rights)
     const view = viewOf(context.member.store, header.namespace || DEFAULT_NAMESPACE)
     const drift = driftDiagnostics(view, asStored(view, request).output, [...result.deltas, ...(result.held ?? [])])
-    return wireResult({ ...result, diagnostics: [...result.diagnostics, ...drift] }, caller.rights)
+    return await wireResult({ ...result, diagnostics: [...result.diagnostics, ...drift] }, caller.rights)
   } catch (error) {
     if (!(error instanceof KeeperError) || !refusals.has(error.code)) throw error
     if (!header.dryRun) await context.publisher.noteRefusal(request, error)
@@ -126,12 +127,13 @@ async function publish(
   }
 }
 
-export const wireResult = (result: PublishResult, rights: Rights): WirePublishResult => ({
+export const wireResult = async (result: PublishResult, rights: Rights): Promise<WirePublishResult> => ({
   ok: true,
   changed: result.changed,
   revision: result.revision,
   changeSet: result.changeSet,
-  deltas: result.deltas.map(wireDelta),
+  // Only a dry run has the content of added and removed configs. History and Control.Pending have it for the others.
+  deltas: await wireDeltas(result.deltas, differFor(rights, { changesOnly: result.changed || !!result.parked?.id })),
   ...(result.touches && { touches: wireTouches(result.touches, rights) }),
   diagnostics: wireDiagnostics(result.diagnostics),
   held: (result.held ?? []).map((one) => ({ ...one })),
@@ -141,13 +143,18 @@ export const wireResult = (result: PublishResult, rights: Rights): WirePublishRe
   }),
 })
 
-export const wireDelta = ({ name, kind, fromRevision, paths, reaches }: ConfigDelta): WireConfigDelta => ({
-  name,
-  kind,
-  fromRevision,
-  reaches,
-  paths: paths.map(wirePath),
-})
+/** Converts deltas, and gives each its diff. */
+export async function wireDeltas(deltas: readonly ConfigDelta[], differ: Differ): Promise<WireConfigDelta[]> {
+  const diffs = await differ.ofDeltas(deltas)
+  return deltas.map(({ name, kind, fromRevision, paths, reaches }, at) => ({
+    name,
+    kind,
+    fromRevision,
+    reaches,
+    paths: paths.map(wirePath),
+    diff: diffs[at] ?? null,
+  }))
+}
 
 export const wirePath = ({ pointer, before = '', after = '' }: PathDelta): PathChange => ({
   pointer,

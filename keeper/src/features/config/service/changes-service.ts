@@ -34,7 +34,7 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       const namespace = request.namespace || DEFAULT_NAMESPACE
       const view = viewOf(context.member.store, namespace)
       const [newest] = visibleTo(caller.rights, view).changeSets(1)
-      const set = changeSetView(context, namespace, findChangeSet(view, id), false)
+      const set = changeSetView(findChangeSet(view, id))
       return { set, afterUndo: newest?.record.undoes !== undefined }
     }),
     PlanUndo: calls.unary((request, caller) => undo(context, request, caller, { dryRun: true })),
@@ -57,7 +57,7 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
     }),
     Diff: calls.unary(async (request, caller) => {
       await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
-      return diff(context, request)
+      return diff(context, request, caller)
     }),
     Files: calls.serverStream((request, sink, caller) => {
       return sendFiles(context, request, sink, caller)

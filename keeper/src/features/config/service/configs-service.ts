@@ -31,6 +31,7 @@ import { apply, wirePath, wireResult } from './apply.js'
 import { effectiveView, viewerOf, watchEffective } from './effective.js'
 import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
 import { type Requester, requesterOf, spreadOf } from './publish-request.js'
+import { differFor } from './wire-difference.js'
 
 /** keeper.v1.Configs: values, history, apply, rollback, holds and the ledger. */
 export function configsService(context: ConfigContext, calls: Calls): ConfigsHandlers {
@@ -54,7 +55,7 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
     }),
     History: calls.unary(async (request, caller) => {
       const oldSinceMs = await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
-      return { ...(await history(context, request, caller.signal)), oldSinceMs }
+      return { ...(await history(context, request, caller)), oldSinceMs }
     }),
     Rollback: calls.unary(async (request, caller) => {
       return wireResult(await context.publisher.rollback(rollbackFromWire(context, request, caller)), caller.rights)
@@ -125,21 +126,26 @@ async function list(
 async function history(
   context: ConfigContext,
   request: HistoryRequest__Output,
-  signal: AbortSignal | undefined,
+  { signal, rights }: Caller,
 ): Promise<HistoryResponse> {
   const { store } = context.member
   const namespace = request.namespace || DEFAULT_NAMESPACE
   const revisions = historyRevisions(store, namespace, request.name)
   if (revisions.length === 0) throw new KeeperError('E_NOT_FOUND', `no config ${request.name}`, { name: request.name })
   const wanted = revisions.reverse().slice(0, request.limit || limits.historyRevisionsPerConfig)
-  const entryOf = (revision: number): HistoryEntry[] => {
+  const read = (revision: number): { revision: number; record: HistoryRecord; delta: ConfigDelta | undefined }[] => {
     const record = historyAt(store, namespace, request.name, revision)
-    if (!record) return []
-    return [
-      historyEntry(revision, record, request.diff ? deltaAt(store, namespace, request.name, revision) : undefined),
-    ]
+    const delta = request.diff ? deltaAt(store, namespace, request.name, revision) : undefined
+    return record ? [{ revision, record, delta }] : []
   }
-  return { entries: (await mapYielding(wanted, entryOf, signal)).flat() }
+  const found = (await mapYielding(wanted, read, signal)).flat()
+  const diffs = await differFor(rights, { signal }).ofDeltas(found.flatMap(({ delta }) => delta ?? []))
+  return {
+    entries: found.map(({ revision, record, delta }, at) => ({
+      ...historyEntry(revision, record, delta),
+      diff: diffs[at] ?? null,
+    })),
+  }
 }
 
 function historyEntry(revision: number, record: HistoryRecord, delta: ConfigDelta | undefined): HistoryEntry {
@@ -160,6 +166,7 @@ function historyEntry(revision: number, record: HistoryRecord, delta: ConfigDelt
     approvedBy: approved?.author ?? '',
     paths: (delta?.paths ?? []).map(wirePath),
     pathsTotal: delta?.paths.length ?? 0,
+    fromRevision: delta?.fromRevision ?? 0,
   }
 }
 

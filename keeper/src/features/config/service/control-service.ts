@@ -18,9 +18,10 @@ import { byAge, findPending, pendingPlan } from '../plan/parking.js'
 import { deltasOf, isStale } from '../plan/past.js'
 import { viewOf } from '../records/view.js'
 import type { PublishView } from '../types.js'
-import { wireDelta, wireResult } from './apply.js'
+import { wireDeltas, wireResult } from './apply.js'
 import { requireChangeSet, visibleTo } from './permitted.js'
 import { type Requester, requesterOf } from './publish-request.js'
+import { differFor } from './wire-difference.js'
 import { wireTouches } from './wire-touches.js'
 
 /** keeper.v1.Control: parked change sets and the decisions on them, past change sets. */
@@ -47,8 +48,11 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
       const sets = visibleTo(caller.rights, viewOf(member.store, namespace)).changeSets(
         Math.min(request.limit || 20, limits.rangeLimitDefault),
       )
-      const viewOfSet = (set: Stored<ChangeSetRecord>) => changeSetView(context, namespace, set, request.diff)
-      return { sets: await mapYielding(sets, viewOfSet, caller.signal), oldSinceMs }
+      if (!request.diff) return { sets: sets.map(changeSetView), oldSinceMs }
+      const deltas = await mapYielding(sets, (set) => deltasOf(member.store, namespace, set), caller.signal)
+      const wired = await wireDeltas(deltas.flat(), differFor(caller.rights, { signal: caller.signal }))
+      const views = sets.map((set, at) => ({ ...changeSetView(set), deltas: wired.splice(0, deltas[at]?.length ?? 0) }))
+      return { sets: views, oldSinceMs }
     }),
   }
 }
@@ -64,7 +68,7 @@ const verdictOf = ({ namespace, id, author, reason }: VerdictRequest__Output, ca
 /** Lists all parked change sets if `id` is empty. Otherwise it returns that one change set, with its deltas. */
 async function pending(
   { member, push, clock }: ConfigContext,
-  { namespace, id }: PendingRequest__Output,
+  { namespace, id, wholeDiff }: PendingRequest__Output,
   rights: Rights,
 ): Promise<PendingSet[]> {
   const readers = id === '' ? [] : await push.cluster.readers()
@@ -73,7 +77,14 @@ async function pending(
   const { record } = findPending(view, id)
   const plan = pendingPlan(view, record)
   const touches = wireTouches(touchGroupsOf(plan.touches), rights)
-  return [{ ...pendingSet(view, record), deltas: plan.deltas.map(wireDelta), touches }]
+  const set = pendingSet(view, record)
+  return [
+    {
+      ...set,
+      deltas: await wireDeltas(plan.deltas, differFor(rights, { size: wholeDiff ? 'whole' : 'response' })),
+      touches,
+    },
+  ]
 }
 
 const pendingSet = (view: PublishView, record: PendingRecord): PendingSet => ({
@@ -94,12 +105,7 @@ const pendingSet = (view: PublishView, record: PendingRecord): PendingSet => ({
   lacksSecrets: record.secrets?.filter((name) => !view.hasSecret(name)) ?? [],
 })
 
-export function changeSetView(
-  { member }: ConfigContext,
-  namespace: string,
-  set: Stored<ChangeSetRecord>,
-  diff: boolean,
-): ChangeSetView {
+export function changeSetView(set: Stored<ChangeSetRecord>): ChangeSetView {
   const { id, names, removed, author, reason, source, action, wallMs, approved } = set.record
   return {
     revision: set.modRevision,
@@ -113,6 +119,5 @@ export function changeSetView(
     wallMs,
     approvedBy: approved?.author ?? '',
     approvedReason: approved?.reason ?? '',
-    deltas: diff ? deltasOf(member.store, namespace, set).map(wireDelta) : [],
   }
 }

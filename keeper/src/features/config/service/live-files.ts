@@ -18,7 +18,7 @@ import { type Caller, type Sink, uint } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
 import type { CompileOutput, SourceFile } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
-import { comparisonOf } from '../plan/deltas.js'
+import { comparisonOf, RecordSides } from '../plan/deltas.js'
 import { byPath, filesOf } from '../plan/edit.js'
 import { sourceFinder } from '../records/owners.js'
 import { viewOf } from '../records/view.js'
@@ -29,6 +29,7 @@ import { recordAt } from './effective.js'
 import { wireConfig } from './plan.js'
 import { affectedLimit, type Requester, requesterOf, spreadOf } from './publish-request.js'
 import { TreeGatherer } from './tree-gatherer.js'
+import { differFor } from './wire-difference.js'
 
 /** Rejects with E_NOT_FOUND if a config is not live, or if the source has no config that the client may read. */
 export async function sendFiles(
@@ -96,7 +97,11 @@ function liveFiles(view: PublishView, isWanted: (config: string, source: string)
 }
 
 /** Compares two revisions, in the form of a plan. Throws E_NOT_FOUND. */
-export function diff({ member }: ConfigContext, request: DiffRequest__Output): PlannedConfig {
+export async function diff(
+  { member }: ConfigContext,
+  request: DiffRequest__Output,
+  { rights, signal }: Caller,
+): Promise<PlannedConfig> {
   const { store } = member
   const which = { namespace: request.namespace || DEFAULT_NAMESPACE, name: request.name }
   const from = { revision: uint('from_revision', request.fromRevision), stepsBack: request.fromStepsBack }
@@ -104,8 +109,11 @@ export function diff({ member }: ConfigContext, request: DiffRequest__Output): P
   const before = recordAt(store, { ...which, ...from })
   const after = recordAt(store, { ...which, ...to })
   const draft = { record: after.record, before: { record: before.record, modRevision: before.revision } }
-  const comparison = comparisonOf({ fresh: new Map(), stored: store })
-  return { ...wireConfig(reviewConfig(draft, comparison)), toRevision: after.revision }
+  const values = { fresh: new Map(), stored: store }
+  const reviewed = reviewConfig(draft, comparisonOf(values), undefined, request.wholeDiff)
+  const differ = differFor(rights, { size: request.wholeDiff ? 'whole' : 'response', signal })
+  const diffs = await differ.ofReviewed(reviewed, new RecordSides(before.record, after.record, values))
+  return { ...wireConfig(reviewed, diffs), toRevision: after.revision }
 }
 
 export async function edit(
@@ -125,7 +133,7 @@ export async function edit(
     },
   }
   try {
-    sink.send(wireResult(await context.publisher.edit(request), caller.rights))
+    sink.send(await wireResult(await context.publisher.edit(request), caller.rights))
   } catch (error) {
     if (!(error instanceof KeeperError) || !refusals.has(error.code)) throw error
     const diagnostics = wireDiagnostics(output?.diagnostics ?? [])

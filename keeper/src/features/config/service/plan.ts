@@ -12,6 +12,7 @@ import type { Rights } from '../../../session/rights.js'
 import type { CompileOutput } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
 import { keyWarnings } from '../keys/key-warnings.js'
+import { RecordSides } from '../plan/deltas.js'
 import { driftDiagnostics } from '../plan/drift.js'
 import { lostAudiences } from '../plan/lost-audiences.js'
 import { asStored } from '../plan/own-files.js'
@@ -27,6 +28,7 @@ import type { LiveProcess, Outcome, Review, ReviewedConfig } from '../review/typ
 import type { PublishView } from '../types.js'
 import { gather, wireDiagnostics } from './apply.js'
 import { checkCluster, publishRequest, requireDirectory } from './publish-request.js'
+import { differFor, type ReviewedDiffs } from './wire-difference.js'
 import { maySee, wireTouches } from './wire-touches.js'
 
 export async function plan(
@@ -62,6 +64,7 @@ export async function plan(
       planned: request.planned,
       againstLive: header.againstLive,
       nameOf,
+      wholeOf: header.wholeDiffOf,
     }),
   )
 
@@ -88,7 +91,14 @@ export async function plan(
   const summary = summaryOf({ ...output, diagnostics }, { ...review, refusals })
   const touches = wireTouches(review.touches, rights)
   sink.send({ summary: { ...summary, touches, clusterId, storeEpoch, unreachableMembers: unreachable } })
-  for (const config of review.configs) if (!sink.send({ config: wireConfig(config) })) await sink.writable()
+  const { wholeDiffOf } = header
+  const differ = differFor(rights, { size: wholeDiffOf === '' ? 'plan' : 'whole', signal })
+  for (const [at, config] of review.configs.entries()) {
+    const draft = wholeDiffOf === '' || wholeDiffOf === config.name ? drafts[at] : undefined
+    const sides = draft && new RecordSides(draft.before?.record, draft.record, { fresh: output.blobs, stored: view })
+    const diffs = sides && (await differ.ofReviewed(config, sides))
+    if (!sink.send({ config: wireConfig(config, diffs) })) await sink.writable()
+  }
 }
 
 /** The source that publishes the first config of a folder. */
@@ -132,7 +142,7 @@ const summaryOf = (output: CompileOutput, review: Review): PlanSummary => ({
   rollouts: review.rollouts.map(wireRollout),
 })
 
-export const wireConfig = (config: ReviewedConfig): PlannedConfig => ({
+export const wireConfig = (config: ReviewedConfig, diffs: ReviewedDiffs | undefined): PlannedConfig => ({
   name: config.name,
   kind: config.kind,
   fromRevision: config.fromRevision,
@@ -142,12 +152,13 @@ export const wireConfig = (config: ReviewedConfig): PlannedConfig => ({
   hasSchema: config.hasSchema,
   processes: config.processes,
   affected: config.affected,
-  outcomes: config.outcomes.map(wireOutcome),
+  outcomes: config.outcomes.map((outcome, at) => ({ ...wireOutcome(outcome), diff: diffs?.outcomes[at] ?? null })),
+  diff: diffs?.beside ?? null,
   outcomesTotal: config.outcomesTotal,
   types: config.types.map((type) => ({ ...type, overlays: [...type.overlays] })),
 })
 
-const wireOutcome = (outcome: Outcome): PlannedOutcome => ({
+const wireOutcome = ({ compared: _, ...outcome }: Outcome): PlannedOutcome => ({
   ...outcome,
   overlays: [...outcome.overlays],
   overlaysBefore: [...outcome.overlaysBefore],

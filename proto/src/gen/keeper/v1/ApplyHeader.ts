@@ -22,6 +22,7 @@ export interface ApplyHeader {
   'maxAffected'?: (number | string);
   'place'?: (string);
   'reportDrift'?: (boolean);
+  'wholeDiffOf'?: (string);
 }
 
 export interface ApplyHeader__Output {
@@ -44,4 +45,5 @@ export interface ApplyHeader__Output {
   'maxAffected': (number);
   'place': (string);
   'reportDrift': (boolean);
+  'wholeDiffOf': (string);
 }

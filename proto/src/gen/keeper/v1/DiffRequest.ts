@@ -10,6 +10,7 @@ export interface DiffRequest {
   'toRevision'?: (number | string | Long);
   'toStepsBack'?: (number);
   'orOld'?: (boolean);
+  'wholeDiff'?: (boolean);
 }
 
 export interface DiffRequest__Output {
@@ -20,4 +21,5 @@ export interface DiffRequest__Output {
   'toRevision': (string);
   'toStepsBack': (number);
   'orOld': (boolean);
+  'wholeDiff': (boolean);
 }

@@ -1,6 +1,7 @@
 // Original file: proto/keeper/v1/admin.proto
 
 import type { PathChange as _keeper_v1_PathChange, PathChange__Output as _keeper_v1_PathChange__Output } from '../../keeper/v1/PathChange.js';
+import type { Difference as _keeper_v1_Difference, Difference__Output as _keeper_v1_Difference__Output } from '../../keeper/v1/Difference.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface HistoryEntry {
@@ -18,6 +19,8 @@ export interface HistoryEntry {
   'approvedBy'?: (string);
   'paths'?: (_keeper_v1_PathChange)[];
   'pathsTotal'?: (number);
+  'diff'?: (_keeper_v1_Difference | null);
+  'fromRevision'?: (number | string | Long);
 }
 
 export interface HistoryEntry__Output {
@@ -35,4 +38,6 @@ export interface HistoryEntry__Output {
   'approvedBy': (string);
   'paths': (_keeper_v1_PathChange__Output)[];
   'pathsTotal': (number);
+  'diff': (_keeper_v1_Difference__Output | null);
+  'fromRevision': (string);
 }

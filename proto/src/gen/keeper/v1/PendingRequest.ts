@@ -4,9 +4,11 @@
 export interface PendingRequest {
   'namespace'?: (string);
   'id'?: (string);
+  'wholeDiff'?: (boolean);
 }
 
 export interface PendingRequest__Output {
   'namespace': (string);
   'id': (string);
+  'wholeDiff': (boolean);
 }

@@ -2,6 +2,7 @@
 
 import type { PlannedOutcome as _keeper_v1_PlannedOutcome, PlannedOutcome__Output as _keeper_v1_PlannedOutcome__Output } from '../../keeper/v1/PlannedOutcome.js';
 import type { TypeChange as _keeper_v1_TypeChange, TypeChange__Output as _keeper_v1_TypeChange__Output } from '../../keeper/v1/TypeChange.js';
+import type { Difference as _keeper_v1_Difference, Difference__Output as _keeper_v1_Difference__Output } from '../../keeper/v1/Difference.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface PlannedConfig {
@@ -18,6 +19,7 @@ export interface PlannedConfig {
   'outcomesTotal'?: (number);
   'types'?: (_keeper_v1_TypeChange)[];
   'toRevision'?: (number | string | Long);
+  'diff'?: (_keeper_v1_Difference | null);
 }
 
 export interface PlannedConfig__Output {
@@ -34,4 +36,5 @@ export interface PlannedConfig__Output {
   'outcomesTotal': (number);
   'types': (_keeper_v1_TypeChange__Output)[];
   'toRevision': (string);
+  'diff': (_keeper_v1_Difference__Output | null);
 }

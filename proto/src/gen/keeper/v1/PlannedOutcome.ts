@@ -1,6 +1,7 @@
 // Original file: proto/keeper/v1/changes.proto
 
 import type { PathChange as _keeper_v1_PathChange, PathChange__Output as _keeper_v1_PathChange__Output } from '../../keeper/v1/PathChange.js';
+import type { Difference as _keeper_v1_Difference, Difference__Output as _keeper_v1_Difference__Output } from '../../keeper/v1/Difference.js';
 
 export interface PlannedOutcome {
   'overlays'?: (string)[];
@@ -14,6 +15,7 @@ export interface PlannedOutcome {
   'away'?: (number);
   'unknown'?: (number);
   'instances'?: (string)[];
+  'diff'?: (_keeper_v1_Difference | null);
 }
 
 export interface PlannedOutcome__Output {
@@ -28,4 +30,5 @@ export interface PlannedOutcome__Output {
   'away': (number);
   'unknown': (number);
   'instances': (string)[];
+  'diff': (_keeper_v1_Difference__Output | null);
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { pathChange } from './published.js'
+import { pathChange } from './path-change.js'
 
 test('a change far into a long text shows the part that differs', () => {
   const conf = (answer) => JSON.stringify(`${'# a comment\n'.repeat(20)}location / { return 200 ${answer}; }`)
