@@ -4720,6 +4720,10 @@ export const descriptor: object = {
         "releaseCorrected": {
          "type": "bool",
          "id": 44
+        },
+        "wholeDiffOf": {
+         "type": "string",
+         "id": 60
         }
        }
       },
@@ -5076,6 +5080,10 @@ export const descriptor: object = {
         "reaches": {
          "type": "uint32",
          "id": 5
+        },
+        "diff": {
+         "type": "Difference",
+         "id": 60
         }
        }
       },
@@ -5090,6 +5098,78 @@ export const descriptor: object = {
          "id": 2
         },
         "afterJson": {
+         "type": "string",
+         "id": 3
+        }
+       }
+      },
+      "Difference": {
+       "fields": {
+        "parts": {
+         "rule": "repeated",
+         "type": "DiffPart",
+         "id": 1
+        },
+        "omitted": {
+         "type": "uint32",
+         "id": 2
+        },
+        "skipped": {
+         "type": "bool",
+         "id": 3
+        }
+       }
+      },
+      "DiffPart": {
+       "fields": {
+        "kind": {
+         "type": "string",
+         "id": 1
+        },
+        "pointer": {
+         "type": "string",
+         "id": 2
+        },
+        "overlays": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 3
+        },
+        "before": {
+         "type": "string",
+         "id": 4
+        },
+        "after": {
+         "type": "string",
+         "id": 5
+        },
+        "hunks": {
+         "rule": "repeated",
+         "type": "DiffHunk",
+         "id": 6
+        },
+        "removed": {
+         "type": "uint32",
+         "id": 7
+        },
+        "added": {
+         "type": "uint32",
+         "id": 8
+        }
+       }
+      },
+      "DiffHunk": {
+       "fields": {
+        "beforeStart": {
+         "type": "uint32",
+         "id": 1
+        },
+        "afterStart": {
+         "type": "uint32",
+         "id": 2
+        },
+        "lines": {
+         "rule": "repeated",
          "type": "string",
          "id": 3
         }
@@ -5367,6 +5447,14 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "SecretChange",
          "id": 30
+        },
+        "diff": {
+         "type": "Difference",
+         "id": 60
+        },
+        "fromRevision": {
+         "type": "uint64",
+         "id": 61
         }
        }
       },
@@ -6786,6 +6874,10 @@ export const descriptor: object = {
         "toRevision": {
          "type": "uint64",
          "id": 13
+        },
+        "diff": {
+         "type": "Difference",
+         "id": 60
         }
        }
       },
@@ -6838,6 +6930,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 11
+        },
+        "diff": {
+         "type": "Difference",
+         "id": 60
         }
        }
       },
@@ -7113,6 +7209,11 @@ export const descriptor: object = {
         "afterUndo": {
          "type": "bool",
          "id": 2
+        },
+        "secretUsers": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 3
         }
        }
       },
@@ -7197,6 +7298,10 @@ export const descriptor: object = {
         "orOld": {
          "type": "bool",
          "id": 10
+        },
+        "wholeDiff": {
+         "type": "bool",
+         "id": 60
         }
        }
       },
@@ -7335,6 +7440,10 @@ export const descriptor: object = {
         "id": {
          "type": "string",
          "id": 2
+        },
+        "wholeDiff": {
+         "type": "bool",
+         "id": 60
         }
        }
       },

@@ -1,7 +1,14 @@
-import type { PublishResult__Output, RollbackRequest } from '@keeper/proto'
+import type {
+  ChangeSetsResponse__Output,
+  ConfigDelta__Output,
+  PublishResult__Output,
+  RollbackRequest,
+  SecretChange__Output,
+} from '@keeper/proto'
 import { Command } from 'commander'
 import { briefList } from '../../base/brief-list.js'
-import { KeeperError } from '../../base/errors.js'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import { type Context, withContext } from '../client/context.js'
 import { storedName } from '../client/stored-name.js'
 import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions } from '../client/waiting.js'
@@ -9,9 +16,11 @@ import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { parseRevision } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.js'
-import { table } from '../output/output.js'
+import { changeLines, plainLines, wholeDiffCommand } from '../output/diff-view.js'
+import { type Output, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
-import { pathChange, printPublished } from '../output/published.js'
+import { printPublished } from '../output/published.js'
+import { secretText } from '../output/secret-change.js'
 import { warnIfStale } from '../output/stale.js'
 import { RevisionUsage } from '../profile/revision-usage.js'
 
@@ -23,8 +32,8 @@ interface HistoryOptions {
 
 export function historyCommand(): Command {
   return new Command('history')
-    .description('List the revisions of a config, or all change sets, newest first')
-    .argument('[name]', 'a config, such as push/room')
+    .description('List the revisions of a config, the changes of a secret, or all change sets, newest first')
+    .argument('[name]', 'a config, such as push/room, or a secret')
     .option('--limit <n>', 'the maximum number of rows', '20')
     .option('--diff', 'show what each one changed')
     .option('--changesets', 'list the change sets of all configs')
@@ -42,8 +51,11 @@ export function historyCommand(): Command {
         if (changesets === (name !== undefined))
           throw new KeeperError('E_INVALID_ARGUMENT', 'give the name of a config, or --changesets')
         const what = { namespace: context.namespace, limit: Number(limit), diff }
-        if (name === undefined) await listChangeSets(context, what)
-        else await listRevisions(context, { ...what, name })
+        if (name === undefined) printChangeSets(context.output, await fetchChangeSets(context, what))
+        else
+          await listRevisions(context, { ...what, name }).catch((error) =>
+            listSecret(context, { ...what, name }, error),
+          )
         return 0
       }),
     )
@@ -71,24 +83,61 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
     }
     return
   }
-  const rows = entries.map((entry) => [
-    `r${entry.revision}`,
-    new Date(Number(entry.wallMs)).toISOString(),
-    entry.removed ? 'removed' : entry.action,
-    entry.author,
-    entry.source,
-    entry.changeSet,
-    reasonText(entry.reason, entry.approvedBy),
-    ...used.cells(entry.revision),
-  ])
+  const rows = entries.flatMap((entry) => {
+    const { revision, secretChanges } = entry
+    const ofSecrets = secretChanges.map((change) => ({
+      cells: [...cellsOf(change, secretText(change), change.reason), ...used.cells(change.revision)],
+      below: [],
+    }))
+    // The rollout of a secret writes a revision of its own, which has no other change.
+    if (secretChanges.some((change) => change.revision === revision)) return ofSecrets
+    const action = entry.removed ? 'removed' : entry.action
+    const cells = cellsOf({ ...entry, action }, entry.source, reasonText(entry.reason, entry.approvedBy))
+    const rest = wholeDiffCommand(request.name, entry.fromRevision, revision)
+    const below = request.diff ? plainLines(changeLines(output, entry, rest), 4) : []
+    return [...ofSecrets, { cells: [...cells, ...used.cells(revision)], below }]
+  })
+  const shown = rows.slice(0, request.limit || undefined)
   const head = ['REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CHANGE SET', 'REASON', ...used.head]
-  const below = request.diff ? entries.map(({ paths }) => paths.map((path) => `    ${pathChange(path)}`)) : []
-  for (const line of withBelow(table(head, rows, `${request.name} has no history`), below)) output.line(line)
-  for (const line of used.linesBelow(request.name, entries)) output.line(line)
+  const lines = table(
+    head,
+    shown.map(({ cells }) => cells),
+    `${request.name} has no history`,
+  )
+  output.line(
+    withBelow(
+      lines,
+      shown.map(({ below }) => below),
+    ),
+  )
+  output.line(used.linesBelow(request.name, entries))
 }
 
-async function listChangeSets({ client, output }: Context, request: Listing): Promise<void> {
-  const { sets, oldSinceMs } = await client.call('control', 'ChangeSets', { ...request, orOld: true })
+const cellsOf = (
+  { revision, wallMs, action, author, changeSet }: Omit<SecretChange__Output, 'name' | 'version'>,
+  source: string,
+  reason: string,
+): string[] => [`r${revision}`, new Date(Number(wallMs)).toISOString(), action, author, source, changeSet, reason]
+
+/** Lists the changes of the secret `name`. Throws `ofConfig`, the error of that name as a config, if it has none. */
+async function listSecret(
+  context: Context,
+  { name, ...request }: Listing & { readonly name: string },
+  ofConfig: unknown,
+): Promise<void> {
+  if (!['E_NOT_FOUND', 'E_PERMISSION'].includes(asKeeperError(ofConfig).code)) throw ofConfig
+  const all = await fetchChangeSets(context, { ...request, limit: limits.undoChangeSetsMax, diff: false }).catch(
+    () => undefined,
+  )
+  const sets = all?.sets.filter(({ secret }) => secret?.name === name) ?? []
+  if (!all || sets.length === 0) throw ofConfig
+  printChangeSets(context.output, { ...all, sets: sets.slice(0, request.limit || undefined) })
+}
+
+const fetchChangeSets = ({ client }: Context, request: Listing): Promise<ChangeSetsResponse__Output> =>
+  client.call('control', 'ChangeSets', { ...request, orOld: true })
+
+function printChangeSets(output: Output, { sets, oldSinceMs }: ChangeSetsResponse__Output): void {
   warnIfStale(output, oldSinceMs)
   if (output.json) {
     for (const set of sets) output.value({ ...(plain(set) as object), ...oldJson(oldSinceMs) })
@@ -101,18 +150,22 @@ async function listChangeSets({ client, output }: Context, request: Listing): Pr
     set.action,
     set.author,
     set.source,
-    briefList([...set.names, ...set.removed.map((name) => `-${name}`)], 3),
+    set.secret ? secretText(set.secret) : briefList([...set.names, ...set.removed.map((name) => `-${name}`)], 3),
     reasonText(set.reason, set.approvedBy),
   ])
   const head = ['CHANGE SET', 'REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CONFIGS', 'REASON']
-  const below = request.diff
-    ? sets.map(({ deltas }) =>
-        deltas.flatMap(({ name, kind, paths }) =>
-          paths.length > 0 ? paths.map((path) => `    ${name}${pathChange(path)}`) : [`    ${name} ${kind}`],
-        ),
-      )
-    : []
+  const below = sets.map(({ deltas, revision }) => deltas.flatMap((delta) => deltaLines(output, delta, revision)))
   for (const line of withBelow(table(head, rows, 'no change sets yet: keeper apply DIR'), below)) output.line(line)
+}
+
+/** `push/room/max 1 → 2` for each changed value, or else the name of the config and its diff below. */
+function deltaLines(output: Output, delta: ConfigDelta__Output, revision: string): string[] {
+  const { name, kind, diff, fromRevision } = delta
+  const lines = changeLines(output, delta, wholeDiffCommand(name, fromRevision, revision))
+  const hasOnlyValues = !diff || diff.parts.every((part) => part.kind === 'value' && part.overlays.length === 0)
+  if (kind === 'changed' && hasOnlyValues && lines.length > 0 && lines.every(({ role }) => role === 'change'))
+    return lines.map(({ text }) => `    ${name}${text}`)
+  return [`    ${name} ${kind}`, ...plainLines(lines, 6)]
 }
 
 /** `oldSinceMs` is 0 for a current answer. Otherwise a keeper without a quorum answered from its own copy. */
@@ -143,7 +196,7 @@ export function rollbackCommand(): Command {
     .option('--dry-run', 'show what would change, and whether it would need approval; change nothing')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper rollback push/room --to 4 --reason "too many connections"\n  keeper rollback push/room --to ~1 --wait\n  keeper release push/room    # let the source change it again',
+      '\nExamples:\n  keeper rollback push/room --to 4 --reason "too many connections"\n  keeper rollback push/room --to ~1 --wait\n  keeper release push/room    # let the next apply publish its files',
     )
     .action(
       withContext<RollbackOptions, [string]>(async (context, [name], options) => {

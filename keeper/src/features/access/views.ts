@@ -97,10 +97,11 @@ export const changeSets = ({ sets = [] }: Wire.ChangeSetsResponse, requester: Re
 })
 
 /** A client that may undo a config sees its name, too. */
-export function foundChangeSet({ set }: Wire.FoundChangeSet, requester: Requester): Wire.FoundChangeSet {
+export function foundChangeSet({ set, secretUsers }: Wire.FoundChangeSet, requester: Requester): Wire.FoundChangeSet {
   const known = (names: readonly string[] = []): string[] =>
     names.filter((name) => requester.may('read', name) || requester.may('undo', name))
-  return set ? { set: { ...set, names: known(set.names), removed: known(set.removed) } } : {}
+  const shown = set && { set: { ...set, names: known(set.names), removed: known(set.removed) } }
+  return { ...shown, secretUsers: known(secretUsers) }
 }
 
 export const pending = ({ sets = [] }: Wire.PendingResponse, requester: Requester): Wire.PendingResponse => ({

@@ -1,5 +1,6 @@
 /** The JSON types of the console's actions: the changes that a user makes from the web page. */
 
+import type { Difference } from '../../model/difference.js'
 import type { Problem } from '../../model/records/problem.js'
 import type { TouchGroup } from '../../model/touches/kinds.js'
 import type { StackTrace } from './evidence-types.js'
@@ -83,8 +84,11 @@ export interface Plan {
     readonly name: string
     readonly kind: string
     readonly paths: readonly PathChange[]
+    readonly diff?: Difference | null
     readonly reaches?: number
   }[]
+  /** The secret whose value changes. `deltas` then has the configs that name it. */
+  readonly secret?: string
   /** The touched processes, by their strongest touch. `processes` has the paths of the first few. */
   readonly touches: readonly TouchGroup[]
   /** The messages of the guards that would park the change. */

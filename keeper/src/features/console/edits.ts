@@ -66,9 +66,10 @@ export async function scale(
 }
 
 type Planned = Pick<Plan, 'deltas'> &
-  Partial<Pick<PublishResult__Output, 'status' | 'diagnostics' | 'parked' | 'touches'>>
+  Partial<Pick<PublishResult__Output, 'status' | 'diagnostics' | 'parked' | 'touches' | 'secret'>>
 
-export const planOf = ({ deltas, status, diagnostics = [], parked, touches }: Planned): Plan => ({
+export const planOf = ({ deltas, status, diagnostics = [], parked, touches, secret }: Planned): Plan => ({
+  ...(secret && { secret: secret.name }),
   refusal: status?.message ?? '',
   diagnostics,
   total: deltas.length,
@@ -95,20 +96,35 @@ async function dryRunOf(context: RequestContext<'preview'>): Promise<Planned> {
   return { deltas: parked?.deltas ?? [], touches: parked?.touches ?? null }
 }
 
+/** The arrival of a secret that no config names. */
+const noArrivals = {
+  processes: 0,
+  applied: 0,
+  failed: 0,
+  unconfirmed: 0,
+  skipped: 0,
+  problems: [],
+  missing: [],
+  done: true,
+}
+
 /** Reports how many processes have applied the change set with the requested revision, and which have not. */
 export async function arrival({ client, query, overview }: RequestContext<'arrival'>): Promise<Arrival> {
   const revision = wholeNumber(query, 'revision')
-  const { set } = await client.call('changes', 'FindChangeSet', { changeSet: `r${revision}` })
-  const names = set ? [...set.names, ...set.removed] : []
+  const { set, secretUsers } = await client.call('changes', 'FindChangeSet', { changeSet: `r${revision}` })
+  const names = set && !set.secret ? [...set.names, ...set.removed] : secretUsers
+  if (names.length === 0) return { ...noArrivals, action: set?.action ?? '' }
   const following = { names, revision, share: 1, settled: true, timeoutMs: limits.consoleArrivalMs }
   const view = (await client.all('changes', 'Follow', following)).at(-1)
   if (!view) throw new KeeperError('E_UNAVAILABLE', `the keeper stopped following r${revision}`)
   // Follow also counts a later value as applied, such as the one that a failed rollout goes back to.
   const { sets } = await client.call('control', 'ChangeSets', { limit: limits.consoleRecentChanges })
   const own = new Set(names)
-  const later = sets.findLast(
-    (one) => Number(one.revision) > revision && [...one.names, ...one.removed].some((name) => own.has(name)),
-  )
+  const replaces = (one: (typeof sets)[number]): boolean =>
+    set?.secret
+      ? one.secret?.name === set.secret.name
+      : !one.secret && [...one.names, ...one.removed].some((name) => own.has(name))
+  const later = sets.findLast((one) => Number(one.revision) > revision && replaces(one))
   const { processes, applied, settling } = view
   const { facts, ...all } = await overview()
   const getsIt = ({ row, ledger }: Process): boolean =>

@@ -119,7 +119,11 @@ export const clusterTexts = {
   reverted: ({ subject, reason }) => ({
     title: ['The rollout of {0} went back', subject],
     detail: [verbatim(reason)],
-    advice: [['Its configs are held, and the status lists them. Correct the change in its source, then release them.']],
+    advice: [
+      [
+        'Its configs are held, and the status lists them. Revert the change in its source, or apply a correction with --release-corrected.',
+      ],
+    ],
     command: ['keeper', 'rollout', subject],
   }),
   'rollout-stuck': ({ subject, reason }) => ({

@@ -13,22 +13,23 @@ export const actions = {
   undo: {
     command: ['undo'],
     label: 'Undo {0}',
-    effect: 'The values from before this change set become live again. Their names are held until you release them.',
+    effect:
+      'The values from before this change set become live again. Its configs are held until their files agree, or you release them.',
   },
   rollback: {
     command: ['rollback'],
     label: 'Roll {0} back to {1}',
-    effect: 'The values of that revision become live again. The name is held until you release it.',
+    effect: 'The values of that revision become live again. The name is held until its files agree, or you release it.',
   },
   scale: {
     command: ['scale'],
     label: 'Scale {0}',
-    effect: 'This edits the count in the role file. That file is held until you release it.',
+    effect: 'This edits the count in the role file. That file is held until its source agrees, or you release it.',
   },
   release: {
     command: ['release'],
     label: 'Release {0}',
-    effect: 'Its source may change it again. If the files lack the repair, their next change overwrites it.',
+    effect: 'Its source may change it again. If the files lack the repair, their next apply overwrites it.',
   },
   approve: { command: ['approve'], label: 'Approve {0}', effect: 'The change set goes to all its processes.' },
   reject: { command: ['reject'], label: 'Reject {0}', effect: 'The change set is not published.' },

@@ -19,6 +19,7 @@ import { Writes } from '../../../model/writes.js'
 import { sha256 } from '../compile/text/canonical.js'
 import { writeDrafts } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
+import { secretDelta } from './deltas.js'
 import { guardsOf, noAffectedLimit } from './guards.js'
 import { carryRevisions } from './variants.js'
 
@@ -105,6 +106,10 @@ export function valueBefore(
 export const usersOf = (view: Pick<PublishView, 'configs'>, name: string): Stored<ConfigRecord>[] =>
   view.configs().filter(({ record }) => record.secrets?.some((use) => use.name === name))
 
+/** Those of them that processes get. A role file names a secret only as the login of its artefact. */
+export const deliveredUsersOf = (view: Pick<PublishView, 'configs'>, name: string): Stored<ConfigRecord>[] =>
+  usersOf(view, name).filter(({ record }) => !record.audience.nobody)
+
 /**
  * The change as processes see it. Stored values have only the secret's name, so these drafts have values with another
  * name in its place. They are never written.
@@ -117,13 +122,10 @@ function changeOf(view: PublishView, name: string): Change {
     blobs.set(sha256(bytes), bytes)
     return sha256(bytes)
   }
-  // A role file names a secret only as the login of its artefact, and no process gets that file.
-  const drafts = usersOf(view, name)
-    .filter(({ record }) => !record.audience.nobody)
-    .map((before) => {
-      const variants = before.record.variants.map((variant) => ({ ...variant, hash: changedHash(variant.hash) }))
-      return { record: { ...before.record, variants }, before }
-    })
+  const drafts = deliveredUsersOf(view, name).map((before) => {
+    const variants = before.record.variants.map((variant) => ({ ...variant, hash: changedHash(variant.hash) }))
+    return { record: { ...before.record, variants }, before }
+  })
   // A reader by HTTP gets the secret's name, and not its value.
   const touches: Touches = touchesOf({ ...view, readers: [] }, { drafts, blobs })
   return { drafts, heldDrafts: [], blobs, touches }
@@ -141,13 +143,9 @@ function planOf(writes: Writes, view: PublishView, { drafts, touches }: Change, 
   // A config that is written meanwhile may name the secret.
   writes.expectUnwritten(recordRange(view.namespace, 'config'), view.revision)
   const { puts, deletes, compares } = writes
-  const deltas = drafts.map(({ record: { name }, before }) => ({
-    name,
-    kind: 'changed' as const,
-    fromRevision: before?.modRevision ?? 0,
-    paths: [],
-    reaches: touches.byConfig.get(name)?.length ?? 0,
-  }))
+  const deltas = drafts.map(({ record: { name }, before }) =>
+    secretDelta({ name, fromRevision: before?.modRevision ?? 0, reaches: touches.byConfig.get(name)?.length ?? 0 }),
+  )
   return {
     puts,
     deletes,

@@ -9,7 +9,7 @@ import { decodeRole, programOf, roleFileName, roleOfFile } from '../../../model/
 import type { Diagnostic } from '../compile/types.js'
 import type { PublishView } from '../types.js'
 import { withDependents } from './dependents.js'
-import { usersOf } from './secret-change.js'
+import { deliveredUsersOf } from './secret-change.js'
 
 /** A config as a change set left it, and as it was before. */
 export interface ChangedConfig {
@@ -84,8 +84,7 @@ function nothingOfItsOwn(changed: readonly ChangedConfig[], name: string): Keepe
 export function requireOwnSecret(view: PublishView, secret: string, revision: number, name: string): void {
   if (name === secret) return
   const meant = configsMeantBy(view, name)
-  const isOther = ({ name: config, audience }: ConfigRecord): boolean => !audience.nobody && !meant.has(config)
-  if (!usersOf(view, secret).some(({ record }) => isOther(record))) return
+  if (deliveredUsersOf(view, secret).every(({ record }) => meant.has(record.name))) return
   const message = `the newest change of ${name} is r${revision} of the secret ${secret}, which other configs use too: \`keeper undo r${revision}\` takes it back for all; \`keeper history ${name}\` lists the changes before it`
   throw new KeeperError('E_INVALID_ARGUMENT', message)
 }

@@ -8,6 +8,7 @@ import type { RoleRollout } from '../../../model/records/rollout.js'
 import { readRollout } from '../../../model/rollout/record.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
+import { secretDelta } from '../plan/deltas.js'
 import { pendingPlan } from '../plan/parking.js'
 import { deltaAt } from '../plan/past.js'
 import { viewOf } from '../records/view.js'
@@ -23,7 +24,7 @@ interface StoredResult
   /** The indices of the deltas that are removals. */
   readonly removals: readonly number[]
   /** Set for the change of a secret, because no other record lists the configs that name it. */
-  readonly deltas?: PublishResult['deltas']
+  readonly users?: readonly Pick<ConfigDelta, 'name' | 'fromRevision' | 'reaches'>[]
 }
 
 export const storedResultOf = ({
@@ -44,7 +45,7 @@ export const storedResultOf = ({
   ...(touches && { touches }),
   ...(held && { held }),
   ...(files && { files }),
-  ...(secret && { secret, deltas }),
+  ...(secret && { secret, users: deltas.map(({ name, fromRevision, reaches }) => ({ name, fromRevision, reaches })) }),
   ...(parked && { parked, revision }),
 })
 
@@ -56,14 +57,17 @@ export async function publishAnswerOf(
 ): Promise<PublishResult | undefined> {
   const found = answerOf<StoredResult>(store, namespace, request)
   if (!found) return undefined
-  const { reaches, removals, ...answer } = found.answer
+  const { reaches, removals, users, ...answer } = found.answer
   const deltas = answer.parked
     ? parkedDeltas(store, namespace, answer.parked.id)
     : await publishedDeltas(store, namespace, found.revision, removals)
   return {
     revision: found.revision,
     ...answer,
-    deltas: (answer.deltas ?? deltas).map((delta, at) => ({ ...delta, reaches: reaches[at] ?? delta.reaches })),
+    deltas: (users?.map(secretDelta) ?? deltas).map((delta, at) => ({
+      ...delta,
+      reaches: reaches[at] ?? delta.reaches,
+    })),
     diagnostics: [],
     ...stepsOf(readRollout(store, namespace, answer.changeSet)?.record.roles),
   }

@@ -26,6 +26,7 @@ import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
 import { checkCluster, publishRequest, requireDirectory } from './publish-request.js'
 import { diagnosticOf, type TreeBounds, TreeGatherer } from './tree-gatherer.js'
 import { wireFiles, wireUnseen } from './wire-checkout.js'
+import { type Differ, differFor } from './wire-difference.js'
 import { wireTouches } from './wire-touches.js'
 
 /** Reads the directory that a client sends. Throws E_TOO_LARGE, E_FRAME_ORDER, E_INVALID_ARGUMENT. */
@@ -115,9 +116,9 @@ async function publish(
   try {
     checkCluster(header, context.member.status().identity.clusterId)
     const result = await context.publisher.publish({ ...request, ...(seen && { seen }) })
-    if (!header.reportDrift) return wireResult(result, caller.rights)
+    if (!header.reportDrift) return await wireResult(result, caller.rights)
     const drift = driftDiagnostics(viewOf(context.member.store, header.namespace || DEFAULT_NAMESPACE), result)
-    return wireResult({ ...result, diagnostics: [...result.diagnostics, ...drift] }, caller.rights)
+    return await wireResult({ ...result, diagnostics: [...result.diagnostics, ...drift] }, caller.rights)
   } catch (error) {
     if (!(error instanceof KeeperError) || !refusals.has(error.code)) throw error
     const unseen = wireUnseen([error])
@@ -128,9 +129,9 @@ async function publish(
   }
 }
 
-export function wireResult(result: PublishResult, rights: Rights): WirePublishResult {
+export async function wireResult(result: PublishResult, rights: Rights): Promise<WirePublishResult> {
   const { secret, deltas, rollouts = [], revision, changeSet } = result
-  if (!secret) return wireOfConfigs(result, rights)
+  if (!secret) return await wireOfConfigs(result, rights)
   // The permission on a secret does not cover the configs that name it.
   const isKnown = (name: string): boolean => rights.may('read', name) || rights.may('undo', name)
   const shown = {
@@ -138,17 +139,18 @@ export function wireResult(result: PublishResult, rights: Rights): WirePublishRe
     rollouts: rollouts.filter(({ role }) => isKnown(role)),
   }
   return {
-    ...wireOfConfigs({ ...result, ...shown }, rights),
+    ...(await wireOfConfigs({ ...result, ...shown }, rights)),
     secret: { name: secret.name, version: secret.version, revision, changeSet },
   }
 }
 
-const wireOfConfigs = (result: PublishResult, rights: Rights): WirePublishResult => ({
+const wireOfConfigs = async (result: PublishResult, rights: Rights): Promise<WirePublishResult> => ({
   ok: true,
   changed: result.changed,
   revision: result.revision,
   changeSet: result.changeSet,
-  deltas: result.deltas.map(wireDelta),
+  // Only a dry run has the content of added and removed configs. History and Control.Pending have it for the others.
+  deltas: await wireDeltas(result.deltas, differFor(rights, { changesOnly: result.changed || !!result.parked?.id })),
   ...(result.touches && { touches: wireTouches(result.touches, rights) }),
   diagnostics: wireDiagnostics(result.diagnostics),
   held: (result.held ?? []).map((one) => ({ ...one })),
@@ -159,13 +161,18 @@ const wireOfConfigs = (result: PublishResult, rights: Rights): WirePublishResult
   }),
 })
 
-export const wireDelta = ({ name, kind, fromRevision, paths, reaches }: ConfigDelta): WireConfigDelta => ({
-  name,
-  kind,
-  fromRevision,
-  reaches,
-  paths: paths.map(wirePath),
-})
+/** Converts deltas, and gives each its diff. */
+export async function wireDeltas(deltas: readonly ConfigDelta[], differ: Differ): Promise<WireConfigDelta[]> {
+  const diffs = await differ.ofDeltas(deltas)
+  return deltas.map(({ name, kind, fromRevision, paths, reaches }, at) => ({
+    name,
+    kind,
+    fromRevision,
+    reaches,
+    paths: paths.map(wirePath),
+    diff: diffs[at] ?? null,
+  }))
+}
 
 export const wirePath = ({ pointer, before = '', after = '' }: PathDelta): PathChange => ({
   pointer,

@@ -7,6 +7,7 @@ import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Caller, Calls } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
 import { findChangeSet } from '../plan/find-change-set.js'
+import { deliveredUsersOf } from '../plan/secret-change.js'
 import { viewOf } from '../records/view.js'
 import type { UndoRequest } from '../types.js'
 import { wireResult } from './apply.js'
@@ -45,13 +46,15 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       const found = findChangeSet(visible, id)
       if (request.changeSet === '') requireNoNewerSecret(caller.rights, view, found)
       const open = new Set(found.open)
-      const { names = [], removed = [], ...rest } = changeSetView(context, namespace, found, false)
+      const { names = [], removed = [], ...rest } = changeSetView(found)
       const set = {
         ...rest,
         names: names.filter((name) => open.has(name)),
         removed: removed.filter((name) => open.has(name)),
       }
-      return { set, afterUndo: newest?.record.undoes !== undefined }
+      const { secret } = found.record
+      const secretUsers = secret ? deliveredUsersOf(view, secret.name).map(({ record }) => record.name) : []
+      return { set, afterUndo: newest?.record.undoes !== undefined, secretUsers }
     }),
     PlanUndo: calls.unary((request, caller) => undo(context, request, caller, { dryRun: true })),
     PlanRollback: calls.unary(async (request, caller) => {
@@ -80,7 +83,7 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
     }),
     Diff: calls.unary(async (request, caller) => {
       await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
-      return diff(context, request)
+      return diff(context, request, caller)
     }),
     Files: calls.serverStream((request, sink, caller) => {
       return sendFiles(context, request, sink, caller)

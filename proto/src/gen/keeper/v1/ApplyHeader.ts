@@ -25,6 +25,7 @@ export interface ApplyHeader {
   'reportDrift'?: (boolean);
   'checkout'?: (_keeper_v1_Checkout | null);
   'releaseCorrected'?: (boolean);
+  'wholeDiffOf'?: (string);
 }
 
 export interface ApplyHeader__Output {
@@ -49,4 +50,5 @@ export interface ApplyHeader__Output {
   'reportDrift': (boolean);
   'checkout': (_keeper_v1_Checkout__Output | null);
   'releaseCorrected': (boolean);
+  'wholeDiffOf': (string);
 }

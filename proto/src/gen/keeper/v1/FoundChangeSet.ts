@@ -5,9 +5,11 @@ import type { ChangeSetView as _keeper_v1_ChangeSetView, ChangeSetView__Output a
 export interface FoundChangeSet {
   'set'?: (_keeper_v1_ChangeSetView | null);
   'afterUndo'?: (boolean);
+  'secretUsers'?: (string)[];
 }
 
 export interface FoundChangeSet__Output {
   'set': (_keeper_v1_ChangeSetView__Output | null);
   'afterUndo': (boolean);
+  'secretUsers': (string)[];
 }

@@ -2,6 +2,7 @@
 
 import type { PathChange as _keeper_v1_PathChange, PathChange__Output as _keeper_v1_PathChange__Output } from '../../keeper/v1/PathChange.js';
 import type { SecretChange as _keeper_v1_SecretChange, SecretChange__Output as _keeper_v1_SecretChange__Output } from '../../keeper/v1/SecretChange.js';
+import type { Difference as _keeper_v1_Difference, Difference__Output as _keeper_v1_Difference__Output } from '../../keeper/v1/Difference.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface HistoryEntry {
@@ -20,6 +21,8 @@ export interface HistoryEntry {
   'paths'?: (_keeper_v1_PathChange)[];
   'pathsTotal'?: (number);
   'secretChanges'?: (_keeper_v1_SecretChange)[];
+  'diff'?: (_keeper_v1_Difference | null);
+  'fromRevision'?: (number | string | Long);
 }
 
 export interface HistoryEntry__Output {
@@ -38,4 +41,6 @@ export interface HistoryEntry__Output {
   'paths': (_keeper_v1_PathChange__Output)[];
   'pathsTotal': (number);
   'secretChanges': (_keeper_v1_SecretChange__Output)[];
+  'diff': (_keeper_v1_Difference__Output | null);
+  'fromRevision': (string);
 }
