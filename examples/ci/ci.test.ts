@@ -78,7 +78,7 @@ test('a pull request is checked and shown, and changes nothing; a merge is appli
   expect(await run('check')).toMatchObject({ code: 0, text: expect.stringContaining('2 tests') })
   expect(await run('plan')).toMatchObject({ code: 0 })
   for (const file of ['summary.md', 'comment.md'])
-    expect(await readFile(join(counter.folder, file), 'utf8')).toContain('`push/room`')
+    expect(await readFile(join(counter.folder, file), 'utf8')).toContain('`+ push/room ')
   expect((await counter.run('get', 'push/room')).stderr).toContain('E_NOT_FOUND')
   const { code, folder } = await run('apply')
   expect(code).toBe(0)

@@ -76,8 +76,8 @@ async function hasSeenEdit(
 ): Promise<boolean> {
   const { path } = edit
   const later = await commitsAfter(dir, publish, path)
-  // A rebase or a squash made another commit with the same edit.
-  for (const { id } of later)
+  // A rebase or a squash made another commit with the edit. Of an uncommitted publish, this edit may be committed.
+  for (const id of [...(isAncestor ? [commitIdOf(publish.gitCommit)] : []), ...later.map((one) => one.id)])
     if (fateOf(edit, piecesOf(await gitBytes(dir, 'show', `${id}:./${path}`))) === 'kept') return true
   // Git knows nothing of a generated file, so only the order of the commits counts.
   if (await isGenerated(dir, path)) return isRegenerated(dir, publish, edit, isAncestor)
