@@ -68,7 +68,9 @@ jobs:
       # By way of the environment: a commit message is text, never a command.
       REASON: ${{ github.event.head_commit.message }}
     steps:
+      # The tip of the branch, so that an old job that is run again takes no later merge back.
       - uses: actions/checkout@v4
+        with: { ref: main }
       - run: npm ci
       - name: Publish; exit 4 when a config is held, 5 when processes refuse the change, 6 when one is late
         run: npx keeper apply config --source config --release-corrected --wait --reason "$REASON"

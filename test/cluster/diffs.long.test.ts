@@ -63,7 +63,7 @@ test('every view has all changed lines of a text, and undo has them the other wa
   const haproxy = (port: number): string => textOf(3_000, (at) => `    server s${at} :${at % 20 ? 80 : port} check`)
   const all = await views('lb/haproxy', { 'lb/haproxy.cfg': haproxy(80) }, { 'lb/haproxy.cfg': haproxy(81) })
   for (const [view, output] of Object.entries(all)) expect(output.match(/\+ +\d+ │ .*:81/g), view).toHaveLength(150)
-  expectInAll(all, '/ 150 lines removed, 150 added', '- 2981 │     server s2980 :80 check', '  2982 │     server s2981')
+  expectInAll(all, ' 150 lines removed, 150 added', '- 2981 │     server s2980 :80 check', '  2982 │     server s2981')
   expect(await printed('diff', 'lb/haproxy', '--as', 'cluster=lb,role=haproxy')).toContain(
     '+ 2981 │     server s2980 :81 check',
   )
@@ -123,7 +123,7 @@ test('of 100,000 changed lines each view has all, or counts the rest and names a
   expect([edits(live), edits(diff)]).toEqual([200_000, 200_000])
   for (const [view, output] of Object.entries(cut))
     expect(output, view).toContain(`${200_000 - edits(output)} more changed lines not shown: keeper diff big/a `)
-  expectInAll(cut, '/ 100000 lines removed, 100000 added')
+  expectInAll(cut, ' 100000 lines removed, 100000 added')
   const command = /not shown: keeper (.*)/.exec(cut.history)?.[1]?.split(' ') ?? []
   expect(edits(await printed(...command))).toBe(200_000)
   expect(comment.length).toBeLessThan(65_536)

@@ -159,3 +159,16 @@ test.each(['resume', 'lift-brakes'])('`keeper control %s` lifts the brake of a r
   await expect.poll(first.n).toBe(2)
   await expect.poll(() => keeper('rollout', `${name}/room`)).not.toContain('brake:')
 })
+
+test('`--wait` fails if one role of its change set is undone, and the other role finishes', async () => {
+  const both = (n: number) => writeTree(join(folder, 'both'), { ...files('left', n), ...files('right', n) })
+  await keeper('apply', await both(1))
+  const rooms = [await room('left', 0), await room('left', 1), await room('right', 0), await room('right', 1)]
+  const values = () => rooms.map(({ n }) => n()).join('')
+  const applying = keeper('apply', await both(2), '--wait')
+  await expect.poll(values).toBe('2121')
+  expect(await keeper('undo', 'left/room')).toMatch(/^0 .*which stay: right\/room/s)
+  await keeper('rollout', 'promote', 'right/room')
+  expect(await applying).toMatch(/^5 .*undone meanwhile: left\/room/s)
+  expect(values()).toBe('1122')
+})

@@ -108,6 +108,13 @@ describe('a checkout that lacks a published change', () => {
     expect(await apply(bob.commit(gate(2)))).toMatch(REFUSED)
   })
 
+  test('cannot pass for having seen a revert, because a commit on its old branch has the same lines', async () => {
+    const { ann, bob, apply } = await team()
+    await apply(ann.commit(room(2)).push())
+    await apply(ann.commit(room(1)))
+    expect(await apply(bob.commit(room(1, 5)).pull())).toMatch(REFUSED)
+  })
+
   test('is refused on an old branch, and on a runner that checks out an old commit at the same path', async () => {
     const { origin, ann, bob, apply } = await team()
     await apply(bob.commit(room(2)).push())
@@ -195,6 +202,19 @@ describe('a checkout that has seen the change may take it back', () => {
     expect(await apply(runner())).toMatch(/^0 /)
     expect(await apply(bob.pull().commit(room(1)))).toMatch(/^0 /)
     expect([await live(), await live('push/gate')]).toMatchObject([{ limit: 1 }, { limit: 2 }])
+  })
+
+  test('after a squash of a value that was tried and taken back', async () => {
+    const { ann, bob, apply } = await team()
+    for (const limit of [2, 1]) await apply(ann.commit(room(limit)))
+    expect(await apply(bob.commit(room(3)))).toMatch(/^0 /)
+  })
+
+  test('if a colleague published it from a later commit that has no change of its own', async () => {
+    const { ann, bob, apply } = await team()
+    bob.commit(room(2)).push()
+    await apply(ann.pull().commit())
+    expect(await apply(bob.commit(room(3)))).toMatch(/^0 /)
   })
 
   test('after the whole history was rewritten', async () => {

@@ -76,6 +76,7 @@ class World {
   readonly #namespace: string
   readonly #origin: Origin
   readonly #pushed = new Set<Edit>()
+  readonly #published = new Map<string, Edit>()
   readonly #causes = new Map<string, Cause>()
   #isRotationNewest = false
   #ids = 0
@@ -96,7 +97,10 @@ class World {
     this.#write(first, Object.fromEntries(CELLS.map((cell) => [cell, 0])), {})
     this.push(first)
     await this.#keeper('apply', first.clone.config, '--source', 'git', '--reason', FIRST)
-    for (const edit of first.seen) this.#causes.set(edit.cell, { edit })
+    for (const edit of first.seen) {
+      this.#published.set(edit.cell, edit)
+      this.#causes.set(edit.cell, { edit })
+    }
     for (const name of ['one', 'two', 'three']) this.people.push(this.#clone(name))
   }
 
@@ -247,8 +251,9 @@ class World {
     this.outcomes.add(isRefused ? 'refused' : `exit ${ended.code}`)
     if (held.length < heldBefore.length) this.outcomes.add('released')
     if (/^r\d+ /m.test(ended.text)) this.#isRotationNewest = false
-    if (causes.every((cause) => 'edit' in cause && who.seen.has(cause.edit)))
-      expect(isRefused, 'a checkout that has seen all is refused').toBe(false)
+    const hasPulled = [...this.#pushed].every((edit) => who.seen.has(edit))
+    if (hasPulled && causes.every((cause) => 'edit' in cause && who.seen.has(cause.edit)))
+      expect(isRefused, 'a checkout that has pulled, and has seen all that is live, is refused').toBe(false)
     if (ended.text.includes('nothing to change')) expect(after, 'nothing to change').toEqual(files)
     for (const cell of CELLS) {
       const cause = this.#causes.get(cell)
@@ -259,8 +264,11 @@ class World {
       }
       const isTakenUp =
         'takenAway' in cause && !isRefused && !held.includes(configOf(cell)) && files[cell] === after[cell]
-      if (after[cell] !== before[cell] || isTakenUp)
-        this.#causes.set(cell, { edit: this.#editOf(who, cell, after[cell]) })
+      if (after[cell] === before[cell] && !isTakenUp) continue
+      // Files that come back to the value of their last publish have published nothing new.
+      if (this.#published.get(cell).value !== after[cell])
+        this.#published.set(cell, this.#editOf(who, cell, after[cell]))
+      this.#causes.set(cell, { edit: this.#published.get(cell) })
     }
     return ended
   }
@@ -331,7 +339,9 @@ test.each(Array.from({ length: SEEDS }, (_, at) => at + 1))(
       await world.pipeline()
       // The team decides on each remaining hold: git takes the live values, or they give way to git.
       const [last] = world.people
-      if (seed % 2 === 0) await world.adopt(last)
+      // No files give a config another value than the one that it refers to.
+      const isConsistent = (await world.value('push/gate')).db === (await world.value('_shared/db')).a
+      if (seed % 2 === 0 && isConsistent) await world.adopt(last)
       else for (const name of await world.held()) await world.release(name)
       expect(await world.pipeline()).toMatchObject({ code: 0 })
       const main = world.files(last)

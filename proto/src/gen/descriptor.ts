@@ -6385,6 +6385,11 @@ export const descriptor: object = {
          "type": "string",
          "id": 23
         },
+        "undone": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 40
+        },
         "waiting": {
          "rule": "repeated",
          "type": "WaitingChangeSet",
@@ -7214,6 +7219,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 3
+        },
+        "afterRevert": {
+         "type": "bool",
+         "id": 4
         }
        }
       },

@@ -45,7 +45,7 @@ export async function waitForRollout(context: Context, changed: Changed, wait: W
     const isGoalReached = sum(views, 'have') > 0 && (await isPartialGoalReached(context, changed, wait, views))
     if (state === 'reverted' || state === 'done' || isGoalReached || performance.now() >= deadline) {
       printRollouts(output, views)
-      if (state === 'reverted') return ExitCode.rejected
+      if (state === 'reverted' || views.some(({ undone }) => undone.length > 0)) return ExitCode.rejected
       if (state !== 'done') return isGoalReached ? ExitCode.done : ExitCode.timedOut
       return afterDone(
         context,

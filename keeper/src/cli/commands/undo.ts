@@ -94,20 +94,27 @@ async function resolveTarget(
   what: string,
   { dryRun = false, yes }: Options,
 ): Promise<Target | undefined> {
-  const { set, afterUndo } = await findChangeSet(client, { namespace, changeSet: what })
+  const { set, afterUndo, afterRevert } = await findChangeSet(client, { namespace, changeSet: what })
   if (!set) return { changeSet: what }
   const isName = !set.id.startsWith(what) && what !== `r${set.revision}`
   const target = { changeSet: set.id, set, ...(isName && { only: what }) }
   // Only a bare `keeper undo` that directly follows another undo needs a confirmation.
-  if (what !== '' || !afterUndo || dryRun) return target
+  if (what !== '' || !afterUndo) return target
   const names = set.secret ? [set.secret.name] : namesOf(set)
   const some = names.length > 3 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ')
   const why = set.reason === '' ? '' : ` (${oneLine(set.reason)})`
   const change = `r${set.revision}, too: ${set.action} of ${some} by ${set.author}${why}`
-  // Without a terminal nobody can be asked, so the undo proceeds with a note.
-  if (process.stdin.isTTY && !yes)
-    return (await confirmed(`The newest change is an undo already. Take back ${change}?`, yes)) ? target : undefined
-  output.error(`The newest change is an undo already. Taking back ${change}`)
+  const newest = afterRevert
+    ? 'The keepers have taken the newest change back already.'
+    : 'The newest change is an undo already.'
+  if (process.stdin.isTTY && !yes && !dryRun)
+    return (await confirmed(`${newest} Take back ${change}?`, yes)) ? target : undefined
+  // A script that undoes after a failed `--wait` means the change that has gone back, and not the one before it.
+  if (afterRevert && !yes && !dryRun) {
+    output.error(`${newest} Nothing was changed. --yes takes back ${change}`)
+    return undefined
+  }
+  output.error(`${newest} ${dryRun ? 'This would take' : 'Taking'} back ${change}`)
   return target
 }
 

@@ -12,6 +12,13 @@ import { git, gitBytes, gitLines, isUncommitted } from './run.js'
 
 type Publish = UnseenPublish__Output
 
+interface Commit {
+  readonly id: string
+  readonly parents: readonly string[]
+  /** Of its author. */
+  readonly email: string
+}
+
 const OVERWRITTEN: Fate = 'overwritten'
 
 /** Returns the ids of the publishes that the checkout has seen. A shallow clone first fetches more of its history. */
@@ -76,9 +83,10 @@ async function hasSeenEdit(
 ): Promise<boolean> {
   const { path } = edit
   const later = await commitsAfter(dir, publish, path)
-  // A rebase or a squash made another commit with the edit. Of an uncommitted publish, this edit may be committed.
-  for (const id of [...(isAncestor ? [commitIdOf(publish.gitCommit)] : []), ...later.map((one) => one.id)])
-    if (fateOf(edit, piecesOf(await gitBytes(dir, 'show', `${id}:./${path}`))) === 'kept') return true
+  // The edit may be older than the published commit, and lie in the history that both have.
+  const shared = await mergeBaseOf(dir, publish)
+  if (shared !== '' && (await keeps(dir, shared, edit))) return true
+  for (const commit of later) if (await makes(dir, commit, edit)) return true
   // Git knows nothing of a generated file, so only the order of the commits counts.
   if (await isGenerated(dir, path)) return isRegenerated(dir, publish, edit, isAncestor)
   // A pipeline edits files before each publish, for example to write a version into them.
@@ -88,6 +96,25 @@ async function hasSeenEdit(
   // The author changed the lines again before the squash. The repository has the last word then.
   const own = later.find(({ email }) => publish.emails.includes(email))
   return isOwn || (own !== undefined && (await git(dir, 'branch', '--remotes', '--contains', own.id)) !== '')
+}
+
+/** The commits of the publisher that the keeper knows. */
+const commitsOf = ({ gitCommit, commits }: Publish): string[] => [commitIdOf(gitCommit), ...commits].filter(isCommitId)
+
+/** The newest commit that HEAD shares with the publisher; '' if the checkout has none of the publisher's newest. */
+async function mergeBaseOf(dir: string, publish: Publish): Promise<string> {
+  const present = await gitLines(dir, 'rev-list', '--no-walk', '--ignore-missing', ...commitsOf(publish), '--')
+  return present.length > 0 ? await git(dir, 'merge-base', 'HEAD', ...present) : ''
+}
+
+const keeps = async (dir: string, commit: string, edit: LostEdit__Output): Promise<boolean> =>
+  fateOf(edit, piecesOf(await gitBytes(dir, 'show', `${commit}:./${edit.path}`))) === 'kept'
+
+/** True for a rebased or squashed copy of the edit. A commit on an old branch may have the lines of a revert without it. */
+async function makes(dir: string, { id, parents }: Commit, edit: LostEdit__Output): Promise<boolean> {
+  if (!(await keeps(dir, id, edit))) return false
+  for (const parent of parents) if (await keeps(dir, parent, edit)) return false
+  return true
 }
 
 const isGenerated = async (dir: string, path: string): Promise<boolean> =>
@@ -101,25 +128,27 @@ const isRegenerated = async (
 ): Promise<boolean> => (isAncestor && fate === OVERWRITTEN) || (await commitsAfter(dir, publish)).length > 0
 
 /** The commits of HEAD that the publisher did not have, newest first. With `path`, only those that change it. */
-async function commitsAfter(
-  dir: string,
-  { commits, gitCommit, committedMs }: Publish,
-  ...path: readonly string[]
-): Promise<{ readonly id: string; readonly email: string }[]> {
-  const known = [commitIdOf(gitCommit), ...commits].filter(isCommitId).map((id) => `^${id}`)
-  const bounds = [`--max-age=${Math.floor(Number(committedMs) / 1_000)}`, `--max-count=${limits.searchedVersionsMax}`]
-  const format = ['--ignore-missing', '--full-history', '--no-show-signature', '--format=%H %ae']
+async function commitsAfter(dir: string, publish: Publish, ...path: readonly string[]): Promise<Commit[]> {
+  const known = commitsOf(publish).map((id) => `^${id}`)
+  const bounds = [
+    `--max-age=${Math.floor(Number(publish.committedMs) / 1_000)}`,
+    `--max-count=${limits.searchedVersionsMax}`,
+  ]
+  const format = ['--ignore-missing', '--full-history', '--no-show-signature', '--format=%H%x00%P%x00%ae']
   const lines = await gitLines(dir, 'log', ...format, ...bounds, 'HEAD', ...known, '--', ...path)
-  return lines.map((line) => ({ id: line.split(' ', 1)[0] ?? '', email: line.slice(line.indexOf(' ') + 1) }))
+  return lines.map((line) => {
+    const [id = '', parents = '', email = ''] = line.split('\0')
+    return { id, parents: parents.split(' ').filter(Boolean), email }
+  })
 }
 
 /** True if a shallow clone ends at a commit that is later than the publish, so that it cannot tell. */
-async function isBeyondHistory(dir: string, { commits, gitCommit, committedMs }: Publish): Promise<boolean> {
+async function isBeyondHistory(dir: string, publish: Publish): Promise<boolean> {
   if (!(await isShallow(dir))) return false
-  const known = new Set([commitIdOf(gitCommit), ...commits])
+  const known = new Set(commitsOf(publish))
   const ends = await gitLines(dir, 'rev-list', '--max-parents=0', '--timestamp', 'HEAD', '--')
   return ends.some((line) => {
     const [seconds = '', id = ''] = line.split(' ')
-    return 1_000 * Number(seconds) >= Number(committedMs) && !known.has(commitIdOf(id))
+    return 1_000 * Number(seconds) >= Number(publish.committedMs) && !known.has(commitIdOf(id))
   })
 }

@@ -92,7 +92,7 @@ function partTitle(part: DiffPart, shorten = (json: string): string => json): st
   const fate = !before ? ' added' : !after ? ' removed' : ''
   const titles: Readonly<Record<string, () => string>> = {
     value: () => `${pointer} ${value(before) || '(none)'} → ${value(after) || '(gone)'}`,
-    text: () => `${pointer} ${editCounts(part, 'line')}`,
+    text: () => `${part.pointer} ${editCounts(part, 'line')}`.trimStart(),
     list: () => `${pointer} ${editCounts(part, 'item')}`,
     repeat: () => `${pointer} changes as above`,
     comments: () => `comments or layout of ${file}`,

@@ -18,6 +18,6 @@ export const idleText = (report: FilesReport, isHeld: boolean): string =>
 
 /** The words for the holds that end because of the files. */
 export const releasedText = (released: readonly string[]): string =>
-  `${briefList(released, NAMES_SHOWN)}: the files have what is live, or correct it`
+  `${briefList(released, NAMES_SHOWN)}: the files have caught up with the hold`
 
 const NAMES_SHOWN = 10

@@ -79,6 +79,7 @@ export const rolloutLines = (output: Output, view: RolloutView__Output): string[
   ...(view.state === 'paused'
     ? [`  go on: keeper rollout resume ${view.role} · go back: keeper undo r${view.revision}`]
     : []),
+  ...(view.undone.length > 0 ? [`  ${paint(output, 'red', 'undone meanwhile')}: ${briefList(view.undone)}`] : []),
   ...view.waiting.map(({ id, names, author }) => `  waits behind it: ${id} ${briefList(names)}, by ${author}`),
 ]
 

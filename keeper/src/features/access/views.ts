@@ -120,6 +120,7 @@ export const rollouts = (view: Wire.RolloutList, requester: Requester): Wire.Rol
   rollouts: rowsBy('role', requester, view.rollouts).map((one) => ({
     ...one,
     names: readable(requester, one.names),
+    undone: readable(requester, one.undone),
     waiting: (one.waiting ?? []).map((set) => ({ ...set, names: readable(requester, set.names) })),
   })),
 })

@@ -56,7 +56,10 @@ function shown({ changeSets }: Facts, problem: Facts['problems'][number]): Probl
   const before = first?.action === FAILURE ? undefined : first
   const later =
     before &&
-    changeSets.find(({ revision, names }) => Number(revision) > before.revision && names.includes(before.name))
+    changeSets.find(
+      ({ revision, names, secret }) =>
+        Number(revision) > before.revision && (secret ? [secret.name] : names).includes(before.name),
+    )
   return {
     ...problem,
     processes: problem.processes.slice(0, 3),
@@ -263,7 +266,11 @@ const unfinishedOf = ({ ledger }: Facts): ConfigProgress[] =>
 
 /** The view of one config. If the query names none, it picks one with a problem, or else the last changed one. */
 function oneConfig({ facts, problems }: Overview, query: Query<'config'>): LiveViews['config'] {
-  const name = query.name ?? problems.find(({ config }) => config)?.subject ?? facts.changeSets[0]?.names.at(-1) ?? ''
+  const name =
+    query.name ??
+    problems.find(({ config }) => config)?.subject ??
+    facts.changeSets.find(({ secret }) => !secret)?.names.at(-1) ??
+    ''
   const rows = facts.ledger.filter((row) => row.name === name)
   // The exceptions are the processes that are known not to run the live value. Those with a reason come first.
   const exceptions = rows

@@ -5,7 +5,7 @@ import { limits } from '../../base/limits.js'
 import { hashFor } from '../../model/audience.js'
 import { instanceOf, readProcess } from '../../model/process.js'
 import { everything, readConfigs, readPaths, readRecord, readRecords } from '../../model/read.js'
-import type { ChangeSetRecord, ConfigRecord } from '../../model/records/config.js'
+import { type ChangeSetRecord, type ConfigRecord, KEEPER_AUTHOR } from '../../model/records/config.js'
 import type { Problem, Suspect } from '../../model/records/problem.js'
 import { configsRead, labelsOf } from '../../model/records/process.js'
 import { SECRET_ACTION } from '../../model/records/secret.js'
@@ -106,7 +106,7 @@ export class Suspects {
     for (const set of this.#sets) {
       const { id, names, removed, wallMs, author, undoes } = set.record
       // An automatic revert is never a suspect, because it restores values that worked.
-      if (wallMs > sinceMs || (undoes !== undefined && author === 'keeper')) continue
+      if (wallMs > sinceMs || (undoes !== undefined && author === KEEPER_AUTHOR)) continue
       const rollout = readRollout(this.#store, this.#namespace, id)
       const part = rollout?.part(role)
       const reachedMs = Math.min(part?.stepWallMs ?? wallMs, sinceMs)
@@ -168,7 +168,8 @@ export class Suspects {
     return readRecords(this.#store, this.#namespace, 'secret').flatMap(({ path: name, kv, record }) => {
       const { version, wallMs, author, reason } = record
       // The first version of a secret replaced no value, and an automatic revert restores one that worked.
-      if (version < 2 || author === 'keeper' || wallMs > sinceMs || sinceMs - wallMs > limits.suspectAgeMs) return []
+      if (version < 2 || author === KEEPER_AUTHOR || wallMs > sinceMs || sinceMs - wallMs > limits.suspectAgeMs)
+        return []
       this.#withSecrets ??= readConfigs(this.#store, this.#namespace).flatMap((one) =>
         one.record.secrets ? one.record : [],
       )

@@ -92,6 +92,7 @@ function viewOf(
     processes,
     watchMs,
     names: part.names.slice(0, limits.eventNamesMax),
+    undone: [...(record.undone ?? [])],
     state: ended?.as ?? (paused ? 'paused' : 'running'),
     errors: UNKNOWN_RATE,
     errorsOfOthers: UNKNOWN_RATE,

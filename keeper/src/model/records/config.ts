@@ -92,6 +92,9 @@ export interface HistoryRecord {
   readonly approved?: Verdict
 }
 
+/** The author of what the keepers do by themselves, such as the revert of a failing rollout. */
+export const KEEPER_AUTHOR = 'keeper'
+
 /** The decision on a parked change set. */
 export interface Verdict {
   readonly author: string

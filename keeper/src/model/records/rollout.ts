@@ -59,6 +59,8 @@ export interface RolloutRecord {
   /** The configs that a revert of the rollout restores: all in the change set, except the access file. */
   readonly names: readonly string[]
   readonly roles: readonly RoleRollout[]
+  /** The configs that were undone by name while the rollout went on. */
+  readonly undone?: readonly string[]
   readonly ended?: RolloutEnd
 }
 

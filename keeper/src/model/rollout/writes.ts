@@ -101,8 +101,9 @@ export function writeGoingBack(
     return
   }
   const key = recordKey(DEFAULT_NAMESPACE, 'rollout', record.id)
+  const undone = [...(record.undone ?? []), ...names].slice(0, limits.eventNamesMax)
   writes.expect(key, rollout)
-  writes.put(key, 'rollout', { ...record, names: record.names.filter(stays), roles })
+  writes.put(key, 'rollout', { ...record, names: record.names.filter(stays), roles, undone })
   const text = `r${revision} goes on without ${briefList(names)}`
   writes.addToTimeline(DEFAULT_NAMESPACE, wallMs, { kind: 'rollout', text, names, changeSet: record.id, author })
 }

@@ -1,54 +1,58 @@
 /** Finds the held configs whose files have been corrected since their hold was set. */
 
-import { groupBy } from '../../../base/lists.js'
+import { KEEPER_AUTHOR } from '../../../model/records/config.js'
 import { valuesOf } from '../records/digest.js'
 import type { PublishView } from '../types.js'
 import { withDependents } from './dependents.js'
 import type { Folder, JudgedEdit, Past } from './folder.js'
 
-/** `follower`: no intervention changed the config's own files. */
-type Verdict = 'corrected' | 'uncorrected' | 'follower'
+/** `unaffected`: the interventions changed neither the config's files nor its values, but for example its audience. */
+type Verdict = 'corrected' | 'uncorrected' | 'unaffected'
 
 /**
  * Returns those of the `held` configs that may be published:
  *
- * - All configs of a rollout that went back, once the files give one of them other values. They go by steps again.
- * - Any other config, if its files bring back nothing that the undo, rollback or edit changed.
- * - A config that went back only because of one that it depends on follows that config.
+ * - A config that was undone or rolled back, if its files bring back nothing of the mistake.
+ * - An edited config, if its files have the edit.
+ * - All configs of a rollout that went back, once one of them is corrected. If the keepers took it back, any other value
+ *   counts as a correction, because they would take the same mistake back again.
  */
 export function correctedOf(view: PublishView, folder: Folder, held: readonly string[]): string[] {
-  const pasts = new Map(held.map((name) => [name, sinceFiles(folder.pastOf(name))]))
-  const hasOtherValues = (name: string): boolean =>
-    valuesOf(folder.configs.get(name)) !== valuesOf(pasts.get(name)?.[0]?.entry.config)
-  const rolloutOf = (name: string): string | undefined => view.hold(name)?.record.rollout
-  const retried = new Set(held.filter(hasOtherValues).flatMap((name) => rolloutOf(name) ?? []))
-
-  const verdictOf = (name: string): Verdict => {
-    const rollout = rolloutOf(name)
-    if (rollout !== undefined) return retried.has(rollout) ? 'corrected' : 'uncorrected'
-    const edits = editsOf(folder, name, pasts.get(name) ?? [])
-    if (edits.length === 0) return 'follower'
-    return edits.some(({ fate }) => fate === 'taken-back') ? 'uncorrected' : 'corrected'
+  const judged = held.map((name) => {
+    const past = sinceFiles(folder.pastOf(name))
+    const { rollout, author } = view.hold(name)?.record ?? {}
+    const hasOtherValues = valuesOf(folder.configs.get(name)) !== valuesOf(past[0]?.entry.config)
+    const isRetried = rollout !== undefined && author === KEEPER_AUTHOR && hasOtherValues
+    return { name, rollout, verdict: isRetried ? 'corrected' : verdictOf(folder, name, past) }
+  })
+  const retried = new Set(judged.flatMap(({ rollout, verdict }) => (verdict === 'corrected' ? (rollout ?? []) : [])))
+  const reachOf = (wanted: Verdict): Set<string> => {
+    const names = judged
+      .filter(({ rollout = '', verdict }) => (retried.has(rollout) ? 'corrected' : verdict) === wanted)
+      .map(({ name }) => name)
+    return withDependents(names, [...folder.configs.values()])
   }
-  const byVerdict = groupBy(held, verdictOf)
-  const reachOf = (verdict: Verdict): Set<string> =>
-    withDependents(byVerdict.get(verdict) ?? [], [...folder.configs.values()])
   const going = reachOf('corrected')
   const staying = reachOf('uncorrected')
   return held.filter((name) => going.has(name) && !staying.has(name))
 }
 
 /** The newest revision that the files had, and the interventions after it. */
-const sinceFiles = (past: readonly Past[]): Past[] =>
-  past.slice(
-    Math.max(
-      0,
-      past.findLastIndex(({ wasInFiles }) => wasInFiles),
-    ),
-  )
+function sinceFiles(past: readonly Past[]): Past[] {
+  const newest = past.findLastIndex(({ wasInFiles }) => wasInFiles)
+  return past.slice(Math.max(0, newest))
+}
 
-/** The edits of files by each of the interventions. */
-function editsOf(folder: Folder, name: string, past: readonly Past[]): JudgedEdit[] {
+function verdictOf(folder: Folder, name: string, past: readonly Past[]): Verdict {
   const configs = past.map(({ entry }) => entry.config)
-  return configs.slice(1).flatMap((after, at) => folder.judge(name, configs[at], after, configs.at(-1)))
+  const editsBy = (how: 'judge' | 'judgeValues'): JudgedEdit[] =>
+    configs.slice(1).flatMap((after, at) => folder[how](name, configs[at], after, configs.at(-1)))
+  const ofFiles = editsBy('judge')
+  // A config that went back only for a value that it refers to has no edit of its own files.
+  const edits = ofFiles.length > 0 ? ofFiles : editsBy('judgeValues')
+  if (edits.length === 0) return 'unaffected'
+  // Another value corrects a mistake. But it would replace the value of an edit, which its author may not know of.
+  const isEdited = past.at(-1)?.entry.action === 'edit'
+  const isCorrected = edits.every(({ fate }) => fate === 'kept' || (fate === 'overwritten' && !isEdited))
+  return isCorrected ? 'corrected' : 'uncorrected'
 }

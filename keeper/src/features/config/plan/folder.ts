@@ -33,6 +33,16 @@ export interface JudgedEdit extends FileEdit {
 
 type WithFiles = { readonly files: readonly ConfigFile[] } | undefined
 
+type WithValues = Pick<CompiledConfig, 'overlays' | 'variants'> | undefined
+
+const asFiles = (config: WithValues): WithFiles =>
+  config && {
+    files: config.variants.map(({ overlays, hash }) => ({
+      path: overlays.map((at) => config.overlays[at]?.file).join(),
+      hash,
+    })),
+  }
+
 const hashAt = (config: WithFiles, path: string): string | undefined =>
   config?.files.find((file) => file.path === path)?.hash
 
@@ -67,9 +77,18 @@ export class Folder {
 
   /** Judges the edits from `before` to `after` that last in `newest`. `undefined` stands for no config. */
   judge(name: string, before: WithFiles, after: WithFiles, newest: WithFiles): JudgedEdit[] {
+    return this.#judge(before, after, newest, this.configs.get(name))
+  }
+
+  /** As `judge`, for the compiled values. Each combination of overlays counts as a file. */
+  judgeValues(name: string, before: WithValues, after: WithValues, newest: WithValues): JudgedEdit[] {
+    return this.#judge(asFiles(before), asFiles(after), asFiles(newest), asFiles(this.configs.get(name)))
+  }
+
+  #judge(before: WithFiles, after: WithFiles, newest: WithFiles, own: WithFiles): JudgedEdit[] {
     const paths = new Set([before, after].flatMap((config) => config?.files.map(({ path }) => path) ?? []))
     return [...paths].flatMap((path): JudgedEdit[] => {
-      const hashes = [before, after, newest, this.configs.get(name)].map((config) => hashAt(config, path))
+      const hashes = [before, after, newest, own].map((config) => hashAt(config, path))
       const [beforeHash, afterHash, newestHash, ownHash] = hashes
       if (beforeHash === afterHash) return []
       if (ownHash === newestHash) return [{ path, fate: 'kept', lines: [], parts: [] }]

@@ -89,6 +89,41 @@ describe('corrected files', () => {
     expect(held(shop)).toEqual(isCorrected ? [] : ['push/room'])
   })
 
+  test('must not bring back what a person undid during a rollout', async () => {
+    const files = (limit: number, size: number) => ({
+      ...room(limit, size),
+      '_keeper/roles/push/room.yaml': 'rollout: { watch: 1h }',
+    })
+    const shop = makeShop(rolloutsSince)
+    await shop.publish(files(1, 1))
+    shop.enter('push', 'room', 'room-0')
+    await shop.publish(files(2, 1))
+    await shop.publisher.undo({ changeSet: '', ...by })
+    expect(await shop.publish(files(2, 5), corrected)).toMatchObject({ changed: false })
+    expect(await shop.publish(files(3, 5), corrected)).toMatchObject({ changed: true })
+  })
+
+  test('of a shared value release a config that went back alone for it', async () => {
+    const files = (host: string, size: number) => ({
+      '_shared/db.yaml': `host: ${host}`,
+      'push/room.yaml': `db: \${ref:_shared/db#/host}\nsize: ${size}`,
+    })
+    const shop = makeShop()
+    for (const host of ['old', 'wrong']) await shop.publish(files(host, 1))
+    await shop.publisher.undo({ changeSet: 'push/room', only: 'push/room', ...by })
+    expect(await shop.publish(files('wrong', 2), corrected)).toMatchObject({ changed: false })
+    await shop.publish(files('right', 2), corrected)
+    expect(shop.value('push/room')).toEqual({ db: 'right', size: 2 })
+  })
+
+  test('must have the lines of an edit', async () => {
+    const shop = makeShop()
+    await shop.publish(room(1))
+    await edit(shop, 'push/room', room(2)['push/room.yaml'])
+    expect(await shop.publish(room(3), corrected)).toMatchObject({ changed: false })
+    expect(await shop.publish(room(2, 5), corrected)).toMatchObject({ changed: true })
+  })
+
   test('wait without the option', async () => {
     const shop = await undone(room(1), room(2))
     expect(await shop.publish(room(3))).toMatchObject({ changed: false, held: [{ name: 'push/room' }] })

@@ -10,6 +10,7 @@ import { groupBy } from '../../../base/lists.js'
 import { oneLine } from '../../../base/one-line.js'
 import { commitIdOf, hasUncommittedEdits } from '../../../model/commits.js'
 import type { Checkout, ConfigRecord, PublishedTree } from '../../../model/records/config.js'
+import { isFromFiles } from '../../../model/sources.js'
 import type { PublishView } from '../types.js'
 import type { Folder, JudgedEdit, Past } from './folder.js'
 
@@ -49,7 +50,9 @@ export class LostUpdates {
     return names.flatMap((name) => {
       const line = this.#lineOf(name)
       const live = this.#view.config(name)?.record
-      return line.flatMap(({ tree }, at) => (tree && unseen.has(tree) ? this.#lossAt(name, line, at, live) : []))
+      const isUnseen = ({ tree }: Past): boolean => tree !== undefined && unseen.has(tree)
+      const losses = line.flatMap((past, at) => (isUnseen(past) ? this.#lossAt(name, line, at, live) : []))
+      return losses.length > 0 ? this.#lasting(name, losses, line[line.findIndex(isUnseen) - 1]) : []
     })
   }
 
@@ -62,6 +65,22 @@ export class LostUpdates {
     const newest = line.at(-1)
     if (!newest?.tree || this.#hasSeen(newest.tree)) return []
     return this.#lossAt(name, line, line.length - 1, newest.entry.config)
+  }
+
+  /**
+   * Leaves out the edits that only end an unseen experiment: a value was published and reverted, and the folder has a
+   * third one. A squash leaves no trace of either. `base` is the revision before the unseen ones.
+   */
+  #lasting(name: string, losses: readonly Loss[], base: Past | undefined): Loss[] {
+    const live = this.#view.config(name)?.record
+    const net = this.#folder.judge(name, base?.entry.config, live, live)
+    const lost = new Set(net.flatMap(({ path, fate }) => (fate === 'kept' ? [] : path)))
+    return losses
+      .map((loss) => ({
+        ...loss,
+        edits: loss.edits.filter(({ path, fate }) => fate === 'taken-back' || lost.has(path)),
+      }))
+      .filter(({ edits }) => edits.length > 0)
   }
 
   /** The revisions of a config that the source's files had, oldest first. */
@@ -123,7 +142,8 @@ function describe(losses: readonly Loss[]): string {
   const { revision, entry } = first.past
   const files = briefList([...new Set(losses.flatMap(({ edits }) => edits.map(({ path }) => path)))])
   const reason = entry.reason === '' ? '' : `"${oneLine(entry.reason).slice(0, REASON_CHARS)}", `
-  return `r${revision} of ${files} by ${entry.author} (${reason}${originText(first.tree)})`
+  const adopter = isFromFiles(entry) ? '' : `${entry.action}, put into the files by ${first.tree.author}, `
+  return `r${revision} of ${files} by ${entry.author} (${reason}${adopter}${originText(first.tree)})`
 }
 
 function originText({ gitCommit, place }: PublishedTree): string {

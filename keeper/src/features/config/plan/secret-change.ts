@@ -11,9 +11,11 @@ import type { Stored } from '../../../model/read.js'
 import type { ChangedSecret, ChangeSetRecord, ConfigRecord } from '../../../model/records/config.js'
 import { placeholderOf, secretRolloutsSince } from '../../../model/records/secret.js'
 import { recordRange } from '../../../model/records.js'
+import type { Rollout } from '../../../model/rollout/record.js'
 import { type Change, type Draft, planStaging } from '../../../model/rollout/staging.js'
 import { writeBeginning, writeEnd } from '../../../model/rollout/writes.js'
 import { runningRolloutOf, type SealedValue, writeSecret } from '../../../model/secret-writes.js'
+import type { Subject } from '../../../model/touches/subjects.js'
 import { type Touches, touchesOf } from '../../../model/touches.js'
 import { Writes } from '../../../model/writes.js'
 import { sha256 } from '../compile/text/canonical.js'
@@ -62,9 +64,8 @@ export function planSecretUndo(
   const { name } = changed
   const value = valueBefore(view, target, changed)
   const rollout = runningRolloutOf(view, name)
-  // The processes that the rollout has not reached still have the value that comes back.
-  const processes = () => view.processes().filter((labels) => rollout?.reaches(labels) ?? true)
-  const change = changeOf({ ...view, processes }, name)
+  const whole = changeOf(view, name)
+  const change = rollout ? { ...whole, touches: reachedBy(rollout, whole.touches) } : whole
   const drafts = rollout?.record.names.flatMap((config) => rewritten(view, config, options)) ?? []
   const writes = new Writes()
   const secret = writeSecret(writes, view, { name, value }, options)
@@ -129,6 +130,16 @@ function changeOf(view: PublishView, name: string): Change {
   // A reader by HTTP gets the secret's name, and not its value.
   const touches: Touches = touchesOf({ ...view, readers: [] }, { drafts, blobs })
   return { drafts, heldDrafts: [], blobs, touches }
+}
+
+/** Leaves out the processes that the rollout has not reached, because they still have the value that comes back. */
+function reachedBy(rollout: Rollout, touches: Touches): Touches {
+  const isReached = ({ labels }: Subject): boolean => rollout.reaches(labels)
+  return {
+    ...touches,
+    touched: touches.touched.filter(({ subject }) => isReached(subject)),
+    byConfig: new Map(Array.from(touches.byConfig, ([name, subjects]) => [name, subjects.filter(isReached)])),
+  }
 }
 
 /** The draft that writes a live config again. */

@@ -3,7 +3,7 @@ import { KeeperError } from '../../../base/errors.js'
 import type { Random } from '../../../base/random.js'
 import { answerOf } from '../../../model/answers.js'
 import { newChangeSetId } from '../../../model/history.js'
-import type { PendingRecord } from '../../../model/records/config.js'
+import { KEEPER_AUTHOR, type PendingRecord } from '../../../model/records/config.js'
 import type { ClientRequest } from '../../../model/records/request.js'
 import { SECRET_ACTION } from '../../../model/records/secret.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
@@ -262,7 +262,7 @@ export class Publisher {
 
   /** Reverts a failing rollout. Rejects with E_NOT_FOUND if it has ended. */
   revert(id: string, reason: string, guardedBy: readonly Compare[]): Promise<PublishResult> {
-    const options = this.#options({ author: 'keeper', reason }, { source: 'undo', action: 'undo' })
+    const options = this.#options({ author: KEEPER_AUTHOR, reason }, { source: 'undo', action: 'undo' })
     const plan = (view: PublishView) => {
       if (findRollout(view, id)?.record.ended) throw new KeeperError('E_NOT_FOUND', `the rollout ${id} has ended`)
       return planUndo(view, { changeSet: id }, options).plan
@@ -288,7 +288,7 @@ export class Publisher {
       })
     } catch (error) {
       if (!(error instanceof KeeperError) || error.kind.retry) throw error
-      await this.reject({ id, author: 'keeper', reason: error.message.slice(0, REASON_CHARS) })
+      await this.reject({ id, author: KEEPER_AUTHOR, reason: error.message.slice(0, REASON_CHARS) })
     }
   }
 

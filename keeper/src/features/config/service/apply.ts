@@ -212,6 +212,7 @@ async function follow(
       const rollout = readRollout(context.member.store, namespace, changeSet)
       if (rollout?.record.ended?.as === 'reverted')
         throw new KeeperError('E_MOVED', `the rollout went back: ${rollout.record.ended.reason}`)
+      if (rollout?.record.undone) throw new KeeperError('E_MOVED', 'a part of the change set was undone')
       // A process that the rollout has not reached is current in the ledger, but does not have the change yet.
       const rows = entries.rows.map((row) =>
         rollout?.hasReached(`${row.cluster}/${row.role}`, row.instance) === false ? { ...row, current: false } : row,

@@ -3,6 +3,7 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { Shares } from '../../../base/shares.js'
 import { answerOf } from '../../../model/answers.js'
+import { KEEPER_AUTHOR } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Caller, Calls } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
@@ -54,7 +55,8 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       }
       const { secret } = found.record
       const secretUsers = secret ? deliveredUsersOf(view, secret.name).map(({ record }) => record.name) : []
-      return { set, afterUndo: newest?.record.undoes !== undefined, secretUsers }
+      const afterUndo = newest?.record.undoes !== undefined
+      return { set, afterUndo, afterRevert: afterUndo && newest?.record.author === KEEPER_AUTHOR, secretUsers }
     }),
     PlanUndo: calls.unary((request, caller) => undo(context, request, caller, { dryRun: true })),
     PlanRollback: calls.unary(async (request, caller) => {

@@ -6,10 +6,12 @@ export interface FoundChangeSet {
   'set'?: (_keeper_v1_ChangeSetView | null);
   'afterUndo'?: (boolean);
   'secretUsers'?: (string)[];
+  'afterRevert'?: (boolean);
 }
 
 export interface FoundChangeSet__Output {
   'set': (_keeper_v1_ChangeSetView__Output | null);
   'afterUndo': (boolean);
   'secretUsers': (string)[];
+  'afterRevert': (boolean);
 }

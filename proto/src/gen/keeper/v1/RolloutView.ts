@@ -31,6 +31,7 @@ export interface RolloutView {
   'waiting'?: (_keeper_v1_WaitingChangeSet)[];
   'blockedMs'?: (number);
   'troubled'?: (_keeper_v1_TroubledProcess)[];
+  'undone'?: (string)[];
 }
 
 export interface RolloutView__Output {
@@ -60,4 +61,5 @@ export interface RolloutView__Output {
   'waiting': (_keeper_v1_WaitingChangeSet__Output)[];
   'blockedMs': (number);
   'troubled': (_keeper_v1_TroubledProcess__Output)[];
+  'undone': (string)[];
 }
