@@ -13,7 +13,7 @@ const oldMetadataFile = '.meta.yml'
 /** The export has such a value in clear text if the server has the plugin, and as ciphertext if not. */
 const encryptedId = /^cipher-./
 const encryptedReason =
-  'Nacos encrypts it: store its secrets with `keeper secret set`, and write the config with ${secret:NAME}'
+  'Nacos encrypts it: store its secrets with `keeper secret put`, and write the config with ${secret:NAME}'
 
 /**
  * Opens the ZIP of `GROUP/dataId` files that Nacos' console exports. A group becomes a folder and a dataId a config.

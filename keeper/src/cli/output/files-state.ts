@@ -17,7 +17,6 @@ export const idleText = (report: FilesReport, isHeld: boolean): string =>
   isHeld || hasDiffering(report) ? 'nothing to publish, but the files differ from what is live' : 'nothing to change'
 
 /** The words for the holds that end because of the files. */
-export const releasedText = (released: readonly string[]): string =>
-  `${briefList(released, NAMES_SHOWN)}: the files have caught up with the hold`
+export const releasedText = (released: readonly string[]): string => `the hold on ${briefList(released, NAMES_SHOWN)}`
 
 const NAMES_SHOWN = 10

@@ -57,7 +57,15 @@ test('status begins with a lost quorum, then lists what stands still and how it 
 })
 
 test('status lists problems, then what stands still, then running rollouts', () => {
-  const rollout = (role, state) => ({ role, state, reason: '', stateReason: '', stateMs: minutesAgo(1), waiting: [] })
+  const rollout = (role, state) => ({
+    role,
+    state,
+    reason: '',
+    stateReason: '',
+    stateMs: minutesAgo(1),
+    waiting: [],
+    undone: [],
+  })
   const lines = firstLines(
     output,
     { ...well, held: [{ name: 'push/held', author: 'ops', wallMs: minutesAgo(4) }] },
