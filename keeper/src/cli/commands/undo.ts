@@ -96,7 +96,7 @@ async function resolveTarget(
 ): Promise<Target | undefined> {
   const { set, afterUndo, afterRevert } = await findChangeSet(client, { namespace, changeSet: what })
   if (!set) return { changeSet: what }
-  const isName = !set.id.startsWith(what) && what !== `r${set.revision}`
+  const isName = !set.id.startsWith(what) && !/^r\d+$/.test(what)
   const target = { changeSet: set.id, set, ...(isName && { only: what }) }
   // Only a bare `keeper undo` that directly follows another undo needs a confirmation.
   if (what !== '' || !afterUndo) return target

@@ -29,11 +29,11 @@ import { Publisher } from './publish/publisher.js'
 import { ConfigPush } from './push/config-push.js'
 import type { ConfigPushOptions } from './push/parts.js'
 import { SecretValues } from './push/secret-values.js'
-import { wireResult } from './service/apply.js'
 import { changeMetrics } from './service/change-metrics.js'
 import { changesService } from './service/changes-service.js'
 import { configsService } from './service/configs-service.js'
 import { controlService } from './service/control-service.js'
+import { secretRollout } from './service/secret-rollout.js'
 import { configStatus } from './service/status.js'
 import type { ConfigStatus, Published, RollOutSecret, RolloutConfigs, SourceOutcome, SourceState } from './types.js'
 import { DirectorySource } from './watched-directory/directory-source.js'
@@ -162,7 +162,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
       readerRows: (namespace, name) => push.readers.entries(namespace, name, new Set()),
       canUndo: undoCheck(platform.member.store),
     },
-    rollOutSecret: async (request) => wireResult(await publisher.rollOutSecret(request), request.rights),
+    rollOutSecret: secretRollout(publisher),
     forRollouts: {
       revert: (id, reason, guardedBy) => publisher.revert(id, reason, guardedBy),
       resume: (id, guardedBy) => publisher.resume(id, guardedBy),

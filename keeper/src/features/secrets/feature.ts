@@ -1,4 +1,5 @@
 import { services } from '@keeper/proto'
+import type { RollOutSecret } from '../config/types.js'
 import type { Feature, Platform } from '../feature.js'
 import { Secrets, type SecretsOptions } from './secrets.js'
 import { secretsService } from './service.js'
@@ -6,8 +7,8 @@ import { secretsService } from './service.js'
 /** Stores encrypted secrets, which configs reference by name. */
 export function secretsFeature(
   platform: Platform,
-  options: Pick<SecretsOptions, 'keys' | 'requireOpenable' | 'rollOut'> = {},
+  { rollOut, ...options }: Pick<SecretsOptions, 'keys' | 'requireOpenable'> & { readonly rollOut: RollOutSecret },
 ): Feature {
   const secrets = new Secrets({ ...platform, ...options })
-  return { services: [{ definition: services.secrets, handlers: (calls) => secretsService(secrets, calls) }] }
+  return { services: [{ definition: services.secrets, handlers: (calls) => secretsService(secrets, rollOut, calls) }] }
 }

@@ -1,5 +1,4 @@
 import { isUtf8 } from 'node:buffer'
-import type { PublishResult } from '@keeper/proto'
 import type { Clock } from '../../base/clock.js'
 import { decodeText, encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
@@ -24,8 +23,6 @@ import { secretUses } from '../../model/secret-uses.js'
 import { runningRolloutOf, secretsViewOf, writeSecret } from '../../model/secret-writes.js'
 import type { Member } from '../../node/types.js'
 import { commit, type Tx, transact } from '../../runtime/transact.js'
-import type { Rights } from '../../session/rights.js'
-import type { RollOutSecret } from '../config/types.js'
 import { resealRetired } from './retired.js'
 
 export interface SecretsOptions {
@@ -37,7 +34,6 @@ export interface SecretsOptions {
   readonly keys?: SealingKeys
   /** Throws E_SECRET_KEY if another member could not decrypt what this one seals. */
   readonly requireOpenable?: () => void
-  readonly rollOut?: RollOutSecret
 }
 
 /** The author and context of a change. */
@@ -102,17 +98,11 @@ export class Secrets {
     return { revision, version: answer.version, usedBy }
   }
 
-  /** Gives an existing secret a new value by the steps of each role. Rejects as `put` and `RollOutSecret` do. */
-  async rollOut(
-    name: string,
-    value: Uint8Array,
-    by: ChangeOrigin & { readonly rights: Rights },
-  ): Promise<PublishResult> {
+  /** Checks and encrypts a value, and stores nothing. Throws E_BAD_NAME, E_TOO_LARGE, E_INVALID_ARGUMENT, E_SECRET_KEY. */
+  sealed(namespace: string, name: string, value: Uint8Array): Sealed {
     checkName(name)
-    const { rollOut } = this.#options
-    if (!rollOut) throw new KeeperError('E_UNSUPPORTED', 'this keeper has no rollouts')
-    const sealed = this.#seal(this.#keys(), by.namespace, name, checkValue(value))
-    return await rollOut({ ...by, author: by.author || by.principal, name, sealed })
+    const text = checkValue(value)
+    return this.#seal(this.#keys(), namespace, name, text)
   }
 
   /** Lists the secrets without their plaintext. */

@@ -1,10 +1,11 @@
 import type { SecretSummary, SecretsHandlers } from '@keeper/proto'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
+import type { RollOutSecret } from '../config/types.js'
 import type { Secrets, SecretView } from './secrets.js'
 
 /** keeper.v1.Secrets: accepts secret values, and never returns them. */
-export function secretsService(secrets: Secrets, calls: Calls): SecretsHandlers {
+export function secretsService(secrets: Secrets, rollOut: RollOutSecret, calls: Calls): SecretsHandlers {
   const namespaceOf = (request: { namespace: string }) => request.namespace || DEFAULT_NAMESPACE
   const requesterOf = (of: { namespace: string }, { principal, request }: Caller) => ({
     namespace: namespaceOf(of),
@@ -20,12 +21,8 @@ export function secretsService(secrets: Secrets, calls: Calls): SecretsHandlers 
     }),
     RollOut: calls.unary(async (request, caller) => {
       const { name, value, author, reason } = request
-      return await secrets.rollOut(name, value, {
-        ...requesterOf(request, caller),
-        author,
-        reason,
-        rights: caller.rights,
-      })
+      const by = { ...requesterOf(request, caller), author: author || caller.principal, reason, rights: caller.rights }
+      return await rollOut({ ...by, name, sealed: secrets.sealed(by.namespace, name, value) })
     }),
     List: calls.unary(async (request) => {
       const views = await secrets.list(namespaceOf(request))

@@ -72,7 +72,7 @@ describe('a problem', () => {
     expect((await listOf(fleet)).map(suspectsOf)).toEqual([[own, shared]])
   })
 
-  test('suspects a rotated secret that its processes get, and offers no undo of it', async () => {
+  test('suspects a rotated secret that its processes get, and offers its undo', async () => {
     const fleet = await openScene(version(1, '{}'))
     const put = (name, text) => fleet.ask('secrets', 'Put', { name, value: Buffer.from(text), author: 'ops' })
     for (const name of ['db', 'other']) await put(name, 'first')
@@ -86,8 +86,11 @@ describe('a problem', () => {
     expect([suspects.filter(({ action }) => action === 'secret'), suspects[0].name, undo]).toMatchObject([
       [{ name: 'db' }],
       'db',
-      '',
+      `r${suspects[0].revision}`,
     ])
+    await fleet.ask('changes', 'Undo', { changeSet: undo })
+    await fleet.pass(1_000)
+    expect(room.password).toBe('first')
   })
 
   test('of a crash loop does not begin with a single kill before it', async () => {

@@ -15,7 +15,7 @@ import { noTouches, touchesOf } from '../../../model/touches.js'
 import { Writes } from '../../../model/writes.js'
 import { blobsOf, digestOf } from '../records/digest.js'
 import { ownersOf, sourceFinder } from '../records/owners.js'
-import { writeDrafts, writeHold } from '../records/writes.js'
+import { writeDrafts, writeHolds } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
 import { removedRecord } from './drafts.js'
@@ -78,7 +78,7 @@ function writeIntervention(
   rollout: string | undefined,
 ): void {
   writeDrafts(writes, view, drafts, { ...options, ...undo })
-  for (const name of holds) writeHold(writes, view, name, options, rollout)
+  writeHolds(writes, view, holds, options, rollout)
   if (compiledAt !== undefined) writes.expectUnwritten(recordRange(view.namespace, 'config'), view.revision)
   const names = new Set(drafts.map(({ record }) => record.name))
   // Delete each parked intervention that changes one of the same configs. If this one was parked, that includes it.

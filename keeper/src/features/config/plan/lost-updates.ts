@@ -40,8 +40,15 @@ export class LostUpdates {
     this.#place = place
   }
 
+  /** E_STALE_SOURCE if publishing these configs would lose a change. The client is first asked, also about `doubts`. */
+  refusalsOf(names: readonly string[], doubts: readonly Loss[]): KeeperError[] {
+    const lost = this.#lostIn(names)
+    if (!this.#checkout.seen && lost.length + doubts.length > 0) return [new UnseenQuestion([...lost, ...doubts])]
+    return lost.length > 0 ? [lostUpdateError(lost)] : []
+  }
+
   /** The live changes of these configs that the folder lacks and has not seen. */
-  of(names: readonly string[]): Loss[] {
+  #lostIn(names: readonly string[]): Loss[] {
     const { trees } = this.#folder
     // A publish passed this check itself. So its commit also vouches for the publishes before it.
     const vouching = trees.findIndex((tree) => this.#isAncestor(tree))
@@ -123,7 +130,7 @@ export class UnseenQuestion extends KeeperError {
 const PUBLISHES_NAMED = 3
 const REASON_CHARS = 80
 
-export function lostUpdateError(losses: readonly Loss[]): KeeperError {
+function lostUpdateError(losses: readonly Loss[]): KeeperError {
   const newestFirst = losses.toSorted((a, b) => b.past.revision - a.past.revision)
   const publishes = [...groupBy(newestFirst, ({ tree }) => idOf(tree)).values()]
   const more = publishes.length - PUBLISHES_NAMED
@@ -135,7 +142,7 @@ export function lostUpdateError(losses: readonly Loss[]): KeeperError {
   return new KeeperError('E_STALE_SOURCE', message, { place, author, since, gitCommit, names })
 }
 
-/** `r12 of push/room.yaml by ann ("more rooms", commit 3f2a9c1b7d40)`, for the losses of one publish. */
+/** `r12 of push/room.yaml by ops ("more rooms", commit 3f2a9c1b7d40)`, for the losses of one publish. */
 function describe(losses: readonly Loss[]): string {
   const [first] = losses
   if (!first) return ''

@@ -13,7 +13,7 @@ import { Writes } from '../../../model/writes.js'
 import type { CompileOutput, Diagnostic } from '../compile/types.js'
 import { blobsOf } from '../records/digest.js'
 import { type OtherOwner, ownerProblems, sourceRecord, withoutPrefixes } from '../records/owners.js'
-import { BULK_CONFIGS, writeDrafts } from '../records/writes.js'
+import { BULK_CONFIGS, holdEntries, writeDrafts } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
 import { exactIntegerProblems } from './exact-integers.js'
@@ -131,7 +131,7 @@ function writeReleases(writes: Writes, view: PublishView, { drafts, files }: Pro
   // A hold that is set meanwhile makes the transaction fail. One that is released meanwhile does no harm.
   if (drafts.length + names.length > 0) writes.expectUnwritten(recordRange(view.namespace, 'hold'), view.revision)
   for (const name of names) writes.delete(recordKey(view.namespace, 'hold', name))
-  writes.addToTimeline(view.namespace, options.wallMs, ...names.map((name) => releasedEntry(name, options)))
+  writes.addToTimeline(view.namespace, options.wallMs, ...holdEntries('released', names, { author: options.author }))
 }
 
 /** Warns of configs in `--release` that have no hold, because their names may be misspelt. */
@@ -147,13 +147,6 @@ export const idleReleases = (view: PublishView, release: readonly string[]): Dia
 
 export const accessWarnings = (messages: readonly string[] = []): Diagnostic[] =>
   messages.map((message) => ({ severity: 'warning', rule: 'access/unsafe', file: '', message }))
-
-export const releasedEntry = (name: string, { author }: { author: string }): TimelineEntry => ({
-  kind: 'released',
-  text: `${name} is released by ${author}`,
-  author,
-  names: [name],
-})
 
 /** Removes the change set that the source had parked, because this one is newer. */
 function writeSuperseded(

@@ -1,5 +1,5 @@
 /**
- * Chooses the configs that a folder publishes, and the holds that it ends.
+ * Chooses the configs that a folder publishes.
  *
  * - A folder publishes each config whose files have changed since the source's last publish. A config that it lacks is
  *   removed.
@@ -13,14 +13,14 @@ import type { PublishedTree, SourceRecord } from '../../../model/records/config.
 import type { Draft } from '../../../model/rollout/staging.js'
 import { isFromFiles, lastPublisherOf } from '../../../model/sources.js'
 import type { CompileOutput } from '../compile/types.js'
-import { contentOf, digestOf, valuesOf } from '../records/digest.js'
+import { contentOf, digestOf } from '../records/digest.js'
 import { type OtherOwner, otherOwnersOf, sourceFinder, staleProblems, treeDigest } from '../records/owners.js'
 import type { FilesState, HeldName, PublishOptions, PublishView } from '../types.js'
-import { correctedOf } from './corrected.js'
 import { withDependents } from './dependents.js'
 import { draftOf, removalOf } from './drafts.js'
 import { Folder } from './folder.js'
-import { LostUpdates, lostUpdateError, UnseenQuestion } from './lost-updates.js'
+import { heldName, holdsOf } from './holds.js'
+import { LostUpdates } from './lost-updates.js'
 
 type Digests = SourceRecord['published']
 
@@ -55,28 +55,16 @@ export function propose(
   const names = [...known, ...revivedNames(view, folder, known, options)]
   const liveDigestOf = liveDigests(view)
   const losses = checkout && !takeover ? new LostUpdates(view, folder, checkout, place) : undefined
-
-  const allHeld = new Set(view.heldNames())
-  const held = names.filter((name) => allHeld.has(name) && !options.release.includes(name))
-  const endable = held.filter(mayPublish)
-  const agreeing = endable.filter((name) => valuesOf(folder.configs.get(name)) === valuesOf(view.config(name)?.record))
-  const doubts = agreeing.flatMap((name) => losses?.ofNewest(name) ?? [])
-  const doubted = new Set(doubts.map(({ name }) => name))
-  const released = new Set([
-    ...agreeing.filter((name) => !doubted.has(name)),
-    ...(options.releasesCorrected ? correctedOf(view, folder, endable) : []),
-  ])
-  const staying = held.filter((name) => !released.has(name))
-  const holdOf = holdsOver(view, output, staying, (name) => liveDigestOf(name) !== digestIn(before, name))
-  for (const name of options.release) holdOf.delete(name)
+  const isIntervened = (name: string): boolean => liveDigestOf(name) !== digestIn(before, name)
+  const { released, holdOf, doubts } = holdsOf(view, { folder, names, losses, isIntervened }, options)
 
   // Releasing an edited config also publishes the configs that depend on it, because the edit changed them too.
   const freed = withDependents([...options.release, ...released], output.configs)
   const isRestorable = (name: string): boolean => (restorable?.includes(name) ?? true) && mayPublish(name)
   const isChanged = (name: string): boolean => digestIn(digests, name) !== digestIn(before, name)
+  const differs = (name: string): boolean => liveDigestOf(name) !== digestIn(digests, name)
   const isClaimed = (name: string): boolean =>
-    isChanged(name) ||
-    (!holdOf.has(name) && (freed.has(name) || (isRestorable(name) && liveDigestOf(name) !== digestIn(digests, name))))
+    isChanged(name) || (!holdOf.has(name) && (freed.has(name) || (isRestorable(name) && differs(name))))
   const claimed = names.filter(isClaimed)
   const present = claimed.filter((name) => folder.configs.has(name))
   const otherOwners = otherOwnersOf(view, present, options.source)
@@ -86,19 +74,12 @@ export function propose(
   })
   // A takeover removes the former owner's own files, unless they are held.
   const isHeld = ({ record: { name } }: Draft): boolean =>
-    holdOf.has(name) || (!known.has(name) && allHeld.has(name) && !freed.has(name))
+    holdOf.has(name) || (!known.has(name) && !freed.has(name) && view.hold(name) !== undefined)
   const drafts = wanted.filter((draft) => !isHeld(draft))
   const heldDrafts = wanted.filter(isHeld)
   const written = new Set(drafts.map(({ record }) => record.name))
   const tree = treeDigest(digests)
-
-  const stale = (): KeeperError[] => {
-    const claimedDigests = Object.fromEntries(present.map((name) => [name, digestIn(digests, name)]))
-    if (!losses) return staleProblems(view, source, { tree, claimed: claimedDigests }, options)
-    const lost = losses.of(wanted.map(({ record }) => record.name))
-    if (!checkout?.seen && lost.length + doubts.length > 0) return [new UnseenQuestion([...lost, ...doubts])]
-    return lost.length > 0 ? [lostUpdateError(lost)] : []
-  }
+  const claimedDigests = Object.fromEntries(present.map((name) => [name, digestIn(digests, name)]))
   // A watched directory does not read all configs at each edit, so it knows only of the held ones.
   const compared = restorable ? [...holdOf.keys()] : names
   return {
@@ -106,8 +87,8 @@ export function propose(
     heldDrafts,
     held: heldDrafts.flatMap(({ record: { name } }) => heldName(view, name, holdOf.get(name) ?? name)),
     files: {
-      differing: compared.filter((name) => !written.has(name) && liveDigestOf(name) !== digestIn(digests, name)),
-      released: [...released],
+      differing: compared.filter((name) => !written.has(name) && differs(name)),
+      released,
       restored: claimed.filter((name) => written.has(name) && !isChanged(name) && !freed.has(name)),
     },
     published: Object.fromEntries([
@@ -120,7 +101,12 @@ export function propose(
       claimed.filter((name) => !written.has(name) && !holdOf.has(name)),
     ),
     otherOwners,
-    stale: stale(),
+    stale: losses
+      ? losses.refusalsOf(
+          wanted.map(({ record }) => record.name),
+          doubts,
+        )
+      : staleProblems(view, source, { tree, claimed: claimedDigests }, options),
   }
 }
 
@@ -154,31 +140,6 @@ function revivedNames(
     const published = folder.pastOf(name).findLast(({ entry }) => isFromFiles(entry))
     return published?.entry.config.removed === true || (isHeld && view.config(name)?.record.removed === true)
   })
-}
-
-/**
- * Maps each config that must stay as it is to the held config that is the reason. An edit holds only the edited config.
- * But it changed its dependents too, and their files would take that back.
- */
-function holdsOver(
-  view: PublishView,
-  { configs }: CompileOutput,
-  held: readonly string[],
-  isIntervened: (name: string) => boolean,
-): Map<string, string> {
-  const holdOf = new Map(held.map((name) => [name, name]))
-  const edited = held.filter((name) => view.hold(name)?.record.action !== 'undo')
-  for (const name of edited)
-    for (const dependent of withDependents([name], configs))
-      if (!holdOf.has(dependent) && isIntervened(dependent)) holdOf.set(dependent, name)
-  return holdOf
-}
-
-function heldName(view: PublishView, name: string, heldConfig: string): HeldName[] {
-  const hold = view.hold(heldConfig)?.record
-  if (!hold) return []
-  const { author, reason, wallMs, action } = hold
-  return [{ name, author, reason, wallMs, ...(action !== undefined && { action }) }]
 }
 
 /** The live revisions of the configs whose files have come to say what is live. */

@@ -28,7 +28,7 @@ import {
   planResumption,
   resumedOptions,
 } from '../plan/parking.js'
-import { idleReleases, planChangeSet, releasedEntry } from '../plan/plan.js'
+import { idleReleases, planChangeSet } from '../plan/plan.js'
 import { planRollback } from '../plan/rollback.js'
 import { withRolledBackDependents } from '../plan/rollback-dependents.js'
 import { planSecretRollout } from '../plan/secret-change.js'
@@ -36,6 +36,7 @@ import { staleness } from '../plan/staleness.js'
 import { planUndo } from '../plan/undo.js'
 import { ownersOf } from '../records/owners.js'
 import { viewOf } from '../records/view.js'
+import { holdEntries } from '../records/writes.js'
 import { changedTypes } from '../review/review-config.js'
 import type {
   ChangeSetPlan,
@@ -234,7 +235,7 @@ export class Publisher {
     return await transact({ member: this.#member, clock: this.#clock }, by, (tx) => {
       if (!tx.get('hold', name)) return false
       tx.set('hold', name, undefined)
-      tx.note(releasedEntry(name, { author: author || principal }))
+      tx.note(...holdEntries('released', [name], { author: author || principal }))
       this.#writer.check({ rights: request.rights, namespace: by.namespace, permission: 'undo' }, tx)
       return true
     })

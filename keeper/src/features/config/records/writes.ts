@@ -138,23 +138,29 @@ function surplus(view: PublishView, name: string, live: ConfigRecord | undefined
   return revisions.slice(0, Math.max(0, Math.min(tooMany, revisions.length - 1, limits.historyTrimsPerPublish)))
 }
 
-/** Puts a hold on the config `name`, so that no source overwrites it. `rollout` is the one that goes back. */
-export function writeHold(
+/** Puts a hold on each config, so that no source overwrites it. `rollout` is the one that goes back. */
+export function writeHolds(
   writes: Writes,
   view: PublishView,
-  name: string,
-  options: PublishOptions,
-  rollout?: string,
+  names: readonly string[],
+  { author, reason, wallMs, action }: PublishOptions,
+  rollout: string | undefined,
 ): void {
-  const { author, reason, wallMs, action } = options
   const record: HoldRecord = { v: 1, author, reason, wallMs, action, ...(rollout !== undefined && { rollout }) }
-  writes.put(recordKey(view.namespace, 'hold', name), 'hold', record)
-  writes.addToTimeline(view.namespace, wallMs, {
-    kind: 'held',
-    text: `${name} is held by ${author}`,
-    author,
-    reason,
-    names: [name],
+  for (const name of names) writes.put(recordKey(view.namespace, 'hold', name), 'hold', record)
+  writes.addToTimeline(view.namespace, wallMs, ...holdEntries('held', names, { author, reason }))
+}
+
+/** One timeline entry for each config, or one for all if they are many: the entries of a transaction share a record. */
+export function holdEntries(
+  kind: 'held' | 'released',
+  all: readonly string[],
+  by: Pick<TimelineEntry, 'author' | 'reason'>,
+): TimelineEntry[] {
+  const groups = all.length > limits.eventNamesMax ? [all] : all.map((name) => [name])
+  return groups.map((names) => {
+    const text = `${briefList(names)} ${names.length > 1 ? 'are' : 'is'} ${kind} by ${by.author}`
+    return { kind, text, ...by, names }
   })
 }
 
