@@ -132,3 +132,8 @@ test('an undo brings a removed secret back, and removes a new one unless a confi
   const { secret } = await cluster('used', '1h')
   expect(await keeper('undo', secret)).toContain('E_SECRET_IN_USE')
 })
+
+test('the rollout of a secret that does not exist is refused, and creates none', async () => {
+  expect(said(await counter.secret('rotate', 'misspelt', 'first-value', '--rollout'))).toMatch(/^1 .*E_SECRET_UNKNOWN/s)
+  expect(await keeper('secret', 'list')).not.toContain('misspelt')
+})

@@ -10,7 +10,8 @@ export async function hidingSecrets<Plan>(
   try {
     return await plan()
   } catch (error) {
-    const missing = error instanceof KeeperError && error.code === 'E_SECRET_UNKNOWN' ? error.details.missing : []
+    // `missing` lists the secrets that configs name. It is absent if the request itself names the secret.
+    const { missing = [] } = error instanceof KeeperError && error.code === 'E_SECRET_UNKNOWN' ? error.details : {}
     // A secret that an access line names is hidden, unless the client may read it or may act on all names.
     for (const name of (missing as string[]).map((one) => `secret:${one}`))
       if (rights?.isReserved(name) && !rights.may(permission, ALL_NAMES) && !rights.may('read', name))
