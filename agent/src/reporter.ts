@@ -8,7 +8,18 @@ import { cautiousClock } from './machine.js'
 import type { Ability, Feature, Fetched, Inventory, PreflightResult, Report } from './protocol.js'
 
 /** The optional parts of the protocol that this agent supports. */
-export const features: readonly Feature[] = ['trials', 'data', 'process-values', 'secrets', 'exits', 'start', 'clock']
+export const features: readonly Feature[] = [
+  'trials',
+  'data',
+  'process-values',
+  'secrets',
+  'exits',
+  'start',
+  'clock',
+  'verify',
+  'init',
+  'templates',
+]
 
 /** The current state of the host. A change must replace a report or a list of results, never alter it. */
 export interface ReportSources {

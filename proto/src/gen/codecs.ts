@@ -1159,6 +1159,18 @@ function readAgentPathList(reader: WireReader, end: number): AgentPathList__Outp
 }
 
 function writeAgentProgram(writer: WireWriter, message: AgentProgram): void {
+  if (message.init != null) {
+    const before = writer.size
+    writeScalarList(writer, message.init)
+    writer.varint(writer.size - before)
+    writer.varint(146)
+  }
+  if (message.verify != null) {
+    const before = writer.size
+    writeScalarList(writer, message.verify)
+    writer.varint(writer.size - before)
+    writer.varint(138)
+  }
   if (message.logs != null) {
     const before = writer.size
     writeAgentLogLimits(writer, message.logs)
@@ -1260,6 +1272,8 @@ function readAgentProgram(reader: WireReader, end: number): AgentProgram__Output
   let version: AgentProgram__Output['version'] | undefined = undefined
   let limits: AgentProgram__Output['limits'] | undefined = undefined
   let logs: AgentProgram__Output['logs'] | undefined = undefined
+  let verify: AgentProgram__Output['verify'] | undefined = undefined
+  let init: AgentProgram__Output['init'] | undefined = undefined
   let _artefact: AgentProgram__Output['_artefact'] | undefined
   let _user: AgentProgram__Output['_user'] | undefined
   let _data: AgentProgram__Output['_data'] | undefined
@@ -1275,6 +1289,8 @@ function readAgentProgram(reader: WireReader, end: number): AgentProgram__Output
   let _version: AgentProgram__Output['_version'] | undefined
   let _limits: AgentProgram__Output['_limits'] | undefined
   let _logs: AgentProgram__Output['_logs'] | undefined
+  let _verify: AgentProgram__Output['_verify'] | undefined
+  let _init: AgentProgram__Output['_init'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -1294,11 +1310,13 @@ function readAgentProgram(reader: WireReader, end: number): AgentProgram__Output
       case 114: version = reader.string(); _version = 'version'; break
       case 122: limits = readAgentProgramLimits(reader, reader.inner(end)) as AgentProgram__Output['limits']; _limits = 'limits'; break
       case 130: logs = readAgentLogLimits(reader, reader.inner(end)) as AgentProgram__Output['logs']; _logs = 'logs'; break
+      case 138: verify = readScalarList(reader, reader.inner(end)) as AgentProgram__Output['verify']; _verify = 'verify'; break
+      case 146: init = readScalarList(reader, reader.inner(end)) as AgentProgram__Output['init']; _init = 'init'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { command, artefact, user, data, env, ports, up, render, signal, stopSignal, onChange, check, pprof, version, limits, logs, _artefact, _user, _data, _env, _ports, _up, _render, _signal, _stopSignal, _onChange, _check, _pprof, _version, _limits, _logs } as AgentProgram__Output
+  return { command, artefact, user, data, env, ports, up, render, signal, stopSignal, onChange, check, pprof, version, limits, logs, verify, init, _artefact, _user, _data, _env, _ports, _up, _render, _signal, _stopSignal, _onChange, _check, _pprof, _version, _limits, _logs, _verify, _init } as AgentProgram__Output
 }
 
 function writeAgentProgramLimits(writer: WireWriter, message: AgentProgramLimits): void {

@@ -1750,6 +1750,16 @@ export const descriptor: object = {
          "oneof": [
           "logs"
          ]
+        },
+        "_verify": {
+         "oneof": [
+          "verify"
+         ]
+        },
+        "_init": {
+         "oneof": [
+          "init"
+         ]
         }
        },
        "fields": {
@@ -1859,6 +1869,20 @@ export const descriptor: object = {
         "logs": {
          "type": "AgentLogLimits",
          "id": 16,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "verify": {
+         "type": "ScalarList",
+         "id": 17,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "init": {
+         "type": "ScalarList",
+         "id": 18,
          "options": {
           "proto3_optional": true
          }

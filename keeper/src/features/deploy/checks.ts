@@ -47,6 +47,8 @@ export class HostChecks {
     // An `ability` record lists the features, users and folders that the host's agent supports and allows.
     const ability = this.#fleet.abilities?.get(host)
     if (program.data && !ability?.features.includes('data')) return `${TOO_OLD}, and knows no deploy.data`
+    const unknown = (['init', 'verify'] as const).find((key) => program[key] && !ability?.features.includes(key))
+    if (unknown) return `its agent is not newer than 0.12.0, and knows no deploy.${unknown}`
     return ability && (bindingFault(ability, role, program) ?? userFault(ability, role, program))
   }
 

@@ -566,7 +566,8 @@ type AgentFollow struct {
 	Follows []*AgentOrder          `protobuf:"bytes,1,rep,name=follows,proto3" json:"follows,omitempty"` // the agent's current orders; after a restore they show the keepers what runs
 	// What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in
 	// `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits.
-	// `start`: it answers KIND_START. `clock`: it answers KIND_CLOCK.
+	// `start`: it answers KIND_START. `clock`: it answers KIND_CLOCK. `verify` and `init`: it runs these commands.
+	// `templates`: it fills in templates with the instances of roles.
 	Features      []string       `protobuf:"bytes,2,rep,name=features,proto3" json:"features,omitempty"`
 	Runs          []*AgentJobRun `protobuf:"bytes,3,rep,name=runs,proto3" json:"runs,omitempty"` // keepers whose history went back then do not repeat these
 	unknownFields protoimpl.UnknownFields
@@ -1088,6 +1089,8 @@ type AgentProgram struct {
 	Version       *string                `protobuf:"bytes,14,opt,name=version,proto3,oneof" json:"version,omitempty"`
 	Limits        *AgentProgramLimits    `protobuf:"bytes,15,opt,name=limits,proto3,oneof" json:"limits,omitempty"`
 	Logs          *AgentLogLimits        `protobuf:"bytes,16,opt,name=logs,proto3,oneof" json:"logs,omitempty"`
+	Verify        *ScalarList            `protobuf:"bytes,17,opt,name=verify,proto3,oneof" json:"verify,omitempty"` // a command that succeeds once the program runs its changed files
+	Init          *ScalarList            `protobuf:"bytes,18,opt,name=init,proto3,oneof" json:"init,omitempty"`     // a command that runs once for a data folder, before the first start
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1230,6 +1233,20 @@ func (x *AgentProgram) GetLimits() *AgentProgramLimits {
 func (x *AgentProgram) GetLogs() *AgentLogLimits {
 	if x != nil {
 		return x.Logs
+	}
+	return nil
+}
+
+func (x *AgentProgram) GetVerify() *ScalarList {
+	if x != nil {
+		return x.Verify
+	}
+	return nil
+}
+
+func (x *AgentProgram) GetInit() *ScalarList {
+	if x != nil {
+		return x.Init
 	}
 	return nil
 }
@@ -4334,7 +4351,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\a_age_msB\r\n" +
 	"\v_peak_bytesB\a\n" +
 	"\x05_portB\x06\n" +
-	"\x04_pid\"\xa6\a\n" +
+	"\x04_pid\"\x9e\b\n" +
 	"\fAgentProgram\x12\x18\n" +
 	"\acommand\x18\x01 \x03(\tR\acommand\x129\n" +
 	"\bartefact\x18\x02 \x01(\v2\x18.keeper.v1.AgentArtefactH\x00R\bartefact\x88\x01\x01\x12\x17\n" +
@@ -4354,7 +4371,9 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x05pprof\x18\r \x01(\tH\vR\x05pprof\x88\x01\x01\x12\x1d\n" +
 	"\aversion\x18\x0e \x01(\tH\fR\aversion\x88\x01\x01\x12:\n" +
 	"\x06limits\x18\x0f \x01(\v2\x1d.keeper.v1.AgentProgramLimitsH\rR\x06limits\x88\x01\x01\x122\n" +
-	"\x04logs\x18\x10 \x01(\v2\x19.keeper.v1.AgentLogLimitsH\x0eR\x04logs\x88\x01\x01\"h\n" +
+	"\x04logs\x18\x10 \x01(\v2\x19.keeper.v1.AgentLogLimitsH\x0eR\x04logs\x88\x01\x01\x122\n" +
+	"\x06verify\x18\x11 \x01(\v2\x15.keeper.v1.ScalarListH\x0fR\x06verify\x88\x01\x01\x12.\n" +
+	"\x04init\x18\x12 \x01(\v2\x15.keeper.v1.ScalarListH\x10R\x04init\x88\x01\x01\"h\n" +
 	"\bOnChange\x12\x19\n" +
 	"\x15ON_CHANGE_UNSPECIFIED\x10\x00\x12\x15\n" +
 	"\x11ON_CHANGE_RESTART\x10\x01\x12\x14\n" +
@@ -4376,7 +4395,9 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\n" +
 	"\b_versionB\t\n" +
 	"\a_limitsB\a\n" +
-	"\x05_logs\"o\n" +
+	"\x05_logsB\t\n" +
+	"\a_verifyB\a\n" +
+	"\x05_init\"o\n" +
 	"\x12AgentProgramLimits\x12\x1b\n" +
 	"\x06memory\x18\x01 \x01(\x04H\x00R\x06memory\x88\x01\x01\x12\"\n" +
 	"\n" +
@@ -4817,54 +4838,56 @@ var file_keeper_v1_agent_proto_depIdxs = []int32{
 	19, // 18: keeper.v1.AgentProgram.check:type_name -> keeper.v1.ScalarList
 	15, // 19: keeper.v1.AgentProgram.limits:type_name -> keeper.v1.AgentProgramLimits
 	16, // 20: keeper.v1.AgentProgram.logs:type_name -> keeper.v1.AgentLogLimits
-	58, // 21: keeper.v1.ScalarMap.items:type_name -> keeper.v1.ScalarMap.ItemsEntry
-	17, // 22: keeper.v1.ScalarList.items:type_name -> keeper.v1.Scalar
-	59, // 23: keeper.v1.TextMap.items:type_name -> keeper.v1.TextMap.ItemsEntry
-	4,  // 24: keeper.v1.AgentHolder.state:type_name -> keeper.v1.AgentHolder.State
-	25, // 25: keeper.v1.AgentHolder.slot:type_name -> keeper.v1.AgentHolderSlot
-	22, // 26: keeper.v1.AgentInventory.fetch:type_name -> keeper.v1.AgentWantedArtefact
-	27, // 27: keeper.v1.AgentInventory.trials:type_name -> keeper.v1.AgentTrialList
-	28, // 28: keeper.v1.AgentTrialList.items:type_name -> keeper.v1.AgentTrial
-	14, // 29: keeper.v1.AgentTrial.program:type_name -> keeper.v1.AgentProgram
-	31, // 30: keeper.v1.AgentAsk.question:type_name -> keeper.v1.AgentQuestion
-	5,  // 31: keeper.v1.AgentQuestion.kind:type_name -> keeper.v1.AgentQuestion.Kind
-	33, // 32: keeper.v1.AgentAnswer.logs:type_name -> keeper.v1.AgentLogPage
-	34, // 33: keeper.v1.AgentAnswer.usage:type_name -> keeper.v1.AgentUsageMap
-	57, // 34: keeper.v1.AgentAnswer.exits:type_name -> keeper.v1.KeptExitList
-	60, // 35: keeper.v1.AgentUsageMap.items:type_name -> keeper.v1.AgentUsageMap.ItemsEntry
-	37, // 36: keeper.v1.AgentReport.runs:type_name -> keeper.v1.AgentRun
-	43, // 37: keeper.v1.AgentReport.fetched:type_name -> keeper.v1.AgentFetched
-	44, // 38: keeper.v1.AgentReport.ability:type_name -> keeper.v1.AgentAbility
-	48, // 39: keeper.v1.AgentReport.trials:type_name -> keeper.v1.AgentTrialResult
-	6,  // 40: keeper.v1.AgentRun.state:type_name -> keeper.v1.AgentRun.State
-	61, // 41: keeper.v1.AgentRun.addresses:type_name -> keeper.v1.AgentRun.AddressesEntry
-	40, // 42: keeper.v1.AgentRun.exits:type_name -> keeper.v1.AgentExit
-	41, // 43: keeper.v1.AgentRun.job:type_name -> keeper.v1.AgentJobReport
-	42, // 44: keeper.v1.AgentRun.ended:type_name -> keeper.v1.AgentEndedSession
-	13, // 45: keeper.v1.AgentRun.cause:type_name -> keeper.v1.ProcessCause
-	39, // 46: keeper.v1.AgentRun.high_memory:type_name -> keeper.v1.AgentHighMemory
-	38, // 47: keeper.v1.AgentRun.slot_heir:type_name -> keeper.v1.AgentSlotHeir
-	13, // 48: keeper.v1.AgentExit.cause:type_name -> keeper.v1.ProcessCause
-	7,  // 49: keeper.v1.AgentJobReport.result:type_name -> keeper.v1.AgentJobReport.Result
-	13, // 50: keeper.v1.AgentJobReport.cause:type_name -> keeper.v1.ProcessCause
-	13, // 51: keeper.v1.AgentEndedSession.cause:type_name -> keeper.v1.ProcessCause
-	22, // 52: keeper.v1.AgentFetched.artefact:type_name -> keeper.v1.AgentWantedArtefact
-	46, // 53: keeper.v1.AgentAbility.bindings:type_name -> keeper.v1.AgentBindingList
-	45, // 54: keeper.v1.AgentAbility.exits:type_name -> keeper.v1.AgentPathList
-	47, // 55: keeper.v1.AgentBindingList.items:type_name -> keeper.v1.AgentBinding
-	8,  // 56: keeper.v1.AgentBinding.kind:type_name -> keeper.v1.AgentBinding.Kind
-	54, // 57: keeper.v1.ProcessStack.threads:type_name -> keeper.v1.StackThread
-	55, // 58: keeper.v1.StackThread.frames:type_name -> keeper.v1.StackFrame
-	53, // 59: keeper.v1.KeptExit.stack:type_name -> keeper.v1.ProcessStack
-	13, // 60: keeper.v1.KeptExit.cause:type_name -> keeper.v1.ProcessCause
-	56, // 61: keeper.v1.KeptExitList.items:type_name -> keeper.v1.KeptExit
-	17, // 62: keeper.v1.ScalarMap.ItemsEntry.value:type_name -> keeper.v1.Scalar
-	35, // 63: keeper.v1.AgentUsageMap.ItemsEntry.value:type_name -> keeper.v1.AgentUsage
-	64, // [64:64] is the sub-list for method output_type
-	64, // [64:64] is the sub-list for method input_type
-	64, // [64:64] is the sub-list for extension type_name
-	64, // [64:64] is the sub-list for extension extendee
-	0,  // [0:64] is the sub-list for field type_name
+	19, // 21: keeper.v1.AgentProgram.verify:type_name -> keeper.v1.ScalarList
+	19, // 22: keeper.v1.AgentProgram.init:type_name -> keeper.v1.ScalarList
+	58, // 23: keeper.v1.ScalarMap.items:type_name -> keeper.v1.ScalarMap.ItemsEntry
+	17, // 24: keeper.v1.ScalarList.items:type_name -> keeper.v1.Scalar
+	59, // 25: keeper.v1.TextMap.items:type_name -> keeper.v1.TextMap.ItemsEntry
+	4,  // 26: keeper.v1.AgentHolder.state:type_name -> keeper.v1.AgentHolder.State
+	25, // 27: keeper.v1.AgentHolder.slot:type_name -> keeper.v1.AgentHolderSlot
+	22, // 28: keeper.v1.AgentInventory.fetch:type_name -> keeper.v1.AgentWantedArtefact
+	27, // 29: keeper.v1.AgentInventory.trials:type_name -> keeper.v1.AgentTrialList
+	28, // 30: keeper.v1.AgentTrialList.items:type_name -> keeper.v1.AgentTrial
+	14, // 31: keeper.v1.AgentTrial.program:type_name -> keeper.v1.AgentProgram
+	31, // 32: keeper.v1.AgentAsk.question:type_name -> keeper.v1.AgentQuestion
+	5,  // 33: keeper.v1.AgentQuestion.kind:type_name -> keeper.v1.AgentQuestion.Kind
+	33, // 34: keeper.v1.AgentAnswer.logs:type_name -> keeper.v1.AgentLogPage
+	34, // 35: keeper.v1.AgentAnswer.usage:type_name -> keeper.v1.AgentUsageMap
+	57, // 36: keeper.v1.AgentAnswer.exits:type_name -> keeper.v1.KeptExitList
+	60, // 37: keeper.v1.AgentUsageMap.items:type_name -> keeper.v1.AgentUsageMap.ItemsEntry
+	37, // 38: keeper.v1.AgentReport.runs:type_name -> keeper.v1.AgentRun
+	43, // 39: keeper.v1.AgentReport.fetched:type_name -> keeper.v1.AgentFetched
+	44, // 40: keeper.v1.AgentReport.ability:type_name -> keeper.v1.AgentAbility
+	48, // 41: keeper.v1.AgentReport.trials:type_name -> keeper.v1.AgentTrialResult
+	6,  // 42: keeper.v1.AgentRun.state:type_name -> keeper.v1.AgentRun.State
+	61, // 43: keeper.v1.AgentRun.addresses:type_name -> keeper.v1.AgentRun.AddressesEntry
+	40, // 44: keeper.v1.AgentRun.exits:type_name -> keeper.v1.AgentExit
+	41, // 45: keeper.v1.AgentRun.job:type_name -> keeper.v1.AgentJobReport
+	42, // 46: keeper.v1.AgentRun.ended:type_name -> keeper.v1.AgentEndedSession
+	13, // 47: keeper.v1.AgentRun.cause:type_name -> keeper.v1.ProcessCause
+	39, // 48: keeper.v1.AgentRun.high_memory:type_name -> keeper.v1.AgentHighMemory
+	38, // 49: keeper.v1.AgentRun.slot_heir:type_name -> keeper.v1.AgentSlotHeir
+	13, // 50: keeper.v1.AgentExit.cause:type_name -> keeper.v1.ProcessCause
+	7,  // 51: keeper.v1.AgentJobReport.result:type_name -> keeper.v1.AgentJobReport.Result
+	13, // 52: keeper.v1.AgentJobReport.cause:type_name -> keeper.v1.ProcessCause
+	13, // 53: keeper.v1.AgentEndedSession.cause:type_name -> keeper.v1.ProcessCause
+	22, // 54: keeper.v1.AgentFetched.artefact:type_name -> keeper.v1.AgentWantedArtefact
+	46, // 55: keeper.v1.AgentAbility.bindings:type_name -> keeper.v1.AgentBindingList
+	45, // 56: keeper.v1.AgentAbility.exits:type_name -> keeper.v1.AgentPathList
+	47, // 57: keeper.v1.AgentBindingList.items:type_name -> keeper.v1.AgentBinding
+	8,  // 58: keeper.v1.AgentBinding.kind:type_name -> keeper.v1.AgentBinding.Kind
+	54, // 59: keeper.v1.ProcessStack.threads:type_name -> keeper.v1.StackThread
+	55, // 60: keeper.v1.StackThread.frames:type_name -> keeper.v1.StackFrame
+	53, // 61: keeper.v1.KeptExit.stack:type_name -> keeper.v1.ProcessStack
+	13, // 62: keeper.v1.KeptExit.cause:type_name -> keeper.v1.ProcessCause
+	56, // 63: keeper.v1.KeptExitList.items:type_name -> keeper.v1.KeptExit
+	17, // 64: keeper.v1.ScalarMap.ItemsEntry.value:type_name -> keeper.v1.Scalar
+	35, // 65: keeper.v1.AgentUsageMap.ItemsEntry.value:type_name -> keeper.v1.AgentUsage
+	66, // [66:66] is the sub-list for method output_type
+	66, // [66:66] is the sub-list for method input_type
+	66, // [66:66] is the sub-list for extension type_name
+	66, // [66:66] is the sub-list for extension extendee
+	0,  // [0:66] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_agent_proto_init() }

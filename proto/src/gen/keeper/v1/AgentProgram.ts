@@ -45,6 +45,8 @@ export interface AgentProgram {
   'version'?: (string);
   'limits'?: (_keeper_v1_AgentProgramLimits | null);
   'logs'?: (_keeper_v1_AgentLogLimits | null);
+  'verify'?: (_keeper_v1_ScalarList | null);
+  'init'?: (_keeper_v1_ScalarList | null);
   '_artefact'?: "artefact";
   '_user'?: "user";
   '_data'?: "data";
@@ -60,6 +62,8 @@ export interface AgentProgram {
   '_version'?: "version";
   '_limits'?: "limits";
   '_logs'?: "logs";
+  '_verify'?: "verify";
+  '_init'?: "init";
 }
 
 export interface AgentProgram__Output {
@@ -79,6 +83,8 @@ export interface AgentProgram__Output {
   'version'?: (string);
   'limits'?: (_keeper_v1_AgentProgramLimits__Output | null);
   'logs'?: (_keeper_v1_AgentLogLimits__Output | null);
+  'verify'?: (_keeper_v1_ScalarList__Output | null);
+  'init'?: (_keeper_v1_ScalarList__Output | null);
   '_artefact'?: "artefact";
   '_user'?: "user";
   '_data'?: "data";
@@ -94,4 +100,6 @@ export interface AgentProgram__Output {
   '_version'?: "version";
   '_limits'?: "limits";
   '_logs'?: "logs";
+  '_verify'?: "verify";
+  '_init'?: "init";
 }

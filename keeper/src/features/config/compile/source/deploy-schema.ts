@@ -32,6 +32,14 @@ const text = (description: string, pattern = '.'): object => ({
 
 const argument = { type: ['string', 'number', 'boolean'], pattern: '^[^\\x00]*$', maxLength: limits.programCharsMax }
 
+const command = (description: string): object => ({
+  type: 'array',
+  items: argument,
+  minItems: 1,
+  maxItems: 1_000,
+  description,
+})
+
 /** The keys of a role file that agents and the scheduler read. */
 export const deployProperties = {
   away: {
@@ -56,15 +64,11 @@ export const deployProperties = {
           'The number of instances: `room-0`, `room-1` and so on. A smaller count waits for approval, and ' +
           'then stops the highest. Default: 1.',
       },
-      command: {
-        type: 'array',
-        items: argument,
-        minItems: 1,
-        maxItems: 1_000,
-        description:
-          'The program and its arguments; no shell reads them. The agent fills in `{instance}`, ' +
-          '`{ports.NAME}` and `{data}`, also in `env`, `render` and `check`.',
-      },
+      command: command(
+        'The program and its arguments; no shell reads them. The agent fills in `{instance}`, ' +
+          '`{ports.NAME}` and `{data}`, also in `init`, `env`, `render`, `check` and `verify`.',
+      ),
+      init: command('A command that fills a new `{data}` before the first start, such as `initdb`. It succeeds once.'),
       artefact: object(
         'The files of the program. The command runs in a copy of them, or else in the agent’s first ' +
           '`--allow-dir`.',
@@ -152,13 +156,8 @@ export const deployProperties = {
           'How the program takes a changed file. `reread` says that it watches the file itself. Default: ' +
           '`signal`, if that key is set. For a program with the SDK, `restart` means the same as at the top level.',
       },
-      check: {
-        type: 'array',
-        items: argument,
-        minItems: 1,
-        maxItems: 1_000,
-        description: 'A command that must accept each new file, which it gets as `{file}`. No shell reads it.',
-      },
+      check: command('A command that must accept each new file, which it gets as `{file}`. No shell reads it.'),
+      verify: command('A command that succeeds once the program runs its changed files. It is repeated for 20 s.'),
       pprof: text(
         'Where a Go program without the SDK serves net/http/pprof: the name of a port, or a URL on ' + 'loopback.',
       ),
@@ -316,23 +315,33 @@ function* placeholderWarnings({ command = [], env = {}, ports = {}, data }: Part
     }
 }
 
-/** Finds contradictory or incomplete settings for rendered files. Yields the pointer and the message. */
+/** Finds contradictory or incomplete settings for rendered files and data. Yields the pointer and the message. */
 function* fileFaults({
   render = {},
   signal,
   onChange,
   check,
+  verify,
+  init,
+  data,
   ports = {},
 }: Partial<Program>): Iterable<[string, string]> {
   const files = Object.values(render)
-  for (const [key, given] of Object.entries({ onChange: onChange !== 'restart' && onChange, check }))
+  for (const [key, given] of Object.entries({ onChange: onChange !== 'restart' && onChange, check, verify }))
     if (given && files.length === 0) yield [`/${key}`, `${key} is about rendered files: add deploy.render`]
+  if (verify && onChange === 'restart') yield ['/verify', 'a restart needs no verify: remove one of the two']
+  if (init && !data) yield ['/init', 'init runs once for each data folder: add deploy.data: true']
   if (onChange === 'signal' && !signal) yield ['/onChange', 'name the signal: add deploy.signal, such as HUP']
   if (onChange && onChange !== 'signal' && signal)
     yield ['/signal', `onChange: ${onChange} sends no signal: remove one of the two`]
   for (const what of Object.keys(render).filter((one) => /^[^#]*#[^/]/.test(one)))
     yield ['/render', `expected NAME or NAME#/pointer, got ${what}`]
-  for (const [key, texts] of Object.entries({ render: files, check: check ?? [] }))
+  for (const [key, texts] of Object.entries({
+    render: files,
+    check: check ?? [],
+    verify: verify ?? [],
+    init: init ?? [],
+  }))
     for (const [, port = ''] of texts.join(' ').matchAll(/(?<!\$)\{ports\.(\w+)\}/g))
       if (!Object.hasOwn(ports, port)) yield [`/${key}`, `deploy.ports has no port named ${port}`]
 }
