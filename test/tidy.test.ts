@@ -35,6 +35,7 @@ const packageFolders: Record<string, readonly string[]> = {
   'ajv-formats': ['features/config'],
   yaml: ['features/config', 'cli'],
   chokidar: ['features/config'],
+  mustache: ['features/config'],
   'smol-toml': ['features/config'],
   'dot-properties': ['features/config'],
   'fastest-levenshtein': ['features/config'],

@@ -7,7 +7,8 @@ import type { ConfigReader, FedConfigs, Taken } from '@keeper/sdk'
 import { type Check, reasonFor, runCheck } from './check.js'
 import { limits } from './limits.js'
 import type { OnChange } from './protocol.js'
-import type { ReloadCheck } from './reload.js'
+import { type ReloadWatch, Workers } from './reload.js'
+import { whyUnverified } from './verify.js'
 
 export interface Rendering {
   readonly file: string
@@ -25,20 +26,23 @@ export interface ProgramFiles {
   readonly started: Hashes
   /** The files that the program was last notified of, by its start or a signal, or that it rereads itself. */
   readonly told: Hashes
+  /** The files that the program has been seen to run after a reload. Before the first, they are `started`. */
+  readonly confirmed?: Hashes
 }
 
 /** How configs are rendered into files, and how the program picks up a change. */
 export interface FileRules {
   readonly onChange: OnChange | undefined
   readonly check: Check | undefined
+  readonly verify: Check | undefined
   render(configs: FedConfigs): Promise<Rendering[]>
   write(files: readonly Rendering[]): Promise<void>
   /** Writes the text beside its file, and removes it after `use`. */
   withDraft<Result>(file: Rendering, use: (draft: string) => Promise<Result>): Promise<Result>
   /** Called after a change that needs no signal. Rejects if the new file makes the program exit. */
   settle?(revision: number): Promise<void>
-  /** Sends the reload signal. Returns a check of whether the program refused the reload. */
-  signal(): ReloadCheck
+  /** The reload signal and its receiver. It is undefined while the program stops, which a reload could undo. */
+  reloader(): { readonly pid: number; readonly name: string; send(): void } | undefined
   /** Rejects when the program is not healthy after the signal. */
   confirm(revision: number, signal: AbortSignal): Promise<void>
 }
@@ -58,6 +62,8 @@ export interface ConfigFilesOptions {
   restartFor?(reason: string | undefined): void
 }
 
+type ApplyContext = Parameters<ConfigReader['apply']>[1]
+
 export const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex')
 
 const hashesOf = (files: readonly Rendering[]): Hashes =>
@@ -71,8 +77,9 @@ export class ConfigFiles {
   readonly #events = new EventEmitter()
   #running: ProgramFiles | undefined
   #isUp = false
-  /** Detects whether the program refused the last reload signal. It is set until that signal is confirmed. */
-  #refusal: ReloadCheck | undefined
+  #workers = new Workers()
+  /** The watch of the last reload signal. It is set until that signal is confirmed. */
+  #reload: ReloadWatch | undefined
   #hasStoodBy = false
   /** Why the program ended. */
   #failure: unknown
@@ -120,7 +127,8 @@ export class ConfigFiles {
   ended(failure?: unknown): void {
     this.#running = undefined
     this.#isUp = false
-    this.#refusal = undefined
+    this.#reload = undefined
+    this.#workers = new Workers()
     this.#failure = failure
     this.#events.emit('change')
   }
@@ -131,7 +139,7 @@ export class ConfigFiles {
   }
 
   /** Writes the files, waits for the program, and notifies it as `onChange` says. Resolves with how far it got. */
-  async #apply(rules: FileRules, configs: FedConfigs, context: Parameters<ConfigReader['apply']>[1]): Promise<Taken> {
+  async #apply(rules: FileRules, configs: FedConfigs, context: ApplyContext): Promise<Taken> {
     const { revision, signal } = context
     const { onChange } = rules
     const hashes = await this.#serialized(() => this.#writeFiles(rules, configs, signal))
@@ -146,30 +154,52 @@ export class ConfigFiles {
     if (changed.length > 0 && onChange !== 'signal') {
       if (onChange === 'reread') this.#markNotified(hashes)
       await rules.settle?.(revision)
-      return onChange === 'reread' ? 'applied' : 'written'
+      if (!rules.verify) return 'written'
     }
     if (this.#running) await this.#until(() => this.#isUp, signal)
-    const running = this.#running
     // Either the program has the current files, or it is not running and will read them when it starts.
-    if (!running || onChange !== 'signal') return 'applied'
-    if (differing(hashes, running.told).length > 0) {
-      this.#refusal = rules.signal()
-      this.#markNotified(hashes)
-    }
-    if (this.#refusal) {
-      await rules.confirm(revision, signal)
-      const reason = await this.#refusal?.(signal)
-      signal.throwIfAborted()
-      if (reason) {
-        // Forgets the notification, so that the next attempt signals again, also in the next agent.
-        this.#markNotified({})
-        throw new Error(reason)
-      }
-    }
+    if (!this.#running || onChange === 'restart') return 'applied'
+    if (onChange === 'signal' && differing(hashes, this.#running.told).length > 0)
+      await this.#signal(rules, hashes, signal)
+    await this.#seekEvidence(rules, configs, hashes, context)
+    if (this.#isConfirmed(hashes)) return 'applied'
+    return onChange === 'signal' ? 'signalled' : 'written'
+  }
+
+  async #signal(rules: FileRules, hashes: Hashes, signal: AbortSignal): Promise<void> {
+    // The new worker of a reload that is still in progress would pass for evidence of this one.
+    if (this.#reload) await this.#reload.outcome(signal, limits.reloadOverlapMs)
     signal.throwIfAborted()
-    this.#refusal = undefined
-    // Without a check command, nothing shows that the program accepted files that changed after its start.
-    return rules.check || differing(hashes, running.started).length === 0 ? 'applied' : 'signalled'
+    const reloader = rules.reloader()
+    if (!reloader) return
+    this.#reload = this.#workers.watch(reloader.pid, reloader.name)
+    reloader.send()
+    this.#markNotified(hashes)
+  }
+
+  /** Marks the files as confirmed if `verify` or a new worker shows that the program runs them. Rejects if it does not. */
+  async #seekEvidence(rules: FileRules, configs: FedConfigs, hashes: Hashes, context: ApplyContext): Promise<void> {
+    const { revision, signal } = context
+    const [reload, { verify }] = [this.#reload, rules]
+    if (!reload && (!verify || this.#isConfirmed(hashes))) return
+    if (reload) await rules.confirm(revision, signal)
+    const unverified = verify && (await whyUnverified(verify, Object.keys(hashes), configs, signal))
+    const needsWorker = reload && !unverified && (!verify || reload.expectsWorkers)
+    const outcome = needsWorker ? await reload.outcome(signal) : undefined
+    signal.throwIfAborted()
+    this.#reload = undefined
+    const refusal = outcome?.state === 'refused' ? outcome.why : unverified
+    if (refusal) {
+      // Forgets the notification, so that the next attempt signals again, also in the next agent.
+      if (reload) this.#markNotified({})
+      throw new Error(refusal)
+    }
+    if (verify || outcome?.state === 'seen') this.#remember({ confirmed: hashes })
+  }
+
+  #isConfirmed(hashes: Hashes): boolean {
+    const running = this.#running
+    return !running || differing(hashes, running.confirmed ?? running.started).length === 0
   }
 
   /** Renders, checks and writes the files. With `onChange: restart` the old files stay until the restart. */
@@ -224,8 +254,12 @@ export class ConfigFiles {
   }
 
   #markNotified(told: Hashes): void {
+    this.#remember({ told })
+  }
+
+  #remember(change: Partial<ProgramFiles>): void {
     if (!this.#running) return
-    this.#running = { ...this.#running, told }
+    this.#running = { ...this.#running, ...change }
     this.#options.remember?.(this.#running)
   }
 

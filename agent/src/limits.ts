@@ -44,7 +44,7 @@ export const limits = {
   probeEveryMs: 5_000,
   /** This many consecutive failures make a program unhealthy. */
   probeFailures: 3,
-  /** The timeout of a `deploy.check` command. */
+  /** The timeout of a `deploy.check` command, and the time for the evidence of a reload. */
   checkMs: 20_000,
   /** A check that prints more has failed. */
   checkCharsMax: 16 * MiB,
@@ -66,6 +66,19 @@ export const limits = {
   scrubMs: 25,
   /** The wait after a reload signal before the program is probed, in case it dies of the signal. */
   reloadMs: 1_000,
+  /** How long a program gets for a new worker after a reload signal, unless it is known to start one. */
+  newWorkerMs: 2_000,
+  /** A new worker that has lived this long is evidence of a reload, even while the old ones still run. */
+  steadyWorkerMs: 2_500,
+  workersPollMs: 100,
+  /** The longest wait of a reload signal for the outcome of the one before. */
+  reloadOverlapMs: 5_000,
+  /** Changes of the listed instances within this time share a reload, as do all that come during one. */
+  listBatchMs: 100,
+  /** The pause before a failed update of a list is repeated. */
+  listRetryMs: 5_000,
+  /** How long an instance stays in a list while it joins anew at the same addresses. */
+  rejoinMs: 5_000,
   /** How long a session stays open after its program died of a change, so that the failure is reported. */
   failureShownMs: 500,
   /** A program that gets no slot within this time counts as a standby. */

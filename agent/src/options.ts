@@ -1,5 +1,5 @@
 import type { FedConfigs, JoinOptions, Profile } from '@keeper/sdk'
-import type { Answering, Explained, ProcessCause, ProcessValues } from './protocol.js'
+import type { Answering, Explained, Lists, ProcessCause, ProcessValues } from './protocol.js'
 
 /** The options of `runAgent`. */
 export interface AgentOptions {
@@ -19,6 +19,7 @@ export interface AgentOptions {
     target: { name: string; pointer: string; file: string },
     config: Pick<FedConfigs[string], 'value' | 'bytes'>,
     own: ProcessValues,
+    lists: Lists,
   ): Promise<string>
   /**
    * Fetches a profile from a Go program's pprof `url`. `kind` selects it: absent for CPU, an object (the heap options)

@@ -1,6 +1,7 @@
 /** The messages between keepers and agents. proto/keeper/v1/agent.proto defines and explains each one. */
 
 import type { Plain } from '@keeper/proto/wire'
+import type { Instance } from '@keeper/sdk'
 
 export type Artefact = Plain.AgentArtefact
 export type WantedArtefact = Plain.AgentWantedArtefact
@@ -54,6 +55,14 @@ export interface ProcessValues {
   readonly instance: string
   readonly data: string | undefined
   port(name: string): number | undefined
+}
+
+/** Where the lists of a rendered config get their instances. */
+export interface Lists {
+  /** The instances of a role that may be picked. */
+  of(role: string): Promise<readonly Instance[]>
+  /** Gets a sentence for each instance that a list leaves out. */
+  leftOut(why: string): void
 }
 
 /** A request for a page of a log. Without a cursor it asks for the last `lines`. */

@@ -9,6 +9,7 @@ import type { Host } from './host.js'
 import { hasJoinedBefore, keyOf, lastGoodFolder, noteJoined } from './last-good.js'
 import { findPprof, identityOf, needsProxy, pprofUrl, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
+import { ListUpdates } from './list-updates.js'
 import { lacksOwnFolder, tryKeys, withNewKeys } from './new-keys.js'
 import { Prober } from './probe.js'
 import type { Program, Report } from './protocol.js'
@@ -49,6 +50,7 @@ export class ProxySession {
   readonly #guard: SlotGuard
   #keeper: Keeper | undefined
   #files: ConfigFiles | undefined
+  #updates: ListUpdates | undefined
   #prober: Prober | undefined
   /** The current test of changed `deploy` settings. */
   #keysCheck: { readonly program: Program; readonly over: AbortController; hasEnded: boolean } | undefined
@@ -153,7 +155,7 @@ export class ProxySession {
       save({ keysFault, revision: saved.order.revision })
       this.#options.changed()
     }
-    const rules = rulesOf(host, next, running)
+    const rules = rulesOf(host, next, running, this.#updatesOf(keeper).lists)
     const { signal } = keysCheck.over
     tryKeys({ keeper, files, rules, before, next, signal, refuse, isUp: () => running() !== undefined }, () => {
       keysCheck.hasEnded = true
@@ -167,6 +169,7 @@ export class ProxySession {
     // A waiting `keeper apply` must see that the program died of the signal.
     if (this.#confirming > 0) await sleep(limits.failureShownMs)
     this.#closed.abort()
+    this.#updates?.close()
     this.#keysCheck?.over.abort()
     this.#prober?.stop()
     this.#starting?.reject(new Error(reason))
@@ -332,7 +335,8 @@ export class ProxySession {
   }
 
   #feed(keeper: Keeper, files: ConfigFiles): ReturnType<Keeper['program']['feed']> {
-    const rules = rulesOf(this.#options.host, this.launch, this.#options.running)
+    const updates = this.#updatesOf(keeper)
+    const rules = rulesOf(this.#options.host, this.launch, this.#options.running, updates.lists)
     const confirm: typeof rules.confirm = async (...args) => {
       this.#confirming++
       try {
@@ -347,6 +351,11 @@ export class ProxySession {
     }
     const parts = targetsOf(this.launch)
     const names = parts.map(({ name }) => name)
-    return keeper.program.feed(names, { ...files.readerFor({ ...rules, confirm }), parts })
+    return keeper.program.feed(names, { ...updates.around(files.readerFor({ ...rules, confirm })), parts })
+  }
+
+  #updatesOf(keeper: Keeper): ListUpdates {
+    this.#updates ??= new ListUpdates(keeper.program, this.#options.tell)
+    return this.#updates
   }
 }

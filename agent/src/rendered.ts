@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { allowedFor, pathFrom, pathOf, whyOutOfReach } from './allow-list.js'
 import { idsOf, mayEnter } from './as-user.js'
 import { isBelow, roleOfName } from './bindings.js'
+import type { Check } from './check.js'
 import { type FileRules, hashOf, type ProgramFiles, type Rendering } from './config-files.js'
 import { codeOf, reasonOf } from './errors.js'
 import type { Host } from './host.js'
@@ -15,13 +16,15 @@ import { environmentOf, expand, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { workFolderOf } from './own-files.js'
 import { confirmUp, endsProgram } from './probe.js'
-import type { ProcessValues } from './protocol.js'
-import { watchReload } from './reload.js'
+import type { Lists, ProcessValues } from './protocol.js'
 import type { Running } from './running.js'
 import type { Launch, Started } from './saved-state.js'
 
 /** Returns the KEEPER_PROCESS value that marks the check commands of an instance. */
 export const checkMarkerOf = (marker: string): string => join(marker, 'check')
+
+/** The same for `verify`, which may run beside a check. */
+export const verifyMarkerOf = (marker: string): string => join(marker, 'verify')
 
 /** Parses `deploy.render`. Each key is a config name with an optional `#` and JSON pointer; its value is the file. */
 export const targetsOf = (launch: Launch): { name: string; pointer: string; file: string }[] =>
@@ -36,23 +39,36 @@ const valuesOf = ({ order, data, ports }: Launch): ProcessValues => ({
   port: (name) => (Object.hasOwn(ports, name) ? ports[name] : undefined),
 })
 
-export function rulesOf(host: Host, launch: Launch, running: () => Running | undefined): FileRules {
-  const { onChange, check, signal: given } = launch.order.program
+/** Refuses a list of the own role if each change restarts the program, because each restart would change the list. */
+const withoutRestartLoop = ({ order }: Launch, lists: Lists): Lists => ({
+  leftOut: (why) => lists.leftOut(why),
+  async of(role) {
+    if (order.program.onChange === 'restart' && role === roleOfName(order.path))
+      throw new Error(`${role} lists itself, so onChange: restart would never end: use deploy.signal`)
+    return await lists.of(role)
+  },
+})
+
+export function rulesOf(host: Host, launch: Launch, running: () => Running | undefined, lists: Lists): FileRules {
+  const { onChange, check, verify, signal: given } = launch.order.program
   const name = `SIG${given?.replace(/^SIG/, '')}`
+  const commandOf = (args: readonly unknown[], marker: string): Check => ({
+    command: args.map((arg) => expand(String(arg), launch)),
+    cwd: launch.cwd,
+    env: environmentOf(host, launch),
+    user: idsOf(launch.user),
+    marker,
+  })
+  const ownLists = withoutRestartLoop(launch, lists)
   return {
     onChange: onChange ?? (given ? 'signal' : undefined),
-    check: check && {
-      command: check.map((arg) => expand(String(arg), launch)),
-      cwd: launch.cwd,
-      env: environmentOf(host, launch),
-      user: idsOf(launch.user),
-      marker: checkMarkerOf(launch.marker),
-    },
+    check: check && commandOf(check, checkMarkerOf(launch.marker)),
+    verify: verify && commandOf(verify, verifyMarkerOf(launch.marker)),
     render: (configs) =>
       Promise.all(
         targetsOf(launch).map(async (one) => ({
           file: one.file,
-          text: await host.render(one, configs[one.name] ?? { value: undefined }, valuesOf(launch)),
+          text: await host.render(one, configs[one.name] ?? { value: undefined }, valuesOf(launch), ownLists),
         })),
       ),
     write: (files) =>
@@ -67,10 +83,10 @@ export function rulesOf(host: Host, launch: Launch, running: () => Running | und
       }),
     withDraft: (one, use) =>
       withDrafts(host, launch, [one], ([draft]) => use(join(dirname(one.file), basename(draft?.from ?? '')))),
-    signal() {
-      const refusal = watchReload(running()?.pid, name)
-      running()?.signal(name)
-      return refusal
+    reloader() {
+      const program = running()
+      if (!program || program.started.signalledWallMs !== undefined) return undefined
+      return { pid: program.pid, name, send: () => program.signal(name) }
     },
     async confirm(_revision, signal) {
       const program = running()

@@ -1,8 +1,21 @@
 import { checkName } from './arguments.js'
 import { slotEndsAtMs, stopEndsAtMs } from './control/role-policy.js'
 import type { SlotHolding } from './control/slot-holding.js'
+import type { Instance } from './control/types.js'
 import type { ClientUse } from './core/client-use.js'
-import type { ConfigReader } from './core/feed.js'
+import type { ConfigReader, FedConfigs, Taken } from './core/feed.js'
+
+/** The instances of a role that a program has in its files. */
+export interface ProgramRole {
+  /** The instances that may be picked. */
+  pickable(): readonly Instance[]
+  /** The instances in every state. */
+  all(): readonly Instance[]
+  /** Returns a function that removes the listener. */
+  onChange(listener: () => void): () => void
+  /** Names the instances that the program may still call. Their drains wait until a later call lacks them. */
+  use(names: readonly string[]): void
+}
 
 /** The API with which a supervisor, such as an agent, represents a program that it runs. */
 export interface ProgramLink {
@@ -13,6 +26,10 @@ export interface ProgramLink {
    * resolves. `trouble` is the error that keeps the program from getting them.
    */
   feed(names: readonly string[], reader: ConfigReader): { readonly trouble: unknown }
+  /** Reports how the program has fared with the configs that it had applied, after a later change of its files. */
+  fared(configs: FedConfigs, outcome: Taken | Error): void
+  /** Follows a role for the program's files. It rejects as `Keeper.discover` does. */
+  follow(role: string): Promise<ProgramRole>
   /** As `Config.status.secret`, for any config that the process follows. */
   holdsSecrets(name: string): boolean
   /** The JSON of a config that the process follows, as the keeper wrote it. */
@@ -32,6 +49,18 @@ export function programLink(use: ClientUse): ProgramLink {
       for (const name of names) checkName(name)
       applier.feed.follow(names, reader)
       return applier.feed
+    },
+    fared: (fed, outcome) => applier.feed.fared(fed, outcome),
+    async follow(role) {
+      use.check()
+      const list = await control.discovery.list(use, role)
+      list.used(false)
+      return {
+        pickable: () => list.choosable,
+        all: () => list.instances,
+        onChange: (listener) => list.onChange(listener),
+        use: (names) => control.discovery.use(role, names),
+      }
     },
     holdsSecrets: (name) => configs.entry(name)?.held?.secret === true,
     bytesOf: (name) => configs.entry(name)?.held?.bytes,

@@ -19,7 +19,7 @@ import { writeTree } from '../harness/tree.js'
 // It answers with the file that it read last. It is slow to start while `slow` exists, and dies of HUP until it is up.
 const app = `const fs = require('fs')
   let text
-  const read = () => { text = JSON.parse(fs.readFileSync('app.json', 'utf8')).text }
+  const read = (next = JSON.parse(fs.readFileSync('app.json', 'utf8')).text) => { if (next !== 'ignored') text = next }
   read()
   console.log('starts with', text)
   const timer = setInterval(() => {
@@ -100,7 +100,7 @@ describe.concurrent('a rendered config', () => {
       signal: 'HUP',
     }
     expect(await change(conf('one'), { deploy })).toMatchObject({ code: 0 })
-    expect((await change(conf('two'))).text).toMatch(/1\/1 signalled[\s\S]*deploy\.check/)
+    expect((await change(conf('two'))).text).toContain('1/1 applied')
     await change(conf('two'), { deploy: { ...deploy, check: [...nginx, '-t', '-c', '{file}'] } })
     await eventually(ledger).toContain('1/1 applied')
     expect((await change(conf('three'))).text).toContain('1/1 applied')
@@ -136,6 +136,48 @@ describe.concurrent('a rendered config', () => {
     await site.startAgent('h1')
     await eventually(answer).toBe('two')
     await eventually(ledger).toContain('1/1 applied')
+  })
+
+  test('that HAProxy refuses at its first reload has failed, and a good one is applied', async ({ expect }) => {
+    const { port, base, change, answer } = await scene(expect)
+    const other = createServer().listen(await freePort(), '127.0.0.1')
+    ends.push(async () => other.close())
+    const conf = (text, more = '') => ({
+      conf: `global\n maxconn 50\nfrontend f\n mode http\n timeout client 5s\n bind 127.0.0.1:${port}\n${more}
+        http-request return status 200 content-type text/plain string ${text}\n`,
+    })
+    const deploy = {
+      ...base,
+      command: ['/usr/sbin/haproxy', '-W', '-db', '-f', 'lb.cfg'],
+      render: { 'shop/app#/conf': 'lb.cfg' },
+      check: ['/usr/sbin/haproxy', '-c', '-f', '{file}'],
+      signal: 'USR2',
+    }
+    expect(await change(conf('one'), { deploy })).toMatchObject({ code: 0 })
+    const refused = await change(conf('two', ` bind 127.0.0.1:${other.address().port}`))
+    expect(refused).toEqual({ code: 5, text: expect.stringMatching(/failed: .*haproxy keeps its old file/) })
+    expect(await answer()).toBe('one')
+    expect((await change(conf('three'))).text).toContain('1/1 applied')
+    expect(await answer()).toBe('three')
+  })
+
+  test('is signalled with a check alone, and applied or failed by verify', async ({ expect }) => {
+    const { site, base, change, eventually, ledger } = await scene(expect)
+    const deploy = { ...base, signal: 'HUP', check: ['grep', '-q', 'text', '{file}'] }
+    await change({ text: 'one' }, { deploy })
+    expect((await change({ text: 'two' })).text).toMatch(/1\/1 signalled[\s\S]*deploy\.verify/)
+    const verify = ['sh', '-c', 'curl -fsS 127.0.0.1:{ports.http} | grep -qFf - "$0"', '{file}']
+    await change({ text: 'two' }, { deploy: { ...deploy, verify } })
+    expect((await change({ text: 'three' })).text).toContain('1/1 applied')
+    await site.killAgent('h1')
+    await site.startAgent('h1')
+    await eventually(ledger).toContain('1/1 applied')
+    const ignored = await change({ text: 'ignored' })
+    expect(ignored).toEqual({
+      code: 5,
+      text: expect.stringContaining('not verified within 20 s: sh ended with exit code 1'),
+    })
+    expect((await change({ text: 'three' })).text).toContain('1/1 applied')
   })
 
   test('restarts Redis for a rotated secret, and waits for its turn across an agent restart', async ({ expect }) => {
@@ -222,7 +264,7 @@ describe.concurrent('a rendered config', () => {
     const { pid } = state().report
 
     expect(await change({ text: 'two' }, { deploy: { ...base, onChange: 'reread' } })).toMatchObject({ code: 0 })
-    expect((await change({ text: 'three' })).text).toContain('1/1 applied')
+    expect((await change({ text: 'three' })).text).toMatch(/1\/1 written[\s\S]*deploy\.verify/)
     expect(state().report).toMatchObject({ pid })
     expect(state().report.keysFault).toBeUndefined()
   })

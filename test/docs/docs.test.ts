@@ -9,7 +9,7 @@ import { Follower } from './follower.js'
 import { untestedWords } from './tested-blocks.js'
 
 const root = join(import.meta.dirname, '../..')
-const nginx = '/usr/sbin/nginx'
+const servers = ['/usr/sbin/nginx', '/usr/sbin/haproxy']
 const textOf = (page: string) => readFileSync(join(root, page), 'utf8')
 const markdownIn = (folder: string) =>
   readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
@@ -100,8 +100,8 @@ describe.each(pages)('%s', (page) => {
 
   if (steps.length === 0) return
   const needsGo = steps.some((step) => step.kind === 'file' && step.path.endsWith('.go'))
-  const needsNginx = steps.some((step) => step.kind === 'file' && step.text.includes(nginx))
-  test.skipIf((needsGo && !hasGo) || (needsNginx && !existsSync(nginx)))('does what it says', async () => {
+  const needed = servers.filter((one) => steps.some((step) => step.kind === 'file' && step.text.includes(one)))
+  test.skipIf((needsGo && !hasGo) || !needed.every((one) => existsSync(one)))('does what it says', async () => {
     const follower = await Follower.begin()
     try {
       for (const step of steps) await follower.follow(step)

@@ -2896,6 +2896,11 @@ function readDeleteResult(reader: WireReader, end: number): DeleteResult__Output
 }
 
 function writeDiscover(writer: WireWriter, message: Discover): void {
+  if (message.inUse) for (let at = message.inUse.length - 1; at >= 0; at--) {
+    const item = message.inUse[at] as NonNullable<(typeof message.inUse)[number]>
+    writer.string(item)
+    writer.byte(58)
+  }
   if (message.withLoad) {
     writer.byte(message.withLoad ? 1 : 0)
     writer.byte(48)
@@ -2926,6 +2931,7 @@ function readDiscover(reader: WireReader, end: number): Discover__Output {
   let options: Buffer = noBytes
   let cancel = false
   let withLoad = false
+  const inUse: Mutable<Discover__Output['inUse']> = []
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2935,11 +2941,12 @@ function readDiscover(reader: WireReader, end: number): Discover__Output {
       case 34: options = reader.bytes(); break
       case 40: cancel = reader.boolean(); break
       case 48: withLoad = reader.boolean(); break
+      case 58: inUse.push(reader.string()); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { id, role, strategy, options, cancel, withLoad } as Discover__Output
+  return { id, role, strategy, options, cancel, withLoad, inUse } as Discover__Output
 }
 
 function writeEventFilter(writer: WireWriter, message: EventFilter): void {

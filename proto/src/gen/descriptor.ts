@@ -562,6 +562,11 @@ export const descriptor: object = {
         "withLoad": {
          "type": "bool",
          "id": 6
+        },
+        "inUse": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 7
         }
        }
       },

@@ -29,6 +29,8 @@ interface RoleSubscription {
   readonly waits: Map<(error?: KeeperClientError) => void, object>
   /** `arriving`: a part of the first complete list has come. */
   state: 'asked' | 'arriving' | 'listed'
+  /** As `Discover.in_use`. */
+  inUse: readonly string[]
 }
 
 const hasList = (followed: RoleSubscription | undefined): boolean => followed?.state === 'listed'
@@ -166,20 +168,30 @@ export class Discovery {
     return list
   }
 
+  /** As `ProgramRole.use`. */
+  use(role: string, names: readonly string[]): void {
+    const followed = this.#followed.get(role)
+    if (!followed) return
+    followed.inUse = names
+    if (this.#live) this.#follow(followed)
+  }
+
   #open(role: string): RoleSubscription {
     const list = new PeerList(role, this.#remembered.get(role), {
       needsLoadChanged: () => this.#live && followed.users.size > 0 && this.#follow(followed),
       listenerFailed: (error) =>
         this.#deps.log.warn({ error }, `keeper: onChange of ${role} failed: ${messageOf(error)}`),
     })
-    const followed: RoleSubscription = { list, id: ++this.#ids, users: new Set(), waits: new Map(), state: 'asked' }
+    const id = ++this.#ids
+    const followed: RoleSubscription = { list, id, users: new Set(), waits: new Map(), state: 'asked', inUse: [] }
     this.#followed.set(role, followed)
     if (this.#live) this.#follow(followed)
     return followed
   }
 
-  #follow({ id, list }: RoleSubscription): void {
-    this.#deps.send({ discover: { id, role: list.role, withLoad: list.needsLoad } })
+  #follow({ id, list, inUse }: RoleSubscription): void {
+    const discover = { id, role: list.role, withLoad: list.needsLoad, ...(inUse.length > 0 && { inUse: [...inUse] }) }
+    this.#deps.send({ discover })
   }
 
   async #askStrategy(question: SparseQuestion): Promise<readonly Instance[]> {

@@ -51,8 +51,13 @@ export class PeerList {
 
   get all(): readonly Instance[] {
     this.used(true)
-    this.#all ??= Array.from(this.#known.values(), ({ instance }) => instance)
+    this.#all ??= this.instances
     return this.#all
+  }
+
+  /** As `all`, for a caller that needs no loads. */
+  get instances(): readonly Instance[] {
+    return Array.from(this.#known.values(), ({ instance }) => instance)
   }
 
   /** False for a list that was only used to pick by key. The keepers then send no loads. */

@@ -122,6 +122,23 @@ export class Feed {
       .catch((error: unknown) => this.#deps.log.warn({ error }, `a push is dropped: ${messageOf(error)}`))
   }
 
+  /** As `ProgramLink.fared`. It says nothing about a config that has a newer value, or has refused one. */
+  fared(configs: FedConfigs, outcome: Taken | Error): void {
+    const isCurrent = ({ name, held }: Entry): boolean => held?.value === configs[name]?.value
+    // The program has taken the values after all, which had failed at first.
+    if (this.#failure && !(outcome instanceof Error) && this.#entries.every(isCurrent)) {
+      this.#failure = undefined
+      this.#succeeded(outcome)
+    }
+    for (const entry of this.#entries) {
+      if (!isCurrent(entry) || this.#unapplied.has(entry) || entry.reported === 'rejected') continue
+      const atMs = this.#deps.runtime.wallMs()
+      if (outcome instanceof Error) entry.report('failed', cutReason(outcome.message), atMs)
+      else entry.report('applied', '', atMs, outcome === 'applied' ? '' : outcome)
+      this.#deps.configs.resubscribe(entry)
+    }
+  }
+
   /** Notes that a newer value was rejected, so that the outcome of the previous value does not overwrite that ack. */
   rejected(entry: Entry): void {
     this.#unapplied.delete(entry)

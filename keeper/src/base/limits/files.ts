@@ -46,6 +46,10 @@ export const fileLimits = {
   settleShortMs: 500, // the same for a file that is new or has fewer lines
   settleUnfinishedMsMax: 30_000, // longest wait for a file that goes on growing
   // programs without the SDK
+  listsPerTextMax: 1_000, // lists of instances in one text
+  listBodyCharsMax: 64 * 1024, // characters between the tags of a list of instances
+  listDepthMax: 16, // nested sections in such a list
+  listedCharsMax: 32 * 1024 * 1024, // characters of a text after its lists are filled in
   childKillAfterMs: 10_000,
   childSettleMs: 500,
   /** Delay before a signal is forwarded, in case its sender also sends it to the program. */

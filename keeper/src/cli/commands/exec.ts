@@ -8,7 +8,7 @@ import { type Context, type GlobalOptions, tlsFiles, withContext } from '../clie
 import { parseSignal } from '../exec/child.js'
 import { goProfile, parsePprof } from '../exec/go-profile.js'
 import { runLifecycle } from '../exec/lifecycle.js'
-import { parseCheck, parseOnChange } from '../exec/on-change.js'
+import { parseCommand, parseOnChange } from '../exec/on-change.js'
 import { ProgramUsage } from '../exec/program-usage.js'
 import { Supervisor } from '../exec/supervisor.js'
 import { checkTargets, parseTargets, type Target } from '../exec/targets.js'
@@ -22,6 +22,7 @@ interface Options extends GlobalOptions {
   signal?: string
   onChange?: string
   check?: string
+  verify?: string
   up?: string
   mode: string
   settle: string
@@ -59,6 +60,10 @@ export function execCommand(): Command {
       'a command that validates each new file, passed as {file}; split at unquoted spaces and run without a shell',
     )
     .option(
+      '--verify <command>',
+      'a command that succeeds once the program runs its changed files; written as --check, and repeated for 20 s',
+    )
+    .option(
       '--up <port[/path]>',
       'a health check, run every 5 s: this loopback port accepts connections, or the path answers with 2xx',
     )
@@ -73,7 +78,7 @@ export function execCommand(): Command {
     .option('--timeout <duration>', 'how long to wait for the configs at startup', '30s')
     .addHelpText(
       'after',
-      "\nExamples:\n  keeper exec --as cluster=push,role=gate --up 8080/healthz --pprof http://127.0.0.1:6060 -- ./gate\n  keeper exec --as cluster=push,role=room --render push/room=/run/room.json --signal HUP -- /usr/sbin/room --config /run/room.json\n  keeper exec --render push/edge#/conf=/run/nginx.conf --check 'nginx -t -c {file}' --signal HUP --up 8080/healthz -- nginx -c /run/nginx.conf\n  keeper exec --render push/room#/redis=/run/redis.env --render push/common=/run/common.yaml -- ./start.sh\n\nThe command starts once all files are written. `keeper exec` exits with its exit code, or 128 + n after signal n.\nEach signal reaches the command once. If every keeper is down, it starts from the last good values, unless its role has slots.\nThe instance name defaults to the host name, with a number if several run there.\nThe instance is discoverable while the command runs. `keeper stop` ends both the command and `keeper exec`.",
+      "\nExamples:\n  keeper exec --as cluster=push,role=gate --up 8080/healthz --pprof http://127.0.0.1:6060 -- ./gate\n  keeper exec --as cluster=push,role=room --render push/room=/run/room.json --signal HUP -- /usr/sbin/room --config /run/room.json\n  keeper exec --render push/edge#/conf=/run/nginx.conf --check 'nginx -t -c {file}' --signal HUP --up 8080/healthz -- nginx -c /run/nginx.conf\n  keeper exec --render shop/lb=/run/haproxy.cfg --check 'haproxy -c -f {file}' --signal USR2 -- haproxy -W -db -f /run/haproxy.cfg\n  keeper exec --render push/room#/redis=/run/redis.env --render push/common=/run/common.yaml -- ./start.sh\n\nThe command starts once all files are written. `keeper exec` exits with its exit code, or 128 + n after signal n.\nEach signal reaches the command once. If every keeper is down, it starts from the last good values, unless its role has slots.\nThe instance name defaults to the host name, with a number if several run there.\nThe instance is discoverable while the command runs. `keeper stop` ends both the command and `keeper exec`.",
     )
     .action(
       withContext<Options, [string[]]>((context, [command], options) => exec(context, command, options), {
@@ -88,8 +93,11 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
   const targets = parseTargets(options.render)
   const log = (line: string) => output.error(`keeper: ${line}`)
   const reload = parseSignal(options.signal ?? 'none')
-  if (targets.length === 0 && (options.check ?? options.onChange) !== undefined)
-    throw new KeeperError('E_INVALID_ARGUMENT', '--check and --on-change are about rendered files: add --render')
+  if (targets.length === 0 && (options.check ?? options.verify ?? options.onChange) !== undefined)
+    throw new KeeperError(
+      'E_INVALID_ARGUMENT',
+      '--check, --verify and --on-change are about rendered files: add --render',
+    )
   let usage: ProgramUsage | undefined
   const supervisor = new Supervisor({
     onStarted: (pid) => {
@@ -102,7 +110,8 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
     settleMs: parseDuration('--settle', options.settle),
     signal: reload,
     onChange: parseOnChange(options.onChange, reload !== undefined),
-    check: options.check === undefined ? undefined : parseCheck(options.check),
+    check: options.check === undefined ? undefined : parseCommand('--check', options.check),
+    verify: options.verify === undefined ? undefined : parseCommand('--verify', options.verify),
     child: { killAfterMs: parseDuration('--kill-after', options.killAfter), log },
   })
   await checkTargets(targets)
@@ -127,6 +136,7 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
     if (throwUnlessAborted(error, signal) === undefined) return endedBySignal
     throw error
   } finally {
+    supervisor.close()
     await keeper.leave(reason)
   }
 }

@@ -4,11 +4,13 @@ import { Command } from 'commander'
 import { briefList } from '../../base/brief-list.js'
 import { ExitCode, errorKinds, isErrorCode, KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
+import { plainName } from '../../model/sources.js'
 import { type Context, type GlobalOptions, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
 import { sendTree } from '../client/send-tree.js'
 import { sourceHeader } from '../client/stored-name.js'
 import { writePlanFile } from '../files/plan-file.js'
+import { plannedTexts } from '../files/planned-lists.js'
 import { readDirectory } from '../files/read-directory.js'
 import { originOf, sendAnswering } from '../git/checkout.js'
 import { parseShare } from '../input/arguments.js'
@@ -27,6 +29,7 @@ interface Options {
   release: string[]
   releaseCorrected?: boolean
   check?: boolean
+  rendered?: boolean
   output: GlobalOptions['output']
 }
 
@@ -52,19 +55,21 @@ export function planCommand(): Command {
     )
     .option('--release-corrected', 'plan as if each hold whose files have been corrected had ended')
     .option('--check', 'exit with 1 if any live config differs from its files, held or not')
+    .option('--rendered', 'also show each text that lists instances, filled in with the live ones')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper plan ./config\n  keeper plan ./config --out plan.keeper && keeper apply plan.keeper --wait\n  keeper plan ./config --source config --check    # fails unless the files are live\n  keeper plan ./config --output json | jq .configs[].name\n  keeper plan ./config --output markdown > comment.md    # a comment for a pull request',
+      '\nExamples:\n  keeper plan ./config\n  keeper plan ./config --out plan.keeper && keeper apply plan.keeper --wait\n  keeper plan ./config --source config --check    # fails unless the files are live\n  keeper plan ./config --rendered    # a load balancer’s file with its servers\n  keeper plan ./config --output json | jq .configs[].name\n  keeper plan ./config --output markdown > comment.md    # a comment for a pull request',
     )
     .action(
       withContext<Options, [string]>(async (context, [dir], options) => {
         const tree = await readDirectory(dir)
         const reportDrift = !context.output.json || options.check === true
-        const { reply: plan, header } = await sendAnswering(
+        const { reply, header } = await sendAnswering(
           { dir, header: await headerOf(dir, options, context), output: context.output },
           (one) => fetchPlan(context, { ...one, reportDrift }, tree),
           ({ summary }) => summary.unseen,
         )
+        const plan = await withPlannedLists(context, reply, tree, options.rendered === true)
         if (options.output === 'markdown') showComment(context, plan, dir)
         else show(context, plan, dir)
         if (options.out !== undefined && plan.summary.ok && plan.summary.refusals.length === 0)
@@ -73,6 +78,15 @@ export function planCommand(): Command {
         return code === ExitCode.done && options.check ? check(context, plan) : code
       }),
     )
+}
+
+/** Adds the lists of instances in the changed configs, or with `areShown` in all. */
+async function withPlannedLists(context: Context, plan: Plan, tree: SourceTree, areShown: boolean): Promise<Plan> {
+  if (!plan.summary.ok || (plan.configs.length === 0 && !areShown)) return plan
+  const changed = new Set(plan.configs.map(({ name }) => plainName(name)))
+  const texts = await plannedTexts(context, tree, (name) => areShown || changed.has(name))
+  if (areShown && texts.length === 0) context.output.error('--rendered · no config lists instances')
+  return texts.length > 0 ? { ...plan, lists: { texts, areShown } } : plan
 }
 
 const headerOf = async (dir: string, options: Options, context: Context): Promise<ApplyHeader> =>
@@ -110,10 +124,10 @@ export async function planAgainstLive(context: Context, dir: string, wholeDiffOf
 }
 
 function show({ output }: Context, plan: Plan, dir: string): void {
-  const { summary, configs } = plan
+  const { summary, configs, lists } = plan
   const { diagnostics, ...rest } = summary
   printDiagnostics(output, diagnostics, dir)
-  if (output.json) output.value(plain({ ...rest, configs }))
+  if (output.json) output.value({ ...(plain({ ...rest, configs }) as object), ...(lists && { rendered: lists.texts }) })
   else if (summary.ok) printPlan(output, plan, dir)
 }
 

@@ -17,11 +17,11 @@ export function parseOnChange(given: string | undefined, hasSignal: boolean): Su
   return given
 }
 
-/** Splits `--check` at unquoted whitespace. No other character is special. Throws E_INVALID_ARGUMENT. */
-export function parseCheck(text: string): string[] {
+/** Splits the command of an option at unquoted whitespace. No other character is special. Throws E_INVALID_ARGUMENT. */
+export function parseCommand(option: string, text: string): string[] {
   const word = /(?:[^\s'"]|'[^']*'|"[^"]*")+/g
   const words = text.match(word)
   if (!words || text.replace(word, '').trim() !== '')
-    throw usageError(`--check: expected a command such as 'nginx -t -c {file}', with closed quotes, got "${text}"`)
+    throw usageError(`${option}: expected a command such as 'nginx -t -c {file}', with closed quotes, got "${text}"`)
   return words.map((one) => one.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'))
 }

@@ -1,17 +1,19 @@
 import { randomUUID } from 'node:crypto'
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { Lists } from '@keeper/agent'
 import {
   ConfigFiles,
   confirmUp,
   endsProgram,
   type FileRules,
+  ListUpdates,
   Prober,
   type ProbeTarget,
-  watchReload,
 } from '@keeper/agent/programs'
 import type { ConfigReader, ProgramLink } from '@keeper/sdk'
 import { Child, type ChildOptions } from './child.js'
-import { renderedByExec, type Target, withDraft, writeAll } from './targets.js'
+import { renderedByExec } from './render.js'
+import { type Target, withDraft, writeAll } from './targets.js'
 import { untilUp } from './up.js'
 
 export interface SupervisorOptions {
@@ -20,6 +22,8 @@ export interface SupervisorOptions {
   readonly onChange: 'signal' | 'reread' | undefined
   /** The command that checks a new file. */
   readonly check: readonly string[] | undefined
+  /** The command that verifies a reload. */
+  readonly verify: readonly string[] | undefined
   /** Sent after a change. */
   readonly signal: NodeJS.Signals | undefined
   readonly up: ProbeTarget | undefined
@@ -48,6 +52,9 @@ export class Supervisor {
   #child: Child | undefined
   #firstStart: Promise<void> | undefined
   #prober: Prober | undefined
+  #updates: ListUpdates | undefined
+  /** The run of the command that has been told to stop. */
+  #stopped: Child | undefined
   #stopping = false
   #hasSlot = false
   /** Set while the command is stopped only to start again. */
@@ -125,6 +132,7 @@ export class Supervisor {
     }
     if (overdue?.aborted) kill()
     overdue?.addEventListener('abort', kill)
+    this.#stopped = this.#child
     await this.#child?.stop()
   }
 
@@ -140,7 +148,8 @@ export class Supervisor {
 
   /** Starts writing the configs to their files. Resolves when the first files are written. */
   async keepFiles(program: ProgramLink, instance: string): Promise<void> {
-    const reader = this.#files.readerFor(this.#rules(instance))
+    this.#updates = new ListUpdates(program, this.#options.child.log)
+    const reader = this.#updates.around(this.#files.readerFor(this.#rules(instance, this.#updates.lists)))
     const apply: ConfigReader['apply'] = (configs, context) => {
       this.#revision = context.revision
       this.#hasFailed = false
@@ -155,6 +164,11 @@ export class Supervisor {
     await this.#ready
   }
 
+  /** Ends the updates of the lists in the files. */
+  close(): void {
+    this.#updates?.close()
+  }
+
   /** The error that keeps the files from being written, if any. */
   get writeError(): unknown {
     return this.#feedError()
@@ -167,24 +181,29 @@ export class Supervisor {
     return this.#hasFailed
   }
 
-  #rules(instance: string): FileRules {
-    const { targets, mode, onChange, check, signal: name, up } = this.#options
+  #rules(instance: string, lists: Lists): FileRules {
+    const { targets, mode, onChange, check, verify, signal: name, up } = this.#options
+    const commandOf = (command: readonly string[] | undefined): FileRules['check'] =>
+      command && { command, env: process.env, marker: `keeper-exec-${randomUUID()}` }
     return {
       onChange,
-      check: check && { command: check, env: process.env, marker: `keeper-exec-${randomUUID()}` },
-      render: async (configs) =>
-        targets.map((target) => ({
-          file: target.file,
-          text: renderedByExec(target, configs[target.name] ?? { value: undefined }, instance),
-          isSecret: configs[target.name]?.isSecret ?? false,
-        })),
+      check: commandOf(check),
+      verify: commandOf(verify),
+      render: (configs) =>
+        Promise.all(
+          targets.map(async (target) => ({
+            file: target.file,
+            text: await renderedByExec(target, configs[target.name] ?? { value: undefined }, instance, lists),
+            isSecret: configs[target.name]?.isSecret ?? false,
+          })),
+        ),
       write: (files) => writeAll(files, mode),
       withDraft,
       settle: async (revision) => this.#child && this.#settled(this.#child, revision, true),
-      signal: () => {
-        const refusal = watchReload(this.#child?.pid, name)
-        if (name) this.#child?.signal(name)
-        return refusal
+      reloader: () => {
+        const child = this.#child
+        if (!child || !name || this.#stopping || child === this.#stopped) return undefined
+        return { pid: child.pid, name, send: () => child.signal(name) }
       },
       confirm: async (revision, signal) => {
         const child = this.#child

@@ -16,7 +16,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { isPosix } from '../../../../test/harness/system.js'
-import { checkTargets, parseTargets, rendered, renderedByExec, writeAll } from './targets.js'
+import { checkTargets, parseTargets, writeAll } from './targets.js'
 
 let folder: string
 beforeEach(async () => {
@@ -58,31 +58,6 @@ test.runIf(isPosix).each([
 test('a folder that can be written to is left as it was', async () => {
   await checkTargets([target(`a=${folder}/room.json`)])
   expect(await readdir(folder)).toEqual([])
-})
-
-test('a config of the format text is written as it is, whatever the extension', () => {
-  const own = { instance: 'room-0', data: undefined, port: () => 80 }
-  const value = '\ufeffa: "$host"\r\nb: ${ref:process#/ports/http}'
-  const bytes = Buffer.from(JSON.stringify(value))
-  expect(rendered(target('edge=/x.yaml'), { value, bytes }, own)).toBe('\ufeffa: "$host"\r\nb: 80')
-})
-
-test('a part of a value is shown in the file’s own format, and one that is not there is told', () => {
-  const value = { redis: { addr: 'a:1' } }
-  const own = { instance: 'room-0', data: undefined, port: () => undefined }
-  expect(rendered(target('room#/redis=/x.env'), { value }, own)).toBe('ADDR=a:1\n')
-  expect(rendered(target('room#/redis/addr=/x'), { value }, own)).toBe('a:1')
-  expect(() => rendered(target('room#/kafka=/x.env'), { value }, own)).toThrow(
-    expect.objectContaining({ code: 'E_NOT_FOUND' }),
-  )
-})
-
-test('keeper exec fills in its name, and the folder and ports of its variables', () => {
-  const text = ['instance', 'data', 'ports/http'].map((one) => `$\{ref:process#/${one}}`).join(' ')
-  const config = { value: text, bytes: Buffer.from(JSON.stringify(text)) }
-  const render = (env) => renderedByExec(target('room=/x.conf'), config, 'room-7', env)
-  expect(render({ KEEPER_DATA_DIR: '/d', KEEPER_PORT_HTTP: '80' })).toBe('room-7 /d 80')
-  expect(() => render({ KEEPER_DATA_DIR: '/d' })).toThrow('set KEEPER_PORT_HTTP for keeper exec')
 })
 
 test.runIf(isPosix)(

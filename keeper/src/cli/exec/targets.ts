@@ -2,16 +2,9 @@ import { randomBytes } from 'node:crypto'
 import { constants, type Stats } from 'node:fs'
 import { type FileHandle, lstat, open, readlink, realpath, rename, rm, stat, unlink, writeFile } from 'node:fs/promises'
 import { basename, dirname, extname, join, resolve } from 'node:path'
-import type { ProcessValues } from '@keeper/agent'
 import type { Rendering } from '@keeper/agent/programs'
-import type { FedConfigs } from '@keeper/sdk'
 import { KeeperError } from '../../base/errors.js'
-import { atPointer } from '../../base/json-pointer.js'
 import { syncFile } from '../../base/platform.js'
-import { printFormatOf, printValue } from '../../features/config/compile/formats/print.js'
-import { type Lacks, withProcessValues } from '../../features/config/compile/refs/process.js'
-import type { Json } from '../../features/config/compile/text/json.js'
-import { hasProcessMark } from '../../model/records/deploy.js'
 
 /** One `--render` file. */
 export interface Target {
@@ -52,43 +45,6 @@ export async function checkTargets(targets: readonly Target[]): Promise<void> {
       throw writeError(file, reasonOf(cause), cause)
     }
   }
-}
-
-type Config = Pick<FedConfigs[string], 'value' | 'bytes'>
-
-const underAgent: Lacks = {
-  data: 'its role has no data folder: add `data: true` to deploy',
-  port: (name) => `deploy.ports has no port named ${name}`,
-}
-
-const underExec: Lacks = {
-  data: 'set KEEPER_DATA_DIR for keeper exec',
-  port: (name) => `set KEEPER_PORT_${name.toUpperCase()} for keeper exec`,
-}
-
-/**
- * Renders the content of a file. Throws E_NOT_FOUND if the value has nothing at the pointer, and E_INVALID_ARGUMENT if
- * it refers to a data folder or port that the process lacks.
- */
-export function rendered(target: Target, { value, bytes }: Config, own: ProcessValues, lacks = underAgent): string {
-  const partOf = (whole: unknown): Json => {
-    const part = atPointer(whole, target.pointer)
-    if (part !== undefined) return part as Json
-    throw new KeeperError('E_NOT_FOUND', `${target.name} has nothing at ${target.pointer} for ${target.file}`)
-  }
-  // A value that refers to `${ref:process#/…}` gets the process's own instance, folder and ports filled in.
-  const part = hasProcessMark(bytes) ? withProcessValues(bytes, partOf, own, lacks) : partOf(value)
-  // A config of the format `text` is written as it is, whatever the file's extension.
-  return typeof value === 'string' ? String(part) : printValue(printFormatOf(target.file), part)
-}
-
-/** As `rendered`, for `keeper exec`. It takes the folder and the ports from the variables that an agent would set. */
-export function renderedByExec(target: Target, config: Config, instance: string, env = process.env): string {
-  const ports = (name: string): number | undefined => {
-    const text = env[`KEEPER_PORT_${name.toUpperCase()}`] ?? ''
-    return /^\d{1,5}$/.test(text) ? Number(text) : undefined
-  }
-  return rendered(target, config, { instance, data: env.KEEPER_DATA_DIR || undefined, port: ports }, underExec)
 }
 
 /** New content that has been written to a temporary file next to its destination. */

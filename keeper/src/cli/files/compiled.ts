@@ -23,6 +23,12 @@ export async function compileDirectory(
   }
 }
 
+/** As `compileDirectory`, for files that have been read. */
+export async function compileTree(tree: SourceTree): Promise<CompileOutput> {
+  const worker = new CompileWorker()
+  return await worker.compile(tree).finally(() => worker.close())
+}
+
 /** Shows the progress of a slow compile. Returns a function that stops it. */
 function showProgress(worker: CompileWorker, files: number, output: Pick<Output, 'progress'> | undefined): () => void {
   const timer = setInterval(

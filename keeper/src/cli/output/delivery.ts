@@ -22,10 +22,10 @@ export function deliverySummary({ applied, processes, written, signalled }: Coun
 export const deliveryAdvice = ({ written, signalled }: Pick<Counts, 'written' | 'signalled'>): string[] => [
   ...(written > 0
     ? [
-        'written: the program may not read the file before its next start. Set deploy.onChange, or --on-change of keeper exec',
+        'written: nothing shows that the program has read the file. Set deploy.onChange and deploy.verify, or --on-change and --verify of keeper exec',
       ]
     : []),
   ...(signalled > 0
-    ? ['signalled: the program may have refused the file. Set deploy.check, or --check of keeper exec']
+    ? ['signalled: nothing shows that the program took the file. Set deploy.verify, or --verify of keeper exec']
     : []),
 ]

@@ -8,7 +8,7 @@ import { limits } from '../../base/limits.js'
 import { safeLine } from '../../base/safe-text.js'
 import { counted } from './counted.js'
 import { note, type ViewLine } from './diff-view.js'
-import type { ConfigSection, Notice, PlanDescription } from './plan-view.js'
+import type { ConfigSection, Notice, PlanDescription } from './plan-description.js'
 import { bySeverity, diagnosticLine } from './published.js'
 
 /** A config gets at least this room, or is left out. */

@@ -8,6 +8,7 @@ import type {
 } from '@keeper/proto'
 import { errorKinds, isErrorCode } from '../../base/errors.js'
 import { joined } from '../../model/difference.js'
+import type { PlannedText } from '../files/planned-lists.js'
 import { counted } from './counted.js'
 import {
   fileOf,
@@ -21,7 +22,9 @@ import {
   type ViewLine,
 } from './diff-view.js'
 import { idleText, releasedText } from './files-state.js'
-import { ago, type Colour, type Output, paint } from './output.js'
+import { withLists } from './lists-view.js'
+import { ago, type Output, paint } from './output.js'
+import type { Notice, PlanDescription } from './plan-description.js'
 import { plannedLines } from './rollout-view.js'
 import { isUncounted, someNames, touchLines, UNCOUNTED } from './touches.js'
 
@@ -30,38 +33,14 @@ const namesShown = 3
 export interface Plan {
   readonly summary: PlanSummary__Output
   readonly configs: readonly PlannedConfig__Output[]
-}
-
-/** What a plan says. The text and the Markdown comment both print it. */
-export interface PlanDescription {
-  /** The words after "plan of DIR". They have no text from a user. */
-  readonly headline: string
-  readonly configs: readonly ConfigSection[]
-  /** The touched processes, and the steps of the rollouts. */
-  readonly effects: readonly string[]
-  readonly notices: readonly Notice[]
-}
-
-export interface ConfigSection {
-  readonly title: string
-  readonly lines: readonly ViewLine[]
-  /** The command that shows the whole diff. */
-  readonly rest: string
-}
-
-/** Something to know before an apply, such as a hold. */
-export interface Notice {
-  /** One word of ours. */
-  readonly label: string
-  readonly colour: Colour
-  readonly text: string
-  readonly remedy?: string
+  /** The texts that list instances, and whether to show them whole. */
+  readonly lists?: { readonly texts: readonly PlannedText[]; readonly areShown: boolean }
 }
 
 /** Describes the plan of the directory `dir`. Its texts have the colours of `output`. */
-export function describePlan(output: Output, { summary, configs }: Plan, dir: string): PlanDescription {
+export function describePlan(output: Output, { summary, configs, lists }: Plan, dir: string): PlanDescription {
   if (!summary.ok) return { headline: ': the files do not compile', configs: [], effects: [], notices: [] }
-  return {
+  const description = {
     headline: headline(summary, configs),
     configs: configs.map((config) => {
       const rest = liveDiffCommand(config.name, dir)
@@ -71,6 +50,7 @@ export function describePlan(output: Output, { summary, configs }: Plan, dir: st
     effects: [...touchLines(summary.touches), ...summary.rollouts.flatMap((planned) => plannedLines(output, planned))],
     notices: [...releases(summary), ...blockers(summary), ...unknowns(summary)],
   }
+  return lists ? withLists(description, lists.texts, lists.areShown) : description
 }
 
 export function printPlan(output: Output, plan: Plan, dir: string): void {

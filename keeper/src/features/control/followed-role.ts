@@ -32,6 +32,8 @@ export class FollowedRole {
   /** All unknown instances. They have rows only while `listsUnknown` holds. */
   readonly #unknown = new Map<string, Presence>()
   readonly #followers = new Map<Session, Follower>()
+  /** For each follower whose program lists instances in a rendered file: their names. */
+  readonly #inUse = new Map<Session, ReadonlySet<string>>()
   readonly #nextNumber: () => number
   /**
    * The rows that changed since the last batch, with the flags of the changed fields. A batch has the newest values,
@@ -76,15 +78,28 @@ export class FollowedRole {
     return this.#followers.has(session)
   }
 
-  follow(session: Session, withLoad: boolean): void {
+  get hasUsers(): boolean {
+    return this.#inUse.size > 0
+  }
+
+  /** The followers whose programs still have the instance in a file. */
+  usersOf(name: string): Session[] {
+    return [...this.#inUse].flatMap(([session, names]) => (names.has(name) ? session : []))
+  }
+
+  follow(session: Session, withLoad: boolean, used: readonly string[] = []): void {
     // A follower that only stops wanting loads has the list already.
     const behind = withLoad || (this.#followers.get(session)?.behind ?? true)
+    // Only names of the list are kept, so that a follower cannot fill the memory.
+    if (used.length > 0) this.#inUse.set(session, new Set(used.filter((name) => this.#rows.has(name))))
+    else this.#inUse.delete(session)
     this.#followers.set(session, { withLoad, behind })
     this.catchUp(session)
   }
 
   unfollow(session: Session): void {
     this.#followers.delete(session)
+    this.#inUse.delete(session)
   }
 
   /** Sends the whole list to a follower that is behind, if its stream takes frames. */

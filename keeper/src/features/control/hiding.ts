@@ -1,5 +1,6 @@
 /** `life.hidden`: the wait before a drain, until no caller picks the process any more. */
 
+import { briefList } from '../../base/brief-list.js'
 import { delay } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -34,20 +35,24 @@ export class Hiding implements Controller {
   readonly runsOn = 'every-member'
   readonly watches = ['session'] as const
   readonly #parts: HidingParts
-  readonly #seen: MemberCall<number, void>
+  readonly #seen: MemberCall<number, boolean | undefined>
+  readonly #users: MemberCall<string, string[]>
   /** By member: the number of sessions whose newest stream is or was there. A member without any has no entry. */
   readonly #sessionCounts = new Map<number, number>()
 
   constructor(parts: HidingParts) {
     const { member, presence } = parts
     this.#parts = parts
-    // A member confirms once it has applied `revision` and has sent its pending discovery updates.
+    // A member confirms once it has applied `revision` and has sent its pending discovery updates. It answers
+    // whether any of its followers lists instances in a file.
     this.#seen = new MemberCall(member, 'control.seen', async (revision: number) => {
       if (member.store.revision('system') < revision) await member.linearizableRead()
       await presence.batches.sent()
       if (presence.hasMovingFollower(revision))
         throw new KeeperError('E_UNAVAILABLE', 'a caller is between two streams')
+      return presence.hasUsers || undefined
     })
+    this.#users = new MemberCall(member, 'control.users', (path: string) => presence.usersOf(path))
   }
 
   open(): Reconciler {
@@ -64,8 +69,8 @@ export class Hiding implements Controller {
   }
 
   /**
-   * Resolves when the state that the process has reported is committed, and has reached all callers. Rejects with
-   * E_TIMEOUT after `limits.hiddenWaitMsMax`, and with the reason of `cancelled`.
+   * Resolves when the state that the process has reported is committed, has reached all callers, and has taken it out
+   * of all rendered files. Rejects with E_TIMEOUT after `limits.hiddenWaitMsMax`, and with the reason of `cancelled`.
    */
   async wait(session: Session, cancelled: AbortSignal): Promise<void> {
     const { member, clock } = this.#parts
@@ -78,16 +83,41 @@ export class Hiding implements Controller {
       missing = 'the ZooKeeper bridge did not delete its node'
       await this.#unbridged(session, signal)
       missing = 'the keepers did not confirm its drain'
-      for await (const ids of this.#unconfirmedMembers(roleOf(session.path), signal)) {
+      let mayBeInFiles = false
+      for await (const ids of this.#unconfirmedMembers(roleOf(session.path), signal, () => (mayBeInFiles = true))) {
+        // The followers of a member that is late may move to one that has answered.
+        mayBeInFiles = true
         const awaited = ids.map((id) => readMemberName(member.store, id)).sort()
         missing = `${awaited.join(', ')} did not confirm its drain`
         this.#parts.lifecycles.setAwaitedKeepers(session, awaited)
       }
+      this.#parts.lifecycles.setAwaitedKeepers(session, [])
+      // In this time, a follower that has just moved also says what it uses.
+      await delay(clock, limits.hiddenGraceMs, cancelled)
+      if (!mayBeInFiles) return
+      for await (const users of this.#remainingUsers(session.path, signal))
+        missing = `${briefList(users)} did not reload a file without it`
     } finally {
       cancelTimer()
       this.#parts.lifecycles.setAwaitedKeepers(session, [])
     }
-    await delay(clock, limits.hiddenGraceMs, cancelled)
+  }
+
+  /** Asks the members in rounds. After each it yields the programs that still have the process in a rendered file. */
+  async *#remainingUsers(path: string, signal: AbortSignal): AsyncGenerator<readonly string[]> {
+    const { member } = this.#parts
+    // A member that does not answer stands for its followers, until they have moved. An older one has none.
+    const ask = (id: number): Promise<string[]> =>
+      this.#users.at(id, path, limits.hiddenAskMs).catch((error: unknown) => {
+        const isOlder = error instanceof KeeperError && error.code === 'E_UNSUPPORTED'
+        return isOlder ? [] : [`the programs at ${readMemberName(member.store, id)}`]
+      })
+    for (;;) {
+      const left = (await Promise.all([...this.#sessionCounts.keys()].map(ask))).flat().sort()
+      if (left.length === 0) return
+      yield left
+      await delay(this.#parts.clock, limits.hiddenAskPauseMs, signal)
+    }
   }
 
   async #committed(session: Session, signal: AbortSignal): Promise<void> {
@@ -113,7 +143,11 @@ export class Hiding implements Controller {
   }
 
   /** Asks the members in rounds. After each it yields those that have not confirmed, and may still have callers. */
-  async *#unconfirmedMembers(role: string, signal: AbortSignal): AsyncGenerator<readonly number[]> {
+  async *#unconfirmedMembers(
+    role: string,
+    signal: AbortSignal,
+    hasUsers: () => void,
+  ): AsyncGenerator<readonly number[]> {
     const { member, clock } = this.#parts
     const revision = member.store.revision('system')
     const beganAt = clock.monotonic()
@@ -122,8 +156,10 @@ export class Hiding implements Controller {
       const ids = [...this.#sessionCounts.keys(), ...this.#mayServeOthers(role, clock.monotonic() - beganAt)]
       return [...new Set(ids)].filter((id) => !confirmed.has(id))
     }
-    const ask = (id: number): Promise<unknown> =>
-      this.#seen.at(id, revision, limits.hiddenAskMs).then(() => confirmed.add(id))
+    const ask = async (id: number): Promise<void> => {
+      if (await this.#seen.at(id, revision, limits.hiddenAskMs)) hasUsers()
+      confirmed.add(id)
+    }
     const reachable = otherMembers(member).flatMap(({ id, active }) => (active ? id : []))
     await Promise.allSettled([...new Set([...reachable, ...left()])].map(ask))
     while (left().length > 0) {

@@ -101,7 +101,7 @@ export class PresenceFeed implements Controller {
     return slotsInForce(this.#store, role)
   }
 
-  follow(session: Session, { role: name, cancel, withLoad }: Discover__Output): void {
+  follow(session: Session, { role: name, cancel, withLoad, inUse }: Discover__Output): void {
     if (!/^[^/]+\/[^/]+$/.test(name)) throw new KeeperError('E_BAD_NAME', `role "${name}": expected CLUSTER/ROLE`)
     const role = this.#roles.get(name) ?? this.#open(name)
     if (cancel) {
@@ -110,7 +110,17 @@ export class PresenceFeed implements Controller {
     }
     if (!role.isFollowedBy(session) && this.#count(session) >= limits.rolesFollowedMax)
       throw new KeeperError('E_TOO_MANY', `a process follows at most ${limits.rolesFollowedMax} roles`)
-    role.follow(session, withLoad)
+    role.follow(session, withLoad, inUse)
+  }
+
+  /** True if the program of a follower has any instance in a rendered file. */
+  get hasUsers(): boolean {
+    return [...this.#roles.values()].some((role) => role.hasUsers)
+  }
+
+  /** The paths of this member's processes whose programs still have the process `path` in a rendered file. */
+  usersOf(path: string): string[] {
+    return (this.#roles.get(roleOf(path))?.usersOf(instanceOf(path)) ?? []).map((session) => session.path)
   }
 
   writable(session: Session): void {

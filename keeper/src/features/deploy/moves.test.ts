@@ -161,7 +161,7 @@ describe('placing', () => {
     abilities.clear()
     deploy('room', { user: 'any' })
     deploy('db', { data: true })
-    deploy('web', {}, { asksForProcess: () => true })
+    deploy('web', {}, { rendersWith: (_, feature) => feature === 'process-values' })
     expect(places()).toEqual(['h0', '', ''])
     expect(waitOf('db-0').why).toContain('older than 0.12.0, and knows no deploy.data')
   })

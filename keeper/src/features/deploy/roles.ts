@@ -7,13 +7,18 @@ import { within } from '../../model/audience.js'
 import { isFuture } from '../../model/clocks.js'
 import { everything, readRecord, type Stored } from '../../model/read.js'
 import type { ConfigRecord } from '../../model/records/config.js'
-import { type HostRecord, hasProcessMark } from '../../model/records/deploy.js'
+import { type HostRecord, hasListMark, hasProcessMark } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordRange } from '../../model/records.js'
 import type { DeploySpec, RoleSpec } from '../../model/role.js'
 import { decodeRole, readRoleNames } from '../../model/role.js'
 import { readRoleFiles, readRunningRollout } from '../../model/rollout/record.js'
 import { labelsOfPath } from '../../model/selector.js'
 import type { StoreReader } from '../../store/types.js'
+
+const marks = { 'process-values': hasProcessMark, templates: hasListMark } as const
+
+/** What an agent must know in order to render a config. */
+export type RenderFeature = keyof typeof marks
 
 /** A program, and the revision of the role file that has it. */
 export interface Release {
@@ -40,8 +45,8 @@ export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'slots' | 'sta
   readonly mustJoin: boolean
   /** Has a change of the role's configs reached an instance after this time? */
   isChangedSince(instance: string, wallMs: number, nowMs: number): boolean
-  /** Does a config that the program renders reference `${ref:process#…}`? */
-  asksForProcess?(program: Program): boolean
+  /** Does a config that the program renders need this feature of an agent? */
+  rendersWith?(program: Program, feature: RenderFeature): boolean
 }
 
 /** Reads a role from the store. Returns undefined if it has no `deploy`. */
@@ -67,7 +72,7 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
     stopMs,
     isRolloutPaused: running?.part.paused !== undefined,
     isRollingOut: running !== undefined,
-    asksForProcess: (program) => asksForProcess(store, program),
+    rendersWith: (program, feature) => rendersWith(store, program, feature),
     newArtefact: previousRelease && wantedBy(newest.program, name),
     oldArtefact: previousRelease && wantedBy(previousRelease.program, name),
     releaseFor: (instance) =>
@@ -85,11 +90,11 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
   }
 }
 
-function asksForProcess(store: StoreReader, { render = {} }: Program): boolean {
+function rendersWith(store: StoreReader, { render = {} }: Program, feature: RenderFeature): boolean {
   const variants = Object.keys(render).flatMap(
     (what) => readRecord(store, DEFAULT_NAMESPACE, 'config', what.split('#')[0] ?? '')?.record.variants ?? [],
   )
-  return variants.some(({ hash }) => hasProcessMark(store.blob(hash)))
+  return variants.some(({ hash }) => marks[feature](store.blob(hash)))
 }
 
 /** Has a change set after `wallMs` changed a config that the role may get? Only the newest few are checked. */

@@ -3,9 +3,9 @@ import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { type HostRecord, NOT_ADMITTED } from '../../model/records/deploy.js'
-import { type HostChecks, TOO_OLD } from './checks.js'
+import { type HostChecks, NOT_NEWER, TOO_OLD } from './checks.js'
 import { type DeployedInstance, type Fleet, mayRun } from './fleet.js'
-import { fits, labelOf, type Release, type Role } from './roles.js'
+import { fits, labelOf, type Release, type RenderFeature, type Role } from './roles.js'
 
 // A *preflight* is an agent's check of a program: its user, ports, artefact and command.
 
@@ -55,8 +55,8 @@ export class Spread {
   readonly #checks: HostChecks
   /** For each label of `place.apart`: the number of the role's instances on hosts with each value of the label. */
   readonly #counts: readonly { readonly label: string; readonly byValue: Map<string | undefined, number> }[]
-  /** Caches `asksForProcess` by program revision, because it reads whole configs. */
-  readonly #usesProcessValues = new Map<number, boolean>()
+  /** Caches `rendersWith` by feature and program revision, because it reads whole configs. */
+  readonly #rendersWith = new Map<string, boolean>()
   /** True if the access file excludes a host that would otherwise be a candidate. */
   readonly #isAnyBarred: boolean
   /** The number of searches in this round that compared several hosts. */
@@ -114,15 +114,12 @@ export class Spread {
     { instance, release, mayFail, skipsPreflight }: Search,
     hosts: readonly string[],
   ): { host: string; why?: string } {
-    const { abilities, nowMs } = this.#fleet
+    const { nowMs } = this.#fleet
     const { program } = release
     const faults: [host: string, why: string][] = []
     let withoutCommand: string | undefined
     for (const host of hosts) {
-      const isTooOld = !abilities?.get(host)?.features.includes('process-values') && this.#asksForProcess(release)
-      const known = isTooOld
-        ? `${TOO_OLD}, and fills no values of the process into configs`
-        : this.#checks.knownFault(host, instance, program)
+      const known = this.#whyNotRendered(host, release) ?? this.#checks.knownFault(host, instance, program)
       // With only one host and nothing to lose, skip the preflight: the real start shows the same faults.
       if (!known && (skipsPreflight || (mayFail && hosts.length === 1))) return { host }
       const verdict = known ? ({ state: 'unable', why: known } as const) : this.#checks.verdict(host, instance, release)
@@ -143,11 +140,17 @@ export class Spread {
     return { host: '', why: `no host can run it: ${reasons.slice(0, limits.hostFaultsShownMax).join('; ')}` }
   }
 
-  /** Whether the program's rendered configs reference `${ref:process#…}`, which older agents cannot fill in. */
-  #asksForProcess({ program, revision }: Release): boolean {
-    const asks = this.#usesProcessValues.get(revision) ?? this.#role.asksForProcess?.(program) === true
-    this.#usesProcessValues.set(revision, asks)
-    return asks
+  /** Returns why the host's agent is too old to render the program's configs, if it is. */
+  #whyNotRendered(host: string, { program, revision }: Release): string | undefined {
+    const lacks = (feature: RenderFeature): boolean => {
+      if (this.#fleet.abilities?.get(host)?.features.includes(feature)) return false
+      const key = `${feature} ${revision}`
+      const isNeeded = this.#rendersWith.get(key) ?? this.#role.rendersWith?.(program, feature) === true
+      this.#rendersWith.set(key, isNeeded)
+      return isNeeded
+    }
+    if (lacks('process-values')) return `${TOO_OLD}, and fills no values of the process into configs`
+    return lacks('templates') ? `${NOT_NEWER}, and fills no lists of instances into configs` : undefined
   }
 
   /**

@@ -26,6 +26,15 @@ export const DEPLOYED_LABEL = 'deployed'
 export const hasProcessMark = (bytes: Uint8Array | undefined): bytes is Uint8Array =>
   bytes !== undefined && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes('${ref:process#')
 
+/** True if a config's JSON, or a file, has a list of instances such as `{{#instances shop/api}}`. */
+export function hasListMark(bytes: Uint8Array | undefined): bytes is Uint8Array {
+  const buffer = bytes && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+  return (
+    buffer?.includes('instances') === true &&
+    /\{\{ *[#^] *instances(?:[ \t]|\\t)+[^\s/]{0,500}\//.test(buffer.toString('latin1'))
+  )
+}
+
 /** `/default/host/<name>`: a host whose agent has joined. It stays while instances are placed on it. */
 export interface HostRecord {
   readonly v: 1

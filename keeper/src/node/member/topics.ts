@@ -37,6 +37,7 @@ export const topicSince = {
   'push.types': 13,
   'clock.read': 13,
   'control.polled': 13,
+  'control.users': 13,
   vitals: 13,
 } as const
 

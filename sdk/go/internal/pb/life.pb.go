@@ -416,13 +416,15 @@ func (x *Assignment) GetResized() bool {
 
 // Subscribes to the instances of a role. The keeper sends a `presence` with the whole list, then one for each change.
 type Discover struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
-	Role          string                 `protobuf:"bytes,2,opt,name=role,proto3" json:"role,omitempty"`                          // cluster/role
-	Strategy      string                 `protobuf:"bytes,3,opt,name=strategy,proto3" json:"strategy,omitempty"`                  // not used
-	Options       []byte                 `protobuf:"bytes,4,opt,name=options,proto3" json:"options,omitempty"`                    // not used
-	Cancel        bool                   `protobuf:"varint,5,opt,name=cancel,proto3" json:"cancel,omitempty"`                     // ends the subscription
-	WithLoad      bool                   `protobuf:"varint,6,opt,name=with_load,json=withLoad,proto3" json:"with_load,omitempty"` // also send changes of load
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Id       uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
+	Role     string                 `protobuf:"bytes,2,opt,name=role,proto3" json:"role,omitempty"`                          // cluster/role
+	Strategy string                 `protobuf:"bytes,3,opt,name=strategy,proto3" json:"strategy,omitempty"`                  // not used
+	Options  []byte                 `protobuf:"bytes,4,opt,name=options,proto3" json:"options,omitempty"`                    // not used
+	Cancel   bool                   `protobuf:"varint,5,opt,name=cancel,proto3" json:"cancel,omitempty"`                     // ends the subscription
+	WithLoad bool                   `protobuf:"varint,6,opt,name=with_load,json=withLoad,proto3" json:"with_load,omitempty"` // also send changes of load
+	// The instances that a program still has in a rendered file. Their drains wait until a later `Discover` lacks them.
+	InUse         []string `protobuf:"bytes,7,rep,name=in_use,json=inUse,proto3" json:"in_use,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -497,6 +499,13 @@ func (x *Discover) GetWithLoad() bool {
 		return x.WithLoad
 	}
 	return false
+}
+
+func (x *Discover) GetInUse() []string {
+	if x != nil {
+		return x.InUse
+	}
+	return nil
 }
 
 // The instances of a role, or a change of them.
@@ -777,14 +786,15 @@ const file_keeper_v1_life_proto_rawDesc = "" +
 	"\x06reason\x18\n" +
 	" \x01(\tR\x06reason\x12\x14\n" +
 	"\x05slots\x18\v \x01(\rR\x05slots\x12\x18\n" +
-	"\aresized\x18\f \x01(\bR\aresized\"\x99\x01\n" +
+	"\aresized\x18\f \x01(\bR\aresized\"\xb0\x01\n" +
 	"\bDiscover\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x12\n" +
 	"\x04role\x18\x02 \x01(\tR\x04role\x12\x1a\n" +
 	"\bstrategy\x18\x03 \x01(\tR\bstrategy\x12\x18\n" +
 	"\aoptions\x18\x04 \x01(\fR\aoptions\x12\x16\n" +
 	"\x06cancel\x18\x05 \x01(\bR\x06cancel\x12\x1b\n" +
-	"\twith_load\x18\x06 \x01(\bR\bwithLoad\"\x9b\x01\n" +
+	"\twith_load\x18\x06 \x01(\bR\bwithLoad\x12\x15\n" +
+	"\x06in_use\x18\a \x03(\tR\x05inUse\"\x9b\x01\n" +
 	"\bPresence\x12\x12\n" +
 	"\x04role\x18\x01 \x01(\tR\x04role\x12\x14\n" +
 	"\x05delta\x18\x02 \x01(\fR\x05delta\x12\x14\n" +

@@ -92,11 +92,12 @@ function namesIn(value: Json, found = new Set<string>()): ReadonlySet<string> {
 
 /** Fills in the secrets and appends the salt. Placeholders within the text of a secret are not replaced. */
 function filled(value: Json, secrets: ReadonlyMap<string, Decrypted>): Pick<Filled, 'bytes' | 'hash'> {
-  // Escape the `$`, so that an agent does not take text inside a secret for a process placeholder.
+  // Escape `$` and `{`, so that an agent takes no text inside a secret for a process placeholder or a tag of a list.
   const jsonOf = (name: string): string =>
     JSON.stringify(secrets.get(name)?.text ?? '')
       .slice(1, -1)
       .replace(/\$(?=\{ref:process)/g, '\\u0024')
+      .replace(/\{(?=\{)/g, '\\u007b')
   // A unique marker delimits each secret's name while the value is serialized.
   const marker = `<${createHash('sha256').update(exactJson(value)).digest('hex')}>`
   const text = exactJson(value, (_key, part) =>

@@ -9,6 +9,7 @@ export interface Discover {
   'options'?: (Buffer | Uint8Array | string);
   'cancel'?: (boolean);
   'withLoad'?: (boolean);
+  'inUse'?: (string)[];
 }
 
 export interface Discover__Output {
@@ -18,4 +19,5 @@ export interface Discover__Output {
   'options': (Buffer);
   'cancel': (boolean);
   'withLoad': (boolean);
+  'inUse': (string)[];
 }

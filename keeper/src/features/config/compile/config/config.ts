@@ -5,6 +5,7 @@ import { BRIDGE_CONFIG } from '../../../../model/bridge.js'
 import type { ConfigOverlay, Selector } from '../../../../model/records/config.js'
 import { locate } from '../formats/locate.js'
 import { formatOf } from '../formats/parse.js'
+import { listFaults } from '../lists/values.js'
 import { audienceText } from '../overlays/audience.js'
 import { combinations } from '../overlays/combinations.js'
 import { mergePatch } from '../overlays/overlays.js'
@@ -18,7 +19,7 @@ import { isForeignToBridge } from '../source/bridge-file.js'
 import { deployFaults } from '../source/deploy-schema.js'
 import { expectFaults, withExpectHint } from '../source/expect-schema.js'
 import { filesOf, ignoredNote } from '../source/group.js'
-import { bridgePath } from '../source/naming.js'
+import { bridgePath, keeperFolder } from '../source/naming.js'
 import { isForeignToRoles } from '../source/role-files.js'
 import { canonicalText, hashOf, sha256 } from '../text/canonical.js'
 import { type Finding, inFile } from '../text/finding.js'
@@ -113,6 +114,7 @@ class Variants {
     return sets.map((overlays) => {
       const value = this.#valueFor(overlays)
       this.#findings.push(...this.#blame(overlays, int64Faults(group.name, schema?.source ?? {}, value)))
+      if (!group.name.startsWith(keeperFolder)) this.#findings.push(...this.#blame(overlays, listFaults(value)))
       return { overlays, value }
     })
   }

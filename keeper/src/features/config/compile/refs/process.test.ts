@@ -2,13 +2,13 @@
 
 import { expect, test } from 'vitest'
 import { compiled, diagnosticsOf, effective } from '../testing/effective.js'
-import { withProcessValues } from './process.js'
+import { mapTexts, withProcessValues } from './process.js'
 
 const port = '${ref:process#/ports/http}'
 const own = { instance: 'web-0', data: '/d/$&"', port: (name) => (name === 'http' ? 8080 : undefined) }
 const lacks = { data: 'no folder', port: (name) => `no port ${name}` }
 const fill = (json: string, partOf = (value) => value, values: object = {}) =>
-  withProcessValues(Buffer.from(json), partOf, { ...own, ...values }, lacks)
+  mapTexts(Buffer.from(json), partOf, (text) => withProcessValues(text, { ...own, ...values }, lacks))
 
 test('a value of the process stays in the compiled config, also through a reference and a schema', () => {
   const output = compiled({

@@ -1,0 +1,131 @@
+/** The instances that the rendered files of one program list. Agents and `keeper exec` share it. */
+
+import { isDeepStrictEqual } from 'node:util'
+import type { Instance, ProgramLink, ProgramRole } from '@keeper/sdk'
+import { limits } from './limits.js'
+import type { Lists } from './protocol.js'
+
+/** Follows the roles that the files list, and tells the keepers which instances the program may still call. */
+export class InstanceLists implements Lists {
+  readonly #link: ProgramLink
+  readonly #tell: (line: string) => void
+  readonly #changed: () => void
+  readonly #roles = new Map<string, ListedRole>()
+  /** The sentences about instances that are left out, of the last files and of those being rendered. */
+  #told = { before: new Set<string>(), now: new Set<string>() }
+
+  constructor(link: ProgramLink, tell: (line: string) => void, changed: () => void) {
+    this.#link = link
+    this.#tell = tell
+    this.#changed = changed
+  }
+
+  get isFollowing(): boolean {
+    return [...this.#roles.values()].some(({ isListed }) => isListed)
+  }
+
+  async of(name: string): Promise<readonly Instance[]> {
+    const source = await this.#link.follow(name)
+    const role = this.#roles.get(name) ?? new ListedRole(source, this.#changed)
+    this.#roles.set(name, role)
+    return role.take()
+  }
+
+  leftOut(why: string): void {
+    const { before, now } = this.#told
+    if (!before.has(why) && !now.has(why)) this.#tell(why)
+    now.add(why)
+  }
+
+  /** Call it before the files are rendered. */
+  begin(): void {
+    this.#told = { before: this.#told.now, now: new Set() }
+    for (const role of this.#roles.values()) role.begin()
+  }
+
+  /** Call it when the program runs the files that were rendered since `begin`. It lets the drains of all others go on. */
+  commit(): void {
+    for (const role of this.#roles.values()) role.commit()
+  }
+}
+
+const namesOf = (instances: readonly Instance[]): Set<string> => new Set(instances.map(({ name }) => name))
+
+const isJoining = ({ state }: Instance): boolean => state === 'joined' || state === 'standby' || state === 'starting'
+
+class ListedRole {
+  /** False once the program runs files that do not list the role. */
+  isListed = false
+  readonly #source: ProgramRole
+  readonly #changed: () => void
+  #instances: readonly Instance[] = []
+  /** The listed instances that are joining anew, and since when. */
+  #rejoining = new Map<string, number>()
+  #timer: NodeJS.Timeout | undefined
+  /** The names that the program may have. */
+  #inUse = new Set<string>()
+  /** The names that the files since `begin` may have. */
+  #recent = new Set<string>()
+  #isTaken = false
+
+  constructor(source: ProgramRole, changed: () => void) {
+    this.#source = source
+    this.#changed = changed
+    this.#instances = this.#current()
+    source.onChange(() => this.#refresh())
+  }
+
+  take(): readonly Instance[] {
+    this.#isTaken = true
+    if (!this.isListed) {
+      this.isListed = true
+      this.#recent = namesOf(this.#instances)
+      // An adopted program may have any instance in its file, also one that drains.
+      this.#use(namesOf(this.#source.all()))
+    }
+    return this.#instances
+  }
+
+  begin(): void {
+    this.#isTaken = false
+    this.#recent = namesOf(this.#instances)
+  }
+
+  commit(): void {
+    this.isListed = this.#isTaken
+    this.#use(new Set(this.isListed ? this.#recent : []))
+  }
+
+  #refresh(): void {
+    const before = this.#instances
+    this.#instances = this.#current()
+    if (!this.isListed || isDeepStrictEqual(before, this.#instances)) return
+    for (const { name } of this.#instances) this.#recent.add(name)
+    this.#use(new Set([...this.#inUse, ...this.#recent]))
+    this.#changed()
+  }
+
+  /**
+   * The instances that may be picked. A listed one stays for a moment if it joins anew at the same addresses without
+   * having drained or left: its agent has restarted, or its session has ended in an outage of the keepers.
+   */
+  #current(): readonly Instance[] {
+    const now = performance.now()
+    const joining = new Map(this.#source.all().flatMap((one) => (isJoining(one) ? [[one.name, one] as const] : [])))
+    const sinceOf = (name: string): number => this.#rejoining.get(name) ?? now
+    const kept = this.#instances.filter(
+      ({ name, addresses, slot }) =>
+        !slot && isDeepStrictEqual(joining.get(name)?.addresses, addresses) && now - sinceOf(name) < limits.rejoinMs,
+    )
+    this.#rejoining = new Map(kept.map(({ name }) => [name, sinceOf(name)]))
+    clearTimeout(this.#timer)
+    if (kept.length > 0) this.#timer = setTimeout(() => this.#refresh(), limits.pollMs).unref()
+    return [...this.#source.pickable(), ...kept]
+  }
+
+  #use(names: Set<string>): void {
+    if (isDeepStrictEqual(names, this.#inUse)) return
+    this.#inUse = names
+    this.#source.use([...names])
+  }
+}

@@ -1,0 +1,110 @@
+/** Renders a program's files again when the instances that they list change. Agents and `keeper exec` share it. */
+
+import type { ConfigReader, FedConfigs, ProgramLink, Taken } from '@keeper/sdk'
+import { reasonOf } from './errors.js'
+import { InstanceLists } from './instance-lists.js'
+import { limits } from './limits.js'
+
+interface Delivery {
+  readonly reader: ConfigReader
+  readonly configs: FedConfigs
+  readonly revision: number
+}
+
+/**
+ * One delivery runs at a time, and the next takes all changes that came meanwhile. A changed config interrupts an
+ * update, but not the other way round: a role that keeps changing would otherwise let no reload finish.
+ */
+export class ListUpdates {
+  readonly lists: InstanceLists
+  readonly #link: ProgramLink
+  readonly #tell: (line: string) => void
+  /** What the program took last; before that, the newest. So the lists go on beside a config that has failed. */
+  #base: (Delivery & { readonly isTaken: boolean }) | undefined
+  /** The delivery in progress. */
+  #running: AbortController | undefined
+  #timer: NodeJS.Timeout | undefined
+  #timerMs = 0
+  #isDue = false
+  #isClosed = false
+  /** What the keepers were told last about `#base`. */
+  #reported: string | undefined
+
+  constructor(link: ProgramLink, tell: (line: string) => void) {
+    this.#link = link
+    this.#tell = tell
+    this.lists = new InstanceLists(link, tell, () => {
+      this.#isDue = true
+      this.#schedule(limits.listBatchMs)
+    })
+  }
+
+  /** Returns `reader` with updates of its lists. */
+  around(reader: ConfigReader): ConfigReader {
+    const apply: ConfigReader['apply'] = async (configs, { revision, signal }) => {
+      const delivery = { reader, configs, revision }
+      if (!this.#base?.isTaken) this.#base = { ...delivery, isTaken: false }
+      const taken = await this.#deliver(delivery, limits.listBatchMs, signal)
+      this.#reported = taken
+      return taken
+    }
+    return { ...reader, apply }
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#running?.abort()
+    clearTimeout(this.#timer)
+  }
+
+  /** After a failure, the next update follows in `retryMs`. */
+  async #deliver(delivery: Delivery, retryMs: number, cancelled?: AbortSignal): Promise<Taken> {
+    const { reader, configs, revision } = delivery
+    const own = new AbortController()
+    const signal = cancelled ?? own.signal
+    this.#running?.abort()
+    this.#running = own
+    clearTimeout(this.#timer)
+    this.#timer = undefined
+    this.#isDue = false
+    let pauseMs: number = limits.listBatchMs
+    try {
+      this.lists.begin()
+      const taken = await reader.apply(configs, { revision, signal })
+      signal.throwIfAborted()
+      this.lists.commit()
+      this.#base = { ...delivery, isTaken: true }
+      return taken
+    } catch (error) {
+      if (this.#running === own && !this.#isDue) [this.#isDue, pauseMs] = [this.lists.isFollowing, retryMs]
+      throw error
+    } finally {
+      if (this.#running === own) this.#running = undefined
+      this.#schedule(pauseMs)
+    }
+  }
+
+  #schedule(inMs: number): void {
+    if (!this.#isDue || this.#running || this.#isClosed) return
+    // A change does not wait for the retry of a failure.
+    if (this.#timer && this.#timerMs <= inMs) return
+    clearTimeout(this.#timer)
+    this.#timerMs = inMs
+    this.#timer = setTimeout(() => void this.#update(), inMs)
+  }
+
+  async #update(): Promise<void> {
+    const base = this.#base
+    if (!base) return
+    const delivered = this.#deliver(base, limits.listRetryMs)
+    const own = this.#running
+    const outcome = await delivered.catch(
+      (error: unknown) => new Error(`its list of instances is out of date: ${reasonOf(error)}`),
+    )
+    const text = outcome instanceof Error ? outcome.message : outcome
+    if (own?.signal.aborted || text === this.#reported) return
+    this.#reported = text
+    if (outcome instanceof Error) this.#tell(text)
+    this.#link.fared(base.configs, outcome)
+  }
+}

@@ -1,0 +1,75 @@
+/** Turns a config into the text of a file, for `keeper exec` and for agents. */
+
+import type { Lists, ProcessValues } from '@keeper/agent'
+import type { FedConfigs, Instance } from '@keeper/sdk'
+import { KeeperError } from '../../base/errors.js'
+import { atPointer } from '../../base/json-pointer.js'
+import { printFormatOf, printValue } from '../../features/config/compile/formats/print.js'
+import { fillLists } from '../../features/config/compile/lists/fill.js'
+import { listsIn } from '../../features/config/compile/lists/parse.js'
+import { type Lacks, mapTexts, withProcessValues } from '../../features/config/compile/refs/process.js'
+import type { Json } from '../../features/config/compile/text/json.js'
+import { hasListMark, hasProcessMark } from '../../model/records/deploy.js'
+import type { Target } from './targets.js'
+
+type Config = Pick<FedConfigs[string], 'value' | 'bytes'>
+
+const underAgent: Lacks = {
+  data: 'its role has no data folder: add `data: true` to deploy',
+  port: (name) => `deploy.ports has no port named ${name}`,
+}
+
+const underExec: Lacks = {
+  data: 'set KEEPER_DATA_DIR for keeper exec',
+  port: (name) => `set KEEPER_PORT_${name.toUpperCase()} for keeper exec`,
+}
+
+/**
+ * Renders the content of a file. Rejects with E_NOT_FOUND if the value has nothing at the pointer, and with
+ * E_INVALID_ARGUMENT if it refers to a data folder or port that the process lacks, or if no instance fits a list.
+ */
+export async function rendered(
+  target: Target,
+  { value, bytes }: Config,
+  own: ProcessValues,
+  lists: Lists,
+  lacks = underAgent,
+): Promise<string> {
+  const partOf = (whole: unknown): Json => {
+    const part = atPointer(whole, target.pointer)
+    if (part !== undefined) return part as Json
+    throw new KeeperError('E_NOT_FOUND', `${target.name} has nothing at ${target.pointer} for ${target.file}`)
+  }
+  const filled = async (json: Uint8Array): Promise<Json> => {
+    const instances = new Map<string, readonly Instance[]>()
+    // The first pass only finds the roles, because their instances may have to be asked for.
+    mapTexts(json, partOf, (text) => {
+      for (const { role } of listsIn(String(withProcessValues(text, own, lacks)))) instances.set(role, [])
+      return text
+    })
+    await Promise.all([...instances.keys()].map(async (role) => instances.set(role, await lists.of(role))))
+    const source = { instancesOf: (role: string) => instances.get(role) ?? [], leftOut: lists.leftOut.bind(lists) }
+    return mapTexts(json, partOf, (text) => {
+      const mine = withProcessValues(text, own, lacks)
+      return typeof mine === 'string' ? fillLists(mine, source) : mine
+    })
+  }
+  const part = hasProcessMark(bytes) || hasListMark(bytes) ? await filled(bytes) : partOf(value)
+  // A config of the format `text` is written as it is, whatever the file's extension.
+  return typeof value === 'string' ? String(part) : printValue(printFormatOf(target.file), part)
+}
+
+/** As `rendered`, for `keeper exec`. It takes the folder and the ports from the variables that an agent would set. */
+export function renderedByExec(
+  target: Target,
+  config: Config,
+  instance: string,
+  lists: Lists,
+  env = process.env,
+): Promise<string> {
+  const ports = (name: string): number | undefined => {
+    const text = env[`KEEPER_PORT_${name.toUpperCase()}`] ?? ''
+    return /^\d{1,5}$/.test(text) ? Number(text) : undefined
+  }
+  return rendered(target, config, { instance, data: env.KEEPER_DATA_DIR || undefined, port: ports }, lists, underExec)
+}

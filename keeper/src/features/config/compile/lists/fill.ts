@@ -1,0 +1,105 @@
+/** Writes instances into the lists of a text. */
+
+import type { Instance } from '@keeper/sdk'
+import type Mustache from 'mustache'
+import { KeeperError } from '../../../../base/errors.js'
+import { limits } from '../../../../base/limits.js'
+import { plainAddress } from '../../../../model/presence.js'
+import { mustache } from '../text/libraries.js'
+import { type InstanceList, listsIn } from './parse.js'
+
+export type ListedInstance = Pick<Instance, 'name' | 'addresses' | 'labels' | 'metadata' | 'weight' | 'slot'>
+
+/** Where the lists of a text get their instances. */
+export interface ListSource {
+  instancesOf(role: string): readonly ListedInstance[]
+  /** Gets a sentence for each instance that a list leaves out. */
+  leftOut(why: string): void
+}
+
+const DEFAULT_WEIGHT = 100
+
+/** A process chooses its own values, so one must not end a word, a quote, a statement or a line in the file. */
+const safeValue = /^[\p{L}\p{N}_.:@%+=,/[\]-]*$/u
+/** An address without a host, or with the port 0, would make the program refuse the whole file. */
+const undialable = /^$|^:\d|:0$/
+
+const byName = new Intl.Collator('en', { numeric: true })
+
+/**
+ * Fills in the lists of a text. Throws a TemplateError, E_TOO_LARGE, and E_INVALID_ARGUMENT if a list would leave out
+ * all its instances.
+ */
+export function fillLists(text: string, source: ListSource): string {
+  const writer = new (mustache().Writer)()
+  let [filled, at] = ['', 0]
+  for (const list of listsIn(text)) {
+    filled += text.slice(at, list.from)
+    at = list.to
+    const instances = listable(list, source)
+    const contexts = instances.map((one, index) => contextOf(one, index, instances.length))
+    for (const context of list.isInverted ? (contexts.length > 0 ? [] : [new (mustache().Context)({})]) : contexts) {
+      filled += writer.renderTokens(list.body as string[][], context, undefined, undefined, { escape: String })
+      if (filled.length > limits.listedCharsMax)
+        throw new KeeperError('E_TOO_LARGE', `the lists make a text of more than ${limits.listedCharsMax} characters`)
+    }
+  }
+  return filled + text.slice(at)
+}
+
+/** The instances of a list by name, without those whose values do not fit it. */
+function listable(list: InstanceList, source: ListSource): ListedInstance[] {
+  const wanted = Object.entries(list.labels)
+  const all = source
+    .instancesOf(list.role)
+    .filter(({ labels }) => wanted.every(([key, value]) => labels[key] === value))
+    .toSorted((a, b) => byName.compare(a.name, b.name))
+  const faults = all.map((instance) => faultOf(list, instance))
+  // The template is then the likelier cause, and an empty list would be an outage.
+  if (all.length > 0 && faults.every(Boolean))
+    throw new KeeperError('E_INVALID_ARGUMENT', `no instance of ${list.role} fits its list: ${faults[0]}`)
+  for (const fault of faults) if (fault) source.leftOut(`the list of ${list.role} leaves one out: ${fault}`)
+  return all.filter((_, at) => !faults[at])
+}
+
+function faultOf({ printed }: InstanceList, instance: ListedInstance): string | undefined {
+  const who = safeValue.test(instance.name) ? instance.name : JSON.stringify(instance.name)
+  for (const [name, isRequired] of printed) {
+    const value = valueNamed(name, instance)
+    if (value === undefined && isRequired) return `${who} has no ${name}`
+    if (value === undefined) continue
+    if (!safeValue.test(value)) return `${name} of ${who} has a space, a line break or a special character`
+    if (name.startsWith('addresses.') && undialable.test(value)) return `${name} of ${who} lacks a host or a port`
+  }
+  return undefined
+}
+
+const own = (map: Readonly<Record<string, string>> | undefined, key: string): string | undefined =>
+  map && Object.hasOwn(map, key) ? map[key] : undefined
+
+/** Numbers are texts, so that a section takes 0 for a value. */
+function valueNamed(name: string, instance: ListedInstance): string | undefined {
+  const [group, key = ''] = name.split(/\.(.*)/s)
+  if (group === 'name') return instance.name
+  if (group === 'weight') return String(instance.weight ?? DEFAULT_WEIGHT)
+  if (group === 'slot') return instance.slot && String(instance.slot.number)
+  if (group === 'labels' || group === 'metadata' || group === 'addresses') return own(instance[group], key)
+  const [, host, port] = /^(.*):(\d+)$/.exec(plainAddress(own(instance.addresses, key) ?? '') ?? '') ?? []
+  return group === 'hosts' ? host : port
+}
+
+/** The library's own context would follow any property of an object, and call functions. This one gives only texts. */
+function contextOf(instance: ListedInstance, index: number, count: number): Mustache.Context {
+  const position = new Map<string, string | boolean>([
+    ['first', index === 0],
+    ['last', index === count - 1],
+    ['index', String(index)],
+  ])
+  const context: Mustache.Context = {
+    view: undefined,
+    parent: undefined,
+    push: () => context,
+    lookup: (name) => position.get(name) ?? valueNamed(name, instance),
+  }
+  return context
+}

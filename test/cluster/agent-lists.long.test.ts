@@ -1,0 +1,288 @@
+/** HAProxy and nginx follow a role through a rendered file, with real keepers and agents. */
+
+import { existsSync, readFileSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
+import { Agent, get } from 'node:http'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { Keeper, silentLogger } from '@keeper/sdk'
+import { afterAll, test } from 'vitest'
+import { readState } from '../../agent/src/state-file.js'
+import { Tree } from '../../agent/src/tree.js'
+import { freePort } from '../../keeper/src/transport/testing/free-address.js'
+import { Deployment } from '../harness/deployment.js'
+import { until } from '../harness/keeper-process.js'
+import { RunningCommand } from '../harness/running-command.js'
+import { writeTree } from '../harness/tree.js'
+
+// It has no SDK and no graceful end. It notes the balancer's file as it was at its stop signal.
+const api = `const fs = require('fs'), { KEEPER_INSTANCE: name, KEEPER_PORT_HTTP: port } = process.env
+  require('http').createServer((_, answer) => answer.end(process.argv[2])).listen(port, '127.0.0.1')
+  process.on('SIGTERM', () => {
+    fs.appendFileSync('stops', name + ' ' + fs.readFileSync('lb.cfg', 'utf8').includes(':' + port) + '\\n')
+    process.exit()
+  })`
+
+// Without retries, one request to a stopped process is one failure.
+const haproxyConf = (port, more = '', server = '{{name}} {{addresses.http}}') => `global
+  maxconn 200
+defaults
+  mode http
+  retries 0
+  timeout client 10s
+  timeout server 10s
+  timeout connect 2s
+listen shop
+  bind 127.0.0.1:${port}
+  monitor-uri /healthz
+  {{#instances shop/api}}
+  server ${server}
+  {{/instances}}
+${more}`
+
+const haproxy = {
+  command: ['/usr/sbin/haproxy', '-W', '-db', '-f', 'lb.cfg'],
+  check: ['/usr/sbin/haproxy', '-c', '-q', '-f', '{file}'],
+  render: { 'shop/lb#/conf': 'lb.cfg' },
+  up: 'http/healthz',
+  signal: 'USR2',
+  stopSignal: 'USR1',
+}
+
+const ends: (() => unknown)[] = []
+afterAll(async () => {
+  for (const end of ends.splice(0).reverse()) await end()
+})
+
+let scenes = 0
+
+/** The balancer runs on the host `front`, and `count` processes of `shop/api` on `back`. */
+async function scene(expect, members: number, count: number) {
+  const firstPort = 23_300 + 20 * scenes++
+  const site = await Deployment.begin(members)
+  ends.push(async () => {
+    await site.killAgent('front')
+    const folder = join(site.folder, 'front/processes/shop,lb,lb-0')
+    const started = existsSync(join(folder, 'state.json')) ? readState(folder).started : undefined
+    if (started) await new Tree(started.id, folder).end()
+    await site.end()
+  })
+  await writeTree(site.folder, { 'srv/api.cjs': api })
+  await Promise.all([site.startAgent('front'), site.startAgent('back')])
+  const port = await freePort()
+  const read = (file) => (existsSync(join(site.folder, file)) ? readFileSync(join(site.folder, file), 'utf8') : '')
+  const apiRole = (version, more = {}) => ({
+    away: 3,
+    rollout: { steps: [1], watch: '1s' },
+    deploy: {
+      count,
+      command: [process.execPath, 'api.cjs', version],
+      ports: { http: `${firstPort}-${firstPort + 19}` },
+      up: 'http/',
+      place: { hosts: { host: 'back' } },
+      ...more,
+    },
+  })
+  const lbRole = (more = {}) => ({
+    deploy: { ...haproxy, ports: { http: port }, place: { hosts: { host: 'front' } }, ...more },
+  })
+  const write = (conf) => writeTree(site.folder, { 'config/shop/lb.json': JSON.stringify({ conf }) })
+  const apply = async (roles) => {
+    const { code, stdout, stderr } = await site.apply(roles, '--wait', '100%', '--timeout', '100s')
+    return { code, text: stdout + stderr }
+  }
+  const listed = () => Array.from(read('srv/lb.cfg').matchAll(/server.* (?:# )?(api-\d+)/g), ([, name]) => name)
+  const log = () => read('front/processes/shop,lb,lb-0/log')
+  const ledger = async () => (await site.keeper('ledger', 'shop/lb')).stdout
+  const kill = async (name) => process.kill((await site.placements(`shop/api/${name}`))[0].pid, 'SIGKILL')
+  const eventually = (ask) => expect.poll(ask, { interval: 200 })
+  return { eventually, site, port, read, apiRole, lbRole, write, apply, listed, log, ledger, kill }
+}
+
+/** Sends `perSecond` requests, each on a new connection, until the returned function is called. */
+function load(port: number, perSecond: number) {
+  const agent = new Agent({ keepAlive: false })
+  const answers: Promise<string>[] = []
+  const ask = () =>
+    new Promise<string>((resolve) => {
+      get({ host: '127.0.0.1', port, agent }, async (answer) => {
+        const parts = await answer.toArray().catch((error) => [error.code])
+        resolve(answer.statusCode === 200 ? parts.join('') : `status ${answer.statusCode}`)
+      }).on('error', (error: NodeJS.ErrnoException) => resolve(String(error.code)))
+    })
+  const beganAt = performance.now()
+  const timer = setInterval(() => {
+    while (answers.length < ((performance.now() - beganAt) * perSecond) / 1_000) answers.push(ask())
+  }, 5)
+  ends.push(() => clearInterval(timer))
+  return async () => {
+    clearInterval(timer)
+    const counts: Record<string, number> = {}
+    for (const answer of await Promise.all(answers)) counts[answer] = (counts[answer] ?? 0) + 1
+    return counts
+  }
+}
+
+test.concurrent('behind HAProxy, a rollout of ten processes loses none of 200 requests a second, and a killed one leaves', async ({
+  expect,
+}) => {
+  const { eventually, port, read, apiRole, lbRole, write, apply, listed, log, kill } = await scene(expect, 3, 10)
+  await write(haproxyConf(port))
+  expect(await apply({ api: apiRole('one'), lb: lbRole() })).toMatchObject({ code: 0 })
+  await eventually(listed).toHaveLength(10)
+  await until('a server', () => fetch(`http://127.0.0.1:${port}/`).then(({ ok }) => ok))
+
+  const finish = load(port, 200)
+  expect(await apply({ api: apiRole('two') })).toMatchObject({ code: 0 })
+  await eventually(listed).toHaveLength(10)
+  const counts = await finish()
+  expect(Object.keys(counts).sort(), JSON.stringify(counts)).toEqual(['one', 'two'])
+  expect(read('srv/stops').match(/ false$/gm)).toHaveLength(10)
+  // Twenty changes share fewer reloads.
+  expect(log().match(/Reloading HAProxy/g).length).toBeLessThan(20)
+
+  await kill('api-3')
+  await expect.poll(listed, { interval: 10 }).not.toContain('api-3')
+  await eventually(listed).toContain('api-3')
+})
+
+test.concurrent('a drain waits for a slow reload, and the old file stays beside bad input', async ({ expect }) => {
+  const { eventually, site, port, read, apiRole, lbRole, write, apply, listed, log, ledger } = await scene(expect, 1, 3)
+  // The check waits while `slow` exists, and refuses while `refuse` does.
+  const script = 'while [ -e slow ]; do sleep 0.1; done; [ ! -e refuse ] && /usr/sbin/haproxy -c -q -f "$0"'
+  const flag = (name, isSet) =>
+    isSet ? writeTree(site.folder, { [`srv/${name}`]: '' }) : rm(join(site.folder, 'srv', name))
+  await write(haproxyConf(port))
+  expect(await apply({ api: apiRole('one'), lb: lbRole({ check: ['sh', '-c', script, '{file}'] }) })).toMatchObject({
+    code: 0,
+  })
+  await eventually(listed).toEqual(['api-0', 'api-1', 'api-2'])
+
+  await flag('slow', true)
+  await site.keeper('stop', 'shop/api/api-2')
+  await eventually(async () => (await site.keeper('ps', 'shop/api/api-2')).stdout).toContain('draining')
+  // Without a balancer, the stop signal comes 1.3 s after that.
+  await sleep(3_000)
+  expect(read('srv/stops')).toBe('')
+  await flag('slow', false)
+  await eventually(() => read('srv/stops')).toBe('api-2 false\n')
+
+  await flag('refuse', true)
+  await site.keeper('start', 'shop/api/api-2')
+  await eventually(ledger).toMatch(/failed.*its list of instances is out of date: check of lb.cfg/)
+  expect(listed()).toEqual(['api-0', 'api-1'])
+  await flag('refuse', false)
+  await eventually(ledger).toContain('1/1 applied')
+  expect(listed()).toHaveLength(3)
+
+  const file = read('srv/lb.cfg')
+  const options = {
+    cluster: 'shop',
+    role: 'api',
+    instance: 'odd',
+    endpoints: site.cluster.endpoints,
+    logger: silentLogger,
+  }
+  const joinAt = (http) => Keeper.join({ ...options, addresses: { http }, stateDir: join(site.folder, 'odd') })
+  await expect(joinAt('127.0.0.1:1\n  server other 127.0.0.1:2')).rejects.toThrow('control character')
+  const odd = await joinAt('127.0.0.1:1 weight 256')
+  ends.push(() => odd.leave())
+  odd.run()
+  await eventually(log).toContain('leaves one out: addresses.http of odd has a space, a line break')
+  await odd.leave()
+
+  await write(haproxyConf(port, '', '{{name}} {{adress}}'))
+  expect(await apply({})).toMatchObject({ code: 3, text: expect.stringContaining('an instance has no "adress"') })
+  await write(haproxyConf(port, '', '{{name}} {{addresses.htp}}'))
+  expect((await site.keeper('plan', join(site.folder, 'config'))).stdout).toContain('api-0 has no addresses.htp')
+  expect(await apply({})).toMatchObject({ code: 5, text: expect.stringContaining('api-0 has no addresses.htp') })
+  expect(read('srv/lb.cfg')).toBe(file)
+
+  // The list goes on with the config that works.
+  await site.keeper('stop', 'shop/api/api-0')
+  await eventually(listed).toEqual(['api-1', 'api-2'])
+  expect(await ledger()).toContain('rejected')
+
+  await write(haproxyConf(port, '# new\n'))
+  const { stdout } = await site.keeper('plan', join(site.folder, 'config'), '--rendered')
+  expect(stdout).toMatch(/rendered shop\/lb#\/conf\n[\s\S]* server api-1 127\.0\.0\.1:23\d+\n +server api-2 /)
+  expect(stdout).toContain('lists · shop/lb#/conf: shop/api (2 instances)')
+})
+
+test.concurrent('the list stays whole while keepers are away, and while agents restart', async ({ expect }) => {
+  const { eventually, site, port, apiRole, lbRole, write, apply, listed, log, ledger } = await scene(expect, 1, 3)
+  await write(haproxyConf(port))
+  expect(await apply({ api: apiRole('one'), lb: lbRole() })).toMatchObject({ code: 0 })
+  await eventually(listed).toHaveLength(3)
+  await until('a server', () => fetch(`http://127.0.0.1:${port}/`).then(({ ok }) => ok))
+  const finish = load(port, 50)
+  let fewest = 3
+  const timer = setInterval(() => (fewest = Math.min(fewest, listed().length)), 10)
+  ends.push(() => clearInterval(timer))
+  const restart = async (name, by?) => {
+    await site.killAgent(name, by)
+    await site.startAgent(name)
+  }
+  const settled = async () => {
+    await eventually(async () =>
+      (await site.client.call('operations', 'Processes', { target: 'shop' })).processes.map(
+        ({ state, away }) => `${state} ${away}`,
+      ),
+    ).toEqual(Array(4).fill('LIFE_STATE_ACTIVE false'))
+    await eventually(ledger).toContain('1/1 applied')
+  }
+
+  await restart('back', 'SIGTERM')
+  await settled()
+  await site.cluster.kill('n1', 'SIGKILL')
+  await Promise.all([restart('front'), restart('back')])
+  await eventually(log).toContain('adopted pid')
+  await site.cluster.start('n1')
+  await settled()
+
+  expect(Object.keys(await finish())).toEqual(['one'])
+  expect(fewest).toBeGreaterThan(0)
+  await site.keeper('stop', 'shop/api/api-0')
+  await eventually(listed).toEqual(['api-1', 'api-2'])
+})
+
+test.concurrent('nginx under keeper exec follows a role from no instance on', async ({ expect }) => {
+  const { eventually, site, port, read, apiRole, write, apply, listed } = await scene(expect, 1, 2)
+  const srv = join(site.folder, 'srv')
+  const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((one) => `${one}_temp_path ${srv}/tmp;`)
+  await write(`daemon off; pid ${srv}/nginx.pid; error_log stderr; events {}
+    http { access_log off; ${paths.join(' ')}
+      upstream api {
+        {{#instances shop/api}}
+        server {{addresses.http}}; # {{name}}
+        {{/instances}}
+        {{^instances shop/api}}
+        server 127.0.0.1:1 down;
+        {{/instances}}
+      }
+      server { listen 127.0.0.1:${port}; location / { proxy_pass http://api; proxy_next_upstream off; } } }`)
+  await site.apply({})
+  const nginx = ['/usr/sbin/nginx', '-e', 'stderr']
+  const exec = new RunningCommand(
+    ['exec', '--as', 'cluster=shop,role=lb', '--render', `shop/lb#/conf=${srv}/lb.cfg`, '--signal', 'HUP'].concat([
+      '--check',
+      `${nginx.join(' ')} -t -c {file}`,
+      '--',
+      ...nginx,
+      '-c',
+      `${srv}/lb.cfg`,
+    ]),
+    { ...site.env, KEEPER_STATE_DIR: join(site.folder, 'exec') },
+  )
+  ends.push(() => exec.kill())
+  const status = () => fetch(`http://127.0.0.1:${port}/`).then(({ status }) => status, String)
+  await eventually(status).toBe(502)
+  expect(await apply({ api: apiRole('one') })).toMatchObject({ code: 0 })
+  await eventually(listed).toEqual(['api-0', 'api-1'])
+  await eventually(status).toBe(200)
+
+  const finish = load(port, 100)
+  expect(await apply({ api: { ...apiRole('two'), away: 1 } })).toMatchObject({ code: 0 })
+  expect(Object.keys(await finish()).sort()).toEqual(['one', 'two'])
+  expect(read('srv/stops').match(/ false$/gm)).toHaveLength(2)
+})
