@@ -5,18 +5,24 @@ import type { Instance, ProgramLink, ProgramRole } from '@keeper/sdk'
 import { limits } from './limits.js'
 import type { Lists } from './protocol.js'
 
+export interface ListsOptions {
+  readonly link: ProgramLink
+  /** Writes a line into the program's log. */
+  tell(line: string): void
+  /** False while there is no process, which then holds up no drain. */
+  isRunning(): boolean
+}
+
 /** Follows the roles that the files list, and tells the keepers which instances the program may still call. */
 export class InstanceLists implements Lists {
-  readonly #link: ProgramLink
-  readonly #tell: (line: string) => void
+  readonly #options: ListsOptions
   readonly #changed: () => void
   readonly #roles = new Map<string, ListedRole>()
   /** The sentences about instances that are left out, of the last files and of those being rendered. */
   #told = { before: new Set<string>(), now: new Set<string>() }
 
-  constructor(link: ProgramLink, tell: (line: string) => void, changed: () => void) {
-    this.#link = link
-    this.#tell = tell
+  constructor(options: ListsOptions, changed: () => void) {
+    this.#options = options
     this.#changed = changed
   }
 
@@ -25,15 +31,15 @@ export class InstanceLists implements Lists {
   }
 
   async of(name: string): Promise<readonly Instance[]> {
-    const source = await this.#link.follow(name)
-    const role = this.#roles.get(name) ?? new ListedRole(source, this.#changed)
+    const source = await this.#options.link.follow(name)
+    const role = this.#roles.get(name) ?? new ListedRole(source, this.#changed, this.#options.isRunning)
     this.#roles.set(name, role)
     return role.take()
   }
 
   leftOut(why: string): void {
     const { before, now } = this.#told
-    if (!before.has(why) && !now.has(why)) this.#tell(why)
+    if (!before.has(why) && !now.has(why)) this.#options.tell(why)
     now.add(why)
   }
 
@@ -58,6 +64,7 @@ class ListedRole {
   isListed = false
   readonly #source: ProgramRole
   readonly #changed: () => void
+  readonly #isRunning: () => boolean
   #instances: readonly Instance[] = []
   /** The listed instances that are joining anew, and since when. */
   #rejoining = new Map<string, number>()
@@ -68,8 +75,9 @@ class ListedRole {
   #recent = new Set<string>()
   #isTaken = false
 
-  constructor(source: ProgramRole, changed: () => void) {
+  constructor(source: ProgramRole, changed: () => void, isRunning: () => boolean) {
     this.#source = source
+    this.#isRunning = isRunning
     this.#changed = changed
     this.#instances = this.#current()
     source.onChange(() => this.#refresh())
@@ -81,7 +89,7 @@ class ListedRole {
       this.isListed = true
       this.#recent = namesOf(this.#instances)
       // An adopted program may have any instance in its file, also one that drains.
-      this.#use(namesOf(this.#source.all()))
+      this.#use(namesOf(this.#isRunning() ? this.#source.all() : this.#instances))
     }
     return this.#instances
   }
@@ -101,7 +109,7 @@ class ListedRole {
     this.#instances = this.#current()
     if (!this.isListed || isDeepStrictEqual(before, this.#instances)) return
     for (const { name } of this.#instances) this.#recent.add(name)
-    this.#use(new Set([...this.#inUse, ...this.#recent]))
+    this.#use(this.#isRunning() ? new Set([...this.#inUse, ...this.#recent]) : namesOf(this.#instances))
     this.#changed()
   }
 

@@ -1,8 +1,8 @@
 /** Renders a program's files again when the instances that they list change. Agents and `keeper exec` share it. */
 
-import type { ConfigReader, FedConfigs, ProgramLink, Taken } from '@keeper/sdk'
+import type { ConfigReader, FedConfigs, Taken } from '@keeper/sdk'
 import { reasonOf } from './errors.js'
-import { InstanceLists } from './instance-lists.js'
+import { InstanceLists, type ListsOptions } from './instance-lists.js'
 import { limits } from './limits.js'
 
 interface Delivery {
@@ -17,8 +17,7 @@ interface Delivery {
  */
 export class ListUpdates {
   readonly lists: InstanceLists
-  readonly #link: ProgramLink
-  readonly #tell: (line: string) => void
+  readonly #options: ListsOptions
   /** What the program took last; before that, the newest. So the lists go on beside a config that has failed. */
   #base: (Delivery & { readonly isTaken: boolean }) | undefined
   /** The delivery in progress. */
@@ -30,10 +29,9 @@ export class ListUpdates {
   /** What the keepers were told last about `#base`. */
   #reported: string | undefined
 
-  constructor(link: ProgramLink, tell: (line: string) => void) {
-    this.#link = link
-    this.#tell = tell
-    this.lists = new InstanceLists(link, tell, () => {
+  constructor(options: ListsOptions) {
+    this.#options = options
+    this.lists = new InstanceLists(options, () => {
       this.#isDue = true
       this.#schedule(limits.listBatchMs)
     })
@@ -104,7 +102,7 @@ export class ListUpdates {
     const text = outcome instanceof Error ? outcome.message : outcome
     if (own?.signal.aborted || text === this.#reported) return
     this.#reported = text
-    if (outcome instanceof Error) this.#tell(text)
-    this.#link.fared(base.configs, outcome)
+    if (outcome instanceof Error) this.#options.tell(text)
+    this.#options.link.fared(base.configs, outcome)
   }
 }

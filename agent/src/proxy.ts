@@ -355,7 +355,8 @@ export class ProxySession {
   }
 
   #updatesOf(keeper: Keeper): ListUpdates {
-    this.#updates ??= new ListUpdates(keeper.program, this.#options.tell)
+    const { tell, running } = this.#options
+    this.#updates ??= new ListUpdates({ link: keeper.program, tell, isRunning: () => running() !== undefined })
     return this.#updates
   }
 }

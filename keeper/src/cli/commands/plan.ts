@@ -4,6 +4,7 @@ import { Command } from 'commander'
 import { briefList } from '../../base/brief-list.js'
 import { ExitCode, errorKinds, isErrorCode, KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
+import { hasListMark } from '../../model/records/deploy.js'
 import { plainName } from '../../model/sources.js'
 import { type Context, type GlobalOptions, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
@@ -82,7 +83,9 @@ export function planCommand(): Command {
 
 /** Adds the lists of instances in the changed configs, or with `areShown` in all. */
 async function withPlannedLists(context: Context, plan: Plan, tree: SourceTree, areShown: boolean): Promise<Plan> {
-  if (!plan.summary.ok || (plan.configs.length === 0 && !areShown)) return plan
+  // Most directories have no list, and so need no second compile.
+  const mayList = areShown || (plan.configs.length > 0 && tree.files.some(({ bytes }) => hasListMark(bytes)))
+  if (!plan.summary.ok || !mayList) return plan
   const changed = new Set(plan.configs.map(({ name }) => plainName(name)))
   const texts = await plannedTexts(context, tree, (name) => areShown || changed.has(name))
   if (areShown && texts.length === 0) context.output.error('--rendered · no config lists instances')

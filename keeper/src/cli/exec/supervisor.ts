@@ -148,7 +148,8 @@ export class Supervisor {
 
   /** Starts writing the configs to their files. Resolves when the first files are written. */
   async keepFiles(program: ProgramLink, instance: string): Promise<void> {
-    this.#updates = new ListUpdates(program, this.#options.child.log)
+    const isRunning = (): boolean => this.#child !== undefined && this.#child.code === undefined
+    this.#updates = new ListUpdates({ link: program, tell: this.#options.child.log, isRunning })
     const reader = this.#updates.around(this.#files.readerFor(this.#rules(instance, this.#updates.lists)))
     const apply: ConfigReader['apply'] = (configs, context) => {
       this.#revision = context.revision

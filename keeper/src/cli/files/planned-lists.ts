@@ -33,8 +33,6 @@ export async function plannedTexts(
   tree: SourceTree,
   isWanted: (name: string) => boolean,
 ): Promise<PlannedText[]> {
-  // Most directories have no list, and so need no second compile.
-  if (!tree.files.some(({ bytes }) => hasListMark(bytes))) return []
   const { configs, blobs } = await compileTree(tree)
   const found = new Map<string, Found>()
   const texts: PlannedText[] = []

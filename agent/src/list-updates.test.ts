@@ -1,0 +1,103 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { limits } from './limits.js'
+import { ListUpdates } from './list-updates.js'
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }))
+afterEach(() => void vi.useRealTimers())
+
+const RELOAD_MS = 1_000
+
+/** A program whose reload takes a second, and that refuses the config `bad`, or everything while `isBroken`. */
+function scene() {
+  const world = {
+    states: { a: 'active', b: 'active' },
+    used: [],
+    files: [],
+    reports: [],
+    isBroken: false,
+    isRunning: true,
+  }
+  let notify = () => {}
+  const all = () => Object.entries(world.states).map(([name, state]) => ({ name, state, addresses: { http: name } }))
+  const role = {
+    all,
+    pickable: () => all().filter(({ state }) => state === 'active'),
+    onChange: (listener) => (notify = listener),
+    use: (names) => (world.used = names),
+  }
+  const link = { follow: async () => role, fared: (_, outcome) => world.reports.push(outcome.message ?? outcome) }
+  const updates = new ListUpdates({ link, tell() {}, isRunning: () => world.isRunning })
+  const reader = updates.around({
+    async apply({ config }) {
+      const names = config === 'plain' ? [] : (await updates.lists.of('shop/api')).map(({ name }) => name)
+      await new Promise((resolve) => setTimeout(resolve, RELOAD_MS))
+      if (config === 'bad' || world.isBroken) throw new Error('refused')
+      world.files.push([config, ...names.sort()].join(' '))
+      return 'applied'
+    },
+  })
+  const publish = async (config) => {
+    const done = reader.apply({ config }, { revision: 1, signal: new AbortController().signal }).catch(String)
+    await vi.advanceTimersByTimeAsync(RELOAD_MS)
+    return await done
+  }
+  const change = async (states, thenMs = limits.listBatchMs + RELOAD_MS) => {
+    Object.assign(world.states, states)
+    notify()
+    await vi.advanceTimersByTimeAsync(thenMs)
+  }
+  return { world, publish, change }
+}
+
+test('an instance is in use until the reload without it has ended, and changes meanwhile share the next one', async () => {
+  const { world, publish, change } = scene()
+  await publish('one')
+  await change({ a: 'draining' }, RELOAD_MS / 2)
+  await change({ b: 'draining' }, 0)
+  await change({ c: 'active' }, 0)
+  expect(world.used).toEqual(['a', 'b', 'c'])
+  await vi.advanceTimersByTimeAsync(RELOAD_MS)
+  expect(world.used).toEqual(['b', 'c'])
+  await vi.advanceTimersByTimeAsync(60_000)
+  expect(world).toMatchObject({ used: ['c'], files: ['one a b', 'one b', 'one c'], reports: [] })
+})
+
+test('a failed update keeps its instances in use, is reported once, and is repeated', async () => {
+  const { world, publish, change } = scene()
+  await publish('one')
+  world.isBroken = true
+  await change({ a: 'draining' }, 3 * limits.listRetryMs)
+  expect(world.used).toEqual(['a', 'b'])
+  world.isBroken = false
+  await vi.advanceTimersByTimeAsync(limits.listRetryMs + RELOAD_MS)
+  expect(world).toMatchObject({ used: ['b'], reports: ['its list of instances is out of date: refused', 'applied'] })
+})
+
+test('after a config has failed, the lists go on in the one before', async () => {
+  const { world, publish, change } = scene()
+  await publish('one')
+  expect(await publish('bad')).toBe('Error: refused')
+  await change({ a: 'draining' })
+  expect(world).toMatchObject({ used: ['b'], files: ['one a b', 'one b'] })
+})
+
+test('a config without the list, and a program that has never started, hold up no drain', async () => {
+  const { world, publish, change } = scene()
+  world.isRunning = false
+  await publish('bad')
+  await change({ a: 'draining' }, 0)
+  expect(world.used).toEqual(['b'])
+  await publish('plain')
+  await change({ c: 'active' })
+  expect(world).toMatchObject({ used: [], files: ['plain'] })
+})
+
+test('an instance that joins anew stays for a while, unless it has drained', async () => {
+  const { world, publish, change } = scene()
+  await publish('one')
+  await change({ b: 'draining' }, 0)
+  await change({ a: 'joined', b: 'starting' }, limits.rejoinMs - 1)
+  expect(world.files.at(-1)).toBe('one a')
+  await vi.advanceTimersByTimeAsync(2 * RELOAD_MS)
+  expect(world.files.at(-1)).toBe('one')
+})
