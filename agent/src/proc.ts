@@ -25,6 +25,7 @@ export interface Stat {
   readonly startTicks: number
   /** Its own time, and that of the children that it has waited for. */
   readonly cpuSeconds: number
+  /** With the pages of mapped files. `memoryOf` leaves those out. */
   readonly rssBytes: number
   /** True if the process has forked but not called exec yet. */
   readonly isFork: boolean
@@ -145,9 +146,24 @@ function bytesIn(text: string, key: string): number | undefined {
 /** Returns a process's peak resident memory. */
 export const peakOf = (pid: number): number => bytesIn(read(`${pid}/status`), 'VmHWM') ?? 0
 
-/** Returns a process's PSS: resident memory with shared pages divided. The kernel needs about 20 ms for each GB. */
-export const shareOf = async (pid: number): Promise<number | undefined> =>
-  bytesIn(await readFile(`/proc/${pid}/smaps_rollup`, 'utf8').catch(() => ''), 'Pss')
+/** The sum of two sizes in a file of /proc; undefined if the kernel lacks one. */
+function sumIn(text: string, anonymousKey: string, sharedKey: string): number | undefined {
+  const [anonymous, shared] = [bytesIn(text, anonymousKey), bytesIn(text, sharedKey)]
+  return anonymous === undefined || shared === undefined ? undefined : anonymous + shared
+}
+
+/**
+ * Returns a process's resident memory that the kernel cannot drop: anonymous, shared and tmpfs pages. The pages of
+ * other mapped files are the kernel's file cache. Undefined if the process is gone, or the kernel does not tell.
+ */
+export const memoryOf = (pid: number): number | undefined => sumIn(read(`${pid}/status`), 'RssAnon', 'RssShmem')
+
+/** As `memoryOf`, with each page divided among the processes that share it. The kernel needs about 20 ms for each GB. */
+export async function shareOf(pid: number): Promise<number | undefined> {
+  const text = await readFile(`/proc/${pid}/smaps_rollup`, 'utf8').catch(() => '')
+  // Before Linux 5.3 there is only the sum with the file cache.
+  return sumIn(text, 'Pss_Anon', 'Pss_Shmem') ?? bytesIn(text, 'Pss')
+}
 
 export function descriptorsOf(pid: number): Promise<number> {
   const folder = `/proc/${pid}/fd`

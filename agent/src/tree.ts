@@ -47,9 +47,12 @@ function readMarker(pid: number, one: Seen): Promise<void> {
   return one.reading
 }
 
+/** A kernel that does not tell the kinds of memory apart gives only their sum. */
+const memoryOf = (pid: number): number => proc.memoryOf(pid) ?? proc.statOf(pid)?.rssBytes ?? 0
+
 export interface Spent {
   readonly cpuSeconds: number
-  /** Shared pages count once. */
+  /** Resident memory without the kernel's file cache. Shared pages count once. */
   readonly rssBytes: number
   /** The highest `rssBytes` so far. */
   readonly peakBytes: number
@@ -114,7 +117,7 @@ export class Tree {
     const all = listHostProcesses(false)
     if (all !== this.#grownFrom) this.#grow(all)
     const living = this.#living()
-    const resident = living.map(([, { rssBytes }]) => rssBytes)
+    const resident = living.map(([pid]) => memoryOf(pid))
     const sum = resident.reduce((all, bytes) => all + bytes, 0)
     const largest = resident.reduce((most, bytes) => Math.max(most, bytes), 0)
     const pids = living.map(([pid]) => pid).join()
@@ -145,8 +148,10 @@ export class Tree {
   /** The summed PSS. If the kernel hides it, as from root without CAP_SYS_PTRACE, a fork counts as fully shared. */
   async #shares(): Promise<number> {
     let sum = 0
-    for (const [pid, { isFork, rssBytes }] of this.#living())
-      sum += (await proc.shareOf(pid)) ?? (isFork ? 0 : rssBytes)
+    for (const [pid, { isFork }] of this.#living()) {
+      const whole = memoryOf(pid)
+      sum += Math.min(whole, (await proc.shareOf(pid)) ?? (isFork ? 0 : whole))
+    }
     return sum
   }
 

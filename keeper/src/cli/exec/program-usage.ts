@@ -1,11 +1,10 @@
-import { identify, peakOf, type Spent, Tree } from '@keeper/agent/programs'
+import { identify, type Spent, Tree } from '@keeper/agent/programs'
 import type { ProcessUsage } from '@keeper/sdk'
 
 const SAMPLE_INTERVAL_MS = 1_000
 
 /** Measures the CPU and memory of a program and its descendants from /proc, so only on Linux. */
 export class ProgramUsage {
-  readonly #pid: number
   readonly #tree: Tree
   readonly #startedMs = performance.now()
   readonly #timer: NodeJS.Timeout
@@ -13,7 +12,6 @@ export class ProgramUsage {
   #before = { cpuSeconds: 0, atMs: performance.now() }
 
   constructor(pid: number) {
-    this.#pid = pid
     this.#tree = new Tree(identify(pid))
     void this.#sample()
     this.#timer = setInterval(() => void this.#sample(), SAMPLE_INTERVAL_MS)
@@ -42,6 +40,6 @@ export class ProgramUsage {
   async #sample(): Promise<void> {
     const spent = await this.#tree.spent()
     // A sample without memory means that the program has ended, or that there is no /proc.
-    if (spent.rssBytes > 0) this.#latest = { ...spent, peakBytes: Math.max(spent.peakBytes, peakOf(this.#pid)) }
+    if (spent.rssBytes > 0) this.#latest = spent
   }
 }

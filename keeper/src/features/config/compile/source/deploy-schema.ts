@@ -183,7 +183,8 @@ export const deployProperties = {
           type: 'integer',
           unit: 'bytes',
           minimum: 1_000_000,
-          description: 'The agent kills a process that has more resident memory, with its descendants.',
+          description:
+            'The agent kills a process that has more resident memory, with its descendants. File cache does not count.',
         },
         openFiles: {
           type: 'integer',
