@@ -149,4 +149,12 @@ export const limits = {
   spareArtefacts: 5,
   /** How long the logs of an instance stay after it has left the host. */
   leftoverMs: 7 * 86_400_000,
+  /** How many entries of an artefact's top folder one `cp` gets as arguments. */
+  filesPerCopyMax: 500,
+  /** How many different leftovers of failed `init` commands an instance keeps. With so many, `init` waits. */
+  initLeftoversMax: 20,
+  /** How much of the end of its output the reason of a failed `init` quotes. */
+  initQuotedChars: 300,
+  /** How far the times of a file may be from the clock, on a file system with coarse times. */
+  fileTimeSlackMs: 1_000,
 } as const
