@@ -46,6 +46,11 @@ for (const shell of shells)
     const cwd = mkdtempSync(join(tmpdir(), 'keeper-completion-'))
     onTestFinished(() => rmSync(cwd, { recursive: true }))
     writeFileSync(join(cwd, 'file'), completionScript(program, shell))
+    writeFileSync(join(cwd, 'two words'), '')
+    if (shell === 'bash') {
+      const env = { SCRIPT: './file', LINE: 'keeper check tw', PATH: process.env.PATH }
+      expect(execFileSync(shell, drivers.bash, { cwd, env, encoding: 'utf8' })).toBe('two words\n')
+    }
     for (const [line, wanted] of Object.entries(cases)) {
       const env = { PATH: process.env.PATH, HOME: cwd, SCRIPT: './file', LINE: line }
       const output = execFileSync(shell, drivers[shell], { cwd, env, encoding: 'utf8', timeout: 20_000 })

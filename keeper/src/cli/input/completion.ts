@@ -62,19 +62,24 @@ function bash(nodes: readonly Completions[]): string {
   )
   const offers = groupBy(offered, ([, values]) => values.filter(isPlain).join(' '))
   return `# keeper completion for bash: source it, or write it to /etc/bash_completion.d/keeper
+_keeper_offer() {
+  local line
+  COMPREPLY=()
+  while IFS= read -r line; do [[ -z "$line" ]] || COMPREPLY+=("$line"); done <<<"$1"
+}
 _keeper() {
   local current="\${COMP_WORDS[COMP_CWORD]}" before="\${COMP_WORDS[COMP_CWORD-1]}" path='' words='' word at
   for ((at = 1; at < COMP_CWORD; at++)); do
-    case " ${valued.join(' ')} " in *" \${COMP_WORDS[at]} "*) ((at++)); continue ;; esac
+    case "\${COMP_WORDS[at]}" in ${valued.join('|')}) ((at++)); continue ;; esac
     case "\${path:+$path }\${COMP_WORDS[at]}" in
       ${paths.map((path) => `'${path}'`).join('|')}) path="\${path:+$path }\${COMP_WORDS[at]}" ;;
     esac
   done
   case "$path:$before" in
-${[...offers].map(([values, places]) => `    ${places.map(([place]) => place).join('|')}) COMPREPLY=($(compgen -W '${values}' -- "$current")); return ;;`).join('\n')}
+${[...offers].map(([values, places]) => `    ${places.map(([place]) => place).join('|')}) _keeper_offer "$(compgen -W '${values}' -- "$current")"; return ;;`).join('\n')}
   esac
   case "$before" in
-    ${valued.join('|')}) COMPREPLY=($(compgen -f -- "$current")); return ;;
+    ${valued.join('|')}) _keeper_offer "$(compgen -f -- "$current")"; return ;;
   esac
   case "$path" in
 ${cases.join('\n')}
@@ -82,7 +87,7 @@ ${cases.join('\n')}
   # The compgen of zsh would give all words, also those that do not match.
   COMPREPLY=()
   for word in $words; do [[ "$word" != "$current"* ]] || COMPREPLY+=("$word"); done
-  [[ "$current" == -* || \${#COMPREPLY[@]} -gt 0 ]] || COMPREPLY=($(compgen -f -- "$current"))
+  [[ "$current" == -* || \${#COMPREPLY[@]} -gt 0 ]] || _keeper_offer "$(compgen -f -- "$current")"
 }
 complete -o filenames -F _keeper keeper
 `
