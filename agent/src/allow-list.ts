@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process'
-import { realpath, stat } from 'node:fs/promises'
+import { readFile, realpath, stat } from 'node:fs/promises'
 import { userInfo } from 'node:os'
 import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
 import { bindingFault, CLOSED, isBelow, isClosed, shareOf } from './bindings.js'
-import { AgentError } from './errors.js'
+import { AgentError, codeOf } from './errors.js'
 import type { Ability, Binding, Program } from './protocol.js'
 
 export interface User {
@@ -117,12 +117,21 @@ export function allowedFor(allowed: AllowList, role: string, program: Partial<Pr
   }
 }
 
+/** Returns lines in the format of /etc/passwd. BusyBox has no `getent`, and that of musl takes `--` for a name. */
+async function usersLike(name: string): Promise<string> {
+  if (name.startsWith('-')) return ''
+  return promisify(execFile)('getent', ['passwd', name]).then(
+    ({ stdout }) => stdout,
+    (error: unknown) => (codeOf(error) === 'ENOENT' ? readFile('/etc/passwd', 'utf8').catch(() => '') : ''),
+  )
+}
+
 async function lookUp(name: string): Promise<User> {
   const own = userInfo()
   if (name === own.username) return { name, uid: own.uid, gid: own.gid, home: own.homedir }
-  const { stdout } = await promisify(execFile)('getent', ['passwd', '--', name]).catch(() => ({ stdout: '' }))
-  const [found, , uid, gid, , home = '/'] = stdout.split(':')
-  if (found !== name) throw invalidArgument(`--allow-user ${name}: this host has no such user`)
+  const line = (await usersLike(name)).split('\n').find((one) => one.startsWith(`${name}:`)) ?? ''
+  const [found, , uid, gid, , home = '/'] = line.split(':')
+  if (!line || found !== name) throw invalidArgument(`--allow-user ${name}: this host has no such user`)
   return { name, uid: Number(uid), gid: Number(gid), home }
 }
 

@@ -33,11 +33,14 @@ export async function runAs(
 
 /** May the user execute this file? A relative path begins at `cwd`, as it does for a program there. */
 export const mayExecute = async (user: User, cwd: string, path: string): Promise<boolean> =>
-  (await runAs(user, cwd, 'test -x "$1"', { path })) === undefined
+  (await runAs(user, cwd, /* sh */ `test -x "$1"`, { path })) === undefined
+
+const sameFolderScript = /* sh */ `# shellcheck disable=SC3013 # dash, bash and BusyBox have it.
+test "$1/." -ef /proc/self/fd/3`
 
 /** Whether the user can enter `path` and it is the folder `descriptor`. One command checks both, to avoid a race. */
 export const mayEnter = async (user: User, cwd: string, path: string, descriptor: number): Promise<boolean> =>
-  (await runAs(user, cwd, 'test "$1/." -ef /proc/self/fd/3', { path, descriptor })) === undefined
+  (await runAs(user, cwd, sameFolderScript, { path, descriptor })) === undefined
 
 /** Removes a folder that a program's user can write to. Unlike Node's rm, this follows no link that is swapped in. */
 export async function removeTree(folder: string): Promise<void> {

@@ -1,17 +1,14 @@
 /** The persistent folders for `deploy.data`: `data/<cluster>,<role>,<instance>`. `keeper data remove` deletes one. */
 
-import { execFile } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { chmod, chown, mkdir, readdir, realpath, rename, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
 import type { User } from './allow-list.js'
 import { removeTree } from './as-user.js'
 import { codeOf, reasonOf } from './errors.js'
+import { walkFolder } from './folder-walk.js'
 import { syncFolder } from './platform.js'
 import { folderNameOf } from './state-file.js'
-
-const run = promisify(execFile)
 
 /** The prefix of deleted folders. It cannot collide, because no deployed role's cluster begins with `_`. */
 const DELETED = '_deleted-'
@@ -46,9 +43,10 @@ export class DataFolders {
         await syncFolder(this.#parent)
       }
       const before = await stat(folder)
-      // chown follows no link, and changes only the former user's files. It changes the folder itself last, so after a
-      // crash the next start repeats it. The `/.` lets an operator replace the folder with a link to another disk.
-      if (before.uid !== uid) await run('chown', ['-RPh', `--from=+${before.uid}`, `+${uid}:+${gid}`, `${folder}/.`])
+      // Only the former user's files change. The folder itself comes last, so after a crash the next start repeats it.
+      if (before.uid !== uid)
+        for await (const entry of walkFolder(folder))
+          if (entry.stats.uid === before.uid) await chown(entry.path, uid, gid)
       if (before.mode & 0o077) await chmod(folder, 0o700)
       return await realpath(folder)
     } catch (cause) {

@@ -21,28 +21,34 @@ import { killScript, startScript, toolOf } from './shell.js'
  * and leaves the rest in the pipe, so a rotation between two of them loses nothing. `dd` prints its reads as `3+5
  * records in`; fewer than `count` means EOF. Output that cannot be written is dropped, so the program never blocks.
  * After short reads GNU `dd` may print a warning before the count, so the script takes only the last number.
+ *
+ * `cat` writes the file, because the `dd` of uutils cuts a file when it ends, and holds lines back with `conv=notrunc`.
+ * A `cat` that fails ends its `dd` by SIGALRM. An old `dd` of uutils reads 8 KiB ahead, so its blocks are no smaller.
  */
-const relayScript = `umask 077
-size=$1 keep=$2 lost=
+const relayScript = /* sh */ `umask 077
+trap : ALRM
+size=$1 keep=$2 lost='' least=64
+[ "$(echo ab | { dd bs=1 count=1 | cat >/dev/null; cat; })" = b ] || least=8192
 while :; do
   read -r a b <rotation && size=$a keep=$b
   have=$(stat -c %s log) || have=0
   if [ "$have" -ge "$size" ]; then
     n=$keep
-    while [ -e log.$n ]; do rm -f log.$n; n=$((n + 1)); done
+    while [ -e "log.$n" ]; do rm -f "log.$n"; n=$((n + 1)); done
     n=$keep
     while n=$((n - 1)); [ $n -gt 0 ]; do [ -e log.$n ] && mv log.$n log.$((n + 1)); done
     mv log log.1
     have=0
   fi
-  block=$((size > 1048576 ? 16384 : size / 64 + 64))
+  block=$((size > 1048576 ? 16384 : size / 64 + least))
   count=$(((size - have) / block))
   count=$((count > 256 ? 256 : count < 8 ? 8 : count))
   [ "$lost" ] && printf '\\nkeeper: lines are lost above: the log could not be written\\n' >>log && lost=
   [ "$lost" ] && count=1
-  if said=$(dd bs=$block count=$count 2>&1 >>log); then
-    said=\${said% records in*}
-    [ $((\${said##*[!0-9+]})) -lt $count ] && exit
+  said=$({ dd bs=$block count=$count 2>&3 | { cat >>log || kill -ALRM 0; }; } 3>&1) || said=
+  reads=\${said% records in*}
+  if [ "$reads" != "$said" ]; then
+    [ $((\${reads##*[!0-9+]})) -lt $count ] && exit
   else
     lost=1
     timeout -s KILL 1 cat >/dev/null && exit

@@ -6,11 +6,22 @@ import type { AllowList, User } from './allow-list.js'
 import { closeSharedCopies } from './artefacts.js'
 import { removeTree, runAs } from './as-user.js'
 import { reasonOf } from './errors.js'
+import { limits } from './limits.js'
 import type { Saved } from './saved-state.js'
 import { folderOf } from './state-file.js'
 import { wantedBy } from './wanted.js'
 
 export const workFolderOf = (nameFolder: string): string => join(nameFolder, 'work')
+
+/** Copies the content of descriptor 3. It names each entry, because an old `cp` of uutils puts `folder/.` in a subfolder. */
+const copyScript = /* sh */ `from=/proc/self/fd/3
+[ -r $from/. ] || { echo 'its user may not read it' >&2; exit 1; }
+set --
+for file in "$from"/* "$from"/.[!.]* "$from"/..?*; do
+  if [ -e "$file" ] || [ -L "$file" ]; then set -- "$@" "$file"; fi
+  if [ $# -ge ${limits.filesPerCopyMax} ]; then cp -a "$@" . || exit; set --; fi
+done
+[ $# = 0 ] || cp -a "$@" .`
 
 /** Copies an artefact into an instance's folder. It copies as the user, who could swap source files meanwhile. */
 export async function makeWorkFolder(artefact: string, nameFolder: string, user: User): Promise<string> {
@@ -21,7 +32,7 @@ export async function makeWorkFolder(artefact: string, nameFolder: string, user:
     await mkdir(nameFolder, { recursive: true, mode: 0o711 })
     await mkdir(work, 0o700)
     await chown(work, user.uid, user.gid)
-    const failure = await runAs(user, work, 'cp -a /proc/self/fd/3/. .', { descriptor: from.fd })
+    const failure = await runAs(user, work, copyScript, { descriptor: from.fd })
     if (failure) throw new Error(/No space left/.test(failure) ? 'the disk is full' : failure)
     await chmod(work, ((await from.stat()).mode & 0o755) | 0o700)
     // The copy is private, even if an older agent left the source readable by all.

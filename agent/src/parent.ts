@@ -39,15 +39,21 @@ const blanks = Buffer.alloc(4_096, '\n')
  * The parent's script. It prints the pid, the shell's own message if a signal ended the program, and the exit code.
  * Descriptor 3 is the program's output. On descriptor 4 it sends the pid and waits for the agent's go-ahead. The shell
  * reads the script from stdin, so that `pkill -f` matches only the program. `marker` is the folder of the process; as
- * KEEPER_PROCESS it also identifies the program's descendants.
+ * KEEPER_PROCESS it also identifies the program's descendants. The shell sets `openFiles`, because Node cannot.
  */
-const scriptOf = (marker: string, argv: readonly string[]): string => `{
+const scriptOf = (marker: string, argv: readonly string[], openFiles: number | undefined): string => /* sh */ `{
 trap : HUP INT QUIT TERM USR1 USR2
 (
-  read -r KEEPER_PID KEEPER_REST </proc/self/stat
+  read -r KEEPER_PID _ </proc/self/stat
   echo "$KEEPER_PID"
   echo "$KEEPER_PID" >&4
-  read -r KEEPER_REST <&4 || exit
+  read -r _ <&4 || exit
+  KEEPER_FILES=${quoted(String(openFiles ?? ''))}
+  # shellcheck disable=SC3045 # dash, bash and BusyBox have it.
+  if [ "$KEEPER_FILES" ] && ! ulimit -n "$KEEPER_FILES"; then
+    echo "keeper: limits.openFiles is $KEEPER_FILES, but the agent may open only $(ulimit -Hn) files" >&3
+    exit 1
+  fi 2>/dev/null
   export KEEPER_PROCESS=${quoted(marker)}
   exec ${[toolOf('setsid'), ...argv].map(quoted).join(' ')} </dev/null >&3 2>&3 3>&- 4>&-
 )
@@ -66,8 +72,6 @@ export async function spawnProgram(host: AgentOptions, launch: Launch, log: Prog
   const { KEEPER_PROCESS: _, ...env } = environmentOf(host, launch)
   const fault = await whyNotRunnable(argv[0] ?? '', { cwd, path: env.PATH, user })
   if (fault) throw new Error(`cannot start ${argv[0]}: ${fault}`)
-  // Node cannot set a resource limit, so prlimit sets it and then execs the program.
-  const limited = openFiles === undefined ? [] : [toolOf('prlimit'), `--nofile=${openFiles}`, '--']
   const { output, relay } = await log.open(user.uid, logs)
   const exitFile = openExitFile(marker)
   try {
@@ -81,7 +85,7 @@ export async function spawnProgram(host: AgentOptions, launch: Launch, log: Prog
     })
     const exited = new Promise<number | null>((resolve) => parent.once('exit', resolve))
     await once(parent, 'spawn')
-    parent.stdin?.on('error', () => {}).end(scriptOf(marker, [...limited, ...argv]))
+    parent.stdin?.on('error', () => {}).end(scriptOf(marker, argv, openFiles))
     const controlPipe = (parent.stdio[4] as Duplex).on('error', () => {})
     const pidLine = await Promise.race([once(controlPipe, 'data'), exited.then(() => [])])
     const [id, parentId] = [identify(Number(String(pidLine[0]))), identify(parent.pid ?? 0)]

@@ -18,13 +18,13 @@ export function toolOf(name: string): string {
   if (found) return found
   throw new AgentError(
     'E_UNSUPPORTED',
-    `the agent needs the command ${name}: install coreutils and util-linux, or BusyBox`,
+    `the agent needs the command ${name}: install coreutils, grep and util-linux, or BusyBox`,
   )
 }
 
 /** Throws E_UNSUPPORTED when a command of the scripts is missing. */
 export function requireTools(): void {
-  for (const name of ['sh', 'setsid', 'mkfifo', 'dd', 'stat', 'mv', 'rm', 'timeout', 'sleep', 'cat', 'grep'])
+  for (const name of ['sh', 'setsid', 'mkfifo', 'dd', 'stat', 'mv', 'rm', 'timeout', 'sleep', 'cat', 'grep', 'tr'])
     toolOf(name)
 }
 
@@ -42,9 +42,9 @@ export interface Script {
 
 /** Starts a script as the agent's user, in a session of its own. Only SIGKILL ends it early. */
 export async function startScript({ name, text, args, cwd, input }: Script): Promise<ProcessId> {
-  const child = spawn(toolOf('sh'), ['-c', 'eval "$KEEPER_SCRIPT"', name, ...args.map(String)], {
+  const child = spawn(toolOf('sh'), ['-c', /* sh */ `eval "$KEEPER_SCRIPT"`, name, ...args.map(String)], {
     cwd,
-    env: { PATH: toolsPath, LC_ALL: 'C', KEEPER_SCRIPT: `trap '' HUP INT QUIT TERM USR1 USR2\n${text}` },
+    env: { PATH: toolsPath, LC_ALL: 'C', KEEPER_SCRIPT: /* sh */ `trap '' HUP INT QUIT TERM USR1 USR2\n${text}` },
     detached: true,
     stdio: [input ?? 'ignore', 'ignore', 'ignore'],
   })

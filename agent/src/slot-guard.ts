@@ -18,24 +18,30 @@ import { killScript, startScript } from './shell.js'
 /**
  * The watchdog. The file `slot` begins with two deadlines, for the stop signal and for SIGKILL, and the stop signal's
  * name. The deadlines are system uptimes in units of 10 ms. 0 means never. The watchdog creates the file `cut-off`
- * when it has signalled the program.
+ * when it has signalled the program. Many builds of BusyBox lack `grep -z`, and then search one process at a time.
  */
-const guardScript = `pid=$1 ticks=$2 marker=$3 sent=
+const guardScript = /* sh */ `pid=$1 ticks=$2 marker=$3 sent=
 group() {
-  { [ ! -e /proc/$pid ] || grep -q " $ticks " /proc/$pid/stat; } && kill -$1 -$pid && true >cut-off
+  { [ ! -e "/proc/$pid" ] || grep -q " $ticks " "/proc/$pid/stat"; } && kill "-$1" "-$pid" && true >cut-off
 }
+marked() {
+  if printf 'a\\0b' | grep -qzx b; then grep -lzxF "KEEPER_PROCESS=$marker" "$@"; return; fi
+  for file; do tr '\\0' '\\n' <"$file" | grep -qxF "KEEPER_PROCESS=$marker" && echo "$file"; done
+}
+# One read of the file is split into words. The shell's own read takes a byte at a time, and could mix two versions.
+# shellcheck disable=SC2046
 while set -f; set -- $(cat slot); set +f; [ "$1" -gt 0 ]; do
-  read -r now rest </proc/uptime
+  read -r now _ </proc/uptime
   now=\${now%.*}\${now#*.}
-  if [ $now -ge $2 ]; then
+  if [ "$now" -ge "$2" ]; then
     group KILL
-    for file in $(grep -lzxF "KEEPER_PROCESS=$marker" /proc/[0-9]*/environ); do
+    for file in $(marked /proc/[0-9]*/environ); do
       file=\${file%/*}
-      kill -KILL \${file#/proc/}
+      kill -KILL "\${file#/proc/}"
     done
     exit
   fi
-  if [ $now -ge $1 ] && [ ! "$sent" ]; then sent=1; group $3; fi
+  if [ "$now" -ge "$1" ] && [ ! "$sent" ]; then sent=1; group "$3"; fi
   left=$(((now < $1 ? $1 : $2) - now))
   sleep $((left / 100)).$((left / 10 % 10))$((left % 10)) || sleep 1
 done`

@@ -21,9 +21,10 @@ const relayed = [
  * A shell script that prints each signal that it receives, and an empty line for each input line. When its input
  * closes, it kills the process from the last `pid N` line, unless N is 0. On Linux it also kills the descendants.
  */
-const signalProbeScript = `${relayed.map((name) => `trap 'echo ${name}; got=1' ${name.slice(3)}`).join('; ')}
+const signalProbeScript = /* sh */ `${relayed.map((name) => `trap 'echo ${name}; got=1' ${name.slice(3)}`).join('; ')}
 pid=0
 while got=; read -r _ given && pid=\${given:-$pid} && echo || [ "$got" ]; do :; done
+# shellcheck disable=SC2013 # The files hold pids, with spaces between them.
 end() { kill -STOP "$1"; for child in $(cat /proc/"$1"/task/*/children); do end "$child"; done; kill -KILL "$1"; }
 [ "$pid" = 0 ] || end "$pid"`
 

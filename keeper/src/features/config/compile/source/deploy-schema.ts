@@ -189,7 +189,7 @@ export const deployProperties = {
         openFiles: {
           type: 'integer',
           minimum: 16,
-          description: 'It needs `prlimit`, and cannot exceed the agent’s own limit. Default: the agent’s.',
+          description: 'It cannot exceed the agent’s own limit. Default: the agent’s.',
         },
       }),
       logs: object('The rotation of each process’s log.', {
