@@ -44,6 +44,8 @@ export class AgentHost {
   users = ['app']
   /** The names that have a data folder here. */
   readonly data = new Set<string>()
+  /** The names whose folder `deploy.init` has filled. */
+  readonly initialised = new Set<string>()
   readonly #program: Program
   readonly #token: string | undefined
   /** Folder → the text of its state file. */
@@ -149,11 +151,18 @@ export class AgentHost {
       openData: () => ({
         list: async () => [...this.data].sort(),
         open: async (path) => {
+          if (!this.data.has(path)) this.initialised.delete(path)
           this.data.add(path)
           return `/data/${path}`
         },
         remove: async (path) => void this.data.delete(path),
         sweep: async () => {},
+        markOf: (path) => ({
+          isDue: async () => !this.initialised.has(path),
+          begin: async () => {},
+          succeed: async () => this.initialised.add(path).has(path),
+          settle: async () => undefined,
+        }),
       }),
       makePrivateFolder: async () => {},
       removeLeftovers: async () => {},
