@@ -13,15 +13,20 @@ import { wantedBy } from './wanted.js'
 
 export const workFolderOf = (nameFolder: string): string => join(nameFolder, 'work')
 
-/** Copies the content of descriptor 3. It names each entry, because an old `cp` of uutils puts `folder/.` in a subfolder. */
+/**
+ * Copies the content of descriptor 3. An old `cp` of uutils puts `folder/.` in a subfolder, and its `-a` fails for
+ * files of another owner. BusyBox has only `-a`.
+ */
 const copyScript = /* sh */ `from=/proc/self/fd/3
 [ -r $from/. ] || { echo 'its user may not read it' >&2; exit 1; }
+how=--preserve=mode,timestamps,links
+cp $how --help >/dev/null 2>&1 || how=-a
 set --
 for file in "$from"/* "$from"/.[!.]* "$from"/..?*; do
   if [ -e "$file" ] || [ -L "$file" ]; then set -- "$@" "$file"; fi
-  if [ $# -ge ${limits.filesPerCopyMax} ]; then cp -a "$@" . || exit; set --; fi
+  if [ $# -ge ${limits.filesPerCopyMax} ]; then cp -RP $how "$@" . || exit; set --; fi
 done
-[ $# = 0 ] || cp -a "$@" .`
+[ $# = 0 ] || cp -RP $how "$@" .`
 
 /** Copies an artefact into an instance's folder. It copies as the user, who could swap source files meanwhile. */
 export async function makeWorkFolder(artefact: string, nameFolder: string, user: User): Promise<string> {

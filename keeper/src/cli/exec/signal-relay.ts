@@ -20,12 +20,16 @@ const relayed = [
 /**
  * A shell script that prints each signal that it receives, and an empty line for each input line. When its input
  * closes, it kills the process from the last `pid N` line, unless N is 0. On Linux it also kills the descendants.
+ * It finds them by their parent, because some kernels lack /proc/PID/task/TID/children.
  */
 const signalProbeScript = /* sh */ `${relayed.map((name) => `trap 'echo ${name}; got=1' ${name.slice(3)}`).join('; ')}
 pid=0
 while got=; read -r _ given && pid=\${given:-$pid} && echo || [ "$got" ]; do :; done
-# shellcheck disable=SC2013 # The files hold pids, with spaces between them.
-end() { kill -STOP "$1"; for child in $(cat /proc/"$1"/task/*/children); do end "$child"; done; kill -KILL "$1"; }
+end() {
+  kill -STOP "$1"
+  grep -l "^PPid:[[:space:]]*$1\\$" /proc/[0-9]*/status | while IFS=/ read -r _ _ child _; do end "$child"; done
+  kill -KILL "$1"
+}
 [ "$pid" = 0 ] || end "$pid"`
 
 /** `toAll`: the signal went to the whole process group or control group, not to this process alone. */
