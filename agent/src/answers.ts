@@ -72,7 +72,7 @@ export class Answers {
 
   async #deleteData(path: string): Promise<void> {
     const { saved, isDismissed } = this.#supervisors.get(path) ?? {}
-    if (saved?.started?.launch.data || (saved?.order.program.data && !isDismissed))
+    if (saved?.started?.launch.data || saved?.init || (saved?.order.program.data && !isDismissed))
       throw new Error(`${path} still uses its data folder on ${this.#host.name}`)
     await this.#host.data.remove(path)
     this.#host.tell(`${path}: its data folder is deleted`)

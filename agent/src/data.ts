@@ -5,13 +5,17 @@ import { chmod, chown, mkdir, readdir, realpath, rename, stat } from 'node:fs/pr
 import { join } from 'node:path'
 import type { User } from './allow-list.js'
 import { removeTree } from './as-user.js'
-import { codeOf, reasonOf } from './errors.js'
-import { walkFolder } from './folder-walk.js'
+import { reasonOf } from './errors.js'
+import { ignoring, walkFolder } from './folder-walk.js'
+import { InitMark } from './init-mark.js'
 import { syncFolder } from './platform.js'
 import { folderNameOf } from './state-file.js'
 
 /** The prefix of deleted folders. It cannot collide, because no deployed role's cluster begins with `_`. */
 const DELETED = '_deleted-'
+
+/** Holds a folder for each data folder that has met `deploy.init`. */
+const MARKS = '_init'
 
 export class DataFolders {
   readonly #parent: string
@@ -22,10 +26,7 @@ export class DataFolders {
 
   /** Lists the instances that have a folder here, as `cluster/role/instance`. */
   async list(): Promise<string[]> {
-    const names = await readdir(this.#parent).catch((error: unknown) => {
-      if (codeOf(error) === 'ENOENT') return []
-      throw error
-    })
+    const names = (await readdir(this.#parent).catch(ignoring('ENOENT'))) ?? []
     return names
       .filter((name) => /^[^,]+,[^,]+,[^,]+$/.test(name))
       .map((name) => name.replaceAll(',', '/').replace(/%2C|%25/g, decodeURIComponent))
@@ -37,8 +38,9 @@ export class DataFolders {
     const folder = join(this.#parent, folderNameOf(path))
     try {
       await mkdir(this.#parent, { recursive: true, mode: 0o711 })
-      // A recursive `mkdir` returns undefined if the folder already existed.
-      if ((await mkdir(folder, { recursive: true, mode: 0o700 })) !== undefined) {
+      if (!(await stat(folder).catch(ignoring('ENOENT')))) {
+        await this.markOf(path).forget()
+        await mkdir(folder, { recursive: true, mode: 0o700 })
         await chown(folder, uid, gid)
         await syncFolder(this.#parent)
       }
@@ -54,11 +56,17 @@ export class DataFolders {
     }
   }
 
+  markOf(path: string): InitMark {
+    return new InitMark(join(this.#parent, folderNameOf(path)), join(this.#parent, MARKS, folderNameOf(path)))
+  }
+
   /** Renames the folder away at once, and deletes its files in the background, because that can be slow. */
   async remove(path: string): Promise<void> {
-    const folder = join(this.#parent, folderNameOf(path))
     if (!(await this.list()).includes(path)) return
-    await rename(folder, join(this.#parent, `${DELETED}${randomUUID()}`))
+    for (const parent of [this.#parent, join(this.#parent, MARKS)])
+      await rename(join(parent, folderNameOf(path)), join(this.#parent, `${DELETED}${randomUUID()}`)).catch(
+        ignoring('ENOENT'),
+      )
     await syncFolder(this.#parent)
     void this.sweep()
   }

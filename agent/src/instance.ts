@@ -66,7 +66,7 @@ export class Instance {
       cause,
       credential,
       hasJoined: session !== undefined,
-      sinceWallMs: state === report.state ? report.sinceWallMs : this.host.machine.wallMs(),
+      sinceWallMs: more?.sinceWallMs ?? (state === report.state ? report.sinceWallMs : this.host.machine.wallMs()),
     }
     void this.file.save()
     void this.host.report()

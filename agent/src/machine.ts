@@ -10,6 +10,7 @@ import { removeTree } from './as-user.js'
 import { whyNotRunnable } from './command.js'
 import { DataFolders } from './data.js'
 import { Exits } from './exits.js'
+import type { InitMark } from './init-mark.js'
 import { limits } from './limits.js'
 import type { ProgramLog } from './log.js'
 import { Log } from './log.js'
@@ -27,7 +28,8 @@ export type Session = Pick<Keeper, 'call' | 'leave' | 'onConnection' | 'status' 
 export type ExitFiles = Pick<Exits, 'paths' | 'read' | 'add' | 'scrub' | 'flush'>
 export type SavedFile = Pick<StateFile, 'save' | 'remove'>
 export type ArtefactFolder = Pick<Artefacts, 'fetch' | 'prune'>
-export type DataFolder = Pick<DataFolders, 'list' | 'open' | 'remove' | 'sweep'>
+export type DataMark = Pick<InitMark, 'isDue' | 'begin' | 'succeed' | 'settle'>
+export type DataFolder = Pick<DataFolders, 'list' | 'open' | 'remove' | 'sweep'> & { markOf(path: string): DataMark }
 
 export interface Machine {
   /** The pid of the agent itself. */

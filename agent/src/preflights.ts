@@ -71,7 +71,8 @@ async function tryProgram(host: Host, preflight: Preflight): Promise<Omit<Prefli
       .filter((port) => ranges.some(([first, last]) => port >= first && port <= last))
       .slice(0, limits.takenPortsMax)
     const path = program.env?.PATH === undefined ? process.env.PATH : String(program.env.PATH)
-    for (const file of [program.command[0], program.check?.[0]].flatMap((arg) => arg?.toString() ?? [])) {
+    const commands = [program.command, program.init, program.check, program.verify]
+    for (const file of commands.flatMap((command) => command?.[0]?.toString() ?? [])) {
       // A placeholder has no value before the start.
       const reason = !`${file}${path}`.includes('{') && (await machine.whyNotRunnable(file, { cwd, path, user }))
       if (reason) return { taken, commandFault: `cannot start ${file}: ${reason}`.slice(0, limits.reasonChars) }

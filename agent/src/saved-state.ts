@@ -78,6 +78,8 @@ export interface Saved {
   token: string
   readonly lastGoodKey: string
   started?: Started | undefined
+  /** The command of `deploy.init`, until its data folder is marked or cleared. */
+  init?: Started | undefined
   /** The newest session of a process that this agent started. A restore of the keepers resets it to ''. */
   session?: string | undefined
   /** Such sessions, newest first. */

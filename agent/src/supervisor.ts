@@ -2,6 +2,7 @@ import { Backoff } from './backoff.js'
 import { OTHER } from './causes.js'
 import { reasonOf } from './errors.js'
 import type { Host } from './host.js'
+import { Init } from './init.js'
 import { Instance } from './instance.js'
 import { InstanceProxy } from './instance-proxy.js'
 import { Job } from './job.js'
@@ -33,6 +34,7 @@ export class Supervisor {
   readonly #ports = new Ports()
   readonly #backoff = new Backoff()
   readonly #job: Job
+  readonly #init: Init
   readonly #proxy: InstanceProxy
   readonly #watch: ProcessWatch
 
@@ -43,6 +45,7 @@ export class Supervisor {
     this.file = this.#instance.file
     this.log = this.#instance.log
     this.#job = new Job(saved, host.machine)
+    this.#init = new Init(this.#instance)
     this.#proxy = new InstanceProxy(this.#instance)
     this.#watch = new ProcessWatch(this.#instance, this.#proxy, this.#job, this.#backoff)
   }
@@ -121,6 +124,7 @@ export class Supervisor {
     for (const port of Object.values(ports)) await this.#ports.reserve(port)
     const checks = checkMarkerOf(folder)
     if (survivors.has(checks)) await machine.treeOf(undefined, checks).end()
+    await this.#init.adopt().catch((error: unknown) => this.#recordFailedStart(this.saved.order, reasonOf(error)))
     if (started) {
       this.log.begin()
       if (machine.proc.isAlive(started.id)) this.#instance.tell(`adopted pid ${started.id.pid}`)
@@ -164,6 +168,8 @@ export class Supervisor {
         setState: (state, why) => instance.setState(state, why),
         whileWanted: (work) => instance.wakeups.while(() => instance.isCurrent(order), work),
       })
+      // Before any file is rendered, because `init` may need an empty data folder.
+      await this.#init.runIfDue(prepared)
       const launch = await this.#proxy.awaitMayStart(prepared, this.#backoff.hasFailed)
       const files = await this.#proxy.session?.starting()
       await this.#job.starting(() => this.file.save())

@@ -8,6 +8,8 @@ test.each([
   ['app.zip', { command: ['python3', 'app.zip/tool'] }, true],
   ['a+b.txz', { command: ['sh', '-c', 'tar xf a+b.txz -C /tmp; exec /tmp/run'] }, true],
   ['app.zip', { command: ['python3', '-m', 'app'], env: { PYTHONPATH: 'lib:app.zip' } }, true],
+  ['seed.zip', { command: ['db'], init: ['unzip', 'seed.zip'] }, true],
+  ['app.zip', { command: ['db'], verify: ['python3', 'app.zip'] }, true],
   ['app.zip', { command: ['node', 'app.js', 'my-app.zip'] }, false],
   ['https://files.example/app', { command: ['./app'] }, false],
   ['https://files.example/app', { command: ['node', 'app/main.js', 'app.js'] }, false],

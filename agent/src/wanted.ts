@@ -18,14 +18,13 @@ const packageNames = /\.(?:[jwe]ar|[hj]pi|whl|egg|pyz|pex|phar)$/i
 
 /** The program's artefact. It stays packed (`staysFile`) if it is a package, or if the program's arguments name it. */
 export function wantedBy(
-  { artefact, user, command, check = [], env = {} }: Program,
+  { artefact, user, command, init = [], check = [], verify = [], env = {} }: Program,
   role?: string,
 ): WantedArtefact | undefined {
   if (!artefact) return undefined
   const name = fileNameOf(artefact)
   // `./app` as the command and `app/main.js` refer to the contents of an archive `app`, so they do not count.
-
-  const args = [...command.slice(1), ...check, ...Object.values(env)].map(String)
+  const args = [...command.slice(1), ...init, ...check, ...verify, ...Object.values(env)].map(String)
   // Matches the file name as a whole word. A name without a dot does not match before a `/`, where it is a folder.
   const mention = new RegExp(
     `(?<![\\w.-])${name.replace(/[^\w]/g, '\\$&')}(?![\\w.-]${name.includes('.') ? '' : '|/'})`,
