@@ -104,6 +104,8 @@ beforeAll(async () => {
   site = await Deployment.begin(1, { user, extra: ['--secret-key-file', join(keys, 'key')] })
   for (const folder of ['config', 'programs'])
     await cp(join(import.meta.dirname, folder), join(site.folder, folder), { recursive: true })
+  // postgres.long.test.ts runs this role.
+  for (const file of ['_keeper/roles/shop/db.yaml', 'shop/db.yaml']) await rm(join(site.folder, 'config', file))
   await writeTree(site.folder, others)
   const builds = [
     'programs/pack.sh srv 1.0.0',
