@@ -23,10 +23,13 @@ import { killScript, startScript, toolOf } from './shell.js'
  * After short reads GNU `dd` may print a warning before the count, so the script takes only the last number.
  *
  * `cat` writes the file, because the `dd` of uutils cuts a file when it ends, and holds lines back with `conv=notrunc`.
- * A `cat` that fails ends its `dd` by SIGALRM. An old `dd` of uutils reads 8 KiB ahead, so its blocks are no smaller.
+ * A `cat` that fails ends its `dd` by SIGALRM. The shell ignores that, because after a trap BusyBox's `read` can spin.
+ * An old `dd` of uutils reads 8 KiB ahead, so its blocks are no smaller.
  */
 const relayScript = /* sh */ `umask 077
-trap : ALRM
+trap '' ALRM
+take() { trap - ALRM; exec dd "bs=$block" "count=$count"; }
+put() { cat >>log || { kill -ALRM 0; return 1; }; }
 size=$1 keep=$2 lost='' least=64
 [ "$(echo ab | { dd bs=1 count=1 | cat >/dev/null; cat; })" = b ] || least=8192
 while :; do
@@ -45,7 +48,7 @@ while :; do
   count=$((count > 256 ? 256 : count < 8 ? 8 : count))
   [ "$lost" ] && printf '\\nkeeper: lines are lost above: the log could not be written\\n' >>log && lost=
   [ "$lost" ] && count=1
-  said=$({ dd bs=$block count=$count 2>&3 | { cat >>log || kill -ALRM 0; }; } 3>&1) || said=
+  said=$({ take 2>&3 | put; } 3>&1) || said=
   reads=\${said% records in*}
   if [ "$reads" != "$said" ]; then
     [ $((\${reads##*[!0-9+]})) -lt $count ] && exit
