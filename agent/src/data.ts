@@ -1,7 +1,7 @@
 /** The persistent folders for `deploy.data`: `data/<cluster>,<role>,<instance>`. `keeper data remove` deletes one. */
 
 import { randomUUID } from 'node:crypto'
-import { chmod, chown, mkdir, readdir, realpath, rename, stat } from 'node:fs/promises'
+import { chmod, chown, lstat, mkdir, readdir, realpath, rename, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { User } from './allow-list.js'
 import { removeTree } from './as-user.js'
@@ -38,7 +38,7 @@ export class DataFolders {
     const folder = join(this.#parent, folderNameOf(path))
     try {
       await mkdir(this.#parent, { recursive: true, mode: 0o711 })
-      if (!(await stat(folder).catch(ignoring('ENOENT')))) {
+      if (!(await lstat(folder).catch(ignoring('ENOENT')))) {
         await this.markOf(path).forget()
         await mkdir(folder, { recursive: true, mode: 0o700 })
         await chown(folder, uid, gid)

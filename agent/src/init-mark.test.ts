@@ -102,6 +102,11 @@ test.skipIf(!fs.existsSync('/dev/shm'))(
     fs.symlinkSync(other, data)
     await mark.begin([])
     put('half')
+    // While that disk is away, the mark stays.
+    fs.renameSync(other, `${other}.away`)
+    const refused = await Promise.allSettled([folders.open(path, userInfo()), mark.settle({})])
+    fs.renameSync(`${other}.away`, other)
+    expect(refused.map(({ status }) => status)).toEqual(['rejected', 'rejected'])
     expect([fs.readdirSync(await mark.settle()), fs.readdirSync(other)]).toEqual([['half'], []])
   },
 )

@@ -132,7 +132,7 @@ export class InitMark {
 
   /** A folder that is a disk of its own has `lost+found`. */
   async #entries(): Promise<string[]> {
-    return ((await readdir(this.#data).catch(ignoring('ENOENT'))) ?? []).filter((name) => name !== 'lost+found')
+    return (await readdir(this.#data)).filter((name) => name !== 'lost+found')
   }
 
   async #folderId(): Promise<string> {
