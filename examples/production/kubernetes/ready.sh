@@ -4,6 +4,7 @@
 set -eu
 ask() { curl -sSf --max-time 2 --noproxy '*' --cacert /etc/keeper/clients-ca.pem "https://$1:7480/$2"; }
 
+# shellcheck disable=SC2086 # Each host becomes an argument.
 set -- $HOSTS
 shift "${POD_NAME##*-}"
 ask "$1" readyz && exit 0
