@@ -127,13 +127,15 @@ for (const [name, tools] of Object.entries(toolSets))
       await expect.poll(() => pids.filter(exists)).toEqual([])
 
       // `keeper exec` passes a signal on, and takes the tree of a slot's holder along when it is killed.
-      const command = `trap 'echo got' USR2; sleep 600 & echo $!; while :; do wait; done`
+      const command = `trap 'echo got' USR1 USR2; sh -c 'trap "" USR2; echo $$; exec sleep 600' & until wait; do :; done`
       const args = [...withTools, 'exec', '--as', 'cluster=shop,role=wrapped,instance=w-0', '--', 'sh', '-c', command]
-      const wrapper = spawn('unshare', args, { env, stdio: ['ignore', 'pipe', 'inherit'] })
-      onTestFinished(() => void wrapper.kill('SIGKILL'))
+      const wrapper = spawn('unshare', args, { env, detached: true, stdio: ['ignore', 'pipe', 'inherit'] })
+      onTestFinished(() => void signal(-wrapper.pid, 'SIGKILL'))
       const nextLine = async () => String((await once(wrapper.stdout, 'data'))[0]).trim()
       const sleeper = Number(await nextLine())
-      signal(wrapper.pid, 'SIGUSR2')
+      signal(-wrapper.pid, 'SIGUSR2')
+      expect(await nextLine()).toBe('got')
+      signal(wrapper.pid, 'SIGUSR1')
       expect([await nextLine(), exists(sleeper)]).toEqual(['got', true])
       wrapper.kill('SIGKILL')
       await expect.poll(() => exists(sleeper)).toBe(false)

@@ -21,13 +21,20 @@ const relayed = [
  * A shell script that prints each signal that it receives, and an empty line for each input line. When its input
  * closes, it kills the process from the last `pid N` line, unless N is 0. On Linux it also kills the descendants.
  * It finds them by their parent, because some kernels lack /proc/PID/task/TID/children.
+ * The `read` of BusyBox 1.38 spins after a trap, so there a new shell reads each line, and the traps wait for that line.
  */
 const signalProbeScript = /* sh */ `${relayed.map((name) => `trap 'echo ${name}; got=1' ${name.slice(3)}`).join('; ')}
-pid=0
-while got=; read -r _ given && pid=\${given:-$pid} && echo || [ "$got" ]; do :; done
+pid=0 busybox=
+case $(/bin/sh --help 2>&1 </dev/null) in BusyBox*) busybox=1 ;; esac
+take() {
+  [ "$busybox" ] || { read -r _ given; return; }
+  given=$(trap '' ${relayed.map((name) => name.slice(3)).join(' ')}; exec /bin/sh -c 'read -r _ given && echo "$given"')
+}
+while got=; take && pid=\${given:-$pid} && echo || [ "$got" ]; do :; done
 end() {
   kill -STOP "$1"
-  grep -l "^PPid:[[:space:]]*$1\\$" /proc/[0-9]*/status | while IFS=/ read -r _ _ child _; do end "$child"; done
+  # shellcheck disable=SC2013 # These paths have no spaces.
+  for file in $(grep -l "^PPid:[[:space:]]*$1\\$" /proc/[0-9]*/status); do file=\${file%/*}; end "\${file##*/}"; done
   kill -KILL "$1"
 }
 [ "$pid" = 0 ] || end "$pid"`
@@ -88,7 +95,8 @@ export class SignalRelay {
   }
 
   readonly #caught = async (signal: NodeJS.Signals): Promise<void> => {
-    if (this.#pending.has(signal) || this.#isRepeatedStop(signal)) return
+    // The probe must report a dropped signal at once too, or that would count for a later one.
+    if (this.#pending.has(signal) || this.#isRepeatedStop(signal)) return this.#roundTrip()
     this.#pending.add(signal)
     const earliest = performance.now() - limits.childSignalAgeMs
     // systemd signals the processes of a service one after the other.
