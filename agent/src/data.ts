@@ -1,20 +1,21 @@
 /** The persistent folders for `deploy.data`: `data/<cluster>,<role>,<instance>`. `keeper data remove` deletes one. */
 
-import { execFile } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
-import { chmod, chown, mkdir, readdir, realpath, rename, stat } from 'node:fs/promises'
+import { chmod, chown, lstat, mkdir, readdir, realpath, rename, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
 import type { User } from './allow-list.js'
 import { removeTree } from './as-user.js'
-import { codeOf, reasonOf } from './errors.js'
+import { reasonOf } from './errors.js'
+import { ignoring, walkFolder } from './folder-walk.js'
+import { InitMark } from './init-mark.js'
 import { syncFolder } from './platform.js'
 import { folderNameOf } from './state-file.js'
 
-const run = promisify(execFile)
-
 /** The prefix of deleted folders. It cannot collide, because no deployed role's cluster begins with `_`. */
 const DELETED = '_deleted-'
+
+/** Holds a folder for each data folder that has met `deploy.init`. */
+const MARKS = '_init'
 
 export class DataFolders {
   readonly #parent: string
@@ -25,10 +26,7 @@ export class DataFolders {
 
   /** Lists the instances that have a folder here, as `cluster/role/instance`. */
   async list(): Promise<string[]> {
-    const names = await readdir(this.#parent).catch((error: unknown) => {
-      if (codeOf(error) === 'ENOENT') return []
-      throw error
-    })
+    const names = (await readdir(this.#parent).catch(ignoring('ENOENT'))) ?? []
     return names
       .filter((name) => /^[^,]+,[^,]+,[^,]+$/.test(name))
       .map((name) => name.replaceAll(',', '/').replace(/%2C|%25/g, decodeURIComponent))
@@ -40,15 +38,17 @@ export class DataFolders {
     const folder = join(this.#parent, folderNameOf(path))
     try {
       await mkdir(this.#parent, { recursive: true, mode: 0o711 })
-      // A recursive `mkdir` returns undefined if the folder already existed.
-      if ((await mkdir(folder, { recursive: true, mode: 0o700 })) !== undefined) {
+      if (!(await lstat(folder).catch(ignoring('ENOENT')))) {
+        await this.markOf(path).forget()
+        await mkdir(folder, { recursive: true, mode: 0o700 })
         await chown(folder, uid, gid)
         await syncFolder(this.#parent)
       }
       const before = await stat(folder)
-      // chown follows no link, and changes only the former user's files. It changes the folder itself last, so after a
-      // crash the next start repeats it. The `/.` lets an operator replace the folder with a link to another disk.
-      if (before.uid !== uid) await run('chown', ['-RPh', `--from=+${before.uid}`, `+${uid}:+${gid}`, `${folder}/.`])
+      // Only the former user's files change. The folder itself comes last, so after a crash the next start repeats it.
+      if (before.uid !== uid)
+        for await (const entry of walkFolder(folder))
+          if (entry.stats.uid === before.uid) await chown(entry.path, uid, gid)
       if (before.mode & 0o077) await chmod(folder, 0o700)
       return await realpath(folder)
     } catch (cause) {
@@ -56,11 +56,17 @@ export class DataFolders {
     }
   }
 
+  markOf(path: string): InitMark {
+    return new InitMark(join(this.#parent, folderNameOf(path)), join(this.#parent, MARKS, folderNameOf(path)))
+  }
+
   /** Renames the folder away at once, and deletes its files in the background, because that can be slow. */
   async remove(path: string): Promise<void> {
-    const folder = join(this.#parent, folderNameOf(path))
     if (!(await this.list()).includes(path)) return
-    await rename(folder, join(this.#parent, `${DELETED}${randomUUID()}`))
+    for (const parent of [this.#parent, join(this.#parent, MARKS)])
+      await rename(join(parent, folderNameOf(path)), join(this.#parent, `${DELETED}${randomUUID()}`)).catch(
+        ignoring('ENOENT'),
+      )
     await syncFolder(this.#parent)
     void this.sweep()
   }

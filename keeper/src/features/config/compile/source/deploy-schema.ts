@@ -183,12 +183,13 @@ export const deployProperties = {
           type: 'integer',
           unit: 'bytes',
           minimum: 1_000_000,
-          description: 'The agent kills a process that has more resident memory, with its descendants.',
+          description:
+            'The agent kills a process that has more resident memory, with its descendants. File cache does not count.',
         },
         openFiles: {
           type: 'integer',
           minimum: 16,
-          description: 'It needs `prlimit`, and cannot exceed the agent’s own limit. Default: the agent’s.',
+          description: 'It cannot exceed the agent’s own limit. Default: the agent’s.',
         },
       }),
       logs: object('The rotation of each process’s log.', {
