@@ -143,9 +143,6 @@ function bytesIn(text: string, key: string): number | undefined {
   return found ? Number(found[1]) * 1_024 : undefined
 }
 
-/** Returns a process's peak resident memory. */
-export const peakOf = (pid: number): number => bytesIn(read(`${pid}/status`), 'VmHWM') ?? 0
-
 /** The sum of two sizes in a file of /proc; undefined if the kernel lacks one. */
 function sumIn(text: string, anonymousKey: string, sharedKey: string): number | undefined {
   const [anonymous, shared] = [bytesIn(text, anonymousKey), bytesIn(text, sharedKey)]

@@ -16,7 +16,7 @@ import { Ports } from './ports.js'
 import { prepare } from './prepare.js'
 import { ProcessWatch } from './process-watch.js'
 import type { Order } from './protocol.js'
-import { checkMarkerOf } from './rendered.js'
+import { checkMarkerOf, verifyMarkerOf } from './rendered.js'
 import type { Running } from './running.js'
 import type { Launch, Saved, Started } from './saved-state.js'
 import { wasCutOff } from './slot-guard.js'
@@ -122,8 +122,8 @@ export class Supervisor {
     const { folder } = this.#instance
     const { started, ports } = this.saved
     for (const port of Object.values(ports)) await this.#ports.reserve(port)
-    const checks = checkMarkerOf(folder)
-    if (survivors.has(checks)) await machine.treeOf(undefined, checks).end()
+    for (const marker of [checkMarkerOf(folder), verifyMarkerOf(folder)])
+      if (survivors.has(marker)) await machine.treeOf(undefined, marker).end()
     await this.#init.adopt().catch((error: unknown) => this.#recordFailedStart(this.saved.order, reasonOf(error)))
     if (started) {
       this.log.begin()

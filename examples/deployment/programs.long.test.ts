@@ -44,6 +44,8 @@ const others = {
 let keys: string
 let site: Deployment
 let password = 'first-password'
+/** The roles that run no server. */
+const idle = new Set(['shop/report'])
 /** The session of each process that a test has seen. */
 const sessions = new Set<number>()
 
@@ -69,8 +71,8 @@ async function edit(file, from, to) {
 
 /** Waits until all servers of a target are up and meet a condition. */
 async function servers(target = '', isWanted = (_one) => true) {
-  const all = await site.until(target, (one) => one.role === 'shop/report' || (one.up && isWanted(one)))
-  const found = all.filter(({ role }) => role !== 'shop/report')
+  const all = await site.until(target, (one) => idle.has(one.role) || (one.up && isWanted(one)))
+  const found = all.filter(({ role }) => !idle.has(role))
   for (const { pid } of found) sessions.add(statOf(pid)?.session ?? pid)
   return found
 }
@@ -130,15 +132,16 @@ afterAll(async () => {
   expect(allPids()).toEqual([])
 })
 
-test('nginx, Redis, npm start, Java and a venv answer as a user without rights', async () => {
+test('nginx, HAProxy, Redis, npm start, Java and a venv answer as a user without rights', async () => {
   await Promise.all([
     keeper('check', join(import.meta.dirname, 'config')),
     keeper('apply', join(site.folder, 'config')),
   ])
-  expect(await servers()).toHaveLength(7)
+  expect(await servers()).toHaveLength(8)
   await expectAnswers('1.0.0')
   const owners = new Set(allPids().map((pid) => statSync(`/proc/${pid}`).uid))
   expect([...owners]).toEqual([Number(await run('id', ['-u', user]))])
+  await expect.poll(() => pages('lb')).toEqual([expect.stringContaining('"version":"1.0.0"')])
 })
 
 describe.concurrent('side by side', () => {
@@ -183,6 +186,7 @@ describe.concurrent('side by side', () => {
     await keeper('apply', join(site.folder, 'config'), '--wait', '100%')
     expect(await pages('edge', 'version.txt')).toEqual(['1.1.0\n', '1.1.0\n'])
     for (const page of await pages('api')) expect(page).toContain('"version":"1.1.0"')
+    await expect.poll(() => pages('lb')).toEqual([expect.stringContaining('"version":"1.1.0"')])
     expect(await keeper('logs', 'api-0')).toMatch(/got SIGTERM.*answered all requests/s)
   })
 })
@@ -209,6 +213,10 @@ test('a slow download from nginx arrives whole across keeper restart', async () 
 })
 
 test('a restart of the agents changes no pid and sends no signal', async () => {
+  // The processes of an agent leave discovery while it is down, so HAProxy would reload.
+  await keeper('stop', 'shop/lb')
+  await site.until('shop/lb', ({ pid }) => pid === 0)
+  idle.add('shop/lb')
   const before = await servers()
   const signals = () =>
     hosts.map((host) => run('sh', ['-c', `cat ${host}/processes/*/log | grep -E 'SIG[A-Z]+' || true`]))
@@ -229,7 +237,7 @@ test('a drain moves all but Redis, and says that its data holds it', async () =>
   expect(stdout + stderr).toContain('has the data of cache-0')
   expect(await keeper('ps', 'cache-0')).toContain(`it cannot leave ${cache.host}: its data is there`)
   await servers()
-  const left = (await site.placements('')).filter(({ host }) => host === cache.host)
+  const left = (await site.placements('')).filter(({ host, role }) => host === cache.host && role !== 'shop/lb')
   expect(pidsOf(left)).toEqual({ 'cache-0': cache.pid })
   await expectAnswers('1.1.0')
   expect(await redis('dbsize')).toBe('3301')
