@@ -7,6 +7,7 @@ import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { version as builtVersion } from '../../keeper/src/base/version.js'
 import { version } from '../../sdk/src/version.js'
 import { isShortRun } from '../harness/system.js'
 import { cloneOfThisTree, commitAll, installMs, quickly, trust } from './packages.js'
@@ -79,7 +80,7 @@ const ways: Way[] = [
     name: 'npm from a git URL',
     async install() {
       await commitAll(clone)
-      return ['npm', 'install', `git+${pathToFileURL(clone)}`, ...quickly]
+      return ['npm', 'install', '--allow-git=root', `git+${pathToFileURL(clone)}`, ...quickly]
     },
     isReleased: true,
     isSlow: true,
@@ -250,7 +251,7 @@ test(
     await rm(join(project, 'node_modules'), { recursive: true })
     await rm(join(folder, 'cache/yarn/v6/.tmp'), { recursive: true })
     await runOnline(project, ...yarn1, 'install', '--ignore-scripts', '--frozen-lockfile')
-    expect(await run(project, 'node_modules/.bin/keeper', '--version')).toBe(`${version}\n`)
+    expect(await run(project, 'node_modules/.bin/keeper', '--version')).toBe(`${builtVersion}\n`)
   },
   installMs,
 )

@@ -1,9 +1,18 @@
 import { mkdirSync, renameSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { type BuildOptions, build } from 'esbuild'
+import { type BuildOptions, build, type Plugin } from 'esbuild'
 
-/** Beside the packages, so that a bundle finds those that it does not hold, and `../../package.json` for its version. */
+/** Beside the packages, so that a bundle finds those that it does not hold. */
 const folder = resolve(import.meta.dirname, '../../node_modules/.simulations')
+
+/** The real version has a hash of all sources, so each edit would change the state of every seed. */
+const fixedVersion: Plugin = {
+  name: 'version',
+  setup: (builder) =>
+    builder.onLoad({ filter: /keeper[\\/]src[\\/]base[\\/]version\.ts$/ }, () => ({
+      contents: "export const version = '0.0.0'",
+    })),
+}
 
 /**
  * Bundles a program with the sources that it imports, and gives the bundle's path. A simulation runs a third faster that
@@ -24,6 +33,7 @@ export async function bundleProgram(name: string, entry: string, more: BuildOpti
     packages: 'external',
     logLevel: 'error',
     ...more,
+    plugins: [fixedVersion, ...(more.plugins ?? [])],
   })
   renameSync(draft, outfile)
   return outfile
