@@ -134,9 +134,9 @@ export class Link {
 
   /** Joins, with endless retries. It prints each new reason of a failure. */
   async #join(): Promise<Session> {
-    const { name, labels, connection, tell } = this.#options
+    const { name, labels, connection, version = '', tell } = this.#options
     const log = (_fields: object, line: string): void => tell(line.replace(/^keeper: /, ''))
-    const identity = { cluster: '_keeper', role: 'agent', instance: name, labels }
+    const identity = { cluster: '_keeper', role: 'agent', instance: name, labels, version }
     for (let lastPrinted = ''; ; await sleep(this.#machine, limits.retryMs)) {
       try {
         return await this.#machine.join({

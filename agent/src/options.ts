@@ -10,6 +10,8 @@ export interface AgentOptions {
   /** The address at which other hosts reach the processes of this one. */
   readonly address: string
   readonly dataDir: string
+  /** The agent's own version, as `keeper host list` shows it. Default: that of its SDK. */
+  readonly version?: string
   readonly allowUsers: readonly string[]
   readonly allowDirs: readonly string[]
   /** How the agent reaches the keepers. Processes get the endpoints and the CA, never the agent's credentials. */

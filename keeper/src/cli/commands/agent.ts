@@ -7,6 +7,7 @@ import { TOKEN_PREFIX } from '@keeper/proto/wire'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
+import { version } from '../../base/version.js'
 import { causeOf } from '../../model/sentences.js'
 import { type Context, type GlobalOptions, tlsFiles, withContext } from '../client/context.js'
 import { agentName, withNameAdvice } from '../input/agent-name.js'
@@ -114,6 +115,7 @@ function agentOptions({ output, namespace }: Context, options: Options): AgentOp
     labels,
     address: options.address ?? (isOneMachine ? '127.0.0.1' : hostname()),
     dataDir: options.dataDir ?? join(stateHome(), name),
+    version,
     allowUsers: options.allowUser ?? [],
     allowDirs: options.allowDir ?? [],
     connection,
