@@ -41,6 +41,8 @@ export interface Sink<Response> {
   send(message: Response): boolean
   /** Resolves when the stream has drained. Rejects when the client is gone. */
   writable(): Promise<void>
+  /** Resolves when no message waits in this keeper. Rejects when the client is gone. Absent without a buffer. */
+  flushed?(): Promise<void>
 }
 
 /** A handler wrapped in its permission check. */
@@ -205,6 +207,7 @@ export const operationOf = (path: string): string => path.slice(path.lastIndexOf
 const filteredSink = <Response>(sink: Sink<Response>, { rights, operation }: Caller): Sink<Response> => ({
   send: (message) => sink.send(rights.show(operation, message)),
   writable: () => sink.writable(),
+  flushed: async () => sink.flushed?.(),
 })
 
 /** Checks a request and adds the principal to its author. Throws E_PERMISSION, and E_BAD_NAME for a bad namespace. */
@@ -252,13 +255,20 @@ function abortOnCancel(call: Cancellable): AbortController {
 const sinkOf = <Request, Response>(
   call: ServerWritableStream<Request, Response> | ServerDuplexStream<Request, Response>,
   signal: AbortSignal,
-): Sink<Response> => ({
-  send: (message) => !signal.aborted && call.write(message) && !call.writableNeedDrain,
-  async writable() {
-    if (signal.aborted) throw signal.reason
-    if (call.writableNeedDrain) await once(call, 'drain', { signal })
-  },
-})
+): Sink<Response> => {
+  const written = (): void => void call.emit('written')
+  return {
+    send: (message) => !signal.aborted && call.write(message, written) && !call.writableNeedDrain,
+    async writable() {
+      if (signal.aborted) throw signal.reason
+      if (call.writableNeedDrain) await once(call, 'drain', { signal })
+    },
+    async flushed() {
+      while (call.writableLength > 0) await once(call, 'written', { signal })
+      signal.throwIfAborted()
+    },
+  }
+}
 
 /** A 64-bit field as a safe integer. Throws E_INVALID_ARGUMENT. */
 export const uint = (field: string, value: Parameters<typeof toSafe>[0]): number => numeric(field, () => toSafe(value))
