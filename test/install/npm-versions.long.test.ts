@@ -1,0 +1,121 @@
+/** The documented installs, with each npm that users have. A short run checks only that npm 12 takes a git URL. */
+
+import { execFile, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { chmod, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { delimiter, join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { pathToFileURL } from 'node:url'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { version } from '../../keeper/src/base/version.js'
+import { blocksFor } from '../docs/tested-blocks.js'
+import { isLinux, isShortRun } from '../harness/system.js'
+import { writeTree } from '../harness/tree.js'
+import { cloneOfThisTree, commitAll, installMs, trust } from './packages.js'
+
+const majors = isShortRun ? [12] : [10, 11, 12]
+const page = await readFile(join(import.meta.dirname, '../../docs/start/install.md'), 'utf8')
+const [fromGit] = blocksFor('README.md', import.meta.filename)
+const fromFiles = /^npm install \.\/.*/m.exec(page)[0]
+const npmrc = /```ini\n([^`]+)/.exec(page)[1]
+
+let folder: string
+
+/** The environment of a user's terminal, with that npm first on the PATH. */
+const envOf = (major?: number): NodeJS.ProcessEnv => ({
+  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm_|CI$|NODE_PATH$)/.test(name))),
+  ...trust,
+  ...(major && { PATH: join(folder, `bin${major}`) + delimiter + process.env.PATH }),
+  TMPDIR: folder,
+  XDG_CACHE_HOME: join(folder, 'cache'),
+  npm_config_prefer_offline: 'true',
+  npm_config_audit: 'false',
+  npm_config_update_notifier: 'false',
+})
+
+async function typed(cwd: string, line: string, major?: number, more = {}): Promise<string> {
+  const ran = promisify(execFile)('sh', ['-ec', line], { cwd, env: { ...envOf(major), ...more } })
+  return (await ran.catch((error) => Promise.reject(new Error(error.message + error.stdout)))).stdout
+}
+
+const emptyProject = (name: string) => writeTree(join(folder, name), { 'package.json': '{}' })
+const gitLine = (repository: string) => fromGit.replace('REPOSITORY-URL', pathToFileURL(repository).href)
+
+describe.runIf(isLinux)('npm', () => {
+  beforeAll(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'keeper-npms-'))
+    const tools = await emptyProject('tools')
+    await typed(tools, `npm install --no-bin-links ${majors.map((major) => `npm${major}@npm:npm@${major}`).join(' ')}`)
+    // npm 12 does not run on Node 20.
+    await typed(tools, `tar -xzf "$(npm pack --silent node-linux-${process.arch}@24)" package/bin/node`)
+    for (const major of majors) {
+      const [bin, npm] = [join(folder, `bin${major}`), join(tools, `node_modules/npm${major}/bin/npm-cli.js`)]
+      await mkdir(bin)
+      await chmod(npm, 0o755)
+      await symlink(npm, join(bin, 'npm'))
+      await symlink(major < 12 ? process.execPath : join(tools, 'package/bin/node'), join(bin, 'node'))
+      expect(await typed(tools, 'npm --version', major)).toMatch(new RegExp(`^${major}\\.`))
+    }
+  }, installMs)
+  afterAll(() => rm(folder, { recursive: true, force: true }), installMs)
+
+  test.each(majors)('%i takes the git URL of the README, and again with the .npmrc of the manual', async (major) => {
+    expect(blocksFor('docs/start/install.md', import.meta.filename)).toEqual([fromGit])
+    const manifest = JSON.stringify({ name: 'small', version: '1.0.0', main: 'package.json' })
+    const repository = await writeTree(join(folder, `small-${major}`), { 'package.json': manifest })
+    await commitAll(repository)
+    const project = await emptyProject(`uses-small-${major}`)
+    await typed(project, gitLine(repository), major)
+    await writeFile(join(project, '.npmrc'), npmrc)
+    expect(await typed(project, `npm ci --silent && node -p "require('small').version"`, major)).toBe('1.0.0\n')
+  })
+
+  if (isShortRun) return
+
+  describe('installs Keeper', () => {
+    let clone: string
+    beforeAll(async () => {
+      clone = await cloneOfThisTree(folder)
+      await commitAll(clone)
+      await typed(clone, 'npm run package', 12)
+    }, installMs)
+
+    const ways = {
+      'the packed files': () => fromFiles.replaceAll('./', `${clone}/`),
+      'a git URL': () => gitLine(clone),
+    }
+    const cases = Object.keys(ways).flatMap((way) => majors.map((major) => [major, way] as const))
+
+    test.each(cases)(
+      '%i from %s: a keeper serves a config to the SDK',
+      { timeout: 2 * installMs },
+      async (major, way) => {
+        const project = await emptyProject(`${major}-${way.replaceAll(' ', '-')}`)
+        await typed(project, ways[way](), major)
+        expect(await typed(project, 'node_modules/.bin/keeper --version', major)).toBe(`${version}\n`)
+
+        await writeTree(project, { 'config/push/room.yaml': 'port: 1\n', 'main.mjs': service })
+        const anyPort = ['client', 'peer', 'http'].flatMap((port) => [`--listen-${port}`, '127.0.0.1:0'])
+        const serve = 'serve --output json --log-level error --data-dir data --config-dir config'.split(' ')
+        const keeper = spawn('node_modules/.bin/keeper', [...serve, ...anyPort], {
+          cwd: project,
+          env: envOf(major),
+          stdio: ['ignore', 'pipe', 'inherit'],
+        })
+        const closed = once(keeper, 'close')
+        onTestFinished(async () => void (keeper.kill() && (await closed)))
+        const ready = await createInterface({ input: keeper.stdout })[Symbol.asyncIterator]().next()
+        const env = { KEEPER_ENDPOINTS: JSON.parse(ready.value).client }
+        expect(await typed(project, 'node main.mjs', major, env)).toBe('{"port":1}\n')
+      },
+    )
+  })
+})
+
+const service = `import { Keeper } from '@keeper/sdk'
+const keeper = await Keeper.join({ cluster: 'push', role: 'room', stateDir: false })
+console.log(JSON.stringify((await keeper.config('push/room')).value))
+await keeper.leave()
+`
