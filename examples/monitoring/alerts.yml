@@ -28,6 +28,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} of {{ $labels.path }} does not answer"
           action: "keeper ps {{ $labels.path }}"
+      # For hourly backups. The keepers list the problem `backup` only after --backup-max-age.
+      - alert: BackupLate
+        expr: >-
+          time() - max(keeper_last_backup_timestamp_seconds > 0) > 3 * 3600
+          unless on () keeper_problems{kind="backup"}
+        annotations:
+          summary: "the last backup is {{ $value | humanizeDuration }} old"
+          action: "systemctl status keeper-backup, on the host of a keeper"
       - record: instance:keeper_disk_wal_fsync_duration_seconds:p99
         expr: histogram_quantile(0.99, rate(keeper_disk_wal_fsync_duration_seconds_bucket[5m]))
       - record: instance:keeper_raft_commit_duration_seconds:p99
