@@ -5,6 +5,7 @@ import type { FileCertificates } from './base/certificate-files.js'
 import type { CleanupStack } from './base/cleanup-stack.js'
 import { ClusterClock } from './base/cluster-clock.js'
 import { type Timings, timed } from './base/durations.js'
+import { limits } from './base/limits.js'
 import { version } from './base/version.js'
 import { type AccessFeature, accessFeature } from './features/access/feature.js'
 import { printPart } from './features/config/compile/formats/print.js'
@@ -172,12 +173,14 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     place,
     clients,
     configStatus: config.status,
+    backupMaxAgeMs: backupMaxAgeOf(options),
     warnings: () => [...certificates(), ...warnings()],
   })
   const problems = problemsFeature(platform, {
     ...config.forProblems,
     rows,
     time,
+    backupMaxAgeMs: backupMaxAgeOf(options),
     hostTime: (name) => deploy.agents.ask(name, { kind: 'clock' }),
     tokenUses: access.tokenUses,
     profiles: telemetry.forProblems,
@@ -279,7 +282,12 @@ const settingsOf = (options: KeeperOptions): MemberSettings => ({
   labels: options.labels ?? {},
   ...raftIntervals(options),
   clientTls: options.tls ? (options.tls.mutual ? 'mutual' : 'on') : 'off',
+  backupMaxAgeMs: backupMaxAgeOf(options),
 })
+
+/** Closed keepers are set up for production. Nobody backs up the keeper on a laptop. */
+const backupMaxAgeOf = ({ backupMaxAgeMs, closed }: KeeperOptions): number =>
+  backupMaxAgeMs ?? (closed ? limits.backupMaxAgeMs : 0)
 
 export const raftIntervals = ({ heartbeatIntervalMs = 50, electionTimeoutMs = 600 }: KeeperOptions) => ({
   heartbeatIntervalMs,

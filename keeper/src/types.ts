@@ -59,6 +59,8 @@ export interface KeeperOptions {
   readonly httpHosts?: readonly string[] | undefined
   /** Refuses all clients until there is an access file. */
   readonly closed?: boolean | undefined
+  /** The age at which the last backup is a problem; 0 turns that off. Default: 26 h if `closed`, and otherwise 0. */
+  readonly backupMaxAgeMs?: number | undefined
   /** File with the revocation lists of the clients' certificates. */
   readonly clientCrlFile?: string | undefined
   /** Allow addresses that are not loopback without TLS. */

@@ -240,6 +240,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
     retention: 'At most `problemsMax` are open; each goes `problemRelapseMs` after its end.',
   },
   'tree-move': { whenFull: 'allow', retention: 'At most `zkMovesMax`.' },
+  backup: { whenFull: 'allow', retention: 'One for the cluster.' },
   profiling: { whenFull: 'allow', retention: 'One for the cluster, and one for each name in the access file.' },
 }
 

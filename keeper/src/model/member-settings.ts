@@ -6,4 +6,6 @@ export interface MemberSettings {
   readonly heartbeatIntervalMs: number
   readonly electionTimeoutMs: number
   readonly clientTls: 'off' | 'on' | 'mutual'
+  /** 0 if no backup is too old. A keeper of 0.12.0 or older lacks it. */
+  readonly backupMaxAgeMs?: number
 }

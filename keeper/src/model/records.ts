@@ -10,6 +10,7 @@ import { KeeperError } from '../base/errors.js'
 import type { StoreReader } from '../store/types.js'
 import type { MemberSettings } from './member-settings.js'
 import type { CredentialRecord, TokenRecord } from './records/access.js'
+import type { BackupRecord } from './records/backup.js'
 import type {
   ChangeSetRecord,
   ConfigRecord,
@@ -164,6 +165,7 @@ export interface RecordTypes {
   paused: PausedRecord
   problem: ProblemRecord
   'tree-move': TreeMoveRecord
+  backup: BackupRecord
 }
 export type RecordKind = keyof RecordTypes
 

@@ -4596,6 +4596,10 @@ export const descriptor: object = {
          "requestType": "SaveSnapshotRequest",
          "responseType": "SnapshotPiece",
          "responseStream": true
+        },
+        "Confirm": {
+         "requestType": "ConfirmSnapshotRequest",
+         "responseType": "ConfirmSnapshotResponse"
         }
        }
       },
@@ -5887,6 +5891,14 @@ export const descriptor: object = {
         "trouble": {
          "type": "string",
          "id": 70
+        },
+        "lastBackupMs": {
+         "type": "uint64",
+         "id": 71
+        },
+        "backupMaxAgeMs": {
+         "type": "uint64",
+         "id": 72
         }
        }
       },
@@ -6234,7 +6246,36 @@ export const descriptor: object = {
        }
       },
       "SaveSnapshotRequest": {
-       "fields": {}
+       "fields": {
+        "needsConfirm": {
+         "type": "bool",
+         "id": 1
+        }
+       }
+      },
+      "ConfirmSnapshotRequest": {
+       "fields": {
+        "clusterId": {
+         "type": "string",
+         "id": 1
+        },
+        "storeEpoch": {
+         "type": "uint64",
+         "id": 2
+        },
+        "wallMs": {
+         "type": "uint64",
+         "id": 3
+        }
+       }
+      },
+      "ConfirmSnapshotResponse": {
+       "fields": {
+        "failure": {
+         "type": "Status",
+         "id": 1
+        }
+       }
       },
       "SnapshotPiece": {
        "fields": {
@@ -8260,6 +8301,10 @@ export const descriptor: object = {
         "memoryBytes": {
          "type": "uint64",
          "id": 12
+        },
+        "version": {
+         "type": "string",
+         "id": 13
         }
        }
       },

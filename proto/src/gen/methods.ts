@@ -28,6 +28,7 @@ export interface Methods {
   }
   snapshots: {
     Save: { kind: 'serverStream'; request: import('./keeper/v1/SaveSnapshotRequest.js').SaveSnapshotRequest; response: import('./keeper/v1/SnapshotPiece.js').SnapshotPiece__Output }
+    Confirm: { kind: 'unary'; request: import('./keeper/v1/ConfirmSnapshotRequest.js').ConfirmSnapshotRequest; response: import('./keeper/v1/ConfirmSnapshotResponse.js').ConfirmSnapshotResponse__Output }
   }
   kv: {
     Range: { kind: 'unary'; request: import('./keeper/v1/RangeRequest.js').RangeRequest; response: import('./keeper/v1/RangeResponse.js').RangeResponse__Output }

@@ -85,6 +85,8 @@ import type { ConfigType as _keeper_v1_ConfigType, ConfigType__Output as _keeper
 import type { ConfigTypes as _keeper_v1_ConfigTypes, ConfigTypes__Output as _keeper_v1_ConfigTypes__Output } from './keeper/v1/ConfigTypes.js';
 import type { ConfigView as _keeper_v1_ConfigView, ConfigView__Output as _keeper_v1_ConfigView__Output } from './keeper/v1/ConfigView.js';
 import type { ConfigsClient as _keeper_v1_ConfigsClient, ConfigsDefinition as _keeper_v1_ConfigsDefinition } from './keeper/v1/Configs.js';
+import type { ConfirmSnapshotRequest as _keeper_v1_ConfirmSnapshotRequest, ConfirmSnapshotRequest__Output as _keeper_v1_ConfirmSnapshotRequest__Output } from './keeper/v1/ConfirmSnapshotRequest.js';
+import type { ConfirmSnapshotResponse as _keeper_v1_ConfirmSnapshotResponse, ConfirmSnapshotResponse__Output as _keeper_v1_ConfirmSnapshotResponse__Output } from './keeper/v1/ConfirmSnapshotResponse.js';
 import type { CountedPiece as _keeper_v1_CountedPiece, CountedPiece__Output as _keeper_v1_CountedPiece__Output } from './keeper/v1/CountedPiece.js';
 import type { DataFolderView as _keeper_v1_DataFolderView, DataFolderView__Output as _keeper_v1_DataFolderView__Output } from './keeper/v1/DataFolderView.js';
 import type { DataFoldersRequest as _keeper_v1_DataFoldersRequest, DataFoldersRequest__Output as _keeper_v1_DataFoldersRequest__Output } from './keeper/v1/DataFoldersRequest.js';
@@ -384,6 +386,8 @@ export interface ProtoGrpcType {
       ConfigTypes: MessageTypeDefinition<_keeper_v1_ConfigTypes, _keeper_v1_ConfigTypes__Output>
       ConfigView: MessageTypeDefinition<_keeper_v1_ConfigView, _keeper_v1_ConfigView__Output>
       Configs: SubtypeConstructor<typeof grpc.Client, _keeper_v1_ConfigsClient> & { service: _keeper_v1_ConfigsDefinition }
+      ConfirmSnapshotRequest: MessageTypeDefinition<_keeper_v1_ConfirmSnapshotRequest, _keeper_v1_ConfirmSnapshotRequest__Output>
+      ConfirmSnapshotResponse: MessageTypeDefinition<_keeper_v1_ConfirmSnapshotResponse, _keeper_v1_ConfirmSnapshotResponse__Output>
       CountedPiece: MessageTypeDefinition<_keeper_v1_CountedPiece, _keeper_v1_CountedPiece__Output>
       DataFolderView: MessageTypeDefinition<_keeper_v1_DataFolderView, _keeper_v1_DataFolderView__Output>
       DataFoldersRequest: MessageTypeDefinition<_keeper_v1_DataFoldersRequest, _keeper_v1_DataFoldersRequest__Output>

@@ -20,6 +20,11 @@ export const problemLimits = {
   problemProfilesMax: 3, // profiles that the cluster takes for problems at a time
   problemProfileRestMs: 30_000, // time between two such profiles of one role
   problemProfilePauseMsMax: 1_000, // pause by its last background profile above which a process gets none for a problem
+  backupMaxAgeMs: 93_600_000, // age of the last backup that is a problem for closed keepers without --backup-max-age
+  backupMaxAgeMsMin: 1_000, // least --backup-max-age
+  backupRecordMs: 2_000, // time that a save waits for the cluster to record it
+  /** A client that sends no confirmation has this time after the last piece of a snapshot to break off. */
+  backupSettleMs: 500,
   /** The time from the first of three failed health probes to the last. */
   probeFailuresMs: 10_000,
   /** The leader's interval between checks for problems while all is well. */

@@ -3,12 +3,15 @@ import { Command } from 'commander'
 import { briefList } from '../../base/brief-list.js'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
+import { versionGroups } from '../../model/versions.js'
 import { type Context, withContext } from '../client/context.js'
+import { membersIfKnown } from '../client/fleet.js'
 import { placementsOf, untilFinished } from '../client/placements.js'
 import { parseDuration } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { ago, paint, table } from '../output/output.js'
 import { warnIfStale } from '../output/stale.js'
+import { noteIfMixed, versionText } from '../output/versions-view.js'
 
 interface Options {
   reason: string
@@ -28,7 +31,7 @@ export const hostCommand = (): Command =>
     )
     .addCommand(
       new Command('list')
-        .description('List each host with its state, labels and processes')
+        .description('List each host with its state, processes, labels and the version of its agent')
         .addHelpText('after', '\nExamples:\n  keeper host list')
         .action(withContext<object, []>(list)),
     )
@@ -102,7 +105,8 @@ const drainedText = (host: HostView__Output): string =>
 const brakeText = ({ brake, brakeMs }: HostsResponse__Output): string =>
   `the brake went on ${ago(Number(brakeMs), Date.now())}: ${brake}, so nothing is replaced · keeper control lift-brakes`
 
-async function list({ client, namespace, output }: Context): Promise<number> {
+async function list(context: Context): Promise<number> {
+  const { client, namespace, output } = context
   const answer = await client.call('deploy', 'Hosts', { namespace, orOld: true })
   warnIfStale(output, answer.oldSinceMs)
   if (output.json) {
@@ -119,16 +123,19 @@ async function list({ client, namespace, output }: Context): Promise<number> {
     Object.entries(host.labels)
       .map((pair) => pair.join('='))
       .join(',') || '-',
-    drainedText(host),
+    drainedText(host) || '-',
+    versionText(host.version),
   ])
-  output.line(table(['HOST', 'STATE', 'SINCE', 'UP', 'LABELS', 'NOTE'], rows, 'no hosts: start `keeper agent` on one'))
+  // Scripts read the columns by their place, so a new one goes last.
+  const head = ['HOST', 'STATE', 'SINCE', 'UP', 'LABELS', 'NOTE', 'VERSION']
+  output.line(table(head, rows, 'no hosts: start `keeper agent` on one'))
+  noteIfMixed(output, versionGroups(await membersIfKnown(context), answer.hosts))
   return ExitCode.done
 }
 
-/** A line for each drained host, for `keeper status`. Empty if the call fails. */
-export async function drainedHosts({ client, namespace }: Pick<Context, 'client' | 'namespace'>): Promise<string[]> {
-  const answer = await client.call('deploy', 'Hosts', { namespace }).catch(() => undefined)
-  return (answer?.hosts ?? [])
+/** A line for each drained host, for `keeper status`. */
+export function drainedLines(hosts: readonly HostView__Output[]): string[] {
+  return hosts
     .filter(({ drainedBy }) => drainedBy)
     .map((host) => `host ${host.name}: ${drainedText(host)} · keeper host resume ${host.name}`)
 }

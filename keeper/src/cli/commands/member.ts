@@ -1,12 +1,15 @@
-import type { MemberStatus__Output } from '@keeper/proto'
+import type { MemberStatus__Output, MembersResponse__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { parseHostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
+import { runningVersion, versionGroups } from '../../model/versions.js'
 import { type Context, withContext } from '../client/context.js'
+import { hostsIfKnown } from '../client/fleet.js'
 import { parseDuration } from '../input/arguments.js'
 import { type Output, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { warnIfStale } from '../output/stale.js'
+import { noteIfMixed, versionText } from '../output/versions-view.js'
 import { recoverQuorumCommand } from './recover-quorum.js'
 
 /** `keeper member …`: lists and changes the members of the keeper cluster. */
@@ -23,14 +26,21 @@ export function memberCommand(): Command {
 
 function listCommand(): Command {
   return new Command('list')
-    .description('List all members, as the leader sees them')
+    .description('List all members and their versions, as the leader sees them')
     .addHelpText('after', '\nExamples:\n  keeper member list\n  keeper member list --output json')
     .action(
       withContext<object, []>(async (context) => {
-        const { members, clusterId, oldSinceMs } = await context.client.call('members', 'List', { orOld: true })
-        warnIfStale(context.output, oldSinceMs)
-        if (context.output.json) for (const member of members) context.output.value(plain({ ...member, clusterId }))
-        else printMembers(context.output, members)
+        const { client, output } = context
+        const listed = await client.call('members', 'List', { orOld: true })
+        const { members, clusterId, oldSinceMs } = listed
+        warnIfStale(output, oldSinceMs)
+        if (output.json) {
+          for (const member of members)
+            output.value(plain({ ...member, clusterId, runningVersion: runningVersion(member, listed) }))
+          return 0
+        }
+        printMembers(output, listed)
+        noteIfMixed(output, versionGroups(listed, (await hostsIfKnown(context))?.hosts))
         return 0
       }),
     )
@@ -133,14 +143,14 @@ async function untilCaughtUp(
 
 const pollMs = 300
 
-function printMembers(output: Output, members: readonly MemberStatus__Output[]): void {
-  const rows = members.map((member) => [
+function printMembers(output: Output, listed: MembersResponse__Output): void {
+  const rows = listed.members.map((member) => [
     Number(member.id).toString(16).padStart(12, '0'),
     member.name,
     member.role,
     member.peer || '-',
     member.clients.join(',') || '-',
-    member.version || '-',
+    member.joined || member.active ? versionText(runningVersion(member, listed)) : '-',
     stateOf(member),
   ])
   output.line(table(['ID', 'NAME', 'ROLE', 'PEER', 'CLIENTS', 'VERSION', 'STATE'], rows))

@@ -8,6 +8,7 @@ import { silentLogger } from '../../base/logger.js'
 import type { KeeperOptions, RunningKeeper } from '../../main.js'
 import { type Context, withContext } from '../client/context.js'
 import { parseCluster, parseDuration, parseLabelOption, parseShare } from '../input/arguments.js'
+import { parseBackupMaxAge } from '../input/backup-max-age.js'
 import { configPollOption, parseConfigPoll } from '../input/config-poll.js'
 import { loadSealingKeys } from '../input/sealing-keys.js'
 import { type ZooKeeperFlags, zooKeeperOptions } from '../input/zookeeper-options.js'
@@ -41,6 +42,7 @@ interface Options extends ZooKeeperFlags {
   peerTrustedCaFile?: string
   insecure?: boolean
   closed?: boolean
+  backupMaxAge?: string
   clientCrlFile?: string
   httpHost?: string
   secretKeyFile?: string
@@ -84,6 +86,7 @@ const fileOptions = [
   'peerTrustedCaFile',
   'insecure',
   'closed',
+  'backupMaxAge',
   'clientCrlFile',
   'httpHost',
   'secretKeyFile',
@@ -172,6 +175,10 @@ export function serveCommand(): Command {
       'deny all access until _keeper/access.yaml grants it; `keeper access init` prints the first token',
     )
     .option(
+      '--backup-max-age <duration>',
+      'the time without a `keeper snapshot save` after which the cluster has a problem, or off (default: 26h with --closed, otherwise off)',
+    )
+    .option(
       '--http-host <names>',
       'additional host names under which browsers reach the HTTP port, separated by commas',
     )
@@ -191,7 +198,7 @@ export function serveCommand(): Command {
     .option('-f, --file <file>', 'a YAML file with these options, in camelCase; flags override it')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper serve --data-dir /var/lib/keeper --config-dir ./config\n  keeper serve --config-dir ./config --label env=prod\n  keeper serve -f keeper.yaml\n  keeper serve --name n1 --data-dir d1 --listen-peer 127.0.0.1:7411 --listen-client 127.0.0.1:7410 --listen-http 127.0.0.1:7412 \\\n    --initial-cluster n1=127.0.0.1:7411,n2=127.0.0.1:7421,n3=127.0.0.1:7431\n  keeper serve --name n4 --data-dir d4 --listen-peer 127.0.0.1:7441 --listen-client 127.0.0.1:7440 --listen-http 127.0.0.1:7442 \\\n    --join 127.0.0.1:7411\n  keeper serve --listen-client 10.0.0.1:7400 --cert-file n1.pem --key-file n1.key --trusted-ca-file ca.pem --client-cert-auth\n  keeper serve --cert-file n1.pem --key-file n1.key --closed --listen-zookeeper 10.0.0.1:2181 --zookeeper-tls off\n\nCertificates are reloaded when their files change. Both sides of a peer connection present one.\n\nSIGTERM and Ctrl-C stop the keeper cleanly. After kill -9 it recovers every write that it acknowledged.',
+      '\nExamples:\n  keeper serve --data-dir /var/lib/keeper --config-dir ./config\n  keeper serve --config-dir ./config --label env=prod\n  keeper serve -f keeper.yaml\n  keeper serve -f keeper.yaml --backup-max-age 3h\n  keeper serve --name n1 --data-dir d1 --listen-peer 127.0.0.1:7411 --listen-client 127.0.0.1:7410 --listen-http 127.0.0.1:7412 \\\n    --initial-cluster n1=127.0.0.1:7411,n2=127.0.0.1:7421,n3=127.0.0.1:7431\n  keeper serve --name n4 --data-dir d4 --listen-peer 127.0.0.1:7441 --listen-client 127.0.0.1:7440 --listen-http 127.0.0.1:7442 \\\n    --join 127.0.0.1:7411\n  keeper serve --listen-client 10.0.0.1:7400 --cert-file n1.pem --key-file n1.key --trusted-ca-file ca.pem --client-cert-auth\n  keeper serve --cert-file n1.pem --key-file n1.key --closed --listen-zookeeper 10.0.0.1:2181 --zookeeper-tls off\n\nCertificates are reloaded when their files change. Both sides of a peer connection present one.\n\nSIGTERM and Ctrl-C stop the keeper cleanly. After kill -9 it recovers every write that it acknowledged.',
     )
   return command.action(
     withContext<Options, []>(async (context, _args, given) => serve(context, checked(await withFile(given, command))), {
@@ -221,6 +228,7 @@ async function serve({ output, signal }: Context, options: Options): Promise<num
     zookeeper: await zooKeeperOptions(options),
     insecure: options.insecure ?? false,
     closed: options.closed,
+    backupMaxAgeMs: parseBackupMaxAge(options.backupMaxAge),
     clientCrlFile: options.clientCrlFile,
     httpHosts: options.httpHost?.split(',').map((name) => name.trim()),
     ...serveTls(options),

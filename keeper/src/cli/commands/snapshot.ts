@@ -2,8 +2,9 @@ import { access, open, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { SnapshotPiece__Output } from '@keeper/proto'
 import { Command } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { syncFile, syncFolder } from '../../base/platform.js'
+import type { SnapshotHeader } from '../../node/snapshots/format.js'
 import { type Context, withContext } from '../client/context.js'
 import { parseCluster, requireOut } from '../input/arguments.js'
 import type { Output } from '../output/output.js'
@@ -28,7 +29,7 @@ function saveCommand(): Command {
     .description('Write everything that the running cluster has acknowledged to a file')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper snapshot save --out keeper-2026-11-25.snapshot\n  keeper snapshot save --out /backup/now --endpoints 10.0.0.2:7400',
+      '\nExamples:\n  keeper snapshot save --out keeper-2026-11-25.snapshot\n  keeper snapshot save --out /backup/now --endpoints 10.0.0.2:7400\n\nOnce the file is written and verified, the cluster records it as its last backup. `keeper status` shows that.',
     )
     .action(
       withContext<{ out?: string }, [string | undefined]>(async (context, [file], { out }) => {
@@ -105,9 +106,10 @@ function restoreCommand(): Command {
     )
 }
 
-async function save({ client, output, signal }: Context, file: string): Promise<number> {
+async function save(context: Context, file: string): Promise<number> {
+  const { client, output, signal } = context
   if (await exists(file)) throw new KeeperError('E_DATA_EXISTS', `${file} is there already`)
-  const call = await client.watch('snapshots', 'Save', {})
+  const call = await client.watch('snapshots', 'Save', { needsConfirm: true })
   const cancel = () => call.cancel()
   signal.addEventListener('abort', cancel)
   const partial = `${file}.tmp`
@@ -116,18 +118,33 @@ async function save({ client, output, signal }: Context, file: string): Promise<
     if (signal.aborted) throw new KeeperError('E_TIMEOUT', 'stopped before the snapshot was complete')
     // Verify the file before the rename, so that only a complete snapshot gets the final name.
     const { examineSnapshot } = await import('../../main.js')
-    const { systemRevision, userRevision } = await examineSnapshot(partial)
+    const header = await examineSnapshot(partial)
+    const { systemRevision, userRevision } = header
     await rename(partial, file)
     await syncFolder(dirname(file))
-    if (output.json) output.value({ file, bytes, records, systemRevision, userRevision })
+    const recorded = await confirm(context, header)
+    if (output.json) output.value({ file, bytes, records, systemRevision, userRevision, recorded })
     else output.line(`${file} · ${records} records, ${bytes} bytes · r${systemRevision}, keys r${userRevision}`)
     return 0
   } catch (thrown) {
+    cancel()
     await rm(partial, { force: true })
     throw thrown
   } finally {
     signal.removeEventListener('abort', cancel)
   }
+}
+
+/** Tells the cluster of its backup. Returns whether it has recorded that. The file is good either way. */
+async function confirm({ client, output }: Context, header: SnapshotHeader): Promise<boolean> {
+  const { clusterId, storeEpoch, wallMs } = header
+  const failure = await client
+    .call('snapshots', 'Confirm', { clusterId, storeEpoch, wallMs: Math.floor(wallMs) })
+    .then((answer) => answer.failure, asKeeperError)
+  // A cluster with a keeper of 0.12.0 or older records no backups, and misses none.
+  if (failure && failure.code !== 'E_UNSUPPORTED')
+    output.error(`the file is whole, but the cluster may not have recorded it as a backup: ${failure.message}`)
+  return !failure
 }
 
 async function writePieces(partial: string, pieces: AsyncIterable<SnapshotPiece__Output>, output: Output) {

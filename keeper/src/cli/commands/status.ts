@@ -9,12 +9,14 @@ import { problemOfView } from '../../model/problems/wire.js'
 import type { ProblemKind } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { warningsByKind } from '../../model/sentences.js'
+import { isMixed, versionGroups } from '../../model/versions.js'
 import { type Context, withContext } from '../client/context.js'
+import { hostsIfKnown, membersIfKnown } from '../client/fleet.js'
 import { configTable } from '../output/config-table.js'
 import { plain } from '../output/plain.js'
 import type { DescribedProblem } from '../output/problem-view.js'
 import { type Activity, noActivity, statusLines } from '../output/status-view.js'
-import { drainedHosts } from './host.js'
+import { drainedLines } from './host.js'
 import { rolloutsInProgress } from './rollout.js'
 
 interface StatusOptions {
@@ -51,7 +53,7 @@ async function showStatus(context: Context, { all = false, check = false }: Stat
     const { drained, ...rest } = activity
     const ofAgents = problems.filter(({ kind }) => deployKinds.includes(kind))
     const deploy = [...ofAgents.map(({ title, detail }) => oneLine(`${title}: ${detail}`)), ...drained]
-    output.value(plain({ ...status, configs, ...rest, deploy, problems }))
+    output.value(plain({ ...status, configs, ...rest, mixedVersions: isMixed(rest.versions), deploy, problems }))
   } else {
     for (const line of statusLines(output, status, activity, problems, all)) output.line(line)
     if (configs) output.line(['', ...configTable(configs, all)])
@@ -111,17 +113,24 @@ async function readProblems(
 }
 
 /**
- * Reads automation state, slow processes, drained hosts and rollouts. A part whose call fails is left out, because an
- * older keeper does not know these calls.
+ * Reads automation state, slow processes, drained hosts, versions and rollouts. A part whose call fails is left out,
+ * because an older keeper does not know these calls.
  */
 async function readActivity(context: Context): Promise<Activity> {
   const { client, namespace } = context
-  const [control, usage, drained, rollouts] = await Promise.all([
+  const [control, usage, fleet, members, rollouts] = await Promise.all([
     client.call('operations', 'Automation', { namespace }).catch(() => undefined),
     client.call('telemetry', 'Usage', { namespace }).catch(() => undefined),
-    drainedHosts(context),
+    hostsIfKnown(context),
+    membersIfKnown(context),
     rolloutsInProgress(context),
   ])
   const slow = (usage?.processes ?? []).filter((one) => one.slow).map(({ role, name }) => `${role}/${name}`)
-  return { slow, drained, rollouts, ...(control && { automation: { ...control, profilingOff: usage?.profilingOff } }) }
+  return {
+    slow,
+    drained: drainedLines(fleet?.hosts ?? []),
+    versions: versionGroups(members, fleet?.hosts),
+    rollouts,
+    ...(control && { automation: { ...control, profilingOff: usage?.profilingOff } }),
+  }
 }

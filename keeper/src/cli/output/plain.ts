@@ -4,6 +4,7 @@ import { principalOf } from '../../model/records/access.js'
 const counters = new Set([
   'appliedIndex',
   'atUnixMs',
+  'backupMaxAgeMs',
   'bytesInUse',
   'commitIndex',
   'createdMs',
@@ -12,6 +13,7 @@ const counters = new Set([
   'dueUnixMs',
   'estimateMs',
   'fromRevision',
+  'lastBackupMs',
   'lastPublishedRevision',
   'logBytes',
   'nextMs',

@@ -10,10 +10,13 @@ import type {
 } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
+import { spokenDuration } from '../../base/times.js'
+import type { VersionGroup } from '../../model/versions.js'
 import { ago, type Output, paint, table } from './output.js'
 import { cut } from './path-change.js'
 import { type DescribedProblem, problemLines } from './problem-view.js'
 import { rolloutLines } from './rollout-view.js'
+import { mixedLines } from './versions-view.js'
 
 /** The state of processes and automation. Reading it needs a leader. */
 export interface Activity {
@@ -21,6 +24,7 @@ export interface Activity {
   readonly slow: readonly string[]
   /** A line for each drained host. */
   readonly drained: readonly string[]
+  readonly versions: readonly VersionGroup[]
   /** Rollouts that run or are paused. */
   readonly rollouts: readonly RolloutView__Output[]
   readonly automation?: AutomationView__Output & {
@@ -28,7 +32,7 @@ export interface Activity {
   }
 }
 
-export const noActivity: Activity = { slow: [], drained: [], rollouts: [] }
+export const noActivity: Activity = { slow: [], drained: [], versions: [], rollouts: [] }
 
 /** All lines above the table of configs. */
 export const statusLines = (
@@ -57,6 +61,7 @@ export function firstLines(
     ...problemLines(output, problems, all),
     ...suspendedLines(output, status, activity),
     ...activity.drained.map((line) => paint(output, 'yellow', line)),
+    ...mixedLines(output, activity.versions),
     ...rollouts('paused'),
     ...rollouts('running'),
   ]
@@ -105,8 +110,17 @@ function suspendedLines(
 const keeperLines = (output: Output, status: StatusResponse__Output): string[] => [
   `${paint(output, 'bold', `keeper ${status.memberName}`)} ${status.version} · ${status.role} of term ${status.term} · ${status.condition} · up since ${new Date(Number(status.startedUnixMs)).toISOString()}`,
   `cluster ${status.clusterId} epoch ${status.storeEpoch} · applied ${status.appliedIndex} flushed ${status.flushedIndex} · r${status.systemRevision} · ${sessionCounts(status)} · state ${status.stateHash}`,
+  ...backupLines(status),
   ...(status.zookeeper ? [zooKeeperLine(status.zookeeper), ...status.zookeeper.closed.map((text) => `  ${text}`)] : []),
 ]
+
+/** The last backup. A keeper that expects none says nothing about its lack. */
+function backupLines(status: StatusResponse__Output): string[] {
+  const [lastMs, maxAgeMs] = [Number(status.lastBackupMs), Number(status.backupMaxAgeMs)]
+  const limit = maxAgeMs > 0 ? ` · a problem after ${spokenDuration(maxAgeMs)}` : ''
+  if (lastMs > 0) return [`last backup ${ago(lastMs, Date.now())} · ${new Date(lastMs).toISOString()}${limit}`]
+  return maxAgeMs > 0 ? [`no backup is recorded${limit}`] : []
+}
 
 function sessionCounts({ sessions, sessionsHere, agents, agentsHere }: StatusResponse__Output): string {
   const ofAgents = agents > 0 ? ` · ${agents} ${agents === 1 ? 'agent' : 'agents'}` : ''

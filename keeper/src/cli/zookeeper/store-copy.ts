@@ -10,7 +10,8 @@ import { withRetries } from '../client/retry.js'
 /** Downloads a snapshot, which holds the tree at one moment and does not pause the keeper. */
 export function downloadStore({ client, output, signal }: Context): Promise<StoreReader> {
   async function* pieces(reached: () => void): AsyncGenerator<Uint8Array> {
-    const call = await client.watch('snapshots', 'Save', {})
+    // No file keeps this snapshot, so it is never confirmed as a backup.
+    const call = await client.watch('snapshots', 'Save', { needsConfirm: true })
     reached()
     try {
       for await (const { bytes, records } of call) {

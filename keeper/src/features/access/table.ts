@@ -202,6 +202,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Members.Remove': admin,
   'Members.TransferLeadership': admin,
   'Snapshots.Save': admin,
+  'Snapshots.Confirm': admin,
   'Secrets.Put': { ...storing, show: views.secret },
   'Secrets.RollOut': storing,
   'Secrets.List': { needs: ['read', 'publish', 'write'], check: requireSomeSecret, show: views.secrets },

@@ -16,6 +16,7 @@ import { problemOf, worstFirst } from '../../model/problems/list.js'
 import { problemOfView } from '../../model/problems/wire.js'
 import type { Problem } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { type VersionGroup, versionGroups } from '../../model/versions.js'
 import { type Client, withNumbers } from './client.js'
 import type { Rollout, TimelineEvent } from './types.js'
 
@@ -24,6 +25,7 @@ export interface Facts {
   readonly nowMs: number
   readonly status: StatusResponse__Output
   readonly members: readonly MemberStatus__Output[]
+  readonly versions: readonly VersionGroup[]
   /** Members that have processes and did not report their state. */
   readonly unreachable: ReadonlySet<string>
   readonly processes: readonly ProcessEntry__Output[]
@@ -76,6 +78,7 @@ export async function readFacts(client: Client, nowMs: number, depth: Depth): Pr
     nowMs,
     status,
     members: members?.members ?? [],
+    versions: versionGroups(members, fleet?.hosts),
     unreachable: new Set([list, ledger].flatMap((answer) => answer?.unreachableMembers ?? [])),
     processes: list?.processes ?? [],
     roles: list?.roles ?? [],

@@ -3,10 +3,11 @@
 import { groupBy } from '../../base/lists.js'
 import { roleFileName } from '../../model/role.js'
 import { searchFor } from '../../model/timeline/filter.js'
+import { isMixed } from '../../model/versions.js'
 import type { Facts } from './facts.js'
 import { countsOf, type Process } from './processes.js'
 import { pageOf, type Query } from './query.js'
-import type { HostRow, LiveViews, RoleRow } from './types.js'
+import type { HostRow, LiveViews, RoleRow, Versions } from './types.js'
 
 interface Fleet {
   readonly facts: Facts
@@ -54,9 +55,12 @@ export function roleList({ facts, processes }: Fleet, query: Query<'roles'>): Li
   }
 }
 
+export const versionsOf = ({ versions }: Facts): Versions => ({ isMixed: isMixed(versions), groups: versions })
+
 const isDown = ({ state }: HostRow): boolean => state !== 'up'
 
-export function hostList({ facts: { fleet }, processes }: Fleet, query: Query<'hosts'>): LiveViews['hosts'] {
+export function hostList({ facts, processes }: Fleet, query: Query<'hosts'>): LiveViews['hosts'] {
+  const { fleet } = facts
   const sampled = groupBy(
     processes.filter(({ usage, placement }) => usage && placement),
     ({ row }) => row.host,
@@ -78,6 +82,7 @@ export function hostList({ facts: { fleet }, processes }: Fleet, query: Query<'h
         unknown: unknown.get(name)?.length ?? 0,
         drainedBy,
         drainedReason,
+        version: host.version,
         sinceMs: Number(host.sinceMs),
         memoryBytes: Number(host.memoryBytes),
         ...(here.length > 0 && { cpu: sum('cpu'), rssBytes: sum('rssBytes') }),
@@ -86,13 +91,19 @@ export function hostList({ facts: { fleet }, processes }: Fleet, query: Query<'h
   )
   const isFound = searchFor(query.q)
   const found = all
-    .filter(({ name, state, labels }) =>
-      isFound([name, state, ...Object.entries(labels).map((pair) => pair.join('='))].join(' ')),
+    .filter(({ name, state, version, labels }) =>
+      isFound([name, state, version, ...Object.entries(labels).map((pair) => pair.join('='))].join(' ')),
     )
     .sort(
       // Hosts that are down come first, then those with the most processes that are not up.
       (a, b) =>
         Number(isDown(b)) - Number(isDown(a)) || b.processes - b.up - (a.processes - a.up) || compare(a.name, b.name),
     )
-  return { total: all.length, down: all.filter(isDown).length, brake: fleet?.brake ?? '', ...pageOf(found, query) }
+  return {
+    total: all.length,
+    down: all.filter(isDown).length,
+    brake: fleet?.brake ?? '',
+    versions: versionsOf(facts),
+    ...pageOf(found, query),
+  }
 }

@@ -8,7 +8,7 @@ import { FAILURE } from '../../model/records/problem.js'
 import { searchFor } from '../../model/timeline/filter.js'
 import { changeOf } from './changes.js'
 import type { Depth, Facts } from './facts.js'
-import { compare, hostList, roleList } from './fleet.js'
+import { compare, hostList, roleList, versionsOf } from './fleet.js'
 import { countsOf, type Process, processesOf } from './processes.js'
 import { oneOf, pageOf, type Query, required } from './query.js'
 import type {
@@ -125,6 +125,7 @@ function problemList({ facts, problems }: Overview): LiveViews['problems'] {
       nodes: Number(zookeeper.nodes),
       bytes: Number(zookeeper.bytes),
     },
+    versions: versionsOf(facts),
     lastChange: last && changeOf(last),
     events: facts.events.slice(0, 10),
   }

@@ -2,6 +2,7 @@
 
 import type { Difference } from '../../model/difference.js'
 import type { Change, Problem as Listed } from '../../model/records/problem.js'
+import type { VersionGroup } from '../../model/versions.js'
 import type { Arrival, LiveFile, PathChange, Plan } from './action-types.js'
 import type { Exit, ProfileInfo, RevisionFigures, Series, Stacks } from './evidence-types.js'
 
@@ -210,6 +211,12 @@ export interface RoleRow {
   readonly held: boolean
 }
 
+/** Which keepers and agents run which version. An empty version is unknown. */
+export interface Versions {
+  readonly isMixed: boolean
+  readonly groups: readonly VersionGroup[]
+}
+
 /** As in `keeper host list --output json`. The figures are sums of the processes that the caller may read. */
 export interface HostRow {
   readonly name: string
@@ -223,6 +230,7 @@ export interface HostRow {
   readonly drainedBy: string
   readonly drainedReason: string
   readonly memoryBytes: number
+  readonly version: string
   readonly cpu?: number
   readonly rssBytes?: number
 }
@@ -240,13 +248,19 @@ export interface LiveViews {
     readonly zookeeper: { readonly sessions: number; readonly nodes: number; readonly bytes: number } | null
     readonly counts: Counts
     readonly keepers: readonly KeeperRow[]
+    readonly versions: Versions
     readonly lastChange: Change | undefined
     readonly events: readonly TimelineEvent[]
   }
   /** `short` counts the roles that lack healthy processes or slot holders. */
   readonly roles: Paged<RoleRow> & { readonly total: number; readonly short: number; readonly paused: boolean }
   /** `brake` describes the automatic pause that applies while many hosts are silent; empty if there is none. */
-  readonly hosts: Paged<HostRow> & { readonly total: number; readonly down: number; readonly brake: string }
+  readonly hosts: Paged<HostRow> & {
+    readonly total: number
+    readonly down: number
+    readonly brake: string
+    readonly versions: Versions
+  }
   readonly processes: Paged<ProcessRow> & {
     readonly counts: Counts
     readonly keepers: readonly KeeperRow[]

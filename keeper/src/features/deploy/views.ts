@@ -8,6 +8,7 @@ import { isKept, isSilent } from '../../model/records/deploy.js'
 import type { AbilityRecord } from '../../model/records/placing.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { deployedPaths } from '../../model/role.js'
+import { agentVersion } from '../../model/versions.js'
 import { causeOnWire } from '../../session/grpc/cause-on-wire.js'
 import { ALL_NAMES, type Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
@@ -57,6 +58,7 @@ export function hostsView(fleet: Fleet, rights: Rights): HostsResponse {
       state,
       sinceMs: sinceWallMs,
       labels,
+      version: versionOn(fleet, name),
       ...counts.get(name),
       users: shown(abilities?.get(name), 'user'),
       folders: shown(abilities?.get(name), 'folder'),
@@ -65,6 +67,12 @@ export function hostsView(fleet: Fleet, rights: Rights): HostsResponse {
     })),
     ...(brake && { brake: brake.reason, brakeMs: brake.wallMs }),
   }
+}
+
+/** The version of a host's agent; empty without a live one. */
+function versionOn({ agents }: Fleet, host: string): string {
+  const agent = agents.get(host)
+  return agent ? agentVersion(agent) : ''
 }
 
 /** Builds the view of one instance. `wait` says why the scheduler cannot take its next step. */

@@ -1,5 +1,6 @@
 import type { ClusterHandlers, HeldName, StatusResponse } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
+import { lastBackupMs } from '../../model/backup.js'
 import { readHostStops } from '../../model/placements.js'
 import { readMoves, readPaths, readRecords } from '../../model/read.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
@@ -22,6 +23,8 @@ export interface ClusterContext extends Platform {
   readonly warnings: () => readonly string[]
   /** The part of the status that the config feature provides. */
   readonly configStatus: (namespace: string) => ConfigStatus
+  /** The age at which a backup is too old; 0 if none is. */
+  readonly backupMaxAgeMs: number
 }
 
 /** keeper.v1.Cluster: the status of this member. */
@@ -79,6 +82,8 @@ function status(
     bytesInUse: store.bytesInUse(),
     startedUnixMs: context.startedUnixMs,
     disagreements: context.agreement.disagreements().map(({ code, text }) => wireStatus(new KeeperError(code, text))),
+    lastBackupMs: lastBackupMs(store, identity.storeEpoch),
+    backupMaxAgeMs: context.backupMaxAgeMs,
     alarms: [...raft.alarms],
     freeBytes: Number.isFinite(raft.freeBytes) ? raft.freeBytes : 0,
   }

@@ -1,6 +1,7 @@
 /** Compares the startup settings of the members, some of which must be equal on all. */
 
 import type { ErrorCode } from '../../base/errors.js'
+import { spokenDuration } from '../../base/times.js'
 import type { MemberSettings } from '../../model/member-settings.js'
 import type { MemberRecord } from '../../model/records.js'
 
@@ -76,6 +77,7 @@ function sealing(members: readonly Announced[]): Disagreement[] {
 
 interface ComparedSetting {
   readonly what: string
+  /** Empty for a member whose release lacks the setting. */
   readonly format: (settings: MemberSettings) => string
 }
 
@@ -84,10 +86,17 @@ const compared: readonly ComparedSetting[] = [
   { what: 'TLS for clients (--cert-file, --client-cert-auth)', format: ({ clientTls }) => clientTls },
   { what: '--heartbeat-interval', format: ({ heartbeatIntervalMs }) => `${heartbeatIntervalMs} ms` },
   { what: '--election-timeout', format: ({ electionTimeoutMs }) => `${electionTimeoutMs} ms` },
+  { what: '--backup-max-age (on by default with --closed)', format: backupAgeText },
 ]
+
+function backupAgeText({ backupMaxAgeMs }: MemberSettings): string {
+  if (backupMaxAgeMs === undefined) return ''
+  return backupMaxAgeMs === 0 ? 'off' : spokenDuration(backupMaxAgeMs)
+}
 
 function differing(members: readonly Announced[], { what, format }: ComparedSetting): Disagreement[] {
   const groups = grouped(members, ({ settings }) => format(settings))
+  groups.delete('')
   if (groups.size < 2) return []
   const text = [...groups].map(([value, names]) => `${value} at ${listed(names)}`).join('; ')
   return [{ code: 'E_SETTINGS_DIFFER', text: `${what}: ${text}` }]

@@ -1,4 +1,5 @@
 import { services } from '@keeper/proto'
+import { lastBackupMs } from '../../model/backup.js'
 import type { Controller } from '../../runtime/controller.js'
 import { CLUSTER_VERSION } from '../../store/commands/cluster-version.js'
 import type { Feature, Platform } from '../feature.js'
@@ -10,7 +11,8 @@ import { membersService } from './service.js'
 import type { MemberSetup } from './setup.js'
 import { snapshotService } from './snapshots/service.js'
 
-export interface MembersFeatureOptions extends Pick<ClusterContext, 'hub' | 'configStatus' | 'warnings'> {
+export interface MembersFeatureOptions
+  extends Pick<ClusterContext, 'hub' | 'configStatus' | 'warnings' | 'backupMaxAgeMs'> {
   readonly agreement: Agreement
   readonly place: Pick<MemberSetup, 'answerJoins' | 'book' | 'peerAddress'> & {
     readonly disk: Pick<MemberSetup['disk'], 'recovered'>
@@ -21,7 +23,7 @@ export interface MembersFeatureOptions extends Pick<ClusterContext, 'hub' | 'con
 
 /** Membership of the keeper cluster, its status, and snapshots. */
 export function membersFeature(platform: Platform, options: MembersFeatureOptions): Feature {
-  const { memberName, version } = platform
+  const { member, memberName, version } = platform
   const { agreement, place, clients } = options
   const { home, identity } = place.disk.recovered
   const alone = { id: identity.memberId, name: memberName, folder: home.folder, peer: place.peerAddress }
@@ -48,6 +50,14 @@ export function membersFeature(platform: Platform, options: MembersFeatureOption
       { definition: services.snapshots, handlers: (calls) => snapshotService(platform, calls) },
     ],
     controllers: [members.controller, addressBook(platform, place)],
+    metrics: [
+      {
+        name: 'keeper_last_backup_timestamp_seconds',
+        help: 'Unix time of the newest snapshot that a client has saved from any keeper; 0 if none is recorded.',
+        type: 'gauge',
+        read: () => lastBackupMs(member.store, member.status().identity.storeEpoch) / 1_000,
+      },
+    ],
     start: () => place.answerJoins((request) => members.join(request)),
     close: () => members.close(),
   }

@@ -17,6 +17,7 @@ import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import type { MemberCall } from '../../runtime/member-call.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Platform } from '../feature.js'
+import { type BackupSources, backupSymptoms } from './backup-symptoms.js'
 import { type ClockSources, ClockSymptoms } from './clock-symptoms.js'
 import { ClusterSymptoms, clusterWatches } from './cluster-symptoms.js'
 import { entriesOf } from './entries.js'
@@ -32,7 +33,7 @@ import type { ProblemSources } from './types.js'
 
 export interface ControllerOptions {
   readonly platform: Platform
-  readonly sources: ProblemSources & ClockSources
+  readonly sources: ProblemSources & ClockSources & BackupSources
   readonly reports: MemberCall<ReportRequest, Report>
 }
 
@@ -103,8 +104,9 @@ class Problems implements Reconciler {
   }
 
   async reconcile(): Promise<number> {
-    const { platform } = this.#options
+    const { platform, sources } = this.#options
     const { clock, quorum } = platform
+    const ofBackup = await backupSymptoms(platform, sources, this.#scope)
     const { answers, rows, unreachable } = await this.#members.ask(this.#counted)
     // Read in a limited number of batches, because changes may arrive faster than they are read.
     for (let batches = 0; this.#processes.readSome(quorum.moment()) && batches < 200; batches++)
@@ -115,6 +117,7 @@ class Problems implements Reconciler {
       ...this.#processes.symptoms(moment, rows),
       ...this.#cluster.symptoms((host) => this.#processes.hasInstancesOn(host)),
       ...this.#clocks.symptoms(),
+      ...ofBackup,
     ]
     const { symptoms, counted } = withReports(own, answers)
     this.#counted = counted
@@ -313,7 +316,8 @@ class Problems implements Reconciler {
     const { store } = this.#options.platform.member
     const { kind, role, member, processes } = record
     // These kinds follow from records in the store alone, so their evidence is never missing.
-    if (kind === 'paused' || kind === 'brake' || kind === 'restored' || kind === 'reverted') return false
+    if (kind === 'paused' || kind === 'brake' || kind === 'restored' || kind === 'reverted' || kind === 'backup')
+      return false
     if (member !== undefined) return unreachable.has(member)
     if (now.at - this.#opened.at < limits.problemNewLeaderMs) return true
     if (role === '') return false

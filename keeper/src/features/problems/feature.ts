@@ -12,6 +12,7 @@ import { MemberCall } from '../../runtime/member-call.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import { causeOnWire } from '../../session/grpc/cause-on-wire.js'
 import type { Feature, Platform } from '../feature.js'
+import type { BackupSources } from './backup-symptoms.js'
 import type { ClockSources } from './clock-symptoms.js'
 import { problemsController } from './controller.js'
 import { MemberReports, type Report, type ReportRequest } from './member-reports.js'
@@ -19,7 +20,7 @@ import { shownProblems, shownTo } from './shown.js'
 import type { ProblemSources } from './types.js'
 
 /** Maintains the cluster's list of open problems, and serves it by gRPC and as metrics. */
-export function problemsFeature(platform: Platform, sources: ProblemSources & ClockSources): Feature {
+export function problemsFeature(platform: Platform, sources: ProblemSources & ClockSources & BackupSources): Feature {
   const here = new MemberReports(platform, sources)
   const reports = new MemberCall<ReportRequest, Report>(platform.member, 'problems.report', (asked) =>
     here.report(asked),

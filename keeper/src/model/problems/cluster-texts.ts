@@ -194,6 +194,15 @@ export const clusterTexts = {
     detail: [verbatim(reason)],
     advice: [['Replace the files of the certificate. A keeper reads them without a restart.']],
   }),
+  backup: ({ reason }) => ({
+    title: ['The keepers have no recent backup'],
+    detail: [verbatim(reason)],
+    advice: [
+      ['{0} makes one.', { name: 'keeper snapshot save --out FILE' }],
+      ['On the host of a keeper, see why the timer did not, with {0} and:', { name: 'journalctl -u keeper-backup' }],
+    ],
+    command: ['systemctl', 'status', 'keeper-backup'],
+  }),
   warning: ({ subject, reason }) => ({
     title:
       subject === '_keeper/access'

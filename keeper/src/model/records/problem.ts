@@ -55,6 +55,8 @@ export const problemKinds = [
   'disagreement',
   'certificate',
   'token',
+  // No client has saved a snapshot for too long.
+  'backup',
   'warning',
   'unread',
 ] as const

@@ -2,9 +2,10 @@ import type { VNode } from 'preact'
 import type { HostRow } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
 import { keeperCommand } from '../parts/commands.js'
-import { mark, pager, searchField } from '../parts/inline.js'
+import { mark, mono, pager, searchField } from '../parts/inline.js'
 import { Table } from '../parts/table.js'
 import { when } from '../parts/time.js'
+import { versionLines } from '../parts/versions.js'
 import { Action, ActionButton, useLogin } from '../repair/actions.js'
 import { bytes, orDash, percent, person, stateWord, t } from '../words.js'
 
@@ -43,7 +44,8 @@ export function Hosts({ data, query }: ViewProps<'hosts'>): VNode {
         <p class="lead wrong">{t('The brake is on: {0}', data.brake)}</p>,
         <Action name="control-resume" target="" />,
       ]}
-      <div class="bar">{searchField('name, state, label', query.q)}</div>
+      {data.versions.isMixed && versionLines(data.versions)}
+      <div class="bar">{searchField('name, state, version, label', query.q)}</div>
       <Table
         rows={data.rows}
         keyOf={({ name }) => name}
@@ -63,6 +65,11 @@ export function Hosts({ data, query }: ViewProps<'hosts'>): VNode {
             title: t('Processes up'),
             class: 'num',
             cell: ({ up, processes, unknown }) => [`${up}/${processes}`, unknown > 0 && t(', {0} unknown', unknown)],
+          },
+          {
+            title: t('Version'),
+            class: 'narrow-off',
+            cell: ({ version }) => (version ? mono(version) : stateWord('unknown')),
           },
           { title: t('Their CPU'), class: 'num narrow-off', cell: ({ cpu }) => orDash(cpu, percent) },
           { title: t('Their memory'), class: 'num narrow-off', cell: ({ rssBytes }) => orDash(rssBytes, bytes) },

@@ -8,6 +8,7 @@ import { haltLine } from '../parts/halt.js'
 import { errorLine, mark } from '../parts/inline.js'
 import { changeLink, Problems } from '../parts/problems.js'
 import { ago } from '../parts/time.js'
+import { versionLines } from '../parts/versions.js'
 import { bytes, person, sentence, t } from '../words.js'
 import { rolloutState, rolloutTitle } from './rollouts.js'
 import { useEvents } from './timeline.js'
@@ -100,6 +101,7 @@ export function Now({ data }: ViewProps<'problems'>): VNode {
           .filter(({ kind }) => kind !== 'paused' || !problems.some((one) => one.kind === kind))
           .map(haltLine)}
         <Counts />
+        {versionLines(data.versions)}
         {zookeeper && (
           <p>
             {t(

@@ -1,7 +1,12 @@
 import type { SnapshotsHandlers } from '@keeper/proto'
+import { delay } from '../../../base/clock.js'
+import { KeeperError } from '../../../base/errors.js'
+import { limits } from '../../../base/limits.js'
 import { encodeSnapshot, SNAPSHOT_FORMAT } from '../../../node/snapshots/format.js'
-import type { Calls } from '../../../session/grpc/calls.js'
+import { type Calls, uint } from '../../../session/grpc/calls.js'
+import { wireStatus } from '../../../session/grpc/wire-status.js'
 import type { Platform } from '../../feature.js'
+import { type Backup, recordBackup } from './backups.js'
 
 export type SavingContext = Pick<Platform, 'member' | 'memberName' | 'clock' | 'version'>
 
@@ -33,12 +38,30 @@ export async function* savedState(
 
 /** keeper.v1.Snapshots: streams a snapshot file with all acknowledged writes. Any member can serve it. */
 export function snapshotService(context: Platform, calls: Calls): SnapshotsHandlers {
+  const { member, clock, logger } = context
+  const record = async (backup: Backup): Promise<KeeperError | undefined> => {
+    const err = await recordBackup(context, backup)
+    if (err && err.code !== 'E_UNSUPPORTED') logger.warn({ err }, 'a saved snapshot is not recorded as a backup')
+    return err
+  }
   return {
-    Save: calls.serverStream(async (_request, sink, { signal }) => {
+    Save: calls.serverStream(async ({ needsConfirm }, sink, { signal }) => {
+      const backup = { ...member.status().identity, wallMs: clock.wall() }
       for await (const piece of savedState(context, signal)) {
         // Backpressure: nothing is buffered here for a slow client.
         if (!sink.send(piece)) await sink.writable()
       }
+      if (needsConfirm) return
+      // The only evidence about this client is that it takes all pieces, and then still waits for the end.
+      await sink.flushed?.()
+      await delay(clock, limits.backupSettleMs, signal)
+      await record(backup)
+    }),
+    Confirm: calls.unary(async ({ clusterId, storeEpoch, wallMs }) => {
+      const backup = { clusterId, storeEpoch: uint('store_epoch', storeEpoch), wallMs: uint('wall_ms', wallMs) }
+      if (backup.wallMs === 0) throw new KeeperError('E_INVALID_ARGUMENT', 'wall_ms: expected the time of the snapshot')
+      const failure = await record(backup)
+      return failure ? { failure: wireStatus(failure) } : {}
     }),
   }
 }

@@ -109,6 +109,7 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
     agreement,
     configStatus: configStatus(configs),
     warnings: () => [],
+    backupMaxAgeMs: 0,
   }
   const own = () => ({
     name: 'n1',

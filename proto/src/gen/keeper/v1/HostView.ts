@@ -15,6 +15,7 @@ export interface HostView {
   'users'?: (string)[];
   'folders'?: (string)[];
   'memoryBytes'?: (number | string | Long);
+  'version'?: (string);
 }
 
 export interface HostView__Output {
@@ -30,4 +31,5 @@ export interface HostView__Output {
   'users': (string)[];
   'folders': (string)[];
   'memoryBytes': (string);
+  'version': (string);
 }

@@ -2,7 +2,9 @@
 
 
 export interface SaveSnapshotRequest {
+  'needsConfirm'?: (boolean);
 }
 
 export interface SaveSnapshotRequest__Output {
+  'needsConfirm': (boolean);
 }

@@ -45,6 +45,8 @@ export interface StatusResponse {
   'agents'?: (number);
   'agentsHere'?: (number);
   'trouble'?: (string);
+  'lastBackupMs'?: (number | string | Long);
+  'backupMaxAgeMs'?: (number | string | Long);
 }
 
 export interface StatusResponse__Output {
@@ -86,4 +88,6 @@ export interface StatusResponse__Output {
   'agents': (number);
   'agentsHere': (number);
   'trouble': (string);
+  'lastBackupMs': (string);
+  'backupMaxAgeMs': (string);
 }

@@ -1,0 +1,16 @@
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { durationOf, spokenDuration } from '../../base/times.js'
+
+/** Parses `--backup-max-age` to milliseconds; `off` is 0. Throws E_INVALID_ARGUMENT. */
+export function parseBackupMaxAge(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined
+  if (text === 'off') return 0
+  const ms = Math.round(durationOf(text))
+  if (ms >= limits.backupMaxAgeMsMin && Number.isSafeInteger(ms)) return ms
+  const least = spokenDuration(limits.backupMaxAgeMsMin)
+  throw new KeeperError(
+    'E_INVALID_ARGUMENT',
+    `--backup-max-age: expected off, or a duration of at least ${least} such as 3h or 8d, got "${text}"`,
+  )
+}

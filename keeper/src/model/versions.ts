@@ -1,0 +1,71 @@
+/** Which version each keeper and agent runs. An empty version is unknown. */
+
+import { groupBy } from '../base/lists.js'
+import type { ProcessIdentity } from './records/process.js'
+import type { MemberRecord } from './records.js'
+
+/** The keepers and agents of this release report the number of the one before. That one had no agents. */
+const misnumbered = { reports: '0.1.0', is: '0.2.0', clusterVersion: 5 } as const
+
+/** The version with which a keeper announced itself last. */
+export const announcedVersion = ({ version, format }: Pick<MemberRecord, 'version' | 'format'>): string =>
+  version === misnumbered.reports && format === misnumbered.clusterVersion ? misnumbered.is : version
+
+/**
+ * The version of a live agent. One of 0.12.0 or older reports only the number of its SDK, and its `version` is whatever
+ * KEEPER_VERSION holds.
+ */
+export function agentVersion({ sdk, version = '' }: Pick<ProcessIdentity, 'sdk' | 'version'>): string {
+  const [, number] = /^@keeper\/sdk (\d[\w.-]{0,31}) /.exec(sdk) ?? []
+  if (number === undefined) return ''
+  if (number === misnumbered.reports) return misnumbered.is
+  const [, ofBuild] = /^(.+)\+[\da-f]{8}$/.exec(version) ?? []
+  return ofBuild === number ? version : number
+}
+
+interface Versioned {
+  readonly name: string
+  readonly version: string
+}
+
+/** The answer of `Members.List`. */
+export interface ListedMembers {
+  readonly members: readonly (Versioned & { readonly active: boolean })[]
+  readonly oldSinceMs: string
+}
+
+/**
+ * The version that a listed keeper runs. A silent keeper may have been replaced since it announced itself. So may any
+ * keeper while there is no quorum, because it cannot write its record.
+ */
+export const runningVersion = (
+  { version, active }: ListedMembers['members'][number],
+  { oldSinceMs }: Pick<ListedMembers, 'oldSinceMs'>,
+): string => (active && oldSinceMs === '0' ? version : '')
+
+/** The keepers and the hosts whose agents run one version. */
+export interface VersionGroup {
+  readonly version: string
+  readonly keepers: readonly string[]
+  readonly agents: readonly string[]
+}
+
+/** Groups keepers and agents by version, the unknown one last. Either answer may be missing. */
+export function versionGroups(listed: ListedMembers | undefined, hosts: readonly Versioned[] = []): VersionGroup[] {
+  const keepers = listed?.members.map((one) => ({ name: one.name, version: runningVersion(one, listed) })) ?? []
+  const [keepersOf, agentsOf] = [byVersion(keepers), byVersion(hosts)]
+  return [...new Set([...keepersOf.keys(), ...agentsOf.keys()])]
+    .sort((a, b) => Number(a === '') - Number(b === '') || compare(a, b))
+    .map((version) => ({ version, keepers: namesOf(keepersOf.get(version)), agents: namesOf(agentsOf.get(version)) }))
+}
+
+/** True if at least two versions are known to run. */
+export const isMixed = (groups: readonly VersionGroup[]): boolean =>
+  groups.filter(({ version }) => version !== '').length > 1
+
+const compare = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true })
+
+const byVersion = (all: readonly Versioned[]): ReadonlyMap<string, readonly Versioned[]> =>
+  groupBy(all, ({ version }) => version)
+
+const namesOf = (some: readonly Versioned[] = []): string[] => some.map(({ name }) => name).sort(compare)
