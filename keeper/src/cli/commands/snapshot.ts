@@ -107,14 +107,11 @@ function restoreCommand(): Command {
 }
 
 async function save(context: Context, file: string): Promise<number> {
-  const { client, output, signal } = context
+  const { output, signal } = context
   if (await exists(file)) throw new KeeperError('E_DATA_EXISTS', `${file} is there already`)
-  const call = await client.watch('snapshots', 'Save', { needsConfirm: true })
-  const cancel = () => call.cancel()
-  signal.addEventListener('abort', cancel)
   const partial = `${file}.tmp`
   try {
-    const { bytes, records } = await writePieces(partial, call, output)
+    const { bytes, records } = await writePieces(partial, download(context), output)
     if (signal.aborted) throw new KeeperError('E_TIMEOUT', 'stopped before the snapshot was complete')
     // Verify the file before the rename, so that only a complete snapshot gets the final name.
     const { examineSnapshot } = await import('../../main.js')
@@ -127,11 +124,21 @@ async function save(context: Context, file: string): Promise<number> {
     else output.line(`${file} · ${records} records, ${bytes} bytes · r${systemRevision}, keys r${userRevision}`)
     return 0
   } catch (thrown) {
-    cancel()
     await rm(partial, { force: true })
     throw thrown
+  }
+}
+
+/** The pieces of a snapshot. The call begins at the first read, so a file that cannot be opened costs no snapshot. */
+async function* download({ client, signal }: Context): AsyncGenerator<SnapshotPiece__Output> {
+  const call = await client.watch('snapshots', 'Save', { needsConfirm: true })
+  const cancel = () => call.cancel()
+  signal.addEventListener('abort', cancel)
+  try {
+    yield* call
   } finally {
     signal.removeEventListener('abort', cancel)
+    cancel()
   }
 }
 
