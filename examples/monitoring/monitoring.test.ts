@@ -1,7 +1,8 @@
 import { execFile } from 'node:child_process'
 import { once } from 'node:events'
-import { readFile, writeFile } from 'node:fs/promises'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
@@ -96,6 +97,36 @@ async function begin(members, onTestFinished) {
 test.skipIf(!hasPrometheus)('promtool takes the configuration and the rules', async () => {
   expect((await promtool('check', 'config', 'prometheus.yml')).stdout).toMatch(/\d+ rules found/)
 })
+
+test.skipIf(!hasPrometheus)(
+  'a late backup gives one alert, and none without any backup',
+  async ({ onTestFinished }) => {
+    const folder = await mkdtemp(join(tmpdir(), 'keeper-rules-'))
+    onTestFinished(() => rm(folder, { recursive: true }))
+    const last = (seconds) =>
+      ['n1', 'n2'].map((n) => ({
+        series: `keeper_last_backup_timestamp_seconds{instance="${n}"}`,
+        values: `${seconds}x240`,
+      }))
+    const exp_annotations = {
+      summary: 'the last backup is 3h 59m 0s old',
+      action: 'systemctl status keeper-backup, on the host of a keeper',
+    }
+    const cases = [
+      [last(60), '3h', []],
+      [last(60), '4h', [{ exp_annotations }]],
+      [last(0), '4h', []],
+      [[...last(60), { series: 'keeper_problems{kind="backup"}', values: '1x240' }], '4h', []],
+    ]
+    const tests = cases.map(([input_series, eval_time, exp_alerts]) => ({
+      interval: '1m',
+      input_series,
+      alert_rule_test: [{ alertname: 'BackupLate', eval_time, exp_alerts }],
+    }))
+    await writeFile(join(folder, 'test.yml'), JSON.stringify({ rule_files: [join(home, 'alerts.yml')], tests }))
+    expect((await promtool('test', 'rules', join(folder, 'test.yml'))).stdout).toContain('SUCCESS')
+  },
+)
 
 describe.skipIf(!hasPrometheus || process.platform !== 'linux').concurrent('Prometheus', { timeout: 150_000 }, () => {
   const soon = { interval: 500 }

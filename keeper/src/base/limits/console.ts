@@ -9,6 +9,8 @@ export const consoleLimits = {
   consoleZonesMax: 6, // zones in the map of processes; with more, it has one column
   consoleSquaresMax: 600, // processes that the map draws one by one; with more, it draws bars
   consoleProblemsMax: 50, // problems that the page "Now" lists; it counts all
+  /** Agents of one version that the page names. It counts more, and the view of hosts finds them by that version. */
+  consoleVersionAgentsMax: 5,
   consoleValueChars: 1_000, // one value of a config on the page
   consoleEditBytesMax: 1024 * 1024, // a file in the editor of the page; `keeper edit` takes larger ones
   consoleLogLines: 500, // lines of a log that the page keeps

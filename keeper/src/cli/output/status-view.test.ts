@@ -72,6 +72,7 @@ test('status lists problems, then what stands still, then running rollouts', () 
     {
       slow: [],
       drained: ['host h1: drained'],
+      versions: [],
       rollouts: [rollout('push/running', 'running'), rollout('push/paused', 'paused')],
     },
     worded({ ...well, alarms: ['quota'] }),

@@ -1,5 +1,6 @@
 /** The live views of roles and hosts. Degraded ones come first. */
 
+import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { roleFileName } from '../../model/role.js'
 import { searchFor } from '../../model/timeline/filter.js'
@@ -55,7 +56,14 @@ export function roleList({ facts, processes }: Fleet, query: Query<'roles'>): Li
   }
 }
 
-export const versionsOf = ({ versions }: Facts): Versions => ({ isMixed: isMixed(versions), groups: versions })
+export const versionsOf = ({ versions }: Facts): Versions => ({
+  isMixed: isMixed(versions),
+  groups: versions.map(({ agents, ...group }) => ({
+    ...group,
+    agents: agents.slice(0, limits.consoleVersionAgentsMax),
+    agentCount: agents.length,
+  })),
+})
 
 const isDown = ({ state }: HostRow): boolean => state !== 'up'
 

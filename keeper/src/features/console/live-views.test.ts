@@ -23,6 +23,7 @@ const overview = ({ instances = [session], placements = [], judged = fine, ...ch
     ledger: [row],
     keys: [],
     problems: [],
+    versions: [],
     changeSets: [],
     status: {},
     ...changes,

@@ -214,7 +214,8 @@ export interface RoleRow {
 /** Which keepers and agents run which version. An empty version is unknown. */
 export interface Versions {
   readonly isMixed: boolean
-  readonly groups: readonly VersionGroup[]
+  /** `agents` has only the first names, and `agentCount` counts all. */
+  readonly groups: readonly (VersionGroup & { readonly agentCount: number })[]
 }
 
 /** As in `keeper host list --output json`. The figures are sums of the processes that the caller may read. */

@@ -58,6 +58,18 @@ test('labels, TLS and the rhythm of elections are compared, each said once with 
   ])
 })
 
+test('the ages of backups are compared among the members that know the option', () => {
+  const [older, closed, open] = [
+    record(1, {}),
+    record(2, { backupMaxAgeMs: 93_600_000 }),
+    record(3, { backupMaxAgeMs: 0 }),
+  ]
+  expect(found(older, closed)).toEqual([])
+  expect(found(older, closed, open)).toMatchObject([
+    { text: expect.stringMatching(/^--backup-max-age.*: 26 h at n2; off at n3$/) },
+  ])
+})
+
 test('the order in which labels were given is no difference', () => {
   const [one, two] = [
     { a: '1', b: '2' },

@@ -5,14 +5,11 @@ import type { Versions } from '../../features/console/types.js'
 import { sentence, t } from '../words.js'
 import { mark, mono } from './inline.js'
 
-/** A list of hosts names only so many. The view of hosts finds all by their version. */
-const agentsNamedMax = 5
-
-function groupLine({ version, keepers, agents }: Versions['groups'][number]): VNode {
+function groupLine({ version, keepers, agents, agentCount }: Versions['groups'][number]): VNode {
   const who = [
     keepers.length > 0 && t('keeper {1}|keepers {1}', keepers.length, keepers.join(t(', '))),
-    agents.length > agentsNamedMax
-      ? t('{0} agents', agents.length)
+    agentCount > agents.length
+      ? t('{0} agents', agentCount)
       : agents.length > 0 && t('agent {1}|agents {1}', agents.length, agents.join(t(', '))),
   ]
     .filter(Boolean)
@@ -25,7 +22,7 @@ function groupLine({ version, keepers, agents }: Versions['groups'][number]): VN
 }
 
 export const versionLines = ({ isMixed, groups }: Versions): VNode => (
-  <div class="versions">
+  <div>
     {isMixed && (
       <p>
         {mark('change')}
