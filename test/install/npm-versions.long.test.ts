@@ -21,6 +21,9 @@ const [fromGit] = blocksFor('README.md', import.meta.filename)
 const fromFiles = /^npm install \.\/.*/m.exec(page)[0]
 const npmrc = /```ini\n([^`]+)/.exec(page)[1]
 
+/** An install from a git URL also builds. A command ends before its test does, so that none is left behind. */
+const commandMs = 2 * installMs
+
 let folder: string
 
 /** The environment of a user's terminal, with that npm first on the PATH. */
@@ -36,7 +39,7 @@ const envOf = (major?: number): NodeJS.ProcessEnv => ({
 })
 
 async function typed(cwd: string, line: string, major?: number, more = {}): Promise<string> {
-  const ran = promisify(execFile)('sh', ['-ec', line], { cwd, env: { ...envOf(major), ...more } })
+  const ran = promisify(execFile)('sh', ['-ec', line], { cwd, env: { ...envOf(major), ...more }, timeout: commandMs })
   return (await ran.catch((error) => Promise.reject(new Error(error.message + error.stdout)))).stdout
 }
 
@@ -76,24 +79,28 @@ describe.runIf(isLinux)('npm', () => {
 
   describe('installs Keeper', () => {
     let clone: string
+    let packed: Promise<string> | undefined
     beforeAll(async () => {
       clone = await cloneOfThisTree(folder)
       await commitAll(clone)
-      await typed(clone, 'npm run package', 12)
     }, installMs)
 
     const ways = {
-      'the packed files': () => fromFiles.replaceAll('./', `${clone}/`),
+      async 'the packed files'() {
+        packed ??= typed(clone, 'npm run package', 12)
+        await packed
+        return fromFiles.replaceAll('./', `${clone}/`)
+      },
       'a git URL': () => gitLine(clone),
     }
     const cases = Object.keys(ways).flatMap((way) => majors.map((major) => [major, way] as const))
 
     test.each(cases)(
       '%i from %s: a keeper serves a config to the SDK',
-      { timeout: 2 * installMs },
+      { timeout: commandMs + installMs },
       async (major, way) => {
         const project = await emptyProject(`${major}-${way.replaceAll(' ', '-')}`)
-        await typed(project, ways[way](), major)
+        await typed(project, await ways[way](), major)
         expect(await typed(project, 'node_modules/.bin/keeper --version', major)).toBe(`${version}\n`)
 
         await writeTree(project, { 'config/push/room.yaml': 'port: 1\n', 'main.mjs': service })
