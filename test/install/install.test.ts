@@ -7,7 +7,6 @@ import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { version as builtVersion } from '../../keeper/src/base/version.js'
 import { version } from '../../sdk/src/version.js'
 import { isShortRun } from '../harness/system.js'
 import { cloneOfThisTree, commitAll, installMs, quickly, trust } from './packages.js'
@@ -251,7 +250,7 @@ test(
     await rm(join(project, 'node_modules'), { recursive: true })
     await rm(join(folder, 'cache/yarn/v6/.tmp'), { recursive: true })
     await runOnline(project, ...yarn1, 'install', '--ignore-scripts', '--frozen-lockfile')
-    expect(await run(project, 'node_modules/.bin/keeper', '--version')).toBe(`${builtVersion}\n`)
+    expect(await run(project, 'node_modules/.bin/keeper', '--version')).toBe(`${version}\n`)
   },
   installMs,
 )

@@ -1,6 +1,6 @@
 import { Command, CommanderError, Option } from 'commander'
 import { asKeeperError, ExitCode, KeeperError } from '../base/errors.js'
-import { version } from '../base/version.js'
+import { versionNumber } from '../base/version.js'
 import { isHiddenCommand, loadCommands } from './commands.js'
 import { withOverview } from './help.js'
 import { exitCodeOf } from './output/exit-codes.js'
@@ -17,7 +17,7 @@ function bareProgram(env: NodeJS.ProcessEnv, io: ProcessIo): Command {
   const output = createOutput(false, io.stdout, io.stderr)
   return withOverview(withIo(new Command('keeper'), io))
     .description('Configure, discover and deploy the processes of a cluster.')
-    .version(version, '-V, --version')
+    .version(versionNumber, '-V, --version')
     .option(
       '--endpoints <host:port,…>',
       'the keepers to connect to (env KEEPER_ENDPOINTS)',

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { version } from '../../../keeper/src/base/version.js'
+import { versionNumber as version } from '../../../keeper/src/base/version.js'
 import { KeeperClient } from '../../../keeper/src/cli/client/client.js'
 import { freePorts } from '../../../keeper/src/transport/testing/free-address.js'
 import { asShipped } from '../../harness/as-shipped.js'
