@@ -225,9 +225,9 @@ test.concurrent('the list stays whole while keepers are away, and while agents r
   }
   const settled = async () => {
     await eventually(async () =>
-      (await site.client.call('operations', 'Processes', { target: 'shop' })).processes.map(
-        ({ state, away }) => `${state} ${away}`,
-      ),
+      (await site.client.call('operations', 'Processes', {})).processes
+        .filter(({ role }) => role.startsWith('shop/'))
+        .map(({ state, away }) => `${state} ${away}`),
     ).toEqual(Array(4).fill('LIFE_STATE_ACTIVE false'))
     await eventually(ledger).toContain('1/1 applied')
   }
