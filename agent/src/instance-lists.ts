@@ -1,5 +1,6 @@
 /** The instances that the rendered files of one program list. Agents and `keeper exec` share it. */
 
+import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import type { Instance, ProgramLink, ProgramRole } from '@keeper/sdk'
 import { limits } from './limits.js'
@@ -17,6 +18,7 @@ export interface ListsOptions {
 export class InstanceLists implements Lists {
   readonly #options: ListsOptions
   readonly #changed: () => void
+  readonly #closed = new AbortController()
   readonly #roles = new Map<string, ListedRole>()
   /** The sentences about instances that are left out, of the last files and of those being rendered. */
   #told = { before: new Set<string>(), now: new Set<string>() }
@@ -32,6 +34,9 @@ export class InstanceLists implements Lists {
 
   async of(name: string): Promise<readonly Instance[]> {
     const source = await this.#options.link.follow(name)
+    // The file of a running program may be newer than the saved list, so it stays until a keeper answers.
+    while (!source.isReceived() && this.#options.isRunning())
+      await sleep(limits.pollMs, undefined, { signal: this.#closed.signal })
     const role = this.#roles.get(name) ?? new ListedRole(source, this.#changed, this.#options.isRunning)
     this.#roles.set(name, role)
     return role.take()
@@ -41,6 +46,11 @@ export class InstanceLists implements Lists {
     const { before, now } = this.#told
     if (!before.has(why) && !now.has(why)) this.#options.tell(why)
     now.add(why)
+  }
+
+  /** Rejects the calls of `of` that wait. */
+  close(): void {
+    this.#closed.abort()
   }
 
   /** Call it before the files are rendered. */

@@ -21,6 +21,7 @@ function scene() {
   const all = () => Object.entries(world.states).map(([name, state]) => ({ name, state, addresses: { http: name } }))
   const role = {
     all,
+    isReceived: () => true,
     pickable: () => all().filter(({ state }) => state === 'active'),
     onChange: (listener) => (notify = listener),
     use: (names) => (world.used = names),

@@ -51,6 +51,7 @@ export class ListUpdates {
 
   close(): void {
     this.#isClosed = true
+    this.lists.close()
     this.#running?.abort()
     clearTimeout(this.#timer)
   }

@@ -11,6 +11,8 @@ export interface ProgramRole {
   pickable(): readonly Instance[]
   /** The instances in every state. */
   all(): readonly Instance[]
+  /** False while the instances are those of the last good values, because no keeper has sent any. */
+  isReceived(): boolean
   /** Returns a function that removes the listener. */
   onChange(listener: () => void): () => void
   /** Names the instances that the program may still call. Their drains wait until a later call lacks them. */
@@ -58,6 +60,7 @@ export function programLink(use: ClientUse): ProgramLink {
       return {
         pickable: () => list.choosable,
         all: () => list.instances,
+        isReceived: () => control.discovery.isReceived(role),
         onChange: (listener) => list.onChange(listener),
         use: (names) => control.discovery.use(role, names),
       }

@@ -210,7 +210,7 @@ test.concurrent('a drain waits for a slow reload, and the old file stays beside 
 })
 
 test.concurrent('the list stays whole while keepers are away, and while agents restart', async ({ expect }) => {
-  const { eventually, site, port, apiRole, lbRole, write, apply, listed, log, ledger } = await scene(expect, 1, 3)
+  const { eventually, site, port, read, apiRole, lbRole, write, apply, listed, log, ledger } = await scene(expect, 1, 3)
   await write(haproxyConf(port))
   expect(await apply({ api: apiRole('one'), lb: lbRole() })).toMatchObject({ code: 0 })
   await eventually(listed).toHaveLength(3)
@@ -243,6 +243,14 @@ test.concurrent('the list stays whole while keepers are away, and while agents r
   expect(Object.keys(await finish())).toEqual(['one'])
   expect(fewest).toBeGreaterThan(0)
   await site.keeper('stop', 'shop/api/api-0')
+  await eventually(listed).toEqual(['api-1', 'api-2'])
+
+  // A balancer that starts without keepers gets the last list.
+  await eventually(() => read('srv/stops')).toContain('api-0')
+  const [{ pid }] = await site.placements('shop/lb')
+  await site.cluster.kill('n1', 'SIGKILL')
+  await rm(join(site.folder, 'srv/lb.cfg'))
+  process.kill(pid, 'SIGKILL')
   await eventually(listed).toEqual(['api-1', 'api-2'])
 })
 

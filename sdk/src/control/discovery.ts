@@ -174,6 +174,13 @@ export class Discovery {
     if (!followed) return
     followed.inUse = names
     if (this.#live) this.#follow(followed)
+    // A start without keepers renders the saved list, so that save does not wait.
+    this.#deps.listChanged()
+  }
+
+  /** False while the list of a role is only the remembered one. */
+  isReceived(role: string): boolean {
+    return hasList(this.#followed.get(role))
   }
 
   #open(role: string): RoleSubscription {
