@@ -7,7 +7,7 @@ import type { Host } from './host.js'
 import { checkDisk, cleanUp } from './housekeeping.js'
 import { limits } from './limits.js'
 import { Link } from './link.js'
-import type { LocalRequest } from './local.js'
+import type { LocalLink, LocalRequest } from './local.js'
 import { LogMasking, maskLog } from './log-masking.js'
 import { type Machine, sleep } from './machine.js'
 import type { AgentOptions } from './options.js'
@@ -102,6 +102,8 @@ export class Agent {
 
   /** Answers the command line on this host. */
   answer(request: LocalRequest): Promise<unknown> {
+    if (request.kind === 'ps' && request.link)
+      return Promise.resolve<LocalLink>({ isConnected: this.#link.isReachable && this.#inventory !== undefined })
     return this.#answers.toCommandLine(request)
   }
 

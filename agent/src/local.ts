@@ -14,12 +14,18 @@ import type { KeptExit, LogQuestion, Report, Used } from './protocol.js'
 export type LocalRequest =
   // `exits` is a flag and not a kind, because released agents treat every unknown kind as `start`.
   | (LogQuestion & { readonly exits?: true })
-  | { readonly kind: 'ps' }
+  // With `link` the answer is a `LocalLink`. A released agent ignores the flag.
+  | { readonly kind: 'ps'; readonly link?: true }
   | { readonly kind: 'shutdown' }
   | { readonly kind: 'stop' | 'start'; readonly path: string }
 
 /** One row of the answer to `ps`. */
 export type LocalProcess = Omit<Report, 'ended' | 'credential'> & Partial<Used>
+
+/** Whether the agent has a session with the keepers, and has got their orders. */
+export interface LocalLink {
+  readonly isConnected: boolean
+}
 
 /** The answer to `exits`, oldest first. */
 export interface LocalExits {
