@@ -321,6 +321,10 @@ export const errorKinds = {
   ),
   E_BAD_SNAPSHOT: kind('dataLoss', 'The file is damaged or is not a snapshot: fetch it again, or use an older one.'),
   E_DATA_LOCKED: kind('failedPrecondition', 'Another process uses the data folder: stop it first.'),
+  E_INSTALL: kind(
+    'failedPrecondition',
+    'Remove the cause that the message names, and run install.sh again. See docs/reference/hosts.md.',
+  ),
   E_HALTED: kind('internal', 'The member stopped at a log entry that it cannot apply: upgrade it.'),
   // listen
   E_INSECURE_LISTEN: kind('failedPrecondition', 'A listen address that is not loopback needs TLS, or --insecure.', {
