@@ -2,7 +2,7 @@
 FROM node:24-slim AS build
 WORKDIR /src
 COPY . .
-RUN npm ci --ignore-scripts && npm run package
+RUN npm ci --ignore-scripts && npm run package -- --no-archive
 WORKDIR /opt/keeper
 RUN npm install --prefix . --ignore-scripts /src/keeper-[0-9]*.tgz
 
@@ -10,7 +10,7 @@ FROM node:24-slim
 RUN apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/* \
     && install -d -o node -g node -m 700 /var/lib/keeper
 COPY --from=build /opt/keeper /opt/keeper
-COPY examples/production/backup.sh /usr/local/bin/keeper-backup
+COPY keeper/bin/backup.sh /usr/local/bin/keeper-backup
 COPY examples/production/kubernetes/start.sh /usr/local/bin/keeper-pod-start
 COPY examples/production/kubernetes/ready.sh /usr/local/bin/keeper-pod-ready
 ENV PATH=/opt/keeper/node_modules/.bin:$PATH

@@ -5,6 +5,7 @@ import { deployLimits } from './limits/deploy.js'
 import { diffLimits } from './limits/diffs.js'
 import { fileLimits } from './limits/files.js'
 import { healthLimits } from './limits/health.js'
+import { installLimits } from './limits/install.js'
 import { problemLimits } from './limits/problems.js'
 import { rolloutLimits } from './limits/rollouts.js'
 import { runtimeLimits } from './limits/runtime.js'
@@ -25,6 +26,7 @@ export const limits = {
   ...deployLimits,
   ...diffLimits,
   ...healthLimits,
+  ...installLimits,
   ...problemLimits,
   ...rolloutLimits,
   ...runtimeLimits,

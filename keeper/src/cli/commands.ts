@@ -220,9 +220,10 @@ const groups: Readonly<Record<string, readonly Entry[]>> = {
   ],
 }
 
-/** Commands of earlier releases that still work, but are absent from help, completion and the manual. */
+/** Commands of earlier releases, and the one that install.sh runs. They are absent from help, completion and the manual. */
 const hidden: readonly Entry[] = [
   ['instances', '', async () => (await import('./commands/instances.js')).instancesCommand()],
+  ['init-host', '', async () => (await import('./commands/init-host.js')).initHostCommand()],
 ]
 
 const entries = [...Object.entries(groups), ['', hidden] as const].flatMap(([group, members]) =>

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { Command } from 'commander'
 import { limits } from '../../base/limits.js'
+import { version } from '../../base/version.js'
 import { type Context, withContext } from '../client/context.js'
 import type { Written } from '../init/cluster.js'
 import { ADMIN, endpointOf, type Host, type HostOptions, keepersOf, usageError } from '../init/hosts.js'
@@ -13,6 +14,7 @@ interface Options extends HostOptions {
 }
 
 const FOLDER = 'keeper-cluster'
+const ARCHIVE = `keeper-${version}-linux-ARCH.tar.gz`
 const collect = (value: string, before: string[] = []): string[] => [...before, value]
 const load = () => import('../init/cluster.js')
 
@@ -31,7 +33,9 @@ export function initCommand(): Command {
     .addHelpText('after', `\nExamples:\n${addExamples}`)
     .action(withContext<Options, [string]>(addHosts))
   const renew = new Command('renew')
-    .description('Replace the keys and certificates in the folder, valid for --days; options and units are kept')
+    .description(
+      'Replace the keys, the certificates (valid for --days) and install.sh in the folder; options and units are kept',
+    )
     .argument('[folder]', 'the folder that `keeper init` wrote', FOLDER)
     .argument('[names...]', 'hosts, clients or admin; default: all')
     .option('--ca', 'also extend both CAs to ten years from today, with the same keys')
@@ -83,6 +87,11 @@ const installStep = (folder: string): string =>
   `Copy each host’s folder from ${folder} to the host, and run there as root: sh install.sh`
 const applyAccess = (folder: string): string => `keeper apply ${pathOf(folder, ADMIN, 'access')} --source access`
 
+const accessSteps = (folder: string, { missingLines, hasNewAccess }: Written): string[] => [
+  ...missingLines.map((line) => `Add to your access file, and publish it: ${line.trim()}`),
+  ...(hasNewAccess ? [applyAccess(folder)] : []),
+]
+
 /** The next steps for the clients. A `Host` without an address is a client. */
 const clientSteps = (hosts: readonly Host[]): string[] =>
   hosts
@@ -97,7 +106,7 @@ async function create(context: Context, [folder]: [string], options: Options): P
       `${keepers.length} keepers survive no more losses than ${keepers.length - 1}: prefer an odd number`,
     )
   return report(context, folder, written, [
-    `${installStep(folder)} [PACKAGE]`,
+    `${installStep(folder)} ${ARCHIVE}`,
     `. ${pathOf(folder, ADMIN, 'env')}`,
     `KEEPER_TOKEN=$(ssh root@${keepers[0]?.address} keeper access init --data-dir /var/lib/keeper/data) ${applyAccess(folder)}`,
     ...clientSteps(written.hosts),
@@ -107,12 +116,11 @@ async function create(context: Context, [folder]: [string], options: Options): P
 
 async function addHosts(context: Context, [folder]: [string], options: Options): Promise<number> {
   const written = await (await load()).addHosts(folder, options, daysOf(options))
-  const { hosts, missingLines } = written
+  const { hosts } = written
   return report(context, folder, written, [
-    ...missingLines.map((line) => `Add to your access file, and publish it: ${line.trim()}`),
-    ...(hosts.some(({ agent }) => agent) && missingLines.length === 0 ? [applyAccess(folder)] : []),
+    ...accessSteps(folder, written),
     ...keepersOf(hosts).map((host) => `keeper member add ${shellWord(`${host.name}=${endpointOf(host, 'peer')}`)}`),
-    ...(hosts.some(({ address }) => address) ? [`${installStep(folder)} [PACKAGE]`] : []),
+    ...(hosts.some(({ address }) => address) ? [`${installStep(folder)} ${ARCHIVE}`] : []),
     ...clientSteps(hosts),
   ])
 }
@@ -123,7 +131,10 @@ async function renewHosts(context: Context, [folder, names]: [string, string[]],
     throw usageError('renew takes only --days and --ca; name the hosts after the folder: keeper init renew cluster n1')
   const written = await (await load()).renewHosts(folder, names, daysOf(options), ca)
   const hasHosts = written.hosts.some(({ address }) => address)
-  return report(context, folder, written, hasHosts ? [`${installStep(folder)}. Nothing needs a restart`] : [])
+  return report(context, folder, written, [
+    ...accessSteps(folder, written),
+    ...(hasHosts ? [`${installStep(folder)}. Nothing needs a restart`] : []),
+  ])
 }
 
 function report({ output }: Context, folder: string, written: Written, next: readonly string[]): number {

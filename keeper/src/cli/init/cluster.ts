@@ -6,9 +6,11 @@ import { parse as parseYaml } from 'yaml'
 import { systemRandom } from '../../base/random.js'
 import { newSealingKey } from '../../base/sealing.js'
 import { Authority, type Pair, type Subject } from './authority.js'
+import { backupAccessLine, backupFiles, backupName } from './backup.js'
 import { exists, type Files, readFile, writeFiles } from './folder.js'
 import { ADMIN, checkHosts, type Host, type HostOptions, keepersOf, usageError, withHosts } from './hosts.js'
-import { accessHead, accessLine, agentUnit, environment, installScript, keeperOptions, keeperUnit } from './texts.js'
+import { installScript } from './install-script.js'
+import { accessHead, accessLine, agentUnit, environment, keeperOptions, keeperUnit } from './texts.js'
 
 /** `admin/cluster.json`: the hosts of the keeper cluster, for a later `add` or `renew`. */
 interface Inventory {
@@ -29,6 +31,8 @@ export interface Written {
   readonly hosts: readonly Host[]
   /** Lines for the access file that the user must add. */
   readonly missingLines: readonly string[]
+  /** The access file got lines, so the user must publish it. */
+  readonly hasNewAccess: boolean
 }
 
 const INVENTORY = `${ADMIN}/cluster.json`
@@ -55,15 +59,16 @@ export async function createCluster(folder: string, options: HostOptions, days: 
     ...pairFiles(`${ADMIN}/peers-ca`, peers.pair),
     ...(await certificates(cluster, [admin, ...hosts])),
     ...settings(cluster, [admin, ...hosts], () => secretKey),
+    ...installScripts(cluster, hosts),
     [SECRET_KEY]: secretKey,
-    [ACCESS_FILE]: accessHead + agentLines(hosts).join(''),
+    [ACCESS_FILE]: accessHead + accessLines(hosts).join(''),
     ...inventoryFile(cluster),
   })
-  return { hosts, missingLines: [] }
+  return { hosts, missingLines: [], hasNewAccess: true }
 }
 
 /**
- * Adds hosts, or a keeper or agent to an existing host, and appends the agents' lines to the access file. Rejects as
+ * Adds hosts, or a keeper or agent to an existing host, and appends their lines to the access file. Rejects as
  * `createCluster`.
  */
 export async function addHosts(folder: string, options: HostOptions, days: number): Promise<Written> {
@@ -76,19 +81,22 @@ export async function addHosts(folder: string, options: HostOptions, days: numbe
     ...(await certificates(cluster, added)),
     ...settings(cluster, added, () => readFile(folder, SECRET_KEY)),
   }
-  // A host's keeper and agent share these files, so an existing copy stays when the host gains the other one.
-  for (const { name } of known.hosts)
-    for (const path of [`${name}/clients-ca.pem`, `${name}/install.sh`])
-      if (path in files && exists(folder, path)) delete files[path]
-  const lines = agentLines(added)
-  const access = lines.length > 0 ? appended(folder, lines) : undefined
-  writeFiles(folder, files, { ...(access && { [ACCESS_FILE]: access }), ...inventoryFile(cluster) })
-  return { hosts: added, missingLines: access ? [] : lines }
+  // A host's keeper and agent share this file, so an existing copy stays when the host gains the other one.
+  for (const path of known.hosts.map(({ name }) => `${name}/clients-ca.pem`))
+    if (exists(folder, path)) delete files[path]
+  // The new install.sh expects the backup's files, which the keeper of a folder from 0.12.0 lacks.
+  const changed = cluster.hosts.filter((host, at) => host !== known.hosts[at])
+  const older = changed.filter((host, at) => !added[at]?.keeper && lacksBackup(folder, host))
+  const { accessFile, ...access } = withLines(folder, [...older.map(backupAccessLine), ...accessLines(added)])
+  for (const host of older)
+    Object.assign(files, await backupCertificate(cluster, host), missingBackupFiles(cluster, host))
+  writeFiles(folder, files, { ...installScripts(cluster, added), ...accessFile, ...inventoryFile(cluster) })
+  return { hosts: added, ...access }
 }
 
 /**
- * Replaces the keys and certificates of `names`, or of all. With `ca` it extends both CAs first. Rejects as
- * `createCluster`.
+ * Replaces the keys, certificates and install.sh of `names`, or of all, and gives the backup to each keeper that lacks
+ * it. With `ca` it extends both CAs first. Rejects as `createCluster`.
  */
 export async function renewHosts(
   folder: string,
@@ -107,8 +115,14 @@ export async function renewHosts(
     throw usageError(`${folder} has no ${unknown}; it has ${all.map(({ name }) => name).join(', ')}`)
   const hosts = all.filter(({ name }) => names.length === 0 || names.includes(name))
   const peersCa = ca && { [`${ADMIN}/peers-ca.pem`]: cluster.peers.pair.cert }
-  writeFiles(folder, {}, { ...(await certificates(cluster, hosts)), ...peersCa })
-  return { hosts, missingLines: [] }
+  const { accessFile, ...access } = withLines(
+    folder,
+    hosts.filter((host) => lacksBackup(folder, host)).map(backupAccessLine),
+  )
+  const created: Files = Object.assign({}, ...keepersOf(hosts).map((host) => missingBackupFiles(cluster, host)))
+  const renewed = await certificates(cluster, hosts)
+  writeFiles(folder, created, { ...renewed, ...peersCa, ...installScripts(cluster, hosts), ...accessFile })
+  return { hosts, ...access }
 }
 
 async function openCluster(folder: string, days: number): Promise<Cluster> {
@@ -146,7 +160,37 @@ const addedParts = ({ keeper, agent, ...host }: Host, before: Host | undefined):
   ...(agent && !before?.agent && { agent }),
 })
 
-const agentLines = (hosts: readonly Host[]): string[] => hosts.filter(({ agent }) => agent).map(accessLine)
+const accessLines = (hosts: readonly Host[]): string[] => [
+  ...keepersOf(hosts).map(backupAccessLine),
+  ...hosts.filter(({ agent }) => agent).map(accessLine),
+]
+
+/** The access file with `lines`, or else the lines for the user to add. */
+function withLines(folder: string, lines: readonly string[]): Omit<Written, 'hosts'> & { readonly accessFile: Files } {
+  const text = lines.length > 0 ? appended(folder, lines) : undefined
+  if (text === undefined) return { accessFile: {}, missingLines: lines, hasNewAccess: false }
+  return { accessFile: { [ACCESS_FILE]: text }, missingLines: [], hasNewAccess: true }
+}
+
+const inFolderOf = ({ name }: Host, files: Files): [path: string, text: string][] =>
+  Object.entries(files).map(([file, text]) => [`${name}/${file}`, text])
+
+const installScripts = ({ id }: Cluster, hosts: readonly Host[]): Files =>
+  Object.fromEntries(
+    hosts.flatMap((host) => (host.address ? inFolderOf(host, { 'install.sh': installScript(id) }) : [])),
+  )
+
+const lacksBackup = (folder: string, { name, keeper }: Host): boolean =>
+  keeper !== undefined && !exists(folder, `${name}/backup.pem`)
+
+const missingBackupFiles = ({ folder, hosts }: Cluster, host: Host): Files =>
+  Object.fromEntries(inFolderOf(host, backupFiles(host, hosts)).filter(([path]) => !exists(folder, path)))
+
+const backupCertificate = async ({ clients, days }: Cluster, host: Host): Promise<Files> =>
+  pairFiles(
+    `${host.name}/backup`,
+    await clients.sign({ name: backupName(host), addresses: [], usages: ['clientAuth'] }, days),
+  )
 
 /** The access file with `lines` appended; undefined if the file is missing, or the result is not a YAML list. */
 function appended(folder: string, lines: readonly string[]): string | undefined {
@@ -164,7 +208,8 @@ const pairFiles = (path: string, { cert, key }: Pair): Files => ({ [`${path}.pem
 const clientFile = ({ name }: Host): string => (name === ADMIN ? ADMIN : 'client')
 
 /** New keys and certificates, with the certificates of the CAs that each holder trusts. */
-async function certificates({ clients, peers, days }: Cluster, hosts: readonly Host[]): Promise<Files> {
+async function certificates(cluster: Cluster, hosts: readonly Host[]): Promise<Files> {
+  const { clients, peers, days } = cluster
   const daysLeft = Math.floor((Math.min(clients.endsMs, peers.endsMs) - Date.now()) / 86_400_000)
   if (days > daysLeft)
     throw usageError(
@@ -187,21 +232,21 @@ async function certificates({ clients, peers, days }: Cluster, hosts: readonly H
     await sign('clients', clients, ['serverAuth'], address, ...keeper.aliases, 'localhost', '127.0.0.1')
     await sign('peers', peers, ['serverAuth', 'clientAuth'], address, ...keeper.aliases)
     files[`${name}/peers-ca.pem`] = peers.pair.cert
+    Object.assign(files, await backupCertificate(cluster, host))
   }
   return files
 }
 
-/** Builds the options, units and scripts: all files that `renew` does not replace. */
-function settings({ folder, id, hosts: all }: Cluster, hosts: readonly Host[], secretKey: () => string): Files {
+/** Builds the options and units: all files that `renew` does not replace. */
+function settings({ folder, hosts: all }: Cluster, hosts: readonly Host[], secretKey: () => string): Files {
   const linesOf = (values: readonly string[]): string => values.map((value) => `${value}\n`).join('')
   const filesOf = (host: Host): Files => ({
-    ...(host.address === undefined
-      ? { env: environment(resolve(folder, host.name), clientFile(host), all) }
-      : { 'install.sh': installScript(id) }),
+    ...(host.address === undefined && { env: environment(resolve(folder, host.name), clientFile(host), all) }),
     ...(host.keeper && {
       'keeper.yaml': keeperOptions(host, all),
       'keeper.service': keeperUnit,
       'secret.key': secretKey(),
+      ...backupFiles(host, all),
     }),
     ...(host.agent && {
       'keeper-agent.service': agentUnit(host, host.agent, all),
@@ -209,7 +254,5 @@ function settings({ folder, id, hosts: all }: Cluster, hosts: readonly Host[], s
       'agent-dirs': linesOf(host.agent.dirs),
     }),
   })
-  return Object.fromEntries(
-    hosts.flatMap((host) => Object.entries(filesOf(host)).map(([file, text]) => [`${host.name}/${file}`, text])),
-  )
+  return Object.fromEntries(hosts.flatMap((host) => inFolderOf(host, filesOf(host))))
 }

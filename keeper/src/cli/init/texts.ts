@@ -1,4 +1,4 @@
-/** The options, units and scripts that `keeper init` writes. It does no I/O. */
+/** The options, units and access lines that `keeper init` writes. It does no I/O. */
 
 import { isIP } from 'node:net'
 import { stringify } from 'yaml'
@@ -106,63 +106,6 @@ LimitNOFILE=1048576
 TasksMax=infinity`,
   )
 }
-
-/** Builds `install.sh`. It installs the units next to it, so it fits every host, also after `keeper init add`. */
-export const installScript = (clusterId: string): string => `#!/bin/sh
-# Installs this folder on its host and starts the units. Run it as root, and again after \`keeper init renew\`.
-#   sh install.sh [--replace] [PACKAGE]
-# PACKAGE is keeper-VERSION.tgz, for a host without /usr/local/bin/keeper.
-# Certificates are replaced. Options, units and secret.key on the host stay, unless --replace is given.
-set -eu
-here=$(dirname "$0") cluster=${clusterId} replace=no
-if [ "\${1-}" = --replace ]; then replace=yes; shift; fi
-
-fail() { echo "install.sh: $1" >&2; exit 1; }
-has_user() { id -u "$1" >/dev/null 2>&1; }
-add_user() { has_user "$1" || useradd --system --user-group --shell /usr/sbin/nologin "$1"; }
-# put OWNER MODE FILE FOLDER
-put() { install -o "$1" -m "$2" "$here/$3" "$4/$3.new"; mv -f "$4/$3.new" "$4/$3"; }
-put_once() {
-  if [ $replace = yes ] || [ ! -e "$4/$3" ]; then put "$@"
-  elif ! cmp -s "$here/$3" "$4/$3"; then echo "install.sh: $4/$3 differs and stays; --replace overwrites it" >&2; fi
-}
-
-[ "$(id -u)" = 0 ] || fail 'run it as root'
-if [ $replace = no ] && [ -e /etc/keeper/clients-ca.pem ] && ! grep -qsx $cluster /etc/keeper/cluster-id; then
-  fail '/etc/keeper belongs to another cluster; --replace overwrites it'
-fi
-umask 022
-if [ $# -gt 0 ]; then
-  npm install --prefix /opt/keeper --no-audit --no-fund "$(realpath "$1")"
-  ln -sf /opt/keeper/node_modules/.bin/keeper /usr/local/bin/keeper
-fi
-[ -x /usr/local/bin/keeper ] || fail '/usr/local/bin/keeper is missing: give the path of keeper-VERSION.tgz'
-
-# The agent's processes read the CA, so all users may enter the folder.
-install -d -o root -m 755 /etc/keeper
-echo $cluster > /etc/keeper/cluster-id
-put root 644 clients-ca.pem /etc/keeper
-units=
-if [ -e "$here/keeper.service" ]; then
-  add_user keeper
-  for file in clients.key peers.key; do put keeper 600 $file /etc/keeper; done
-  for file in clients.pem peers.pem peers-ca.pem; do put root 644 $file /etc/keeper; done
-  put_once keeper 600 secret.key /etc/keeper
-  put_once root 644 keeper.yaml /etc/keeper
-  put_once root 644 keeper.service /etc/systemd/system
-  units=keeper.service
-fi
-if [ -e "$here/keeper-agent.service" ]; then
-  while read -r user; do add_user "$user"; done < "$here/agent-users"
-  while IFS= read -r dir; do mkdir -p "$dir"; done < "$here/agent-dirs"
-  put root 600 agent.key /etc/keeper
-  put root 644 agent.pem /etc/keeper
-  put_once root 644 keeper-agent.service /etc/systemd/system
-  units="$units keeper-agent.service"
-fi
-systemctl daemon-reload
-systemctl enable --now $units
-`
 
 /**
  * Builds a shell file that points the command line and the SDK at the keepers. `folder` is absolute, because a sourced

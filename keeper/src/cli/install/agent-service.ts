@@ -1,0 +1,105 @@
+/** The agent of this host, as the installer sees it. */
+
+import { existsSync } from 'node:fs'
+import { hostname } from 'node:os'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { askLocally, type LocalLink, type LocalProcess, type LocalRequest } from '@keeper/agent'
+import { briefList } from '../../base/brief-list.js'
+import { asKeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { KeeperClient } from '../client/client.js'
+import { type GlobalOptions, tlsFiles } from '../client/context.js'
+import { isKeeperFailure } from '../client/retry.js'
+import { parseEndpoints } from '../input/arguments.js'
+import { AGENT_UNIT } from './layout.js'
+import type { Seen, Service } from './service.js'
+import { type Setting, settingsOf } from './systemd.js'
+
+const SILENT: Seen = { state: 'unready', text: 'does not answer on its socket' }
+const REFUSED: Seen = {
+  state: 'waits',
+  text: 'is not connected yet: the keepers admit it once you publish an access file with its line',
+  isRefused: true,
+}
+
+export async function agentService(): Promise<Service> {
+  const setting = await settingsOf(AGENT_UNIT)
+  const name = setting('--name') ?? hostname()
+  const dataDir = setting('--data-dir') ?? `/var/lib/keeper-agent/${name}`
+  const ask = <Answer>(request: LocalRequest): Promise<Answer | undefined> =>
+    Promise.race([
+      askLocally<Answer>(dataDir, request).catch(() => undefined),
+      sleep(limits.installAskMs, undefined, { ref: false }),
+    ])
+  let before: readonly LocalProcess[] = []
+  let hasAnswered = false
+  let asked: { readonly atMs: number; readonly obstacle: Seen | undefined } | undefined
+
+  async function obstacleNow(): Promise<Seen | undefined> {
+    if (!asked || performance.now() - asked.atMs >= limits.installAdmissionMs)
+      asked = { obstacle: await obstacleOf(name, setting), atMs: performance.now() }
+    return asked.obstacle
+  }
+
+  async function withProcesses(text: string): Promise<Seen> {
+    if (before.length === 0) return { state: 'ready', text }
+    const now = await ask<LocalProcess[]>({ kind: 'ps' })
+    if (!now) return SILENT
+    const adopted = before.filter(({ path, pid }) => now.some((one) => one.path === path && one.pid === pid))
+    const others = before.filter((one) => !adopted.includes(one))
+    const pathsOf = (some: readonly LocalProcess[]): string => briefList(some.map(({ path }) => path))
+    const orphans = others.filter(({ pid }) => existsSync(`/proc/${pid}`))
+    if (orphans.length > 0) return { state: 'unready', text: `has not adopted ${pathsOf(orphans)}` }
+    const ended = others.length > 0 ? `; ${pathsOf(others)} ended meanwhile` : ''
+    return { state: 'ready', text: `${text}, with ${adopted.length} of ${before.length} processes adopted${ended}` }
+  }
+
+  async function observe(): Promise<Seen> {
+    const answer = await ask<LocalLink | LocalProcess[]>({ kind: 'ps', link: true })
+    hasAnswered ||= answer !== undefined
+    if (answer && 'isConnected' in answer && answer.isConnected) return withProcesses('is connected')
+    const obstacle = await obstacleNow()
+    // An agent that has answered has accepted its options and its folder.
+    if (obstacle) return hasAnswered ? obstacle : { ...obstacle, ...SILENT }
+    if (!answer) return SILENT
+    if ('isConnected' in answer) return { state: 'unready', text: 'has no orders from the keepers' }
+    return withProcesses('is admitted by the keepers (its release cannot say whether it is connected)')
+  }
+
+  return {
+    unit: AGENT_UNIT,
+    observe,
+    // The processes outlive their agent.
+    requireSafeRestart: async () => {},
+    async beforeRestart() {
+      if (before.length === 0) before = (await ask<LocalProcess[]>({ kind: 'ps' }))?.filter(({ pid }) => pid > 0) ?? []
+      hasAnswered = false
+    },
+    close: async () => {},
+  }
+}
+
+/** Asks the keepers, with the agent's own credential, what keeps it from joining. Undefined if nothing does. */
+async function obstacleOf(name: string, setting: Setting): Promise<Seen | undefined> {
+  const tokenFile = setting('--token-file', 'KEEPER_TOKEN_FILE')
+  const files = {
+    cacert: setting('--cacert', 'KEEPER_CACERT'),
+    cert: setting('--cert', 'KEEPER_CERT'),
+    key: setting('--key', 'KEEPER_KEY'),
+    tlsServerName: setting('--tls-server-name', 'KEEPER_TLS_SERVER_NAME'),
+  }
+  const endpoints = parseEndpoints(setting('--endpoints', 'KEEPER_ENDPOINTS') ?? '127.0.0.1:7400')
+  const tls = tlsFiles(files as GlobalOptions)
+  const client = new KeeperClient(endpoints, { tls, tokenFile, deadlineMs: limits.installAskMs })
+  try {
+    const who = `${tokenFile ? 'token' : 'cert'}:${name}`
+    return (await client.call('access', 'Check', { who, action: 'agent', name })).allowed ? undefined : REFUSED
+  } catch (thrown) {
+    const error = asKeeperError(thrown)
+    if (error.code === 'E_PERMISSION' || error.code === 'E_UNAUTHENTICATED') return REFUSED
+    if (!isKeeperFailure(error)) return { state: 'unready', text: `cannot connect: ${error.message}` }
+    return { state: 'waits', text: `is not connected yet: it waits for the keepers ${endpoints.join(', ')}` }
+  } finally {
+    client.close()
+  }
+}

@@ -1,0 +1,97 @@
+/** The keeper of this host, as the installer sees it. */
+
+import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
+import * as http from 'node:http'
+import * as https from 'node:https'
+import { connect } from 'node:net'
+import { text } from 'node:stream/consumers'
+import { parse as parseYaml } from 'yaml'
+import { hostPortOf, isAnyAddress, parseHostPort } from '../../base/address.js'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { parseCluster } from '../input/arguments.js'
+import { KEEPER_UNIT, SETTINGS } from './layout.js'
+import type { Operator, Seen, Service } from './service.js'
+import { settingsOf } from './systemd.js'
+import { Turn } from './turn.js'
+
+const CA_FILE = `${SETTINGS}/clients-ca.pem`
+
+export async function keeperService(operator: Operator): Promise<Service> {
+  const setting = await settingsOf(KEEPER_UNIT)
+  const file = setting('-f') ?? setting('--file') ?? `${SETTINGS}/keeper.yaml`
+  const inFile = readOptions(file)
+  const option = (flag: string): string | undefined =>
+    setting(`--${flag}`) ?? inFile[flag.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase())]?.toString()
+  const required = (flag: string): string => option(flag) ?? fail(`${file} must set the option ${flag}`)
+  const name = required('name')
+  const endpoint = reachable(option('listen-client') ?? '127.0.0.1:7400')
+  const web = reachable(option('listen-http') ?? '127.0.0.1:7480')
+  const tls = option('cert-file') === undefined ? undefined : { ca: CA_FILE }
+  const founders = option('initial-cluster')
+  const peers = founders === undefined ? [] : parseCluster(founders).filter((one) => one.name !== name)
+  const turn = new Turn({ name, dataDir: required('data-dir'), endpoint, tls }, operator)
+
+  async function observe(): Promise<Seen> {
+    const answer = await askReady(web, tls !== undefined).catch((error: Error) => error)
+    if (answer instanceof Error) return { state: 'unready', text: `does not answer at ${web}: ${answer.message}` }
+    if (answer.isReady) return { state: 'ready', text: 'is ready' }
+    const unready: Seen = { state: 'unready', text: `is not ready: ${answer.body}` }
+    // A keeper opens its client port once its cluster has formed, and that needs all founders.
+    if (await listens(endpoint)) return unready
+    const found = await Promise.all(peers.map(({ peer }) => listens(peer)))
+    const absent = peers.filter((_, at) => !found[at]).map((one) => `${one.name} (${one.peer})`)
+    if (absent.length === 0) return unready
+    return { state: 'waits', text: `is not ready yet: it waits for its peers ${absent.join(', ')}` }
+  }
+
+  return {
+    unit: KEEPER_UNIT,
+    observe,
+    requireSafeRestart: () => turn.take(),
+    beforeRestart: async () => {},
+    close: () => turn.close(),
+  }
+}
+
+function fail(message: string): never {
+  throw new KeeperError('E_INSTALL', message)
+}
+
+function readOptions(file: string): Record<string, string | number | boolean | undefined> {
+  try {
+    return parseYaml(readFileSync(file, 'utf8')) ?? {}
+  } catch (error) {
+    return fail(`cannot read ${file}: ${(error as Error).message}`)
+  }
+}
+
+/** The address at which this host reaches a port of its own. Each keeper's certificate has 127.0.0.1. */
+function reachable(listen: string): string {
+  const { host, port } = parseHostPort(listen)
+  return hostPortOf(isAnyAddress(host) ? '127.0.0.1' : host, port)
+}
+
+async function askReady(address: string, hasTls: boolean): Promise<{ isReady: boolean; body: string }> {
+  const options = { agent: false, signal: AbortSignal.timeout(limits.installAskMs) }
+  const request = hasTls
+    ? https.get(`https://${address}/readyz`, { ...options, ca: readFileSync(CA_FILE) })
+    : http.get(`http://${address}/readyz`, options)
+  // An error after the head also ends the body.
+  request.on('error', () => {})
+  const [response] = (await once(request, 'response')) as [http.IncomingMessage]
+  return { isReady: response.statusCode === 200, body: (await text(response)).trim() }
+}
+
+async function listens(address: string): Promise<boolean> {
+  const socket = connect(parseHostPort(address))
+  try {
+    await once(socket, 'connect', { signal: AbortSignal.timeout(limits.installAskMs) })
+    return true
+  } catch {
+    return false
+  } finally {
+    socket.destroy()
+  }
+}

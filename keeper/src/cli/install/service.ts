@@ -1,0 +1,57 @@
+/** What the installer needs of a keeper or an agent, and how it waits for them. */
+
+import { setTimeout as sleep } from 'node:timers/promises'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+
+export interface Seen {
+  /** `waits`: it runs, and lacks only what other hosts or the operator must still provide. */
+  readonly state: 'ready' | 'waits' | 'unready'
+  /** It goes on from the name of the unit: "is ready". */
+  readonly text: string
+  /** The keepers refuse it, so its exits say nothing about this host. */
+  readonly isRefused?: boolean
+}
+
+export interface Service {
+  readonly unit: string
+  observe(): Promise<Seen>
+  /** Rejects if a restart would harm the cluster. */
+  requireSafeRestart(): Promise<void>
+  /** Notes what must outlive the restart, for `observe`. */
+  beforeRestart(): Promise<void>
+  /** Gives back what the checks took. Never rejects. */
+  close(): Promise<void>
+}
+
+export interface Operator {
+  /** Prints a line, also into a pipe. */
+  tell(line: string): void
+  readonly signal: AbortSignal
+}
+
+/** One look at what is awaited: the result, or the reason why there is none yet. */
+export type Look<Result> = { readonly result: Result } | { readonly pending: string }
+
+/** Looks until there is a result, with lines of progress. After `waitMs` it throws what `failure` makes of the last reason. */
+export async function waitFor<Result>(
+  { tell, signal }: Operator,
+  waitMs: number,
+  look: () => Promise<Look<Result>>,
+  failure: (pending: string) => KeeperError,
+): Promise<Result> {
+  const startMs = performance.now()
+  let told = { pending: '', atMs: startMs }
+  for (;;) {
+    if (signal.aborted) throw new KeeperError('E_INTERRUPTED', 'the install was stopped before its end')
+    const found = await look()
+    if ('result' in found) return found.result
+    const nowMs = performance.now()
+    if (nowMs - startMs >= waitMs) throw failure(found.pending)
+    if (found.pending !== told.pending || nowMs - told.atMs >= limits.installProgressMs) {
+      tell(`waiting (${Math.round((nowMs - startMs) / 1000)} of ${waitMs / 1000} s): ${found.pending}`)
+      told = { pending: found.pending, atMs: nowMs }
+    }
+    await sleep(limits.installPollMs)
+  }
+}

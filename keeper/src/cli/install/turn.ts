@@ -1,0 +1,113 @@
+/** A host's turn to restart its keeper. The cluster gives it to one host at a time, and only while it can spare one. */
+
+import { existsSync, rmSync } from 'node:fs'
+import type { TlsFiles } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { initFile, newToken, writeInitFile } from '../../features/access/init-file.js'
+import { tokenHash } from '../../model/records/access.js'
+import { KeeperClient } from '../client/client.js'
+import { judgeRestart } from './quorum.js'
+import { type Look, type Operator, waitFor } from './service.js'
+
+export interface LocalKeeper {
+  readonly name: string
+  readonly dataDir: string
+  readonly endpoint: string
+  readonly tls: TlsFiles | undefined
+}
+
+/** A key of the users' store, because keepers of every release with an install.sh can lock that. */
+const KEY = Buffer.from('_keeper/install/turn')
+const RENEWALS_PER_TTL = 4
+
+const refusal = (why: string): KeeperError =>
+  new KeeperError('E_QUORUM_AT_RISK', `the keeper is not restarted: ${why}. \`install.sh --force\` restarts it anyway`)
+
+export class Turn {
+  readonly #keeper: LocalKeeper
+  readonly #operator: Operator
+  /** As that of `keeper access init`, so the check needs no line in the access file. It exists only in this process. */
+  readonly #token = newToken()
+  readonly #client: KeeperClient
+  #hasToken = false
+  #lease: { readonly id: string; readonly renewal: NodeJS.Timeout } | undefined
+
+  constructor(keeper: LocalKeeper, operator: Operator) {
+    this.#keeper = keeper
+    this.#operator = operator
+    this.#client = new KeeperClient([keeper.endpoint], { tls: keeper.tls, token: this.#token })
+  }
+
+  /** Takes the turn, or keeps it, and checks the quorum anew. Rejects with E_QUORUM_AT_RISK. */
+  async take(): Promise<void> {
+    if (!this.#hasToken) await this.#getToken()
+    const lease = this.#lease?.id ?? (await this.#getLease())
+    await waitFor(this.#operator, limits.installTurnMs, () => this.#lock(lease), refusal)
+    let index: number | undefined
+    const look = async (): Promise<Look<readonly string[]>> => {
+      const { members } = await this.#client.call('members', 'List', {})
+      // The lock was just written, so the newest entry is at least that one.
+      index ??= Math.max(...members.map(({ match }) => Number(match)))
+      const verdict = judgeRestart(members, this.#keeper.name, index)
+      if (verdict.kind === 'safe') return { result: verdict.staying }
+      if (verdict.kind === 'at-risk')
+        return { pending: `the quorum needs this keeper, because no write reaches ${verdict.missing.join(', ')}` }
+      throw refusal(
+        `a cluster of ${verdict.voters} has no quorum without it, so writes pause and slot holders may stop`,
+      )
+    }
+    const staying = await waitFor(this.#operator, limits.installCheckMs, look, refusal)
+    this.#operator.tell(`${staying.join(', ')} keep the quorum`)
+  }
+
+  /** Ends the turn and the token. Never rejects, because both also end by themselves. */
+  async close(): Promise<void> {
+    clearInterval(this.#lease?.renewal)
+    const name = `init-${tokenHash(this.#token).slice(0, 8)}`
+    try {
+      if (this.#lease) await this.#client.call('kv', 'LeaseRevoke', { id: this.#lease.id })
+      if (this.#hasToken) await this.#client.call('access', 'RevokeToken', { name, author: 'install.sh' })
+    } catch (error) {
+      this.#operator.tell(`the turn and the token ${name} are left to expire: ${(error as Error).message}`)
+    }
+    this.#client.close()
+  }
+
+  async #getToken(): Promise<void> {
+    const file = initFile(this.#keeper.dataDir)
+    writeInitFile(this.#keeper.dataDir, tokenHash(this.#token))
+    // The keeper deletes the file once the cluster has stored the token.
+    const look = async (): Promise<Look<true>> =>
+      existsSync(file)
+        ? { pending: 'the cluster has not stored a token for the check of the quorum' }
+        : { result: true }
+    try {
+      this.#hasToken = await waitFor(this.#operator, limits.installCheckMs, look, refusal)
+    } finally {
+      rmSync(file, { force: true })
+    }
+  }
+
+  /** A renewal fails while this keeper restarts. If the turn ends then, the next host finds this keeper missing. */
+  async #getLease(): Promise<string> {
+    const { id } = await this.#client.call('kv', 'LeaseGrant', { ttlSeconds: limits.installTurnTtlSeconds })
+    const renew = (): void => void this.#client.call('kv', 'LeaseKeepAlive', { id }).catch(() => {})
+    this.#lease = { id, renewal: setInterval(renew, (limits.installTurnTtlSeconds * 1000) / RENEWALS_PER_TTL) }
+    return id
+  }
+
+  async #lock(lease: string): Promise<Look<true>> {
+    const { name } = this.#keeper
+    const [held] = (await this.#client.call('kv', 'Range', { key: KEY })).kvs
+    const holder = held ? Buffer.from(held.value).toString() : name
+    if (holder !== name) return { pending: `it is the turn of ${holder} to restart` }
+    const { txn } = await this.#client.call('kv', 'Txn', {
+      txn: {
+        compares: [{ key: KEY, target: 'MOD', comparison: 'EQUAL', number: held?.modRevision ?? 0 }],
+        success: [{ put: { key: KEY, value: Buffer.from(name), lease } }],
+      },
+    })
+    return txn?.succeeded ? { result: true } : { pending: 'another host has taken the turn to restart' }
+  }
+}
