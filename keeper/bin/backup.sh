@@ -16,7 +16,7 @@ file=keeper-$(date -u +%Y%m%dT%H%M%SZ).snapshot
 keeper snapshot save "$file"
 ln -sf "$file" latest.snapshot
 
-kilobytes_of() { echo $((($(wc -c < "$1") + 1023) / 1024)); }
+kilobytes_of() { echo $((($(stat -c %s "$1") + 1023) / 1024)); }
 room=$(($(df -Pk . | awk 'END { print $2 }') * percent / 100 - $(kilobytes_of "$file")))
 printf '%s\n' keeper-????????T??????Z.snapshot | grep -vxF "$file" | sort -r | while read -r older; do
   count=$((count - 1)) room=$((room - $(kilobytes_of "$older")))

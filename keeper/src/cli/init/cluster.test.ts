@@ -84,6 +84,29 @@ test('renew replaces only keys and certificates, and extended CAs accept the old
   expect([old.checkIssued(ca), old.verify(ca.publicKey)]).toEqual([true, true])
 })
 
+test('each keeper gets a backup with a certificate and an access line of its own', () => {
+  expect(certificate('n2/backup.pem')).toMatchObject({ subject: 'CN=backup@n2', keyUsage: ['1.3.6.1.5.5.7.3.2'] })
+  expect(parse(read(ACCESS))).toContainEqual({ who: 'cert:backup@n2', may: ['all'] })
+  expect(read('n2/keeper-backup.service')).toContain('KEEPER_ENDPOINTS=b.example:7400,10.0.0.1:7400,[fd00::3]:7500\n')
+  expect(Object.keys(everything()).filter((path) => /^h2\/.*backup/.test(path))).toEqual([])
+})
+
+test.each([
+  ['renew', () => renewHosts(folder, [], 90, false)],
+  ['add', () => addHosts(folder, { agents: ['b.example'] }, 90)],
+])('%s gives a folder of 0.12.0 the new install.sh and the backup, once', async (_, change) => {
+  const fresh = everything()
+  const backup = Object.keys(fresh).filter((path) => /^n2\/.*backup/.test(path))
+  for (const path of backup) rmSync(join(folder, path))
+  writeFileSync(join(folder, 'n2/install.sh'), 'npm install')
+  writeFileSync(join(folder, ACCESS), read(ACCESS).replace(/.*backup@n2.*\n/, ''))
+  expect(await change()).toMatchObject({ hasNewAccess: true })
+  expect(Object.keys(everything())).toEqual(expect.arrayContaining(backup))
+  expect(read('n2/install.sh')).toBe(fresh['n2/install.sh'])
+  expect(await renewHosts(folder, [], 90, false)).toMatchObject({ hasNewAccess: false, missingLines: [] })
+  expect(read(ACCESS).match(/backup@n2/g)).toHaveLength(1)
+})
+
 test('a refused command changes no file', async () => {
   writeFileSync(join(folder, 'n2/agent.key'), 'mine')
   const before = everything()

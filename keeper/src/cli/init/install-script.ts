@@ -48,7 +48,7 @@ unpack_package() {
   node=$(node -p process.execPath)
   case $node in
     /usr/*) ln -s "$node" "$draft/$top/node/bin/node" ;;
-    *) install -m 755 "$node" "$draft/$top/node/bin/node" ;;
+    *) cp "$node" "$draft/$top/node/bin/node"; chmod 755 "$draft/$top/node/bin/node" ;;
   esac
   cat > "$draft/$top/bin/keeper" <<'END'
 ${launcherScript}END
@@ -92,7 +92,9 @@ const copying = `add_user() { id -u "$1" >/dev/null 2>&1 || useradd --system --u
 # put OWNER MODE FILE FOLDER
 put() {
   drafts="$drafts $4/$3.new"
-  { install -m "$2" "$here/$3" "$4/$3.new" && chown "$1" "$4/$3.new"; } || fail "cannot write $4/$3"
+  rm -f "$4/$3.new"
+  (umask 077 && cat "$here/$3" > "$4/$3.new" && chown "$1" "$4/$3.new" && chmod "$2" "$4/$3.new") ||
+    fail "cannot write $4/$3"
 }
 put_once() {
   if [ $replace = yes ] || [ ! -e "$4/$3" ]; then put "$@"
