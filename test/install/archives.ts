@@ -2,7 +2,7 @@
 
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { version } from '../../keeper/src/base/version.js'
@@ -46,9 +46,12 @@ export function writeChecksum(file: string): void {
 /** Writes `name` with its checksum: another build of the unpacked archive in `folder`, whose command first runs `code`. */
 export async function writeVariant(folder: string, name: string, code: string): Promise<void> {
   const work = join(folder, 'variant')
-  cpSync(join(folder, archiveTop), join(work, archiveTop), { recursive: true, verbatimSymlinks: true })
+  mkdirSync(work)
+  await run(folder, 'cp', '--archive', '--link', archiveTop, work)
   const entry = join(work, archiveTop, 'lib/keeper/bin/keeper.js')
-  writeFileSync(entry, readFileSync(entry, 'utf8').replace('\n', `\n${code}\n`))
+  const text = readFileSync(entry, 'utf8')
+  rmSync(entry)
+  writeFileSync(entry, text.replace('\n', `\n${code}\n`))
   await run(work, 'tar', '--use-compress-program=gzip -1', '-cf', join(folder, name), archiveTop)
   writeChecksum(join(folder, name))
   rmSync(work, { recursive: true })

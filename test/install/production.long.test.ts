@@ -114,6 +114,15 @@ if (bootsHosts)
       expect(await fleet.admin('keeper kv get job')).toBe('saved\n')
     })
 
+    test('a keeper, its timer, an agent and its program come back after a reboot', async () => {
+      await Promise.all([2, 5].map((host) => hosts.reboot(host)))
+      await fleet.untilKeepersReady()
+      await fleet.eventually(
+        'test "$(keeper ps | grep -c "hello-.* healthy")" = 2; keeper host list | grep "10.0.0.5 *up"',
+      )
+      expect(await hosts.on(2, 'systemctl is-active keeper-backup.timer')).toBe('active')
+    })
+
     test('bad input changes nothing, with each family of tools', async () => {
       const archive = readFileSync(inHome(archiveName))
       const other = process.arch === 'x64' ? 'arm64' : 'x64'
@@ -218,6 +227,9 @@ if (bootsHosts)
       const ran = await fleet.install(1, 'next')
       expect(ran).toEqual({ code: 1, output: expect.stringMatching(/no write reaches 10.0.0.3.*E_QUORUM_AT_RISK/) })
       expect(await stateOf(1)).toEqual(before)
+      // A keeper of a formed cluster does not wait for all founders, so its install waits until it is ready.
+      await hosts.on(2, 'systemctl stop keeper')
+      expect(await fleet.install(2, '')).toEqual({ code: 0, output: expect.stringMatching(/is ready\n$/) })
       // The keeper that is down costs no quorum.
       expect(await fleet.install(3, 'next')).toEqual({ code: 0, output: expect.stringMatching(/is ready\n$/) })
     })

@@ -41,6 +41,10 @@ async function run({ output, signal }: Context, [units]: [string[]], options: Op
     if (command === undefined) await startUnits(services, operator)
     else await activate(command, services, operator, options.force ?? false)
     return ExitCode.done
+  } catch (cause) {
+    // A failed call of the system, as on a full disk, is no bug.
+    if (cause instanceof Error && 'syscall' in cause) throw new KeeperError('E_INSTALL', cause.message, {}, { cause })
+    throw cause
   } finally {
     for (const service of services) await service.close()
   }

@@ -68,7 +68,8 @@ export async function activate(
     if (operator.signal.aborted || !wasServing || links.previous === undefined) throw error
     operator.tell(`${version} failed: going back to ${versionOf(links.previous)}`)
     const old = links === found ? { current: links.previous, previous: undefined } : found
-    throw new KeeperError(error.code, `${error.message}\n${await goBack(old, links, done, operator)}`)
+    const started = restarts.filter((one) => done.includes(one) || one.before === 'down')
+    throw new KeeperError(error.code, `${error.message}\n${await goBack(old, links, started, operator)}`)
   }
   for (const name of await pruneVersions()) operator.tell(`removed the unused version ${name}`)
 

@@ -5,11 +5,13 @@ import { readFileSync } from 'node:fs'
 import * as http from 'node:http'
 import * as https from 'node:https'
 import { connect } from 'node:net'
+import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { parse as parseYaml } from 'yaml'
 import { hostPortOf, isAnyAddress, parseHostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { decodeSide } from '../../storage/side-file.js'
 import { parseCluster } from '../input/arguments.js'
 import { KEEPER_UNIT, SETTINGS } from './layout.js'
 import type { Operator, Seen, Service } from './service.js'
@@ -31,15 +33,15 @@ export async function keeperService(operator: Operator): Promise<Service> {
   const tls = option('cert-file') === undefined ? undefined : { ca: CA_FILE }
   const founders = option('initial-cluster')
   const peers = founders === undefined ? [] : parseCluster(founders).filter((one) => one.name !== name)
-  const turn = new Turn({ name, dataDir: required('data-dir'), endpoint, tls }, operator)
+  const dataDir = required('data-dir')
+  const turn = new Turn({ name, dataDir, endpoint, tls }, operator)
 
   async function observe(): Promise<Seen> {
     const answer = await askReady(web, tls !== undefined).catch((error: Error) => error)
     if (answer instanceof Error) return { state: 'unready', text: `does not answer at ${web}: ${answer.message}` }
     if (answer.isReady) return { state: 'ready', text: 'is ready' }
     const unready: Seen = { state: 'unready', text: `is not ready: ${answer.body}` }
-    // A keeper opens its client port once its cluster has formed, and that needs all founders.
-    if (await listens(endpoint)) return unready
+    if (!isForming(dataDir)) return unready
     const found = await Promise.all(peers.map(({ peer }) => listens(peer)))
     const absent = peers.filter((_, at) => !found[at]).map((one) => `${one.name} (${one.peer})`)
     if (absent.length === 0) return unready
@@ -64,6 +66,16 @@ function readOptions(file: string): Record<string, string | number | boolean | u
     return parseYaml(readFileSync(file, 'utf8')) ?? {}
   } catch (error) {
     return fail(`cannot read ${file}: ${(error as Error).message}`)
+  }
+}
+
+/** Whether the data folder still waits for the first meeting of all founders. */
+function isForming(dataDir: string): boolean {
+  try {
+    return 'forming' in decodeSide(readFileSync(join(dataDir, 'member.json')))
+  } catch {
+    // The keeper has not written the file yet, or reports its damage itself.
+    return false
   }
 }
 

@@ -2,11 +2,12 @@
 
 import { existsSync, rmSync } from 'node:fs'
 import type { TlsFiles } from '@keeper/proto'
-import { KeeperError } from '../../base/errors.js'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { initFile, newToken, writeInitFile } from '../../features/access/init-file.js'
 import { tokenHash } from '../../model/records/access.js'
 import { KeeperClient } from '../client/client.js'
+import { isKeeperFailure } from '../client/retry.js'
 import { judgeRestart } from './quorum.js'
 import { type Look, type Operator, waitFor } from './service.js'
 
@@ -42,8 +43,7 @@ export class Turn {
   /** Takes the turn, or keeps it, and checks the quorum anew. Rejects with E_QUORUM_AT_RISK. */
   async take(): Promise<void> {
     if (!this.#hasToken) await this.#getToken()
-    const lease = this.#lease?.id ?? (await this.#getLease())
-    await waitFor(this.#operator, limits.installTurnMs, () => this.#lock(lease), refusal)
+    await this.#waitFor(limits.installTurnMs, async () => this.#lock(this.#lease?.id ?? (await this.#getLease())))
     let index: number | undefined
     const look = async (): Promise<Look<readonly string[]>> => {
       const { members } = await this.#client.call('members', 'List', {})
@@ -57,7 +57,7 @@ export class Turn {
         `a cluster of ${verdict.voters} has no quorum without it, so writes pause and slot holders may stop`,
       )
     }
-    const staying = await waitFor(this.#operator, limits.installCheckMs, look, refusal)
+    const staying = await this.#waitFor(limits.installCheckMs, look)
     this.#operator.tell(`${staying.join(', ')} keep the quorum`)
   }
 
@@ -74,6 +74,16 @@ export class Turn {
     this.#client.close()
   }
 
+  /** A call may fail for a moment, when the host before this one restarts the leader. */
+  #waitFor<Result>(waitMs: number, look: () => Promise<Look<Result>>): Promise<Result> {
+    const orPending = (thrown: unknown): Look<Result> => {
+      const error = asKeeperError(thrown)
+      if (isKeeperFailure(error)) return { pending: `the cluster does not answer: ${error.message}` }
+      throw error.code === 'E_QUORUM_AT_RISK' ? error : refusal(`the check of the quorum failed: ${error.message}`)
+    }
+    return waitFor(this.#operator, waitMs, () => look().catch(orPending), refusal)
+  }
+
   async #getToken(): Promise<void> {
     const file = initFile(this.#keeper.dataDir)
     writeInitFile(this.#keeper.dataDir, tokenHash(this.#token))
@@ -83,7 +93,7 @@ export class Turn {
         ? { pending: 'the cluster has not stored a token for the check of the quorum' }
         : { result: true }
     try {
-      this.#hasToken = await waitFor(this.#operator, limits.installCheckMs, look, refusal)
+      this.#hasToken = await this.#waitFor(limits.installCheckMs, look)
     } finally {
       rmSync(file, { force: true })
     }
