@@ -20,8 +20,8 @@ export const installLimits = {
   installAdmissionMs: 2_000,
   /** The longest time without a line of progress. */
   installProgressMs: 5_000,
-  /** A stack trace and systemd's own lines about one exit take about twenty. */
-  installJournalLines: 40,
+  /** Enough for an error with its stack trace. */
+  installJournalLines: 25,
   backupsKept: 168, // hourly snapshots that a keeper's host keeps
   backupDiskShare: 0.25, // the part of their file system that these snapshots may fill
 } as const

@@ -42,7 +42,7 @@ export async function untilReady(service: Service, operator: Operator, { version
     const seen = await service.observe()
     const isExcused = seen.isRefused && lastExitCode !== ExitCode.usage
     if (restarts - restartsBefore >= limits.installEndsMax && !isExcused)
-      throw new KeeperError('E_INSTALL', `${unit} ends again and again`)
+      throw new KeeperError('E_INSTALL', `${unit} ends again and again (see \`systemctl status ${unit}\`)`)
     const isRightVersion = running !== undefined && (version === undefined || running === version)
     const result = `${unit} runs ${running} and ${seen.text}`
     if (seen.state === 'waits' && mayWait && isRightVersion) return { result }

@@ -53,15 +53,12 @@ export async function settingsOf(unit: string): Promise<Setting> {
 
 export const order = (verb: 'start' | 'restart', unit: string): Promise<unknown> => run('systemctl', verb, unit)
 
-/** The last lines of a unit's journal. Never rejects. */
+/** The last lines that a unit printed, without systemd's own about each process that outlives it. Never rejects. */
 export const journalOf = (unit: string): Promise<string> =>
   run(
     'journalctl',
-    '--unit',
-    unit,
-    '--lines',
-    String(limits.installJournalLines),
-    '--output',
-    'cat',
+    `_SYSTEMD_UNIT=${unit}`,
+    `--lines=${limits.installJournalLines}`,
+    '--output=cat',
     '--no-pager',
   ).catch((error: Error) => `the journal cannot be read: ${error.message}`)
