@@ -27,7 +27,8 @@ const node = readJson(join(import.meta.dirname, 'node.json'))
 const architectures = Object.keys(node.integrity)
 /** The workspaces that the npm package contains. */
 const shipped = ['proto', 'sdk', 'agent', 'keeper']
-/** GNU tar warns of the time 0. */
+/** Types and source maps are two files in five, and only slow the unpacking. */
+const neverLoaded = /\.d\.[cm]?ts$|\/node_modules\/.*\.map$/
 const mtime = new Date('2000-01-01T00:00:00Z')
 
 /** @type {(cwd: string, ...args: string[]) => string} */
@@ -118,7 +119,10 @@ function writeArchive(arch, folder) {
     mkdirSync(join(work, top, 'bin'))
     writeFileSync(join(work, top, 'bin/keeper'), launcherScript, { mode: 0o755 })
     const options = { cwd: work, gzip: true, portable: true, mtime, noDirRecurse: true, sync: true, strict: true }
-    tar.create({ ...options, file: draft }, pathsOf(work, top))
+    tar.create(
+      { ...options, file: draft },
+      pathsOf(work, top).filter((path) => !neverLoaded.test(path)),
+    )
     writeFileSync(`${file}.sha256`, `${hashOf('sha256', draft).digest('hex')}  ${name}\n`)
     renameSync(draft, file)
     console.log(`${name}\n${name}.sha256`)

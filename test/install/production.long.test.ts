@@ -50,7 +50,7 @@ if (bootsHosts)
       // Each family of tools gets a keeper and an agent.
       for (const host of all) await hosts.add(host, { tools: toolSets[(host - 1) % toolSets.length] })
     }, installMs)
-    afterAll(() => hosts?.close())
+    afterAll(() => hosts?.close(), installMs)
 
     test('the hosts have no Node, no npm and no route out', async () => {
       for (const host of all)

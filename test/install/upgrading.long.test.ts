@@ -58,7 +58,7 @@ if (bootsHosts)
       }
       hosts.link('keeper', old.program)
     }, 2 * installMs)
-    afterAll(() => hosts?.close())
+    afterAll(() => hosts?.close(), installMs)
 
     test('run a service', async () => {
       const page = readFileSync(join(old.folder, 'docs/operating/production.md'), 'utf8')

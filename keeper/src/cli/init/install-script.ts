@@ -167,8 +167,10 @@ if [ $replace = no ] && [ -e ${SETTINGS}/clients-ca.pem ] && ! grep -qsx "$clust
 fi
 [ -n "$package$back" ] || [ -x ${COMMAND} ] || fail '${COMMAND} is missing: give the path of keeper-VERSION-linux-ARCH.tar.gz'
 
-umask 022
+# A user who could read the lock could also hold it.
+umask 077
 exec 9>/run/keeper-install.lock
+umask 022
 if command -v flock >/dev/null; then flock -n 9 || fail 'another install.sh runs on this host'; fi
 clean_up() { for file in $draft $drafts; do rm -rf "$file"; done; }
 trap clean_up EXIT
