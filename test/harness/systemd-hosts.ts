@@ -136,7 +136,7 @@ export class SystemdHosts {
       await this.#removeCgroup(host)
     }
     for (const space of this.#spaces) run('ip', 'netns', 'delete', space)
-    fs.rmSync(this.#folder, { recursive: true, force: true })
+    run('rm', '-rf', this.#folder)
   }
 
   #diskOf(host: number): string {
