@@ -53,7 +53,7 @@ beforeAll(async () => {
   })
   await writeFile(join(folder, '.yarnrc'), `registry "${registry}"\ndisable-self-update-check true\n`)
 }, installMs)
-beforeAll(() => run(clone, 'npm', 'run', 'package'), installMs)
+beforeAll(() => runOnline(clone, 'npm', 'run', 'package'), installMs)
 beforeAll(async () => {
   const compilers = [5, 7].map((major) => `typescript${major}@npm:typescript@${major}`)
   const tools = [...(isShortRun ? [] : ['pnpm@10']), 'yarn@1', '@yarnpkg/cli-dist@4', '@types/node@20', ...compilers]
@@ -253,4 +253,18 @@ test(
     expect(await run(project, 'node_modules/.bin/keeper', '--version')).toBe(`${version}\n`)
   },
   installMs,
+)
+
+test.runIf(process.platform === 'linux')(
+  'the archive for hosts matches its checksum, and runs without Node on the PATH',
+  async () => {
+    const top = `keeper-${version}-linux-${process.arch}`
+    expect(await run(clone, 'sha256sum', '-c', `${top}.tar.gz.sha256`)).toBe(`${top}.tar.gz: OK\n`)
+    const host = await emptyProject('host')
+    await run(host, 'tar', '-xzf', join(clone, `${top}.tar.gz`))
+    await writeFile(join(host, 'config/push/lb.yaml'), `conf: '{{#instances push/room}}{{name}}{{/instances}}'`)
+    expect(await runWith({ PATH: '' }, host, [join(host, top, 'bin/keeper'), 'check', 'config'])).toBe(
+      'ok · 1 config\n',
+    )
+  },
 )
