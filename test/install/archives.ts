@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
-import { version } from '../../keeper/src/base/version.js'
+import { versionNumber as version } from '../../keeper/src/base/version.js'
 import { quickly, trust } from './packages.js'
 
 const root = resolve(import.meta.dirname, '../..')
