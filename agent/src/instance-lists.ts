@@ -15,7 +15,7 @@ export interface ListsOptions {
 }
 
 /** Follows the roles that the files list, and tells the keepers which instances the program may still call. */
-export class InstanceLists implements Lists {
+export class InstanceLists {
   readonly #options: ListsOptions
   readonly #changed: () => void
   readonly #closed = new AbortController()
@@ -32,7 +32,23 @@ export class InstanceLists implements Lists {
     return [...this.#roles.values()].some(({ isListed }) => isListed)
   }
 
-  async of(name: string): Promise<readonly Instance[]> {
+  /**
+   * Renders all files of the program by `work`. Rejects with E_REJECTED if a running program would lose the instances of
+   * one role for a new role that has none, because a misspelled name would be an outage.
+   */
+  async render<Result>(work: (lists: Lists) => Promise<Result>): Promise<Result> {
+    const asked = new Set<string>()
+    const result = await work({ of: (name) => this.#take(name, asked), leftOut: (why) => this.#leftOut(why) })
+    const roles = [...this.#roles]
+    const [empty] = roles.find(([name, role]) => asked.has(name) && !role.isLive && role.isEmpty) ?? []
+    const [lost] = roles.find(([name, role]) => !asked.has(name) && role.isLive && !role.isEmpty) ?? []
+    if (empty === undefined || lost === undefined || !this.#options.isRunning()) return result
+    const reason = `${empty} would replace ${lost} in the file, but has no active instance: correct its name, or start it first`
+    throw Object.assign(new Error(reason), { code: 'E_REJECTED' })
+  }
+
+  async #take(name: string, asked: Set<string>): Promise<readonly Instance[]> {
+    asked.add(name)
     const source = await this.#options.link.follow(name)
     // The file of a running program may be newer than the saved list, so it stays until a keeper answers.
     while (!source.isReceived() && this.#options.isRunning())
@@ -42,13 +58,13 @@ export class InstanceLists implements Lists {
     return role.take()
   }
 
-  leftOut(why: string): void {
+  #leftOut(why: string): void {
     const { before, now } = this.#told
     if (!before.has(why) && !now.has(why)) this.#options.tell(why)
     now.add(why)
   }
 
-  /** Rejects the calls of `of` that wait. */
+  /** Rejects the renderings that wait for a keeper. */
   close(): void {
     this.#closed.abort()
   }
@@ -70,8 +86,10 @@ const namesOf = (instances: readonly Instance[]): Set<string> => new Set(instanc
 const isJoining = ({ state }: Instance): boolean => state === 'joined' || state === 'standby' || state === 'starting'
 
 class ListedRole {
-  /** False once the program runs files that do not list the role. */
+  /** True while the role is followed: from the first rendering that asks for it, until files without it run. */
   isListed = false
+  /** True if the files that the program runs list the role. */
+  isLive = false
   readonly #source: ProgramRole
   readonly #changed: () => void
   readonly #isRunning: () => boolean
@@ -93,6 +111,10 @@ class ListedRole {
     source.onChange(() => this.#refresh())
   }
 
+  get isEmpty(): boolean {
+    return this.#instances.length === 0
+  }
+
   take(): readonly Instance[] {
     this.#isTaken = true
     if (!this.isListed) {
@@ -111,6 +133,7 @@ class ListedRole {
 
   commit(): void {
     this.isListed = this.#isTaken
+    this.isLive = this.#isTaken
     this.#use(new Set(this.isListed ? this.#recent : []))
   }
 

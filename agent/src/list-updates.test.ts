@@ -30,7 +30,8 @@ function scene() {
   const updates = new ListUpdates({ link, tell() {}, isRunning: () => world.isRunning })
   const reader = updates.around({
     async apply({ config }) {
-      const names = config === 'plain' ? [] : (await updates.lists.of('shop/api')).map(({ name }) => name)
+      const names =
+        config === 'plain' ? [] : (await updates.lists.render((lists) => lists.of('shop/api'))).map(({ name }) => name)
       await new Promise((resolve) => setTimeout(resolve, RELOAD_MS))
       if (config === 'bad' || world.isBroken) throw new Error('refused')
       world.files.push([config, ...names.sort()].join(' '))

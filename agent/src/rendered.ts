@@ -5,6 +5,7 @@ import { constants, lstatSync, renameSync } from 'node:fs'
 import { type FileHandle, open, readlink, rm } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { FedConfigs } from '@keeper/sdk'
 import { allowedFor, pathFrom, pathOf, whyOutOfReach } from './allow-list.js'
 import { idsOf, mayEnter } from './as-user.js'
 import { isBelow, roleOfName } from './bindings.js'
@@ -12,6 +13,7 @@ import type { Check } from './check.js'
 import { type FileRules, hashOf, type ProgramFiles, type Rendering } from './config-files.js'
 import { codeOf, reasonOf } from './errors.js'
 import type { Host } from './host.js'
+import type { InstanceLists } from './instance-lists.js'
 import { environmentOf, expand, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { workFolderOf } from './own-files.js'
@@ -49,7 +51,12 @@ const withoutRestartLoop = ({ order }: Launch, lists: Lists): Lists => ({
   },
 })
 
-export function rulesOf(host: Host, launch: Launch, running: () => Running | undefined, lists: Lists): FileRules {
+export function rulesOf(
+  host: Host,
+  launch: Launch,
+  running: () => Running | undefined,
+  lists: InstanceLists,
+): FileRules {
   const { onChange, check, verify, signal: given } = launch.order.program
   const name = `SIG${given?.replace(/^SIG/, '')}`
   const commandOf = (args: readonly unknown[], marker: string): Check => ({
@@ -59,18 +66,18 @@ export function rulesOf(host: Host, launch: Launch, running: () => Running | und
     user: idsOf(launch.user),
     marker,
   })
-  const ownLists = withoutRestartLoop(launch, lists)
+  const renderAll = (configs: FedConfigs, from: Lists): Promise<Rendering[]> =>
+    Promise.all(
+      targetsOf(launch).map(async (one) => ({
+        file: one.file,
+        text: await host.render(one, configs[one.name] ?? { value: undefined }, valuesOf(launch), from),
+      })),
+    )
   return {
     onChange: onChange ?? (given ? 'signal' : undefined),
     check: check && commandOf(check, checkMarkerOf(launch.marker)),
     verify: verify && commandOf(verify, verifyMarkerOf(launch.marker)),
-    render: (configs) =>
-      Promise.all(
-        targetsOf(launch).map(async (one) => ({
-          file: one.file,
-          text: await host.render(one, configs[one.name] ?? { value: undefined }, valuesOf(launch), ownLists),
-        })),
-      ),
+    render: (configs) => lists.render((from) => renderAll(configs, withoutRestartLoop(launch, from))),
     write: (files) =>
       withDrafts(host, launch, files, async (drafts) => {
         try {

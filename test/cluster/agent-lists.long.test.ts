@@ -196,6 +196,8 @@ test.concurrent('a drain waits for a slow reload, and the old file stays beside 
   await write(haproxyConf(port, '', '{{name}} {{addresses.htp}}'))
   expect((await site.keeper('plan', join(site.folder, 'config'))).stdout).toContain('api-0 has no addresses.htp')
   expect(await apply({})).toMatchObject({ code: 5, text: expect.stringContaining('api-0 has no addresses.htp') })
+  await write(haproxyConf(port).replace('shop/api', 'shop/apii'))
+  expect(await apply({})).toMatchObject({ code: 5, text: expect.stringContaining('shop/apii would replace shop/api') })
   expect(read('srv/lb.cfg')).toBe(file)
 
   // The list goes on with the config that works.

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { Command } from 'commander'
 import { limits } from '../../base/limits.js'
-import { version } from '../../base/version.js'
+import { versionNumber } from '../../base/version.js'
 import { type Context, withContext } from '../client/context.js'
 import type { Written } from '../init/cluster.js'
 import { ADMIN, endpointOf, type Host, type HostOptions, keepersOf, usageError } from '../init/hosts.js'
@@ -14,7 +14,7 @@ interface Options extends HostOptions {
 }
 
 const FOLDER = 'keeper-cluster'
-const ARCHIVE = `keeper-${version}-linux-ARCH.tar.gz`
+const ARCHIVE = `keeper-${versionNumber}-linux-ARCH.tar.gz`
 const collect = (value: string, before: string[] = []): string[] => [...before, value]
 const load = () => import('../init/cluster.js')
 

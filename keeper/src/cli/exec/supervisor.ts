@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { Lists } from '@keeper/agent'
 import {
   ConfigFiles,
   confirmUp,
@@ -182,7 +181,7 @@ export class Supervisor {
     return this.#hasFailed
   }
 
-  #rules(instance: string, lists: Lists): FileRules {
+  #rules(instance: string, lists: ListUpdates['lists']): FileRules {
     const { targets, mode, onChange, check, verify, signal: name, up } = this.#options
     const commandOf = (command: readonly string[] | undefined): FileRules['check'] =>
       command && { command, env: process.env, marker: `keeper-exec-${randomUUID()}` }
@@ -191,12 +190,14 @@ export class Supervisor {
       check: commandOf(check),
       verify: commandOf(verify),
       render: (configs) =>
-        Promise.all(
-          targets.map(async (target) => ({
-            file: target.file,
-            text: await renderedByExec(target, configs[target.name] ?? { value: undefined }, instance, lists),
-            isSecret: configs[target.name]?.isSecret ?? false,
-          })),
+        lists.render((from) =>
+          Promise.all(
+            targets.map(async (target) => ({
+              file: target.file,
+              text: await renderedByExec(target, configs[target.name] ?? { value: undefined }, instance, from),
+              isSecret: configs[target.name]?.isSecret ?? false,
+            })),
+          ),
         ),
       write: (files) => writeAll(files, mode),
       withDraft,

@@ -97,7 +97,8 @@ function filled(
   const instancesOf = (role: string): readonly ListedInstance[] => {
     const instances = found.get(role) ?? []
     if (instances instanceof KeeperError) throw instances
-    if (instances.length === 0) warnings.add(`${role} has no active instance, so its list is empty`)
+    if (instances.length === 0)
+      warnings.add(`${role} has no active instance, so its list is empty: check its name with \`keeper ps\``)
     return instances
   }
   const counts = names.map((role) => [role, found.get(role)] as const)

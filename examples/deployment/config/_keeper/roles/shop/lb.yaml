@@ -6,6 +6,6 @@ deploy:
   ports: { http: 18770 }
   up: http/lb-health       # HAProxy answers this path itself, so it is up while api is not.
   render: { shop/lb#/conf: '{instance}.cfg' }
-  check: [/usr/sbin/haproxy, -c, -q, -f, '{file}']
+  check: [/usr/sbin/haproxy, -c, -f, '{file}']
   signal: USR2
   stopSignal: USR1         # TERM would cut the requests.

@@ -50,10 +50,12 @@ export function fillLists(text: string, source: ListSource): string {
 /** The instances of a list by name, without those whose values do not fit it. */
 function listable(list: InstanceList, source: ListSource): ListedInstance[] {
   const wanted = Object.entries(list.labels)
-  const all = source
-    .instancesOf(list.role)
+  const ofRole = source.instancesOf(list.role)
+  const all = ofRole
     .filter(({ labels }) => wanted.every(([key, value]) => labels[key] === value))
     .toSorted((a, b) => byName.compare(a.name, b.name))
+  if (all.length === 0 && ofRole.length > 0)
+    source.leftOut(`no instance of ${list.role} has the labels ${wanted.map((pair) => pair.join('=')).join(' ')}`)
   const faults = all.map((instance) => faultOf(list, instance))
   // The template is then the likelier cause, and an empty list would be an outage.
   if (all.length > 0 && faults.every(Boolean))

@@ -42,6 +42,11 @@ describe('a list', () => {
     ])
   })
 
+  test('has tags that take their lines also in the first column, and at both ends of the text', () => {
+    expect(fill(inline('\n{{name}}\n'), [api(1), api(2)]).text).toBe('api-1\napi-2\n')
+    expect(fill(`a\n${inline('\n{{name}}\n')}\nb`, [api(1)]).text).toBe('a\napi-1\nb')
+  })
+
   test('makes a JSON array', () => {
     const { text } = fill(
       `{"a":{"b":[${inline('{"h":"{{hosts.http}}","p":{{ports.http}},"i":{{index}} }{{^last}},{{/last}}')}]}}`,
@@ -140,6 +145,15 @@ test('the compiler refuses an error in an overlay, warns of a role without a clu
   const files = { 'shop/lb.yaml': `conf: '${inline('{{name}}:${ref:shop/lb/a#/port}')}'`, 'shop/lb/a.yaml': 'port: 1' }
   expect(compiled(files)).toMatchObject({ ok: true, diagnostics: [] })
 })
+
+test.each(['{{#instance shop/api}}{{name}}{{/instances}}', '{{#Instances shop/api}}{{/Instances}}'])(
+  '%s gets a warning',
+  (conf) => {
+    expect(listFaults({ conf })).toMatchObject([
+      { severity: 'warning', message: expect.stringContaining('stays plain text') },
+    ])
+  },
+)
 
 test('any mix of tags is filled in or gives a TemplateError, and the mark of a list never misses one', () => {
   const pieces = [

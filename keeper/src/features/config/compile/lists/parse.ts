@@ -39,8 +39,10 @@ const instanceName = /^(?:name|weight|slot|(?:addresses|hosts|ports|labels|metad
 const KNOWN_NAMES =
   'name, addresses.NAME, hosts.NAME, ports.NAME, labels.KEY, metadata.KEY, weight, slot, index, first or last'
 
-/** The groups are the indentation, the kind of tag, its words, and the end of its line. */
-const listTag = /(^[ \t]*)?\{\{ *([#^/]) *instances((?:[ \t][^{}\n]*)?)\}\}([ \t]*(?:\r?\n|$))?/gm
+/** The groups are the kind of tag, and its words. */
+const listTag = /\{\{ *([#^/]) *instances((?:[ \t][^{}\n]*)?)\}\}/g
+/** A tag that is nearly that of a list: its name is misspelled, or it names no cluster. */
+const nearTag = /\{\{ *[#^] *instan\w*[ \t]+[^\s{}][^{}\n]{0,200}\}\}/i
 
 interface Tag {
   readonly kind: string
@@ -50,14 +52,14 @@ interface Tag {
 }
 
 /** A tag that is alone on its line takes the whole line, as in Mustache. */
-function tagOf({ 0: all, 1: indent, 2: kind = '', 3: words = '', 4: end, index }: RegExpExecArray): Tag {
-  const isAlone = indent !== undefined && end !== undefined
-  return {
-    kind,
-    words: words.split(/[ \t]+/).filter(Boolean),
-    from: isAlone ? index : index + (indent?.length ?? 0),
-    to: index + all.length - (isAlone ? 0 : (end?.length ?? 0)),
-  }
+function tagOf({ 0: all, 1: kind = '', 2: words = '', index, input }: RegExpExecArray): Tag {
+  let from = index
+  while (input[from - 1] === ' ' || input[from - 1] === '\t') from--
+  const lineEnd = /[ \t]*(?:\r?\n|$)/y
+  lineEnd.lastIndex = index + all.length
+  const isAlone = (from === 0 || input[from - 1] === '\n') && lineEnd.test(input)
+  const place = isAlone ? { from, to: lineEnd.lastIndex } : { from: index, to: index + all.length }
+  return { kind, words: words.split(/[ \t]+/).filter(Boolean), ...place }
 }
 
 /** Only a name with a slash makes a list, because a config may hold a template for another program. */
@@ -80,16 +82,11 @@ export function listsIn(text: string): InstanceList[] {
   return lists
 }
 
-/** Warns of a tag that looks like a list but names no cluster, and so stays text. */
+/** Warns of a tag that looks like a list, in a text that has none. */
 export function nearMisses(text: string): Issue[] {
-  return Array.from(text.matchAll(listTag), tagOf)
-    .filter((tag) => tag.kind !== '/' && tag.words.length > 0 && !opensList(tag))
-    .slice(0, 1)
-    .map(({ kind, words }) => ({
-      severity: 'warning',
-      rule: 'list/syntax',
-      message: `{{${kind}instances ${words[0]}}} stays plain text: to list a role, write CLUSTER/ROLE`,
-    }))
+  const [tag] = nearTag.exec(text) ?? []
+  const message = `${tag} stays plain text: a list begins as {{#instances CLUSTER/ROLE}}`
+  return tag ? [{ severity: 'warning', rule: 'list/syntax', message }] : []
 }
 
 function selectionOf({ kind, words, from }: Tag): Pick<InstanceList, 'role' | 'labels' | 'isInverted'> {

@@ -14,7 +14,7 @@ export function* listTexts(value: Json, pointer = ''): Generator<[text: string, 
 }
 
 const mayHaveList = (value: unknown): value is string =>
-  typeof value === 'string' && value.includes('{{') && value.includes('instances')
+  typeof value === 'string' && value.includes('{{') && /instan/i.test(value)
 
 /** The roles that a value lists. Throws a TemplateError. */
 export const rolesListedIn = (value: Json): string[] => [
