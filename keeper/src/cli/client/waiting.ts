@@ -325,9 +325,9 @@ function missingLines(output: Output, { settling, unreachableMembers, ...view }:
       const why = row.standing === 'unknown' ? unknownAt(row.member) : reason
       const colour = row.standing === 'rejected' || row.standing === 'failed' ? 'red' : 'yellow'
       const state = paint(output, colour, row.standing)
-      // Revision 0 means that the process has no value of this config.
+      // Revision 0 means that the process has no value of this config. One that has failed may run either value.
       const runs =
-        row.revision === '0' || row.standing === 'needs restart'
+        row.revision === '0' || row.standing === 'needs restart' || row.standing === 'failed'
           ? ''
           : ` · ${isUnconfirmed(row) ? 'last reported' : 'runs'} r${row.revision}`
       return `  ${row.instance}  ${row.name}  ${state}${why ? `: ${why}` : ''}${runs}`

@@ -18,11 +18,19 @@ type Verdict = 'corrected' | 'uncorrected' | 'unaffected'
  *   counts as a correction, because they would take the same mistake back again.
  */
 export function correctedOf(view: PublishView, folder: Folder, held: readonly string[]): string[] {
+  /** By the revision of a change set, because all its configs would ask. */
+  const earlierCorrections = new Map<number, boolean>()
+  const wasCorrectedAt = (revision: number): boolean => {
+    const found = earlierCorrections.get(revision) ?? hasReleasedCorrection(view, folder, revision)
+    earlierCorrections.set(revision, found)
+    return found
+  }
   const judged = held.map((name) => {
     const past = sinceFiles(folder.pastOf(name))
     const { rollout, author } = view.hold(name)?.record ?? {}
     const hasOtherValues = valuesOf(folder.configs.get(name)) !== valuesOf(past[0]?.entry.config)
-    const isRetried = rollout !== undefined && author === KEEPER_AUTHOR && hasOtherValues
+    const isTakenBack = rollout !== undefined && author === KEEPER_AUTHOR
+    const isRetried = isTakenBack && (hasOtherValues || wasCorrectedAt(past[0]?.revision ?? 0))
     return { name, rollout, verdict: isRetried ? 'corrected' : verdictOf(folder, name, past) }
   })
   const retried = new Set(judged.flatMap(({ rollout, verdict }) => (verdict === 'corrected' ? (rollout ?? []) : [])))
@@ -36,6 +44,16 @@ export function correctedOf(view: PublishView, folder: Folder, held: readonly st
   const staying = reachOf('uncorrected')
   return held.filter((name) => going.has(name) && !staying.has(name))
 }
+
+/** True if the keepers took back a config of that change set, whose corrected files an earlier apply has released. */
+const hasReleasedCorrection = (view: PublishView, folder: Folder, revision: number): boolean =>
+  (view.changeSetAt(revision)?.record.names ?? []).some((name) => {
+    if (view.hold(name)) return false
+    const [published, next] = folder.pastOf(name).filter((one) => one.revision >= revision)
+    return (
+      next?.entry.author === KEEPER_AUTHOR && valuesOf(folder.configs.get(name)) !== valuesOf(published?.entry.config)
+    )
+  })
 
 /** The newest revision that the files had, and the interventions after it. */
 function sinceFiles(past: readonly Past[]): Past[] {
