@@ -59,7 +59,6 @@ if (bootsHosts)
 
     test('the page leads to a closed cluster with a service', async () => {
       const output = await hosts.type(install, 'BusyBox')
-      console.log(output)
       expect(output.match(/^install.sh: \S+ runs .*/gm)).toEqual([
         expect.stringMatching(/keeper.service .* waits for its peers 10.0.0.2 .*, 10.0.0.3 /),
         expect.stringMatching(/keeper.service .* waits for its peers 10.0.0.3 /),
@@ -133,7 +132,7 @@ if (bootsHosts)
       for (const name of ['damaged', 'arch', 'text']) writeChecksum(inHome(`bad-${name}`))
       const reasons = {
         'bad-cut': 'does not match its checksum',
-        'bad-sum': 'does not match its checksum',
+        'bad-sum': 'holds no SHA-256 checksum',
         'bad-unsigned': 'bad-unsigned.sha256 is missing',
         'bad-damaged': 'cannot unpack',
         'bad-arch': `is for ${other}, and this host is ${process.arch}`,
@@ -207,6 +206,41 @@ if (bootsHosts)
         expect(await fleet.nodeOf(host)).toBe(node)
       }
       expect(await fleet.programsOn(4)).toEqual(programs)
+    })
+
+    test('an interrupted install is taken back by the next, and an interrupted --back keeps its direction', async () => {
+      // This systemctl kills the install after its restart.
+      const killing = '#!/bin/sh\n/usr/bin/systemctl "$@" || exit\n[ "$1" != restart ] || kill -9 0\n'
+      writeFileSync(hosts.pathOn(4, '/root/systemctl'), killing, { mode: 0o755 })
+      const killed = (words: string) =>
+        hosts.attemptOn(4, `PATH=/root:$PATH setsid -w sh cluster/*/install.sh ${words}`)
+      const node = await fleet.nodeOf(4)
+      expect((await killed('--back')).code).not.toBe(0)
+      expect(await fleet.install(4, '--back')).toMatchObject({ code: 0 })
+      expect(await fleet.nodeOf(4)).not.toBe(node)
+      expect(await fleet.install(4, '--back')).toMatchObject({ code: 0 })
+
+      expect((await killed('broken')).code).not.toBe(0)
+      const ran = await fleet.install(4, 'broken')
+      expect(ran).toEqual({ code: 1, output: expect.stringMatching(/a planted fault.*This host runs \S+ again/s) })
+      expect(await fleet.nodeOf(4)).toBe(node)
+    })
+
+    test('a fault in the options restarts nothing, and a checksum may have another form', async () => {
+      const pid = await fleet.pidOf(1)
+      await hosts.on(
+        1,
+        'cp /etc/keeper/keeper.yaml good.yaml; echo "SHA256 (a) = $(tr a-f A-F < next.sha256)" > sum; mv sum next.sha256',
+      )
+      for (const [line, reason] of [
+        ['clientCertAuht: true', 'unknown option'],
+        ['clientCrlFile: /no.pem', 'does not exist'],
+      ]) {
+        await hosts.on(1, `echo '${line}' >> /etc/keeper/keeper.yaml`)
+        expect(await fleet.install(1, 'next')).toEqual({ code: 1, output: expect.stringContaining(reason) })
+        await hosts.on(1, 'cp good.yaml /etc/keeper/keeper.yaml')
+      }
+      expect(await fleet.pidOf(1)).toBe(pid)
     })
 
     test('a version is removed only when no link leads to it and nothing runs from it', async () => {

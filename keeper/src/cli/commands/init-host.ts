@@ -39,7 +39,8 @@ async function run({ output, signal }: Context, [units]: [string[]], options: Op
   ]
   try {
     if (command === undefined) await startUnits(services, operator)
-    else await activate(command, services, operator, options.force ?? false)
+    else
+      await activate(command, services, operator, { isForced: options.force ?? false, isBack: options.back ?? false })
     return ExitCode.done
   } catch (cause) {
     // A failed call of the system, as on a full disk, is no bug.
@@ -51,6 +52,8 @@ async function run({ output, signal }: Context, [units]: [string[]], options: Op
 }
 
 async function previousCommand(): Promise<string> {
+  const unfinished = await (await import('../install/unfinished.js')).readUnfinished()
+  if (unfinished?.isBack) return unfinished.command
   const { previous } = await (await import('../install/versions.js')).readLinks()
   if (previous !== undefined && existsSync(previous)) return previous
   throw new KeeperError(

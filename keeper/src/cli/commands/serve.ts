@@ -350,6 +350,9 @@ async function withFile(given: Options, command: Command): Promise<Options> {
   return merged as unknown as Options
 }
 
+/** Rejects with E_INVALID_ARGUMENT if `keeper serve -f` would not know an option of this file. */
+export const checkOptionsFile = (file: string): Promise<unknown> => withFile({ file } as Options, new Command())
+
 async function readYaml(file: string): Promise<unknown> {
   try {
     return parseYaml(await readFile(file, 'utf8'))

@@ -57,7 +57,8 @@ ${launcherScript}END
 
 check_archive() {
   [ -r "$package.sha256" ] || fail "$package.sha256 is missing: copy it with the archive"
-  [ "$sum" = "$(head -n 1 "$package.sha256" | cut -c 1-64)" ] ||
+  grep -Eq '[0-9A-Fa-f]{64}' "$package.sha256" || fail "$package.sha256 holds no SHA-256 checksum: copy it again"
+  grep -qi "$sum" "$package.sha256" ||
     fail "$package does not match its checksum: it is cut or damaged, so copy both files again"
   case $(uname -m) in x86_64) arch=x64 ;; aarch64) arch=arm64 ;; *) arch=$(uname -m) ;; esac
   case $top in
@@ -152,7 +153,7 @@ for word; do
     -h | --help) usage; exit 0 ;;
     --back) [ -z "$package" ] || { usage >&2; exit 2; }; back=--back ;;
     -* | '') usage >&2; exit 2 ;;
-    *) [ -z "$package$back" ] || { usage >&2; exit 2; }; package=$word ;;
+    *) [ -z "$package$back" ] || { say "give one archive, not $package$back and $word" >&2; exit 2; }; package=$word ;;
   esac
 done
 set --
@@ -174,7 +175,7 @@ umask 022
 if command -v flock >/dev/null; then flock -n 9 || fail 'another install.sh runs on this host'; fi
 clean_up() { for file in $draft $drafts; do rm -rf "$file"; done; }
 trap clean_up EXIT
-trap 'exit 1' HUP INT TERM
+trap 'fail "stopped before its end: run it again"' HUP INT TERM
 # A killed run may have left its draft.
 clean_up
 mkdir -p ${VERSIONS}

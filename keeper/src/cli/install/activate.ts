@@ -3,8 +3,9 @@
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { type Condition, conditionOf, untilReady } from './evidence.js'
 import { COMMAND } from './layout.js'
-import type { Operator, Service } from './service.js'
+import { interrupted, type Operator, type Service } from './service.js'
 import { journalOf, order, stateOf } from './systemd.js'
+import { forgetUnfinished, readUnfinished, writeUnfinished } from './unfinished.js'
 import { type Links, pruneVersions, readLinks, versionOf, versionOfProcess, writeLinks } from './versions.js'
 
 interface Restart {
@@ -33,50 +34,58 @@ export async function activate(
   command: string,
   services: readonly Service[],
   operator: Operator,
-  isForced: boolean,
+  { isForced, isBack }: { readonly isForced: boolean; readonly isBack: boolean },
 ): Promise<void> {
   const version = versionOf(command)
-  const found = await readLinks()
+  const [found, unfinished] = [await readLinks(), await readUnfinished()]
+  const resumed = unfinished?.command === command ? unfinished : undefined
   const links: Links = found.current === command ? found : { current: command, previous: found.current }
   const restarts: Restart[] = []
   for (const service of services)
     if (links !== found || (await runsOther(service, version)))
       restarts.push({ service, before: await conditionOf(service, operator, isForced) })
+  const from = resumed?.from ?? (links === found ? { current: found.previous, previous: undefined } : found)
+  const served = [
+    ...(resumed?.served ?? []),
+    ...restarts.flatMap((one) => (one.before === 'ready' ? one.service.unit : [])),
+  ]
   const check = async ({ service, before }: Restart): Promise<void> => {
     if (before === 'ready' && !isForced) await service.requireSafeRestart()
   }
   for (const restart of restarts) await check(restart)
 
+  await writeUnfinished({ command, isBack, from, served })
   await writeLinks(links)
-  const done: Restart[] = []
+  /** The units that run the new version, or try to. The interrupted install has restarted the first of them. */
+  const switched = new Set(services.filter((service) => resumed && !restarts.some((one) => one.service === service)))
   try {
     // An agent can need the keeper of its own host, so all that is down starts before the first wait.
-    for (const { service, before } of restarts) if (before === 'down') await restartUnit(service, version, operator)
+    for (const { service, before } of restarts) if (before === 'down') await switchOver(service)
     for (const { unit } of services) await order('start', unit)
-    for (const restart of restarts) {
-      const { service, before } = restart
-      // The restart before this one took time.
-      if (done.length > 0) await check(restart)
-      done.push(restart)
-      if (before !== 'down') await restartUnit(service, version, operator)
-      await awaitService(service, before !== 'ready')
+    for (const [at, service] of services.entries()) {
+      const restart = restarts.find((one) => one.service === service)
+      // The wait before this one took time.
+      if (restart && at > 0) await check(restart)
+      if (restart && restart.before !== 'down') await switchOver(service)
+      await untilReady(service, operator, { version, mayWait: !served.includes(service.unit) }).catch(
+        async (error: unknown) => Promise.reject(await withJournal(error, service)),
+      )
     }
-    for (const service of services) if (!done.some((one) => one.service === service)) await awaitService(service, true)
   } catch (thrown) {
+    if (operator.signal.aborted) throw interrupted()
     const error = asKeeperError(thrown)
-    const wasServing = done.some(({ before }) => before === 'ready')
-    if (operator.signal.aborted || !wasServing || links.previous === undefined) throw error
-    operator.tell(`${version} failed: going back to ${versionOf(links.previous)}`)
-    const old = links === found ? { current: links.previous, previous: undefined } : found
-    const started = restarts.filter((one) => done.includes(one) || one.before === 'down')
-    throw new KeeperError(error.code, `${error.message}\n${await goBack(old, links, started, operator)}`)
+    const moved = services.filter((one) => switched.has(one))
+    const outcome =
+      moved.some(({ unit }) => served.includes(unit)) && (await goBack(from, links, moved, served, operator))
+    await forgetUnfinished()
+    throw outcome ? new KeeperError(error.code, `${error.message}\n${outcome}`) : error
   }
+  await forgetUnfinished()
   for (const name of await pruneVersions()) operator.tell(`removed the unused version ${name}`)
 
-  function awaitService(service: Service, mayWait: boolean): Promise<void> {
-    return untilReady(service, operator, { version, mayWait }).catch(async (error: unknown) => {
-      throw await withJournal(error, service)
-    })
+  function switchOver(service: Service): Promise<void> {
+    switched.add(service)
+    return restartUnit(service, version, operator)
   }
 }
 
@@ -95,21 +104,30 @@ async function restartUnit(service: Service, version: string, { tell }: Operator
  * Tries the old version, and says how that ended. The try is safe, because a keeper refuses data that is too new for
  * it. If the old version fails too, the new one returns, since only it is sure to read the data.
  */
-async function goBack(old: Links, failed: Links, done: readonly Restart[], operator: Operator): Promise<string> {
+async function goBack(
+  old: Links,
+  failed: Links,
+  moved: readonly Service[],
+  served: readonly string[],
+  operator: Operator,
+): Promise<string | undefined> {
+  if (old.current === undefined) return undefined
   const switchTo = async (links: Links): Promise<void> => {
     await writeLinks(links)
-    for (const { service } of done) await restartUnit(service, versionOf(links.current ?? ''), operator)
+    for (const service of moved) await restartUnit(service, versionOf(links.current ?? ''), operator)
   }
-  const version = versionOf(old.current ?? '')
+  const version = versionOf(old.current)
+  operator.tell(`${versionOf(failed.current ?? '')} failed: going back to ${version}`)
   try {
     await switchTo(old)
-    for (const { service, before } of done)
-      if (before === 'ready') await untilReady(service, operator, { version, mayWait: false })
+    for (const service of moved)
+      if (served.includes(service.unit)) await untilReady(service, operator, { version, mayWait: false })
     return `This host runs ${version} again.`
   } catch (error) {
-    if (operator.signal.aborted) throw error
+    if (operator.signal.aborted) throw interrupted()
     await switchTo(failed)
-    return `Going back to ${version} failed too (${(error as Error).message}), so the new version stays installed.`
+    const why = `Going back to ${version} failed too (${(error as Error).message}), so the new version stays installed.`
+    return `${why} This host is out of service: upgrade no other one.`
   }
 }
 

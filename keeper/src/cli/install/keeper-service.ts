@@ -1,17 +1,18 @@
 /** The keeper of this host, as the installer sees it. */
 
 import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import * as http from 'node:http'
 import * as https from 'node:https'
 import { connect } from 'node:net'
-import { join } from 'node:path'
+import { isAbsolute, join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { parse as parseYaml } from 'yaml'
 import { hostPortOf, isAnyAddress, parseHostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { decodeSide } from '../../storage/side-file.js'
+import { checkOptionsFile } from '../commands/serve.js'
 import { parseCluster } from '../input/arguments.js'
 import { KEEPER_UNIT, SETTINGS } from './layout.js'
 import type { Operator, Seen, Service } from './service.js'
@@ -51,7 +52,13 @@ export async function keeperService(operator: Operator): Promise<Service> {
   return {
     unit: KEEPER_UNIT,
     observe,
-    requireSafeRestart: () => turn.take(),
+    async requireSafeRestart() {
+      // The running keeper has read its options long ago, so a fault in them shows only at its next start.
+      await checkOptionsFile(file).catch((error: Error) => fail(`nothing is restarted: ${error.message}`))
+      const missing = Object.entries(inFile).find(([key, path]) => key.endsWith('File') && isMissing(String(path)))
+      if (missing) fail(`nothing is restarted: ${missing[0]} in ${file} names ${missing[1]}, which does not exist`)
+      await turn.take()
+    },
     beforeRestart: async () => {},
     close: () => turn.close(),
   }
@@ -60,6 +67,9 @@ export async function keeperService(operator: Operator): Promise<Service> {
 function fail(message: string): never {
   throw new KeeperError('E_INSTALL', message)
 }
+
+/** A relative path begins at the unit's own folder, so it passes. */
+const isMissing = (path: string): boolean => isAbsolute(path) && !existsSync(path)
 
 function readOptions(file: string): Record<string, string | number | boolean | undefined> {
   try {

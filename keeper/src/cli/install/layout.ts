@@ -7,6 +7,8 @@ export const HOME = '/opt/keeper'
 export const VERSIONS: string = `${HOME}/versions`
 /** A link to the command that `COMMAND` led to before. */
 export const PREVIOUS: string = `${HOME}/previous`
+/** It describes an install that has changed the links and has not ended, so that the next one can finish it. */
+export const UNFINISHED: string = `${HOME}/unfinished.json`
 export const SETTINGS = '/etc/keeper'
 
 export const KEEPER_UNIT = 'keeper.service'

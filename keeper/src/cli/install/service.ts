@@ -30,6 +30,8 @@ export interface Operator {
   readonly signal: AbortSignal
 }
 
+export const interrupted = (): KeeperError => new KeeperError('E_INTERRUPTED', 'the install was stopped before its end')
+
 /** One look at what is awaited: the result, or the reason why there is none yet. */
 export type Look<Result> = { readonly result: Result } | { readonly pending: string }
 
@@ -43,7 +45,7 @@ export async function waitFor<Result>(
   const startMs = performance.now()
   let told = { pending: '', atMs: startMs }
   for (;;) {
-    if (signal.aborted) throw new KeeperError('E_INTERRUPTED', 'the install was stopped before its end')
+    if (signal.aborted) throw interrupted()
     const found = await look()
     if ('result' in found) return found.result
     const nowMs = performance.now()

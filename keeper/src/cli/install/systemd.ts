@@ -53,12 +53,13 @@ export async function settingsOf(unit: string): Promise<Setting> {
 
 export const order = (verb: 'start' | 'restart', unit: string): Promise<unknown> => run('systemctl', verb, unit)
 
-/** The last lines that a unit printed, without systemd's own about each process that outlives it. Never rejects. */
+/** The last lines that a unit printed during this install, without those of systemd. Never rejects. */
 export const journalOf = (unit: string): Promise<string> =>
   run(
     'journalctl',
     `_SYSTEMD_UNIT=${unit}`,
     `--lines=${limits.installJournalLines}`,
+    `--since=@${Math.floor(performance.timeOrigin / 1000)}`,
     '--output=cat',
     '--no-pager',
   ).catch((error: Error) => `the journal cannot be read: ${error.message}`)

@@ -89,9 +89,7 @@ export class Turn {
     writeInitFile(this.#keeper.dataDir, tokenHash(this.#token))
     // The keeper deletes the file once the cluster has stored the token.
     const look = async (): Promise<Look<true>> =>
-      existsSync(file)
-        ? { pending: 'the cluster has not stored a token for the check of the quorum' }
-        : { result: true }
+      existsSync(file) ? { pending: 'the check of the quorum needs a write by the cluster' } : { result: true }
     try {
       this.#hasToken = await this.#waitFor(limits.installCheckMs, look)
     } finally {

@@ -1,0 +1,26 @@
+/** Remembers an install from the change of the links until its end, in case it is interrupted. */
+
+import { readFile, rename, rm, writeFile } from 'node:fs/promises'
+import { UNFINISHED } from './layout.js'
+import type { Links } from './versions.js'
+
+/** Later releases read it, so its keys must not change. */
+export interface Unfinished {
+  readonly command: string
+  /** True for `--back`. The links alone would send its repeat in the other direction. */
+  readonly isBack: boolean
+  /** The links before the install. */
+  readonly from: Links
+  /** The units that were ready before it. If they do not get ready again, the host goes back. */
+  readonly served: readonly string[]
+}
+
+export const readUnfinished = (): Promise<Unfinished | undefined> =>
+  readFile(UNFINISHED, 'utf8').then(JSON.parse, () => undefined)
+
+export async function writeUnfinished(install: Unfinished): Promise<void> {
+  await writeFile(`${UNFINISHED}.new`, JSON.stringify(install), { flush: true })
+  await rename(`${UNFINISHED}.new`, UNFINISHED)
+}
+
+export const forgetUnfinished = (): Promise<void> => rm(UNFINISHED, { force: true })
