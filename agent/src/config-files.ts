@@ -80,6 +80,8 @@ export class ConfigFiles {
   #workers = new Workers()
   /** The watch of the last reload signal. It is set until that signal is confirmed. */
   #reload: ReloadWatch | undefined
+  /** The configs that the program took last. An update of their lists passes the same object. */
+  #taken: FedConfigs | undefined
   #hasStoodBy = false
   /** Why the program ended. */
   #failure: unknown
@@ -160,19 +162,20 @@ export class ConfigFiles {
     // Either the program has the current files, or it is not running and will read them when it starts.
     if (!this.#running || onChange === 'restart') return 'applied'
     if (onChange === 'signal' && differing(hashes, this.#running.told).length > 0)
-      await this.#signal(rules, hashes, signal)
+      await this.#signal(rules, hashes, configs === this.#taken, signal)
     await this.#seekEvidence(rules, configs, hashes, context)
+    this.#taken = configs
     if (this.#isConfirmed(hashes)) return 'applied'
     return onChange === 'signal' ? 'signalled' : 'written'
   }
 
-  async #signal(rules: FileRules, hashes: Hashes, signal: AbortSignal): Promise<void> {
+  async #signal(rules: FileRules, hashes: Hashes, isListUpdate: boolean, signal: AbortSignal): Promise<void> {
     // The new worker of a reload that is still in progress would pass for evidence of this one.
     if (this.#reload) await this.#reload.outcome(signal, limits.reloadOverlapMs)
     signal.throwIfAborted()
     const reloader = rules.reloader()
     if (!reloader) return
-    this.#reload = this.#workers.watch(reloader.pid, reloader.name)
+    this.#reload = this.#workers.watch(reloader.pid, reloader.name, isListUpdate)
     reloader.send()
     this.#markNotified(hashes)
   }

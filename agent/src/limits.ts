@@ -70,6 +70,8 @@ export const limits = {
   newWorkerMs: 2_000,
   /** A new worker that has lived this long is evidence of a reload, even while the old ones still run. */
   steadyWorkerMs: 2_500,
+  /** The same after a change of a list of instances alone. */
+  steadyListWorkerMs: 700,
   workersPollMs: 100,
   /** The longest wait of a reload signal for the outcome of the one before. */
   reloadOverlapMs: 5_000,

@@ -33,17 +33,20 @@ export class Workers {
   /** The signal at which the program has replaced all its workers. */
   #replacesAt: string | undefined
 
-  /** Call it just before the signal `name`. */
-  watch(pid: number, name: string): ReloadWatch {
+  /** Call it just before the signal `name`. `isListUpdate` is true if only the listed instances have changed. */
+  watch(pid: number, name: string, isListUpdate = false): ReloadWatch {
     const tree = new ProcessTree(pid)
     const old = tree.workers()
     const masters = [...new Set(old.values())]
     const expectsWorkers =
       (this.#replacesAt === name && old.size > 0) ||
       replacers.some(({ signals, matches }) => signals.includes(name) && masters.some(matches))
+    // Such a file names no new port to listen on, and the next change of the list must not wait long.
+    const steadyMs = expectsWorkers && isListUpdate ? limits.steadyListWorkerMs : limits.steadyWorkerMs
     const sentAt = performance.now()
     let found = old.size > 0 ? undefined : unseen
-    if (!found) void this.#await(tree, new Set(old.keys()), name, expectsWorkers).then((outcome) => (found = outcome))
+    if (!found)
+      void this.#await(tree, new Set(old.keys()), name, expectsWorkers, steadyMs).then((outcome) => (found = outcome))
     return {
       expectsWorkers,
       async outcome(signal, untilMs = Number.POSITIVE_INFINITY) {
@@ -53,7 +56,13 @@ export class Workers {
     }
   }
 
-  async #await(tree: ProcessTree, old: ReadonlySet<number>, name: string, isExpected: boolean): Promise<ReloadOutcome> {
+  async #await(
+    tree: ProcessTree,
+    old: ReadonlySet<number>,
+    name: string,
+    isExpected: boolean,
+    steadyMs: number,
+  ): Promise<ReloadOutcome> {
     const program = statOf(tree.root)?.name ?? 'the program'
     const current = [...old].filter((pid) => !this.#retired.has(pid))
     // A reload parses the file as a check does, so it gets the same timeout.
@@ -66,7 +75,7 @@ export class Workers {
       const fresh = [...workers.keys()].filter((pid) => !old.has(pid))
       for (const pid of fresh) if (!firstSeenAt.has(pid)) firstSeenAt.set(pid, now)
       // A worker that cannot bind its port ends soon, and so does the child that serves one request.
-      const steady = fresh.filter((pid) => now - (firstSeenAt.get(pid) ?? now) >= limits.steadyWorkerMs).length
+      const steady = fresh.filter((pid) => now - (firstSeenAt.get(pid) ?? now) >= steadyMs).length
       const areReplaced = !current.some((pid) => workers.has(pid))
       const isSeen = isExpected
         ? steady > 0 || (areReplaced && fresh.length > 0)
@@ -76,7 +85,7 @@ export class Workers {
         if (areReplaced) this.#replacesAt = name
         return { state: 'seen' }
       }
-      if (now - beganAt <= limitMs + (fresh.length > 0 ? limits.steadyWorkerMs : 0)) continue
+      if (now - beganAt <= limitMs + (fresh.length > 0 ? steadyMs : 0)) continue
       if (!isExpected) return unseen
       const within = `within ${limitMs / 1_000} s of ${name}`
       return {
