@@ -74,7 +74,9 @@ describe('one host', () => {
         stranger: { deploy: { command, user: 'stranger' } },
         nowhere: { deploy: { command, place: { hosts: { disk: 'ssd' } } } },
         ports: { deploy: { command, ports: { tcp: Number(site.cluster.endpoints[0].split(':')[1]) } } },
-        greedy: { deploy: { command: ['sh', '-c', 'sleep 600 | sleep 600 | sleep 600'], limits: { memory: '1MB' } } },
+        greedy: {
+          deploy: { command: ['sh', '-c', 'held=$(yes | head -c 4000000); sleep 600; :'], limits: { memory: '1MB' } },
+        },
       }),
     )
   })
