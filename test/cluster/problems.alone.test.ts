@@ -54,9 +54,10 @@ const probed = `require('node:http').createServer((_, answer) => {
 }).listen(process.argv[3], '127.0.0.1')`
 
 /** Grows to nine tenths of 400 MB once its file exists. */
-const hungry = `const kept = []
+const hungry = `const kept = [], fs = require('node:fs')
+const ownBytes = () => 1024 * /RssAnon:\\s*(\\d+)/.exec(fs.readFileSync('/proc/self/status', 'utf8'))[1]
 setInterval(() => {
-  while (require('node:fs').existsSync(process.argv[2]) && process.memoryUsage.rss() < 360e6) kept.push(Buffer.alloc(5e6, 1))
+  while (fs.existsSync(process.argv[2]) && ownBytes() < 360e6) kept.push(Buffer.alloc(5e6, 1))
 }, 200)`
 
 /** A deployment in which each case has a cluster and a source of its own, with the role `app`. */
