@@ -22,7 +22,10 @@ export const initHostCommand = (): Command =>
     .option('--command <file>', 'restart the units with this bin/keeper')
     .option('--back', 'restart the units with the version before')
     .option('--force', 'restart a unit that is not ready, or a keeper that the quorum needs')
-    .addHelpText('after', '\nExamples:\n  keeper init-host keeper.service    # wait until the keeper of this host is ready')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  keeper init-host keeper.service    # wait until the keeper of this host is ready',
+    )
     .action(withContext<Options, [string[]]>(run, { outlivesReader: true }))
 
 async function run({ output, signal }: Context, [units]: [string[]], options: Options): Promise<number> {
