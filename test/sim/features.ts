@@ -37,7 +37,8 @@ export function openMembers(
   const own = { name, folder, peer: `${name}:7401`, clients: [], version: 'sim', format: CLUSTER_VERSION, features: 0 }
   const members = new Members({ ...parts, member, founders, logger: silentLogger, own: () => own, intervalMs: 150 })
   // A simulated keeper ends by losing its clock, and the controller with it.
-  new Controllers({ ...parts, member, logger: silentLogger }).run(members.controller)
+  const controllers = new Controllers({ ...parts, member, logger: silentLogger })
+  for (const controller of members.controllers) controllers.run(controller)
   return members
 }
 

@@ -25,6 +25,13 @@ export const systemClock: Clock = {
   },
 }
 
+/** A timer may fire this much early. */
+const EARLY_MS = 5
+
+/** The time until the next multiple of `periodMs`. Periodic work that waits so wakes the process once for all of it. */
+export const untilNext = (clock: Pick<Clock, 'monotonic'>, periodMs: number): number =>
+  Math.ceil(periodMs + EARLY_MS - ((clock.monotonic() + EARLY_MS) % periodMs))
+
 /** Resolves `delayMs` from now on `clock`; rejects with the signal's reason when `signal` aborts first. */
 export function delay(clock: Clock, delayMs: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {

@@ -228,4 +228,4 @@ export class ByteReader {
 
 export const encodeText = (text: string): Uint8Array => textEncoder.encode(text)
 export const decodeText = (bytes: Uint8Array): string =>
-  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('utf8')
+  (Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)).toString()

@@ -5,6 +5,7 @@ import type { ProgressState } from '../raft/progress.js'
 import type { ConfChange, MemberId, Role } from '../raft/types.js'
 import type { Identity, SnapshotView } from '../storage/types.js'
 import type { AppliedEntry, Command, CommandResult, StoreReader } from '../store/types.js'
+import type { Delays } from './leases/delays.js'
 import type { Topic } from './member/topics.js'
 
 export interface Trace {
@@ -119,7 +120,7 @@ export interface Member extends Proposer {
    */
   withholdRenewals(session: bigint): () => void
   /** Renews leases at the leader. Resolves with the ids that the leader does not know, or does not renew. */
-  renewLeases(keyspace: 'user' | 'system', ids: readonly bigint[]): Promise<readonly bigint[]>
+  renewLeases(keyspace: 'user' | 'system', ids: readonly bigint[], delays?: Delays): Promise<readonly bigint[]>
   /**
    * At the leader: no lease of the system keyspace expires in the next `ms`, unless it is `expiryPostponedMsMax`
    * overdue.

@@ -59,9 +59,16 @@ export class RawNode {
     this.#accepted = { softState: softStateOf(this.#raft), hardState: hardStateOf(this.#raft) }
   }
 
-  /** One tick of the logical clock. */
-  tick(): void {
-    tick(this.#raft)
+  /** Advances the logical clock. A leader sends one heartbeat at most, however many ticks have passed. */
+  tick(ticks = 1): void {
+    if (this.#raft.role === 'leader') tickLeader(this.#raft, ticks)
+    else tickElection(this.#raft, ticks)
+  }
+
+  /** True on the leader, and on a follower that has heard from the leader since the last tick. */
+  get hasLiveLeader(): boolean {
+    const { role, leader, electionElapsed } = this.#raft
+    return role === 'leader' || (leader !== NONE && electionElapsed === 0)
   }
 
   /** Handles a message from another member, or a response from this member's own storage. */
@@ -264,22 +271,16 @@ export class RawNode {
   }
 }
 
-/** One tick of the logical clock. */
-function tick(raft: Raft): void {
-  if (raft.role === 'leader') tickLeader(raft)
-  else tickElection(raft)
-}
-
-function tickElection(raft: Raft): void {
-  raft.electionElapsed++
+function tickElection(raft: Raft, ticks: number): void {
+  raft.electionElapsed += ticks
   if (!raft.promotable || raft.electionElapsed < raft.electionTimeoutTicks) return
   raft.electionElapsed = 0
   step(raft, newMessage('MsgHup', NONE, raft.id))
 }
 
-function tickLeader(raft: Raft): void {
-  raft.heartbeatElapsed++
-  raft.electionElapsed++
+function tickLeader(raft: Raft, ticks: number): void {
+  raft.heartbeatElapsed += ticks
+  raft.electionElapsed += ticks
   if (raft.electionElapsed >= raft.config.electionTimeoutTicks) endElectionTimeout(raft)
   if (raft.role !== 'leader' || raft.heartbeatElapsed < raft.config.heartbeatTicks) return
   raft.heartbeatElapsed = 0

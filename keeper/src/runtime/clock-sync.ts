@@ -1,6 +1,6 @@
 /** Keeps the cluster time equal on all members, and near the wall clocks of their majority. See the README. */
 
-import { delay } from '../base/clock.js'
+import { delay, untilNext } from '../base/clock.js'
 import type { ClusterClock } from '../base/cluster-clock.js'
 import { limits } from '../base/limits.js'
 import type { Logger } from '../base/logger.js'
@@ -130,7 +130,7 @@ export class ClockSync {
       last?.leader === this.#options.member.status().leader && this.clock.monotonic() - last.at < limits.clockCompareMs
     if (!isRecent || !this.isSet || this.#isRequested || this.#hasNews) await this.#compare()
     if (this.#hasNews) return 0
-    return this.#isStarting ? limits.clockRetryMs : limits.clockCheckMs
+    return this.#isStarting ? limits.clockRetryMs : untilNext(this.clock, limits.clockCheckMs)
   }
 
   async #compare(): Promise<void> {

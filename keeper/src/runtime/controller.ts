@@ -3,7 +3,7 @@
  */
 
 import { Changes } from '../base/change-flag.js'
-import { delay } from '../base/clock.js'
+import { delay, untilNext } from '../base/clock.js'
 import { asKeeperError, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { Logger } from '../base/logger.js'
@@ -25,6 +25,8 @@ export interface Scope {
   transact<Result>(plan: (tx: Tx) => Result, namespace?: string): Promise<Result>
   /** Schedules a round, which is one call of `reconcile`. */
   wake(): void
+  /** The wait for a round that is due every `periodMs`, so that it shares its wake-up with others. */
+  untilNext(periodMs: number): number
 }
 
 export interface Reconciler {
@@ -76,14 +78,14 @@ export class Leading<Current extends Reconciler> implements Controller {
   }
 }
 
-/** A controller on every member that does `work` at once, and again `ms` after each time. */
+/** A controller on every member that does `work` at once, and then every `ms`. */
 export const every = (name: string, ms: number, work: () => Promise<void> | void): Controller => ({
   name,
   runsOn: 'every-member',
-  open: () => ({
+  open: (scope) => ({
     async reconcile() {
       await work()
-      return ms
+      return scope.untilNext(ms)
     },
   }),
 })
@@ -106,6 +108,9 @@ export class Controllers {
   /** The controllers that keep failing, each with a warning for operators. */
   readonly #failing = new Map<string, string>()
   readonly #call: MemberCall<void, string[]>
+  /** Resolves when the last controller that waits to open on the leader has its turn. */
+  #lastTurn: Promise<void> = Promise.resolve()
+  #yieldedAt = Number.NEGATIVE_INFINITY
 
   constructor(options: ControllersOptions) {
     this.#options = options
@@ -159,6 +164,7 @@ export class Controllers {
       signal,
       term,
       wake: () => changes.note(),
+      untilNext: (periodMs) => untilNext(clock, periodMs),
       transact: (plan, namespace = DEFAULT_NAMESPACE) =>
         transact(this.#options, { ...bySystem, namespace, term, skipsBarrier: true }, plan),
     }
@@ -167,6 +173,7 @@ export class Controllers {
     for (let failures = 0; !signal.aborted; ) {
       try {
         if (term !== undefined && (!reconciler || failures > 0)) await member.linearizableRead({ signal })
+        if (term !== undefined && !reconciler) await this.#turnToOpen(signal)
         signal.throwIfAborted()
         reconciler ??= this.#open(controller, scope)
         const againInMs = await reconciler.reconcile?.()
@@ -184,6 +191,18 @@ export class Controllers {
       }
     }
     this.#failing.delete(name)
+  }
+
+  /** A new leader opens its controllers one after the other, and lets writes pass between them. */
+  #turnToOpen(signal: AbortSignal): Promise<void> {
+    const { clock } = this.#options
+    const askedAt = clock.monotonic()
+    this.#lastTurn = this.#lastTurn.then(async () => {
+      if (clock.monotonic() - Math.max(askedAt, this.#yieldedAt) < limits.controllerOpeningMs) return
+      await delay(clock, 0, signal).catch(() => {})
+      this.#yieldedAt = clock.monotonic()
+    })
+    return this.#lastTurn
   }
 
   /** Waits `batchMs`, then clears the change flag, because the next round covers those changes too. */

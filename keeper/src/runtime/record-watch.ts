@@ -17,22 +17,30 @@ export interface RecordChange {
   readonly prevKv?: KeyValue | undefined
 }
 
-interface NamespacedChange {
+export interface NamespacedChange {
   readonly namespace: string
   readonly change: RecordChange
 }
 
-/** Caches the parsed keys of each applied entry, because dozens of watches see it. */
-const parsed = new WeakMap<readonly Event[], readonly NamespacedChange[]>()
+interface EntryChanges {
+  readonly all: readonly NamespacedChange[]
+  readonly kinds: ReadonlySet<string>
+}
 
-function changesOf(events: readonly Event[]): readonly NamespacedChange[] {
-  const changes =
-    parsed.get(events) ??
-    events.flatMap(({ keyspace, type, kv, prevKv }) => {
-      if (keyspace !== 'system') return []
+/** Caches the parsed keys of each applied entry, because dozens of watches see it. */
+const parsed = new WeakMap<readonly Event[], EntryChanges>()
+
+/** The changes of records among the events of one applied entry, in all namespaces. */
+export function changesOf(events: readonly Event[]): EntryChanges {
+  const known = parsed.get(events)
+  if (known) return known
+  const all = events
+    .filter(({ keyspace }) => keyspace === 'system')
+    .map(({ type, kv, prevKv }) => {
       const { namespace, kind, path } = recordPath(kv.key)
       return { namespace, change: { kind: kind as RecordKind, path, kv: type === 'put' ? kv : undefined, prevKv } }
     })
+  const changes = { all, kinds: new Set(all.map(({ change }) => change.kind)) }
   parsed.set(events, changes)
   return changes
 }
@@ -46,10 +54,12 @@ export function watchRecords(
   kinds: readonly RecordKind[],
   listener: (change: RecordChange) => void,
 ): () => void {
+  const watched = new Set<string>(kinds)
   const stops = [
     member.onApplied(({ events }) => {
-      for (const one of changesOf(events))
-        if (one.namespace === namespace && kinds.includes(one.change.kind as RecordKind)) listener(one.change)
+      const { all, kinds: present } = changesOf(events)
+      if (!kinds.some((kind) => present.has(kind))) return
+      for (const one of all) if (watched.has(one.change.kind) && one.namespace === namespace) listener(one.change)
     }),
     member.onReplaced(() => listener({ kind: '', path: '' })),
   ]

@@ -1,4 +1,4 @@
-import type { CancelTimer, Clock } from '../base/clock.js'
+import { type CancelTimer, type Clock, untilNext } from '../base/clock.js'
 import { limits } from '../base/limits.js'
 import type { Logger } from '../base/logger.js'
 import type { DiskSpace, RawDisk } from './types.js'
@@ -111,7 +111,8 @@ export class SpaceGuard {
 
   #scheduleCheck(): void {
     if (this.#closed) return
-    this.#cancel = this.#parts.clock.setTimer(limits.diskCheckIntervalMs, () => {
+    const { clock } = this.#parts
+    this.#cancel = clock.setTimer(untilNext(clock, limits.diskCheckIntervalMs), () => {
       this.#work = this.check()
         .then(() => (this.#reserved ? undefined : this.reserve(0)))
         .then(() => this.#keepBallast())

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import type { CancelTimer, Clock, MonotonicMs } from '../base/clock.js'
+import { type CancelTimer, type Clock, type MonotonicMs, untilNext } from '../base/clock.js'
 import { asKeeperError, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import { isTlsError } from '../base/tls.js'
@@ -25,6 +25,7 @@ export class Connection {
   readonly #reader: FrameReader
   #handler: ConnectionHandler
   #receivedAt: MonotonicMs
+  #sentAt = Number.NEGATIVE_INFINITY
   #cancelKeepalive: CancelTimer = () => {}
   #error: KeeperError | undefined
   #isClosed = false
@@ -83,6 +84,7 @@ export class Connection {
   /** Batches writes until the next tick. `atOnce` flushes the batch immediately. */
   send(bytes: Uint8Array, atOnce = false): void {
     if (this.#isClosed) return
+    this.#sentAt = this.#clock.monotonic()
     if (!this.#corked && !atOnce) {
       this.#corked = true
       this.#socket.cork()
@@ -161,7 +163,7 @@ export class Connection {
 
   #armKeepalive(): void {
     const armedAt = this.#clock.monotonic()
-    this.#cancelKeepalive = this.#clock.setTimer(limits.peerKeepaliveMs, () => {
+    this.#cancelKeepalive = this.#clock.setTimer(untilNext(this.#clock, limits.peerKeepaliveMs), () => {
       const now = this.#clock.monotonic()
       // A stall of this process does not count as the peer's silence.
       if (now - armedAt > 2 * limits.peerKeepaliveMs) this.#receivedAt = now
@@ -170,8 +172,9 @@ export class Connection {
         this.close(new KeeperError('E_CONNECTION', 'silent for too long'))
         return
       }
-      // A full send queue needs no keepalive, because its data shows liveness.
-      if (this.#socket.writableLength < limits.peerKeepaliveBacklogBytes) this.send(keepalive)
+      // Data that was just sent, or that fills the send queue, shows liveness too.
+      const isSilent = now - this.#sentAt >= limits.peerKeepaliveMs / 2
+      if (isSilent && this.#socket.writableLength < limits.peerKeepaliveBacklogBytes) this.send(keepalive)
       this.#armKeepalive()
     })
   }

@@ -116,6 +116,19 @@ function writeLeases(writer: ByteWriter, ids: readonly bigint[]): void {
   for (const id of ids) writer.int64(id)
 }
 
+type Renewal = Omit<Of<'renew'>, 'kind'>
+
+function writeRenewal(writer: ByteWriter, { id, keyspace, leases: ids }: Renewal): void {
+  writeLeases(writer.text(id).byte(keyspaces.indexOf(keyspace)), ids)
+}
+
+function readRenewal(reader: ByteReader): Renewal {
+  const id = reader.text()
+  const keyspace = keyspaces[reader.byte()]
+  if (!keyspace) throw garbage('renewal in an unknown keyspace')
+  return { id, keyspace, leases: leases(reader) }
+}
+
 const codecs: { readonly [K in Kind]: Codec<K> } = {
   raft: {
     write: (writer, { message }) => writeRaftMessage(writer, message),
@@ -137,14 +150,15 @@ const codecs: { readonly [K in Kind]: Codec<K> } = {
     write: (writer, { id, code, message }) => writer.text(id).text(code).text(message),
     read: (reader) => ({ kind: 'refused', id: reader.text(), code: reader.text(), message: reader.text() }),
   },
-  renew: {
-    write: (writer, { id, keyspace, leases: ids }) =>
-      writeLeases(writer.text(id).byte(keyspaces.indexOf(keyspace)), ids),
-    read: (reader) => {
-      const id = reader.text()
-      const keyspace = keyspaces[reader.byte()]
-      if (!keyspace) throw garbage('renewal in an unknown keyspace')
-      return { kind: 'renew', id, keyspace, leases: leases(reader) }
+  renew: { write: writeRenewal, read: (reader) => ({ kind: 'renew', ...readRenewal(reader) }) },
+  renewDelayed: {
+    write(writer, message) {
+      writeRenewal(writer, message)
+      for (const delayMs of message.delaysMs) writer.uint(delayMs)
+    },
+    read(reader) {
+      const renewal = readRenewal(reader)
+      return { kind: 'renewDelayed', ...renewal, delaysMs: renewal.leases.map(() => reader.uint()) }
     },
   },
   renewed: {
@@ -188,6 +202,7 @@ const kinds: readonly Kind[] = [
   'ask',
   'answer',
   'removed',
+  'renewDelayed',
 ]
 
 /** Appends a message's kind and body. */

@@ -22,6 +22,14 @@ export type PeerMessage =
       readonly keyspace: 'user' | 'system'
       readonly leases: readonly bigint[]
     }
+  /** As `renew`, with the time for which each renewal has waited. It needs cluster version 13. */
+  | {
+      readonly kind: 'renewDelayed'
+      readonly id: string
+      readonly keyspace: 'user' | 'system'
+      readonly leases: readonly bigint[]
+      readonly delaysMs: readonly number[]
+    }
   | { readonly kind: 'renewed'; readonly id: string; readonly unknown: readonly bigint[] }
   /** Sent by a member that lost data. The leader discards that member's acknowledgements, and sends `recoverIndex`. */
   | { readonly kind: 'recover'; readonly id: string; readonly lastIndex: number }

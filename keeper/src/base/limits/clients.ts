@@ -54,7 +54,9 @@ export const clientLimits = {
   /** The window grows with the duration of the reconnect storm, up to this limit. */
   reconnectStormMsMax: 15_000,
   expiryPostponedMsMax: 120_000, // time beyond its TTL for which a session is kept while many sessions reconnect
+  /** Renewals are collected for the first time. Routine ones of sessions are sent no more often than the second. */
   renewBatchMs: 100,
+  renewBatchMsMax: 1_000,
   ledgerCoalesceMs: 20,
   /** How long the member that had an ended session may take to write its final state. */
   finalStateGraceMs: 3_000,
@@ -73,6 +75,10 @@ export const clientLimits = {
   watchersMax: 10_000, // open watches at one keeper
   /** Changes to the lifecycle states of processes are collected for this time and written together. */
   lifeBatchMs: 5,
+  arrivalBatchMsMax: 250, // longest time for which a process that becomes active in a crowd waits to be listed as such
+  /** Each further process that waits adds this time. The state `joined` waits for `joinedPauses` batches. */
+  arrivalBatchMsEach: 4,
+  joinedPauses: 8,
   metadataBytesMax: 4 * 1024, // all names and values of a process's metadata; each is limited as a label is
   weightMax: 10_000, // weight of a process
   advertEveryMs: 1_000, // between two changes of a process's metadata or weight; those in between merge
@@ -244,6 +250,9 @@ export const clientLimits = {
   acceptBacklog: 4_096,
   /** While connections keep arriving, a keeper only accepts them for this time before it serves the next one. */
   acceptOnlyMs: 5,
+  /** Waiting connections that are served in one iteration of the event loop. Many more would delay Raft. */
+  handshakesAtOnce: 16,
+  tlsHandshakesAtOnce: 4,
   /** Bytes read from a connection that waits to be served. The rest stays in the kernel. */
   unservedBytesMax: 16 * 1024,
   /** Higher than `watchersMax`, because a client silently queues the calls beyond this limit and sees no refusal. */

@@ -20,6 +20,8 @@ export const runtimeLimits = {
   /** Exponential backoff before a failed controller runs again. */
   controllerRetryFirstMs: 100,
   controllerRetryMsMax: 2_000,
+  /** Time for which a new leader opens controllers before other work has its turn. */
+  controllerOpeningMs: 1,
   /** Failures in a row after which the log and `keeper status` name a controller. */
   controllerFailuresShown: 3,
   /** Timeout for the leader to report its failing controllers. */

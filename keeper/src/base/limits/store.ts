@@ -49,6 +49,9 @@ export const storeLimits = {
   leaseTtlSecondsMin: 1, // shortest lease
   leaseTtlSecondsMax: 9_000_000_000, // longest lease
   // raft and log
+  /** At rest a member sleeps for this many ticks, if an election timeout then still has so many heartbeats. */
+  restTicksMax: 2,
+  heartbeatsPerElectionMin: 5,
   raftMessageBytesMax: 1024 * 1024,
   raftInflightMessages: 256,
   raftInflightBytesMax: 16 * 1024 * 1024,

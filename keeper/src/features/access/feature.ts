@@ -90,7 +90,7 @@ export function accessFeature(
           const entries = refusals.takeEntries()
           // The refusals are also logged, so their timeline entries may be lost if the store is full or has no quorum.
           if (entries.length > 0) await transact(platform, bySystem, (tx) => tx.note(...entries)).catch(() => {})
-          return limits.accessCheckMs
+          return scope.untilNext(limits.accessCheckMs)
         },
       }
     },

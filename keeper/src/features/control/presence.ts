@@ -18,6 +18,8 @@ import { slotsInForce } from './slots.js'
 
 type Loads = Readonly<Record<string, number>>
 
+const isExcluded = ({ away, unknown }: Presence): boolean => away && !unknown
+
 /** Pushes the live instances of each role to the processes that follow it for discovery. */
 export class PresenceFeed implements Controller {
   readonly name = 'discovery'
@@ -36,6 +38,8 @@ export class PresenceFeed implements Controller {
   readonly #detached = new Map<Session, { readonly at: number; readonly revision: number }>()
   /** The last id that was given to an instance. Frames refer to instances by these ids. */
   #numbers = 0
+  /** Starts the rounds. It does nothing while they run. */
+  #startRounds = (): void => {}
 
   constructor(
     { member, clock, quorum }: Pick<Platform, 'member' | 'clock' | 'quorum'>,
@@ -50,8 +54,13 @@ export class PresenceFeed implements Controller {
     this.#loads = new MemberCall(member, 'control.loads', (role) => this.#ownLoads(role), { isText: true })
   }
 
-  /** Each reconcile round collects the loads for the followers that want them. */
-  open({ signal }: Scope): Reconciler {
+  /** Rounds run while a follower wants loads, or a followed instance is excluded. */
+  open({ signal, wake }: Scope): Reconciler {
+    let areRunning = true
+    this.#startRounds = () => {
+      if (!areRunning) wake()
+      areRunning = true
+    }
     const stop = this.#sources.registry.onChange((role, address) => this.#refreshAddress(role, address))
     signal.addEventListener('abort', stop, { once: true })
     this.#refreshAll()
@@ -65,10 +74,12 @@ export class PresenceFeed implements Controller {
       },
       reconcile: async () => {
         // Recheck excluded instances: after a crash loop a process becomes healthy without any record change.
-        for (const role of this.#roles.values())
-          for (const { name, away, unknown } of role.list)
-            if (away && !unknown) this.#refreshInstance(`${role.name}/${name}`)
-        const wanted = [...this.#roles.values()].filter(({ needsLoads }) => needsLoads)
+        const roles = [...this.#roles.values()]
+        const excluded = roles.flatMap((role) => role.list.filter(isExcluded).map(({ name }) => `${role.name}/${name}`))
+        for (const path of excluded) this.#refreshInstance(path)
+        const wanted = roles.filter(({ needsLoads }) => needsLoads)
+        areRunning = excluded.length + wanted.length > 0
+        if (!areRunning) return undefined
         await Promise.all(wanted.map(async (role) => role.sendLoads((await this.loadsOf(role.name)).loads)))
         return limits.loadsEveryMs
       },
@@ -111,6 +122,7 @@ export class PresenceFeed implements Controller {
     if (!role.isFollowedBy(session) && this.#count(session) >= limits.rolesFollowedMax)
       throw new KeeperError('E_TOO_MANY', `a process follows at most ${limits.rolesFollowedMax} roles`)
     role.follow(session, withLoad, inUse)
+    this.#startRounds()
   }
 
   /** True if the program of a follower has any instance in a rendered file. */
@@ -219,6 +231,7 @@ export class PresenceFeed implements Controller {
       const presence = find(name)
       if (presence) role.set(presence)
       else role.delete(name)
+      if (presence && isExcluded(presence)) this.#startRounds()
     }
     this.batches.note(role)
   }

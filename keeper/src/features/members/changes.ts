@@ -103,12 +103,13 @@ export class MemberChanges {
     })
   }
 
-  /** Finishes interrupted changes, and promotes caught-up learners that should be voters. */
-  async reconcile(): Promise<void> {
-    if (unfinished(this.list()).length === 0) return
+  /** Finishes interrupted changes, and promotes caught-up learners that should be voters. True if there were none. */
+  async reconcile(): Promise<boolean> {
+    if (unfinished(this.list()).length === 0) return true
     await this.#serialized(async () => {
       for (const { id, type } of unfinished(this.list())) await this.#change(type, id)
     })
+    return false
   }
 
   /** Queues `work` behind earlier changes, and passes it the current term. */

@@ -49,7 +49,7 @@ export function membersFeature(platform: Platform, options: MembersFeatureOption
       { definition: services.members, handlers: (calls) => membersService(platform, members, calls) },
       { definition: services.snapshots, handlers: (calls) => snapshotService(platform, calls) },
     ],
-    controllers: [members.controller, addressBook(platform, place)],
+    controllers: [...members.controllers, addressBook(platform, place)],
     metrics: [
       {
         name: 'keeper_last_backup_timestamp_seconds',

@@ -48,7 +48,9 @@ class Fixture {
     const parts = { member, clock: systemClock, random: systemRandom, logger: silentLogger }
     const members = new Members({ ...parts, own, founders, intervalMs: 20 })
     this.books.set(id, members)
-    const stop = new Controllers(parts).run(members.controller)
+    const controllers = new Controllers(parts)
+    const stops = members.controllers.map((one) => controllers.run(one))
+    const stop = () => Promise.all(stops.map((one) => one()))
     onTestFinished(stop)
     return members
   }

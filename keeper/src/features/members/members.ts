@@ -7,7 +7,6 @@ import type { ClientRequest } from '../../model/records/request.js'
 import type { Member } from '../../node/types.js'
 import { proposeBody } from '../../node/writes/propose.js'
 import type { Controller } from '../../runtime/controller.js'
-import { every } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { Actor, Tx } from '../../runtime/transact.js'
 import { bySystem, transact } from '../../runtime/transact.js'
@@ -35,34 +34,37 @@ export interface MembersOptions {
   readonly founders: readonly FoundingMember[]
   /** Compares the members' settings. Called in each round. */
   readonly compare?: () => void
-  /** The time between two rounds; default limits.membersIntervalMs. */
+  /** The time between two rounds while something is unfinished; default limits.membersIntervalMs. */
   readonly intervalMs?: number
 }
-
-/** Rounds in a row that may be skipped because nothing changed. */
-const SKIPPED_ROUNDS_MAX = 10
 
 /**
  * The membership API. Any member accepts a change and forwards it to the leader. In the background each member keeps
  * its own record current, and the leader finishes interrupted changes and raises the cluster version.
  */
 export class Members {
-  readonly controller: Controller
+  readonly controllers: readonly Controller[]
   readonly #options: MembersOptions
   readonly #changes: MemberChanges
   readonly #stop = new AbortController()
   readonly #call: MemberCall<MembersRequest, MembersAnswer>
-  /** The fingerprint of the last round that left nothing to do. */
-  #settled = ''
-  /** The number of rounds that were skipped since that round. */
-  #skippedRounds = 0
   #pause: Promise<void> | undefined
 
   constructor(options: MembersOptions) {
     this.#options = options
     this.#changes = new MemberChanges(options)
     this.#call = new MemberCall(options.member, 'members', (request) => this.#serve(request))
-    this.controller = every('members', options.intervalMs ?? limits.membersIntervalMs, () => this.#round())
+    const { intervalMs = limits.membersIntervalMs } = options
+    const untilDone = (name: string, runsOn: Controller['runsOn'], work: () => Promise<boolean>): Controller => ({
+      name,
+      runsOn,
+      watches: ['member'],
+      open: () => ({ reconcile: async () => ((await work()) ? undefined : intervalMs) }),
+    })
+    this.controllers = [
+      untilDone('members', 'every-member', () => this.#keepOwnRecord()),
+      untilDone('member changes', 'leader', () => this.#finishChanges()),
+    ]
   }
 
   close(): void {
@@ -173,33 +175,26 @@ export class Members {
 
   // Background work.
 
-  /** A fingerprint of a round's inputs. It omits the progress of learners, so no round is skipped while one exists. */
-  #fingerprint(): string {
-    const { member, own } = this.#options
-    const { leader, term, condition } = member.status()
-    const members = member.memberList().map(({ id, voter }) => [id, voter])
-    return JSON.stringify([leader, term, condition, member.store.revision('system'), members, own()])
-  }
-
-  async #round(): Promise<void> {
-    const fingerprint = this.#fingerprint()
-    const isSettled = fingerprint === this.#settled && this.#skippedRounds < SKIPPED_ROUNDS_MAX
-    this.#skippedRounds = isSettled ? this.#skippedRounds + 1 : 0
-    if (isSettled) return
-    this.#settled = ''
-    await this.#reconcile()
-    if (this.#options.member.memberList().every(({ voter }) => voter)) this.#settled = fingerprint
-  }
-
-  async #reconcile(): Promise<void> {
-    const { leader, role, condition } = this.#options.member.status()
+  /** Returns true if nothing is left to do until a member's record changes. */
+  async #keepOwnRecord(): Promise<boolean> {
+    const { member, compare } = this.#options
+    const { leader, condition, identity } = member.status()
     // Do nothing without a leader (id 0), or while this member is recovering, halted or stopped.
-    if (leader === 0 || condition !== 'clean') return
-    await this.#announce()
-    this.#options.compare?.()
-    if (role !== 'leader') return
-    await this.#changes.reconcile()
+    if (leader === 0 || condition !== 'clean') return false
+    const takesPart = member.memberList().some(({ id }) => id === identity.memberId)
+    if (takesPart) await this.#announce()
+    compare?.()
+    return takesPart
+  }
+
+  /** As `#keepOwnRecord`. */
+  async #finishChanges(): Promise<boolean> {
+    const { member } = this.#options
+    if (member.status().condition !== 'clean') return false
+    const isFinished = await this.#changes.reconcile()
     await this.#raiseVersion()
+    // A learner becomes a voter by its progress, which no record shows.
+    return isFinished && member.memberList().every(({ voter }) => voter)
   }
 
   /** Updates this member's own record if it is out of date. */
@@ -207,7 +202,6 @@ export class Members {
     const { member, own, founders } = this.#options
     const { identity } = member.status()
     const id = identity.memberId
-    if (!member.memberList().some((entry) => entry.id === id)) return
     const description = own()
     await transact(this.#options, { ...bySystem, skipsBarrier: true }, (tx) => {
       const stored = tx.get('member', String(id))

@@ -26,6 +26,7 @@ function cluster(clusterVersion = backupsSince) {
       platform: { member, memberName: 'n1', clock, quorum },
       sources: { ...sources, rows, time, backupMaxAgeMs },
       reports: { all: async () => ({ answers: [], unreachable: [] }) },
+      notices: { areSent: false },
     }).open(scopeOf(member, member.status().term, clock))
   }
   lead()

@@ -28,6 +28,7 @@ function lead(shop = makeShop(), symptoms = [], startMs = 1e12) {
       canUndo: () => false,
     },
     reports: { all: async () => ({ answers: [{ symptoms, configs: {} }], unreachable: [] }) },
+    notices: { areSent: false },
   })
   const reconciler = controller.open(scopeOf(member, member.status().term, clock))
   watchRecords(member, 'default', controller.watches, (change) => reconciler.changed(change))

@@ -8,13 +8,12 @@ import { delay } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import { batchesOf, groupBy } from '../../base/lists.js'
 import { isFuture } from '../../model/clocks.js'
-import { problemOf, problemPath, worstFirst } from '../../model/problems/list.js'
+import { problemOf, problemPath } from '../../model/problems/list.js'
 import { readSession } from '../../model/process.js'
 import { readMemberName, readNamespaces, readRecords } from '../../model/read.js'
 import { FAILURE, type ProblemRecord, type Suspect } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
-import type { MemberCall } from '../../runtime/member-call.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Platform } from '../feature.js'
 import { type BackupSources, backupSymptoms } from './backup-symptoms.js'
@@ -22,19 +21,18 @@ import { type ClockSources, ClockSymptoms } from './clock-symptoms.js'
 import { ClusterSymptoms, clusterWatches } from './cluster-symptoms.js'
 import { entriesOf } from './entries.js'
 import { failedRoles, mayFollowFailure } from './failed-roles.js'
-import { delayOf, type Finding, Findings, keyOf, type Now } from './findings.js'
-import type { Report, ReportRequest } from './member-reports.js'
-import { Members } from './members.js'
+import { bounded, delayOf, type Finding, Findings, keyOf, type Now } from './findings.js'
+import type { Report } from './member-reports.js'
+import { Members, type MembersOptions } from './members.js'
 import { isRecoveryUnproven, ProcessSymptoms, processWatches } from './process-symptoms.js'
 import { ProblemProfiles, profileKindOf } from './profiles.js'
 import { outageOf, withReports } from './reported.js'
 import { Suspects } from './suspects.js'
 import type { ProblemSources } from './types.js'
 
-export interface ControllerOptions {
+export interface ControllerOptions extends MembersOptions {
   readonly platform: Platform
   readonly sources: ProblemSources & ClockSources & BackupSources
-  readonly reports: MemberCall<ReportRequest, Report>
 }
 
 export const problemsController = (options: ControllerOptions): Controller => ({
@@ -77,6 +75,7 @@ class Problems implements Reconciler {
   readonly #streams = new Map<string, { readonly ids: readonly string[]; readonly newAt: number }>()
   /** The configs whose readers the members must count in the next round. */
   #counted: readonly string[] = []
+  #hasFindings = false
 
   constructor(options: ControllerOptions, scope: Scope) {
     const { platform, sources } = options
@@ -89,7 +88,7 @@ class Problems implements Reconciler {
         : [],
     )
     this.#processes = new ProcessSymptoms(platform.member.store, sources, new Map(lost))
-    this.#members = new Members(platform, options.reports, sources.rows)
+    this.#members = new Members(options, scope.wake)
     this.#cluster = new ClusterSymptoms(platform, sources)
     this.#clocks = new ClockSymptoms(platform, sources)
     const { member, clock } = platform
@@ -107,7 +106,7 @@ class Problems implements Reconciler {
     const { platform, sources } = this.#options
     const { clock, quorum } = platform
     const ofBackup = await backupSymptoms(platform, sources, this.#scope)
-    const { answers, rows, unreachable } = await this.#members.ask(this.#counted)
+    const { answers, rows, unreachable } = await this.#members.ask(this.#counted, this.#needsEvidence)
     // Read in a limited number of batches, because changes may arrive faster than they are read.
     for (let batches = 0; this.#processes.readSome(quorum.moment()) && batches < 200; batches++)
       await delay(clock, 0, this.#scope.signal)
@@ -130,7 +129,14 @@ class Problems implements Reconciler {
       [...this.#records().values()].flatMap(({ record }) => (record.profile ? record : [])),
       unreachable,
     )
-    return found.size + this.#gone.size > 0 ? limits.problemCheckMs : limits.problemIdleCheckMs
+    this.#hasFindings = found.size + this.#gone.size > 0
+    return this.#hasFindings ? limits.problemCheckMs : this.#scope.untilNext(limits.problemIdleCheckMs)
+  }
+
+  /** True while a problem may open or close, and while a new leader looks for an outage. */
+  get #needsEvidence(): boolean {
+    const isNew = this.#options.platform.clock.monotonic() - this.#opened.at <= limits.problemNewLeaderMs
+    return isNew || this.#hasFindings || [...this.#records().values()].some(({ record }) => !record.endedMs)
   }
 
   get #storeEpoch(): number {
@@ -376,19 +382,4 @@ function sinceOf(
 ): number {
   const ownMs = before && !before.endedMs ? before.sinceMs : Math.max(problem.sinceMs, before?.endedMs ?? 0)
   return Math.min(nowMs, Math.max(ownMs, ...added.map(({ reachedMs }) => reachedMs)))
-}
-
-/**
- * Keeps the worst `problemsMax` findings, and adds one that reports the truncation. If a specific member is low on
- * disk, it drops the general low-disk alarm.
- */
-function bounded(found: Map<string, Finding>, now: Now): Map<string, Finding> {
-  if ([...found.values()].some(({ problem }) => problem.kind === 'disk-low' && problem.subject !== ''))
-    found.delete(keyOf(DEFAULT_NAMESPACE, problemOf('disk-low', '')))
-  if (found.size <= limits.problemsMax) return found
-  const sorted = worstFirst(Array.from(found, ([key, { problem }]) => ({ ...problem, key })))
-  for (const { key } of sorted.slice(limits.problemsMax)) found.delete(key)
-  const reason = `it has only the worst ${limits.problemsMax} of ${sorted.length} problems`
-  const problem = problemOf('unread', '', { reason, sinceMs: now.wallMs })
-  return found.set(keyOf(DEFAULT_NAMESPACE, problem), { namespace: DEFAULT_NAMESPACE, problem, hasLasted: true })
 }

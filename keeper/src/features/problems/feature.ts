@@ -16,20 +16,26 @@ import type { BackupSources } from './backup-symptoms.js'
 import type { ClockSources } from './clock-symptoms.js'
 import { problemsController } from './controller.js'
 import { MemberReports, type Report, type ReportRequest } from './member-reports.js'
+import { Notices } from './notices.js'
 import { shownProblems, shownTo } from './shown.js'
 import type { ProblemSources } from './types.js'
 
 /** Maintains the cluster's list of open problems, and serves it by gRPC and as metrics. */
 export function problemsFeature(platform: Platform, sources: ProblemSources & ClockSources & BackupSources): Feature {
   const here = new MemberReports(platform, sources)
-  const reports = new MemberCall<ReportRequest, Report>(platform.member, 'problems.report', (asked) =>
-    here.report(asked),
-  )
+  const notices = new Notices(platform, () => here.hasSymptoms())
+  const reports = new MemberCall<ReportRequest, Report>(platform.member, 'problems.report', (asked) => {
+    notices.asked()
+    return here.report(asked)
+  })
   return {
-    controllers: [problemsController({ platform, sources, reports })],
+    controllers: [problemsController({ platform, sources, reports, notices }), notices],
     services: [{ definition: services.problems, handlers: (calls) => problemsService(platform, sources, here, calls) }],
     metrics: problemMetrics(() => shownProblems(platform, here.own(), DEFAULT_NAMESPACE)),
-    close: reports.close,
+    close() {
+      reports.close()
+      notices.close()
+    },
   }
 }
 

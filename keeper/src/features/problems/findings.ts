@@ -2,7 +2,7 @@
 
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
-import { problemPath } from '../../model/problems/list.js'
+import { problemOf, problemPath, worstFirst } from '../../model/problems/list.js'
 import type { ProblemKind, ProblemRecord } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Symptom } from './types.js'
@@ -134,4 +134,19 @@ function findingOf(all: readonly [Seen, ...Seen[]], now: Now): Finding {
     ...(member !== undefined && { member }),
   }
   return { namespace, problem, hasLasted: lasted.length > 0 }
+}
+
+/**
+ * Keeps the worst `problemsMax` findings, and adds one that reports the truncation. If a specific member is low on
+ * disk, it drops the general low-disk alarm.
+ */
+export function bounded(found: Map<string, Finding>, now: Now): Map<string, Finding> {
+  if ([...found.values()].some(({ problem }) => problem.kind === 'disk-low' && problem.subject !== ''))
+    found.delete(keyOf(DEFAULT_NAMESPACE, problemOf('disk-low', '')))
+  if (found.size <= limits.problemsMax) return found
+  const sorted = worstFirst(Array.from(found, ([key, { problem }]) => ({ ...problem, key })))
+  for (const { key } of sorted.slice(limits.problemsMax)) found.delete(key)
+  const reason = `it has only the worst ${limits.problemsMax} of ${sorted.length} problems`
+  const problem = problemOf('unread', '', { reason, sinceMs: now.wallMs })
+  return found.set(keyOf(DEFAULT_NAMESPACE, problem), { namespace: DEFAULT_NAMESPACE, problem, hasLasted: true })
 }

@@ -63,6 +63,11 @@ export class MemberReports {
     return problems
   }
 
+  /** True if a report, or the rows with a fault, would have anything to say. */
+  hasSymptoms(): boolean {
+    return this.own(0).length + this.#ofTokens().length + this.#sources.rows.here({ onlyFaulty: true }).length > 0
+  }
+
   report({ counted, processes }: ReportRequest): Report {
     const { memberName: member, quorum, clock } = this.#platform
     const { rows } = this.#sources

@@ -8,6 +8,7 @@ import type { MemberCall } from '../../runtime/member-call.js'
 import type { Platform } from '../feature.js'
 import type { Rows } from '../processes/types.js'
 import type { Report, ReportRequest } from './member-reports.js'
+import type { Notices } from './notices.js'
 import { rowsOfSymptoms } from './older-members.js'
 
 interface Asked {
@@ -18,23 +19,50 @@ interface Asked {
   readonly unreachable: readonly string[]
 }
 
+export interface MembersOptions {
+  readonly platform: Pick<Platform, 'member' | 'clock'>
+  readonly sources: { readonly rows: Rows }
+  readonly reports: MemberCall<ReportRequest, Report>
+  readonly notices: Notices
+}
+
 export class Members {
   readonly #platform: Pick<Platform, 'member' | 'clock'>
   readonly #reports: MemberCall<ReportRequest, Report>
   readonly #rows: Rows
+  readonly #notices: Notices
+  /** True if a member has sent a notice, or had something to say when it was last asked. */
+  #haveNews = true
 
-  constructor(platform: Pick<Platform, 'member' | 'clock'>, reports: MemberCall<ReportRequest, Report>, rows: Rows) {
+  /** `wake` asks for a round. */
+  constructor({ platform, reports, sources, notices }: MembersOptions, wake: () => void) {
     this.#platform = platform
     this.#reports = reports
-    this.#rows = rows
+    this.#rows = sources.rows
+    this.#notices = notices
+    notices.onNotice = () => {
+      if (!this.#haveNews) wake()
+      this.#haveNews = true
+    }
   }
 
   get #haveRows(): boolean {
     return this.#platform.member.store.clusterVersion() >= statusSince
   }
 
-  /** `counted` are the configs whose readers the members must count. */
-  async ask(counted: readonly string[]): Promise<Asked> {
+  /**
+   * `counted` are the configs whose readers the members must count. Unless the round `needsEvidence`, it asks only if a
+   * member has news.
+   */
+  async ask(counted: readonly string[], needsEvidence: boolean): Promise<Asked> {
+    if (!needsEvidence && !this.#haveNews && this.#notices.areSent) return { answers: [], rows: [], unreachable: [] }
+    this.#haveNews = false
+    const asked = await this.#askAll(counted)
+    this.#haveNews ||= asked.rows.length > 0 || asked.answers.some(({ symptoms }) => symptoms.length > 0)
+    return asked
+  }
+
+  async #askAll(counted: readonly string[]): Promise<Asked> {
     const { member, clock } = this.#platform
     if (!this.#haveRows) {
       const { answers, unreachable } = await this.#reports.all({ counted, processes: [] })

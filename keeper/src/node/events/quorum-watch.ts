@@ -1,4 +1,4 @@
-import type { CancelTimer, Clock, WallMs } from '../../base/clock.js'
+import { type CancelTimer, type Clock, untilNext, type WallMs } from '../../base/clock.js'
 import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { differs } from '../../model/clocks.js'
@@ -111,6 +111,6 @@ export class QuorumWatch {
     else this.#lost ??= { wallMs: this.#clock.wall(), at: this.#clock.monotonic() }
     if (!this.#lost) this.#onChange([])
     else if (this.lostSince > 0) this.#onChange(this.silent())
-    this.#cancel = this.#clock.setTimer(limits.quorumCheckMs, () => this.#check())
+    this.#cancel = this.#clock.setTimer(untilNext(this.#clock, limits.quorumCheckMs), () => this.#check())
   }
 }

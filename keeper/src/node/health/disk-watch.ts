@@ -27,6 +27,10 @@ export class DiskWatch {
     this.#endedAt = this.#now()
   }
 
+  get isWriting(): boolean {
+    return this.#beganAt !== undefined
+  }
+
   /** How long the write in flight has taken so far; 0 if there is none. */
   get waitedMs(): number {
     return this.#beganAt === undefined ? 0 : this.#now() - this.#beganAt

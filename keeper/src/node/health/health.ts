@@ -55,6 +55,7 @@ export class Health {
   #hadLeaderAt: number
   #progress: { readonly applied: number; readonly at: number }
   #term = { number: 0, at: 0 }
+  #isInDoubt = false
 
   constructor(parts: HealthParts, { tickMs, electionTimeoutTicks, cpuMs }: Settings) {
     this.#parts = parts
@@ -89,19 +90,29 @@ export class Health {
     return raw.leader === NONE && writeMs > this.#tickMs && this.#now - this.#term.at < writesPerElection * writeMs
   }
 
+  /** True if the last tick came in time, and found no reason to compare this member with the others. */
+  get isCalm(): boolean {
+    return !this.#isInDoubt && !this.#load.wasLate
+  }
+
+  /** Announces the time until the next tick. */
+  sleeps(ms: number): void {
+    this.#load.sleepMs = ms
+  }
+
   tick(): void {
     this.#load.tick()
     const isSlow = this.disk.newestMs >= limits.diskSlowMs
     if (this.disk.idleMs >= (isSlow ? limits.vitalsMs : limits.diskProbeMs)) this.#parts.probeDisk()
     const own = this.#measure()
-    const isInDoubt =
+    this.#isInDoubt =
       this.#verdict !== undefined ||
       own.writeMs >= limits.diskSlowMs ||
       own.waitedMs >= limits.diskSickMs ||
       own.starvedShare > 0 ||
       own.whyBehind !== undefined ||
       Math.max(this.#now - this.#hadLeaderAt, this.#parts.unansweredMs()) >= limits.leaderSilenceMs
-    if (!isInDoubt) {
+    if (!this.#isInDoubt) {
       this.#exchange.unanswering.clear()
       return
     }
@@ -117,7 +128,11 @@ export class Health {
   #measure(): Measures {
     const { raw, applied, isLogFull, isDiskLow, nameOf, others } = this.#parts
     const { unanswering } = this.#exchange
-    if (raw.leader !== NONE && !unanswering.has(raw.leader)) this.#hadLeaderAt = this.#now
+    if (unanswering.has(raw.leader)) {
+      // Its silence began with the oldest request that it owes, not with the question for its vitals.
+      const silentMs = this.#parts.unansweredMs() - limits.leaderSilenceMs
+      this.#hadLeaderAt = Math.min(this.#hadLeaderAt, this.#now - silentMs)
+    } else if (raw.leader !== NONE) this.#hadLeaderAt = this.#now
     const hasWork = raw.commit > applied() || isLogFull()
     if (!hasWork || applied() !== this.#progress.applied) this.#progress = { applied: applied(), at: this.#now }
     const isCutOff = this.#now - this.#hadLeaderAt >= this.#cutOffMs

@@ -5,6 +5,10 @@ import { limits } from '../../base/limits.js'
 export class LoadWatch {
   readonly #clock: Pick<Clock, 'monotonic'>
   readonly #tickMs: number
+  /** The time from the last tick until the next is due. */
+  sleepMs: number
+  /** True if the last tick came late by a good part of a tick. */
+  wasLate = false
   readonly #cpuMs: () => number
   #tickedAt: number
   #lateMs = 0
@@ -16,7 +20,7 @@ export class LoadWatch {
 
   constructor(clock: Pick<Clock, 'monotonic'>, tickMs: number, cpuMs: () => number) {
     this.#clock = clock
-    this.#tickMs = tickMs
+    this.#tickMs = this.sleepMs = tickMs
     this.#cpuMs = cpuMs
     this.#tickedAt = clock.monotonic()
     this.#window = { at: this.#tickedAt, lateMs: 0, cpuMs: cpuMs() }
@@ -24,7 +28,7 @@ export class LoadWatch {
 
   /** The time without the delays of ticks. It stands still while the process is paused or its event loop is blocked. */
   responsiveMs(): number {
-    return Math.min(this.#clock.monotonic(), this.#tickedAt + this.#tickMs) - this.#lateMs
+    return Math.min(this.#clock.monotonic(), this.#tickedAt + this.sleepMs) - this.#lateMs
   }
 
   /** The share of the time that the process waits for a CPU; 0 unless that lasts. One long pause is one window. */
@@ -34,7 +38,9 @@ export class LoadWatch {
 
   tick(): void {
     const at = this.#clock.monotonic()
-    this.#lateMs += Math.max(0, at - this.#tickedAt - this.#tickMs)
+    const lateMs = Math.max(0, at - this.#tickedAt - this.sleepMs)
+    this.#lateMs += lateMs
+    this.wasLate = lateMs > this.#tickMs / 2
     this.#tickedAt = at
     const before = this.#window
     const elapsedMs = at - before.at

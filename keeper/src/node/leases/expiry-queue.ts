@@ -48,22 +48,28 @@ export class ExpiryQueue<Id> {
   /** Takes out up to `max` ids that are due at `now`, the earliest first. */
   takeDue(now: MonotonicMs, max: number): Id[] {
     const taken: Id[] = []
-    while (taken.length < max) {
-      const first = this.#heap[0]
-      if (!first || first.at > now) break
+    while (taken.length < max && this.hasDue(now)) {
+      const { id } = this.#heap[0] as Slot<Id>
       this.#pop()
-      const due = this.#due.get(first.id)
-      // Skip a stale slot: its id was deleted, or has got another slot.
-      if (!due || due.slotAt !== first.at) continue
-      if (due.at > now) {
-        due.slotAt = due.at
-        this.#push({ id: first.id, at: due.at })
-      } else {
-        this.#due.delete(first.id)
-        taken.push(first.id)
-      }
+      this.#due.delete(id)
+      taken.push(id)
     }
     return taken
+  }
+
+  /** True if an id is due at `now`. Its slot is then the first of the heap. */
+  hasDue(now: MonotonicMs): boolean {
+    for (let first = this.#heap[0]; first && first.at <= now; first = this.#heap[0]) {
+      const due = this.#due.get(first.id)
+      // A slot is stale if its id was deleted, or has got another slot.
+      const isValid = due?.slotAt === first.at
+      if (isValid && due.at <= now) return true
+      this.#pop()
+      if (!isValid) continue
+      due.slotAt = due.at
+      this.#push({ id: first.id, at: due.at })
+    }
+    return false
   }
 
   #push(slot: Slot<Id>): void {

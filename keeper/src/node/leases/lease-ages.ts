@@ -4,9 +4,12 @@ import { jointCommitted, jointVote } from '../../raft/quorum.js'
 import type { MemberId } from '../../raft/types.js'
 import type { AppliedEntry, OperationResult } from '../../store/types.js'
 import { type Topic, topicSince } from '../member/topics.js'
+import { type Delays, listDelays, noDelays, readDelays } from './delays.js'
 
 /** Topics of the peer requests about leases. */
 export const renewedTopic = 'leases-renewed'
+/** As `renewedTopic`, with the delays after the ids. */
+export const delayedTopic = 'leases-renewed-delayed'
 export const agesTopic = 'lease-ages'
 
 export interface LeaseAgesParts {
@@ -76,23 +79,34 @@ export class LeaseAges {
     return new Uint8Array()
   }
 
+  /** Handles a peer request on `delayedTopic`. */
+  answerDelayed(body: Uint8Array): Uint8Array {
+    const ids = decodeIds(body)
+    const delaysMs = ids.splice(ids.length / 2).map(Number)
+    this.#note(ids, readDelays(ids, delaysMs))
+    return new Uint8Array()
+  }
+
   answerAges(body: Uint8Array): Uint8Array {
     return encodeIds(decodeIds(body).map((id) => BigInt(Math.floor(this.of(id)))))
   }
 
   /** Resolves when a majority has recorded these renewals. Rejects with E_UNAVAILABLE otherwise. */
-  async renewed(ids: readonly bigint[]): Promise<void> {
+  async renewed(ids: readonly bigint[], delays: Delays = noDelays): Promise<void> {
     if (!this.#areReported()) {
       // Check the version again after catching up: a follower may have applied the new one, and count ages already.
       await this.#parts.confirmLeading()
       if (!this.#areReported()) return
     }
-    this.#note(ids)
+    this.#note(ids, delays)
     const { self, config, ask } = this.#parts
     const { voters, votersOutgoing } = config()
     const noted = new Map<MemberId, boolean>([[self, true]])
     const vote = () => jointVote(voters, votersOutgoing, (id) => noted.get(id))
     if (vote() === 'won') return
+    const delaysMs = listDelays(ids, delays)
+    const isDelayed = delaysMs.some((ms) => ms > 0)
+    const body = encodeIds(isDelayed ? [...ids, ...delaysMs.map(BigInt)] : ids)
     await new Promise<void>((resolve, reject) => {
       const settle = (member: MemberId, isNoted: boolean) => {
         noted.set(member, isNoted)
@@ -101,7 +115,7 @@ export class LeaseAges {
         if (result === 'lost') reject(new KeeperError('E_UNAVAILABLE', 'no majority confirmed the renewal of leases'))
       }
       for (const member of this.#others())
-        ask(member, renewedTopic, encodeIds(ids), limits.peerAskTimeoutMs).then(
+        ask(member, isDelayed ? delayedTopic : renewedTopic, body, limits.peerAskTimeoutMs).then(
           () => settle(member, true),
           () => settle(member, false),
         )
@@ -151,8 +165,12 @@ export class LeaseAges {
     if (result.kind === 'leaseGrant') this.#note([result.id])
   }
 
-  #note(ids: readonly bigint[]): void {
-    for (const id of ids) this.#renewedAt.set(id, this.#servedMs)
+  #note(ids: readonly bigint[], delays: Delays = noDelays): void {
+    for (const id of ids) {
+      const at = this.#servedMs - (delays.get(id) ?? 0)
+      // A delayed renewal may arrive after a newer one that went through another member.
+      this.#renewedAt.set(id, Math.min(this.#servedMs, Math.max(at, this.#renewedAt.get(id) ?? at)))
+    }
     if (this.#renewedAt.size < this.#sweepAtSize) return
     for (const id of this.#renewedAt.keys()) if (!this.#parts.exists(id)) this.#renewedAt.delete(id)
     this.#sweepAtSize = Math.max(limits.leaseNotesSweepMin, 2 * this.#renewedAt.size)

@@ -5,7 +5,9 @@ import type { Logger } from '../../base/logger.js'
 import type { MemberId } from '../../raft/types.js'
 import type { AppliedEntry, Keyspace, OperationResult, StoreReader } from '../../store/types.js'
 import type { Settings } from '../options.js'
+import { type Delays, noDelays } from './delays.js'
 import { ExpiryQueue } from './expiry-queue.js'
+import { keyspaces, Renewers } from './renewers.js'
 
 /** What the lessor needs of its member. */
 export interface LessorHost {
@@ -15,7 +17,7 @@ export interface LessorHost {
   /** Resolves when a quorum confirmed, after the call, that this member leads in the same term; rejects otherwise. */
   confirmLeading(): Promise<void>
   /** Resolves when a majority has recorded these renewals; rejects otherwise. */
-  noteRenewed(ids: readonly bigint[]): Promise<void>
+  noteRenewed(ids: readonly bigint[], delays: Delays): Promise<void>
   /** Each lease's time since its last renewal, as a majority agrees. Resolves within half an election timeout. */
   agesOf(ids: readonly bigint[]): Promise<ReadonlyMap<bigint, number>>
   /** True if this member has recently received a message from `member`. */
@@ -42,8 +44,6 @@ export function newLessor({ electionTimeoutTicks, tickMs }: Settings, host: Less
   const expiriesPerTickMax = limits.leaseExpiriesPerTickMax
   return new Lessor(host, { confirmMs: electionMs / 2, gapMs: electionMs, graceMs: 2 * electionMs, expiriesPerTickMax })
 }
-
-const keyspaces: readonly Keyspace[] = ['user', 'system']
 
 /**
  * Expires leases on the leader.
@@ -124,17 +124,29 @@ export class Lessor {
    * Resets each lease to its full TTL, and resolves with the ids that are unknown or already expiring. `from` is the
    * member that forwarded the renewals. Rejects with E_NOT_LEADER.
    */
-  async renew(keyspace: Keyspace, ids: readonly bigint[], from?: MemberId): Promise<readonly bigint[]> {
+  async renew(
+    keyspace: Keyspace,
+    ids: readonly bigint[],
+    from?: MemberId,
+    delays: Delays = noDelays,
+  ): Promise<readonly bigint[]> {
     if (this.#state === 'off') throw new KeeperError('E_NOT_LEADER', 'leases are renewed at the leader')
     for (const id of ids) {
       if (from === undefined) this.#renewers.forget(keyspace, id)
       else this.#renewers.note(keyspace, id, from)
     }
     // Renew first, so that no lease expires during the quorum check.
-    for (const id of ids) this.#renewOne(keyspace, id)
-    await Promise.all([this.#host.confirmLeading(), this.#host.noteRenewed(ids)])
+    for (const id of ids) this.#renewOne(keyspace, id, delays.get(id))
+    await Promise.all([this.#host.confirmLeading(), this.#host.noteRenewed(ids, delays)])
     // Only after the check are all grants and revocations of earlier leaders applied.
-    return ids.filter((id) => !this.#renewOne(keyspace, id))
+    return ids.filter((id) => !this.#renewOne(keyspace, id, delays.get(id)))
+  }
+
+  /** True if a lease may expire within `ms`, so that no tick must be left out. */
+  isDueWithin(ms: number): boolean {
+    if (this.#state !== 'active') return this.#state === 'paused'
+    const at = this.#host.clock.monotonic() + ms
+    return keyspaces.some((keyspace) => this.#due[keyspace].hasDue(this.#expiresUpTo(keyspace, at)))
   }
 
   /** See Member.withholdRenewals. */
@@ -160,13 +172,15 @@ export class Lessor {
     return lease && (this.#expiring[keyspace].has(id) ? 0 : lease.ttlSeconds * 1000)
   }
 
-  /** Resets a lease to its full TTL. Returns false if the lease is unknown, withheld or already expiring. */
-  #renewOne(keyspace: Keyspace, id: bigint): boolean {
+  /** Resets a lease to its TTL, less `delayMs`. Returns false if the lease is unknown, withheld or already expiring. */
+  #renewOne(keyspace: Keyspace, id: bigint, delayMs = 0): boolean {
     const lease = this.#host.store.lease(keyspace, id)
     if (!lease || this.#expiring[keyspace].has(id)) return false
     if (keyspace === 'system' && this.#withheld.has(id)) return false
     this.#graced[keyspace].delete(id)
-    this.#schedule(keyspace, id, lease.ttlSeconds * 1000)
+    const dueAt = this.#host.clock.monotonic() + lease.ttlSeconds * 1000 - delayMs
+    // A delayed renewal may arrive after a newer one that went through another member.
+    this.#due[keyspace].set(id, Math.max(dueAt, this.#due[keyspace].dueAt(id) ?? dueAt) as MonotonicMs)
     return true
   }
 
@@ -263,7 +277,8 @@ export class Lessor {
   }
 
   #confirm(now: MonotonicMs): void {
-    if (this.#checkStartedAt !== undefined || this.#isIdle() || now - this.#confirmedAt < this.#times.confirmMs) return
+    if (this.#checkStartedAt !== undefined || this.#isIdle()) return
+    if (now - this.#confirmedAt < this.#times.confirmMs && !this.isDueWithin(0)) return
     this.#checkQuorum(
       now,
       () => this.#host.confirmLeading(),
@@ -282,10 +297,15 @@ export class Lessor {
     }
   }
 
+  /** The latest deadline that expires after a quorum check at `at`. */
+  #expiresUpTo(keyspace: Keyspace, at: number): MonotonicMs {
+    const isPostponed = keyspace === 'system' && at < this.#postponedUntil
+    return (at - (isPostponed ? limits.expiryPostponedMsMax : 0)) as MonotonicMs
+  }
+
   #expire(): void {
     for (const keyspace of keyspaces) {
-      const isPostponed = keyspace === 'system' && this.#confirmedAt < this.#postponedUntil
-      const upTo = (this.#confirmedAt - (isPostponed ? limits.expiryPostponedMsMax : 0)) as MonotonicMs
+      const upTo = this.#expiresUpTo(keyspace, this.#confirmedAt)
       const due = this.#due[keyspace].takeDue(upTo, this.#times.expiriesPerTickMax)
       for (const id of due) {
         this.#renewers.forget(keyspace, id)
@@ -308,46 +328,5 @@ export class Lessor {
   #retryRevoke(keyspace: Keyspace, id: bigint): void {
     // The lease stays `expiring`: the failed revocation may still commit, so no renewal may succeed.
     this.#due[keyspace].set(id, this.#host.clock.monotonic())
-  }
-}
-
-type PerKeyspace<T> = Readonly<Record<Keyspace, T>>
-
-/**
- * Remembers which member forwarded each lease's last renewal. The lease's owner is connected to that member, and
- * must reconnect if it fails.
- */
-class Renewers {
-  readonly #isAlive: (member: MemberId) => boolean
-  readonly #by: PerKeyspace<Map<bigint, MemberId>> = { user: new Map(), system: new Map() }
-  readonly #alive = new Set<MemberId>()
-
-  constructor(isAlive: (member: MemberId) => boolean) {
-    this.#isAlive = isAlive
-  }
-
-  note(keyspace: Keyspace, lease: bigint, member: MemberId): void {
-    this.#by[keyspace].set(lease, member)
-    this.#alive.add(member)
-  }
-
-  forget(keyspace: Keyspace, lease: bigint): void {
-    this.#by[keyspace].delete(lease)
-  }
-
-  clear(): void {
-    this.#by.user.clear()
-    this.#by.system.clear()
-    this.#alive.clear()
-  }
-
-  /** Yields, once each, the leases whose member has become unreachable since the last call. */
-  *orphaned(): Iterable<readonly [Keyspace, bigint]> {
-    for (const member of this.#alive) {
-      if (this.#isAlive(member)) continue
-      this.#alive.delete(member)
-      for (const keyspace of ['user', 'system'] as const)
-        for (const [lease, by] of this.#by[keyspace]) if (by === member) yield [keyspace, lease]
-    }
   }
 }

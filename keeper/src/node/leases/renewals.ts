@@ -2,12 +2,14 @@ import { KeeperError } from '../../base/errors.js'
 import type { MemberId } from '../../raft/types.js'
 import type { Keyspace } from '../../store/types.js'
 import type { PeerMessage } from '../../transport/types.js'
+import { type Delays, listDelays, noDelays, readDelays } from './delays.js'
 import type { Lessor } from './lessor.js'
 
 type Message<Kind extends PeerMessage['kind']> = Extract<PeerMessage, { kind: Kind }>
 
 interface Batch {
-  readonly ids: Set<bigint>
+  /** The leases, each with its delay. */
+  readonly delays: Map<bigint, number>
   /** The callers that wait. `unknown` has the ids of the leases that the leader could not renew. */
   readonly answers: { resolve(unknown: ReadonlySet<bigint>): void; reject(error: unknown): void }[]
 }
@@ -59,10 +61,15 @@ export class Renewals {
     return 0
   }
 
+  /** True while a batch waits for the leader. */
+  get isWaiting(): boolean {
+    return this.#sent.size > 0
+  }
+
   /** Resolves with the ids that the leader does not know. */
-  async renew(keyspace: Keyspace, ids: readonly bigint[]): Promise<readonly bigint[]> {
+  async renew(keyspace: Keyspace, ids: readonly bigint[], delays: Delays = noDelays): Promise<readonly bigint[]> {
     const batch = this.#openBatch(keyspace)
-    for (const id of ids) batch.ids.add(id)
+    for (const id of ids) batch.delays.set(id, Math.min(delays.get(id) ?? 0, batch.delays.get(id) ?? Infinity))
     const unknown = await new Promise<ReadonlySet<bigint>>((resolve, reject) => {
       batch.answers.push({ resolve, reject })
     })
@@ -70,9 +77,11 @@ export class Renewals {
   }
 
   /** On the leader: handles a follower's batch. */
-  async serve(from: MemberId, { id, keyspace, leases }: Message<'renew'>): Promise<void> {
+  async serve(from: MemberId, message: Message<'renew' | 'renewDelayed'>): Promise<void> {
+    const { id, keyspace, leases } = message
+    const delays = message.kind === 'renew' ? noDelays : readDelays(leases, message.delaysMs)
     try {
-      const unknown = await this.#lessor.renew(keyspace, leases, from)
+      const unknown = await this.#lessor.renew(keyspace, leases, from, delays)
       this.#host.send(from, [{ kind: 'renewed', id, unknown }])
     } catch {
       // Send no response. The follower retries with the current leader.
@@ -105,7 +114,7 @@ export class Renewals {
   #openBatch(keyspace: Keyspace): Batch {
     const open = this.#open[keyspace]
     if (open) return open
-    const batch: Batch = { ids: new Set(), answers: [] }
+    const batch: Batch = { delays: new Map(), answers: [] }
     this.#open[keyspace] = batch
     this.#host.nextTurn(() => {
       if (this.#open[keyspace] !== batch) return
@@ -139,7 +148,7 @@ export class Renewals {
   }
 
   #renewHere(keyspace: Keyspace, batch: Batch): void {
-    this.#lessor.renew(keyspace, [...batch.ids]).then(
+    this.#lessor.renew(keyspace, [...batch.delays.keys()], undefined, batch.delays).then(
       (unknown) => settle(batch, (answer) => answer.resolve(new Set(unknown))),
       (error) => settle(batch, (answer) => answer.reject(error)),
     )
@@ -147,7 +156,13 @@ export class Renewals {
 
   #send(id: string, sent: Sent): void {
     this.#sent.set(id, sent)
-    this.#host.send(sent.to, [{ kind: 'renew', id, keyspace: sent.keyspace, leases: [...sent.batch.ids] }])
+    const { keyspace, batch } = sent
+    const leases = [...batch.delays.keys()]
+    const delaysMs = listDelays(leases, batch.delays)
+    const renewal = { id, keyspace, leases }
+    this.#host.send(sent.to, [
+      delaysMs.some((ms) => ms > 0) ? { kind: 'renewDelayed', ...renewal, delaysMs } : { kind: 'renew', ...renewal },
+    ])
   }
 }
 

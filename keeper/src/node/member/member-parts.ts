@@ -9,7 +9,7 @@ import { Compactor } from '../flush/compactor.js'
 import { shareOf } from '../flush/flush-stagger.js'
 import { Flusher } from '../flush/flusher.js'
 import { Health } from '../health/health.js'
-import { agesTopic, LeaseAges, renewedTopic } from '../leases/lease-ages.js'
+import { agesTopic, delayedTopic, LeaseAges, renewedTopic } from '../leases/lease-ages.js'
 import { type Lessor, newLessor } from '../leases/lessor.js'
 import { Renewals } from '../leases/renewals.js'
 import { EarlyElection } from '../membership/early-election.js'
@@ -27,7 +27,7 @@ import { PeerRequests } from './peer-requests.js'
 import { Peers } from './peers.js'
 import { ReadRounds } from './reads.js'
 import { ReadyLoop } from './ready-loop.js'
-import { SpaceQuota, spaceTopic } from './space-quota.js'
+import { checkTopic, SpaceQuota, spaceTopic } from './space-quota.js'
 import { StatePort } from './state-port.js'
 
 /** The member's callbacks for its components. */
@@ -162,7 +162,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     exists: (id) => (store.lease('user', id) ?? store.lease('system', id)) !== undefined,
   })
   const lessor = newLessor(settings, {
-    noteRenewed: (ids) => leaseAges.renewed(ids),
+    noteRenewed: (ids, delays) => leaseAges.renewed(ids, delays),
     agesOf: (ids) => leaseAges.agreed(ids, electionMs / 2),
     store,
     clock,
@@ -193,7 +193,9 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     ask: (to, topic, body) => peerRequests.ask(to, topic, body),
   })
   peerRequests.onAsk(spaceTopic, (body, from) => spaceQuota.answer(body, from))
+  peerRequests.onAsk(checkTopic, (body) => spaceQuota.answerCheck(body))
   peerRequests.onAsk(renewedTopic, (body) => leaseAges.answerRenewed(body))
+  peerRequests.onAsk(delayedTopic, (body) => leaseAges.answerDelayed(body))
   peerRequests.onAsk(agesTopic, (body) => leaseAges.answerAges(body))
   const otherLeader = () => leadership.otherLeader()
   const earlyElection = new EarlyElection({

@@ -1,4 +1,3 @@
-import type { CancelTimer } from '../../base/clock.js'
 import { timed } from '../../base/durations.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { Listeners } from '../../base/listeners.js'
@@ -7,11 +6,13 @@ import type { ConfChange, MemberId } from '../../raft/types.js'
 import type { MemberDisk } from '../../storage/types.js'
 import type { AppliedEntry, Command, CommandResult, Keyspace, StoreReader } from '../../store/types.js'
 import type { Flusher } from '../flush/flusher.js'
+import { type Delays, delaysSince } from '../leases/delays.js'
 import { type MemberOptions, type Settings, settingsOf } from '../options.js'
 import type { MemberEntry, MemberStatus, OpenedSnapshot, StartedMember, Trouble } from '../types.js'
 import { type Engine, loadEngine } from './boot.js'
 import { assemble, type MemberParts } from './member-parts.js'
 import type { RequestHandler } from './peer-requests.js'
+import { Ticker } from './ticker.js'
 import type { Topic } from './topics.js'
 
 /**
@@ -40,7 +41,7 @@ class RunningMember implements StartedMember {
   readonly #parts: MemberParts
   readonly #leadershipListeners = new Listeners<[leading: boolean, term: number]>()
   readonly halted: Promise<void>
-  #cancelTick: CancelTimer = () => {}
+  readonly #ticker: Ticker
   #fault: KeeperError | undefined
   #resolveHalted: () => void = () => {}
   #stopping: Promise<void> | undefined
@@ -64,6 +65,12 @@ class RunningMember implements StartedMember {
       propose: (body) => this.#parts.writePath.propose({ principal: 'system', body }),
       confirm: () => this.#confirmRead(),
     })
+    this.#ticker = new Ticker(this.#parts, settings, {
+      clock: options.clock,
+      raw: engine.raw,
+      fault: (error) => this.#halt(error),
+      isStopping: () => this.#stopping !== undefined,
+    })
     this.#parts.state.onApplied((entry) => this.#noteApplied(entry))
     this.#parts.state.onReplaced((index) => this.#noteReplaced(index))
     this.#parts.health.changed.add(() => this.#noteTrouble())
@@ -73,7 +80,7 @@ class RunningMember implements StartedMember {
     const { notes, condition, reason } = this.#options.disk.recovered
     for (const note of notes) this.#logger.warn({ condition, reason }, note)
     this.#parts.peers.start()
-    this.#armTick()
+    this.#ticker.start()
     if (!this.#parts.leadership.alone) {
       this.#parts.loop.wake()
       return
@@ -125,10 +132,10 @@ class RunningMember implements StartedMember {
     return this.#parts.lessor.withhold(session)
   }
 
-  async renewLeases(keyspace: Keyspace, ids: readonly bigint[]): Promise<readonly bigint[]> {
+  async renewLeases(keyspace: Keyspace, ids: readonly bigint[], delays?: Delays): Promise<readonly bigint[]> {
     const closed = this.#closed()
     if (closed) throw closed
-    return this.#parts.renewals.renew(keyspace, ids)
+    return this.#parts.renewals.renew(keyspace, ids, this.store.clusterVersion() >= delaysSince ? delays : undefined)
   }
 
   postponeSessionExpiry(ms: number): void {
@@ -175,7 +182,7 @@ class RunningMember implements StartedMember {
   /** A halted member reports itself as a follower without a leader. */
   status(): MemberStatus {
     const { flusher, recovery, spaceQuota, writePath, reads, health } = this.#parts
-    const { role, term, leader, commit } = this.#engine.raw.status()
+    const { role, term, leader, commit } = this.#engine.raw
     const running = this.#stopping ? 'stopped' : recovery.active ? 'recovering' : 'clean'
     const fault = this.#fault
     return {
@@ -260,37 +267,6 @@ class RunningMember implements StartedMember {
     this.#parts.loop.wake()
   }
 
-  // -- time
-
-  #armTick(): void {
-    this.#cancelTick = this.#options.clock.setTimer(this.#settings.tickMs, () => this.#tick())
-  }
-
-  #tick(): void {
-    if (this.#fault) return
-    try {
-      // Raft gets no ticks during recovery, so that it starts no election.
-      if (!this.#parts.recovery.active && !this.#parts.health.awaitsVotes) this.#engine.raw.tick()
-      this.#parts.health.tick()
-    } catch (thrown) {
-      this.#halt(thrown)
-      return
-    }
-    this.#parts.earlyElection.tick()
-    this.#parts.writePath.tick()
-    this.#parts.reads.tick()
-    this.#parts.leaseAges.tick()
-    this.#parts.lessor.tick()
-    this.#parts.renewals.tick()
-    this.#parts.recovery.tick()
-    this.#parts.membership.tick()
-    this.#parts.spaceQuota.tick()
-    if (this.#parts.leadership.leading && !this.#stopping) this.#parts.compactor.tick()
-    this.#parts.flusher.maybeFlush()
-    this.#parts.loop.tick()
-    this.#armTick()
-  }
-
   /** Resolves when a quorum has confirmed the current commit index, and that index is applied here. */
   #confirmRead(signal?: AbortSignal): Promise<void> {
     // The loop runs in a later event loop iteration, so it finds the read that is queued below.
@@ -313,7 +289,7 @@ class RunningMember implements StartedMember {
     const code = cause.code === 'E_NO_SPACE' ? 'E_DISK' : cause.code
     this.#fault = new KeeperError(code, `this member halted: ${cause.message}`, cause.details, { cause })
     this.#logger.error({ error: cause }, 'halted')
-    this.#cancelTick()
+    this.#ticker.stop()
     this.#parts.earlyElection.stop()
     void this.#parts.loop.end()
     this.#rejectAll(this.#fault)
@@ -333,7 +309,7 @@ class RunningMember implements StartedMember {
     // Yield, so that `stop` has set `#stopping` and new requests are refused before the drain begins.
     await Promise.resolve()
     if (!this.#fault) await this.#parts.shutdown.drain()
-    this.#cancelTick()
+    this.#ticker.stop()
     this.#parts.earlyElection.stop()
     this.#options.disk.waitNoMore()
     await this.#parts.loop.end()

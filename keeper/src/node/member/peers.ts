@@ -57,6 +57,7 @@ export class Peers implements PeerReceiver {
       proposed: (_from, message) => forwarding.proposed(message),
       refused: (_from, message) => forwarding.refused(message),
       renew: (from, message) => void renewals.serve(from, message),
+      renewDelayed: (from, message) => void renewals.serve(from, message),
       renewed: (_from, message) => renewals.renewed(message),
       recover: (from, message) => void this.#serveRecovery(from, message),
       recoverIndex: (_from, message) => parts.recovery.confirmed(message, parts.applied()),

@@ -97,6 +97,11 @@ export class ReadRounds {
     })
   }
 
+  /** True while a read waits for a quorum, or for its index. */
+  get isWaiting(): boolean {
+    return this.#round !== undefined || this.#confirmed.length > 0
+  }
+
   /**
    * Starts a round if reads are waiting and none is in flight. Resends the request if the leader was unknown or has
    * changed.

@@ -9,7 +9,7 @@ import type { DiskSpace } from '../../storage/types.js'
 import { encodeCommand } from '../../store/commands/command-codec.js'
 import type { Command, StoreReader } from '../../store/types.js'
 import type { Alarm } from '../types.js'
-import type { Topic } from './topics.js'
+import { type Topic, topicSince } from './topics.js'
 
 export interface SpaceQuotaParts {
   /** This member's Raft state machine. */
@@ -28,6 +28,9 @@ export interface SpaceQuotaParts {
 
 /** Topic on which followers report their disk space. The leader's response says whether writes are allowed. */
 export const spaceTopic = 'space'
+
+/** The same exchange, begun by the leader. With it, members exchange nothing while all have space. */
+export const checkTopic = 'space.check'
 
 // The body of a follower's report: whether its disk is low, that is, almost full.
 const LOW = Uint8Array.of(1)
@@ -53,6 +56,8 @@ export class SpaceQuota {
   readonly #reports = new Map<MemberId, { readonly isLow: boolean; readonly at: MonotonicMs }>()
   /** The leader's last response. `reason` is empty if writes are allowed. */
   #leaderResponse: { readonly reason: string; readonly at: MonotonicMs } | undefined
+  /** On the leader: true if the last check found a low disk, so the followers may know of a refusal. */
+  #wasAnyLow = false
   /** When `tick` next checks the disk. */
   #nextAt: number
   /** Bytes that each principal has written through this member since the store went over its quota. */
@@ -96,11 +101,17 @@ export class SpaceQuota {
 
   /** Records a follower's disk report. Responds with the reason to refuse writes, or with an empty text. */
   answer(body: Uint8Array, from: MemberId): Uint8Array {
-    this.#reports.set(from, { isLow: body[0] === LOW[0], at: this.#parts.clock.monotonic() })
+    this.#noteReport(from, body)
     return encodeText(this.#parts.leader() === 'self' ? this.#diskRefusal() : '')
   }
 
-  /** Checks the disk once per interval. A follower reports to the leader. A leader with a low disk may step down. */
+  /** Records the leader's reason to refuse writes. Responds with this member's disk report. */
+  answerCheck(body: Uint8Array): Uint8Array {
+    this.#noteResponse(body)
+    return this.#parts.space().low ? LOW : NOT_LOW
+  }
+
+  /** Checks the disk once per interval. A follower reports a low disk to the leader. A leader with a low disk may step down. */
   tick(): void {
     const { clock, leader, ask, space } = this.#parts
     if (clock.monotonic() < this.#nextAt) return
@@ -109,17 +120,42 @@ export class SpaceQuota {
     const to = leader()
     if (to === 'self') {
       this.#transferIfLow()
+      void this.#checkFollowers()
       return
     }
     this.#reports.clear()
-    if (to === undefined) return
+    if (to === undefined || (this.#leaderChecks && !space().low)) return
     ask(to, spaceTopic, space().low ? LOW : NOT_LOW).then(
-      (answer) => {
-        this.#leaderResponse = { reason: decodeText(answer), at: clock.monotonic() }
-      },
+      (answer) => this.#noteResponse(answer),
       // Ignore failures: the leader is about to be replaced, or runs an older version.
       () => {},
     )
+  }
+
+  get #leaderChecks(): boolean {
+    return this.#parts.store.clusterVersion() >= topicSince[checkTopic]
+  }
+
+  /** Asks the others while any disk is low, and once more afterwards. */
+  async #checkFollowers(): Promise<void> {
+    const { raw, ask, space, leader } = this.#parts
+    const wasAnyLow = this.#wasAnyLow
+    this.#wasAnyLow = space().low || [...this.#reports.keys()].some((member) => this.#isLow(member))
+    if (!this.#leaderChecks || !(wasAnyLow || this.#wasAnyLow)) return
+    const { id, progress } = raw.status()
+    const reason = encodeText(this.#diskRefusal())
+    const check = async (member: MemberId): Promise<void> =>
+      this.#noteReport(member, await ask(member, checkTopic, reason))
+    await Promise.allSettled([...progress.keys()].filter((member) => member !== id).map(check))
+    if (leader() === 'self') this.#transferIfLow()
+  }
+
+  #noteReport(from: MemberId, body: Uint8Array): void {
+    this.#reports.set(from, { isLow: body[0] === LOW[0], at: this.#parts.clock.monotonic() })
+  }
+
+  #noteResponse(body: Uint8Array): void {
+    this.#leaderResponse = { reason: decodeText(body), at: this.#parts.clock.monotonic() }
   }
 
   #overQuota(): boolean {

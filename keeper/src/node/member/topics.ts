@@ -39,6 +39,9 @@ export const topicSince = {
   'control.polled': 13,
   'control.users': 13,
   vitals: 13,
+  'leases-renewed-delayed': 13,
+  'problems.notice': 13,
+  'space.check': 13,
 } as const
 
 export type Topic = keyof typeof topicSince

@@ -68,6 +68,11 @@ export class Leadership {
     return config.votersOutgoing.length === 0 && config.voters.length === 1 && config.voters[0] === id
   }
 
+  /** As `alone`, and there is no learner either. */
+  get isOnlyMember(): boolean {
+    return this.alone && this.#parts.raw.status().config.learners.length === 0
+  }
+
   /**
    * Resolves when a quorum confirmed, after the call, that this member leads in the present term. Rejects with
    * E_NOT_LEADER.

@@ -13,6 +13,7 @@ export const scopeOf = (
   signal,
   term,
   wake() {},
+  untilNext: (periodMs) => periodMs,
   transact: (plan, namespace = 'default') =>
     transact({ member, clock }, { ...bySystem, namespace, term, skipsBarrier: true }, plan),
 })

@@ -8,6 +8,7 @@ import type { Renewals } from '../liveness/lease-renewals.js'
 import type { SessionCalls } from '../stream/calls.js'
 import type { Requests } from '../stream/requests.js'
 import type { Session } from '../stream/session.js'
+import { mayHaveFreeText } from '../wire/free-text.js'
 import type { HubComponents } from './parts.js'
 import type { SessionTable } from './session-table.js'
 
@@ -46,8 +47,7 @@ export class FrameHandlers {
     if (handler) {
       // Throws if the principal may not send this frame.
       session.rights.ask(`frame ${frame.kind}`, frame)
-      // Heartbeats and requests carry no free text, so they have no secrets to mask.
-      if (frame.kind !== 'heartbeat' && frame.kind !== 'requests') parts.features.mask(session, frame)
+      if (frame.kind && mayHaveFreeText(frame.kind)) parts.features.mask(session, frame[frame.kind] ?? {})
       handler(session, frame)
     } else {
       const what = frame.kind ?? 'unknown'
@@ -57,21 +57,26 @@ export class FrameHandlers {
     if (handler && !builtIn) this.#renewIfDue(session)
   }
 
-  /** Renews the session's lease after a feature's frame, which counts as a heartbeat. Renewals are rate-limited. */
+  /** A feature's frame stands in for heartbeats that stay away. So a push renews no lease that heartbeats keep. */
   #renewIfDue(session: Session): void {
-    const { limits } = this.#options.parts
-    if (session.lastSeenAt - session.renewedAt >= limits.heartbeatIntervalMs / 2) this.#renew(session)
+    const { lastSeenAt, beatAt, renewedAt, ttlMs } = session
+    const intervalMs = this.#options.parts.pace.heartbeatIntervalMs(ttlMs)
+    if (lastSeenAt - beatAt > intervalMs && lastSeenAt - renewedAt >= intervalMs / 2) this.#renew(session)
   }
 
   #renew(session: Session): void {
-    session.renewedAt = session.lastSeenAt
-    this.#options.renewals.add(session.id)
+    const { parts, renewals } = this.#options
+    const { id, ttlMs, lastSeenAt, renewedAt, beat, confirmedBeat } = session
+    session.renewedAt = lastSeenAt
+    renewals.add(id, confirmedBeat >= beat ? parts.pace.renewalPauseMs(ttlMs, lastSeenAt - renewedAt) : 0)
   }
 
   #heartbeat(session: Session, beat: NonNullable<ClientFrame__Output['heartbeat']>): void {
     session.lagMs = beat.eventLoopLagMs
-    session.beat = toSafe(beat.sequence)
+    const sequence = toSafe(beat.sequence)
     this.#renew(session)
+    session.beat = sequence
+    session.beatAt = session.lastSeenAt
     this.#options.replies.send(session)
   }
 }

@@ -1,7 +1,8 @@
 /** Sends the lease renewals of many sessions to the leader in batches. */
 
-import type { Clock } from '../../base/clock.js'
+import type { CancelTimer, Clock } from '../../base/clock.js'
 import type { Logger } from '../../base/logger.js'
+import { delaysSince } from '../../node/leases/delays.js'
 import type { Member } from '../../node/types.js'
 
 export interface RenewalsOptions {
@@ -18,25 +19,40 @@ export interface RenewalsOptions {
 
 export class Renewals {
   readonly #options: RenewalsOptions
-  #due = new Set<bigint>()
+  /** The leases of the next batch, each with the time of its newest request. */
+  #due = new Map<bigint, number>()
+  #timer: { readonly at: number; readonly cancel: CancelTimer } | undefined
+  #sentAt = Number.NEGATIVE_INFINITY
 
   constructor(options: RenewalsOptions) {
     this.#options = options
   }
 
-  /** Queues a renewal for the next batch. A failed one is not retried, because the next heartbeat brings another. */
-  add(id: bigint): void {
-    if (this.#due.size === 0) this.#options.clock.setTimer(this.#options.batchMs, () => void this.#flush())
-    this.#due.add(id)
+  /**
+   * Queues a renewal for the next batch. A failed one is not retried, because the next heartbeat brings another. It may
+   * wait until the last batch is `pauseMs` old, so many sessions need no more batches than a few do.
+   */
+  add(id: bigint, pauseMs = 0): void {
+    const { member, clock, batchMs } = this.#options
+    const now = clock.monotonic()
+    this.#due.set(id, now)
+    // An older leader would count the TTL from the end of the wait.
+    const at = Math.max(now + batchMs, member.store.clusterVersion() >= delaysSince ? this.#sentAt + pauseMs : 0)
+    if (this.#timer && this.#timer.at <= at) return
+    this.#timer?.cancel()
+    this.#timer = { at, cancel: clock.setTimer(at - now, () => void this.#flush()) }
   }
 
   async #flush(): Promise<void> {
-    const { member, logger, onUnknown } = this.#options
-    const ids = [...this.#due]
-    this.#due = new Set()
+    const { member, clock, logger, onUnknown } = this.#options
+    this.#sentAt = clock.monotonic()
+    const ids = [...this.#due.keys()]
+    const delays = new Map(Array.from(this.#due, ([id, at]) => [id, Math.floor(this.#sentAt - at)]))
+    this.#due = new Map()
+    this.#timer = undefined
     const confirmed = this.#options.mark?.(ids)
     try {
-      const unknown = await member.renewLeases('system', ids)
+      const unknown = await member.renewLeases('system', ids, delays)
       // The leader has not renewed these leases. If the local store still has one, the lease was just granted, or is
       // about to expire. Neither case needs a report.
       for (const id of unknown) if (!member.store.lease('system', id)) onUnknown(id)

@@ -7,6 +7,11 @@ const BEATS_PER_TTL = 3
 /** Share of its TTL that a process waits on average before it reconnects. */
 const RECONNECT_SHARE_MAX = 1 / 20
 
+/** The shares of the TTL between which the time from one routine renewal to the next lies. */
+const ROUTINE_SHARES = { least: 1 / 8, most: 1 / 2 }
+/** Share of the TTL for which a routine renewal may wait. It is confirmed before the next heartbeat all the same. */
+const RENEWAL_PAUSE_SHARE = 1 / 15
+
 export class Pace {
   readonly #limits: SessionLimits
   readonly #streams: () => number
@@ -18,6 +23,15 @@ export class Pace {
 
   heartbeatIntervalMs(ttlMs: number): number {
     return Math.floor(Math.min(this.#limits.heartbeatIntervalMs, ttlMs / BEATS_PER_TTL))
+  }
+
+  /**
+   * The time between two batches that a renewal accepts, `sinceMs` after the session's last one. A process that sends
+   * often is waiting for a confirmation, and one that is late may be about to expire.
+   */
+  renewalPauseMs(ttlMs: number, sinceMs: number): number {
+    const isRoutine = sinceMs >= ttlMs * ROUTINE_SHARES.least && sinceMs <= ttlMs * ROUTINE_SHARES.most
+    return isRoutine ? Math.min(this.#limits.renewBatchMsMax, ttlMs * RENEWAL_PAUSE_SHARE) : 0
   }
 
   /** A process with a call in flight leaves a keeper that ignores a heartbeat for this long. */

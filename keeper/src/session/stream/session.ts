@@ -77,6 +77,8 @@ export class Session {
   leaving = false
   /** The sequence number of the newest heartbeat received. */
   beat = 0
+  /** When that heartbeat arrived. */
+  beatAt = Number.NEGATIVE_INFINITY
   /** The sequence number of the newest heartbeat whose lease renewal a quorum confirmed. */
   confirmedBeat = 0
   /** The event-loop lag that the process reported in its last heartbeat. */

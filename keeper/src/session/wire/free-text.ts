@@ -15,9 +15,11 @@ const textFields: ReadonlySet<string> = new Set([
 
 /** Fields that hold data, such as keys, values and names. They are never masked. */
 const dataFields: ReadonlySet<string> = new Set([
-  ...['requests', 'calls', 'telemetry', 'types'],
+  ...['heartbeat', 'requests', 'calls', 'telemetry', 'types'],
   ...['labels', 'near', 'except', 'addresses', 'metadata', 'follows'],
 ])
+
+export const mayHaveFreeText = (field: string): boolean => !dataFields.has(field)
 
 /** Whether the sender may have truncated the text. SDKs truncate by bytes, between characters; agents by characters. */
 function isAtLimit(text: string): boolean {
@@ -55,8 +57,12 @@ function maskedJson(json: string, masking: Masking): string {
 /** Masks the free text of a decoded message in place. It calls `maskingOf` only if the message has free text. */
 export function maskFreeText(message: unknown, maskingOf: () => Masking, depth = 0): void {
   if (typeof message !== 'object' || message === null || depth > limits.maskedDepthMax) return
+  if (Array.isArray(message)) {
+    for (const item of message) maskFreeText(item, maskingOf, depth + 1)
+    return
+  }
   const fields = message as Record<string, unknown>
-  for (const key in fields) {
+  for (const key of Object.keys(fields)) {
     const value = fields[key]
     if (typeof value === 'string') {
       if (value !== '' && textFields.has(key)) fields[key] = maskedText(value, maskingOf())
@@ -64,6 +70,6 @@ export function maskFreeText(message: unknown, maskingOf: () => Masking, depth =
       // A result above the limit needs no masking, because it is dropped later.
       if (key === 'result' && value.length > 0 && value.length <= limits.commandBytesMax)
         fields[key] = Buffer.from(maskedJson(Buffer.from(value).toString(), maskingOf()))
-    } else if (typeof value === 'object' && !dataFields.has(key)) maskFreeText(value, maskingOf, depth + 1)
+    } else if (typeof value === 'object' && mayHaveFreeText(key)) maskFreeText(value, maskingOf, depth + 1)
   }
 }

@@ -1,0 +1,50 @@
+/** Lets the leader stop asking members that have nothing to report. Each looks at itself, and says when it has. */
+
+import { limits } from '../../base/limits.js'
+import { topicSince } from '../../node/member/topics.js'
+import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
+import { MemberCall } from '../../runtime/member-call.js'
+import type { Actor } from '../../runtime/transact.js'
+
+export class Notices implements Controller {
+  readonly name = 'problem notices'
+  readonly runsOn = 'every-member'
+  /** Called on the leader when a member has something to report. */
+  onNotice: () => void = () => {}
+  readonly #actor: Actor
+  readonly #hasSymptoms: () => boolean
+  readonly #call: MemberCall<void, void>
+  #askedAt = Number.NEGATIVE_INFINITY
+
+  constructor(actor: Actor, hasSymptoms: () => boolean) {
+    this.#actor = actor
+    this.#hasSymptoms = hasSymptoms
+    this.#call = new MemberCall(actor.member, 'problems.notice', () => this.onNotice())
+  }
+
+  /** False while an older member must be asked in every round. */
+  get areSent(): boolean {
+    return this.#actor.member.store.clusterVersion() >= topicSince['problems.notice']
+  }
+
+  /** Call it when the leader asks this member for its report. */
+  asked(): void {
+    this.#askedAt = this.#actor.clock.monotonic()
+  }
+
+  open(scope: Scope): Reconciler {
+    return {
+      reconcile: () => {
+        const leftMs = this.#askedAt + limits.problemIdleCheckMs - this.#actor.clock.monotonic()
+        if (leftMs > 0) return Math.ceil(leftMs)
+        // The next round repeats a notice that is lost.
+        if (this.areSent && this.#hasSymptoms()) this.#call.leader(undefined).catch(() => {})
+        return scope.untilNext(limits.problemIdleCheckMs)
+      },
+    }
+  }
+
+  close(): void {
+    this.#call.close()
+  }
+}
