@@ -210,6 +210,7 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
     published: () => config.firstOutcome,
     failed: member.halted,
     failure: () => member.failure(),
+    handOver: () => member.handOver(),
     close: () => cleanup.close(),
   }
 }

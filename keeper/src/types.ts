@@ -103,6 +103,8 @@ export interface RunningKeeper {
   /** Resolves on a fatal error, such as a disk failure; see `failure`. */
   readonly failed: Promise<void>
   failure(): KeeperError | undefined
+  /** Passes the lead on, if this keeper has it. `close` does so too; call this first if other work precedes that. */
+  handOver(): Promise<void>
   /** Tells the processes to reconnect later, finishes requests in flight, flushes and closes. Idempotent. */
   close(): Promise<void>
 }

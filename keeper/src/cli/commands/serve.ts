@@ -257,6 +257,7 @@ async function serve({ output, signal }: Context, options: Options): Promise<num
   if (isReady) printReady(keeper, output, printer)
   const beside = isReady && options.run !== undefined ? await runBeside(options.run, keeper, keeperOptions) : undefined
   await ended
+  await keeper.handOver()
   await beside?.stop()
   printer?.stop()
   await keeper.close()
