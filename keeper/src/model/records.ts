@@ -169,9 +169,9 @@ export interface RecordTypes {
 }
 export type RecordKind = keyof RecordTypes
 
-/** The key of a record. */
+/** The key of a record. Keys are short-lived, and a slice of Node's pool costs a fraction of `encodeText`. */
 export const recordKey = (namespace: string, kind: RecordKind, ...path: string[]): Uint8Array =>
-  encodeText(`/${namespace}/${kind}/${path.join('/')}`)
+  Buffer.from(`/${namespace}/${kind}/${path.join('/')}`)
 
 /** The prefix of all records of a kind (below `path`), and the first key after them. */
 export function recordRange(
@@ -192,7 +192,7 @@ export function recordPath(key: Uint8Array): { namespace: string; kind: string; 
 }
 
 export const encodeRecord = <K extends RecordKind>(_kind: K, record: RecordTypes[K]): Uint8Array =>
-  encodeText(JSON.stringify(record))
+  Buffer.from(JSON.stringify(record))
 
 /** Throws E_CORRUPT for invalid JSON, E_DATA_VERSION for a newer format. */
 export function decodeRecord<K extends RecordKind>(kind: K, bytes: Uint8Array): RecordTypes[K] {

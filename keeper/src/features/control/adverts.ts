@@ -27,8 +27,10 @@ const advertIn = ({ metadata, weight }: Life__Output): Advert => ({
 })
 
 /** Whether the newest report has another advert than the one that was accepted. */
-export const hasNewAdvert = ({ report, advert }: RowLife): boolean =>
-  !isDeepStrictEqual(advertIn(report), advert?.value ?? {})
+export function hasNewAdvert({ report, advert }: RowLife): boolean {
+  if (advert) return !isDeepStrictEqual(advertIn(report), advert.value)
+  return report.weight !== undefined || Object.keys(report.metadata).length > 0
+}
 
 /** The time until a new advert may be accepted. Each one costs a write to the log, and a frame to every caller. */
 export const advertWaitMs = ({ advert }: RowLife, now: number): number =>

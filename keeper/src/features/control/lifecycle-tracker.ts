@@ -17,6 +17,7 @@ import type { Actor, Tx } from '../../runtime/transact.js'
 import type { RowLife } from '../../session/stream/row.js'
 import type { LocalSessions, Session } from '../../session/stream/session.js'
 import { acceptAdvert, advertWaitMs, checkAdvert, hasNewAdvert } from './adverts.js'
+import { Arrivals, isArriving } from './arrivals.js'
 import { hasGivenBack, isAbout, isResized } from './slots.js'
 
 /** A session whose process has reported its lifecycle state. */
@@ -41,6 +42,7 @@ export class LifecycleTracker implements Controller {
   readonly #sessions: LocalSessions
   /** The processes whose record may differ from their report. */
   readonly #due = new Set<Reporting>()
+  readonly #arrivals = new Arrivals<Reporting>()
   /** The processes whose new metadata or weight waits for its turn. */
   readonly #advertising = new Set<Reporting>()
   /** Path of a process → the slots whose records name it, by number. */
@@ -75,7 +77,7 @@ export class LifecycleTracker implements Controller {
     if (report.state !== life.report.state) life.stateAt = now
     if (!report.sameCommands) life.commands = report.commands
     life.report = report
-    if (recordedKeys.some((key) => before?.[key] !== report[key])) this.#refresh(session as Reporting)
+    if (recordedKeys.some((key) => before?.[key] !== report[key])) this.#newState(session as Reporting, before)
     else if (hasNewAdvert(life) && !this.#advertising.has(session as Reporting)) {
       this.#advertising.add(session as Reporting)
       this.#wake()
@@ -89,6 +91,7 @@ export class LifecycleTracker implements Controller {
   ended(session: Session): void {
     if (!isReporting(session)) return
     this.#due.delete(session)
+    this.#arrivals.delete(session)
     this.#advertising.delete(session)
   }
 
@@ -105,30 +108,47 @@ export class LifecycleTracker implements Controller {
     if (isReporting(session) && this.#sessions.at(session.path) === session) this.#refresh(session)
   }
 
+  #newState(local: Reporting, before: Life__Output | undefined): void {
+    const { life, path, attachment } = local
+    // A report changes an assignment only if a slot names the process.
+    if (!before || this.#slots.has(path)) this.#assign(local)
+    // A process that has moved is listed as away until its record is written.
+    const mayWait = attachment === 1 && !life.hasSlots && isArriving(before, life.report)
+    this.#queue(local, mayWait)
+  }
+
   #refresh(local: Reporting): void {
-    // A new state brings the advert along, so that a process is never picked by a weight that it has replaced before.
-    acceptAdvert(local.life, this.#clock.monotonic())
-    this.#due.add(local)
-    this.#wake()
+    this.#queue(local, false)
     this.#assign(local)
   }
 
+  #queue(local: Reporting, mayWait: boolean): void {
+    const now = this.#clock.monotonic()
+    // A new state brings the advert along, so that a process is never picked by a weight that it has replaced before.
+    acceptAdvert(local.life, now)
+    if (!mayWait) this.#due.add(local)
+    if (!mayWait || this.#arrivals.add(local, now)) this.#wake()
+  }
+
   #changed(change: RecordChange): boolean {
-    const { kind, path } = change
+    const { kind, path, kv } = change
     const named = (kind === 'slot' ? this.#slotChanged(change) : [path])
       .map((one) => this.#sessions.at(one))
       .filter(isReporting)
-    // A write whose outcome was unknown may arrive after the process has reported again.
-    if (kind === 'life') for (const local of named) this.#due.add(local)
-    else for (const local of named) this.#assign(local)
+    if (kind === 'life') {
+      // A write whose outcome was unknown may arrive after the process has reported again.
+      const stale = named.filter(({ life }) => !kv || decodeText(kv.value) !== life.planned)
+      for (const local of stale) this.#due.add(local)
+      return stale.length > 0
+    }
+    for (const local of named) this.#assign(local)
     // A changed role file or a stop of a whole role affects that role's processes. A pause affects all processes.
     // A `stopped` record is about a whole role if its path has no instance part.
     const role = kind === 'config' ? roleOfFile(path) : kind === 'stopped' && path === roleOf(path) && path
     if (role || kind === 'paused')
       for (const local of this.#sessions.all())
         if (isReporting(local) && (!role || roleOf(local.path) === role)) this.#assign(local)
-    // Only a changed `life` record of a local process may need another write.
-    return kind === 'life' && named.length > 0
+    return false
   }
 
   /** Updates the index of slots. Returns the paths of the old and the new holder. */
@@ -159,6 +179,7 @@ export class LifecycleTracker implements Controller {
     const text = JSON.stringify(assignment)
     if (text === local.life.assigned || !local.stream) return
     local.life.assigned = text
+    local.life.hasSlots = assignment.hasSlots === true
     local.stream.control({ assignment })
   }
 
@@ -229,8 +250,10 @@ export class LifecycleTracker implements Controller {
   }
 
   async #write({ transact }: Scope): Promise<number> {
-    const nextAt = this.#acceptAdverts()
-    const due = [...this.#due]
+    const advertsAt = this.#acceptAdverts()
+    for (const local of this.#due) this.#arrivals.delete(local)
+    const arrivals = this.#arrivals.take(this.#clock.monotonic())
+    const due = [...this.#due, ...arrivals.due]
     this.#due.clear()
     const write = (batch: readonly Reporting[]): Promise<void> =>
       transact((tx) => {
@@ -242,7 +265,7 @@ export class LifecycleTracker implements Controller {
       for (const local of due) if (this.#sessions.at(local.path) === local) this.#due.add(local)
       throw thrown
     }
-    return Math.max(0, nextAt - this.#clock.monotonic())
+    return Math.max(0, Math.min(advertsAt, arrivals.nextAt) - this.#clock.monotonic())
   }
 
   /**
@@ -254,7 +277,8 @@ export class LifecycleTracker implements Controller {
     const { id, attachment, path } = local
     const stored = tx.store.get('system', recordKey(DEFAULT_NAMESPACE, 'life', path))
     const record = withTimes(this.#recordOf(local), stored && decodeRecord('life', stored.value), tx.wallMs)
-    if (stored && decodeText(stored.value) === JSON.stringify(record)) return
+    local.life.planned = JSON.stringify(record)
+    if (stored && decodeText(stored.value) === local.life.planned) return
     if (tx.get('session', record.session)?.attachment !== attachment) return
     tx.set('life', path, record, id)
     // The instance is no longer unknown, and must not become so again when this process leaves.

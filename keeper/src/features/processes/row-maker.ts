@@ -27,6 +27,8 @@ export interface RowMakerOptions extends Pick<Platform, 'member' | 'clock'> {
 /** `Life.errors` is 1 plus the rate in steps of this size; 0 means no report. */
 const ERROR_STEP = 1 / 10_000
 
+const glances = { applied: 'fine', sent: 'updating', other: 'unclear' } as const
+
 /** Create one for each question, because it reads the clock once and caches the role files. */
 export class RowMaker {
   readonly #store: StoreReader
@@ -50,13 +52,24 @@ export class RowMaker {
     this.#isReached = (labels) => id === undefined || rollout?.reaches(labels) === true
   }
 
+  /**
+   * Tells without a row what most rows would show. `fine`: no fault. `updating`: none but a push that waits for its ack.
+   * `unclear`: only the row tells.
+   */
+  glanceAt(session: Session): 'fine' | 'updating' | 'unclear' {
+    const { connected, life, samples, lastSeenAt, refusal, configs } = session
+    const isHeard = connected && this.#agoMs(lastSeenAt) <= 2 * limits.heartbeatIntervalMs
+    const hasNews = refusal || samples?.slow || (life?.report.errors ?? 0) > 1 || this.#isTokenEnding(session)
+    if (!isHeard || hasNews || this.#expectationsOf(session).length > 0) return 'unclear'
+    return glances[configs?.progress() ?? 'applied']
+  }
+
   ofSession(session: Session): LiveRow {
     const { path, member, connected, life, samples, lastSeenAt, refusal, rights } = session
     const { change, withDetails, paths } = this.#filter
     const changed = change ? session.ledger.filter(({ name }) => this.#changed.has(name)) : []
     const provenAt = life?.report.probes ? life.probedAt : lastSeenAt
     const { slow } = samples ?? {}
-    const isTokenEnding = rights.token !== undefined && rights.token.warnFromMs <= this.#nowMs
     return {
       path,
       member,
@@ -68,7 +81,10 @@ export class RowMaker {
       unapplied: unappliedOf(session.configs?.unapplied() ?? []),
       expected: this.#expectedOf(session, changed),
       refusal,
-      token: isTokenEnding ? { principal: rights.principal, endsMs: rights.token.endsMs } : undefined,
+      token:
+        rights.token && this.#isTokenEnding(session)
+          ? { principal: rights.principal, endsMs: rights.token.endsMs }
+          : undefined,
       change: this.#deliveryTo(session.labels, changed),
       details: withDetails && this.#detailsOf(session),
       uses: paths && this.#usesOf(session),
@@ -94,6 +110,10 @@ export class RowMaker {
     const unknown = { lagMs: 0, load: 0, configs: 0, configsCurrent: 0 }
     const details = { identity, sessionId: String(id), startedUnixMs: openedWallMs, ...unknown }
     return { path: pathOf(identity), member, connected: false, since, details }
+  }
+
+  #isTokenEnding({ rights: { token } }: Session): boolean {
+    return token !== undefined && token.warnFromMs <= this.#nowMs
   }
 
   #agoMs(at: number): number {

@@ -3,6 +3,7 @@
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { pathOf, roleOf } from '../../model/process.js'
+import type { ProblemKind } from '../../model/records/problem.js'
 import { labelsOf } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { labelsOfPath, parseSelector, selects } from '../../model/selector.js'
@@ -11,6 +12,7 @@ import { faultsOfRow } from '../../model/status/row-faults.js'
 import { ClusterRows } from '../../runtime/cluster-rows.js'
 import { otherMembers } from '../../runtime/member-call.js'
 import type { SessionHub } from '../../session/hub/hub.js'
+import type { Session } from '../../session/stream/session.js'
 import type { LedgerEntry } from '../../session/types.js'
 import type { Platform } from '../feature.js'
 import { RowMaker, type RowMakerOptions } from './row-maker.js'
@@ -68,8 +70,19 @@ export class ProcessRows implements Rows {
       if (!row || !(isWanted || row.change?.state === 'refused')) return
       if (!onlyFaulty || faultsOfRow(row, nowMs).length > 0) rows.push(row)
     }
+    /** By role: the processes that only wait with the ack of a push. Those beyond the first few get no row. */
+    const updating = new Map<string, number>()
+    const needsRow = (session: Session): boolean => {
+      const glance = onlyFaulty && isSelected(session.path, session.labels) ? maker.glanceAt(session) : 'unclear'
+      if (glance !== 'updating') return glance === 'unclear'
+      const role = roleOf(session.path)
+      const count = (updating.get(role) ?? 0) + 1
+      updating.set(role, count)
+      return count <= limits.problemProcessesMax
+    }
     for (const session of paths ? paths.flatMap((path) => hub.sessions.at(path) ?? []) : hub.sessions.all())
-      if (session.namespace === DEFAULT_NAMESPACE) add(session.path, session.labels, () => maker.ofSession(session))
+      if (session.namespace === DEFAULT_NAMESPACE && needsRow(session))
+        add(session.path, session.labels, () => maker.ofSession(session))
     for (const [path, entries] of groupBy(readerRows(withReaders ? 'all' : (change?.names ?? 'unapplied')), pathOf))
       add(path, labelsOfPath(path), () => maker.ofReader(path, entries))
     for (const remote of withDetails ? hub.remoteSessions() : []) {
@@ -77,7 +90,7 @@ export class ProcessRows implements Rows {
       if (remote.namespace === DEFAULT_NAMESPACE)
         add(pathOf(identity), labelsOf(identity), () => maker.ofRemote(remote))
     }
-    return onlyFaulty ? firstOfEachFault(rows, nowMs) : rows
+    return onlyFaulty ? firstOfEachFault(rows, updating, nowMs) : rows
   }
 }
 
@@ -91,11 +104,16 @@ function selectionOf({ roles, paths, target }: RowFilter): (path: string, labels
 }
 
 /** Keeps the first rows of each role and set of faults. The `count` of the last one includes the omitted rows. */
-function firstOfEachFault(rows: readonly LiveRow[], nowMs: number): LiveRow[] {
-  const keyOf = (row: LiveRow): string => [roleOf(row.path), ...faultsOfRow(row, nowMs).map(({ kind }) => kind)].join()
-  const groups = [...groupBy(rows, keyOf).values()]
+function firstOfEachFault(rows: readonly LiveRow[], updating: ReadonlyMap<string, number>, nowMs: number): LiveRow[] {
+  const keyOf = (role: string, kinds: readonly ProblemKind[]): string => [role, ...kinds].join()
+  const withoutRow = new Map(
+    Array.from(updating, ([role, count]) => [keyOf(role, ['behind']), Math.max(0, count - limits.problemProcessesMax)]),
+  )
+  const kindsOf = (row: LiveRow): ProblemKind[] => faultsOfRow(row, nowMs).map(({ kind }) => kind)
+  const groups = [...groupBy(rows, (row) => keyOf(roleOf(row.path), kindsOf(row)))]
   const each = Math.max(1, Math.min(limits.problemProcessesMax, Math.floor(limits.symptomsMax / groups.length)))
-  return groups
-    .slice(0, limits.symptomsMax)
-    .flatMap((all) => all.slice(0, each).map((row, at) => (at === each - 1 ? { ...row, count: all.length - at } : row)))
+  return groups.slice(0, limits.symptomsMax).flatMap(([key, all]) => {
+    const count = all.length + (withoutRow.get(key) ?? 0)
+    return all.slice(0, each).map((row, at) => (at === each - 1 ? { ...row, count: count - at } : row))
+  })
 }

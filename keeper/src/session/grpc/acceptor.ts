@@ -6,6 +6,8 @@ import { limits } from '../../base/limits.js'
 
 export interface AcceptorOptions {
   readonly clock: Pick<Clock, 'monotonic'>
+  /** How many queued connections are served in one iteration of the event loop. Default: 1. */
+  readonly atOnce?: number
   serve(socket: Socket): void
   /** Called while connections wait in the queue. */
   onBacklog(): void
@@ -40,7 +42,7 @@ export function createAcceptor(options: AcceptorOptions): Server {
 
 /**
  * Queues accepted connections during a burst. The kernel's backlog is FIFO, so an operator's client would wait there
- * behind the whole burst. This queue first accepts the whole backlog, which is cheap. Then it serves one connection per
+ * behind the whole burst. This queue first accepts the whole backlog, which is cheap. Then it serves a few connections per
  * event-loop iteration, alternating between the newest and the oldest.
  */
 class ConnectionQueue {
@@ -69,8 +71,8 @@ class ConnectionQueue {
     if (!this.#isListening()) for (const { socket } of this.#waiting.splice(0)) socket.destroy()
     this.#options.onBacklog()
     const isDue = this.#options.clock.monotonic() - this.#servedAt >= limits.acceptOnlyMs
-    // While connections still arrive, prefer accepting them, and serve only one per `acceptOnlyMs`.
-    if (!this.#hasAccepted || isDue) this.#serveOne()
+    // While connections still arrive, prefer accepting them, and serve only once per `acceptOnlyMs`.
+    if (!this.#hasAccepted || isDue) for (let left = this.#options.atOnce ?? 1; left > 0; left--) this.#serveOne()
     this.#hasAccepted = false
     this.isBusy = this.#waiting.length > 0
     if (this.isBusy) setImmediate(() => this.#tick())

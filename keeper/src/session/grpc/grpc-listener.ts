@@ -89,6 +89,7 @@ export class GrpcListener implements StreamHost {
     http.on('sessionError', (error) => options.logger.debug({ err: error }, 'a connection broke'))
     this.#server = createAcceptor({
       clock: options.clock,
+      atOnce: options.tls ? limits.tlsHandshakesAtOnce : limits.handshakesAtOnce,
       serve: (socket) => http.emit('connection', socket),
       onBacklog: () => options.onBacklog?.(),
     })

@@ -120,12 +120,15 @@ export class SessionStream implements Connection {
   /** Passes complete messages to the handler, and buffers an incomplete one. */
   take(chunk: Buffer): void {
     if (this.#state !== 'open') return
+    // Node sends a second write only after the first has left, so the answers would each cost a system call.
+    this.#stream.cork()
     this.#guard(() => {
       this.#rest = readMessages(this.#rest, chunk, (message) => {
         this.#handler?.onFrame(message)
         return this.#state === 'open'
       })
     })
+    this.#stream.uncork()
   }
 
   /** The client has ended its side of the stream, so end this side too. */

@@ -1,5 +1,6 @@
-import { decodeRecord, recordPath } from '../../model/records.js'
-import type { AppliedEntry, Event } from '../../store/types.js'
+import { decodeRecord } from '../../model/records.js'
+import { changesOf, type NamespacedChange } from '../../runtime/record-watch.js'
+import type { AppliedEntry } from '../../store/types.js'
 import { watchReturns } from '../liveness/reconnect-storm.js'
 import type { HubComponents } from './parts.js'
 import type { SessionTable } from './session-table.js'
@@ -56,29 +57,26 @@ export class LogWatch {
   }
 
   #onApplied({ events }: AppliedEntry): void {
-    for (const event of events) if (event.keyspace === 'system') this.#safely(() => this.#route(event))
+    for (const one of changesOf(events).all) {
+      if (one.change.kind === 'member') this.#parts.book.changed()
+      else if (one.change.kind === 'session') this.#safely(() => this.#sessionChanged(one))
+    }
   }
 
-  #route(event: Event): void {
-    const { namespace, kind, path } = recordPath(event.kv.key)
-    if (kind === 'member') this.#parts.book.changed()
-    else if (kind === 'session') this.#sessionChanged(namespace, path, event)
-  }
-
-  #sessionChanged(namespace: string, id: string, event: Event): void {
+  #sessionChanged({ namespace, change: { path: id, kv } }: NamespacedChange): void {
     const { remote } = this.#parts
     const session = this.#table.get(id)
-    if (event.type === 'delete') {
+    if (!kv) {
       const elsewhere = remote.delete(id)
       if (session) this.#table.lost(session)
       else if (elsewhere) this.#table.lostElsewhere(namespace, elsewhere)
       return
     }
-    const record = decodeRecord('session', event.kv.value)
+    const record = decodeRecord('session', kv.value)
     // Any stream but the session's first is a reconnect.
     if (record.attachment > 1) this.#onReconnect()
-    if (!session) remote.put(namespace, id, record, event.kv.modRevision)
-    else if (record.attachment > session.attachment) this.#table.fence(session, record, event.kv.modRevision)
+    if (!session) remote.put(namespace, id, record, kv.modRevision)
+    else if (record.attachment > session.attachment) this.#table.fence(session, record, kv.modRevision)
   }
 
   /** Logs an error and continues, so that one bad record does not stop the member from applying entries. */

@@ -12,6 +12,10 @@ export interface RowLife {
   commands: readonly CommandInfo__Output[]
   /** The last assignment (its slot, stop flag and timeouts) that the process was sent, as JSON. */
   assigned: string
+  /** True if that assignment says that its role has slots. */
+  hasSlots?: boolean
+  /** The JSON of its record, as this member last wanted it to be. */
+  planned?: string
   /** The metadata and weight that its record has or will get, and when they last changed. `report` may have newer ones. */
   advert?: { readonly value: Advert; readonly at: number }
   /** When it entered its state. */
@@ -25,6 +29,8 @@ export interface RowConfigs {
   entries(): LedgerEntry[]
   /** The entries whose live value the process does not run. A config that it runs costs one comparison. */
   unapplied(): LedgerEntry[]
+  /** `sent`: each unapplied config is a push that waits for its ack. `other`: `unapplied` has more to say. */
+  progress(): 'applied' | 'sent' | 'other'
 }
 
 /** By config: the revision that a process runs. */

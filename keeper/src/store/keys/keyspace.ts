@@ -103,8 +103,7 @@ export class KeyspaceState {
       throw new KeeperError('E_TOO_LARGE', `value of ${value.length} bytes, limit ${limits.valueBytesMax}`)
     const old = this.tables.kv.get(key)
     const previous = old && decodeKv(key, old)
-    // `#leaseRow` throws if the lease does not exist.
-    if (lease !== 0n) this.#leaseRow(lease)
+    this.#moveLease(key, previous?.lease ?? 0n, lease)
     const { revision } = change
     const kv: KeyValue = {
       key,
@@ -115,7 +114,6 @@ export class KeyspaceState {
       lease,
     }
     this.tables.kv.put(key, encodeKv(kv), old)
-    this.#moveLease(key, previous?.lease ?? 0n, lease)
     const { keyspace } = this
     this.#emit(change, previous ? { keyspace, type: 'put', kv, prevKv: previous } : { keyspace, type: 'put', kv })
     return previous
@@ -222,28 +220,27 @@ export class KeyspaceState {
     change.eventBytes += eventBytes(event)
   }
 
-  /** Moves a key from one lease to another in the lease tables. 0n means no lease. */
+  /** Moves a key from one lease to another. 0n means no lease. Throws E_LEASE_NOT_FOUND before it changes anything. */
   #moveLease(key: Uint8Array, from: bigint, to: bigint): void {
     if (from === to) return
-    if (from !== 0n) {
-      this.tables.leaseKeys.delete(Buffer.concat([idBytes(from), key]))
-      this.#countKeys(from, -1)
-    }
-    if (to !== 0n) {
-      this.tables.leaseKeys.put(Buffer.concat([idBytes(to), key]), EMPTY)
-      this.#countKeys(to, 1)
-    }
+    if (to !== 0n) this.tables.leaseKeys.put(Buffer.concat([this.#countKeys(to, 1), key]), EMPTY)
+    if (from !== 0n) this.tables.leaseKeys.delete(Buffer.concat([this.#countKeys(from, -1), key]))
   }
 
-  #countKeys(id: bigint, by: number): void {
-    const row = this.#leaseRow(id)
-    this.tables.leases.put(idBytes(id), encodeLease({ ...row, keys: row.keys + by }))
+  /** Changes the number of a lease's keys. Returns the lease's id as bytes. */
+  #countKeys(id: bigint, by: number): Buffer {
+    const bytes = idBytes(id)
+    const old = this.#leaseRow(id, bytes)
+    const { ttlSeconds, grantedWallMs, keys } = decodeLease(old)
+    this.tables.leases.put(bytes, encodeLease({ ttlSeconds, grantedWallMs, keys: keys + by }), old)
+    return bytes
   }
 
-  #leaseRow(id: bigint): LeaseRow {
-    const payload = this.tables.leases.get(idBytes(id))
+  /** The encoded row of a lease. Throws E_LEASE_NOT_FOUND. */
+  #leaseRow(id: bigint, bytes = idBytes(id)): Buffer {
+    const payload = this.tables.leases.get(bytes)
     if (!payload) throw new KeeperError('E_LEASE_NOT_FOUND', `no lease ${id}`)
-    return decodeLease(payload)
+    return payload
   }
 
   #freeId(change: Change): bigint {

@@ -86,6 +86,16 @@ export class Outbox implements RowConfigs {
     return this.subscriptions.filter((row) => !row.current && row.listed && !row.isWithheld).map((row) => row.entry())
   }
 
+  progress(): 'applied' | 'sent' | 'other' {
+    let progress: 'applied' | 'sent' = 'applied'
+    for (const row of this.subscriptions) {
+      if (row.current || !row.listed || row.isWithheld) continue
+      if (row.state !== State.sent || lacks(row.hash, row.group.target) || this.wouldRound(row)) return 'other'
+      progress = 'sent'
+    }
+    return progress
+  }
+
   find(name: string): Subscription | undefined {
     const found = this.subscriptions[this.#indexOf(name)]
     return found?.interest.name === name ? found : undefined

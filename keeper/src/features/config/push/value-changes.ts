@@ -4,9 +4,10 @@ import { isDeepStrictEqual } from 'node:util'
 import type { CancelTimer, MonotonicMs } from '../../../base/clock.js'
 import { keepsConfigs } from '../../../model/placements.js'
 import { isAgentsSession, pathOf, roleOf } from '../../../model/process.js'
-import { DEFAULT_NAMESPACE, recordPath } from '../../../model/records.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { isAllStartOnly, readRole, roleOfFile } from '../../../model/role.js'
-import type { AppliedEntry, Event } from '../../../store/types.js'
+import { changesOf, type NamespacedChange } from '../../../runtime/record-watch.js'
+import type { AppliedEntry } from '../../../store/types.js'
 import type { Interest } from './interest.js'
 import type { Outbox, Subscription } from './outbox.js'
 import type { PushParts } from './parts.js'
@@ -131,7 +132,7 @@ export class ValueChanges {
   #onApplied(applied: AppliedEntry): void {
     const changed: Changed = new Map()
     const roles = new Set<string>()
-    for (const event of applied.events) if (event.keyspace === 'system') this.#collectChange(event, changed, roles)
+    for (const one of changesOf(applied.events).all) this.#collectChange(one, changed, roles)
     const ofRoles =
       roles.size === 0 ? [] : [...this.#outboxes()].filter(({ session }) => roles.has(roleOf(session.path)))
     // A role's `onChange: restart` counts for the change set that adds it, and for the one that removes it.
@@ -141,9 +142,8 @@ export class ValueChanges {
   }
 
   /** `roles` gets the roles whose file the event changes. */
-  #collectChange(event: Event, changed: Changed, roles: Set<string>): void {
+  #collectChange({ namespace, change: { kind, path } }: NamespacedChange, changed: Changed, roles: Set<string>): void {
     const { index, ledger } = this.#parts
-    const { namespace, kind, path } = recordPath(event.kv.key)
     if (kind === 'config') {
       const interest = index.find(namespace, path)
       if (interest) changed.set(interest, 'record')
