@@ -41,6 +41,7 @@ type life struct {
 	advert       advert
 	commands     []*pb.CommandInfo
 	commandsSent bool
+	reported     pb.LifeState // the state in the last report
 }
 
 // goal is what the process should do now. The zero goal means that it must not run: a run in progress drains.
@@ -108,7 +109,7 @@ func (l *life) report() {
 		Load: l.load, Errors: l.errors, SameCommands: l.commandsSent,
 		Metadata: l.advert.metadata, Weight: l.advert.weight,
 	}
-	l.advert.isUnreported = false
+	l.advert.isUnreported, l.reported = false, report.State
 	if r := l.current(); r != nil {
 		report.Epoch = r.slot.Epoch
 	}
@@ -125,6 +126,25 @@ func (l *life) report() {
 		report.Commands, l.commandsSent = l.commands, true
 	}
 	l.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Life{Life: report}})
+}
+
+// reportPassing reports a state that a joining process usually leaves at once, if it is still in it after a moment.
+func (l *life) reportPassing() {
+	passing := l.state.wire()
+	time.AfterFunc(limits.PassingState, func() {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		if l.state.wire() == passing && l.reported != passing {
+			l.report()
+		}
+	})
+}
+
+// isPassing reports whether the process is on its way from joined to active, and needs no slot for that.
+func (l *life) isPassing() bool {
+	s, isStandby := l.state.(standby)
+	_, isStarting := l.state.(starting)
+	return (isStandby && s.reason == "" || isStarting) && l.reported == pb.LifeState_LIFE_STATE_JOINED && !l.takesSlots()
 }
 
 // hang names the user code that keeps a standby from taking a slot. It is empty if nothing hangs.

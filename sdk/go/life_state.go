@@ -95,8 +95,11 @@ func (l *life) enter(next state) {
 	l.state = next
 	l.update()
 	l.followHealth()
-	l.refuseSlot()
-	l.report()
+	if !l.refuseSlot() && l.isPassing() {
+		l.reportPassing()
+	} else {
+		l.report()
+	}
 }
 
 func (l *life) becomeStandby(reason string, retry <-chan time.Time) { l.enter(standby{reason, retry}) }

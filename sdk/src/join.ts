@@ -100,7 +100,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     log,
     write: async () => (client.fencedOut ? undefined : store.save(client.memory)),
   })
-  const goodChanged = () => saver.changed()
+  const goodChanged = store === noStore ? () => {} : () => saver.changed()
   const client = new Client({
     takeUsage,
     captureProfile,

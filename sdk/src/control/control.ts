@@ -23,7 +23,7 @@ import { Locks } from './lock.js'
 import type { RememberedPeers } from './peer-list.js'
 import type { RolePolicy } from './role-policy.js'
 import { Shares } from './shares.js'
-import type { Answer, CommandCallOptions, HealthFunction, Labels } from './types.js'
+import type { Answer, CommandCallOptions, HealthFunction, Labels, LifeState } from './types.js'
 
 export interface ControlDeps {
   readonly runtime: Runtime
@@ -48,6 +48,10 @@ export interface ControlDeps {
   memoryChanged(): void
 }
 
+type Scheduled = 'news' | 'passing state'
+
+const statesOfJoin: ReadonlySet<LifeState> = new Set(['standby', 'starting'])
+
 /**
  * The part of a session besides configs and keys: lifecycle, commands, locks, discovery, handlers and telemetry. It
  * sends their state to the keeper again after each welcome.
@@ -70,7 +74,9 @@ export class Control {
   /** The keeper accepts typed calls, and not only the older JSON form. */
   #isTyped = false
   #live = false
-  #isReportScheduled = false
+  /** What the report has to say that goes out at the end of this turn. */
+  #scheduled: Scheduled | undefined
+  #reportedState: LifeState = 'joined'
   /** The JSON of the command list that was last reported on this stream. */
   #reportedCommands = ''
   #health: HealthCheck | undefined
@@ -131,11 +137,14 @@ export class Control {
     this.lifecycle = new Lifecycle({
       runtime,
       log,
-      report: ({ state }) => {
+      report: ({ state, reason }) => {
         // On standby no program runs, so the probe results are reset.
         if (state === 'standby') [this.#probes, this.#probeFault] = [0, '']
         this.#health?.follow(state)
-        this.#reportLifecycle()
+        // A process that joins usually passes these states in one turn of the event loop, and reports only the last.
+        const isPassing = this.#reportedState === 'joined' && statesOfJoin.has(state) && reason === ''
+        if (isPassing && !this.isHolding && this.#scheduled !== 'news') this.#reportLifecycleSoon('passing state')
+        else this.#reportLifecycle()
       },
       starting: () => deps.starting(),
       healthHang: () => this.#health?.hang,
@@ -299,16 +308,13 @@ export class Control {
     this.#deps.calls.close(error)
   }
 
-  #reportLifecycleSoon(): void {
-    if (this.#isReportScheduled) return
-    this.#isReportScheduled = true
-    this.#deps.runtime.defer(() => {
-      this.#isReportScheduled = false
-      this.#reportLifecycle()
-    })
+  #reportLifecycleSoon(what: Scheduled = 'news'): void {
+    if (!this.#scheduled) this.#deps.runtime.defer(() => this.#scheduled && this.#reportLifecycle())
+    this.#scheduled = what
   }
 
   #reportLifecycle(): void {
+    this.#scheduled = undefined
     if (!this.#live || !this.#keeperServesControl) return
     const { state, epoch, needsSlot, reason, hang } = this.lifecycle.report
     const probes = this.#health?.probes ?? this.#probes
@@ -317,6 +323,7 @@ export class Control {
     const text = JSON.stringify(served)
     const sameCommands = text === this.#reportedCommands
     this.#reportedCommands = text
+    this.#reportedState = state
     this.#deps.send({
       life: {
         state: `LIFE_STATE_${state.toUpperCase() as Uppercase<typeof state>}`,

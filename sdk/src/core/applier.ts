@@ -8,7 +8,7 @@ import { ofBrief, ofDelta } from './delta.js'
 import type { Entry } from './entry.js'
 import { Feed, type FeedDeps } from './feed.js'
 import { type Change, type Done, GIVEN_UP, type Outcome } from './listener.js'
-import { parseChecked, parseValue } from './values.js'
+import { parseValue } from './values.js'
 
 /** One validated change of a subscribed config. `held` is the new value, or undefined if the config was removed. */
 interface Prepared {
@@ -282,7 +282,7 @@ const positionOf = (change: ConfigChange__Output, push: Position): Position => (
 
 function readValue(change: ConfigChange__Output, isChecked: boolean): unknown {
   try {
-    return isChecked ? parseChecked(change.value) : parseValue(change.value, change.hash)
+    return parseValue(change.value, change.hash, isChecked)
   } catch (cause) {
     throw new KeeperClientError('E_REJECTED', `${change.name}: ${messageOf(cause)}`, {}, { cause })
   }

@@ -10,6 +10,7 @@ export type Fill = (version: ConfigVersion) => ConfigVersion
 
 /** A keeper escapes the `$` of such a text inside a secret, so a search of the JSON text never finds it there. */
 const OPENING = '\u0024{ref:process#'
+const OPENING_BYTES = Buffer.from(OPENING)
 const placeholder = /\$\{ref:process#\/(instance|data|ports\/\w+)\}/g
 /** A JSON string, and the colon that makes it a key. */
 const jsonString = /("[^"\\]*(?:\\.[^"\\]*)*")(:?)/g
@@ -30,7 +31,7 @@ export function processValues(instance: string, env: NodeJS.ProcessEnv): Fill {
     return json.replace(placeholder, (text, what) => JSON.stringify(String(lookUp(config, text, what))).slice(1, -1))
   }
   return (version) => {
-    if (!version.bytes.includes(OPENING)) return version
+    if (!version.bytes.includes(OPENING_BYTES)) return version
     const fillString = (all: string, json: string, colon: string): string =>
       colon === '' && json.includes(OPENING) ? filled(version.name, json) : all
     return { ...version, value: parseChecked(Buffer.from(version.bytes.toString().replace(jsonString, fillString))) }
@@ -42,7 +43,7 @@ export function withoutProcessValues(log: Logger): Fill {
   const warned = new Set<string>()
   return (version) => {
     const { name, bytes } = version
-    if (warned.has(name) || !bytes.includes(OPENING)) return version
+    if (warned.has(name) || !bytes.includes(OPENING_BYTES)) return version
     warned.add(name)
     log.warn({ config: name }, `keeper: ${name} has ${OPENING}/…}, which stays text: join with processValues: true`)
     return version

@@ -5,16 +5,32 @@ import { KeeperClientError } from '../errors.js'
 /** SHA-256 as the wire has it: lower-case hex. */
 export const hashOf = (bytes: Uint8Array): string => digest('sha256', bytes)
 
+/** The values in use in this process, by hash. Its sessions share them: an agent has one session for each program. */
+const inUse = new Map<string, WeakRef<object>>()
+const bytesOf = new WeakMap<object, Uint8Array>()
+const collected = new FinalizationRegistry<string>((hash) => {
+  if (!inUse.get(hash)?.deref()) inUse.delete(hash)
+})
+
 /**
  * Verifies a pushed value against its hash, parses it and freezes it deeply. Throws E_CORRUPT for a wrong hash or
- * invalid JSON, and E_REJECTED for keys that could pollute prototypes.
+ * invalid JSON, and E_REJECTED for keys that could pollute prototypes. `isChecked` says that the hash is verified.
  */
-export function parseValue(bytes: Uint8Array, hash: string): unknown {
-  if (hashOf(bytes) !== hash) throw new KeeperClientError('E_CORRUPT', 'its bytes do not match their hash')
-  return parseChecked(bytes)
+export function parseValue(bytes: Uint8Array, hash: string, isChecked = false): unknown {
+  const known = inUse.get(hash)?.deref()
+  const knownBytes = known && bytesOf.get(known)
+  if (knownBytes && (isChecked || Buffer.compare(knownBytes, bytes) === 0)) return known
+  if (!isChecked && hashOf(bytes) !== hash)
+    throw new KeeperClientError('E_CORRUPT', 'its bytes do not match their hash')
+  const value = parseChecked(bytes)
+  if (typeof value !== 'object' || value === null) return value
+  inUse.set(hash, new WeakRef(value))
+  bytesOf.set(value, bytes)
+  collected.register(value, hash)
+  return value
 }
 
-/** As `parseValue`, for bytes whose hash is already verified. */
+/** As `parseValue`, for bytes without a hash. */
 export const parseChecked = (bytes: Uint8Array): unknown => freezeValue(parse(bytes))
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })

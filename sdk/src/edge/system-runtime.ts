@@ -1,23 +1,16 @@
 import { randomBytes } from 'node:crypto'
 import { performance } from 'node:perf_hooks'
 import type { Runtime } from '../runtime.js'
+import { watchEventLoop } from './event-loop.js'
 import { clearInterval, clearTimeout, setImmediate, setInterval, setTimeout } from './timers.js'
 
 // Captured at load, like the timers, so that a test's fake clock does not affect the SDK.
 const wallMs = Date.now
 const now = performance.now.bind(performance)
 
-const lagSampleMs = 500
-
-/** The machine's clocks and randomness, and a cheap measure of how late the event loop is. */
+/** The machine's clocks and randomness, and how late the event loop is. */
 export function systemRuntime(): Runtime & { close(): void } {
-  let worst = 0
-  let due = now() + lagSampleMs
-  const sampler = setInterval(() => {
-    worst = Math.max(worst, now() - due)
-    due = now() + lagSampleMs
-  }, lagSampleMs)
-  sampler.unref()
+  const loop = watchEventLoop()
   return {
     monotonicMs: now,
     wallMs,
@@ -33,12 +26,8 @@ export function systemRuntime(): Runtime & { close(): void } {
     defer: (run) => void setImmediate(run),
     unit: () => Math.random(),
     randomBytes: (count) => randomBytes(count),
-    takeLagMs: () => {
-      const lag = Math.max(worst, now() - due, 0)
-      worst = 0
-      return lag
-    },
-    close: () => clearInterval(sampler),
+    takeLagMs: () => loop.take().stallMs,
+    close: loop.close,
   }
 }
 

@@ -100,9 +100,10 @@ const (
 	HiddenOutage = 5 * time.Second  // that wait ends sooner when the process has had no stream for this long
 	RestartFirst = time.Second
 	RestartMax   = 30 * time.Second
-	RefuseSlot   = time.Second     // a hung process gives an assigned slot back after this, which limits how often it is assigned one
-	CloseWait    = 3 * time.Second // for commands, event handlers and holders of locks
-	Roles        = 256             // that a process follows
+	RefuseSlot   = time.Second           // a hung process gives an assigned slot back after this, which limits how often it is assigned one
+	PassingState = 50 * time.Millisecond // a joining process reports standby and starting only if they last this long
+	CloseWait    = 3 * time.Second       // for commands, event handlers and holders of locks
+	Roles        = 256                   // that a process follows
 )
 
 // Metadata and weight. The values are the keepers'.

@@ -125,7 +125,10 @@ func (s *Session) startPulse(welcome *pb.Welcome) {
 	s.exchange.failingSince = 0
 	// The hour is a placeholder: schedule sets the real time.
 	p.timer = time.AfterFunc(time.Hour, s.tick)
-	s.beat(p.began)
+	// A new session has a fresh lease. A resumed one, and a holder's, needs a confirmation.
+	if p.last, p.lastWall = p.began, time.Now(); welcome.Resumed || p.holders > 0 {
+		s.beat(p.began)
+	}
 	s.schedule()
 }
 
@@ -218,7 +221,8 @@ func (s *Session) nextBeat(now clock.Time) clock.Time {
 	interval = max(interval, limits.BeatMin/2)
 	next := p.last + clock.Aligned(p.lastWall, interval, interval/limits.BeatSteps)
 	// While a caller waits, frequent heartbeats detect a hung keeper early. That helps only if there is another keeper.
-	if p.waiters > 0 && s.hasOthers() {
+	// One that is unanswered has started the timeout, and further ones would only add to a busy keeper's load.
+	if p.waiters > 0 && s.hasOthers() && p.unanswered == 0 {
 		next = min(next, max(p.last, p.waitingSince)+limits.BeatWaiting)
 	}
 	return next
