@@ -13,6 +13,7 @@ import { editBench } from './edit.js'
 import { failoverBench } from './failover.js'
 import { goBench } from './go.js'
 import { largeBench } from './large.js'
+import { onProductionNode } from './on-production-node.js'
 import { pausesBench } from './pauses.js'
 import { planBench } from './plan.js'
 import { pollsBench } from './polls.js'
@@ -88,19 +89,22 @@ const help = `npm run bench -- NAME [OPTIONS]
   against    any of these in this tree and in an earlier commit, as ratios
 
 Each has a --help of its own. Peers are those of Debian: apt-get install etcd-server zookeeper
+Benches run on the Node of scripts/host-archive/node.json, which npm fetches once. BENCH_NODE names another program.
 
 Examples:
   npm run bench -- writes
   npm run bench -- failover --only keeper --faults kill,stop
   npm run bench -- reads --output json > reads.json`
 
+const asksForHelp = (word: string): boolean => word === '--help' || word === '-h'
+
 const [name = '', ...argv] = process.argv.slice(2)
 const bench = benches[name]
 if (bench) {
-  await bench(argv).catch(refuse)
+  const run = (): Promise<void> => bench(argv).catch(refuse)
+  await (argv.some(asksForHelp) ? run() : onProductionNode(run))
 } else {
-  const isAsked = name === '--help' || name === '-h'
-  if (isAsked) console.log(help)
+  if (asksForHelp(name)) console.log(help)
   else wrongUsage('bench', name === '' ? `name one of ${Object.keys(benches).join(', ')}` : `no bench '${name}'`)
 }
 
