@@ -1,31 +1,15 @@
-// Crowd is the Go load generator of `npm run bench -- crowd`: many clients in one process.
-// It reads requests ("orders") and writes responses as lines of JSON on Node's IPC channel.
-// test/bench/crowd/messages.ts describes them.
+// Crowd is the load generator of `npm run bench -- crowd` with the Go SDK.
 package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"log"
 	"log/slog"
-	"os"
-	"time"
 
 	"example.com/keeper"
+	"example.com/keeper/internal/bench/generator"
 )
-
-// The IPC channel is the fourth entry of the child's stdio.
-const channelFD = 3
-
-// spec is the program's argument. It asks for Count clients, numbered from First. A failed join is retried after
-// RetryMs, or never if that is 0. CA is the path of the CA file, or empty without TLS.
-type spec struct {
-	Endpoints             []string
-	CA                    string
-	First, Count, RetryMs int
-}
 
 // room is the value of the config push/room, which every client watches.
 type room struct {
@@ -34,55 +18,28 @@ type room struct {
 }
 
 func main() {
-	var given spec
-	if len(os.Args) != 2 || json.Unmarshal([]byte(os.Args[1]), &given) != nil {
-		log.Fatal("start this program with `npm run bench -- crowd`")
-	}
-	// counts holds the statistics of all clients. watchGRPC adds their connections and streams, from gRPC's logs.
-	counts := newTally()
-	counts.watchGRPC()
-	channel := os.NewFile(channelFD, "channel")
-	orders, answers := json.NewDecoder(channel), json.NewEncoder(channel)
-	answer := map[string]any{"kind": "ready"}
-	for answers.Encode(answer) == nil {
-		var order struct{ Do string }
-		if orders.Decode(&order) != nil {
-			return
+	counts := new(generator.Tally)
+	watchGRPC(counts)
+	generator.Run(counts, func(given generator.Spec, index int) error {
+		err := serve(given, index, counts)
+		// Failures are counted by their code, because their messages differ.
+		if typed := new(keeper.Error); errors.As(err, &typed) {
+			return errors.New(typed.Code)
 		}
-		// "go" starts all clients, and "mark" resets the counts. Every request is answered with a report.
-		switch order.Do {
-		case "go":
-			for at := range given.Count {
-				go supervise(given, given.First+at, counts)
-			}
-		case "mark":
-			counts.mark()
-		}
-		answer = map[string]any{"kind": "report", "report": counts.report()}
-	}
+		return err
+	})
 }
 
-// supervise runs one client. It counts each failed start by its error, and retries if the spec says so.
-func supervise(given spec, index int, counts *tally) {
-	for {
-		err := serve(given, index, counts)
-		if err == nil {
-			return
-		}
-		name := err.Error()
-		if typed := new(keeper.Error); errors.As(err, &typed) {
-			name = typed.Code
-		}
-		counts.change(func(r *report) { r.Failures[name]++ })
-		if given.RetryMs == 0 {
-			return
-		}
-		time.Sleep(time.Duration(given.RetryMs) * time.Millisecond)
+// endpointOf is empty while the client has no keeper.
+func endpointOf(k *keeper.Client) string {
+	if status := k.Status(); status.State == keeper.Live {
+		return status.Endpoint
 	}
+	return ""
 }
 
 // serve runs one client as a service would. It returns an error only if the client did not start.
-func serve(given spec, index int, counts *tally) error {
+func serve(given generator.Spec, index int, counts *generator.Tally) error {
 	ctx := context.Background()
 	// This log handler prints nothing. It counts how often a keeper accepts the client's session.
 	options := []keeper.Option{
@@ -103,15 +60,14 @@ func serve(given spec, index int, counts *tally) error {
 		return err
 	}
 	config.OnUpdate(func(context.Context, *room, *room) error {
-		// change edits the counts under their lock.
-		counts.change(func(r *report) { r.Updated, r.LastValueAt = r.Updated+1, now() })
+		counts.Change(func(r *generator.Report) { r.Updated, r.LastValueAt = r.Updated+1, generator.Now() })
 		return nil
 	})
 	started := false
 	err = k.Run(ctx, func(_ context.Context, run *keeper.Run) error {
 		if !started {
 			started = true
-			counts.joined(k)
+			counts.Joined(func() string { return endpointOf(k) })
 		}
 		// Ready makes the process active. Its channel closes when the process must drain.
 		<-run.Ready()

@@ -1,0 +1,51 @@
+package main
+
+import (
+	"context"
+	"crypto/tls"
+	"fmt"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"example.com/keeper/internal/bench/generator"
+)
+
+// joinEtcd returns when the lease is lost, or with an error if the session did not join.
+func joinEtcd(given generator.Spec, index int, secure *tls.Config, counts *generator.Tally) error {
+	// clientv3 connects to every endpoint that it is given. With one, a session has one connection as the others do.
+	endpoint := given.Endpoints[index%len(given.Endpoints)]
+	counts.Change(func(r *generator.Report) { r.Connections++ })
+	client, err := clientv3.New(clientv3.Config{Endpoints: []string{endpoint}, TLS: secure})
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+	ctx := context.Background()
+	lease, err := client.Grant(ctx, int64(ttl.Seconds()))
+	if err != nil {
+		return err
+	}
+	renewals, err := client.KeepAlive(ctx, lease.ID)
+	if err != nil {
+		return err
+	}
+	if _, err := client.Put(ctx, fmt.Sprintf("room-%d", index), record, clientv3.WithLease(lease.ID)); err != nil {
+		return err
+	}
+	config, err := client.Get(ctx, configKey)
+	if err != nil {
+		return err
+	}
+	if config.Count == 0 {
+		return fmt.Errorf("etcd has no key %s", configKey)
+	}
+	created := <-client.Watch(ctx, configKey, clientv3.WithRev(config.Header.Revision+1), clientv3.WithCreatedNotify())
+	if !created.Created {
+		return fmt.Errorf("etcd made no watch: %w", created.Err())
+	}
+	counts.Joined(func() string { return endpoint })
+	for range renewals {
+	}
+	counts.Change(func(r *generator.Report) { r.Lost++ })
+	return nil
+}
