@@ -1,10 +1,11 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { go } from '../harness/go.js'
 import { KeeperProcess, residentBytes, withFolder } from '../harness/keeper-process.js'
+import { fineCpuSeconds } from './load/cpu-clock.js'
 import { commonOptions, give, pause, positive, progress } from './report.js'
 import { table } from './table.js'
 
@@ -15,23 +16,15 @@ and is active. Go collects garbage every two minutes, so a shorter time shows to
 
 const sdk = join(import.meta.dirname, '../../sdk/go')
 
-/** The scheduler counts nanoseconds. /proc/PID/stat counts ticks of 10 ms, which miss most of the short wake-ups. */
-async function cpuSeconds(pid: number): Promise<number> {
-  let nanoseconds = 0
-  for (const thread of await readdir(`/proc/${pid}/task`))
-    nanoseconds += Number.parseInt(await readFile(`/proc/${pid}/task/${thread}/schedstat`, 'utf8'), 10)
-  return nanoseconds / 1e9
-}
-
 async function measure(
   child: ChildProcess,
   seconds: number,
 ): Promise<{ share: number; bytes: number; ownBytes: number }> {
   const { pid = 0, stdout } = child
   if (stdout) await once(stdout, 'data', { signal: AbortSignal.timeout(30_000) })
-  const before = await cpuSeconds(pid)
+  const before = await fineCpuSeconds(pid)
   await pause(seconds * 1_000)
-  const share = ((await cpuSeconds(pid)) - before) / seconds
+  const share = ((await fineCpuSeconds(pid)) - before) / seconds
   // The rest is code, which processes of one program share.
   const ownBytes = 1_024 * Number(/RssAnon:\s+(\d+)/.exec(await readFile(`/proc/${pid}/status`, 'utf8'))?.[1])
   return { share, bytes: await residentBytes(pid), ownBytes }

@@ -65,7 +65,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   reads      reads a second, linearizable and not, beside the same
   zookeeper  create, set, get and 1,000 watchers by ZooKeeper's protocol, beside ZooKeeper
   failover   the longest gap in writes when the leader is killed, hangs or is stopped; --calm: none without a fault
-  push       fan-out of a config to real sockets, beside etcd's watch; --busy: on a busy machine; --idle: sessions at rest
+  push       fan-out of a config to real sockets, cold and warm, beside etcd and a floor; --busy: on a busy machine; --idle: sessions at rest
   access     the permission check of one request
   agent      an agent at rest, a process that crashes, and 30 that restart under requests
   polls      thousands of HTTP long polls, answered by one change

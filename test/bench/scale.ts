@@ -66,12 +66,13 @@ export async function scaleBench(argv: readonly string[]): Promise<void> {
     seconds: positive('seconds', values.seconds),
   }
   const reports: ScaleReport[] = []
-  for (const [kind, make] of subjects({ only: values.only ?? 'keeper,etcd', members: 1 }))
-    reports.push(await withScratch(async (folder) => run(kind, await make(folder), options)))
+  for (const [, make] of subjects({ only: values.only ?? 'keeper,etcd', members: 1 }))
+    reports.push(await withScratch(async (folder) => run(await make(folder), options)))
   await give(values, render(reports), { options, reports })
 }
 
-async function run(kind: ClientKind, blueprint: Blueprint, options: ScaleOptions): Promise<ScaleReport> {
+async function run(blueprint: Blueprint, options: ScaleOptions): Promise<ScaleReport> {
+  const { kind } = blueprint
   const cluster = await Cluster.start(blueprint)
   try {
     progress(`${blueprint.title}: ${options.keys} keys`)

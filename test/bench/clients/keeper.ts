@@ -1,10 +1,13 @@
-import { Keeper } from '@keeper/sdk'
+import { join } from 'node:path'
 import type { BenchClient } from './client.js'
 
 const deadline = { timeoutMs: 10_000 }
 
 /** The SDK as services embed it: one session, one stream. */
-export async function openKeeper(endpoints: readonly string[], name: string): Promise<BenchClient> {
+export async function openKeeper(endpoints: readonly string[], name: string, tree?: string): Promise<BenchClient> {
+  const { Keeper }: typeof import('@keeper/sdk') = await (tree
+    ? import(join(tree, 'sdk/dist/index.js'))
+    : import('@keeper/sdk'))
   const keeper = await Keeper.join({ cluster: 'bench', role: 'load', instance: name, endpoints, stateDir: false })
   const { kv } = keeper
   const found = (entry: unknown, key: string) => {

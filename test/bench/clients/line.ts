@@ -1,9 +1,14 @@
+import { readFileSync } from 'node:fs'
 import { connect, type Socket } from 'node:net'
 import { connect as connectTls, createSecureContext, type SecureContext } from 'node:tls'
 
 const reconnectMs = 20
 
 const contexts = new WeakMap<Buffer, SecureContext>()
+
+/** The certificate of a target's authority, if it has TLS. */
+export const authorityOf = ({ ca }: { readonly ca?: string | undefined }): Buffer | undefined =>
+  ca === undefined ? undefined : readFileSync(ca)
 
 /** One context for all connections, because making one costs more than a handshake. */
 export function trusting(ca: Buffer): SecureContext {

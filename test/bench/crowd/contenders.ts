@@ -1,102 +1,109 @@
 import { join } from 'node:path'
-import { KeeperClient } from '../../../keeper/src/cli/client/client.js'
 import { go } from '../../harness/go.js'
 import { until } from '../../harness/keeper-process.js'
-import { type BuiltRelease, buildRelease, isInClone, releases } from '../../harness/older-keeper.js'
+import type { Release } from '../../harness/older-keeper.js'
 import { type Launch, nodeProgram } from '../load/processes.js'
-import { applyRoom } from '../push/subjects.js'
-import { progress, UsageError } from '../report.js'
-import { type MakeBlueprint, subjects } from '../subjects/all.js'
-import type { Blueprint, ServerTls } from '../subjects/cluster.js'
-import { keeperBlueprint } from '../subjects/keeper.js'
-import { publishToEtcd, publishToZooKeeper } from './peer-sessions.js'
+import { progress } from '../report.js'
+import { type MakeBlueprint, type SubjectChoice, subjects } from '../subjects/all.js'
+import type { Blueprint, SubjectName } from '../subjects/cluster.js'
+import { publisherOf } from '../subjects/publish.js'
+import { type Build, buildOf, releaseOf, thisBuild } from '../subjects/release.js'
+import { type Client, clients } from './messages.js'
 
 /** A kind of server with the generator of its load. */
 export interface Contender {
   readonly name: string
-  readonly isKeeper: boolean
+  /** The name of this tree's keepers with the same client. */
+  readonly rival: string
+  /** Its sessions use an SDK of Keeper, so they outlive a fault. */
+  readonly hasSdk: boolean
   readonly make: MakeBlueprint
   readonly generator: Launch
+  readonly client: Client
   /** What the generator is, for people. */
-  readonly client: string
+  readonly title: string
   /** The built tree whose Node SDK the generator loads. */
   readonly tree: string
 }
 
-export interface Choice {
-  readonly only: string | undefined
-  /** `go`, `node` or the version of a release. */
-  readonly sdk: string
-  /** The version of a release whose keepers take part too. */
-  readonly keeper: string | undefined
-  readonly keeperFlags: readonly string[]
-  readonly tls: ServerTls | undefined
+export interface Choice extends Omit<SubjectChoice, 'members' | 'hasFloor'> {
+  readonly clients: readonly Client[]
+  /** The release whose Node SDK joins this tree's keepers. */
+  readonly sdkRelease?: string | undefined
 }
 
-const root = join(import.meta.dirname, '../../..')
+type Load = Pick<Contender, 'generator' | 'title' | 'tree'>
+
 const members = 3
 const configBytes = 1_000
-const nodeGenerator: Launch = { argv: nodeProgram(join(import.meta.dirname, 'generator.ts')) }
-const goGenerator = 'internal/bench/crowd'
 
-/** Builds what the choice needs below `folder`. */
-export async function contenders(choice: Choice, folder: string): Promise<Contender[]> {
-  const { only, sdk, keeper, keeperFlags, tls } = choice
-  const sdkRelease = sdk === 'go' || sdk === 'node' ? undefined : await built('--sdk', sdk)
-  const keeperRelease = keeper === undefined ? undefined : await built('--keeper', keeper)
-  const all: Contender[] = []
-  for (const [kind, make] of subjects({ only, members, keeperFlags, tls })) {
-    const isKeeper = kind === 'keeper'
-    const load = isKeeper
-      ? await keeperLoad(sdkRelease, sdk === 'go', folder)
-      : { generator: nodeGenerator, client: 'lean Node client', tree: root }
-    all.push({ name: kind, isKeeper, make, ...load })
-  }
-  if (keeperRelease === undefined) return all
-  const { program, lacksGoSdk } = keeperRelease
-  const make = (data: string) => keeperBlueprint(data, members, keeperFlags, { tls, program })
-  const load = await keeperLoad(keeperRelease, sdk === 'go' && !lacksGoSdk, folder)
-  return [...all, { name: `keeper ${keeper}`, isKeeper: true, make, ...load }]
+/** The clients that each subject has. The first one stands in if none of them is wanted. */
+const clientsOf: Readonly<Record<SubjectName, readonly Client[]>> = {
+  keeper: clients,
+  release: ['node', 'go'],
+  etcd: ['lean', 'go'],
+  zookeeper: ['lean', 'go'],
+  floor: ['lean'],
 }
+
+/** Builds what the choice needs below `folder`. With several clients, a contender's name ends in that of its client. */
+export async function contenders(choice: Choice, folder: string): Promise<Contender[]> {
+  const releases: Partial<Record<SubjectName, Release>> = {
+    ...(choice.sdkRelease && { keeper: releaseOf('--sdk', choice.sdkRelease) }),
+    ...(choice.keeper && { release: releaseOf('--keeper', choice.keeper) }),
+  }
+  const all: Contender[] = []
+  for (const [subject, make] of subjects({ ...choice, members, hasFloor: true })) {
+    const release = releases[subject]
+    const possible = clientsOf[subject].filter((client) => client !== 'go' || !release?.lacksGoSdk)
+    const wanted = choice.clients.filter((client) => possible.includes(client))
+    for (const client of wanted.length > 0 ? wanted : possible.slice(0, 1)) {
+      const hasSdk = client !== 'lean' && (subject === 'keeper' || subject === 'release')
+      const load = hasSdk ? await sdkLoad(client, release, folder) : await otherLoad(client, subject, folder)
+      const suffix = choice.clients.length > 1 ? ` ${client}` : ''
+      all.push({ name: subject + suffix, rival: `keeper${suffix}`, hasSdk, make, client, ...load })
+    }
+  }
+  return all
+}
+
+const nodeGenerator = ({ node }: Build): Launch => ({
+  argv: nodeProgram(join(import.meta.dirname, 'generator.ts')).with(0, node),
+})
 
 /** The generator with the SDK of a release, or else with that of this tree. */
-async function keeperLoad(
-  release: BuiltRelease | undefined,
-  inGo: boolean,
-  folder: string,
-): Promise<Pick<Contender, 'generator' | 'client' | 'tree'>> {
-  const tree = release?.folder ?? root
-  const of = release ? ` of ${release.version}` : ''
-  if (!inGo) return { generator: nodeGenerator, client: `Node SDK${of}`, tree }
-  const program = join(folder, `go-generator-${release?.version ?? 'new'}`)
-  await go(['build', '-o', program, `./${goGenerator}`], join(tree, 'sdk/go'))
+async function sdkLoad(client: Client, release: Release | undefined, folder: string): Promise<Load> {
+  const build = release ? await buildOf(release) : thisBuild
+  const { tree } = build
+  const of = release ? ` of ${release.commit}` : ''
+  if (client === 'node') return { generator: nodeGenerator(build), title: `Node SDK${of}`, tree }
+  const program = join(folder, `go-generator-${release?.commit ?? 'new'}`)
+  await go(['build', '-o', program, './internal/bench/crowd'], join(tree, 'sdk/go'))
   // The generator counts hellos in gRPC's binary log, which reads this variable before `main` runs.
   const env = { GRPC_BINARY_LOG_FILTER: '*{h:0;m:0}' }
-  return { generator: { argv: [program], env }, client: `Go SDK${of}`, tree }
+  return { generator: { argv: [program], env }, title: `Go SDK${of}`, tree }
 }
 
-async function built(option: string, version: string): Promise<BuiltRelease> {
-  const release = releases.find((one) => one.version === version)
-  if (!release)
-    throw new UsageError(`${option} ${version}: the releases are ${releases.map((one) => one.version).join(', ')}`)
-  if (!isInClone(release)) throw new UsageError(`${option} ${version}: this clone has no commit ${release.commit}`)
-  return buildRelease(release)
+async function otherLoad(client: Client, subject: SubjectName, folder: string): Promise<Load> {
+  const { tree } = thisBuild
+  if (client === 'lean') return { generator: nodeGenerator(thisBuild), title: 'lean Node client', tree }
+  const program = join(folder, 'go-generator-peers')
+  await go(['build', '-o', program, '.'], join(tree, 'sdk/go/internal/bench/peers'))
+  return { generator: { argv: [program] }, title: subject === 'etcd' ? 'clientv3' : 'go-zookeeper', tree }
 }
 
 /** Writes version `seq` of the config. It tries until a server takes it. */
-export async function publish({ kind, endpoints, ca }: Blueprint, seq: number): Promise<void> {
-  if (kind === 'etcd') return publishToEtcd({ endpoints, ca }, Buffer.alloc(configBytes))
-  if (kind === 'zookeeper') return publishToZooKeeper({ endpoints, ca }, Buffer.alloc(configBytes))
-  const attempt = async () => {
-    const client = new KeeperClient(endpoints, { tls: ca === undefined ? undefined : { ca } })
+export async function publish(blueprint: Blueprint, seq: number): Promise<void> {
+  const attempt = async (): Promise<boolean> => {
+    const publisher = await publisherOf(blueprint)
     try {
-      await applyRoom(client, seq, configBytes)
+      await publisher.publish(seq, configBytes)
       return true
     } catch (error) {
       progress(`publishing failed: ${(error as Error).message}`)
       return false
     } finally {
-      client.close()
+      publisher.close()
     }
   }
   await until('the config to be published', attempt, 60_000, 500)

@@ -17,3 +17,20 @@ test.each(['go', 'node'])('a crowd with the %s SDK joins over TLS, and outlives 
     expect(killed.medians.moved).toBeGreaterThan(0)
   }),
 )
+
+test('lean crowds of a keeper and of the floor rest at the same time', () =>
+  withScratch(async (folder) => {
+    const file = join(folder, 'figures.json')
+    const size = '--sessions 10 --processes 1 --rounds 1 --settle 0.1 --rest 0.1'
+    await crowdBench([
+      ...`--only keeper,floor --clients lean --scenes rest --together ${size}`.split(' '),
+      '--json',
+      file,
+    ])
+    const { measured } = JSON.parse(await readFile(file, 'utf8'))
+    const medians = { joined: 10, away: 0, lost: 0, residentMb: expect.any(Number) }
+    expect(measured).toMatchObject([
+      { what: 'rest keeper', medians },
+      { what: 'rest floor', medians },
+    ])
+  }))

@@ -2,15 +2,13 @@
 import { added } from '../load/processes.js'
 import { pause } from '../report.js'
 import { keeperSessions } from './keeper-sessions.js'
+import { etcdSessions, leanKeeperSessions, zooKeeperSessions } from './lean-sessions.js'
 import { type Answer, type CrowdSpec, noCounts, type Order } from './messages.js'
-import { etcdSessions, zooKeeperSessions } from './peer-sessions.js'
 
 const spec = JSON.parse(process.argv[2] ?? '') as CrowdSpec
 const counts = noCounts()
-const sessions = await { keeper: keeperSessions, etcd: etcdSessions, zookeeper: zooKeeperSessions }[spec.kind](
-  spec,
-  counts,
-)
+const lean = { keeper: leanKeeperSessions, etcd: etcdSessions, zookeeper: zooKeeperSessions }
+const sessions = await (spec.client === 'node' ? keeperSessions : lean[spec.kind])(spec, counts)
 const say = (answer: Answer) => process.send?.(answer)
 
 async function joinOne(index: number): Promise<void> {

@@ -2,7 +2,8 @@ import { join } from 'node:path'
 import type { Keeper } from '../../../sdk/src/keeper.js'
 import type { Usage } from '../../../sdk/src/telemetry/sampler.js'
 import type { Transport } from '../../../sdk/src/transport.js'
-import { type Counts, type CrowdSpec, configName, type Sessions } from './messages.js'
+import { configName } from '../clients/room.js'
+import type { Counts, CrowdSpec, Sessions } from './messages.js'
 
 type Sdk = typeof import('../../../sdk/src/join.js') &
   typeof import('../../../sdk/src/keeper.js') &

@@ -1,13 +1,15 @@
-/** What the bench and a generator say to each other. `sdk/go/internal/bench/crowd` has the same fields. */
+/** What the bench and a generator say to each other. `sdk/go/internal/bench/generator` has the same fields. */
 
 import type { ClientKind } from '../clients/client.js'
 
-/** The config that every session reads. */
-export const configName = 'push/room'
+/** `go` is the Go SDK, or a peer's usual client in Go. `node` is the Node SDK. */
+export const clients = ['lean', 'go', 'node'] as const
+export type Client = (typeof clients)[number]
 
 /** What a generator is told at its start. */
 export interface CrowdSpec {
   readonly kind: ClientKind
+  readonly client: Client
   readonly endpoints: readonly string[]
   /** With TLS: the file with the servers' authority. */
   readonly ca: string | undefined

@@ -10,6 +10,7 @@ export interface OperatorFigures {
   /** The longest wait for an answer or a failure. */
   readonly operatorMs: number
   readonly operatorP50Ms: number
+  readonly operatorCalls: number
   readonly operatorFailed: number
 }
 
@@ -26,6 +27,7 @@ export function operate({ endpoints, ca }: Blueprint): () => Promise<OperatorFig
     return {
       operatorMs: quantile(times, 1),
       operatorP50Ms: quantile(times, 0.5),
+      operatorCalls: all.length,
       operatorFailed: all.filter(({ failed }) => failed).length,
     }
   }

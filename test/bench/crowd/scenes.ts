@@ -2,6 +2,7 @@ import { quantile } from '../push/run.js'
 import { pause, progress } from '../report.js'
 import { type Cluster, sum } from '../subjects/cluster.js'
 import type { Crowd } from './crowd.js'
+import { machineDials } from './dials.js'
 import type { Report } from './messages.js'
 import { operate } from './operator.js'
 
@@ -20,6 +21,8 @@ export interface Settings {
   readonly retryMs: number
   readonly settleMs: number
   readonly restMs: number
+  /** The memory at rest is read so long after the joins. */
+  readonly memoryAfterMs: number
   readonly signal: NodeJS.Signals
   /** A new value is published while the sessions move. */
   readonly publish: boolean
@@ -29,6 +32,8 @@ export interface Stage {
   readonly cluster: Cluster
   readonly crowd: Crowd
   readonly settings: Settings
+  /** An operator calls the keepers during the joins. */
+  readonly hasOperator: boolean
   /** Publishes a new value through one of `endpoints`. */
   publish(endpoints: readonly string[]): Promise<void>
 }
@@ -39,11 +44,12 @@ const tailMs = 1_000
 const total = (counts: Readonly<Record<string, number>>): number => sum(Object.values(counts))
 
 /** All sessions join at once. */
-export async function join({ cluster, crowd, settings }: Stage): Promise<Figures> {
+export async function join({ cluster, crowd, settings, hasOperator }: Stage): Promise<Figures> {
   const { sessions, deadlineMs, retryMs } = settings
   const term = await cluster.term()
   const [serversBefore, generatorBefore] = [await cluster.cpuSeconds(), await crowd.cpuSeconds()]
-  const endOperator = cluster.blueprint.kind === 'keeper' ? operate(cluster.blueprint) : undefined
+  const dialsBefore = machineDials()
+  const endOperator = hasOperator ? operate(cluster.blueprint) : undefined
   const began = Date.now()
   await crowd.order('go')
   const isOver = ({ joinedAt, failures }: Report) => joinedAt.length + (retryMs > 0 ? 0 : total(failures)) === sessions
@@ -51,6 +57,7 @@ export async function join({ cluster, crowd, settings }: Stage): Promise<Figures
   const operator = endOperator?.()
   await pause(tailMs)
   const [servers, generator] = [await cluster.cpuSeconds(), await crowd.cpuSeconds()]
+  const dials = machineDials() - dialsBefore - ((await operator)?.operatorCalls ?? 0)
   for (const [name, count] of Object.entries(failures)) progress(`${count} joins failed: ${name}`)
   const joined = joinedAt.length
   const times = Array.from({ length: sessions }, (_, at) => (joinedAt[at] ?? Number.POSITIVE_INFINITY) - began)
@@ -61,26 +68,12 @@ export async function join({ cluster, crowd, settings }: Stage): Promise<Figures
     failed: total(failures),
     hellosEach: hellos / sessions,
     connectionsEach: connections / sessions,
+    dialsEach: dials / sessions,
+    peakMb: (await cluster.peakBytes()) / 1e6,
     serverCpuMs: ((servers - serversBefore) * 1_000) / joined,
     generatorCpuMs: ((generator - generatorBefore) * 1_000) / joined,
     ...(await operator),
     elections: (await settledTerm(cluster)) - term,
-  }
-}
-
-/** The sessions do nothing. */
-export async function rest({ cluster, crowd, settings }: Stage): Promise<Figures> {
-  await pause(settings.settleMs)
-  const [serversBefore, generatorBefore] = [await cluster.cpuSeconds(), await crowd.cpuSeconds()]
-  const began = performance.now()
-  await pause(settings.restMs)
-  const [servers, generator] = [await cluster.cpuSeconds(), await crowd.cpuSeconds()]
-  const seconds = (performance.now() - began) / 1_000
-  return {
-    joined: (await crowd.order('report')).joinedAt.length,
-    serverCpuPercent: ((servers - serversBefore) / seconds) * 100,
-    residentMb: (await cluster.residentBytes()) / 1e6,
-    generatorCpuPercent: ((generator - generatorBefore) / seconds) * 100,
   }
 }
 

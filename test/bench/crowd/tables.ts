@@ -1,5 +1,6 @@
 import { median } from '../report.js'
 import { table } from '../table.js'
+import type { Contender } from './contenders.js'
 import type { Figures, Scene } from './scenes.js'
 
 /** One scene of one subject. */
@@ -8,6 +9,8 @@ export interface Measured {
   readonly what: string
   readonly scene: Scene
   readonly subject: string
+  /** The contender of this tree with the same client. */
+  readonly rival: string
   readonly medians: Figures
   readonly rounds: readonly Figures[]
 }
@@ -32,6 +35,8 @@ const rows: Readonly<Record<string, Row>> = {
   lost: { label: 'sessions lost', worst: Math.max },
   hellosEach: { label: 'hellos for each', digits: 2 },
   connectionsEach: { label: 'connections for each', digits: 2 },
+  dialsEach: { label: 'dials for each', digits: 2 },
+  peakMb: { label: "servers' peak memory, MB", hasRatio: true },
   elections: { label: 'elections', worst: Math.max },
   serverCpuMs: { label: "servers' CPU per join, ms", digits: 2, hasRatio: true },
   generatorCpuMs: { label: "generator's CPU per join, ms", digits: 2 },
@@ -48,28 +53,29 @@ const rows: Readonly<Record<string, Row>> = {
 const valuesOf = (rounds: readonly Figures[], name: string): number[] =>
   rounds.map((one) => one[name] ?? Number.NaN).filter((value) => !Number.isNaN(value))
 
-export function summary(scene: Scene, subject: string, rounds: readonly Figures[]): Measured {
+export function summary(scene: Scene, { name: subject, rival }: Contender, rounds: readonly Figures[]): Measured {
   const medians = Object.keys(rounds[0] ?? {}).map((name) => [name, median(valuesOf(rounds, name))])
-  return { what: `${scene} ${subject}`, scene, subject, medians: Object.fromEntries(medians), rounds }
+  return { what: `${scene} ${subject}`, scene, subject, rival, medians: Object.fromEntries(medians), rounds }
 }
 
-/** A table for each scene: the medians of each subject, then the ratios of this tree's keeper to the others. */
+/** A table for each scene: the medians of each subject, then the ratios of this tree's keeper to the others with the same client. */
 export function render(measured: readonly Measured[]): string {
   const scenes = [...new Set(measured.map(({ scene }) => scene))]
   return scenes.map((name) => renderScene(measured.filter(({ scene }) => scene === name))).join('\n\n')
 }
 
 function renderScene(all: readonly Measured[]): string {
-  const keeper = all.find(({ subject }) => subject === 'keeper')
-  const others = keeper ? all.filter((one) => one !== keeper) : []
+  const pairs = all.flatMap((other) =>
+    all.filter((keeper) => keeper !== other && keeper.subject === other.rival).map((keeper) => ({ keeper, other })),
+  )
   const lines = Object.entries(rows)
     .filter(([name]) => all.some(({ medians }) => name in medians))
     .map(([name, row]) => [
       row.label,
       ...all.map((one) => cell(one, name, row)),
-      ...others.map((other) => (keeper && row.hasRatio ? ratio(keeper, other, name) : '')),
+      ...pairs.map(({ keeper, other }) => (row.hasRatio ? ratio(keeper, other, name) : '')),
     ])
-  const heads = [...all.map(({ subject }) => subject), ...others.map(({ subject }) => `keeper/${subject}`)]
+  const heads = [...all.map(({ subject }) => subject), ...pairs.map(({ other }) => `keeper/${other.subject}`)]
   return table([all[0]?.scene.toUpperCase() ?? '', ...heads], lines)
 }
 

@@ -1,25 +1,50 @@
-import { cpus } from 'node:os'
-import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { withFolder } from '../../harness/keeper-process.js'
-import { type ServerTls, serverTls } from '../subjects/cluster.js'
+import { commonOptions, give, inTurn, medianOfEach, positive, progress, releaseHelp, releaseOption } from '../report.js'
+import { serverTls } from '../subjects/cluster.js'
+import { withScratch } from '../subjects/scratch.js'
 import { table } from '../table.js'
-import { type IdleReport, renderIdle, runIdle } from './idle.js'
+import { renderIdle, runIdle } from './idle.js'
 import { type PushReport, runPush, type Subject } from './run.js'
-import { etcdSubject, etcdVersion, keeperSubject } from './subjects.js'
+import { type Pairing, pairings, startSubject } from './subjects.js'
 
-const help = `npm run bench -- push [--sessions 3000] [--updates 40] [--warmup 20] [--bytes 1000] [--processes 2] [--pace 500] [--busy N] [--idle] [--tls] [--types] [--json] [--pin] [--only keeper|etcd|etcd-ack]
+const help = `npm run bench -- push [OPTIONS]
 
-Fans updates out to sessions on real sockets in other processes and reports latency, the server's CPU per delivery
-(from /proc, acks included) and its memory per idle session. With etcd on the PATH the same through etcd's watch,
-in the same run, with ratios: once as a bare watch, and once with an ack that each session writes back, which is what a
-ledger needs. --pin keeps the server on one core and the sessions on another.
+One server fans updates out to sessions on real sockets in other processes. It reports the latency, the server's CPU for each
+delivery with its ack, and its memory for each idle session. Cold is the first update after all have joined a fresh server.
+Warm are the updates after the warm-up.
 
---busy N  N programs that only use a processor run beside it. LOST counts how often a session lost its server, CURRENT
-          the sessions that heard of the last update.
---idle    no updates: the server's CPU without a session, and with all of them at rest, in % of a core.
---tls     over TLS.
---types   compares with sessions that report their type as the Go SDK does, in place of etcd.`
+Subjects:
+  keeper            with the Node SDK
+  floor             a bare node:http2 server with a keeper's frames, and lean clients that ack
+  etcd              a bare watch, with lean clients
+  etcd-ack          each session also writes its ack, which is what a ledger needs
+  keeper-types      the sessions report their type as the Go SDK does
+
+  --only NAMES      subjects, separated by commas (the first four)
+${releaseHelp}
+  --types           the same as --only keeper,keeper-types
+  --rounds N        the figures are medians; the order of the subjects reverses with each round (1)
+  --sessions N      (3000)
+  --processes N     that share the sessions (2)
+  --bytes N         of the value (1000)
+  --warmup N        updates before the warm ones, with the cold one; etcd gets at most 5 (37)
+  --updates N       warm updates (40)
+  --pace MS         between the warm updates (500)
+  --busy N          N programs that only use a processor run beside the warm updates. LOST counts how often a session lost
+                    its server, CURRENT the sessions that heard of the last update.
+  --idle            no updates: the server's CPU without a session, and with all of them at rest, in % of a core.
+                    With --sessions 0 the servers of a round rest at the same time.
+  --settle S        with --idle: seconds before each measurement (15)
+  --rest S          with --idle: seconds of each measurement (20)
+  --pin             keeps the server on one core and the sessions on another
+  --tls             over TLS
+  --node-flags=...  for the keepers
+  --output json     only the line of JSON that follows the table; --json does the same
+
+Examples:
+  npm run bench -- push
+  npm run bench -- push --only keeper,floor --keeper 0.12.0 --updates 10 --rounds 3
+  npm run bench -- push --idle --sessions 0 --only keeper,etcd`
 
 /** The push bench: a table, then one JSON line with the same figures. */
 export async function pushBench(argv: readonly string[]): Promise<void> {
@@ -28,12 +53,17 @@ export async function pushBench(argv: readonly string[]): Promise<void> {
     options: {
       sessions: { type: 'string', default: '3000' },
       updates: { type: 'string', default: '40' },
-      warmup: { type: 'string', default: '20' },
+      warmup: { type: 'string', default: '37' },
       bytes: { type: 'string', default: '1000' },
       processes: { type: 'string', default: '2' },
       pace: { type: 'string', default: '500' },
       json: { type: 'boolean' },
-      only: { type: 'string' },
+      output: commonOptions.output,
+      only: commonOptions.only,
+      ...releaseOption,
+      rounds: { type: 'string', default: '1' },
+      settle: { type: 'string', default: '15' },
+      rest: { type: 'string', default: '20' },
       pin: { type: 'boolean', default: false },
       busy: { type: 'string', default: '0' },
       idle: { type: 'boolean', default: false },
@@ -53,62 +83,60 @@ export async function pushBench(argv: readonly string[]): Promise<void> {
     paceMs: Number(values.pace),
     pin: values.pin,
     busy: Number(values.busy),
+    rounds: positive('rounds', values.rounds),
+    settleMs: positive('settle', values.settle) * 1_000,
+    restMs: positive('rest', values.rest) * 1_000,
   }
-  const reports: PushReport[] = []
-  const atRest: IdleReport[] = []
-  await withFolder(async (folder) => {
+  const only = values.only ?? (values.types ? 'keeper,keeper-types' : 'keeper,floor,etcd,etcd-ack')
+  await withScratch(async (folder) => {
+    const keeperFlags = values['node-flags'].split(' ').filter(Boolean)
     const tls = values.tls ? serverTls(folder) : undefined
-    const nodeFlags = values['node-flags'].split(' ').filter(Boolean)
-    for (const [kind, make] of subjects(folder, nodeFlags, tls, values.types)) {
-      if (values.only !== undefined && values.only !== kind) continue
-      const subject = await make()
-      try {
-        if (values.idle) atRest.push(await runIdle(subject, options))
-        else reports.push(await runPush(subject, options))
-      } finally {
-        await subject.stop()
-      }
+    const all = pairings(only.split(','), { keeper: values.keeper, keeperFlags, tls })
+    const show = async <Report>(figures: Played<Report>, text: (reports: Report[]) => string): Promise<void> => {
+      if (!values.json && values.output !== 'json') console.log(text(figures.reports))
+      await give({ output: 'json' }, '', { options, ...figures })
     }
+    const plan = { rounds: options.rounds, together: values.idle && options.sessions === 0 }
+    if (values.idle) await show(await play(all, plan, (subject) => runIdle(subject, options)), renderIdle)
+    else await show(await play(all, plan, (subject) => runPush(subject, options)), render)
   })
-  if (!values.json) console.log(values.idle ? renderIdle(atRest) : render(reports))
-  console.log(
-    JSON.stringify({
-      machine: `${cpus().length} × ${cpus()[0]?.model}`,
-      node: process.version,
-      etcd: etcdVersion() ?? null,
-      options,
-      reports: values.idle ? atRest : reports,
-    }),
-  )
 }
 
-function subjects(
-  folder: string,
-  nodeFlags: readonly string[],
-  tls: ServerTls | undefined,
-  withTypes: boolean,
-): [string, () => Promise<Subject>][] {
-  const keeper: [string, () => Promise<Subject>] = ['keeper', () => keeperSubject(folder, nodeFlags, tls)]
-  const typed = async (): Promise<Subject> => ({
-    ...(await keeperSubject(join(folder, 'typed'), nodeFlags, tls)),
-    name: 'keeper, sessions report their type',
-    kind: 'keeper-types',
-  })
-  if (withTypes) return [keeper, ['keeper-types', typed]]
-  if (etcdVersion() === undefined) {
-    console.error('no etcd on the PATH: keeper alone (Debian: apt-get install etcd-server)')
-    return [keeper]
+interface Played<Report> {
+  /** The medians of each subject. */
+  readonly reports: Report[]
+  readonly rounds: Report[]
+}
+
+/** Runs each subject on a fresh server in each round. */
+async function play<Report extends { readonly name: string }>(
+  all: readonly Pairing[],
+  plan: { readonly rounds: number; readonly together: boolean },
+  run: (subject: Subject) => Promise<Report>,
+): Promise<Played<Report>> {
+  const rounds: Report[] = []
+  for (let round = 0; round < plan.rounds; round++) {
+    const turn = (pairing: Pairing): Promise<void> =>
+      withScratch(async (folder) => {
+        progress(`round ${round + 1} of ${plan.rounds}: ${pairing.name}`)
+        const subject = await startSubject(pairing, folder)
+        rounds.push(await run(subject).finally(subject.stop))
+      })
+    if (plan.together) await Promise.all(all.map(turn))
+    else for (const pairing of inTurn(all, round)) await turn(pairing)
   }
-  return [keeper, ['etcd', () => etcdSubject(folder, false, tls)], ['etcd-ack', () => etcdSubject(folder, true, tls)]]
+  return { reports: all.map(({ name }) => medianOfEach(rounds.filter((one) => one.name === name))), rounds }
 }
 
 function render(reports: readonly PushReport[]): string {
-  const [keeper] = reports
+  const keeper = reports.find(({ name }) => name === 'keeper')
   const rows = reports.map((one) => [
     one.name,
     `${one.deliveries}/${one.expected}`,
     `${one.current}/${one.sessions}`,
     String(one.lost),
+    `${one.coldP50Ms.toFixed(0)} / ${one.coldLastMs.toFixed(0)}`,
+    one.coldCpuPerDeliveryUs.toFixed(0),
     one.p50Ms.toFixed(1),
     one.p99Ms.toFixed(1),
     one.lastMs.toFixed(1),
@@ -124,7 +152,9 @@ function render(reports: readonly PushReport[]): string {
       'DELIVERED',
       'CURRENT',
       'LOST',
-      'P50 ms',
+      'COLD p50 / last ms',
+      'COLD CPU µs',
+      'WARM P50 ms',
       'P99 ms',
       'LAST ms',
       'FROM COMMIT p50 / p99',

@@ -1,6 +1,8 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { join } from 'node:path'
-import type { FromLoad, LoadKind } from './load.js'
+import { sum } from '../subjects/cluster.js'
+import { type Build, thisBuild } from '../subjects/release.js'
+import type { FromLoad, LoadKind, ToLoad } from './load.js'
 
 export interface Heard {
   /** When each session heard of each update. */
@@ -9,6 +11,13 @@ export interface Heard {
   readonly lost: number
   /** Sessions without a server now. */
   readonly away: number
+}
+
+interface FleetOptions {
+  readonly firstIndex?: number
+  readonly ca?: string | undefined
+  /** Whose SDK the sessions use. */
+  readonly build?: Build | undefined
 }
 
 /** Sessions in processes of their own. */
@@ -25,14 +34,15 @@ export class Fleet {
     endpoint: string,
     sessions: number,
     processes: number,
-    { firstIndex = 0, ca = '' }: { firstIndex?: number; ca?: string | undefined } = {},
+    { firstIndex = 0, ca = '', build = thisBuild }: FleetOptions = {},
   ): Promise<Fleet> {
     const share = Math.ceil(sessions / processes)
     const children = Array.from({ length: processes }, (_, at) => {
       const first = at * share
       const count = Math.max(0, Math.min(share, sessions - first))
-      const argv = [kind, endpoint, String(firstIndex + first), String(count), ca]
+      const argv = [kind, endpoint, String(firstIndex + first), String(count), ca, build.tree]
       return fork(join(import.meta.dirname, 'load.ts'), argv, {
+        execPath: build.node,
         execArgv: ['--import', 'tsx', ...(process.env.LOAD_FLAGS?.split(' ') ?? [])],
       })
     })
@@ -44,14 +54,15 @@ export class Fleet {
     return this.#processes.map((child) => child.pid as number)
   }
 
+  /** How many sessions have heard of an update, and acked it. It costs far less than `heard`. */
+  async doneWith(seq: number): Promise<number> {
+    const answers = await this.#ask({ do: 'count', seq }, 'counted')
+    return sum(answers.map((one) => (one.kind === 'counted' ? one.done : 0)))
+  }
+
   /** All processes together. */
   async heard(): Promise<Heard> {
-    const answers = await Promise.all(
-      this.#processes.map((child) => {
-        child.send('report')
-        return answer(child, 'heard')
-      }),
-    )
+    const answers = await this.#ask({ do: 'report' }, 'heard')
     const all = new Map<number, number[]>()
     let [lost, away] = [0, 0]
     for (const one of answers) {
@@ -64,8 +75,17 @@ export class Fleet {
     return { times: all, lost, away }
   }
 
+  #ask(order: ToLoad, kind: FromLoad['kind']): Promise<FromLoad[]> {
+    return Promise.all(
+      this.#processes.map((child) => {
+        child.send(order)
+        return answer(child, kind)
+      }),
+    )
+  }
+
   end(): void {
-    for (const child of this.#processes) if (child.connected) child.send('end')
+    for (const child of this.#processes) if (child.connected) child.send({ do: 'end' } satisfies ToLoad)
   }
 }
 

@@ -1,4 +1,4 @@
-import { cpuSeconds } from '../../harness/keeper-process.js'
+import { fineCpuSeconds } from '../load/cpu-clock.js'
 import { pause } from '../report.js'
 import { table } from '../table.js'
 import { Fleet } from './fleet.js'
@@ -9,38 +9,43 @@ export interface IdleReport {
   readonly name: string
   readonly sessions: number
   readonly alonePercent: number
-  readonly withSessionsPercent: number
+  readonly withSessionsPercent?: number
   /** Sessions that lost their server meanwhile, and those that were without one at the end. */
-  readonly lost: number
-  readonly away: number
+  readonly lost?: number
+  readonly away?: number
 }
 
-/** A server that just started, or took thousands of sessions, still tidies up. */
-const SETTLE_MS = 15_000
-const MEASURED_MS = 20_000
+export interface IdleOptions {
+  /** With 0 the server is only measured alone. */
+  readonly sessions: number
+  readonly processes: number
+  readonly bytes: number
+  /** A server that just started, or took thousands of sessions, still tidies up. */
+  readonly settleMs: number
+  readonly restMs: number
+}
 
 /** Measures a server alone, then with sessions that do nothing. */
-export async function runIdle(
-  subject: Subject,
-  { sessions, processes, bytes }: { sessions: number; processes: number; bytes: number },
-): Promise<IdleReport> {
+export async function runIdle(subject: Subject, options: IdleOptions): Promise<IdleReport> {
+  const { sessions, processes, bytes } = options
   await subject.publish(0, bytes)
-  const alonePercent = await percentAtRest(subject.pid)
+  const alone = { name: subject.name, sessions, alonePercent: await percentAtRest(subject.pid, options) }
+  if (sessions === 0) return alone
   const fleet = await Fleet.join(subject.kind, subject.endpoint, sessions, processes, subject)
   try {
-    const withSessionsPercent = await percentAtRest(subject.pid)
+    const withSessionsPercent = await percentAtRest(subject.pid, options)
     const { lost, away } = await fleet.heard()
-    return { name: subject.name, sessions, alonePercent, withSessionsPercent, lost, away }
+    return { ...alone, withSessionsPercent, lost, away }
   } finally {
     fleet.end()
   }
 }
 
-async function percentAtRest(pid: number): Promise<number> {
-  await pause(SETTLE_MS)
-  const [before, at] = [await cpuSeconds(pid), performance.now()]
-  await pause(MEASURED_MS)
-  return (((await cpuSeconds(pid)) - before) / (performance.now() - at)) * 1e5
+async function percentAtRest(pid: number, { settleMs, restMs }: IdleOptions): Promise<number> {
+  await pause(settleMs)
+  const [before, at] = [await fineCpuSeconds(pid), performance.now()]
+  await pause(restMs)
+  return (((await fineCpuSeconds(pid)) - before) / (performance.now() - at)) * 1e5
 }
 
 export const renderIdle = (reports: readonly IdleReport[]): string =>
@@ -48,10 +53,10 @@ export const renderIdle = (reports: readonly IdleReport[]): string =>
     ['', 'ALONE % of a core', 'SESSIONS', 'WITH THEM %', 'LOST', 'AWAY'],
     reports.map((one) => [
       one.name,
-      one.alonePercent.toFixed(1),
+      one.alonePercent.toFixed(2),
       String(one.sessions),
-      one.withSessionsPercent.toFixed(1),
-      String(one.lost),
-      String(one.away),
+      one.withSessionsPercent?.toFixed(2) ?? '',
+      String(one.lost ?? ''),
+      String(one.away ?? ''),
     ]),
   )

@@ -1,25 +1,35 @@
 // One process full of sessions, for the push bench: joins them, notes when each hears of each update.
-import { readFileSync } from 'node:fs'
+import type { ClientHttp2Session } from 'node:http2'
 import { join } from 'node:path'
-import * as grpc from '@grpc/grpc-js'
-import { loadSync } from '@grpc/proto-loader'
-import { Keeper } from '@keeper/sdk'
-import { joinOverGrpc } from '../../../sdk/dist/join.js'
+import { dial } from '../clients/grpc-stream.js'
+import { callEtcd } from '../clients/lean-etcd.js'
+import { joinLean } from '../clients/lean-keeper.js'
+import { authorityOf } from '../clients/line.js'
+import { configName, seqOf } from '../clients/room.js'
 
-export type LoadKind = 'keeper' | 'keeper-types' | 'etcd' | 'etcd-ack'
+export type LoadKind = 'keeper' | 'keeper-types' | 'lean' | 'etcd' | 'etcd-ack'
+
+/** `count` asks how many sessions are done with an update. */
+export type ToLoad = { do: 'report' } | { do: 'end' } | { do: 'count'; seq: number }
 
 export type FromLoad =
   | { kind: 'joined' }
+  | { kind: 'counted'; done: number }
   /** Milliseconds since the Unix epoch at which each session's callback ran, by update. */
   /** `lost`: how often a session lost its server; `away`: sessions that have none now. */
   | { kind: 'heard'; times: Record<number, number[]>; lost: number; away: number }
 
-const [kind, endpoint = '', first = '0', count = '0', ca = ''] = process.argv.slice(2) as [LoadKind, ...string[]]
+const [kind, endpoint = '', first = '0', count = '0', ca = '', tree = ''] = process.argv.slice(2) as [
+  LoadKind,
+  ...string[],
+]
 const isKeeper = kind === 'keeper' || kind === 'keeper-types'
-const credentials = () => (ca ? grpc.credentials.createSsl(readFileSync(ca)) : grpc.credentials.createInsecure())
+const authority = authorityOf({ ca: ca || undefined })
 const times: Record<number, number[]> = {}
 const away = new Set<number>()
 let lost = 0
+/** Acks that etcd has not answered yet. */
+let openAcks = 0
 const now = () => performance.timeOrigin + performance.now()
 
 function heard(seq: number): void {
@@ -38,10 +48,15 @@ const fields = ['payload', 'seq', ...Array.from({ length: 48 }, (_, at) => `fiel
   keys: [key],
   node: 1,
 }))
-const types = [{ name: 'push/room', types: [{ nodes: [{ kind: 'TYPE_KIND_STRUCT' as const, fields }, {}] }] }]
+const types = [{ name: configName, types: [{ nodes: [{ kind: 'TYPE_KIND_STRUCT' as const, fields }, {}] }] }]
+
+type Sdk = typeof import('../../../sdk/dist/join.js') & typeof import('../../../sdk/dist/keeper.js')
+
+const modules = isKeeper ? ['join', 'keeper'].map((name) => import(join(tree, 'sdk/dist', `${name}.js`))) : []
+const sdk: Sdk = Object.assign({}, ...(await Promise.all(modules)))
 
 async function joinKeeper(index: number): Promise<void> {
-  const parts = await joinOverGrpc({
+  const parts = await sdk.joinOverGrpc({
     cluster: 'push',
     role: 'room',
     instance: `room-${index}`,
@@ -50,61 +65,43 @@ async function joinKeeper(index: number): Promise<void> {
     logger: { info() {}, warn() {} },
     ...(ca && { tls: { ca } }),
   })
-  const keeper = new Keeper(parts)
+  const keeper = new sdk.Keeper(parts)
   keeper.onConnection(({ state }) => {
     if (state === 'live') away.delete(index)
     else if (!away.has(index)) lose(index)
   })
-  const config = await keeper.config('push/room')
+  const config = await keeper.config(configName)
   if (kind === 'keeper-types') parts.client.session.send({ subscribe: { types } })
   config.onUpdate((value) => heard((value as { seq: number }).seq))
 }
 
-function etcdServices() {
-  const loaded = grpc.loadPackageDefinition(
-    loadSync(join(import.meta.dirname, 'etcd.proto'), { longs: String, defaults: true }),
-  ) as unknown as { etcdserverpb: Record<'KV' | 'Watch', grpc.ServiceClientConstructor> }
-  return loaded.etcdserverpb
+async function joinWithoutSdk(index: number): Promise<void> {
+  const connection = await dial(endpoint, authority)
+  connection.on('close', () => lose(index))
+  if (kind === 'lean') return joinLean(connection, index, (value) => heard(seqOf(value)))
+  await callEtcd(connection, 'Watch/Watch', { createRequest: { key: Buffer.from(configName) } }, ({ events = [] }) => {
+    for (const { kv } of events) {
+      const seq = seqOf(kv.value)
+      heard(seq)
+      if (kind === 'etcd-ack') void ackInEtcd(connection, index, seq)
+    }
+  }).answer
 }
 
-type EtcdWatchAnswer = { created: boolean; events: { kv: { value: Buffer } }[] }
-type EtcdWatch = grpc.ClientDuplexStream<object, EtcdWatchAnswer>
-type EtcdWatchClient = grpc.Client & { watch(): EtcdWatch }
-type EtcdKvClient = grpc.Client & { put(request: object, done: (error: Error | null) => void): void }
-
-/** A watch on one connection of its own; with `ack`, a Put of the process' own key for each update, as a ledger in etcd needs. */
-function joinEtcd(index: number, ack: boolean): Promise<void> {
-  const { Watch, KV } = etcdServices_
-  const options = { 'grpc.use_local_subchannel_pool': 1 }
-  const client = new Watch(endpoint, credentials(), options) as unknown as EtcdWatchClient
-  const kv = ack
-    ? (new KV(endpoint, credentials(), {
-        channelOverride: client.getChannel(),
-      }) as unknown as EtcdKvClient)
-    : undefined
-  return new Promise((resolve) => {
-    const stream = client.watch()
-    stream.on('error', () => lose(index))
-    stream.on('data', (answer: EtcdWatchAnswer) => {
-      if (answer.created) resolve()
-      for (const { kv: event } of answer.events) {
-        const { seq } = JSON.parse(event.value.toString()) as { seq: number }
-        heard(seq)
-        kv?.put(
-          { key: Buffer.from(`ledger/room-${index}`), value: Buffer.from(`{"seq":${seq},"state":"applied"}`) },
-          () => {},
-        )
-      }
-    })
-    stream.write({ createRequest: { key: Buffer.from('push/room') } })
-  })
+/** A ledger in etcd needs a put of the process' own key for each update. */
+async function ackInEtcd(connection: ClientHttp2Session, index: number, seq: number): Promise<void> {
+  const ack = { key: Buffer.from(`ledger/room-${index}`), value: Buffer.from(`{"seq":${seq},"state":"applied"}`) }
+  openAcks++
+  await callEtcd(connection, 'KV/Put', ack).answer.catch(() => lose(index))
+  openAcks--
 }
 
-const etcdServices_ = isKeeper ? ({} as ReturnType<typeof etcdServices>) : etcdServices()
+const say = (answer: FromLoad): void => void process.send?.(answer)
 
-process.on('message', (message) => {
-  if (message === 'report') process.send?.({ kind: 'heard', times, lost, away: away.size } satisfies FromLoad)
-  if (message === 'end') process.exit(0)
+process.on('message', (order: ToLoad) => {
+  if (order.do === 'report') say({ kind: 'heard', times, lost, away: away.size })
+  if (order.do === 'count') say({ kind: 'counted', done: (times[order.seq]?.length ?? 0) - openAcks })
+  if (order.do === 'end') process.exit(0)
 })
 process.on('disconnect', () => process.exit(0))
 
@@ -112,7 +109,7 @@ const batch = 50
 for (let at = Number(first); at < Number(first) + Number(count); at += batch) {
   const end = Math.min(at + batch, Number(first) + Number(count))
   await Promise.all(
-    Array.from({ length: end - at }, (_, i) => (isKeeper ? joinKeeper(at + i) : joinEtcd(at + i, kind === 'etcd-ack'))),
+    Array.from({ length: end - at }, (_, i) => (isKeeper ? joinKeeper(at + i) : joinWithoutSdk(at + i))),
   )
 }
-process.send?.({ kind: 'joined' } satisfies FromLoad)
+say({ kind: 'joined' })

@@ -1,5 +1,8 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
-import { cpuSeconds, residentBytes, until } from '../../harness/keeper-process.js'
+import { residentBytes, until } from '../../harness/keeper-process.js'
+import { fineCpuSeconds } from '../load/cpu-clock.js'
+import { pause } from '../report.js'
+import type { Build } from '../subjects/release.js'
 import { Fleet } from './fleet.js'
 import type { LoadKind } from './load.js'
 
@@ -10,6 +13,8 @@ export interface Subject {
   readonly endpoint: string
   /** With TLS: a file with the authority that signed its certificate. */
   readonly ca?: string | undefined
+  /** Of a release: its sessions use its SDK. */
+  readonly build?: Build | undefined
   /** The server's process: what is measured. */
   readonly pid: number
   /** Publishes update `seq` with about `bytes` of payload; gives the Unix milliseconds of commit, if known. */
@@ -17,16 +22,12 @@ export interface Subject {
   stop(): Promise<void>
 }
 
-export interface PushReport {
-  readonly name: string
-  readonly sessions: number
-  readonly updates: number
+/** What some updates took. */
+interface Figures {
   readonly deliveries: number
   readonly expected: number
   /** Sessions that heard of the last update. */
   readonly current: number
-  /** How often a session lost its server during the updates. */
-  readonly lost: number
   /** From the publisher's request to the callback, milliseconds. */
   readonly p50Ms: number
   readonly p99Ms: number
@@ -36,13 +37,26 @@ export interface PushReport {
   readonly commitP50Ms?: number
   readonly commitP99Ms?: number
   readonly cpuPerDeliveryUs: number
+}
+
+/** The figures without a prefix are those of the warm updates. */
+export interface PushReport extends Figures {
+  readonly name: string
+  readonly sessions: number
+  readonly updates: number
+  /** How often a session lost its server during the updates. */
+  readonly lost: number
+  /** The first update after all have joined a fresh server. */
+  readonly coldP50Ms: number
+  readonly coldLastMs: number
+  readonly coldCpuPerDeliveryUs: number
   readonly memoryPerSessionKb: number
 }
 
 export interface PushOptions {
   readonly sessions: number
   readonly updates: number
-  /** Updates before the measured ones: a server that has run for a minute is what is measured. */
+  /** Updates before the warm ones, of which the first is the cold one. Each follows as soon as all are done with the last. */
   readonly warmup: number
   readonly bytes: number
   readonly processes: number
@@ -59,7 +73,11 @@ function pin(server: number, load: readonly number[]): void {
   for (const pid of load) execFileSync('taskset', ['-acp', '1', String(pid)], { stdio: 'ignore' })
 }
 
-const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms))
+/** A server finishes the work of an update after the last session has it. */
+const TAIL_MS = 1_500
+const POLL_MS = 50
+/** etcd is compiled ahead of time, so these few updates warm only its connections and its clients. */
+const ETCD_WARMUP = 5
 
 /** So long after the last update of a busy run its spinning programs go on, at the most. */
 const SPIN_ON_MS = 30_000
@@ -70,36 +88,64 @@ function spin(count: number, longestMs: number): ChildProcess[] {
   return Array.from({ length: count }, () => spawn(process.execPath, ['-e', program], { stdio: 'ignore' }))
 }
 
-/** Runs one subject: joins, measures idle memory, publishes paced updates, measures CPU over them. */
+/** Runs one subject: joins, measures idle memory, then one cold update, and paced warm ones. */
 export async function runPush(subject: Subject, options: PushOptions): Promise<PushReport> {
-  await subject.publish(0, options.bytes)
-  let spinners: readonly ChildProcess[] = []
+  const { sessions, updates, bytes } = options
+  const warmup = Math.max(1, isEtcd(subject) ? Math.min(options.warmup, ETCD_WARMUP) : options.warmup)
+  await subject.publish(0, bytes)
   const before = await settledMemory(subject.pid)
-  const fleet = await Fleet.join(subject.kind, subject.endpoint, options.sessions, options.processes, subject)
-  if (options.pin) pin(subject.pid, fleet.pids)
+  const fleet = await Fleet.join(subject.kind, subject.endpoint, sessions, options.processes, subject)
   try {
+    if (options.pin) pin(subject.pid, fleet.pids)
     const idle = await settledMemory(subject.pid)
-    const last = options.warmup + options.updates
-    const isEverywhere = async (seq: number) => (await fleet.heard()).times.get(seq)?.length === options.sessions
-    const everywhere = (seq: number) => until(`update ${seq} everywhere`, () => isEverywhere(seq), 120_000)
-    await publishAll(subject, options, 1, options.warmup)
-    if (options.warmup > 0) await everywhere(options.warmup)
-    await pause(1_500)
+    const cold = await measure(subject, fleet, { ...options, busy: 0 }, 1, 1)
+    for (let seq = 2; seq <= warmup; seq++) {
+      await subject.publish(seq, bytes)
+      await everywhere(fleet, seq, sessions)
+    }
+    await pause(TAIL_MS)
     const lostBefore = (await fleet.heard()).lost
-    const cpuBefore = await cpuSeconds(subject.pid)
-    spinners = spin(options.busy, options.updates * options.paceMs + SPIN_ON_MS)
-    const { sent, committed } = await publishAll(subject, options, options.warmup + 1, last)
+    const warm = await measure(subject, fleet, options, warmup + 1, warmup + updates)
+    return {
+      name: subject.name,
+      sessions,
+      updates,
+      lost: (await fleet.heard()).lost - lostBefore,
+      ...warm,
+      coldP50Ms: cold.p50Ms,
+      coldLastMs: cold.lastMs,
+      coldCpuPerDeliveryUs: cold.cpuPerDeliveryUs,
+      memoryPerSessionKb: (idle - before) / sessions / 1024,
+    }
+  } finally {
+    fleet.end()
+  }
+}
+
+export const isEtcd = ({ kind }: Pick<Subject, 'kind'>): boolean => kind === 'etcd' || kind === 'etcd-ack'
+
+const everywhere = (fleet: Fleet, seq: number, sessions: number, timeoutMs = 120_000): Promise<boolean> =>
+  until(`update ${seq} everywhere`, async () => (await fleet.doneWith(seq)) >= sessions, timeoutMs, POLL_MS)
+
+async function measure(
+  subject: Subject,
+  fleet: Fleet,
+  options: PushOptions,
+  first: number,
+  last: number,
+): Promise<Figures> {
+  const cpuBefore = await fineCpuSeconds(subject.pid)
+  const spinners = spin(options.busy, options.updates * options.paceMs + SPIN_ON_MS)
+  try {
+    const { sent, committed } = await publishAll(subject, options, first, last)
     // On a busy machine, what has not arrived by the end is counted, not waited for.
-    if (options.busy === 0) await everywhere(last)
-    else for (let left = SPIN_ON_MS / 1_000; left > 0 && !(await isEverywhere(last)); left--) await pause(1_000)
-    await pause(1_500)
-    const cpu = (await cpuSeconds(subject.pid)) - cpuBefore
-    const { times, lost } = await fleet.heard()
-    const measured = { sent, committed, heard: times, lost: lost - lostBefore, cpu, memory: idle - before }
-    return report(subject, options, measured)
+    if (options.busy === 0) await everywhere(fleet, last, options.sessions)
+    else await everywhere(fleet, last, options.sessions, SPIN_ON_MS).catch(() => {})
+    await pause(TAIL_MS)
+    const cpu = (await fineCpuSeconds(subject.pid)) - cpuBefore
+    return figuresOf({ sent, committed, heard: (await fleet.heard()).times, cpu }, options.sessions)
   } finally {
     for (const spinner of spinners) spinner.kill('SIGKILL')
-    fleet.end()
   }
 }
 
@@ -120,7 +166,7 @@ async function publishAll(subject: Subject, { bytes, paceMs }: PushOptions, firs
 async function settledMemory(pid: number): Promise<number> {
   let last = 0
   for (let same = 0; same < 3; ) {
-    await pause(700)
+    await pause(400)
     const now = await residentBytes(pid)
     same = Math.abs(now - last) < 512 * 1024 ? same + 1 : 0
     last = now
@@ -132,16 +178,10 @@ interface Measured {
   sent: Map<number, number>
   committed: Map<number, number>
   heard: ReadonlyMap<number, readonly number[]>
-  lost: number
   cpu: number
-  memory: number
 }
 
-function report(
-  subject: Subject,
-  options: PushOptions,
-  { sent, committed, heard, lost, cpu, memory }: Measured,
-): PushReport {
+function figuresOf({ sent, committed, heard, cpu }: Measured, sessions: number): Figures {
   const updates = [...sent.keys()]
   const latencies = updates.flatMap((seq) => (heard.get(seq) ?? []).map((at) => at - (sent.get(seq) ?? at)))
   const commits = updates.flatMap((seq) => {
@@ -150,19 +190,14 @@ function report(
   })
   const lasts = updates.map((seq) => Math.max(...(heard.get(seq) ?? [0])) - (sent.get(seq) ?? 0))
   return {
-    name: subject.name,
-    sessions: options.sessions,
-    updates: options.updates,
     deliveries: latencies.length,
-    expected: options.sessions * options.updates,
-    current: heard.get(options.warmup + options.updates)?.length ?? 0,
-    lost,
+    expected: sessions * updates.length,
+    current: heard.get(Math.max(...updates))?.length ?? 0,
     p50Ms: quantile(latencies, 0.5),
     p99Ms: quantile(latencies, 0.99),
     lastMs: quantile(lasts, 0.5),
     ...(commits.length > 0 ? { commitP50Ms: quantile(commits, 0.5), commitP99Ms: quantile(commits, 0.99) } : {}),
     cpuPerDeliveryUs: (cpu / latencies.length) * 1e6,
-    memoryPerSessionKb: memory / options.sessions / 1024,
   }
 }
 

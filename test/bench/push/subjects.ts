@@ -1,128 +1,71 @@
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { readFile } from 'node:fs/promises'
-import { join } from 'node:path'
-import * as grpc from '@grpc/grpc-js'
-import { loadSync } from '@grpc/proto-loader'
-import { KeeperClient } from '../../../keeper/src/cli/client/client.js'
-import { freePort } from '../../../keeper/src/transport/testing/free-address.js'
-import { KeeperProcess, until } from '../../harness/keeper-process.js'
-import type { ServerTls } from '../subjects/cluster.js'
-import type { Subject } from './run.js'
+import { oneOf } from '../report.js'
+import { type MakeBlueprint, type SubjectChoice, subjects } from '../subjects/all.js'
+import { Cluster, type SubjectName } from '../subjects/cluster.js'
+import { keeperBlueprint } from '../subjects/keeper.js'
+import { publisherOf } from '../subjects/publish.js'
+import type { LoadKind } from './load.js'
+import { isEtcd, type Subject } from './run.js'
 
-const payload = (seq: number, bytes: number): Buffer => Buffer.from(JSON.stringify({ payload: 'x'.repeat(bytes), seq }))
+/** A kind of server with the kind of its sessions. */
+export interface Pairing {
+  readonly name: string
+  readonly kind: LoadKind
+  readonly make: MakeBlueprint
+}
 
-/** Publishes version `seq` of the config `push/room`. */
-export async function applyRoom(client: KeeperClient, seq: number, bytes: number): Promise<void> {
-  const stream = await client.stream('configs', 'Apply')
-  await stream.write({ header: { source: 'bench', author: 'bench', reason: `update ${seq}` } })
-  await stream.write({ file: { path: 'push/room.json', bytes: payload(seq, bytes), last: true } })
-  stream.end()
-  for await (const answer of stream) {
-    if (answer.result && !answer.result.ok) throw new Error(answer.result.status?.message ?? 'refused')
+/** The server and the sessions of each name. */
+const pairs = {
+  keeper: ['keeper', 'keeper'],
+  'keeper-types': ['keeper', 'keeper-types'],
+  release: ['release', 'keeper'],
+  floor: ['floor', 'lean'],
+  etcd: ['etcd', 'etcd'],
+  'etcd-ack': ['etcd', 'etcd-ack'],
+} as const satisfies Record<string, readonly [SubjectName, LoadKind]>
+
+const names = Object.keys(pairs) as (keyof typeof pairs)[]
+
+/** Those of `wanted` that are installed, and the release if there is one. */
+export function pairings(
+  wanted: readonly string[],
+  choice: Pick<SubjectChoice, 'keeper' | 'keeperFlags' | 'tls'>,
+): Pairing[] {
+  const chosen = [...new Set([...wanted, ...(choice.keeper ? ['release'] : [])])].map((one) =>
+    oneOf('only', one, names),
+  )
+  const only = chosen.map((name) => pairs[name][0]).join(',')
+  const servers = new Map(subjects({ ...choice, only, members: 1, hasFloor: true }))
+  return chosen.flatMap((name) => {
+    const [server, kind] = pairs[name]
+    const make = servers.get(server)
+    return make ? [{ name, kind, make }] : []
+  })
+}
+
+/** Starts one server, with fsync where it stores anything. */
+export async function startSubject({ name, kind, make }: Pairing, folder: string): Promise<Subject> {
+  const cluster = await Cluster.start(await make(folder))
+  const { endpoints, ca, build } = cluster.blueprint
+  const publisher = await publisherOf(cluster.blueprint)
+  return {
+    name,
+    kind,
+    endpoint: endpoints[0] as string,
+    ca,
+    build,
+    pid: cluster.pids[0] as number,
+    async publish(seq, bytes) {
+      await publisher.publish(seq, bytes)
+      return publisher.committedAt?.()
+    },
+    async stop() {
+      publisher.close()
+      // A keeper writes its profile when it stops, and etcd would only wait for its watchers.
+      await cluster.stop(isEtcd({ kind }) ? 'SIGKILL' : 'SIGTERM')
+    },
   }
 }
 
 /** A keeper as shipped; updates go through compile, Raft, fsync, store and push. */
-export async function keeperSubject(
-  folder: string,
-  nodeFlags: readonly string[] = [],
-  tls?: ServerTls,
-): Promise<Subject> {
-  const extra = tls ? ['--cert-file', tls.cert, '--key-file', tls.key] : []
-  const keeper = await KeeperProcess.start({ dataDir: join(folder, 'keeper'), nodeFlags, extra })
-  const client = new KeeperClient([keeper.endpoint], { tls: tls && { ca: tls.ca } })
-  return {
-    name: 'keeper',
-    kind: 'keeper',
-    endpoint: keeper.endpoint,
-    ca: tls?.ca,
-    pid: keeper.pid,
-    async publish(seq, bytes) {
-      await applyRoom(client, seq, bytes)
-      const { entries } = await client.call('configs', 'History', {
-        name: 'push/room',
-        limit: 1,
-      })
-      return Number(entries[0]?.wallMs)
-    },
-    async stop() {
-      client.close()
-      await keeper.kill('SIGTERM')
-    },
-  }
-}
-
-/** Is there an etcd on the PATH? Its version line, or undefined. */
-export function etcdVersion(): string | undefined {
-  try {
-    return execFileSync('etcd', ['--version'], { encoding: 'utf8' }).split('\n', 1)[0]
-  } catch {
-    return undefined
-  }
-}
-
-/** etcd as Debian ships it, one member, fsync on. With `ack`, every session writes a key of its own for each update. */
-export async function etcdSubject(folder: string, ack: boolean, tls?: ServerTls): Promise<Subject> {
-  const clientUrl = (address: string) => `${tls ? 'https' : 'http'}://${address}`
-  const [clientPort, peerPort] = [await freePort(), await freePort()]
-  const endpoint = `127.0.0.1:${clientPort}`
-  const child: ChildProcess = spawn(
-    'etcd',
-    [
-      '--data-dir',
-      join(folder, ack ? 'etcd-ack' : 'etcd'),
-      '--listen-client-urls',
-      clientUrl(endpoint),
-      '--advertise-client-urls',
-      clientUrl(endpoint),
-      ...(tls ? ['--cert-file', tls.cert, '--key-file', tls.key] : []),
-      '--listen-peer-urls',
-      `http://127.0.0.1:${peerPort}`,
-      '--initial-advertise-peer-urls',
-      `http://127.0.0.1:${peerPort}`,
-      '--initial-cluster',
-      `default=http://127.0.0.1:${peerPort}`,
-      '--log-level',
-      'error',
-    ],
-    { stdio: 'ignore' },
-  )
-  const { KV } = (
-    grpc.loadPackageDefinition(loadSync(join(import.meta.dirname, 'etcd.proto'), { longs: String })) as unknown as {
-      etcdserverpb: { KV: grpc.ServiceClientConstructor }
-    }
-  ).etcdserverpb
-  const security = tls ? grpc.credentials.createSsl(await readFile(tls.ca)) : grpc.credentials.createInsecure()
-  const kv = new KV(endpoint, security)
-  const put = (key: string, value: Buffer) =>
-    new Promise<void>((resolve, reject) =>
-      kv.put?.({ key: Buffer.from(key), value }, (error: Error | null) => (error ? reject(error) : resolve())),
-    )
-  await until(
-    'etcd to answer',
-    () =>
-      put('bench/ready', Buffer.from('1')).then(
-        () => true,
-        () => false,
-      ),
-    30_000,
-  )
-  return {
-    name: ack ? 'etcd, each session writes its ack' : 'etcd, watch only',
-    kind: ack ? 'etcd-ack' : 'etcd',
-    endpoint,
-    ca: tls?.ca,
-    pid: child.pid as number,
-    async publish(seq, bytes) {
-      await put('push/room', payload(seq, bytes))
-      return undefined
-    },
-    async stop() {
-      kv.close()
-      const exited = once(child, 'exit')
-      child.kill('SIGTERM')
-      await exited
-    },
-  }
-}
+export const keeperSubject = (folder: string, nodeFlags: readonly string[] = []): Promise<Subject> =>
+  startSubject({ name: 'keeper', kind: 'keeper', make: (data) => keeperBlueprint(data, 1, nodeFlags) }, folder)

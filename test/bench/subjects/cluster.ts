@@ -3,8 +3,9 @@ import { get as getPlain, type IncomingMessage } from 'node:http'
 import { get as getSecure } from 'node:https'
 import { text } from 'node:stream/consumers'
 import { TestAuthority } from '../../harness/certificates.js'
-import { cpuSeconds, residentBytes, until } from '../../harness/keeper-process.js'
+import { cpuSeconds, peakBytes, residentBytes, until } from '../../harness/keeper-process.js'
 import type { ClientKind } from '../clients/client.js'
+import type { Build } from './release.js'
 import { ServerProcess } from './scratch.js'
 
 /** What a member says of itself. */
@@ -27,9 +28,15 @@ export function serverTls(folder: string): ServerTls {
   return { ...authority.sign('server'), ca: authority.ca }
 }
 
+export type SubjectName = ClientKind | 'release' | 'floor'
+
 /** How a cluster of one kind is started and asked; everything else is the same for all. */
 export interface Blueprint {
+  readonly name: SubjectName
+  /** The protocol that it speaks. */
   readonly kind: ClientKind
+  /** Of a release: it has the SDK that belongs to these keepers. */
+  readonly build?: Build | undefined
   /** With its version, for people. */
   readonly title: string
   readonly size: number
@@ -116,6 +123,11 @@ export class Cluster {
 
   async residentBytes(): Promise<number> {
     return sum(await Promise.all(this.pids.map(residentBytes)))
+  }
+
+  /** The sum of each member's peak. */
+  async peakBytes(): Promise<number> {
+    return sum(await Promise.all(this.pids.map(peakBytes)))
   }
 
   /** With SIGTERM they may say goodbye, and write their profiles. */

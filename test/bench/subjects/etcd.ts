@@ -21,6 +21,7 @@ export async function etcdBlueprint(folder: string, size: number, tls?: ServerTl
   const initial = peer.map((address, at) => `n${at + 1}=http://${address}`).join(',')
   const clientUrl = (at: number) => `${tls ? 'https' : 'http'}://${client[at]}`
   return {
+    name: 'etcd',
     kind: 'etcd',
     title: `etcd ${etcdVersion()}`,
     size,

@@ -41,6 +41,17 @@ export async function withScratch<T>(body: (folder: string) => Promise<T>): Prom
   }
 }
 
+/** Opens one thing for each item, one after the other, and keeps all open for `body`. */
+export function withEach<Item, Opened>(
+  items: readonly Item[],
+  withOne: (item: Item, body: (opened: Opened) => Promise<void>) => Promise<void>,
+  body: (all: readonly Opened[]) => Promise<void>,
+): Promise<void> {
+  const next = (all: readonly Opened[]): Promise<void> =>
+    all.length === items.length ? body(all) : withOne(items[all.length] as Item, (opened) => next([...all, opened]))
+  return next([])
+}
+
 const linesKept = 50
 
 /** A server in a process of its own, with the end of what it said. */

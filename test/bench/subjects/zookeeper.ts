@@ -66,6 +66,7 @@ export async function zooKeeperBlueprint(folder: string, size: number, tls?: Ser
     await writeFile(file(at), `${[...settings, ...own, ...(size > 1 ? members : [])].join('\n')}\n`)
   }
   return {
+    name: 'zookeeper',
     kind: 'zookeeper',
     title: `ZooKeeper ${zooKeeperVersion()}`,
     size,
