@@ -50,6 +50,7 @@ async function underLoad(cluster: Cluster, seconds: number): Promise<CalmReport>
       keysPerLoop: 40,
       bytes: 256,
     })),
+    cluster.blueprint.build,
   )
   try {
     await crew.run('put', loops / processes)

@@ -1,12 +1,23 @@
 import { parseArgs } from 'node:util'
 import { type CalmReport, calm, renderCalm } from './calm.js'
-import type { ClientKind } from './clients/client.js'
-import { longestGaps } from './gaps.js'
+import { flowsAgain, longestGaps } from './gaps.js'
 import { Crew } from './load/crew.js'
 import { machineMs } from './load/machine-clock.js'
-import { commonHelp, commonOptions, give, median, pause, positive, progress, UsageError } from './report.js'
+import { added } from './load/processes.js'
+import {
+  commonHelp,
+  commonOptions,
+  give,
+  median,
+  pause,
+  positive,
+  progress,
+  releaseHelp,
+  releaseOption,
+  UsageError,
+} from './report.js'
 import { type MakeBlueprint, subjects } from './subjects/all.js'
-import { Cluster } from './subjects/cluster.js'
+import { Cluster, type SubjectName } from './subjects/cluster.js'
 import { withScratch } from './subjects/scratch.js'
 import { table } from './table.js'
 
@@ -21,9 +32,11 @@ gap of the calm seconds before tells what the machine itself does.
   --faults NAMES    of kill, hang, stop (all three)
   --writers N       load processes with one connection each (4)
   --rate N          writes a second, all writers together (1000)
-  --watch SECONDS   how long the gap is looked for; twice as long when the leader hangs (8)
+  --watch SECONDS   the longest that the gap is looked for; twice as long when the leader hangs (8). The watch ends earlier
+                    when writes have flowed for a second, and the leader has ended unless it hangs.
   --calm SECONDS    no fault: full load of 256 loops with compactions; tells how often a leader was elected meanwhile
 ${commonHelp}
+${releaseHelp}
 
 Examples:
   npm run bench -- failover
@@ -34,7 +47,7 @@ const signals = { kill: 'SIGKILL', hang: 'SIGSTOP', stop: 'SIGTERM' } as const
 type Fault = keyof typeof signals
 
 interface FaultReport {
-  readonly kind: ClientKind
+  readonly kind: SubjectName
   readonly title: string
   readonly fault: Fault
   readonly medianMs: number
@@ -62,6 +75,7 @@ export async function failoverBench(argv: readonly string[]): Promise<void> {
     args: [...argv],
     options: {
       ...commonOptions,
+      ...releaseOption,
       faults: { type: 'string', default: Object.keys(signals).join(',') },
       writers: { type: 'string', default: '4' },
       rate: { type: 'string', default: '1000' },
@@ -70,7 +84,7 @@ export async function failoverBench(argv: readonly string[]): Promise<void> {
     },
   })
   if (values.help) return console.log(help)
-  const chosen = subjects({ only: values.only, members: positive('members', values.members) })
+  const chosen = subjects({ only: values.only, keeper: values.keeper, members: positive('members', values.members) })
   if (values.calm !== undefined) {
     const seconds = positive('calm', values.calm)
     const reports: CalmReport[] = []
@@ -85,7 +99,7 @@ export async function failoverBench(argv: readonly string[]): Promise<void> {
     rounds: positive('rounds', values.rounds),
   }
   const reports: FaultReport[] = []
-  for (const [, make] of chosen) for (const fault of options.faults) reports.push(await measure(make, fault, options))
+  for (const [, make] of chosen) reports.push(...(await measure(make, options)))
   return give(values, render(reports), { options, reports })
 }
 
@@ -94,36 +108,40 @@ function faultOf(name: string): Fault {
   throw new UsageError(`--faults ${name}: there are ${Object.keys(signals).join(', ')}`)
 }
 
-const measure = (make: MakeBlueprint, fault: Fault, options: FailoverOptions): Promise<FaultReport> =>
+/** All faults of one subject, on one cluster. */
+const measure = (make: MakeBlueprint, options: FailoverOptions): Promise<FaultReport[]> =>
   withScratch(async (folder) => {
     const cluster = await Cluster.start(await make(folder))
     try {
-      const rounds: Round[] = []
-      for (let round = 1; round <= options.rounds; round++) {
-        progress(`${cluster.blueprint.kind}, ${fault}: round ${round} of ${options.rounds}`)
-        rounds.push(await withFault(cluster, fault, round, options))
-      }
-      const gapsMs = rounds.map((one) => one.gapMs)
-      const failures: Record<string, number> = {}
-      for (const one of rounds)
-        for (const [name, count] of Object.entries(one.failures)) failures[name] = (failures[name] ?? 0) + count
-      const { kind, title } = cluster.blueprint
-      return {
-        kind,
-        title,
-        fault,
-        medianMs: median(gapsMs),
-        longestMs: Math.max(...gapsMs),
-        gapsMs,
-        over: rounds.every((one) => one.over),
-        calmMs: rounds.map((one) => one.calmMs),
-        failed: rounds.reduce((sum, one) => sum + one.failed, 0),
-        failures,
-      }
+      const reports: FaultReport[] = []
+      for (const fault of options.faults) reports.push(await inRounds(cluster, fault, options))
+      return reports
     } finally {
       await cluster.stop()
     }
   })
+
+async function inRounds(cluster: Cluster, fault: Fault, options: FailoverOptions): Promise<FaultReport> {
+  const { name: kind, title } = cluster.blueprint
+  const rounds: Round[] = []
+  for (let round = 1; round <= options.rounds; round++) {
+    progress(`${kind}, ${fault}: round ${round} of ${options.rounds}`)
+    rounds.push(await withFault(cluster, fault, round, options))
+  }
+  const gapsMs = rounds.map((one) => one.gapMs)
+  return {
+    kind,
+    title,
+    fault,
+    medianMs: median(gapsMs),
+    longestMs: Math.max(...gapsMs),
+    gapsMs,
+    over: rounds.every((one) => one.over),
+    calmMs: rounds.map((one) => one.calmMs),
+    failed: rounds.reduce((sum, one) => sum + one.failed, 0),
+    failures: added(rounds.map((one) => one.failures)),
+  }
+}
 
 interface Round {
   readonly gapMs: number
@@ -133,23 +151,25 @@ interface Round {
   readonly failures: Readonly<Record<string, number>>
 }
 
-const settleMs = 1_500
-const calmMs = 2_000
+const settleMs = 1_000
+const calmMs = 1_000
+const pollMs = 500
 
 async function withFault(cluster: Cluster, fault: Fault, round: number, options: FailoverOptions): Promise<Round> {
   const leader = await cluster.settled()
-  const { kind, endpoints } = cluster.blueprint
+  const { kind, endpoints, build } = cluster.blueprint
   const others = endpoints.filter((_, at) => at !== leader)
   const loops = 4
   const crew = await Crew.start(
     Array.from({ length: options.writers }, (_, at) => ({
       kind,
       endpoints: others.map((_, turn) => others[(at + turn) % others.length] as string),
-      name: `r${round}w${at}`,
+      name: `${fault}${round}w${at}`,
       loops,
       keysPerLoop: 10,
       bytes: 256,
     })),
+    build,
   )
   try {
     await crew.run('put', loops, (options.writers * loops * 1_000) / options.rate)
@@ -158,9 +178,16 @@ async function withFault(cluster: Cluster, fault: Fault, round: number, options:
     await pause(calmMs)
     const faultAt = machineMs()
     cluster.signal(leader, signals[fault])
-    await pause(fault === 'hang' ? options.watchMs * 2 : options.watchMs)
-    const { at, failed, failures } = await crew.report()
-    return { ...longestGaps(at, faultAt, machineMs()), failed, failures }
+    const deadline = faultAt + (fault === 'hang' ? options.watchMs * 2 : options.watchMs)
+    for (let goneAt = faultAt; ; ) {
+      await pause(pollMs)
+      const now = machineMs()
+      // A leader that stops as planned may serve for a while, so its gap can lie ahead.
+      if (fault === 'stop' && cluster.pids.length === endpoints.length) goneAt = now
+      const { at, failed, failures } = await crew.report()
+      if (now > deadline || flowsAgain(at, goneAt, now))
+        return { ...longestGaps(at, faultAt, Math.max(now, at.at(-1) ?? now)), failed, failures }
+    }
   } finally {
     await crew.end()
     await recover(cluster, leader, fault)

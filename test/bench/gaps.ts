@@ -24,3 +24,19 @@ export function longestGaps(at: readonly number[], faultAt: number, watchedTo: n
   }
   return { calmMs, gapMs, over }
 }
+
+/** Writes flow when they have come for so long without a gap of `pauseMs`. */
+const flow = { forMs: 1_000, pauseMs: 200 }
+
+/** Have the answers flowed for a second, all of it after `since`? */
+export function flowsAgain(at: readonly number[], since: number, now: number): boolean {
+  const from = now - flow.forMs
+  return (
+    from > since &&
+    longestGaps(
+      at.filter((time) => time > from),
+      from,
+      now,
+    ).gapMs < flow.pauseMs
+  )
+}

@@ -8,7 +8,7 @@ import { captureProfile } from '../../sdk/src/edge/capture-profile.js'
 import { cpuSeconds, KeeperProcess, residentBytes, withFolder } from '../harness/keeper-process.js'
 import { ServiceProcess, type ServiceScope } from '../harness/service-process.js'
 import { writeTree } from '../harness/tree.js'
-import { commonOptions, give, median, pause, positive, progress } from './report.js'
+import { commonOptions, give, median, oneOf, pause, positive, progress } from './report.js'
 import { table } from './table.js'
 
 const help = `npm run bench -- telemetry [OPTIONS]
@@ -19,7 +19,20 @@ without a profile in turns.
   --seconds N       for the process and for the keeper (60)
   --turns N         with a profile, and as many without (10)
   --processes N     at the keeper (3000)
-  --output json     the figures as JSON instead of the table`
+  --settle N        seconds before each measurement of the process and of the keeper (20)
+  --only NAMES      of sdk, keeper, profile, separated by commas (all)
+  --output json     the figures as JSON instead of the table
+
+Examples:
+  npm run bench -- telemetry
+  npm run bench -- telemetry --only sdk --settle 60 --seconds 30`
+
+const parts = ['sdk', 'keeper', 'profile'] as const
+
+interface Times {
+  readonly settle: number
+  readonly seconds: number
+}
 
 export async function telemetryBench(argv: readonly string[]): Promise<void> {
   const { values } = parseArgs({
@@ -28,6 +41,8 @@ export async function telemetryBench(argv: readonly string[]): Promise<void> {
       seconds: { type: 'string', default: '60' },
       turns: { type: 'string', default: '10' },
       processes: { type: 'string', default: '3000' },
+      settle: { type: 'string', default: '20' },
+      only: { type: 'string', default: parts.join(',') },
       json: commonOptions.json,
       output: commonOptions.output,
       help: commonOptions.help,
@@ -35,21 +50,25 @@ export async function telemetryBench(argv: readonly string[]): Promise<void> {
   })
   if (values.help) return console.log(help)
   const processes = positive('processes', values.processes)
-  const { sdk, sessions, keeper } = await withFolder((folder) =>
-    samples(folder, positive('seconds', values.seconds), processes),
+  const times = { settle: positive('settle', values.settle), seconds: positive('seconds', values.seconds) }
+  const wanted = values.only.split(',').map((name) => oneOf('only', name, parts))
+  const [sdk, many] = await withKeeper((server) =>
+    Promise.all([
+      wanted.includes('sdk') ? sdkAtRest(server, times) : undefined,
+      wanted.includes('keeper') ? samples(server, times, processes) : undefined,
+    ]),
   )
-  const profileShare = await underProfile(positive('turns', values.turns))
-  const cells = ({ cores, bytes }: Cost) => [
-    `${(cores * 100).toFixed(2)} % of a core`,
-    `${(bytes / 1e6).toFixed(1)} MB`,
-  ]
+  const profileShare = wanted.includes('profile') ? await underProfile(positive('turns', values.turns)) : undefined
+  const rowOf = (what: string, cost: Cost | undefined): string[][] =>
+    cost ? [[what, `${(cost.cores * 100).toFixed(2)} % of a core`, `${(cost.bytes / 1e6).toFixed(1)} MB`]] : []
   const rows = [
-    ['the SDK at rest', ...cells(sdk)],
-    [`a keeper with ${processes} processes, no samples`, ...cells(sessions)],
-    ['the same with samples', ...cells(keeper)],
-    ['a profile of a busy HTTP server', `${(profileShare * 100).toFixed(1)} % more a request`, ''],
+    ...rowOf('the SDK at rest', sdk),
+    ...rowOf(`a keeper with ${processes} processes, no samples`, many?.sessions),
+    ...rowOf('the same with samples', many?.keeper),
   ]
-  await give(values, table(['WHAT', 'CPU', 'MORE RESIDENT MEMORY'], rows), { sdk, sessions, keeper, profileShare })
+  if (profileShare !== undefined)
+    rows.push(['a profile of a busy HTTP server', `${(profileShare * 100).toFixed(1)} % more a request`, ''])
+  await give(values, table(['WHAT', 'CPU', 'MORE RESIDENT MEMORY'], rows), { sdk, ...many, profileShare })
 }
 
 interface Cost {
@@ -62,33 +81,43 @@ const resting = `
   import { once } from 'node:events'
   import { createServer, get } from 'node:http'
   import { setTimeout as sleep } from 'node:timers/promises'
-  const [endpoint, seconds] = process.argv.slice(1)
+  const [endpoint, settle, seconds] = process.argv.slice(1)
   const server = createServer((_, response) => response.end()).listen(0, '127.0.0.1')
   await once(server, 'listening')
   await once(get('http://127.0.0.1:' + server.address().port), 'response')
   const rss = process.memoryUsage.rss()
   const { Keeper } = await import('@keeper/sdk')
   await Keeper.join({ cluster: 'push', role: 'rest', endpoints: [endpoint], stateDir: false })
-  await sleep(10_000)
+  await sleep(settle * 1_000)
   const before = process.cpuUsage()
   await sleep(seconds * 1_000)
   const { user, system } = process.cpuUsage(before)
   console.log(JSON.stringify({ cores: (user + system) / 1e6 / seconds, bytes: process.memoryUsage.rss() - rss }))
   process.exit()`
 
+const withKeeper = <T>(body: (server: KeeperProcess) => Promise<T>): Promise<T> =>
+  withFolder(async (folder) => {
+    const configDir = join(folder, 'config')
+    await writeTree(configDir, { 'push/room.yaml': 'max: 1\n' })
+    const server = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir })
+    return body(server).finally(() => server.kill('SIGTERM'))
+  })
+
+async function sdkAtRest({ endpoint }: KeeperProcess, { settle, seconds }: Times): Promise<Cost> {
+  const argv = ['--input-type=module', '-e', resting, endpoint, `${settle}`, `${seconds}`]
+  return JSON.parse((await promisify(execFile)(process.execPath, argv)).stdout)
+}
+
 async function samples(
-  folder: string,
-  seconds: number,
+  server: KeeperProcess,
+  { settle, seconds }: Times,
   processes: number,
-): Promise<{ sdk: Cost; sessions: Cost; keeper: Cost }> {
-  const configDir = join(folder, 'config')
-  await writeTree(configDir, { 'push/room.yaml': 'max: 1\n' })
-  const server = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir })
+): Promise<{ sessions: Cost; keeper: Cost }> {
   const endpoints = [server.endpoint]
   await pause(3_000)
   const idleBytes = await residentBytes(server.pid)
   async function keeperCost(): Promise<Cost> {
-    await pause(20_000)
+    await pause(settle * 1_000)
     const before = await cpuSeconds(server.pid)
     await pause(seconds * 1_000)
     const cores = ((await cpuSeconds(server.pid)) - before) / seconds
@@ -99,19 +128,11 @@ async function samples(
     progress(`${processes} processes join`)
     await fleet.says('all joined', 1, 300_000)
     progress(`at rest for ${seconds} s`)
-    const rest = promisify(execFile)(process.execPath, [
-      '--input-type=module',
-      '-e',
-      resting,
-      server.endpoint,
-      `${seconds}`,
-    ])
     const sessions = await keeperCost()
     fleet.signal('SIGUSR2')
-    return { sessions, keeper: await keeperCost(), sdk: JSON.parse((await rest).stdout) }
+    return { sessions, keeper: await keeperCost() }
   } finally {
     await fleet.kill()
-    await server.kill('SIGTERM')
   }
 }
 

@@ -1,11 +1,11 @@
-import type { ClientKind, Operation } from './clients/client.js'
-import { openClient } from './clients/open.js'
+import type { Operation } from './clients/client.js'
 import { Crew } from './load/crew.js'
 import { quantileMs } from './load/histogram.js'
-import { median, pause, progress } from './report.js'
+import { added } from './load/processes.js'
+import { inTurn, medianOfEach, pause, progress } from './report.js'
 import type { MakeBlueprint } from './subjects/all.js'
-import { Cluster } from './subjects/cluster.js'
-import { withScratch } from './subjects/scratch.js'
+import { Cluster, type SubjectName } from './subjects/cluster.js'
+import { withEach, withScratch } from './subjects/scratch.js'
 
 export interface ThroughputOptions {
   readonly operations: readonly Operation[]
@@ -14,6 +14,8 @@ export interface ThroughputOptions {
   readonly keysPerLoop: number
   readonly bytes: number
   readonly warmupMs: number
+  /** Each subject keeps its cluster for all rounds, and only its first round has the whole warm-up. */
+  readonly warmOnce: boolean
   readonly measureMs: number
   readonly rounds: number
   readonly clientFlags: readonly string[]
@@ -38,7 +40,7 @@ export interface Figures {
 }
 
 export interface Measured {
-  readonly kind: ClientKind
+  readonly kind: SubjectName
   readonly title: string
   readonly operation: Operation
   readonly median: Figures
@@ -47,25 +49,40 @@ export interface Measured {
 }
 
 interface Sample {
-  readonly kind: ClientKind
+  readonly kind: SubjectName
   readonly title: string
   readonly operation: Operation
   readonly figures: Figures
   readonly failures: Readonly<Record<string, number>>
 }
 
-/** Every subject alone in its turn, freshly started, round after round. */
+/** A cluster with its load. */
+interface Loaded {
+  readonly cluster: Cluster
+  readonly crew: Crew
+}
+
+/** A warm cluster that has rested gets so long to fill its queues and heaps again. */
+const rewarmMs = 1_500
+
+/** Every subject alone in its turn, round after round. */
 export async function measureThroughput(
-  subjects: readonly (readonly [ClientKind, MakeBlueprint])[],
+  subjects: readonly (readonly [SubjectName, MakeBlueprint])[],
   options: ThroughputOptions,
 ): Promise<Measured[]> {
   const samples: Sample[] = []
-  for (let round = 1; round <= options.rounds; round++) {
-    for (const [kind, make] of subjects) {
-      progress(`round ${round} of ${options.rounds}: ${kind}`)
-      samples.push(...(await turn(make, options)))
-    }
+  const makers = subjects.map(([, make]) => make)
+  const withLoaded = (make: MakeBlueprint, body: (loaded: Loaded) => Promise<void>) => withLoad(make, options, body)
+  async function turn(loaded: Loaded, round: number): Promise<void> {
+    progress(`round ${round + 1} of ${options.rounds}: ${loaded.cluster.blueprint.name}`)
+    const warmupMs = options.warmOnce && round > 0 ? rewarmMs : options.warmupMs
+    for (const operation of options.operations) samples.push(await sample(loaded, operation, { ...options, warmupMs }))
   }
+  async function inRounds<T>(all: readonly T[], play: (one: T, round: number) => Promise<void>): Promise<void> {
+    for (let round = 0; round < options.rounds; round++) for (const one of inTurn(all, round)) await play(one, round)
+  }
+  if (options.warmOnce) await withEach(makers, withLoaded, (all) => inRounds(all, turn))
+  else await inRounds(makers, (make, round) => withLoaded(make, (loaded) => turn(loaded, round)))
   return subjects.flatMap(([kind]) =>
     options.operations.flatMap((operation) => {
       const own = samples.filter((one) => one.kind === kind && one.operation === operation)
@@ -76,48 +93,36 @@ export async function measureThroughput(
 
 function summary({ kind, title, operation }: Sample, samples: readonly Sample[]): Measured {
   const rounds = samples.map((one) => one.figures)
-  const failures: Record<string, number> = {}
-  for (const one of samples)
-    for (const [name, count] of Object.entries(one.failures)) failures[name] = (failures[name] ?? 0) + count
-  const names = Object.keys(rounds[0] ?? {}) as (keyof Figures)[]
-  const middle = Object.fromEntries(names.map((name) => [name, median(rounds.map((one) => one[name]))]))
-  return { kind, title, operation, rounds, failures, median: middle as unknown as Figures }
+  const failures = added(samples.map((one) => one.failures))
+  return { kind, title, operation, rounds, failures, median: medianOfEach(rounds) }
 }
 
-const turn = (make: MakeBlueprint, options: ThroughputOptions): Promise<Sample[]> =>
+/** A fresh cluster. The processes' connections are dealt out over its members. */
+const withLoad = (
+  make: MakeBlueprint,
+  options: ThroughputOptions,
+  body: (loaded: Loaded) => Promise<void>,
+): Promise<void> =>
   withScratch(async (folder) => {
     const cluster = await Cluster.start(await make(folder))
-    try {
-      return await withCrew(cluster, options)
-    } finally {
-      await cluster.stop(options.gently ? 'SIGTERM' : 'SIGKILL')
-    }
-  })
-
-/** The processes' connections are dealt out over the members. */
-async function withCrew(cluster: Cluster, options: ThroughputOptions): Promise<Sample[]> {
-  const { kind, endpoints } = cluster.blueprint
-  const crew = await Crew.start(
-    Array.from({ length: options.processes }, (_, at) => ({
+    const { kind, endpoints, build } = cluster.blueprint
+    const specs = Array.from({ length: options.processes }, (_, at) => ({
       kind,
       endpoints: [endpoints[at % endpoints.length] as string],
       name: `p${at}`,
       loops: options.loops / options.processes,
       keysPerLoop: options.keysPerLoop,
       bytes: options.bytes,
-    })),
-    options.clientFlags,
-  )
-  try {
-    const samples: Sample[] = []
-    for (const operation of options.operations) samples.push(await sample(cluster, crew, operation, options))
-    return samples
-  } finally {
-    await crew.end()
-  }
-}
+    }))
+    try {
+      const crew = await Crew.start(specs, build, options.clientFlags)
+      await body({ cluster, crew }).finally(() => crew.end())
+    } finally {
+      await cluster.stop(options.gently ? 'SIGTERM' : 'SIGKILL')
+    }
+  })
 
-async function sample(cluster: Cluster, crew: Crew, operation: Operation, options: ThroughputOptions): Promise<Sample> {
+async function sample({ cluster, crew }: Loaded, operation: Operation, options: ThroughputOptions): Promise<Sample> {
   await crew.run(operation, options.loops / options.processes)
   await pause(options.warmupMs)
   await crew.mark()
@@ -129,7 +134,7 @@ async function sample(cluster: Cluster, crew: Crew, operation: Operation, option
   const residentMb = (await cluster.residentBytes()) / 2 ** 20
   await crew.rest()
   const leader = await cluster.settled()
-  const alone = (at: number) => oneAlone(cluster, at, operation, options)
+  const alone = (at: number) => oneAlone(crew.alone(at), operation, options)
   const figures: Figures = {
     perSecond: done / seconds,
     p50Ms: quantileMs(latencies, 0.5),
@@ -141,38 +146,21 @@ async function sample(cluster: Cluster, crew: Crew, operation: Operation, option
     aloneAtLeaderMs: await alone(leader),
     aloneAtFollowerMs: cluster.blueprint.size > 1 ? await alone((leader + 1) % cluster.blueprint.size) : Number.NaN,
   }
-  return { kind: cluster.blueprint.kind, title: cluster.blueprint.title, operation, figures, failures }
+  return { kind: cluster.blueprint.name, title: cluster.blueprint.title, operation, figures, failures }
 }
 
-/** p50 of one operation after the other, from this process, which does nothing else. */
+/** p50 of one operation after the other, from one warm load process. NaN if no process is connected to that member. */
 async function oneAlone(
-  cluster: Cluster,
-  at: number,
+  one: Crew | undefined,
   operation: Operation,
-  { warmupMs, measureMs, bytes }: ThroughputOptions,
+  { measureMs }: ThroughputOptions,
 ): Promise<number> {
-  const { kind, endpoints } = cluster.blueprint
-  const client = await openClient(kind, [endpoints[at] as string], `alone-${operation}-${at}`)
-  const value = Buffer.alloc(bytes, 'v')
-  const key = 'alone'
-  const act = { put: () => client.put(key, value), get: () => client.get(key), getLocal: () => client.getLocal(key) }
-  try {
-    await client.create(key, value)
-    // etcd’s client knows from the last value put how long an answer must be.
-    await client.put(key, value)
-    await timed(act[operation], warmupMs / 4)
-    return median(await timed(act[operation], measureMs / 4))
-  } finally {
-    await client.close()
-  }
-}
-
-async function timed(act: () => Promise<void>, ms: number): Promise<number[]> {
-  const latencies: number[] = []
-  for (const end = performance.now() + ms; performance.now() < end; ) {
-    const since = performance.now()
-    await act()
-    latencies.push(performance.now() - since)
-  }
-  return latencies
+  if (!one) return Number.NaN
+  await one.run(operation, 1)
+  await pause(measureMs / 16)
+  await one.mark()
+  await pause(measureMs / 8)
+  const { latencies } = await one.report()
+  await one.rest()
+  return quantileMs(latencies, 0.5)
 }

@@ -2,7 +2,7 @@ import { mkdir } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import type { Operation } from './clients/client.js'
-import { commonHelp, commonOptions, give, positive, UsageError } from './report.js'
+import { commonHelp, commonOptions, give, positive, releaseHelp, releaseOption, UsageError } from './report.js'
 import { subjects } from './subjects/all.js'
 import { table } from './table.js'
 import { type Measured, measureThroughput, type ThroughputOptions } from './throughput.js'
@@ -13,7 +13,10 @@ const loadHelp = `  --loops N         closed loops, all processes together (256)
   --bytes N         of each value (256)
   --warmup SECONDS  under the same load, before it counts: Node and Java compile meanwhile, Node for a good half minute (45)
   --seconds N       that count (10)
+  --warm-once       each subject keeps its cluster for all rounds, and only its first round has the whole warm-up.
+                    The others idle meanwhile.
 ${commonHelp}
+${releaseHelp}
   --linearizable    of reads, only the linearizable ones
   --profile DIR     CPU profiles of keepers and load processes: then \`npm run bench -- profile DIR/*\`
 
@@ -30,6 +33,7 @@ ${loadHelp}
 Examples:
   npm run bench -- writes
   npm run bench -- writes --only keeper,etcd --rounds 1 --seconds 5
+  npm run bench -- writes --only keeper --keeper 0.12.0 --warm-once
   npm run bench -- writes --only keeper --rounds 1 --profile /tmp/profiles`
 
 const readsHelp = `npm run bench -- reads [OPTIONS]
@@ -55,6 +59,8 @@ async function throughputBench(argv: readonly string[], help: string, operations
     args: [...argv],
     options: {
       ...commonOptions,
+      ...releaseOption,
+      'warm-once': { type: 'boolean', default: false },
       loops: { type: 'string', default: '256' },
       processes: { type: 'string', default: '8' },
       keys: { type: 'string', default: '40' },
@@ -75,6 +81,7 @@ async function throughputBench(argv: readonly string[], help: string, operations
     keysPerLoop: number('keys'),
     bytes: number('bytes'),
     warmupMs: number('warmup') * 1_000,
+    warmOnce: values['warm-once'],
     measureMs: number('seconds') * 1_000,
     rounds: number('rounds'),
     clientFlags: values.profile === undefined ? [] : await profileFlags(values.profile, 'load'),
@@ -84,7 +91,7 @@ async function throughputBench(argv: readonly string[], help: string, operations
     throw new UsageError(`--loops ${options.loops} cannot be shared evenly by --processes ${options.processes}`)
   const keeperFlags = values.profile === undefined ? [] : await profileFlags(values.profile, 'keeper')
   const measured = await measureThroughput(
-    subjects({ only: values.only, members: number('members'), keeperFlags }),
+    subjects({ only: values.only, keeper: values.keeper, members: number('members'), keeperFlags }),
     options,
   )
   await give(values, render(measured), { options, measured, ratios: ratios(measured) })
@@ -135,7 +142,7 @@ function render(measured: readonly Measured[]): string {
     const keeper = counterpart(measured, one)
     return [
       one.title,
-      labels[`${one.kind} ${one.operation}`] ?? one.operation,
+      labels[`${one.kind === 'release' ? 'keeper' : one.kind} ${one.operation}`] ?? one.operation,
       m.perSecond.toFixed(0),
       m.p50Ms.toFixed(1),
       m.p99Ms.toFixed(1),

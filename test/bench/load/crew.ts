@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { cpuSeconds } from '../../harness/keeper-process.js'
 import type { Operation } from '../clients/client.js'
 import { sum } from '../subjects/cluster.js'
+import type { Build } from '../subjects/release.js'
 import { adopt } from '../subjects/scratch.js'
 import { merged } from './histogram.js'
 import type { FromLoad, LoadReport, LoadSpec, ToLoad } from './messages.js'
@@ -20,11 +21,12 @@ export class Crew {
     this.#children = children
   }
 
-  /** Resolves when all are connected and have made their keys. */
-  static async start(specs: readonly LoadSpec[], nodeFlags: readonly string[] = []): Promise<Crew> {
+  /** Resolves when all are connected and have made their keys. With `build` they use the SDK and the Node of that release. */
+  static async start(specs: readonly LoadSpec[], build?: Build, nodeFlags: readonly string[] = []): Promise<Crew> {
     const children = specs.map((spec) =>
       adopt(
-        fork(join(import.meta.dirname, 'loops.ts'), [JSON.stringify(spec)], {
+        fork(join(import.meta.dirname, 'loops.ts'), [JSON.stringify(spec), build?.tree ?? ''], {
+          execPath: build?.node,
           execArgv: ['--import', 'tsx', ...nodeFlags],
         }),
       ),
@@ -37,6 +39,12 @@ export class Crew {
       await crew.end()
       throw error
     }
+  }
+
+  /** The process of the spec at this index, as a crew. Undefined if there is none. */
+  alone(at: number): Crew | undefined {
+    const child = this.#children[at]
+    return child && new Crew([child])
   }
 
   /** `loops` in each process; paced when `paceMs` is not 0, else as fast as answers come. */

@@ -132,7 +132,7 @@ process.on('message', (message: ToLoad) => {
   if (client) void obey(client, message)
 })
 try {
-  const opened = await openClient(spec.kind, spec.endpoints, spec.name)
+  const opened = await openClient(spec.kind, spec.endpoints, spec.name, process.argv[3])
   await prepare(opened)
   client = opened
   tell({ kind: 'ready' })
