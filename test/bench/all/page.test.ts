@@ -19,6 +19,13 @@ test('a figure that is missing or ambiguous is an error', () => {
   expect(() => figureOf({ ...row, path: 'lastMs' }, 'keeper', sitting)).toThrow('expected one figure')
 })
 
+test('a subject may have a path of its own, and a slow bench that ran once says so', () => {
+  const own = { ...row, paths: { etcd: 'keeper lastMs' }, rounds: 'slow' }
+  const once = { ...sitting, runs: { push: [runOf(7, 1)] } }
+  expect(section({ ...table, rows: [own] }, once)).toContain('| last | 7 ms | 7 ms | `push`, one round |')
+  expect(section({ ...table, rows: [own] }, sitting)).toContain('| `push` |')
+})
+
 test('docs/performance.md has every row and command of the tables', () => {
   const page = readFileSync(new URL('../../../docs/performance.md', import.meta.url), 'utf8')
   const texts = tables.flatMap(({ rows }) => rows.flatMap(({ label, run }) => [`| ${label} |`, `\`${run}\``]))

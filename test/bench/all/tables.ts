@@ -1,14 +1,29 @@
 /** The tables of docs/performance.md: which figure of which bench stands in which cell. */
 
+import { newestRelease } from '../../harness/older-keeper.js'
+import type { Client } from '../crowd/messages.js'
+import type { SubjectName } from '../subjects/cluster.js'
+
+/**
+ * How a bench gets its rounds. `own`: it takes medians by itself. `inTurn`: it runs three times. `atOnce`: it mostly waits, so
+ * its three runs share that time. `slow`: it runs once, and three times only if that is asked for.
+ */
+export type Rounds = 'own' | 'inTurn' | 'atOnce' | 'slow'
+
 export interface Row {
   readonly label: string
   /** The arguments of `npm run bench --`. */
   readonly run: string
+  readonly rounds: Rounds
   /** Matches the path of one number in the bench's JSON. `$` stands for each column's subject. */
   readonly path: string
+  /** For the subjects whose path differs. */
+  readonly paths?: Partial<Record<Subject, string>>
   readonly unit?: string
   /** Converts the bench's number into the unit. */
   readonly times?: number
+  /** Significant digits, if not two below 10 and three above. */
+  readonly digits?: number
   /** The subjects that have this figure, if not all. */
   readonly only?: readonly Subject[]
   /** The row's label in the README, if it stands there too. */
@@ -22,14 +37,14 @@ export interface Table {
   readonly rows: readonly Row[]
 }
 
-export type Subject = 'keeper' | 'etcd' | 'zookeeper'
+export type Subject = SubjectName
 
 type Figure = readonly [label: string, path: string, unit?: string, more?: Partial<Row>]
 
-const rowsOf = (run: string, ...figures: Figure[]): Row[] =>
-  figures.map(([label, path, unit = '', more]) => ({ label, run, path, unit, ...more }))
+const rowsOf = (run: string, rounds: Rounds, ...figures: Figure[]): Row[] =>
+  figures.map(([label, path, unit = '', more]) => ({ label, run, rounds, path, unit, ...more }))
 
-const all: readonly Subject[] = ['keeper', 'etcd', 'zookeeper']
+const withRelease = `--keeper ${newestRelease.version}`
 const keeperOnly = { only: ['keeper'] } as const
 const seconds = { times: 1e-3 }
 const megabytes = { times: 1e-6 }
@@ -39,32 +54,49 @@ const changes: Table = {
   title: 'A change reaches its processes',
   intro:
     'Each process is a session with a connection of its own. The first rows have three keepers and a directory of 1,000 configs. The others ' +
-    'have one server and a value of 1 KB. There, etcd sends it by a watch, and each session confirms it by a put.',
-  subjects: ['keeper', 'etcd'],
+    'have one server, 3,000 sessions and a value of 1 KB. Keeper’s use the Node SDK, and the others lean clients. Cold is the first update ' +
+    'on a fresh server. Warm are those after 37 updates, or after 5 in etcd. etcd’s times are those of a bare watch. For its CPU, each ' +
+    'session confirms by a put.',
+  subjects: ['keeper', 'release', 'etcd', 'floor'],
   rows: [
-    ...rowsOf('plan --sessions 300', [
+    ...rowsOf('plan --sessions 300', 'own', [
       '`apply` until 300 processes have confirmed',
       'confirmedMs',
       'ms',
       { ...keeperOnly, headline: 'a change reaches 300 processes, and all confirm it' },
     ]),
-    ...rowsOf('plan --sessions 3000', [
+    ...rowsOf('plan --sessions 3000', 'own', [
       '`apply` until 3,000 processes have confirmed',
       'confirmedMs',
       'ms',
       { ...keeperOnly, headline: 'the same for 3,000 processes' },
     ]),
     ...rowsOf(
-      'push --updates 10 --warmup 6',
-      ['from the request to the last of 3,000 callbacks', 'reports $(, watch only)? lastMs', 'ms'],
+      `push --updates 10 --rounds 3 ${withRelease}`,
+      'own',
+      ['cold: from the request to the median callback', 'reports $ coldP50Ms', 'ms'],
+      ['cold: to the last callback', 'reports $ coldLastMs', 'ms'],
       [
-        'server CPU for each confirmed delivery',
-        'reports $(, each session writes its ack)? cpuPerDeliveryUs',
+        'cold: server CPU for each confirmed delivery',
+        'reports $ coldCpuPerDeliveryUs',
         'µs',
-        { headline: 'server CPU for each confirmed delivery' },
+        { paths: { etcd: 'reports etcd-ack coldCpuPerDeliveryUs' } },
       ],
-      ['server memory for each session', 'reports $(, watch only)? memoryPerSessionKb', 'KB'],
+      ['warm: from the request to the median callback', 'reports $ p50Ms', 'ms'],
+      ['warm: to the last callback', 'reports $ lastMs', 'ms'],
+      [
+        'warm: server CPU for each confirmed delivery',
+        'reports $ cpuPerDeliveryUs',
+        'µs',
+        { paths: { etcd: 'reports etcd-ack cpuPerDeliveryUs' }, headline: 'server CPU for each confirmed delivery' },
+      ],
+      ['server memory for each session', 'reports $ memoryPerSessionKb', 'KB'],
     ),
+    ...rowsOf(`push --idle --sessions 0 --only keeper,etcd,floor --settle 30 ${withRelease}`, 'atOnce', [
+      'an idle server without sessions',
+      'reports $ alonePercent',
+      '% of a core',
+    ]),
   ],
 }
 
@@ -73,23 +105,25 @@ const keys: Table = {
   intro:
     'Three members, values of 256 bytes, and 256 closed loops in 8 processes. ZooKeeper’s linearizable read is `sync`, then `getData`. ' +
     'A single writer waits for several synced writes and event loops in a row. `scale` has one member. A delete is atomic, so its pause grows with its keys.',
-  subjects: all,
+  subjects: ['keeper', 'release', 'etcd', 'zookeeper'],
   rows: [
     ...rowsOf(
-      'writes --warmup 35 --seconds 5',
+      `writes --warm-once --warmup 30 --seconds 4 ${withRelease}`,
+      'own',
       ['writes a second', '$ put median perSecond', '', { headline: 'writes a second' }],
       ['their p99', '$ put median p99Ms', 'ms'],
       ['CPU of all members for each', '$ put median serverCpuUs', 'µs'],
       ['one writer alone, p50', '$ put median aloneAtLeaderMs', 'ms', { headline: 'latency of a single writer' }],
     ),
-    ...rowsOf('reads --linearizable --warmup 15 --seconds 5', [
+    ...rowsOf(`reads --linearizable --warm-once --warmup 15 --seconds 3 ${withRelease}`, 'own', [
       'linearizable reads a second',
       '$ get median perSecond',
       '',
       { headline: 'linearizable reads a second' },
     ]),
     ...rowsOf(
-      'failover --watch 6',
+      `failover ${withRelease}`,
+      'own',
       [
         'longest gap in writes: leader killed',
         '$ kill medianMs',
@@ -101,11 +135,13 @@ const keys: Table = {
     ),
     ...rowsOf(
       'scale --keys 300000 --seconds 1',
+      'slow',
       ['300,000 keys: resident memory', '$ residentMegabytes', 'MB', { only: ['keeper', 'etcd'] }],
       ['time to serve after a restart', '$ restartMs', 's', { ...seconds, only: ['keeper', 'etcd'] }],
     ),
     ...rowsOf(
       'pauses',
+      'slow',
       [
         'longest wait of a writer while another client reads 100,000 keys',
         'a read of .* longestWriteMs',
@@ -118,37 +154,62 @@ const keys: Table = {
   ],
 }
 
+/** The floor has only the lean client. */
+const joinOf = (client: Client, label: string, figure: string, unit: string, more: Partial<Row> = {}): Figure => [
+  label,
+  `join $ ${client} medians ${figure}`,
+  unit,
+  { paths: { floor: `join floor lean medians ${figure}` }, ...more },
+]
+
+const leanOnes = { only: ['keeper', 'etcd', 'zookeeper', 'floor'] } as const
+/** The kernel's count of dials would include those between etcd's members. */
+const exceptEtcd = { only: ['keeper', 'release', 'zookeeper', 'floor'] } as const
+const nodeOnes = { only: ['keeper', 'release', 'floor'] } as const
+
 const crowds: Table = {
   title: 'Many processes at once',
   intro:
-    'Three members. Keeper’s sessions use the Go SDK with its defaults, read a config and call `run`. The other systems have lean clients that ' +
-    'register, read and watch. A round with a failed join or a lost session fails the measurement.',
-  subjects: all,
+    'Three members. Each session registers, reads a config and watches it. Lean clients send the least that this needs. The Go clients ' +
+    'are Keeper’s SDK, clientv3 and go-zookeeper with their defaults, and the rows from the peak memory on use them. The floor always has ' +
+    'the lean client. For the rows at rest, one cluster of each kind rests beside the others, and the CPU is the median of three spans. ' +
+    'A round with a failed join or a lost session fails the measurement.',
+  subjects: ['keeper', 'release', 'etcd', 'zookeeper', 'floor'],
   rows: [
     ...rowsOf(
-      'crowd --settle 5 --rest 10',
-      [
-        '2,000 join at once: all have joined',
-        'join $ medians allMs',
-        's',
-        { ...seconds, headline: '2,000 processes join at once' },
-      ],
-      ['server CPU for each join', 'join $ medians serverCpuMs', 'ms'],
-      ['afterwards: CPU of the three servers', 'rest $ medians serverCpuPercent', '% of a core'],
-      ['their memory', 'rest $ medians residentMb', 'MB'],
+      `crowd --clients lean,go,node --scenes join ${withRelease}`,
+      'own',
+      joinOf('lean', '2,000 join at once, lean clients', 'allMs', 's', { ...seconds, ...leanOnes }),
+      joinOf('lean', 'server CPU for each lean join', 'serverCpuMs', 'ms', leanOnes),
+      joinOf('node', '2,000 join at once, Node SDK', 'allMs', 's', { ...seconds, ...nodeOnes }),
+      joinOf('node', 'connections for each in Node', 'dialsEach', '', { ...nodeOnes, digits: 3 }),
+      joinOf('go', '2,000 join at once, Go clients', 'allMs', 's', {
+        ...seconds,
+        headline: '2,000 processes join at once',
+      }),
+      joinOf('go', 'connections for each in Go', 'dialsEach', '', { ...exceptEtcd, digits: 3 }),
+      joinOf('go', 'server CPU for each join in Go', 'serverCpuMs', 'ms'),
+      joinOf('go', 'peak memory of the three servers', 'peakMb', 'MB'),
     ),
-    ...rowsOf('crowd --tls --sessions 1000 --scenes join --only keeper,etcd', [
+    ...rowsOf(
+      `crowd --scenes rest --together --rounds 1 --settle 45 --rest 60 --memory-after 120 ${withRelease}`,
+      'slow',
+      ['at rest with 2,000: CPU of the three servers', 'rest $ medians serverCpuPercent', '% of a core'],
+      ['their memory two minutes after the joins', 'rest $ medians residentMb', 'MB'],
+    ),
+    ...rowsOf('crowd --tls --sessions 1000 --scenes join --only keeper,etcd,floor', 'own', [
       '1,000 join over TLS',
       'join $ medians allMs',
       's',
-      { ...seconds, only: ['keeper', 'etcd'] },
+      { ...seconds, only: ['keeper', 'etcd', 'floor'] },
     ]),
     ...rowsOf(
-      'crowd --only keeper --sessions 10000 --scenes join --deadline 180',
-      ['10,000 join at once', 'join $ medians allMs', 's', { ...seconds, ...keeperOnly }],
+      'crowd --only keeper,floor --sessions 10000 --scenes join --deadline 180 --rounds 1',
+      'slow',
+      ['10,000 join at once', 'join $ medians allMs', 's', { ...seconds, only: ['keeper', 'floor'] }],
       ['median wait of a command meanwhile', 'join $ medians operatorP50Ms', 's', { ...seconds, ...keeperOnly }],
     ),
-    ...rowsOf('crowd --only keeper --sessions 3000 --scenes kill-leader', [
+    ...rowsOf('crowd --only keeper --sessions 3000 --scenes kill-leader', 'own', [
       'the leader is killed under 3,000: all are back',
       'kill-leader $ medians allBackMs',
       's',
@@ -162,7 +223,8 @@ const zooKeeper: Table = {
   intro: 'One client program against three members of each system, with values of 100 bytes.',
   subjects: ['keeper', 'zookeeper'],
   rows: rowsOf(
-    'zookeeper --warm 6',
+    'zookeeper --warm 6 --seconds 2',
+    'own',
     ['creates a second', 'create $.* perSecond'],
     ['sets a second', 'set $.* perSecond'],
     ['gets a second', 'get $.* perSecond'],
@@ -175,19 +237,25 @@ const configs: Table = {
   intro: 'One keeper, or its compiler alone.',
   subjects: ['keeper'],
   rows: [
-    ...rowsOf('edit --edits 20', ['from saving one of 3,000 files to the callback', 'reports 1 p50Ms', 'ms']),
+    ...rowsOf('edit --edits 20', 'own', ['from saving one of 3,000 files to the callback', 'reports 1 p50Ms', 'ms']),
     ...rowsOf(
       'compile --edits 3',
+      'slow',
       ['compile 10,000 configs', 'coldMs', 's', seconds],
       ['one changed file among them', 'a plain config p50Ms', 'ms'],
       ['a changed value that all reference', 'what every config takes of it p50Ms', 'ms'],
     ),
     ...rowsOf(
       'large --changed 1 --more 1',
+      'slow',
       ['a JSON list of 8 MB: peak memory of the keeper', 'all peakBytes', 'MB', megabytes],
       ['one changed line: sent to each process', 'all reports 0 wireBytesPerSession', 'bytes'],
     ),
-    ...rowsOf('polls --kib 1', ['from starting `apply` until 3,000 long polls are answered', 'alike lastMs', 'ms']),
+    ...rowsOf('polls --kib 1', 'inTurn', [
+      'from starting `apply` until 3,000 long polls are answered',
+      'alike lastMs',
+      'ms',
+    ]),
   ],
 }
 
@@ -198,21 +266,24 @@ const control: Table = {
   rows: [
     ...rowsOf(
       'control --rounds 1',
+      'slow',
       ['discovery drops a killed instance', 'no longer picked value', 'ms'],
       ['a killed holder’s slot passes on, with a TTL of 3 s', 'TTL 3 s value', 's', seconds],
       ['1,000 instances answer a command', 'answered by 1000 value', 'ms'],
     ),
     ...rowsOf(
       'rollout --watch 1',
+      'slow',
       ['a config that 2 of 30 processes refuse is back everywhere', 'medianBackMs', 'ms'],
       ['the leader during ten steps through 3,000 processes', 'rolloutCores', '% of a core', percent],
     ),
     ...rowsOf(
       'console --seconds 3',
+      'slow',
       ['the console shows the problems of 3,000 processes', 'first page, ms', 'ms'],
       ['and their count', 'fine processes, ms', 'ms'],
     ),
-    ...rowsOf('access', ['a permission check with 1,000 lines', 'cpuMicroseconds', 'µs']),
+    ...rowsOf('access', 'inTurn', ['a permission check with 1,000 lines', 'cpuMicroseconds', 'µs']),
   ],
 }
 
@@ -223,23 +294,32 @@ const sdks: Table = {
   subjects: ['keeper'],
   rows: [
     ...rowsOf(
-      'telemetry --seconds 30 --turns 2',
+      'telemetry --only sdk --settle 45 --seconds 30',
+      'atOnce',
       ['the Node SDK at rest', 'sdk cores', '% of a core', percent],
       ['its memory', 'sdk bytes', 'MB', megabytes],
-      ['a keeper with 3,000 processes of 16 metrics', 'keeper cores', '% of a core', percent],
     ),
+    ...rowsOf('telemetry --only keeper --settle 10 --seconds 10', 'slow', [
+      'a keeper with 3,000 processes of 16 metrics',
+      'keeper cores',
+      '% of a core',
+      percent,
+    ]),
     ...rowsOf(
       'stacks --captures 60 --exits 2',
+      'own',
       ['a Node process at rest', 'without stacks, MB', 'MB'],
       ['with stacks on', 'with stacks, MB', 'MB'],
     ),
     ...rowsOf(
       'go --seconds 20',
+      'atOnce',
       ['memory of the Go SDK after 20 s', 'default bytes', 'MB', megabytes],
       ['with `CGO_ENABLED=0` and `-tags grpcnotrace`', 'small bytes', 'MB', megabytes],
     ),
     ...rowsOf(
       'agent --seconds 5',
+      'slow',
       ['an agent with 50 processes', 'agent with 50 started processes, MB', 'MB'],
       ['from `kill -9` until a standby is active', 'holder is active, median ms', 'ms'],
       ['until the process runs again', 'process runs, median ms', 'ms'],
