@@ -1,4 +1,4 @@
-/** What the sessions of the crowd and of the push have in common. `sdk/go/internal/bench` has the same values. */
+/** What the sessions of the crowd and of the push have in common. The Go generators have the same values. */
 
 /** The config that every session reads. */
 export const configName = 'push/room'

@@ -88,7 +88,7 @@ async function otherLoad(client: Client, subject: SubjectName, folder: string): 
   const { tree } = thisBuild
   if (client === 'lean') return { generator: nodeGenerator(thisBuild), title: 'lean Node client', tree }
   const program = join(folder, 'go-generator-peers')
-  await go(['build', '-o', program, '.'], join(tree, 'sdk/go/internal/bench/peers'))
+  await go(['build', '-o', program, '.'], join(import.meta.dirname, 'peers'))
   return { generator: { argv: [program] }, title: subject === 'etcd' ? 'clientv3' : 'go-zookeeper', tree }
 }
 

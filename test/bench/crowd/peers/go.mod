@@ -1,4 +1,5 @@
 // A module of its own, so that the SDK does not depend on the clients of etcd and ZooKeeper.
+// Its path lies below the SDK's, because it imports an internal package of it.
 module example.com/keeper/internal/bench/peers
 
 go 1.26.0
@@ -27,4 +28,4 @@ require (
 	google.golang.org/protobuf v1.36.12 // indirect
 )
 
-replace example.com/keeper => ../../..
+replace example.com/keeper => ../../../../sdk/go

@@ -11,7 +11,7 @@ import (
 	"example.com/keeper/internal/bench/generator"
 )
 
-// These are the same as in test/bench/crowd/lean-sessions.ts.
+// These are the same as those of the lean clients.
 const (
 	ttl        = 15 * time.Second
 	record     = `{"cluster":"push","role":"room","address":"10.0.0.1:9000"}`
