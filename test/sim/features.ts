@@ -36,7 +36,7 @@ export function openMembers(
   const folder = `folder-${name}${'+'.repeat(disks)}`
   const own = { name, folder, peer: `${name}:7401`, clients: [], version: 'sim', format: CLUSTER_VERSION, features: 0 }
   const members = new Members({ ...parts, member, founders, logger: silentLogger, own: () => own, intervalMs: 150 })
-  // A simulated keeper ends by losing its clock, and the controller with it.
+  // A simulated keeper ends by losing its clock, and the controllers with it.
   const controllers = new Controllers({ ...parts, member, logger: silentLogger })
   for (const controller of members.controllers) controllers.run(controller)
   return members

@@ -55,6 +55,13 @@ class Fixture {
     return members
   }
 
+  /** What a restart with another version does. */
+  upgrade(id: number, format: number): void {
+    this.books.get(id)?.close()
+    this.formats.set(id, format)
+    this.keep(id, this.cluster.members.get(id))
+  }
+
   /** What `keeper serve --join` does. */
   async join(name: string, folder = `folder-${name}`): Promise<JoinAnswer> {
     const answer = await this.any().join({ name, folder, format: 1 })
@@ -94,12 +101,12 @@ const addition = (name: string, learner = false) => ({ name, peer: `${name}:7401
 describe('the address book', () => {
   test('has a record of each member, kept current by itself; the cluster has the least version of all', async () => {
     fixture = await Fixture.begin(3)
-    fixture.formats.set(2, CLUSTER_VERSION).set(3, CLUSTER_VERSION)
+    for (const id of [2, 3]) fixture.upgrade(id, CLUSTER_VERSION)
     const { store } = await fixture.cluster.leader()
     await soon(() => [2, 3].every((id) => readMember(store, id)?.record.format === CLUSTER_VERSION))
     await soon(() => store.clusterVersion() === 1)
     expect(readMember(store, 1)?.record).toMatchObject({ name: 'n1', clients: ['n1:7400'], folder: 'folder-n1' })
-    fixture.formats.set(1, CLUSTER_VERSION - 1)
+    fixture.upgrade(1, CLUSTER_VERSION - 1)
     await soon(() => store.clusterVersion() === CLUSTER_VERSION - 1)
   })
 })

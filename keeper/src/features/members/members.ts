@@ -28,11 +28,11 @@ export interface MembersOptions {
   readonly clock: Clock
   readonly random: Random
   readonly logger: Logger
-  /** This member's current description. Called in every round. */
+  /** This member's description. It stays the same while the controllers run. */
   readonly own: () => OwnDescription
   /** The configuration with which the log begins. */
   readonly founders: readonly FoundingMember[]
-  /** Compares the members' settings. Called in each round. */
+  /** Compares the members' settings. Called when a member's record changes. */
   readonly compare?: () => void
   /** The time between two rounds while something is unfinished; default limits.membersIntervalMs. */
   readonly intervalMs?: number
