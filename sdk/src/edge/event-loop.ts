@@ -28,7 +28,7 @@ interface Tick {
 
 export interface Delays {
   /** The 99th percentile. */
-  readonly lagMs: number
+  lagMs(): number
   /** The longest delay, and the time since its end. */
   readonly stallMs: number
   readonly stallAgoMs: number
@@ -102,9 +102,12 @@ export function watchEventLoop(): { take(): Delays; close(): void } {
 }
 
 function delaysOf(ticks: readonly Tick[], at: number): Delays {
-  const longestFirst = ticks.toReversed().sort((a, b) => b.delayMs - a.delayMs)
-  const [stall = { at, delayMs: DELAY_MS_MIN }] = longestFirst
+  const stall = ticks.reduce((longest, one) => (one.delayMs >= longest.delayMs ? one : longest))
+  return { stallMs: stall.delayMs, stallAgoMs: at - stall.at, lagMs: () => percentileOf(ticks) }
+}
+
+function percentileOf(ticks: readonly Tick[]): number {
   const count = ticks.reduce((sum, { weight }) => sum + weight, 0)
-  const lagMs = longestFirst[count - Math.round(count * 0.99)]?.delayMs ?? 0
-  return { lagMs, stallMs: stall.delayMs, stallAgoMs: at - stall.at }
+  const delaysMs = Float64Array.from(ticks, ({ delayMs }) => delayMs).sort()
+  return delaysMs.at(Math.round(count * 0.99) - count - 1) ?? 0
 }

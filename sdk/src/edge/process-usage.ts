@@ -16,7 +16,9 @@ export function processUsage(): { take(): Usage; close(): void } {
       cpu = process.cpuUsage()
       takenAt += elapsedMs
       const usedMs = (cpu.user + cpu.system - before.user - before.system) / 1_000
-      return { cores: usedMs / Math.max(1, elapsedMs), rssBytes: process.memoryUsage.rss(), ...loop.take() }
+      const { lagMs, stallMs, stallAgoMs } = loop.take()
+      const cores = usedMs / Math.max(1, elapsedMs)
+      return { cores, rssBytes: process.memoryUsage.rss(), lagMs: lagMs(), stallMs, stallAgoMs }
     },
     close: loop.close,
   }

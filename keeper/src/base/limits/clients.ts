@@ -36,7 +36,7 @@ export const clientLimits = {
   /** Interval at which queued hellos are admitted as a batch. */
   admissionTickMs: 25,
   admissionDelayMs: 50, // delay of a keeper's event loop above which it admits fewer processes at a time
-  admissionBatchMin: 8,
+  admissionBatchMin: 64,
   admissionBatchMax: 256, // processes that one keeper admits at a time; the others wait in a queue
   /** Longest time for which hellos wait while connections are accepted from the kernel's backlog. */
   backlogYieldMs: 20_000,
@@ -251,7 +251,7 @@ export const clientLimits = {
   /** While connections keep arriving, a keeper only accepts them for this time before it serves the next one. */
   acceptOnlyMs: 5,
   /** Waiting connections that are served in one iteration of the event loop. Many more would delay Raft. */
-  handshakesAtOnce: 16,
+  handshakesAtOnce: 32,
   tlsHandshakesAtOnce: 4,
   /** Bytes read from a connection that waits to be served. The rest stays in the kernel. */
   unservedBytesMax: 16 * 1024,

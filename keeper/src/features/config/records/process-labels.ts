@@ -1,10 +1,9 @@
-import { decodeText } from '../../../base/codec.js'
 import { everything } from '../../../model/read.js'
 import { labelsOf } from '../../../model/records/process.js'
-import { decodeRecord, recordRange } from '../../../model/records.js'
+import { decodeRecord, recordPath, recordRange } from '../../../model/records.js'
 import type { Member } from '../../../node/types.js'
 import { watchRecords } from '../../../runtime/record-watch.js'
-import type { StoreReader } from '../../../store/types.js'
+import type { KeyValue, StoreReader } from '../../../store/types.js'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -18,39 +17,61 @@ interface CachedLabels {
  * that it reaches.
  */
 export class ProcessLabels {
+  /** By the path of the process. */
   #known = new Map<string, CachedLabels>()
   #isWatched = false
-  /** The cached result of `read`. It is set only after `watch`, and cleared when a process record changes. */
+  /** True while the watch keeps `#known` equal to the store. */
+  #isCurrent = false
+  /** The cached result of `read`. */
   #all: readonly Labels[] | undefined
 
-  /** Caches the result of `read` until a process of this namespace changes. The watch lasts as long as the member. */
+  /** Follows the processes of a namespace, so that a publish need not read them. The watch lasts as long as the member. */
   watch(member: Pick<Member, 'onApplied' | 'onReplaced'>, namespace: string): this {
     this.#isWatched = true
-    watchRecords(member, namespace, ['instance'], () => {
+    watchRecords(member, namespace, ['instance'], ({ kind, path, kv }) => {
       this.#all = undefined
+      const wasCurrent = this.#isCurrent
+      // After a snapshot, or a record that does not decode, `read` goes back to the store.
+      this.#isCurrent = false
+      if (kind !== 'instance' || !wasCurrent) return
+      const read = kv && tryLabelsIn(kv)
+      if (read) this.#known.set(path, read)
+      else this.#known.delete(path)
+      this.#isCurrent = !kv || read !== undefined
     })
     return this
   }
 
+  /** In the order of their paths. */
   read(store: StoreReader, namespace: string): readonly Labels[] {
-    if (this.#all) return this.#all
+    if (!this.#isCurrent) this.#readStore(store, namespace)
+    this.#all ??= [...this.#known.keys()].sort().map((path) => (this.#known.get(path) as CachedLabels).labels)
+    return this.#all
+  }
+
+  #readStore(store: StoreReader, namespace: string): void {
     const range = { ...everything, ...recordRange(namespace, 'instance'), keysOnly: true }
-    const before = this.#known
     const now = new Map<string, CachedLabels>()
     for (const { key, modRevision } of store.range('system', range).kvs) {
-      const name = decodeText(key)
-      const known = before.get(name)
-      const read = known?.modRevision === modRevision ? known : labelsAt(store, key)
-      if (read) now.set(name, read)
+      const { path } = recordPath(key)
+      const known = this.#known.get(path)
+      now.set(path, known?.modRevision === modRevision ? known : labelsIn(store.get('system', key) as KeyValue))
     }
     this.#known = now
-    const all = Array.from(now.values(), ({ labels }) => labels)
-    if (this.#isWatched) this.#all = all
-    return all
+    this.#all = undefined
+    this.#isCurrent = this.#isWatched
   }
 }
 
-function labelsAt(store: StoreReader, key: Uint8Array): CachedLabels | undefined {
-  const kv = store.get('system', key)
-  return kv && { modRevision: kv.modRevision, labels: labelsOf(decodeRecord('instance', kv.value).identity) }
+const labelsIn = ({ modRevision, value }: KeyValue): CachedLabels => ({
+  modRevision,
+  labels: labelsOf(decodeRecord('instance', value).identity),
+})
+
+function tryLabelsIn(kv: KeyValue): CachedLabels | undefined {
+  try {
+    return labelsIn(kv)
+  } catch {
+    return undefined
+  }
 }
