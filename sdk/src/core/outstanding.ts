@@ -5,6 +5,9 @@ import { limits } from '../limits.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
 import { jittered } from './backoff.js'
 
+/** After these the first retry needs no backoff, because the keeper holds it until it knows the new leader. */
+const leaderChangedCodes: ReadonlySet<string> = new Set(['E_PROPOSAL_DROPPED', 'E_UNCERTAIN'])
+
 /** The promise of a caller. */
 export interface Caller<Answer> {
   /** Converts the answer to the result, or throws. */
@@ -29,7 +32,7 @@ export class Pending<Body, Answer> {
   /** Written to any stream, so it may have taken effect. */
   maybeDone = false
   sentAtMs = 0
-  /** The number of consecutive refusals, and the error code of the last one. */
+  /** The number of backoffs so far, and the error code of the last refusal. */
   refusals = 0
   refused = ''
   /** Stops listening to the caller's signal. */
@@ -139,8 +142,11 @@ export class Outstanding<Body, Answer> {
 
   /** Sends a refused request again after a backoff. Switches keepers if this one stays unavailable. */
   retry(request: Pending<Body, Answer>, code: string): void {
+    const isAtOnce = request.refused === '' && leaderChangedCodes.has(code)
     request.refused = code
-    const meanMs = Math.min(limits.repeatMaxMs, limits.repeatFirstMs * 2 ** Math.min(request.refusals++, 8))
+    const meanMs = isAtOnce
+      ? 0
+      : Math.min(limits.repeatMaxMs, limits.repeatFirstMs * 2 ** Math.min(request.refusals++, 8))
     const refusedSentAtMs = request.sentAtMs
     this.#runtime.setTimer(jittered(meanMs, this.#runtime.unit()), () => {
       // Skips the retry if another stream has sent the request meanwhile.

@@ -27,6 +27,7 @@ const (
 	NoSpace         = "E_NO_SPACE"
 	NotFound        = "E_NOT_FOUND"
 	Permission      = "E_PERMISSION"
+	ProposalDropped = "E_PROPOSAL_DROPPED"
 	Rejected        = "E_REJECTED"
 	SecretKey       = "E_SECRET_KEY"
 	SecretUnknown   = "E_SECRET_UNKNOWN"

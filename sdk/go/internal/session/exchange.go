@@ -168,11 +168,15 @@ func (s *Session) Request(ctx context.Context, request *pb.Request) (*pb.Reply, 
 			if reply.Error == nil {
 				return reply, nil
 			}
+			// The keeper holds a request until it knows the new leader, so the first retry after a change needs no backoff.
+			isAtOnce := last == nil && (reply.Error.Code == fault.ProposalDropped || reply.Error.Code == fault.Uncertain)
 			last = fault.Of(reply.Error)
 			if !reply.Error.Retryable && reply.Error.Code != fault.TooMany {
 				return nil, last
 			}
-			backOff(ctx, &tries)
+			if !isAtOnce {
+				backOff(ctx, &tries)
+			}
 		case <-st.ctx.Done():
 		case <-ctx.Done():
 		}
