@@ -151,7 +151,8 @@ interface Round {
   readonly failures: Readonly<Record<string, number>>
 }
 
-const settleMs = 1_000
+/** Fresh writers and a restarted member compile code for seconds. The short gap of a stop would show only that. */
+const settleMs: Readonly<Record<Fault, number>> = { kill: 1_000, hang: 1_000, stop: 6_000 }
 const calmMs = 1_000
 const pollMs = 500
 
@@ -173,7 +174,7 @@ async function withFault(cluster: Cluster, fault: Fault, round: number, options:
   )
   try {
     await crew.run('put', loops, (options.writers * loops * 1_000) / options.rate)
-    await pause(settleMs)
+    await pause(settleMs[fault])
     await crew.mark()
     await pause(calmMs)
     const faultAt = machineMs()
