@@ -22,6 +22,7 @@ import { WaitingFor } from './features/members/waiting.js'
 import { checkPortTls } from './features/zookeeper/listener.js'
 import { certificateReadings, controllerReading, readings, timingReadings } from './http/keeper-metrics.js'
 import { type HttpSources, listenHttp } from './http/listener.js'
+import { LoopDelays } from './http/loop-delays.js'
 import { createRegistry } from './http/metrics.js'
 import { isUnready } from './node/health/trouble.js'
 import { startMember } from './node/member/member.js'
@@ -165,7 +166,10 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
   cleanup.onClose(member.onLeadership(() => api.refreshHealth()))
   void until(() => !awaitsVersion(), clock).then(() => api.refreshHealth())
   clients.push(...advertisedAddresses(options, api.port, logger))
+  const loopDelays = new LoopDelays(clock)
+  cleanup.onClose(() => loopDelays.close())
   const registry = createRegistry([
+    ...loopDelays.readings,
     ...readings(member, hub),
     ...timingReadings(timings),
     ...certificateReadings(allCertificates),

@@ -26,12 +26,15 @@ export interface HistogramReading {
   histograms(): readonly { readonly labels: Readonly<Record<string, string>>; readonly durations: Durations }[]
 }
 
-/** A registry of the process's own metrics and of `readings`. */
+const NEVER_MS = 2 ** 31 - 1
+
+/** A registry of the process's own metrics and of `readings`, which replace those of the same name. */
 export function createRegistry(readings: readonly (Reading | LabelledReading | HistogramReading)[]): Registry {
   const registry = new Registry()
-  // The default precision wakes an idle keeper 100 times a second.
-  collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: 50 })
+  // `LoopDelays` replaces the library's monitor of the event loop, which cannot be turned off.
+  collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: NEVER_MS })
   for (const reading of readings) {
+    registry.removeSingleMetric(reading.name)
     if ('histograms' in reading) {
       registry.registerMetric(histogramOf(reading))
       continue

@@ -1,4 +1,4 @@
-import type { CancelTimer, Clock } from '../../base/clock.js'
+import { type CancelTimer, type Clock, untilNext } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import type { RawNode } from '../../raft/raw-node.js'
 import type { Settings } from '../options.js'
@@ -42,7 +42,9 @@ export class Ticker {
 
   #sleep(ticks: number): void {
     if (this.#isStopped) return
-    const sleepMs = ticks * this.#settings.tickMs
+    const fullMs = ticks * this.#settings.tickMs
+    // A single member at rest wakes together with the polls of its process. No peer counts on its pace.
+    const sleepMs = ticks > 1 && this.#parts.leadership.isOnlyMember ? untilNext(this.#host.clock, fullMs) : fullMs
     this.#parts.health.sleeps(sleepMs)
     this.#cancel = this.#host.clock.setTimer(sleepMs, () => this.#wake(ticks))
   }
