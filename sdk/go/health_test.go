@@ -153,3 +153,22 @@ func TestAStandbyIsUnhealthyAndRefusesSlotsWhileUserCodeHangs(t *testing.T) {
 		})
 	}
 }
+
+func TestAProcessThatStartsAtOnceReportsTwoStates(t *testing.T) {
+	t.Parallel()
+	// A stall of the machine may make a start slow, so one quick join is the proof.
+	eventually(t, "a join without a report of standby or starting", func() bool {
+		s := script(t, &pb.Welcome{})
+		k, reports := s.join(), 0
+		s.assign(&pb.Assignment{})
+		go k.Run(t.Context(), func(_ context.Context, run *keeper.Run) error {
+			<-run.Ready()
+			return nil
+		})
+		s.life(func(life *pb.Life) bool {
+			reports++
+			return life.State == pb.LifeState_LIFE_STATE_ACTIVE
+		})
+		return reports == 2
+	})
+}

@@ -169,3 +169,24 @@ test('the end waits for the round in flight', async () => {
   await settle()
   expect(ended).toHaveBeenCalled()
 })
+
+test('a new leader lets other work pass between controllers that are slow to open', async () => {
+  const clock = new ManualClock()
+  const [member] = new SharedLog(clock, ['n1']).members
+  let workedMs = 0
+  const timed = { setTimer: (ms, run) => clock.setTimer(ms, run), monotonic: () => clock.monotonic() + workedMs }
+  const controllers = new Controllers({ member, clock: timed, logger: silentLogger })
+  const open = () => {
+    workedMs += 5
+    return {}
+  }
+  for (const name of 'abcdefgh') onTestFinished(controllers.run({ name, runsOn: 'leader', open }))
+  const workInEachTurn = []
+  while (workedMs < 40) {
+    const before = workedMs
+    clock.advance(1)
+    await settle()
+    workInEachTurn.push(workedMs - before)
+  }
+  expect(Math.max(...workInEachTurn)).toBeLessThanOrEqual(15)
+})

@@ -80,6 +80,11 @@ const makers: { readonly [Kind in PeerMessage['kind']]: (random: Random) => Peer
     keyspace: random.below(2) ? 'user' : 'system',
     leases: leases(random),
   }),
+  renewDelayed(random) {
+    const ids = leases(random)
+    const delaysMs = ids.map(() => random.below(2_000))
+    return { kind: 'renewDelayed', id: text(random), keyspace: 'system', leases: ids, delaysMs }
+  },
   renewed: (random) => ({ kind: 'renewed', id: text(random), unknown: leases(random) }),
   recover: (random) => ({ kind: 'recover', id: text(random), lastIndex: number(random) }),
   recoverIndex: (random) => ({ kind: 'recoverIndex', id: text(random), index: number(random), term: number(random) }),

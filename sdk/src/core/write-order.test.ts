@@ -2,17 +2,21 @@ import { expect, test } from 'vitest'
 import { Requests } from './requests.js'
 
 function fixture() {
-  const timers = []
+  const [timers, delaysMs] = [[], []]
   const runtime = {
     monotonicMs: () => 0,
     unit: () => 0.5,
-    setTimer: (_ms, run) => void timers.push(run),
+    setTimer(ms, run) {
+      timers.push(run)
+      delaysMs.push(ms)
+    },
     setDeadline: () => {},
   }
   const requests = new Requests(runtime, { wake() {}, slow() {}, stuck() {} })
   const write = (operation, options) => requests.ask(() => ({ txn: { success: [operation] } }), String, options)
   return {
     requests,
+    delaysMs,
     put: (key) => void write({ put: { key: Buffer.from(key) } }),
     remove: (key, end, options) => write({ delete: { key: Buffer.from(key), rangeEnd: Buffer.from(end) } }, options),
     sent: () => {
@@ -50,4 +54,19 @@ test('a put goes out when the delete before it is aborted', async () => {
   abort.abort(new Error('given up'))
   await expect(removed).rejects.toThrow('given up')
   expect(sent()).toEqual([2])
+})
+
+test.each([
+  ['E_PROPOSAL_DROPPED', [0, 25, 50]],
+  ['E_UNCERTAIN', [0, 25, 50]],
+  ['E_UNAVAILABLE', [25, 50, 100]],
+])('a write that is refused with %s is sent again after %j ms', (code, waitsMs) => {
+  const { requests, put, sent, delaysMs } = fixture()
+  put('job/1')
+  const waited = waitsMs.map(() => {
+    expect(sent()).toEqual([1])
+    requests.onReply({ sequence: '1', error: { code } })
+    return delaysMs.at(-1)
+  })
+  expect(waited).toEqual(waitsMs)
 })

@@ -5,11 +5,8 @@
 
 import { performance } from 'node:perf_hooks'
 import { limits } from '../limits.js'
+import type { CancelTimer } from '../runtime.js'
 import { clearTimeout, setTimeout } from './timers.js'
-
-// Captured at load, like the timers, so that a test's fake clock does not affect the SDK.
-const now = performance.now.bind(performance)
-const { nodeTiming } = performance
 
 /** The interval of the timer while the loop is in use, and while it is at rest. */
 const FINE_MS = 50
@@ -34,72 +31,93 @@ export interface Delays {
   readonly stallAgoMs: number
 }
 
-/** The ticks are oldest first. */
-const loop = {
-  users: 0,
-  timer: undefined as NodeJS.Timeout | undefined,
-  intervalMs: REST_MS,
-  tickedAt: 0,
-  idleMs: 0,
-  inUseUntil: 0,
-  ticks: [] as Tick[],
+interface LoopClock {
+  now(): number
+  /** The time for which the loop has waited for events. */
+  idleMs(): number
+  setTimer(ms: number, run: () => void): CancelTimer
 }
 
-/** The time since the last tick in which the loop has not waited for events. */
-const workedMs = (at: number): number => at - loop.tickedAt - (nodeTiming.idleTime - loop.idleMs)
+export class EventLoop {
+  readonly #clock: LoopClock
+  #users = 0
+  #cancel: CancelTimer = () => {}
+  #intervalMs = REST_MS
+  #ticked = { at: 0, idleMs: 0 }
+  #inUseUntil = 0
+  /** Oldest first. */
+  #ticks: Tick[] = []
 
-/** The tick that would come now. */
-function pending(): Tick {
-  const at = now()
-  const lateMs = at - loop.tickedAt - loop.intervalMs
-  // A stall may end between two distant ticks. But a loop at rest has no other work, so its work is the stall.
-  const stallMs = loop.intervalMs === REST_MS ? workedMs(at) - FINE_MS : 0
-  return { at, delayMs: Math.max(DELAY_MS_MIN, lateMs, stallMs), weight: loop.intervalMs / FINE_MS }
-}
-
-function tick(): void {
-  const one = pending()
-  if (workedMs(one.at) > loop.intervalMs * IN_USE_SHARE) loop.inUseUntil = one.at + limits.sampleEveryMs
-  loop.ticks.push(one)
-  if (loop.ticks.length >= 2 * limits.loopTicksKept) loop.ticks.splice(0, limits.loopTicksKept)
-  sleep(one.at)
-}
-
-function sleep(at: number): void {
-  const intervalMs = at < loop.inUseUntil ? FINE_MS : REST_MS
-  if (intervalMs === loop.intervalMs && loop.timer) loop.timer.refresh()
-  else {
-    clearTimeout(loop.timer)
-    loop.timer = setTimeout(tick, intervalMs).unref()
+  constructor(clock: LoopClock) {
+    this.#clock = clock
   }
-  Object.assign(loop, { intervalMs, tickedAt: at, idleMs: nodeTiming.idleTime })
+
+  /** Starts measuring. Each `take` reports the delays since the previous one. */
+  watch(): { take(): Delays; close(): void } {
+    let takenAt = this.#clock.now()
+    let isOpen = true
+    if (this.#users++ === 0) {
+      this.#ticks = []
+      // A process that starts is busy.
+      this.#inUseUntil = takenAt + limits.sampleEveryMs
+      this.#sleep(takenAt)
+    }
+    return {
+      take: () => {
+        // Records a stall that has just ended, so that it counts for this sample and not for the next.
+        if (isOpen && this.#pending().delayMs > DELAY_MS_MIN) this.#tick()
+        const ticks = this.#ticks.slice(this.#ticks.findLastIndex(({ at }) => at <= takenAt) + 1)
+        takenAt = this.#clock.now()
+        return delaysOf([...ticks, { at: takenAt, delayMs: DELAY_MS_MIN, weight: 1 }], takenAt)
+      },
+      close: () => {
+        if (isOpen && --this.#users === 0) this.#cancel()
+        isOpen = false
+      },
+    }
+  }
+
+  /** The time since the last tick in which the loop has not waited for events. */
+  #workedMs(at: number): number {
+    return at - this.#ticked.at - (this.#clock.idleMs() - this.#ticked.idleMs)
+  }
+
+  /** The tick that would come now. */
+  #pending(): Tick {
+    const at = this.#clock.now()
+    const lateMs = at - this.#ticked.at - this.#intervalMs
+    // A stall may end between two distant ticks. But a loop at rest has no other work, so its work is the stall.
+    const stallMs = this.#intervalMs === REST_MS ? this.#workedMs(at) - FINE_MS : 0
+    return { at, delayMs: Math.max(DELAY_MS_MIN, lateMs, stallMs), weight: this.#intervalMs / FINE_MS }
+  }
+
+  #tick(): void {
+    const tick = this.#pending()
+    if (this.#workedMs(tick.at) > this.#intervalMs * IN_USE_SHARE) this.#inUseUntil = tick.at + limits.sampleEveryMs
+    this.#ticks.push(tick)
+    if (this.#ticks.length >= 2 * limits.loopTicksKept) this.#ticks.splice(0, limits.loopTicksKept)
+    this.#sleep(tick.at)
+  }
+
+  #sleep(at: number): void {
+    this.#cancel()
+    this.#intervalMs = at < this.#inUseUntil ? FINE_MS : REST_MS
+    this.#ticked = { at, idleMs: this.#clock.idleMs() }
+    this.#cancel = this.#clock.setTimer(this.#intervalMs, () => this.#tick())
+  }
 }
 
-/** Starts measuring. Each `take` reports the delays since the previous one. */
-export function watchEventLoop(): { take(): Delays; close(): void } {
-  let takenAt = now()
-  let isOpen = true
-  if (loop.users++ === 0) {
-    // A process that starts is busy.
-    Object.assign(loop, { ticks: [], timer: undefined, inUseUntil: takenAt + limits.sampleEveryMs })
-    sleep(takenAt)
-  }
-  return {
-    take() {
-      // Records a stall that has just ended, so that it counts for this sample and not for the next.
-      if (isOpen && pending().delayMs > DELAY_MS_MIN) tick()
-      const last = { at: now(), delayMs: DELAY_MS_MIN, weight: 1 }
-      const ticks = [...loop.ticks.slice(loop.ticks.findLastIndex(({ at }) => at <= takenAt) + 1), last]
-      takenAt = last.at
-      return delaysOf(ticks, last.at)
-    },
-    close() {
-      if (!isOpen) return
-      isOpen = false
-      if (--loop.users === 0) clearTimeout(loop.timer)
-    },
-  }
-}
+const { nodeTiming } = performance
+
+/** The loop of this process. Its clock is captured at load, so that a test's fake clock does not affect the SDK. */
+export const eventLoop = new EventLoop({
+  now: performance.now.bind(performance),
+  idleMs: () => nodeTiming.idleTime,
+  setTimer(ms, run) {
+    const timer = setTimeout(run, ms).unref()
+    return () => clearTimeout(timer)
+  },
+})
 
 function delaysOf(ticks: readonly Tick[], at: number): Delays {
   const stall = ticks.reduce((longest, one) => (one.delayMs >= longest.delayMs ? one : longest))

@@ -1,13 +1,13 @@
 import { performance } from 'node:perf_hooks'
 import type { Usage } from '../telemetry/sampler.js'
-import { watchEventLoop } from './event-loop.js'
+import { eventLoop } from './event-loop.js'
 
 // Captured at load, like the timers, so that a test's fake clock does not affect the SDK.
 const now = performance.now.bind(performance)
 
 /** Starts measuring this process. Each `take` reports the usage since the previous one. */
 export function processUsage(): { take(): Usage; close(): void } {
-  const loop = watchEventLoop()
+  const loop = eventLoop.watch()
   let cpu = process.cpuUsage()
   let takenAt = now()
   return {

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { performance } from 'node:perf_hooks'
 import type { Runtime } from '../runtime.js'
-import { watchEventLoop } from './event-loop.js'
+import { eventLoop } from './event-loop.js'
 import { clearInterval, clearTimeout, setImmediate, setInterval, setTimeout } from './timers.js'
 
 // Captured at load, like the timers, so that a test's fake clock does not affect the SDK.
@@ -10,7 +10,7 @@ const now = performance.now.bind(performance)
 
 /** The machine's clocks and randomness, and how late the event loop is. */
 export function systemRuntime(): Runtime & { close(): void } {
-  const loop = watchEventLoop()
+  const loop = eventLoop.watch()
   return {
     monotonicMs: now,
     wallMs,

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { KeeperError } from '../../base/errors.js'
-import { LeaseAges, renewedTopic } from './lease-ages.js'
+import { delayedTopic, LeaseAges, renewedTopic } from './lease-ages.js'
 
 const TICK_MS = 100
 const SILENCE_MS = 1_000
@@ -30,6 +30,7 @@ class Trio {
       ask: async (to, topic, body) => {
         if (this.away.has(to)) throw new KeeperError('E_TIMEOUT', 'no answer')
         const other = this.at(to)
+        if (topic === delayedTopic) return other.answerDelayed(body)
         return topic === renewedTopic ? other.answerRenewed(body) : other.answerAges(body)
       },
       exists: () => !this.lagging.has(self),
@@ -65,6 +66,14 @@ describe('the age of a lease', () => {
     trio.leader = 2
     trio.pass(100)
     expect(await trio.agreedAt(2)).toBe(3_000 - SILENCE_MS + 100)
+  })
+
+  test('includes the time for which its renewal waited in a batch', async () => {
+    await trio.at(1).renewed([1n, 2n], new Map([[1n, 700]]))
+    trio.pass(3_000)
+    trio.leader = 2
+    trio.pass(100)
+    expect((await trio.agreedAt(2, 1n)) - (await trio.agreedAt(2, 2n))).toBe(700)
   })
 
   test('grows from leader to leader, however often they change', async () => {

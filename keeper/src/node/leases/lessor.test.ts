@@ -86,6 +86,24 @@ describe('the lessor', () => {
     expect(fixture.revoked).toEqual([1n])
   })
 
+  test('counts the TTL of a delayed renewal from its request, unless a newer renewal came first', async () => {
+    for (const id of [1n, 2n]) fixture.grant(id, 3)
+    await fixture.pass(2_000)
+    await fixture.lessor.renew('user', [2n])
+    const delays = new Map([1n, 2n].map((id) => [id, 1_000]))
+    await fixture.lessor.renew('user', [1n, 2n], undefined, delays)
+    await fixture.pass(1_900)
+    expect([fixture.revoked, fixture.lessor.isDueWithin(50), fixture.lessor.isDueWithin(200)]).toEqual([
+      [],
+      false,
+      true,
+    ])
+    await fixture.pass(300)
+    expect(fixture.revoked).toEqual([1n])
+    await fixture.pass(1_000)
+    expect(fixture.revoked).toEqual([1n, 2n])
+  })
+
   test('postpones the expiry of a session for as long as it is asked to', async () => {
     fixture.keyspace = 'system'
     fixture.grant(1n, 2)

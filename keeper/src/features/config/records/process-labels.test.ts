@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { recordKey } from '../../../model/records.js'
 import { makeShop, type Shop } from '../testing/shop.js'
 import { ProcessLabels } from './process-labels.js'
@@ -29,7 +29,7 @@ test('processes that come, move and go are seen, and one that stays is not read 
   expect(zones()).toEqual(['room-2:gz'])
 })
 
-test('with a watch, the store is read again only after a process came or went', () => {
+test('with a watch, the list is made anew only after a process came or went', () => {
   const shop = makeShop()
   const labels = new ProcessLabels().watch(shop.member, 'default')
   const read = () => labels.read(shop.member.store, 'default')
@@ -39,4 +39,15 @@ test('with a watch, the store is read again only after a process came or went', 
   expect(read()).toHaveLength(2)
   leave(shop, 'room-1')
   expect(read()).toMatchObject([{ instance: 'room-2' }])
+})
+
+test('with a watch, a publish after a crowd reads no process from the store', () => {
+  const shop = makeShop()
+  const labels = new ProcessLabels().watch(shop.member, 'default')
+  const read = () => labels.read(shop.member.store, 'default').map(({ instance }) => instance)
+  expect(read()).toEqual([])
+  for (const instance of ['b', 'c', 'a']) shop.enter('push', 'room', instance, {})
+  leave(shop, 'c')
+  const ranges = vi.spyOn(shop.member.store, 'range')
+  expect([read(), ranges.mock.calls.length]).toEqual([['a', 'b'], 0])
 })

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest'
+import { limits } from '../limits.js'
+import { EventLoop } from './event-loop.js'
+
+/** A loop that has come to rest, on a clock that the test moves. */
+function watched() {
+  const time = { now: 0, idleTime: 0, wakes: 0 }
+  let timer
+  const loop = new EventLoop({
+    now: () => time.now,
+    idleMs: () => time.idleTime,
+    setTimer(ms, run) {
+      timer = { at: time.now + ms, run }
+      return () => {}
+    },
+  }).watch()
+  function rest(ms) {
+    time.wakes = 0
+    for (const end = time.now + ms; time.now < end; time.now++, time.idleTime++) {
+      if (time.now < timer.at) continue
+      time.wakes++
+      timer.run()
+    }
+    return time.wakes
+  }
+  rest(2 * limits.sampleEveryMs + 100)
+  loop.take()
+  return { loop, time, rest }
+}
+
+test('a process at rest wakes twice a second, and reports no delay', () => {
+  const { loop, rest } = watched()
+  expect(rest(5_000)).toBe(10)
+  expect(loop.take().stallMs).toBeLessThan(1)
+})
+
+test.each([120, 300, 2_000])('a stall of %i ms at rest is seen, and the loop is then watched closely', (ms) => {
+  const { loop, time, rest } = watched()
+  time.now += ms
+  rest(1_000)
+  expect(loop.take().stallMs).toBe(ms - 50)
+  expect(rest(1_000)).toBe(20)
+})
