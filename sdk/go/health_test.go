@@ -160,7 +160,7 @@ func TestAProcessThatStartsAtOnceReportsTwoStates(t *testing.T) {
 	eventually(t, "a join without a report of standby or starting", func() bool {
 		s := script(t, &pb.Welcome{})
 		k, reports := s.join(), 0
-		s.assign(&pb.Assignment{})
+		s.assign(&pb.Assignment{DrainMs: 1})
 		go k.Run(t.Context(), func(_ context.Context, run *keeper.Run) error {
 			<-run.Ready()
 			return nil

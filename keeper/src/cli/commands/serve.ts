@@ -152,7 +152,7 @@ export function serveCommand(): Command {
       '--join <host:port>',
       'the peer address of any member, after `keeper member add NAME=HOST:PORT`; not needed once the data folder has data',
     )
-    .option('--heartbeat-interval <duration>', 'the interval between the leader’s heartbeats', '50ms')
+    .option('--heartbeat-interval <duration>', 'the interval between the leader’s heartbeats; doubled at rest', '50ms')
     .option('--election-timeout <duration>', 'the minimum time without a heartbeat before an election', '600ms')
     .option(
       '--advertise-client <host:port>',
