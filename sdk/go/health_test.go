@@ -160,8 +160,9 @@ func TestAProcessThatStartsAtOnceReportsTwoStates(t *testing.T) {
 	eventually(t, "a join without a report of standby or starting", func() bool {
 		s := script(t, &pb.Welcome{})
 		k, reports := s.join(), 0
-		s.assign(&pb.Assignment{DrainMs: 1})
-		go k.Run(t.Context(), func(_ context.Context, run *keeper.Run) error {
+		s.assign(&pb.Assignment{})
+		ctx, stop := context.WithCancel(t.Context())
+		go k.Run(ctx, func(_ context.Context, run *keeper.Run) error {
 			<-run.Ready()
 			return nil
 		})
@@ -169,6 +170,8 @@ func TestAProcessThatStartsAtOnceReportsTwoStates(t *testing.T) {
 			reports++
 			return life.State == pb.LifeState_LIFE_STATE_ACTIVE
 		})
+		stop()
+		s.result(&pb.Result{Id: s.call(func(*pb.Call) bool { return true }).Id})
 		return reports == 2
 	})
 }

@@ -92,7 +92,7 @@ const changes: Table = {
       ],
       ['server memory for each session', 'reports $ memoryPerSessionKb', 'KB'],
     ),
-    ...rowsOf(`push --idle --sessions 0 --only keeper,etcd,floor --settle 30 ${withRelease}`, 'atOnce', [
+    ...rowsOf(`push --idle --sessions 0 --only keeper,etcd,floor --settle 60 ${withRelease}`, 'atOnce', [
       'an idle server without sessions',
       'reports $ alonePercent',
       '% of a core',
