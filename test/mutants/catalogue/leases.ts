@@ -5,8 +5,8 @@ const lessor = 'keeper/src/node/leases/lessor.ts'
 /** Time that the leader's own clock shows, whether or not renewals could come in meanwhile. */
 const ownClockDecides: Patch = {
   file: lessor,
-  find: 'const upTo = (this.#confirmedAt -',
-  replace: 'const upTo = (this.#host.clock.monotonic() -',
+  find: 'this.#expiresUpTo(keyspace, this.#confirmedAt)',
+  replace: 'this.#expiresUpTo(keyspace, this.#host.clock.monotonic())',
 }
 
 /** Nobody's lease ends early, and a replaced process is not heard any more. */

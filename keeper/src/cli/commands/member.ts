@@ -163,7 +163,9 @@ function stateOf({ role, joined, active, replication, match, lag, wanted }: Memb
   if (replication === 'snapshot') return 'receives a snapshot'
   if (Number(lag) === 0) return 'current'
   // A leader counts from entry 0 until the member has confirmed one of its writes.
-  return Number(match) === 0 ? 'behind: it has confirmed no write' : `${lag} entries behind`
+  return Number(match) === 0
+    ? 'behind: it has confirmed no write'
+    : `${lag} ${Number(lag) === 1 ? 'entry' : 'entries'} behind`
 }
 
 /** `n4=10.0.0.4:7401`. */

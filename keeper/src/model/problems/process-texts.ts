@@ -208,7 +208,7 @@ export const processTexts = {
     detail: [
       ['{0} fell silent and did not come back.', named(problem)],
       [
-        'While that is most of the role, callers keep those that held no slot as unknown, because they may only be cut off.',
+        'If that is most of the role, callers keep those that held no slot as unknown, because they may only be cut off.',
       ],
     ],
     advice: [

@@ -198,4 +198,7 @@ export class Peers implements PeerReceiver {
 }
 
 const removedFrom = (by: MemberId) =>
-  new KeeperError('E_MEMBER_REMOVED', `it was removed from the cluster, as member ${by} says`)
+  new KeeperError(
+    'E_MEMBER_REMOVED',
+    `it was removed from the cluster, as member ${by.toString(16).padStart(12, '0')} says`,
+  )

@@ -17,12 +17,14 @@ test('a new program starts with its new config, and the old program never gets i
   expect([step(), state()]).toEqual([0, 'v1:1 v1:1 v1:1'])
   arrive()
   await fleet.until('step 1', () => step() === 1)
-  const cutOff = hostOf(2)
   room(1).service.exit()
   await reach('v2:2 v1:1 v1:1')
-  await fleet.until('the restart of room-1', () => room(1)?.program === 'v2')
+  // The two rooms of the last step restart in any order.
+  await fleet.until('the next restart', () => [1, 2].some((at) => room(at)?.program === 'v2'))
+  const last = room(1)?.program === 'v2' ? 2 : 1
+  const cutOff = hostOf(last)
   cutOff.isCutOff = true
-  expect([await fleet.rolloutsEnded(), state()]).toEqual(['done', 'v2:2 v2:2 v1:1'])
+  expect([await fleet.rolloutsEnded(), state()]).toEqual(['done', last === 2 ? 'v2:2 v2:2 v1:1' : 'v2:2 v1:1 v2:2'])
   cutOff.isCutOff = false
   await reach('v2:2 v2:2 v2:2')
   expect(pairs()).toEqual(['v1:1', 'v2:2'])
