@@ -3,6 +3,7 @@ import { limits } from '../../../keeper/src/base/limits.js'
 /** The limits that count processes. */
 const counts = [
   'admissionBatchMin',
+  'admissionBacklogBatch',
   'admissionBatchMax',
   'comeBackPerSecond',
   'reconnectsPerSecond',

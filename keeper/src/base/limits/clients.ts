@@ -37,6 +37,8 @@ export const clientLimits = {
   admissionTickMs: 25,
   admissionDelayMs: 50, // delay of a keeper's event loop above which it admits fewer processes at a time
   admissionBatchMin: 64,
+  /** The batch while connections wait for their handshake. It only shows that admission works. */
+  admissionBacklogBatch: 8,
   admissionBatchMax: 256, // processes that one keeper admits at a time; the others wait in a queue
   /** Longest time for which hellos wait while connections are accepted from the kernel's backlog. */
   backlogYieldMs: 20_000,

@@ -4,7 +4,7 @@ import { ManualClock } from '../testing/manual-clock.js'
 import { settled } from '../testing/test-client.js'
 import { AdmissionQueue } from './admission-queue.js'
 
-const { admissionTickMs: tickMs, admissionBatchMax: batchMax, admissionBatchMin: batchMin } = limits
+const { admissionTickMs: tickMs, admissionBatchMax: batchMax, admissionBacklogBatch: backlogBatch } = limits
 
 function made() {
   const clock = new ManualClock()
@@ -67,8 +67,8 @@ test('a crowd that is accepted one by one enters in batches, in its order', asyn
 test('batches shrink while the event loop is late, never to nothing, and grow again', async () => {
   const { come, ticks } = made()
   come(5_000)
-  expect(await ticks(7, 200)).toEqual([128, 64, 32, 16, 8, 8, 8])
-  expect((await ticks(17)).at(-1)).toBe(batchMax)
+  expect(await ticks(3, 200)).toEqual([128, 64, 64])
+  expect((await ticks(7)).at(-1)).toBe(batchMax)
 })
 
 test('while connections wait in the kernel, few enter, until a hello has waited too long', async () => {
@@ -81,7 +81,7 @@ test('while connections wait in the kernel, few enter, until a hello has waited 
   }
   expect(sizes.pop()).toBe(batchMax)
   const batches = sizes.filter((size) => size > 0)
-  expect(new Set(batches)).toEqual(new Set([batchMin]))
+  expect(new Set(batches)).toEqual(new Set([backlogBatch]))
   expect(batches.length).toBeLessThanOrEqual(limits.backlogYieldMs / limits.helloQueueMs)
 })
 

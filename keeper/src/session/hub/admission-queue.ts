@@ -139,11 +139,11 @@ export class AdmissionQueue {
    * admission still works, unless a queued client has already waited for `backlogYieldMs`.
    */
   #allowed(): number {
-    const { admissionBatchMin, backlogYieldMs, helloQueueMs } = this.#limits
+    const { admissionBacklogBatch, backlogYieldMs, helloQueueMs } = this.#limits
     const now = this.#clock.monotonic()
     const isOverdue = this.#lanes.some(([first]) => first !== undefined && now - first.since >= backlogYieldMs)
     if (!this.#hasBacklog || isOverdue) return this.#window
-    return now - this.#enteredAt >= helloQueueMs ? admissionBatchMin : 0
+    return now - this.#enteredAt >= helloQueueMs ? admissionBacklogBatch : 0
   }
 
   #admitUpTo(window: number): void {
