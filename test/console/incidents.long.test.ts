@@ -113,7 +113,9 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
     await undo('cart')
     await tab.go('process/cart-0')
     await tab.shows('memory', '.exits summary')
-    expect(await page.locator('.chart', { hasText: 'Memory' }).locator('path').getAttribute('d')).toMatch(/M.+M/)
+    // Each process has a line of its own, which begins with its first sample.
+    const lines = page.locator('.chart', { hasText: 'Memory' }).locator('path')
+    await expect.poll(() => lines.getAttribute('d')).toMatch(/M.+M/)
     await tab.fitsPhone('leak-process')
   })
 
