@@ -19,6 +19,7 @@ function watched() {
       }
       return timers.mock.calls.length
     },
+    freeze: (ms) => clock.advance(ms),
     async scrape() {
       const lines = (await registry.metrics()).matchAll(/^nodejs_eventloop_lag_(\w+)_seconds (.*)$/gm)
       return Object.fromEntries([...lines].map(([, name, seconds]) => [name, Math.round(seconds * 100) * 10]))
@@ -42,4 +43,11 @@ test('a stall between two samples at rest shows in one scrape', async () => {
   expect(await scrape()).toMatchObject({ p50: 50, max: 200 })
   pass(1_000)
   expect(await scrape()).toMatchObject({ max: 50 })
+})
+
+test('an idle loop that was frozen is sampled twenty times a second', () => {
+  const { pass, freeze } = watched()
+  pass(5_000)
+  freeze(600)
+  expect(pass(1_000)).toBe(20)
 })

@@ -55,11 +55,13 @@ export class LoopDelays {
     const sleepMs = isAtRest ? untilNext(this.#clock, loopRestSampleMs) : loopSampleMs
     this.#cancel = this.#clock.setTimer(sleepMs, () => {
       const now = this.#clock.monotonic()
+      const lateMs = now - at - sleepMs
       const workedMs = now - at - (this.#idleMs() - idleMs)
       // A stall may end between two distant samples. But a loop at rest has no other work, so its work is the stall.
-      this.#record(Math.max(0, now - at - sleepMs, isAtRest ? workedMs - loopSampleMs : 0))
+      this.#record(Math.max(0, lateMs, isAtRest ? workedMs - loopSampleMs : 0))
       for (let ms = 2 * loopSampleMs; ms <= sleepMs; ms += loopSampleMs) this.#record(0)
-      if (workedMs > sleepMs * limits.loopInUseShare) this.#inUseUntil = now + loopInUseMs
+      // A freeze of the whole process, as by a CPU quota, is no work. Only the late sample shows it.
+      if (workedMs > sleepMs * limits.loopInUseShare || lateMs > loopSampleMs) this.#inUseUntil = now + loopInUseMs
       this.#sleep()
     })
   }

@@ -23,14 +23,19 @@ function watched() {
     }
     return time.wakes
   }
-  rest(2 * limits.sampleEveryMs + 100)
+  rest(2 * limits.sampleEveryMs + 20)
   loop.take()
-  return { loop, time, rest }
+  /** The process does not run, while its loop waits for events. */
+  function freeze(ms) {
+    time.now += ms
+    time.idleTime += ms
+  }
+  return { loop, time, rest, freeze }
 }
 
-test('a process at rest wakes twice a second, and reports no delay', () => {
+test('a process at rest wakes five times a second, and reports no delay', () => {
   const { loop, rest } = watched()
-  expect(rest(5_000)).toBe(10)
+  expect(rest(5_000)).toBe(25)
   expect(loop.take().stallMs).toBeLessThan(1)
 })
 
@@ -40,4 +45,18 @@ test.each([120, 300, 2_000])('a stall of %i ms at rest is seen, and the loop is 
   rest(1_000)
   expect(loop.take().stallMs).toBe(ms - 50)
   expect(rest(1_000)).toBe(20)
+})
+
+test.each([0, 60, 120, 179])('a freeze %i ms into a rest is seen, and the next within a minute in full', (ms) => {
+  const { loop, rest, freeze } = watched()
+  rest(ms)
+  freeze(260)
+  rest(1_000)
+  expect(loop.take().stallMs).toBeGreaterThanOrEqual(60)
+  rest(58_000)
+  freeze(1_060)
+  rest(1_000)
+  expect(loop.take().stallMs).toBeGreaterThan(1_000)
+  rest(60_000)
+  expect(rest(1_000)).toBe(5)
 })

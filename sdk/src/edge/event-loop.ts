@@ -8,9 +8,12 @@ import { limits } from '../limits.js'
 import type { CancelTimer } from '../runtime.js'
 import { clearTimeout, setTimeout } from './timers.js'
 
-/** The interval of the timer while the loop is in use, and while it is at rest. */
+/** The interval of the timer while the loop is in use. */
 const FINE_MS = 50
-const REST_MS = 500
+/** The interval at rest. A process is slow from this lag on, so no freeze that counts fits between two ticks. */
+const REST_MS = 200
+/** The fine interval holds for this time after a delay. Keepers open a problem for two slow samples in a minute. */
+const AFTER_DELAY_MS = 60_000
 /** A loop that works for this share of the time is in use. It stays so for one sample. */
 const IN_USE_SHARE = 0.05
 /** Keepers read a stall of 0 as "not measured". */
@@ -44,7 +47,7 @@ export class EventLoop {
   #cancel: CancelTimer = () => {}
   #intervalMs = REST_MS
   #ticked = { at: 0, idleMs: 0 }
-  #inUseUntil = 0
+  #fineUntil = 0
   /** Oldest first. */
   #ticks: Tick[] = []
 
@@ -59,7 +62,7 @@ export class EventLoop {
     if (this.#users++ === 0) {
       this.#ticks = []
       // A process that starts is busy.
-      this.#inUseUntil = takenAt + limits.sampleEveryMs
+      this.#fineUntil = takenAt + limits.sampleEveryMs
       this.#sleep(takenAt)
     }
     return {
@@ -93,7 +96,10 @@ export class EventLoop {
 
   #tick(): void {
     const tick = this.#pending()
-    if (this.#workedMs(tick.at) > this.#intervalMs * IN_USE_SHARE) this.#inUseUntil = tick.at + limits.sampleEveryMs
+    const isInUse = this.#workedMs(tick.at) > this.#intervalMs * IN_USE_SHARE
+    if (isInUse) this.#fineUntil = Math.max(this.#fineUntil, tick.at + limits.sampleEveryMs)
+    // A freeze of the whole process, as by a CPU quota, is no work. Only the late tick shows it.
+    if (tick.delayMs > FINE_MS) this.#fineUntil = tick.at + AFTER_DELAY_MS
     this.#ticks.push(tick)
     if (this.#ticks.length >= 2 * limits.loopTicksKept) this.#ticks.splice(0, limits.loopTicksKept)
     this.#sleep(tick.at)
@@ -101,7 +107,7 @@ export class EventLoop {
 
   #sleep(at: number): void {
     this.#cancel()
-    this.#intervalMs = at < this.#inUseUntil ? FINE_MS : REST_MS
+    this.#intervalMs = at < this.#fineUntil ? FINE_MS : REST_MS
     this.#ticked = { at, idleMs: this.#clock.idleMs() }
     this.#cancel = this.#clock.setTimer(this.#intervalMs, () => this.#tick())
   }
