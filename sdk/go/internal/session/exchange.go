@@ -139,7 +139,8 @@ func (s *Session) Request(ctx context.Context, request *pb.Request) (*pb.Reply, 
 			delete(e.requests, sequence)
 		}
 	}()
-	for tries := 0; ; {
+	var waits retryWaits
+	for {
 		st, err := s.await(ctx, nil)
 		if err != nil {
 			return nil, err
@@ -168,24 +169,15 @@ func (s *Session) Request(ctx context.Context, request *pb.Request) (*pb.Reply, 
 			if reply.Error == nil {
 				return reply, nil
 			}
-			// The keeper holds a request until it knows the new leader, so the first retry after a change needs no backoff.
-			isAtOnce := last == nil && (reply.Error.Code == fault.ProposalDropped || reply.Error.Code == fault.Uncertain)
 			last = fault.Of(reply.Error)
 			if !reply.Error.Retryable && reply.Error.Code != fault.TooMany {
 				return nil, last
 			}
-			if !isAtOnce {
-				backOff(ctx, &tries)
-			}
+			work.Sleep(ctx, work.Jitter(waits.afterRefusal(reply.Error.Code)))
 		case <-st.ctx.Done():
 		case <-ctx.Done():
 		}
 	}
-}
-
-func backOff(ctx context.Context, tries *int) {
-	work.Sleep(ctx, work.Jitter(work.Doubled(limits.RetryFirst, *tries, limits.RetryMax)))
-	*tries++
 }
 
 func (s *Session) replies(replies []*pb.Reply) (err error) {
@@ -274,7 +266,8 @@ func (s *Session) Call(ctx context.Context, call Call) (*pb.Result, error) {
 	}
 	var due time.Time // the deadline for the receipt; zero once it has arrived
 	var last error
-	for tries, sent := 0, false; ; sent = true {
+	var waits retryWaits
+	for sent := false; ; sent = true {
 		if call.Receipt > 0 && due.IsZero() {
 			due = time.Now().Add(call.Receipt)
 		}
@@ -302,7 +295,7 @@ func (s *Session) Call(ctx context.Context, call Call) (*pb.Result, error) {
 			if !result.Error.Retryable && !(call.RetryWhenBusy && slices.Contains(busyCodes, result.Error.Code)) {
 				return nil, last
 			}
-			backOff(ctx, &tries)
+			work.Sleep(ctx, work.Jitter(waits.next()))
 		}
 		if !due.IsZero() && time.Now().After(due) {
 			return nil, s.gaveUp(ctx, true, last)

@@ -3,7 +3,9 @@
 import { describe, expect, test } from 'vitest'
 import { readHealth } from '../../../../keeper/src/model/health.js'
 import { readProcess } from '../../../../keeper/src/model/process.js'
+import { readRecord } from '../../../../keeper/src/model/read.js'
 import { tokenHash } from '../../../../keeper/src/model/records/access.js'
+import { DEFAULT_NAMESPACE } from '../../../../keeper/src/model/records.js'
 import { isBad } from '../../../../keeper/src/model/timeline/folding.js'
 import { AgentHost } from '../agent-host.js'
 import { ROLE_FILE, version } from '../room.js'
@@ -122,7 +124,11 @@ test('`keeper start` ends a stop on the host, or says what to do while the agent
   expect(program.starts).toBe(1)
   await start()
   await started(2)
-  await fleet.pass(500)
+  await fleet.until('the report of the start at each keeper', () =>
+    fleet.keepers.processes.every(
+      ({ member }) => readRecord(member.store, DEFAULT_NAMESPACE, 'run', PATH).record.state !== 'stopped',
+    ),
+  )
   expect(await stops()).toEqual([])
 })
 
