@@ -33,9 +33,9 @@ function watched() {
   return { loop, time, rest, freeze }
 }
 
-test('a process at rest wakes five times a second, and reports no delay', () => {
+test('a process at rest wakes four times a second, and reports no delay', () => {
   const { loop, rest } = watched()
-  expect(rest(5_000)).toBe(25)
+  expect(rest(5_000)).toBe(20)
   expect(loop.take().stallMs).toBeLessThan(1)
 })
 
@@ -45,12 +45,14 @@ test.each([120, 300, 2_000])('a stall of %i ms at rest is seen, and the loop is 
   rest(1_000)
   expect(loop.take().stallMs).toBe(ms - 50)
   expect(rest(1_000)).toBe(20)
+  rest(limits.sampleEveryMs)
+  expect(rest(1_000)).toBe(4)
 })
 
-test.each([0, 60, 120, 179])('a freeze %i ms into a rest is seen, and the next within a minute in full', (ms) => {
+test.each([0, 80, 160, 229])('a freeze %i ms into a rest is seen, and the next within a minute in full', (ms) => {
   const { loop, rest, freeze } = watched()
   rest(ms)
-  freeze(260)
+  freeze(310)
   rest(1_000)
   expect(loop.take().stallMs).toBeGreaterThanOrEqual(60)
   rest(58_000)
@@ -58,5 +60,5 @@ test.each([0, 60, 120, 179])('a freeze %i ms into a rest is seen, and the next w
   rest(1_000)
   expect(loop.take().stallMs).toBeGreaterThan(1_000)
   rest(60_000)
-  expect(rest(1_000)).toBe(5)
+  expect(rest(1_000)).toBe(4)
 })

@@ -10,10 +10,10 @@ import { clearTimeout, setTimeout } from './timers.js'
 
 /** The interval of the timer while the loop is in use. */
 const FINE_MS = 50
-/** The interval at rest. A process is slow from this lag on, so no freeze that counts fits between two ticks. */
-const REST_MS = 200
-/** The fine interval holds for this time after a delay. Keepers open a problem for two slow samples in a minute. */
-const AFTER_DELAY_MS = 60_000
+/** The interval at rest. A first freeze reads short by up to this, but wake-ups are half the SDK's cost at rest. */
+const REST_MS = 250
+/** The fine interval holds for this time after a freeze. Keepers open a problem for two slow samples in a minute. */
+const AFTER_FREEZE_MS = 60_000
 /** A loop that works for this share of the time is in use. It stays so for one sample. */
 const IN_USE_SHARE = 0.05
 /** Keepers read a stall of 0 as "not measured". */
@@ -96,10 +96,11 @@ export class EventLoop {
 
   #tick(): void {
     const tick = this.#pending()
-    const isInUse = this.#workedMs(tick.at) > this.#intervalMs * IN_USE_SHARE
+    const workedMs = this.#workedMs(tick.at)
+    const isInUse = workedMs > this.#intervalMs * IN_USE_SHARE
     if (isInUse) this.#fineUntil = Math.max(this.#fineUntil, tick.at + limits.sampleEveryMs)
     // A freeze of the whole process, as by a CPU quota, is no work. Only the late tick shows it.
-    if (tick.delayMs > FINE_MS) this.#fineUntil = tick.at + AFTER_DELAY_MS
+    if (tick.delayMs - workedMs > FINE_MS) this.#fineUntil = tick.at + AFTER_FREEZE_MS
     this.#ticks.push(tick)
     if (this.#ticks.length >= 2 * limits.loopTicksKept) this.#ticks.splice(0, limits.loopTicksKept)
     this.#sleep(tick.at)
