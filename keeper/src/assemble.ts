@@ -55,6 +55,7 @@ export interface Host extends Pick<Platform, 'member' | 'clock' | 'random' | 'lo
   readonly peerTls: FileCertificates | undefined
   /** Where processes reach this member. */
   readonly clients: () => readonly string[]
+  readonly httpPort?: number
   /** Reserves file descriptors for the ZooKeeper port. They are deducted from the gRPC port's share. */
   readonly reserveDescriptors: (descriptors: number) => void
   /** Reports the unresponsive members when the quorum is lost. */
@@ -172,6 +173,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     agreement,
     place,
     clients,
+    httpPort: host.httpPort ?? 0,
     configStatus: config.status,
     backupMaxAgeMs: backupMaxAgeOf(options),
     warnings: () => [...certificates(), ...warnings()],

@@ -131,6 +131,7 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
     tls,
     peerTls,
     clients: () => clients,
+    httpPort: http.port,
     // The ZooKeeper port and the gRPC port share one budget of file descriptors.
     reserveDescriptors: (descriptors) => api.reserveDescriptors(descriptors),
     onSilent: (names) => waiting.set(names),
@@ -179,6 +180,7 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
   web.notReady = () => (isReady() ? reasonOf(agreement.notReady()) : notReady(member, waiting))
   web.metrics = async () => ({ contentType: registry.contentType, text: await registry.metrics() })
   web.access = platform.access
+  web.clusterId = () => member.status().identity.clusterId
   web.routes = features.flatMap(({ routes = [] }) => routes)
   cleanup.onClose(
     member.onTrouble((trouble) => {

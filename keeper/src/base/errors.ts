@@ -253,6 +253,11 @@ export const errorKinds = {
     'failedPrecondition',
     'The other keeper belongs to another cluster: check the peer addresses and --data-dir.',
   ),
+  E_WRONG_SITE: kind(
+    'failedPrecondition',
+    'Correct the site’s endpoints or clusterId in keeper-sites.yaml. Each keeper cluster has one name.',
+    { exit: 'usage' },
+  ),
   E_MEMBER_REMOVED: kind(
     'failedPrecondition',
     'This keeper was removed, and its data folder cannot be reused. To rejoin, add it again and start it with an empty folder and --join.',

@@ -9,6 +9,7 @@ import { installLimits } from './limits/install.js'
 import { problemLimits } from './limits/problems.js'
 import { rolloutLimits } from './limits/rollouts.js'
 import { runtimeLimits } from './limits/runtime.js'
+import { siteLimits } from './limits/sites.js'
 import { storeLimits } from './limits/store.js'
 import { telemetryLimits } from './limits/telemetry.js'
 import { zookeeperLimits } from './limits/zookeeper.js'
@@ -30,6 +31,7 @@ export const limits = {
   ...problemLimits,
   ...rolloutLimits,
   ...runtimeLimits,
+  ...siteLimits,
   ...telemetryLimits,
   ...zookeeperLimits,
 } as const

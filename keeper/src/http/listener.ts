@@ -22,7 +22,12 @@ export interface HttpSources {
   readonly access?: Gate
   /** Further host names that the `Host` header may have. */
   readonly hosts?: readonly string[] | undefined
+  /** Undefined while the keeper starts. */
+  readonly clusterId?: () => string
 }
+
+/** `/healthz` names the keeper cluster in this header, so that a client can ask before it sends its token. */
+export const CLUSTER_HEADER = 'keeper-cluster-id'
 
 export interface Route {
   /** The paths as the permission table lists them. A last segment in capitals is a wildcard: `/v1/configs/NAME`. */
@@ -60,6 +65,7 @@ export async function listenHttp(
     const path = pathOf(request)
     const foreign = foreignRequest(request, path, { listens: listen.host, names: sources.hosts ?? [], cert: tls?.cert })
     if (foreign) return sendText(request, response, foreign)
+    if (path === '/healthz' && sources.clusterId) response.setHeader(CLUSTER_HEADER, sources.clusterId())
     if (openPaths.has(path)) return sendText(request, response, refuseUnlessGet(request) ?? health(path, sources))
     if (limiter.isExcess(request.socket)) response.shouldKeepAlive = false
     serve({ request, response, path, limiter, mutual: tls?.mutual ?? false }, sources).catch((thrown) =>
@@ -216,7 +222,8 @@ function httpServer(tls: Certificates | undefined, listener: RequestListener): S
   return server.on('close', stop)
 }
 
-const startListening = (server: Server, { host, port }: { host: string; port: number }): Promise<void> =>
+/** Rejects with E_ADDRESS_IN_USE or E_INVALID_ARGUMENT. */
+export const startListening = (server: Server, { host, port }: { host: string; port: number }): Promise<void> =>
   new Promise((resolve, reject) => {
     server.once('error', (cause: NodeJS.ErrnoException) =>
       reject(

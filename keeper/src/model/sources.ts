@@ -63,6 +63,12 @@ const interventions: ReadonlySet<string> = new Set(['undo', 'rollback', 'edit', 
 /** True if a source published the revision from its files. */
 export const isFromFiles = ({ action }: HistoryRecord): boolean => !interventions.has(action)
 
+/** Splits the source of a history record, to which the history appends ` @ commit`. */
+export function sourceParts(text: string): { name: string; commit: string } {
+  const [, name = text, commit = ''] = /^(.*) @ ([^ ]+)$/s.exec(text) ?? []
+  return { name, commit }
+}
+
 /** The source that last published a config; undefined if the config's history has no publish. */
 export function lastPublisherOf(
   view: Pick<SourcesView, 'historyRevisions' | 'historyAt'>,
@@ -70,8 +76,7 @@ export function lastPublisherOf(
 ): string | undefined {
   for (const revision of view.historyRevisions(name).toReversed()) {
     const entry = view.historyAt(name, revision)
-    // The history appends ` @ commit` to the source.
-    if (entry && isFromFiles(entry)) return entry.source.replace(/ @ [^ ]+$/, '')
+    if (entry && isFromFiles(entry)) return sourceParts(entry.source).name
   }
   return undefined
 }

@@ -125,6 +125,8 @@ import type { HistogramBucket as _keeper_v1_HistogramBucket, HistogramBucket__Ou
 import type { HistoryEntry as _keeper_v1_HistoryEntry, HistoryEntry__Output as _keeper_v1_HistoryEntry__Output } from './keeper/v1/HistoryEntry.js';
 import type { HistoryRequest as _keeper_v1_HistoryRequest, HistoryRequest__Output as _keeper_v1_HistoryRequest__Output } from './keeper/v1/HistoryRequest.js';
 import type { HistoryResponse as _keeper_v1_HistoryResponse, HistoryResponse__Output as _keeper_v1_HistoryResponse__Output } from './keeper/v1/HistoryResponse.js';
+import type { IdentifyRequest as _keeper_v1_IdentifyRequest, IdentifyRequest__Output as _keeper_v1_IdentifyRequest__Output } from './keeper/v1/IdentifyRequest.js';
+import type { IdentifyResponse as _keeper_v1_IdentifyResponse, IdentifyResponse__Output as _keeper_v1_IdentifyResponse__Output } from './keeper/v1/IdentifyResponse.js';
 import type { InstanceAnswer as _keeper_v1_InstanceAnswer, InstanceAnswer__Output as _keeper_v1_InstanceAnswer__Output } from './keeper/v1/InstanceAnswer.js';
 import type { InstanceView as _keeper_v1_InstanceView, InstanceView__Output as _keeper_v1_InstanceView__Output } from './keeper/v1/InstanceView.js';
 import type { InstancesRequest as _keeper_v1_InstancesRequest, InstancesRequest__Output as _keeper_v1_InstancesRequest__Output } from './keeper/v1/InstancesRequest.js';
@@ -257,6 +259,7 @@ import type { UnseenPublish as _keeper_v1_UnseenPublish, UnseenPublish__Output a
 import type { UnsettledProcess as _keeper_v1_UnsettledProcess, UnsettledProcess__Output as _keeper_v1_UnsettledProcess__Output } from './keeper/v1/UnsettledProcess.js';
 import type { VerdictRequest as _keeper_v1_VerdictRequest, VerdictRequest__Output as _keeper_v1_VerdictRequest__Output } from './keeper/v1/VerdictRequest.js';
 import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from './keeper/v1/WaitingChangeSet.js';
+import type { Wave as _keeper_v1_Wave, Wave__Output as _keeper_v1_Wave__Output } from './keeper/v1/Wave.js';
 import type { Welcome as _keeper_v1_Welcome, Welcome__Output as _keeper_v1_Welcome__Output } from './keeper/v1/Welcome.js';
 import type { ZooKeeperStatus as _keeper_v1_ZooKeeperStatus, ZooKeeperStatus__Output as _keeper_v1_ZooKeeperStatus__Output } from './keeper/v1/ZooKeeperStatus.js';
 
@@ -393,6 +396,8 @@ export interface ProtoGrpcType {
       HistoryEntry: MessageTypeDefinition<_keeper_v1_HistoryEntry, _keeper_v1_HistoryEntry__Output>
       HistoryRequest: MessageTypeDefinition<_keeper_v1_HistoryRequest, _keeper_v1_HistoryRequest__Output>
       HistoryResponse: MessageTypeDefinition<_keeper_v1_HistoryResponse, _keeper_v1_HistoryResponse__Output>
+      IdentifyRequest: MessageTypeDefinition<_keeper_v1_IdentifyRequest, _keeper_v1_IdentifyRequest__Output>
+      IdentifyResponse: MessageTypeDefinition<_keeper_v1_IdentifyResponse, _keeper_v1_IdentifyResponse__Output>
       InstanceAnswer: MessageTypeDefinition<_keeper_v1_InstanceAnswer, _keeper_v1_InstanceAnswer__Output>
       InstanceView: MessageTypeDefinition<_keeper_v1_InstanceView, _keeper_v1_InstanceView__Output>
       InstancesRequest: MessageTypeDefinition<_keeper_v1_InstancesRequest, _keeper_v1_InstancesRequest__Output>
@@ -528,6 +533,7 @@ export interface ProtoGrpcType {
       UnsettledProcess: MessageTypeDefinition<_keeper_v1_UnsettledProcess, _keeper_v1_UnsettledProcess__Output>
       VerdictRequest: MessageTypeDefinition<_keeper_v1_VerdictRequest, _keeper_v1_VerdictRequest__Output>
       WaitingChangeSet: MessageTypeDefinition<_keeper_v1_WaitingChangeSet, _keeper_v1_WaitingChangeSet__Output>
+      Wave: MessageTypeDefinition<_keeper_v1_Wave, _keeper_v1_Wave__Output>
       Welcome: MessageTypeDefinition<_keeper_v1_Welcome, _keeper_v1_Welcome__Output>
       ZooKeeperStatus: MessageTypeDefinition<_keeper_v1_ZooKeeperStatus, _keeper_v1_ZooKeeperStatus__Output>
     }

@@ -4565,6 +4565,10 @@ export const descriptor: object = {
          "requestType": "StatusRequest",
          "responseType": "StatusResponse"
         },
+        "Identify": {
+         "requestType": "IdentifyRequest",
+         "responseType": "IdentifyResponse"
+        },
         "Instances": {
          "requestType": "InstancesRequest",
          "responseType": "InstancesResponse"
@@ -4754,9 +4758,29 @@ export const descriptor: object = {
          "type": "bool",
          "id": 44
         },
+        "wave": {
+         "type": "Wave",
+         "id": 45
+        },
         "wholeDiffOf": {
          "type": "string",
          "id": 60
+        }
+       }
+      },
+      "Wave": {
+       "fields": {
+        "changeSet": {
+         "type": "string",
+         "id": 1
+        },
+        "checkedRevision": {
+         "type": "uint64",
+         "id": 2
+        },
+        "needsUndo": {
+         "type": "bool",
+         "id": 3
         }
        }
       },
@@ -5725,6 +5749,17 @@ export const descriptor: object = {
         }
        }
       },
+      "IdentifyRequest": {
+       "fields": {}
+      },
+      "IdentifyResponse": {
+       "fields": {
+        "clusterId": {
+         "type": "string",
+         "id": 1
+        }
+       }
+      },
       "StatusRequest": {
        "fields": {
         "namespace": {
@@ -5904,6 +5939,18 @@ export const descriptor: object = {
         "backupMaxAgeMs": {
          "type": "uint64",
          "id": 72
+        },
+        "clusterVersion": {
+         "type": "uint32",
+         "id": 73
+        },
+        "wallMs": {
+         "type": "uint64",
+         "id": 74
+        },
+        "httpPort": {
+         "type": "uint32",
+         "id": 75
         }
        }
       },
@@ -5988,6 +6035,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 17
+        },
+        "changeSet": {
+         "type": "string",
+         "id": 18
         }
        }
       },
@@ -7260,6 +7311,10 @@ export const descriptor: object = {
         "spreadMs": {
          "type": "uint32",
          "id": 5
+        },
+        "takeBackId": {
+         "type": "string",
+         "id": 6
         }
        }
       },
@@ -7732,6 +7787,14 @@ export const descriptor: object = {
         "secret": {
          "type": "SecretChange",
          "id": 13
+        },
+        "undoneBy": {
+         "type": "string",
+         "id": 14
+        },
+        "undone": {
+         "type": "bool",
+         "id": 15
         }
        }
       },
@@ -7864,6 +7927,10 @@ export const descriptor: object = {
          "requestType": "PutSecretRequest",
          "responseType": "PublishResult"
         },
+        "Plan": {
+         "requestType": "PlanSecretRequest",
+         "responseType": "PlanSecretResponse"
+        },
         "List": {
          "requestType": "ListSecretsRequest",
          "responseType": "ListSecretsResponse"
@@ -7903,6 +7970,46 @@ export const descriptor: object = {
         "mustExist": {
          "type": "bool",
          "id": 6
+        },
+        "wave": {
+         "type": "Wave",
+         "id": 7
+        }
+       }
+      },
+      "PlanSecretRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "name": {
+         "type": "string",
+         "id": 2
+        },
+        "value": {
+         "type": "bytes",
+         "id": 3
+        },
+        "mustExist": {
+         "type": "bool",
+         "id": 4
+        },
+        "rollout": {
+         "type": "bool",
+         "id": 5
+        }
+       }
+      },
+      "PlanSecretResponse": {
+       "fields": {
+        "revision": {
+         "type": "uint64",
+         "id": 1
+        },
+        "isLive": {
+         "type": "bool",
+         "id": 2
         }
        }
       },

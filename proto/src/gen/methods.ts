@@ -17,6 +17,7 @@ export interface Methods {
   }
   cluster: {
     Status: { kind: 'unary'; request: import('./keeper/v1/StatusRequest.js').StatusRequest; response: import('./keeper/v1/StatusResponse.js').StatusResponse__Output }
+    Identify: { kind: 'unary'; request: import('./keeper/v1/IdentifyRequest.js').IdentifyRequest; response: import('./keeper/v1/IdentifyResponse.js').IdentifyResponse__Output }
     Instances: { kind: 'unary'; request: import('./keeper/v1/InstancesRequest.js').InstancesRequest; response: import('./keeper/v1/InstancesResponse.js').InstancesResponse__Output }
   }
   members: {
@@ -70,6 +71,7 @@ export interface Methods {
   secrets: {
     Put: { kind: 'unary'; request: import('./keeper/v1/PutSecretRequest.js').PutSecretRequest; response: import('./keeper/v1/PutSecretResponse.js').PutSecretResponse__Output }
     RollOut: { kind: 'unary'; request: import('./keeper/v1/PutSecretRequest.js').PutSecretRequest; response: import('./keeper/v1/PublishResult.js').PublishResult__Output }
+    Plan: { kind: 'unary'; request: import('./keeper/v1/PlanSecretRequest.js').PlanSecretRequest; response: import('./keeper/v1/PlanSecretResponse.js').PlanSecretResponse__Output }
     List: { kind: 'unary'; request: import('./keeper/v1/ListSecretsRequest.js').ListSecretsRequest; response: import('./keeper/v1/ListSecretsResponse.js').ListSecretsResponse__Output }
     Remove: { kind: 'unary'; request: import('./keeper/v1/RemoveSecretRequest.js').RemoveSecretRequest; response: import('./keeper/v1/RemoveSecretResponse.js').RemoveSecretResponse__Output }
     Reseal: { kind: 'unary'; request: import('./keeper/v1/ResealRequest.js').ResealRequest; response: import('./keeper/v1/ResealResponse.js').ResealResponse__Output }

@@ -126,6 +126,8 @@ import type { HistoryResponse as _keeper_v1_HistoryResponse, HistoryResponse__Ou
 import type { HostView as _keeper_v1_HostView, HostView__Output as _keeper_v1_HostView__Output } from './keeper/v1/HostView.js';
 import type { HostsRequest as _keeper_v1_HostsRequest, HostsRequest__Output as _keeper_v1_HostsRequest__Output } from './keeper/v1/HostsRequest.js';
 import type { HostsResponse as _keeper_v1_HostsResponse, HostsResponse__Output as _keeper_v1_HostsResponse__Output } from './keeper/v1/HostsResponse.js';
+import type { IdentifyRequest as _keeper_v1_IdentifyRequest, IdentifyRequest__Output as _keeper_v1_IdentifyRequest__Output } from './keeper/v1/IdentifyRequest.js';
+import type { IdentifyResponse as _keeper_v1_IdentifyResponse, IdentifyResponse__Output as _keeper_v1_IdentifyResponse__Output } from './keeper/v1/IdentifyResponse.js';
 import type { InstanceAnswer as _keeper_v1_InstanceAnswer, InstanceAnswer__Output as _keeper_v1_InstanceAnswer__Output } from './keeper/v1/InstanceAnswer.js';
 import type { InstanceView as _keeper_v1_InstanceView, InstanceView__Output as _keeper_v1_InstanceView__Output } from './keeper/v1/InstanceView.js';
 import type { InstancesRequest as _keeper_v1_InstancesRequest, InstancesRequest__Output as _keeper_v1_InstancesRequest__Output } from './keeper/v1/InstancesRequest.js';
@@ -290,6 +292,7 @@ import type { UnseenPublish as _keeper_v1_UnseenPublish, UnseenPublish__Output a
 import type { UsageRequest as _keeper_v1_UsageRequest, UsageRequest__Output as _keeper_v1_UsageRequest__Output } from './keeper/v1/UsageRequest.js';
 import type { UsageResponse as _keeper_v1_UsageResponse, UsageResponse__Output as _keeper_v1_UsageResponse__Output } from './keeper/v1/UsageResponse.js';
 import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from './keeper/v1/WaitingChangeSet.js';
+import type { Wave as _keeper_v1_Wave, Wave__Output as _keeper_v1_Wave__Output } from './keeper/v1/Wave.js';
 import type { Welcome as _keeper_v1_Welcome, Welcome__Output as _keeper_v1_Welcome__Output } from './keeper/v1/Welcome.js';
 import type { ZooKeeperStatus as _keeper_v1_ZooKeeperStatus, ZooKeeperStatus__Output as _keeper_v1_ZooKeeperStatus__Output } from './keeper/v1/ZooKeeperStatus.js';
 
@@ -427,6 +430,8 @@ export interface ProtoGrpcType {
       HostView: MessageTypeDefinition<_keeper_v1_HostView, _keeper_v1_HostView__Output>
       HostsRequest: MessageTypeDefinition<_keeper_v1_HostsRequest, _keeper_v1_HostsRequest__Output>
       HostsResponse: MessageTypeDefinition<_keeper_v1_HostsResponse, _keeper_v1_HostsResponse__Output>
+      IdentifyRequest: MessageTypeDefinition<_keeper_v1_IdentifyRequest, _keeper_v1_IdentifyRequest__Output>
+      IdentifyResponse: MessageTypeDefinition<_keeper_v1_IdentifyResponse, _keeper_v1_IdentifyResponse__Output>
       InstanceAnswer: MessageTypeDefinition<_keeper_v1_InstanceAnswer, _keeper_v1_InstanceAnswer__Output>
       InstanceView: MessageTypeDefinition<_keeper_v1_InstanceView, _keeper_v1_InstanceView__Output>
       InstancesRequest: MessageTypeDefinition<_keeper_v1_InstancesRequest, _keeper_v1_InstancesRequest__Output>
@@ -594,6 +599,7 @@ export interface ProtoGrpcType {
       UsageRequest: MessageTypeDefinition<_keeper_v1_UsageRequest, _keeper_v1_UsageRequest__Output>
       UsageResponse: MessageTypeDefinition<_keeper_v1_UsageResponse, _keeper_v1_UsageResponse__Output>
       WaitingChangeSet: MessageTypeDefinition<_keeper_v1_WaitingChangeSet, _keeper_v1_WaitingChangeSet__Output>
+      Wave: MessageTypeDefinition<_keeper_v1_Wave, _keeper_v1_Wave__Output>
       Welcome: MessageTypeDefinition<_keeper_v1_Welcome, _keeper_v1_Welcome__Output>
       ZooKeeperStatus: MessageTypeDefinition<_keeper_v1_ZooKeeperStatus, _keeper_v1_ZooKeeperStatus__Output>
     }

@@ -101,6 +101,8 @@ import type { HistogramBucket as _keeper_v1_HistogramBucket, HistogramBucket__Ou
 import type { HistoryEntry as _keeper_v1_HistoryEntry, HistoryEntry__Output as _keeper_v1_HistoryEntry__Output } from './keeper/v1/HistoryEntry.js';
 import type { HistoryRequest as _keeper_v1_HistoryRequest, HistoryRequest__Output as _keeper_v1_HistoryRequest__Output } from './keeper/v1/HistoryRequest.js';
 import type { HistoryResponse as _keeper_v1_HistoryResponse, HistoryResponse__Output as _keeper_v1_HistoryResponse__Output } from './keeper/v1/HistoryResponse.js';
+import type { IdentifyRequest as _keeper_v1_IdentifyRequest, IdentifyRequest__Output as _keeper_v1_IdentifyRequest__Output } from './keeper/v1/IdentifyRequest.js';
+import type { IdentifyResponse as _keeper_v1_IdentifyResponse, IdentifyResponse__Output as _keeper_v1_IdentifyResponse__Output } from './keeper/v1/IdentifyResponse.js';
 import type { InstanceAnswer as _keeper_v1_InstanceAnswer, InstanceAnswer__Output as _keeper_v1_InstanceAnswer__Output } from './keeper/v1/InstanceAnswer.js';
 import type { InstanceView as _keeper_v1_InstanceView, InstanceView__Output as _keeper_v1_InstanceView__Output } from './keeper/v1/InstanceView.js';
 import type { InstancesRequest as _keeper_v1_InstancesRequest, InstancesRequest__Output as _keeper_v1_InstancesRequest__Output } from './keeper/v1/InstancesRequest.js';
@@ -149,6 +151,8 @@ import type { ParkedSet as _keeper_v1_ParkedSet, ParkedSet__Output as _keeper_v1
 import type { PathChange as _keeper_v1_PathChange, PathChange__Output as _keeper_v1_PathChange__Output } from './keeper/v1/PathChange.js';
 import type { PauseRolloutRequest as _keeper_v1_PauseRolloutRequest, PauseRolloutRequest__Output as _keeper_v1_PauseRolloutRequest__Output } from './keeper/v1/PauseRolloutRequest.js';
 import type { Peer as _keeper_v1_Peer, Peer__Output as _keeper_v1_Peer__Output } from './keeper/v1/Peer.js';
+import type { PlanSecretRequest as _keeper_v1_PlanSecretRequest, PlanSecretRequest__Output as _keeper_v1_PlanSecretRequest__Output } from './keeper/v1/PlanSecretRequest.js';
+import type { PlanSecretResponse as _keeper_v1_PlanSecretResponse, PlanSecretResponse__Output as _keeper_v1_PlanSecretResponse__Output } from './keeper/v1/PlanSecretResponse.js';
 import type { PlannedName as _keeper_v1_PlannedName, PlannedName__Output as _keeper_v1_PlannedName__Output } from './keeper/v1/PlannedName.js';
 import type { PlannedRollout as _keeper_v1_PlannedRollout, PlannedRollout__Output as _keeper_v1_PlannedRollout__Output } from './keeper/v1/PlannedRollout.js';
 import type { PlannedStep as _keeper_v1_PlannedStep, PlannedStep__Output as _keeper_v1_PlannedStep__Output } from './keeper/v1/PlannedStep.js';
@@ -226,6 +230,7 @@ import type { TypeField as _keeper_v1_TypeField, TypeField__Output as _keeper_v1
 import type { TypeNode as _keeper_v1_TypeNode, TypeNode__Output as _keeper_v1_TypeNode__Output } from './keeper/v1/TypeNode.js';
 import type { UnseenPublish as _keeper_v1_UnseenPublish, UnseenPublish__Output as _keeper_v1_UnseenPublish__Output } from './keeper/v1/UnseenPublish.js';
 import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from './keeper/v1/WaitingChangeSet.js';
+import type { Wave as _keeper_v1_Wave, Wave__Output as _keeper_v1_Wave__Output } from './keeper/v1/Wave.js';
 import type { Welcome as _keeper_v1_Welcome, Welcome__Output as _keeper_v1_Welcome__Output } from './keeper/v1/Welcome.js';
 import type { ZooKeeperStatus as _keeper_v1_ZooKeeperStatus, ZooKeeperStatus__Output as _keeper_v1_ZooKeeperStatus__Output } from './keeper/v1/ZooKeeperStatus.js';
 
@@ -338,6 +343,8 @@ export interface ProtoGrpcType {
       HistoryEntry: MessageTypeDefinition<_keeper_v1_HistoryEntry, _keeper_v1_HistoryEntry__Output>
       HistoryRequest: MessageTypeDefinition<_keeper_v1_HistoryRequest, _keeper_v1_HistoryRequest__Output>
       HistoryResponse: MessageTypeDefinition<_keeper_v1_HistoryResponse, _keeper_v1_HistoryResponse__Output>
+      IdentifyRequest: MessageTypeDefinition<_keeper_v1_IdentifyRequest, _keeper_v1_IdentifyRequest__Output>
+      IdentifyResponse: MessageTypeDefinition<_keeper_v1_IdentifyResponse, _keeper_v1_IdentifyResponse__Output>
       InstanceAnswer: MessageTypeDefinition<_keeper_v1_InstanceAnswer, _keeper_v1_InstanceAnswer__Output>
       InstanceView: MessageTypeDefinition<_keeper_v1_InstanceView, _keeper_v1_InstanceView__Output>
       InstancesRequest: MessageTypeDefinition<_keeper_v1_InstancesRequest, _keeper_v1_InstancesRequest__Output>
@@ -387,6 +394,8 @@ export interface ProtoGrpcType {
       PathChange: MessageTypeDefinition<_keeper_v1_PathChange, _keeper_v1_PathChange__Output>
       PauseRolloutRequest: MessageTypeDefinition<_keeper_v1_PauseRolloutRequest, _keeper_v1_PauseRolloutRequest__Output>
       Peer: MessageTypeDefinition<_keeper_v1_Peer, _keeper_v1_Peer__Output>
+      PlanSecretRequest: MessageTypeDefinition<_keeper_v1_PlanSecretRequest, _keeper_v1_PlanSecretRequest__Output>
+      PlanSecretResponse: MessageTypeDefinition<_keeper_v1_PlanSecretResponse, _keeper_v1_PlanSecretResponse__Output>
       PlannedName: MessageTypeDefinition<_keeper_v1_PlannedName, _keeper_v1_PlannedName__Output>
       PlannedRollout: MessageTypeDefinition<_keeper_v1_PlannedRollout, _keeper_v1_PlannedRollout__Output>
       PlannedStep: MessageTypeDefinition<_keeper_v1_PlannedStep, _keeper_v1_PlannedStep__Output>
@@ -466,6 +475,7 @@ export interface ProtoGrpcType {
       TypeNode: MessageTypeDefinition<_keeper_v1_TypeNode, _keeper_v1_TypeNode__Output>
       UnseenPublish: MessageTypeDefinition<_keeper_v1_UnseenPublish, _keeper_v1_UnseenPublish__Output>
       WaitingChangeSet: MessageTypeDefinition<_keeper_v1_WaitingChangeSet, _keeper_v1_WaitingChangeSet__Output>
+      Wave: MessageTypeDefinition<_keeper_v1_Wave, _keeper_v1_Wave__Output>
       Welcome: MessageTypeDefinition<_keeper_v1_Welcome, _keeper_v1_Welcome__Output>
       ZooKeeperStatus: MessageTypeDefinition<_keeper_v1_ZooKeeperStatus, _keeper_v1_ZooKeeperStatus__Output>
     }

@@ -53,7 +53,7 @@ test('every method, frame, call and path has a row, and a closed keeper refuses 
         'give each a row in table.ts',
       ).toEqual([])
 
-      for (const one of methods.filter(({ service }) => service !== 'health'))
+      for (const one of methods.filter(({ service, path }) => !path.endsWith('/Identify') && service !== 'health'))
         await expect(answerOf(client, one), one.path).rejects.toMatchObject({ code: 'E_UNAUTHENTICATED' })
       for (const path of paths.filter((one) => !['/healthz', '/readyz', '/', '/assets/FILE'].includes(one))) {
         const { status, headers } = await get(path)

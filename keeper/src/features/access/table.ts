@@ -192,6 +192,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Rollouts.Watch': { needs: ['read'], show: views.rollouts },
   'Rollouts.Pause': { needs: ['publish', 'undo'], show: views.rollouts },
 
+  'Cluster.Identify': anyone,
   'Cluster.Status': { needs: ['read'], show: views.status },
   'Cluster.Instances': { needs: ['read'], show: views.instances },
   'Members.List': reader,
@@ -205,6 +206,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Snapshots.Confirm': admin,
   'Secrets.Put': { ...storing, show: views.secret },
   'Secrets.RollOut': storing,
+  'Secrets.Plan': storing,
   'Secrets.List': { needs: ['read', 'publish', 'write'], check: requireSomeSecret, show: views.secrets },
   'Secrets.Remove': storing,
   'Secrets.Reseal': admin,

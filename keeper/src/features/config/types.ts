@@ -23,6 +23,7 @@ import type { Draft, StagingView } from '../../model/rollout/staging.js'
 import type { SecretsView } from '../../model/secret-writes.js'
 import type { TouchGroup } from '../../model/touches/kinds.js'
 import type { Touches } from '../../model/touches.js'
+import type { Wave } from '../../model/waves.js'
 import type { Rights } from '../../session/rights.js'
 import type { BlobPiece, Compare, Operation } from '../../store/types.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from './compile/types.js'
@@ -146,6 +147,8 @@ export interface PublishOptions {
   readonly approved?: Verdict
   /** True if the change set was approved while it waited for another rollout. All processes then get it at once. */
   readonly beside?: boolean
+  /** No guard parks this intervention. */
+  readonly isUnguarded?: boolean
 }
 
 /** A config as a plan showed it. The change set is refused if it would differ from the plan. */
@@ -237,6 +240,7 @@ export interface PublishRequest extends ChangeRequest {
   readonly planned?: readonly PlannedName[]
   /** Fails the publish with E_TYPE_CHANGED if a value without a schema would change its type. */
   readonly refuseTypeChanges?: boolean
+  readonly wave?: Wave
   readonly gitCommit?: string
   /** The folder's location, `host:/path`. */
   readonly place?: string
@@ -262,6 +266,8 @@ export interface UndoRequest extends ChangeRequest {
   readonly changeSet: string
   /** Undoes only this config, role or secret, and what belongs with it. */
   readonly only?: string
+  /** The id of the undo, if it takes back a change in waves that has failed. */
+  readonly takeBackId?: string
 }
 
 /** A new value of a secret that goes by the steps of each role. */
@@ -269,6 +275,7 @@ export interface SecretRolloutRequest extends ChangeRequest {
   readonly name: string
   readonly sealed: Sealed
   readonly rights: Rights
+  readonly wave?: Wave
 }
 
 /** Publishes such a value. Rejects with E_SECRET_UNKNOWN, E_ROLLING_OUT or E_UNSUPPORTED. */

@@ -25,11 +25,14 @@ export interface ClusterContext extends Platform {
   readonly configStatus: (namespace: string) => ConfigStatus
   /** The age at which a backup is too old; 0 if none is. */
   readonly backupMaxAgeMs: number
+  /** 0 without an HTTP port. */
+  readonly httpPort: number
 }
 
 /** keeper.v1.Cluster: the status of this member. */
-export function clusterService(context: ClusterContext, calls: Calls): Pick<ClusterHandlers, 'Status'> {
+export function clusterService(context: ClusterContext, calls: Calls): Pick<ClusterHandlers, 'Status' | 'Identify'> {
   return {
+    Identify: calls.unary(() => ({ clusterId: context.member.status().identity.clusterId })),
     Status: calls.unary(async (request, { rights }) => {
       const failing = await context.controllers.warnings()
       return status(context, request.namespace || DEFAULT_NAMESPACE, failing, rights)
@@ -84,6 +87,9 @@ function status(
     disagreements: context.agreement.disagreements().map(({ code, text }) => wireStatus(new KeeperError(code, text))),
     lastBackupMs: lastBackupMs(store, identity.storeEpoch),
     backupMaxAgeMs: context.backupMaxAgeMs,
+    clusterVersion: store.clusterVersion(),
+    wallMs: Math.round(context.clock.wall()),
+    httpPort: context.httpPort,
     alarms: [...raft.alarms],
     freeBytes: Number.isFinite(raft.freeBytes) ? raft.freeBytes : 0,
   }

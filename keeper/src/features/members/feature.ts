@@ -12,7 +12,7 @@ import type { MemberSetup } from './setup.js'
 import { snapshotService } from './snapshots/service.js'
 
 export interface MembersFeatureOptions
-  extends Pick<ClusterContext, 'hub' | 'configStatus' | 'warnings' | 'backupMaxAgeMs'> {
+  extends Pick<ClusterContext, 'hub' | 'configStatus' | 'warnings' | 'backupMaxAgeMs' | 'httpPort'> {
   readonly agreement: Agreement
   readonly place: Pick<MemberSetup, 'answerJoins' | 'book' | 'peerAddress'> & {
     readonly disk: Pick<MemberSetup['disk'], 'recovered'>

@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer'
+import { timingSafeEqual } from 'node:crypto'
 import type { Clock } from '../../base/clock.js'
 import { decodeText, encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
@@ -7,7 +8,7 @@ import type { Random } from '../../base/random.js'
 import type { Sealed, SealingKeys } from '../../base/sealing.js'
 import { hasRoom } from '../../base/shares.js'
 import { newChangeSetId, surplusChangeSets, writeChangeSet } from '../../model/history.js'
-import { countRecords, readRecords } from '../../model/read.js'
+import { countRecords, readRecord, readRecords } from '../../model/read.js'
 import { isBy } from '../../model/records/access.js'
 import type { ClientRequest } from '../../model/records/request.js'
 import {
@@ -21,6 +22,7 @@ import { recordRange } from '../../model/records.js'
 import { writeOvertaken } from '../../model/rollout/writes.js'
 import { secretUses } from '../../model/secret-uses.js'
 import { runningRolloutOf, secretsViewOf, writeSecret } from '../../model/secret-writes.js'
+import { isWaveId, requireAsChecked, type Wave } from '../../model/waves.js'
 import type { Member } from '../../node/types.js'
 import { commit, type Tx, transact } from '../../runtime/transact.js'
 import { resealRetired } from './retired.js'
@@ -44,6 +46,7 @@ export interface ChangeOrigin {
   readonly reason: string
   /** The request id. A retry gets the first result and changes nothing. */
   readonly request?: ClientRequest
+  readonly wave?: Wave
 }
 
 export interface SecretView {
@@ -87,6 +90,7 @@ export class Secrets {
       const keys = this.#keys()
       const before = tx.get('secret', name)
       if (!before && mustExist) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
+      if (by.wave) requireAsChecked(tx.store, by.namespace, by.wave, { kind: 'secret', name })
       const own = (): number =>
         readRecords(tx.store, by.namespace, 'secret').filter(({ record }) => isBy(record.author, by.principal)).length
       // Only a new name counts against the limit. Above it, a reserve is left for clients that have few secrets.
@@ -103,6 +107,28 @@ export class Secrets {
     checkName(name)
     const text = checkValue(value)
     return this.#seal(this.#keys(), namespace, name, text)
+  }
+
+  /**
+   * Reads what a change in waves must know before it begins. `isLive` says that an earlier run has stored this value.
+   * The id cannot say so, because every reader of the history could test guesses against a hash of the value.
+   */
+  async plan(
+    namespace: string,
+    name: string,
+    value: Uint8Array,
+  ): Promise<{ revision: number; exists: boolean; isLive: boolean; usedBy: readonly string[] }> {
+    const { store } = this.#options.member
+    await this.#options.member.linearizableRead()
+    const live = readRecord(store, namespace, 'secret', name)?.record
+    const opened = live && isWaveId(live.origin ?? '') && this.#keys().open(live.sealed, secretContext(namespace, name))
+    const stored = opened ? encodeText((JSON.parse(decodeText(opened)) as SecretPlain).text) : undefined
+    return {
+      revision: store.revision('system'),
+      exists: live !== undefined,
+      isLive: stored?.length === value.length && timingSafeEqual(stored, value),
+      usedBy: secretUses(store, namespace).get(name) ?? [],
+    }
   }
 
   /** Lists the secrets without their plaintext. */
@@ -152,10 +178,10 @@ export class Secrets {
   }
 
   /** Writes the change set that stores or removes a secret for all processes at once. Returns the new version. */
-  #write(tx: Tx, name: string, sealed: Sealed | undefined, { author, principal, reason }: ChangeOrigin): number {
+  #write(tx: Tx, name: string, sealed: Sealed | undefined, { author, principal, reason, wave }: ChangeOrigin): number {
     const { store, namespace, wallMs } = tx
     const view = secretsViewOf(store, namespace)
-    const id = newChangeSetId(this.#options.random)
+    const id = wave?.changeSet ?? newChangeSetId(this.#options.random)
     const by = { author: author || principal, reason, wallMs }
     const rollout = runningRolloutOf(view, name)
     if (rollout) writeOvertaken(tx, rollout, { ...by, reason: `a newer value of ${name} went to all processes` })

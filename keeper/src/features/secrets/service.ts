@@ -1,5 +1,8 @@
 import type { SecretSummary, SecretsHandlers } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { isOwnFile } from '../../model/sources.js'
+import { waveField } from '../../model/waves.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
 import type { RollOutSecret } from '../config/types.js'
 import type { Secrets, SecretView } from './secrets.js'
@@ -15,14 +18,33 @@ export function secretsService(secrets: Secrets, rollOut: RollOutSecret, calls: 
   return {
     Put: calls.unary(async (request, caller) => {
       const { name, value, author, reason, mustExist } = request
-      const by = { ...requesterOf(request, caller), author, reason }
+      const by = { ...requesterOf(request, caller), author, reason, ...waveField(request.wave) }
       const { revision, version, usedBy } = await secrets.put(name, value, by, mustExist)
       return { revision, version, usedBy: [...usedBy] }
     }),
     RollOut: calls.unary(async (request, caller) => {
       const { name, value, author, reason } = request
       const by = { ...requesterOf(request, caller), author: author || caller.principal, reason, rights: caller.rights }
-      return await rollOut({ ...by, name, sealed: secrets.sealed(by.namespace, name, value) })
+      return await rollOut({
+        ...by,
+        name,
+        sealed: secrets.sealed(by.namespace, name, value),
+        ...waveField(request.wave),
+      })
+    }),
+    Plan: calls.unary(async (request, { rights, principal }) => {
+      const { name, value, mustExist, rollout } = request
+      const namespace = namespaceOf(request)
+      const sealed = secrets.sealed(namespace, name, value)
+      const { revision, exists, isLive, usedBy } = await secrets.plan(namespace, name, value)
+      if (mustExist && !exists) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
+      if (!usedBy.every((config) => isOwnFile(config) || rights.may('read', config))) {
+        const message = `${principal} lacks the permission read on a config that names the secret, which waves need to watch the change`
+        throw rights.refused(new KeeperError('E_PERMISSION', message))
+      }
+      if (rollout && !isLive)
+        await rollOut({ namespace, name, sealed, author: principal, reason: '', rights, dryRun: true })
+      return { revision, isLive }
     }),
     List: calls.unary(async (request) => {
       const views = await secrets.list(namespaceOf(request))

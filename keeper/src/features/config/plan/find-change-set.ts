@@ -10,9 +10,15 @@ import { configsMeantBy } from './undo-part.js'
 
 export type ChangeHistory = Pick<PublishView, 'changeSets' | 'changeSetAt' | 'rollouts' | 'config' | 'configs'>
 
-export interface FoundChangeSet extends Stored<ChangeSetRecord> {
+export interface KnownChangeSet extends Stored<ChangeSetRecord> {
   /** Its configs, without those that were undone by their name. */
   readonly open: readonly string[]
+  readonly isUndone: boolean
+  /** The id of the newest undo of it, or of a part of it; '' without one. */
+  readonly undoneBy: string
+}
+
+export interface FoundChangeSet extends KnownChangeSet {
   /** True if a config, a role or a secret has selected it. */
   readonly isByName: boolean
 }
@@ -52,31 +58,34 @@ export function findChangeSet(view: ChangeHistory, which: string): FoundChangeSe
   )
 }
 
-interface Known extends FoundChangeSet {
-  readonly isUndone: boolean
-}
-
 /** The change sets that an undo searches, newest first. */
-function knownChangeSets(view: ChangeHistory): Known[] {
+function knownChangeSets(view: ChangeHistory): FoundChangeSet[] {
   const newest = view.changeSets(limits.undoChangeSetsMax)
   // A running rollout can always be undone, however many change sets came after it.
   const older = view
     .rollouts()
     .filter(({ record, revision }) => !record.ended && revision < (newest.at(-1)?.modRevision ?? 0))
     .map((rollout) => view.changeSetAt(rollout.revision) ?? changeSetOf(rollout))
+  return withUndos([...newest, ...older]).map((known) => ({ ...known, isByName: false }))
+}
+
+/** Says of each change set what later ones have taken back. The newest must come first. */
+export function withUndos(changeSets: readonly Stored<ChangeSetRecord>[]): KnownChangeSet[] {
   const undone = new Set<string>()
+  const undoers = new Map<string, string>()
   const undoneNames = new Map<string, Set<string>>()
-  return [...newest, ...older].map((changeSet) => {
+  return changeSets.map((changeSet) => {
     const { id, undoes, isPart } = changeSet.record
     const names = namesOf(changeSet.record)
     const open = names.filter((name) => !undoneNames.get(id)?.has(name))
     const isUndone = undone.has(id) || (names.length > 0 && open.length === 0)
     // An undo that was itself undone does not count, so its target counts again.
     if (undoes !== undefined && !isUndone) {
+      if (!undoers.has(undoes)) undoers.set(undoes, id)
       if (isPart) undoneNames.set(undoes, new Set([...(undoneNames.get(undoes) ?? []), ...open]))
       else undone.add(undoes)
     }
-    return { ...changeSet, open, isUndone, isByName: false }
+    return { ...changeSet, open, isUndone, undoneBy: undoers.get(id) ?? '' }
   })
 }
 
@@ -101,7 +110,7 @@ function matcherOf(view: ChangeHistory, which: string): Matcher {
       : names.some((name) => configs.has(name)))
 }
 
-function newestNotUndone(known: readonly Known[], name: string, matches: Matcher): FoundChangeSet {
+function newestNotUndone(known: readonly FoundChangeSet[], name: string, matches: Matcher): FoundChangeSet {
   const found = known.find(
     ({ record, open, isUndone }) => !isUndone && record.undoes === undefined && matches(record, open),
   )

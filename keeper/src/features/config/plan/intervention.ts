@@ -61,7 +61,7 @@ export function planIntervention(
     held: [],
     problems: undone ? [] : [...rolloutConflicts(running, drafts), ...exactIntegerProblems(view, drafts, blobs)],
     guards:
-      options.approved || undone
+      options.approved || options.isUnguarded || undone
         ? []
         : [...guardsOf(drafts, touches, options.affected ?? noAffectedLimit), ...deployGuards(view, { drafts, blobs })],
     deltas: drafts.map(({ record, before }) => deltaOf(before, record, touches, values)),

@@ -12,6 +12,7 @@ import type { Stored } from '../../../model/read.js'
 import { isBy } from '../../../model/records/access.js'
 import type { ConfigRecord, Guard, PendingRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange } from '../../../model/records.js'
+import { isWaveId } from '../../../model/waves.js'
 import { Writes } from '../../../model/writes.js'
 import type { Compare } from '../../../store/types.js'
 import type { CompiledConfig, CompileOutput } from '../compile/types.js'
@@ -46,7 +47,9 @@ export function planParking(
   const writes = new Writes()
   const known = view.pending().find(({ record }) => isReplacedBy(record, plan, options))
   if (known && hasSameEffect(view, known.record, content.hash, plan, options)) {
-    if (!known.record.rejected) return { id: known.record.id, writes, content }
+    // The client of a change in waves looks for it by its own id.
+    const needsOwnId = isWaveId(options.changeSet) && known.record.id !== options.changeSet
+    if (!known.record.rejected && !needsOwnId) return { id: known.record.id, writes, content }
     // A client may park a rejected change set again. A watched directory may not, because it resubmits by itself.
     if (options.action === 'watch') throw declined(known.record)
   }

@@ -1,7 +1,9 @@
 import { KeeperError } from '../../../base/errors.js'
+import { limits } from '../../../base/limits.js'
 import type { Stored } from '../../../model/read.js'
 import type { ChangeSetRecord, ConfigRecord } from '../../../model/records/config.js'
 import type { Draft } from '../../../model/rollout/staging.js'
+import { isWaveId } from '../../../model/waves.js'
 import type { Diagnostic } from '../compile/types.js'
 import { contentOf } from '../records/digest.js'
 import type { ChangeSetPlan, PublishOptions, PublishView, UndoRequest } from '../types.js'
@@ -20,7 +22,7 @@ import { type ChangedConfig, partOf, requireOwnSecret } from './undo-part.js'
  */
 export function planUndo(
   view: PublishView,
-  { changeSet, only }: Pick<UndoRequest, 'changeSet' | 'only'>,
+  { changeSet, only, takeBackId }: Pick<UndoRequest, 'changeSet' | 'only' | 'takeBackId'>,
   options: PublishOptions,
 ): { readonly plan: ChangeSetPlan; readonly warnings: readonly Diagnostic[] } {
   const target = findChangeSet(view, changeSet)
@@ -36,7 +38,11 @@ export function planUndo(
   const holds = drafts.map(({ record }) => record.name)
   const taken = new Set(names)
   const intervention = { holds, undoes: id, ...(all.some((name) => !taken.has(name)) && { isPart: true as const }) }
-  return { plan: { ...planIntervention(view, drafts, intervention, options, blobs), blobs }, warnings }
+  // As for a running rollout, no guard keeps a change that is still on its way from going back.
+  const isUnguarded =
+    takeBackId !== undefined && isWaveId(id) && options.wallMs - target.record.wallMs < limits.waveResumeMs
+  const plan = planIntervention(view, drafts, intervention, { ...options, isUnguarded }, blobs)
+  return { plan: { ...plan, blobs }, warnings }
 }
 
 /** The configs that the undo of a whole change set takes back. A running rollout leaves out those that apply at once. */

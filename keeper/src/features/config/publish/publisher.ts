@@ -32,12 +32,10 @@ import { idleReleases, planChangeSet } from '../plan/plan.js'
 import { planRollback } from '../plan/rollback.js'
 import { withRolledBackDependents } from '../plan/rollback-dependents.js'
 import { planSecretRollout } from '../plan/secret-change.js'
-import { staleness } from '../plan/staleness.js'
 import { planUndo } from '../plan/undo.js'
 import { ownersOf } from '../records/owners.js'
 import { viewOf } from '../records/view.js'
 import { holdEntries } from '../records/writes.js'
-import { changedTypes } from '../review/review-config.js'
 import type {
   ChangeSetPlan,
   EditRequest,
@@ -56,6 +54,7 @@ import type {
 import { publishAnswerOf } from './answers.js'
 import { folderOptionsOf } from './folder-options.js'
 import { checkPublish, checkRelease, checkRollback, checkUndo, checkVerdict } from './request-checks.js'
+import { reviewed } from './reviewed.js'
 import { ChangeSetWriter, type WriteRequest } from './transaction.js'
 import { type KeyWarnings, warningsOf, withWarnings } from './warnings.js'
 
@@ -77,9 +76,10 @@ export interface PublisherOptions {
 }
 
 /** Fields that all requests have. */
-type CommonFields = Pick<PublishRequest, 'author' | 'reason' | 'gitCommit' | 'spreadMs' | 'affected'>
+type CommonFields = Pick<PublishRequest, 'author' | 'reason' | 'gitCommit' | 'spreadMs' | 'affected' | 'wave'> &
+  Pick<UndoRequest, 'takeBackId'>
 
-interface Caller {
+interface Caller extends Pick<CommonFields, 'wave' | 'takeBackId'> {
   readonly namespace?: string
   readonly principal?: string
   readonly rights?: Rights
@@ -355,14 +355,14 @@ export class Publisher {
 
   #options(request: CommonFields, rest: Pick<PublishOptions, 'source' | 'action'>): PublishOptions {
     const { author, reason, gitCommit = '', spreadMs = 0, affected } = request
-    const changeSet = newChangeSetId(this.#random)
+    const changeSet = request.wave?.changeSet || request.takeBackId || newChangeSetId(this.#random)
     const wallMs = this.#clock.wall()
     const how = { gitCommit, spreadMs, ...(affected !== undefined && { affected }) }
     return { ...rest, ...how, author, reason, changeSet, wallMs, takeover: false, release: [] }
   }
 
   #writeRequest(
-    { namespace, principal, rights, request, dryRun = false }: Caller,
+    { namespace, principal, rights, request, wave, takeBackId, dryRun = false }: Caller,
     by: PublishOptions,
   ): Omit<WriteRequest, 'plan'> {
     const { changeSet } = by
@@ -375,6 +375,8 @@ export class Publisher {
       by,
       dryRun,
       blobs: noBlobs,
+      wave,
+      isTakeBack: takeBackId !== undefined,
       ...(request && !dryRun && { request }),
     }
   }
@@ -387,13 +389,4 @@ export class Publisher {
   #view(namespace: string | undefined): PublishView {
     return viewOf(this.#member.store, namespace || DEFAULT_NAMESPACE)
   }
-}
-
-/** Adds E_MOVED and E_TYPE_CHANGED to the problems of the plan, if the request asks for these checks. */
-function reviewed(view: PublishView, plan: ChangeSetPlan, request: PublishRequest): ChangeSetPlan {
-  const { planned, refuseTypeChanges = false, output } = request
-  const stale = planned && staleness(view, planned, plan.drafts)
-  const types = refuseTypeChanges ? changedTypes(view, plan.drafts, output.blobs) : undefined
-  const problems = [...plan.problems, ...[stale, types].flatMap((problem) => problem ?? [])]
-  return problems.length > plan.problems.length ? { ...plan, puts: [], deletes: [], problems } : plan
 }

@@ -6,6 +6,7 @@ import { newestChangeSets } from '../../../model/history.js'
 import type { ClientRequest } from '../../../model/records/request.js'
 import { readRollout } from '../../../model/rollout/record.js'
 import { touchGroupsOf } from '../../../model/touches.js'
+import { requireAsChecked, requireUnusedId, type Wave } from '../../../model/waves.js'
 import { Writes } from '../../../model/writes.js'
 import type { Member } from '../../../node/types.js'
 import type { Blob } from '../../../node/writes/blob-pieces.js'
@@ -21,6 +22,7 @@ import { viewOf } from '../records/view.js'
 import type { ChangeSetPlan, Published, PublishOptions, PublishResult, PublishView } from '../types.js'
 import { publishAnswerOf, stepsOf, storedResultOf } from './answers.js'
 import { hidingSecrets } from './unknown-secrets.js'
+import { requireWaveRights } from './wave-checks.js'
 
 type Readers = PublishView['readers']
 
@@ -43,6 +45,9 @@ export interface WriteRequest extends Pick<Change, 'rights' | 'permission' | 'wa
   /** Identifies the client's request, so that a retry gets the stored result. */
   readonly request?: ClientRequest
   readonly dryRun: boolean
+  /** With either, the client has chosen `changeSet`. */
+  readonly wave?: Wave | undefined
+  readonly isTakeBack?: boolean
   /** Called for each attempt, with the store as it is then. */
   readonly plan: (view: PublishView) => ChangeSetPlan | Promise<ChangeSetPlan>
   /** Values and files of the plan, by hash. */
@@ -147,19 +152,31 @@ export class ChangeSetWriter {
       namespace: write.namespace,
       waitedFor: write.waitedFor,
       permission: write.permission,
-      isPlan: write.dryRun,
+      isPlan: write.dryRun && !write.wave,
       operations: [...plan.puts, ...plan.deletes],
       records,
       secret: plan.secret?.name,
       blob,
     })
     // Permissions are checked first, because a problem's message may name configs that the client may not read.
+    if (write.wave && write.rights && !plan.secret) requireWaveRights(write.rights, write.wave, plan)
     if (problem) throw problem
+    this.#checkChosenId(write, plan)
     const memberWarnings = await this.#options.collectChangeWarnings?.({ records, blob })
     const result = await this.#execute(write, view, plan)
     return (
       result && { ...result, diagnostics: [...accessWarnings(warnings), ...accessWarnings(memberWarnings), ...resized] }
     )
+  }
+
+  /** Throws E_MOVED if a change set with the client's id must not be written. */
+  #checkChosenId({ namespace, changeSet, by, wave, isTakeBack, dryRun }: WriteRequest, plan: ChangeSetPlan): void {
+    const { store } = this.#options.member
+    if (dryRun || (plan.deltas.length === 0 && !plan.secret)) return
+    if (isTakeBack) requireUnusedId(store, namespace, changeSet, by.source)
+    if (!wave) return
+    const name = plan.secret?.name ?? by.source
+    requireAsChecked(store, namespace, wave, { kind: plan.secret ? 'secret' : 'source', name })
   }
 
   #execute(

@@ -5,6 +5,7 @@ import { Shares } from '../../../base/shares.js'
 import { answerOf } from '../../../model/answers.js'
 import { KEEPER_AUTHOR } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { checkedWaveId } from '../../../model/waves.js'
 import type { Caller, Calls } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
 import { findChangeSet } from '../plan/find-change-set.js'
@@ -110,7 +111,7 @@ function required<Request extends UndoRequest__Output | RollbackRequest__Output>
 
 async function undo(
   context: ConfigContext,
-  { namespace, changeSet: id, author, reason, spreadMs }: UndoRequest__Output,
+  { namespace, changeSet: id, author, reason, spreadMs, takeBackId }: UndoRequest__Output,
   caller: Caller,
   how: Pick<UndoRequest, 'affected' | 'dryRun' | 'only'>,
 ): Promise<PublishResult> {
@@ -118,8 +119,9 @@ async function undo(
   const changeSet = await requireChangeSet(context, caller, [how.dryRun ? 'read' : 'undo'], { namespace, id }, part)
   if (id === '') await requireNewest(context, namespace || DEFAULT_NAMESPACE, caller)
   const who = { author: author || caller.principal, reason, ...requesterOf(caller) }
+  const ownId = takeBackId === '' ? {} : { takeBackId: checkedWaveId(takeBackId) }
   return wireResult(
-    await context.publisher.undo({ namespace, changeSet, spreadMs: spreadOf(spreadMs), ...who, ...how }),
+    await context.publisher.undo({ namespace, changeSet, spreadMs: spreadOf(spreadMs), ...who, ...how, ...ownId }),
     caller.rights,
   )
 }

@@ -7,13 +7,13 @@ import type {
 } from '@keeper/proto'
 import { limits } from '../../../base/limits.js'
 import { mapYielding } from '../../../base/map-yielding.js'
-import type { Stored } from '../../../model/read.js'
-import type { ChangeSetRecord, PendingRecord } from '../../../model/records/config.js'
+import type { PendingRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { touchGroupsOf } from '../../../model/touches.js'
 import type { Calls } from '../../../session/grpc/calls.js'
 import type { Rights } from '../../../session/rights.js'
 import type { ConfigContext } from '../context.js'
+import { type KnownChangeSet, withUndos } from '../plan/find-change-set.js'
 import { byAge, findPending, pendingPlan } from '../plan/parking.js'
 import { deltasOf, isStale } from '../plan/past.js'
 import { viewOf } from '../records/view.js'
@@ -46,9 +46,8 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
     ChangeSets: calls.unary(async (request, caller) => {
       const oldSinceMs = await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       const namespace = request.namespace || DEFAULT_NAMESPACE
-      const sets = visibleTo(caller.rights, viewOf(member.store, namespace)).changeSets(
-        Math.min(request.limit || 20, limits.rangeLimitDefault),
-      )
+      const visible = visibleTo(caller.rights, viewOf(member.store, namespace))
+      const sets = withUndos(visible.changeSets(Math.min(request.limit || 20, limits.rangeLimitDefault)))
       if (!request.diff) return { sets: sets.map(changeSetView), oldSinceMs }
       const deltas = await mapYielding(
         sets,
@@ -110,7 +109,7 @@ const pendingSet = (view: PublishView, record: PendingRecord): PendingSet => ({
   lacksSecrets: record.secrets?.filter((name) => !view.hasSecret(name)) ?? [],
 })
 
-export function changeSetView(set: Stored<ChangeSetRecord>): ChangeSetView {
+export function changeSetView(set: KnownChangeSet): ChangeSetView {
   const { id, names, removed, author, reason, source, action, wallMs, approved, secret } = set.record
   return {
     revision: set.modRevision,
@@ -124,6 +123,8 @@ export function changeSetView(set: Stored<ChangeSetRecord>): ChangeSetView {
     wallMs,
     approvedBy: approved?.author ?? '',
     approvedReason: approved?.reason ?? '',
+    undoneBy: set.undoneBy,
+    undone: set.isUndone,
     ...(secret && { secret: wireSecretChange(set, secret) }),
   }
 }

@@ -69,6 +69,7 @@ function publishedStatus(source: string, record: SourceRecord | undefined) {
     prefixes: since.map(([prefix, { wallMs, author }]) => ({ prefix, sinceMs: wallMs, author })),
     gitCommit: last?.gitCommit ?? '',
     place: last?.place ?? '',
+    changeSet: last?.changeSet ?? '',
   }
 }
 

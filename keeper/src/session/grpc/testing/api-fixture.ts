@@ -110,6 +110,7 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
     configStatus: configStatus(configs),
     warnings: () => [],
     backupMaxAgeMs: 0,
+    httpPort: 0,
   }
   const own = () => ({
     name: 'n1',

@@ -2,6 +2,7 @@
 
 import type { PlannedName as _keeper_v1_PlannedName, PlannedName__Output as _keeper_v1_PlannedName__Output } from '../../keeper/v1/PlannedName.js';
 import type { Checkout as _keeper_v1_Checkout, Checkout__Output as _keeper_v1_Checkout__Output } from '../../keeper/v1/Checkout.js';
+import type { Wave as _keeper_v1_Wave, Wave__Output as _keeper_v1_Wave__Output } from '../../keeper/v1/Wave.js';
 
 export interface ApplyHeader {
   'source'?: (string);
@@ -25,6 +26,7 @@ export interface ApplyHeader {
   'reportDrift'?: (boolean);
   'checkout'?: (_keeper_v1_Checkout | null);
   'releaseCorrected'?: (boolean);
+  'wave'?: (_keeper_v1_Wave | null);
   'wholeDiffOf'?: (string);
 }
 
@@ -50,5 +52,6 @@ export interface ApplyHeader__Output {
   'reportDrift': (boolean);
   'checkout': (_keeper_v1_Checkout__Output | null);
   'releaseCorrected': (boolean);
+  'wave': (_keeper_v1_Wave__Output | null);
   'wholeDiffOf': (string);
 }

@@ -18,6 +18,8 @@ export interface ChangeSetView {
   'approvedReason'?: (string);
   'deltas'?: (_keeper_v1_ConfigDelta)[];
   'secret'?: (_keeper_v1_SecretChange | null);
+  'undoneBy'?: (string);
+  'undone'?: (boolean);
 }
 
 export interface ChangeSetView__Output {
@@ -34,4 +36,6 @@ export interface ChangeSetView__Output {
   'approvedReason': (string);
   'deltas': (_keeper_v1_ConfigDelta__Output)[];
   'secret': (_keeper_v1_SecretChange__Output | null);
+  'undoneBy': (string);
+  'undone': (boolean);
 }

@@ -1,5 +1,6 @@
 // Original file: proto/keeper/v1/secrets.proto
 
+import type { Wave as _keeper_v1_Wave, Wave__Output as _keeper_v1_Wave__Output } from '../../keeper/v1/Wave.js';
 
 export interface PutSecretRequest {
   'namespace'?: (string);
@@ -8,6 +9,7 @@ export interface PutSecretRequest {
   'author'?: (string);
   'reason'?: (string);
   'mustExist'?: (boolean);
+  'wave'?: (_keeper_v1_Wave | null);
 }
 
 export interface PutSecretRequest__Output {
@@ -17,4 +19,5 @@ export interface PutSecretRequest__Output {
   'author': (string);
   'reason': (string);
   'mustExist': (boolean);
+  'wave': (_keeper_v1_Wave__Output | null);
 }

@@ -17,6 +17,7 @@ export interface SourceStatus {
   'held'?: (string)[];
   'pending'?: (string);
   'drift'?: (string)[];
+  'changeSet'?: (string);
 }
 
 export interface SourceStatus__Output {
@@ -33,4 +34,5 @@ export interface SourceStatus__Output {
   'held': (string)[];
   'pending': (string);
   'drift': (string)[];
+  'changeSet': (string);
 }

@@ -47,6 +47,9 @@ export interface StatusResponse {
   'trouble'?: (string);
   'lastBackupMs'?: (number | string | Long);
   'backupMaxAgeMs'?: (number | string | Long);
+  'clusterVersion'?: (number);
+  'wallMs'?: (number | string | Long);
+  'httpPort'?: (number);
 }
 
 export interface StatusResponse__Output {
@@ -90,4 +93,7 @@ export interface StatusResponse__Output {
   'trouble': (string);
   'lastBackupMs': (string);
   'backupMaxAgeMs': (string);
+  'clusterVersion': (number);
+  'wallMs': (string);
+  'httpPort': (number);
 }

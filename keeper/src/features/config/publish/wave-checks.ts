@@ -1,0 +1,38 @@
+/** What a change in waves needs beyond an ordinary publish. */
+
+import { briefList } from '../../../base/brief-list.js'
+import { KeeperError } from '../../../base/errors.js'
+import { oneLine } from '../../../base/one-line.js'
+import { needed } from '../../../model/needed-permission.js'
+import { isOwnFile } from '../../../model/sources.js'
+import type { Wave } from '../../../model/waves.js'
+import type { Rights } from '../../../session/rights.js'
+import type { ChangeSetPlan, PublishView } from '../types.js'
+
+/** Throws E_PERMISSION unless the client can see whether the change is good, and can take it back. */
+export function requireWaveRights(rights: Rights, { needsUndo }: Wave, { drafts }: ChangeSetPlan): void {
+  // The permission on a source's own files follows from that on its configs.
+  const names = drafts.map(({ record }) => record.name).filter((name) => !isOwnFile(name))
+  for (const wanted of needsUndo ? (['read', 'undo'] as const) : (['read'] as const)) {
+    const name = names.find((one) => !rights.may(wanted, one))
+    if (name === undefined) continue
+    const [permission, on] = needed(wanted, name)
+    const purpose = wanted === 'read' ? 'watch the change' : 'take a failed change back'
+    const message = `${rights.principal} lacks the permission ${permission} on ${on || name}, which waves need to ${purpose}`
+    throw rights.refused(new KeeperError('E_PERMISSION', message))
+  }
+}
+
+/**
+ * E_HELD if a hold keeps files from being live. The other configs would pass this wave without the held ones, and a
+ * later site would get those untested.
+ */
+export function holdProblem(view: PublishView, { held, files }: ChangeSetPlan): KeeperError | undefined {
+  const names = [...new Set([...held.map(({ name }) => name), ...(files?.differing.filter(view.hold) ?? [])])]
+  const hold = held[0] ?? view.hold(names[0] ?? '')?.record
+  if (!hold) return undefined
+  const why = `${hold.action || 'rollback'} by ${hold.author}${hold.reason && `: ${oneLine(hold.reason)}`}`
+  return new KeeperError('E_HELD', `a hold keeps ${briefList(names)} from changing (${why})`, {
+    names: names.slice(0, 100),
+  })
+}

@@ -1,0 +1,8 @@
+// Original file: proto/keeper/v1/admin.proto
+
+
+export interface IdentifyRequest {
+}
+
+export interface IdentifyRequest__Output {
+}

@@ -1,0 +1,10 @@
+// Original file: proto/keeper/v1/admin.proto
+
+
+export interface IdentifyResponse {
+  'clusterId'?: (string);
+}
+
+export interface IdentifyResponse__Output {
+  'clusterId': (string);
+}
