@@ -98,6 +98,7 @@ function isAllowed(from: string, to: string): boolean {
   if (module === 'web')
     return [
       'features/console/types.ts',
+      'cli/sites/overview-types.ts',
       'model/difference.ts',
       'model/problems/sentence.ts',
       'model/problems/texts.ts',

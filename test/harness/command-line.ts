@@ -17,7 +17,7 @@ export interface Ended {
 /** These commands start programs or servers, or read variables of other systems. */
 const needOwnProcess: readonly string[] = ['serve', 'dev', 'agent', 'exec', 'edit', 'import']
 /** The variables that a command takes from its `ProcessIo`. */
-const passedVariables = /^KEEPER_(?:ENDPOINTS|TOKEN|TOKEN_FILE|CACERT|CERT|KEY|TLS|TLS_SERVER_NAME)$/
+const passedVariables = /^KEEPER_(?:ENDPOINTS|TOKEN|TOKEN_FILE|CACERT|CERT|KEY|TLS|TLS_SERVER_NAME|SITES?)$/
 
 /**
  * Runs the built command line to its end: in this process if it can, which takes a tenth of the CPU. `program` names
@@ -58,8 +58,10 @@ export async function keeperProcess(
   args: readonly string[],
   env: Record<string, string> = {},
   program: string = bin,
+  cwd?: string,
 ): Promise<Ended> {
   const child = spawn(process.execPath, [program, ...args], {
+    cwd,
     env: { ...process.env, ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   })

@@ -31,6 +31,8 @@ export class Links {
   readonly #random = seededRandom(1)
   #links: readonly Link[] = []
   #healed = new Set<() => void>()
+  /** Called for each piece that a caller sends. */
+  onPiece: (() => unknown) | undefined
 
   /** Stands before `target`; gives the address at which the others reach `name`. */
   async before(name: string, target: string): Promise<string> {
@@ -104,6 +106,7 @@ class Call {
       socket.on('error', () => {})
     }
     near.on('data', (bytes: Buffer) => {
+      links.onPiece?.()
       if (this.caller === '') this.caller = /"name":"([^"]+)"/.exec(bytes.toString('latin1'))?.[1] ?? ''
     })
     void carry(this.#near, this.#far, links, () => links.shapeOf(this.caller, called))

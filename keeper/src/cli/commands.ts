@@ -104,6 +104,16 @@ const groups: Readonly<Record<string, readonly Entry[]>> = {
       async () => (await import('./commands/status.js')).statusCommand(),
     ],
     [
+      'sites',
+      'Compare the keeper clusters of keeper-sites.yaml',
+      async () => (await import('./commands/sites.js')).sitesCommand(),
+    ],
+    [
+      'console',
+      'Serve the web console on this machine, with your credentials',
+      async () => (await import('./commands/console.js')).consoleCommand(),
+    ],
+    [
       'ps',
       'List processes with their state, health and resource usage',
       async () => (await import('./commands/ps.js')).psCommand(),

@@ -6,7 +6,7 @@ const COLUMNS = 80
 
 const overviewFooter = `
 Run \`keeper COMMAND --help\` for the options and examples of a command.
-Run \`keeper help options\` for --endpoints, --output, TLS and the exit codes.`
+Run \`keeper help options\` for --endpoints, --site, --output, TLS and exit codes.`
 
 /** The last line of the help of every command. */
 export const globalOptionsHint = '\nGlobal options, such as --endpoints and --output: keeper help options'

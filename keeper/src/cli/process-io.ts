@@ -23,3 +23,12 @@ export function withIo(program: Command, io: ProcessIo): Command {
 /** The `io` of a command's program; without one, this process. */
 export const ioOf = (command: Command): ProcessIo =>
   command.parent ? ioOf(command.parent) : (ioOfProgram.get(command) ?? process)
+
+/** The program that a command belongs to. */
+export const rootOf = (command: Command): Command => (command.parent ? rootOf(command.parent) : command)
+
+/** A command's path below `keeper`: `kv put`. */
+export function nameOf(command: Command): string {
+  const above = command.parent
+  return above?.parent ? `${nameOf(above)} ${command.name()}` : command.name()
+}

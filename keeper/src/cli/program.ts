@@ -5,7 +5,7 @@ import { isHiddenCommand, loadCommands } from './commands.js'
 import { withOverview } from './help.js'
 import { exitCodeOf } from './output/exit-codes.js'
 import { createOutput } from './output/output.js'
-import { type ProcessIo, withIo } from './process-io.js'
+import { nameOf, type ProcessIo, withIo } from './process-io.js'
 
 /** The program with all its commands. `env` supplies the defaults of options. */
 export const createProgram = async (env: NodeJS.ProcessEnv = process.env): Promise<Command> =>
@@ -18,6 +18,11 @@ function bareProgram(env: NodeJS.ProcessEnv, io: ProcessIo): Command {
   return withOverview(withIo(new Command('keeper'), io))
     .description('Configure, discover and deploy the processes of a cluster.')
     .version(versionNumber, '-V, --version')
+    .option(
+      '--site <name|names|all>',
+      'take the keepers and credentials from keeper-sites.yaml (env KEEPER_SITE); `keeper sites --help` says more',
+      fromEnv('KEEPER_SITE'),
+    )
     .option(
       '--endpoints <host:port,…>',
       'the keepers to connect to (env KEEPER_ENDPOINTS)',
@@ -183,12 +188,6 @@ async function refuseInlineKeys(command: Command): Promise<void> {
       namesFile.test(name) && typeof value === 'string' && fileNameTrouble(name.replace(/ [<[].*/, ''), value)
     if (fault) throw new KeeperError('E_INVALID_ARGUMENT', fault)
   }
-}
-
-/** A command's path below `keeper`: `kv put`. */
-function nameOf(command: Command): string {
-  const above = command.parent
-  return above?.parent ? `${nameOf(above)} ${command.name()}` : command.name()
 }
 
 const blankError = (what: string, isNeeded: boolean): KeeperError =>

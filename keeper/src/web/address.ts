@@ -34,6 +34,12 @@ export function searchOf(query: Query): string {
 export const hrefOf = (view: string, name = '', query: Query = {}): string =>
   `#/${view}${name && `/${encodeURIComponent(name).replaceAll('%2F', '/')}`}${searchOf(query)}`
 
+/** The address of another site's page, without a view. */
+export const sitePath = (name: string): string => `../${encodeURIComponent(name)}/`
+
+export const siteHref = (name: string, view = '', of = ''): string =>
+  `${sitePath(name)}${location.search}${hrefOf(view, of)}`
+
 /** Returns a link to the first page of the current view, with changed filters. */
 export function hrefWith(changes: Query): string {
   const { view, name, query } = currentAddress()

@@ -12,7 +12,7 @@ import type {
   Summary,
 } from '../features/console/types.js'
 import { routeParameters } from '../features/console/types.js'
-import { type Query, searchOf } from './address.js'
+import { type Query, searchOf, sitePath } from './address.js'
 import { namespace, settings } from './settings.js'
 
 const waitSeconds = 10
@@ -54,11 +54,12 @@ export type QueryOf<Route extends RouteName> = { readonly [Name in ParameterOf<R
 export type Exact<Given, Wanted> = Given & NoInfer<Record<Exclude<KeyOf<Given>, keyof Wanted>, never>>
 type KeyOf<Given> = Given extends unknown ? keyof Given : never
 
-const urlOf = (route: RouteName | `actions/${ActionName}`, query: Query = {}): string =>
-  `v1/console/${route}${searchOf({ ...query, namespace })}`
+/** Without `site`, the request goes to the keepers that the page shows. */
+const urlOf = (route: RouteName | `actions/${ActionName}`, query: Query = {}, site?: string): string =>
+  `${site === undefined ? '' : sitePath(site)}v1/console/${route}${searchOf({ ...query, namespace })}`
 
 /** Fetches with the user's token, and updates the clock offset. Rejects with an ApiError for an error status. */
-async function send(url: string, init: RequestInit = {}): Promise<Response> {
+export async function send(url: string, init: RequestInit = {}): Promise<Response> {
   const headers = { ...init.headers, ...(settings.token && { authorization: `Bearer ${settings.token}` }) }
   const response = await fetch(url, { ...init, headers, cache: 'no-store' })
   const offsetMs = Date.parse(response.headers.get('date') ?? '') - Date.now()
@@ -69,8 +70,11 @@ async function send(url: string, init: RequestInit = {}): Promise<Response> {
   throw new ApiError(response.status, isJson ? (await response.json()).error.message : await response.text())
 }
 
-export const getDetail = async <Name extends keyof Details>(name: Name, query: QueryOf<Name>): Promise<Details[Name]> =>
-  (await send(urlOf(name, query), { signal: AbortSignal.timeout(3 * graceMs) })).json()
+export const getDetail = async <Name extends keyof Details>(
+  name: Name,
+  query: QueryOf<Name>,
+  site?: string,
+): Promise<Details[Name]> => (await send(urlOf(name, query, site), { signal: AbortSignal.timeout(3 * graceMs) })).json()
 
 /** Reads a live view once. */
 export const getView = async <Name extends keyof LiveViews, Given extends QueryOf<Name>>(
@@ -84,11 +88,12 @@ export const getPprof = async (id: string): Promise<Blob> =>
 export async function act<Given extends ActionRequest>(
   name: ActionName,
   request: Exact<Given, ActionRequest>,
+  site?: string,
 ): Promise<ActionResult> {
   // `x-keeper-console` tells a keeper behind a reverse proxy that the request comes from its own page.
   const headers = { 'content-type': 'application/json', 'x-keeper-console': '1' }
   const init = { method: 'POST', headers, body: JSON.stringify(request), signal: AbortSignal.timeout(actionMs) }
-  return (await send(urlOf(`actions/${name}`), init)).json()
+  return (await send(urlOf(`actions/${name}`, {}, site), init)).json()
 }
 
 export interface Loaded<Data> {

@@ -8,7 +8,8 @@ import { getView, now } from './api.js'
 import { Dialog } from './parts/dialog.js'
 import { instanceOf } from './parts/inline.js'
 import { zoneName } from './parts/time.js'
-import { choose, namespace, settings, switchTime } from './settings.js'
+import { choose, namespace, settings, site, switchTime } from './settings.js'
+import { SiteSwitch } from './sites/switch.js'
 import { type Phrase, t } from './words.js'
 
 const tabs = [
@@ -104,10 +105,18 @@ function GoTo(): VNode {
   )
 }
 
+export function LanguageButton(): VNode {
+  const isChinese = settings.lang === 'zh'
+  return (
+    <button type="button" class="plain" onClick={() => choose('lang', isChinese ? 'en' : 'zh')}>
+      {isChinese ? 'English' : '中文'}
+    </button>
+  )
+}
+
 export function Header({ tab, summary }: { readonly tab: Phrase; readonly summary: Summary | undefined }): VNode {
   const [showsKeys, setShowsKeys] = useState(false)
   useEffect(() => addEventListener('keydown', (event) => onKey(event, () => setShowsKeys(true))), [])
-  const isChinese = settings.lang === 'zh'
   return (
     <div>
       <button type="button" class="skip" onClick={() => element('main')?.focus()}>
@@ -116,6 +125,7 @@ export function Header({ tab, summary }: { readonly tab: Phrase; readonly summar
       <a class="name" href={hrefOf('')}>
         Keeper {namespace}
       </a>
+      {site && <SiteSwitch />}
       <nav>
         {tabs.map(([view, title]) => (
           <a href={hrefOf(view)} aria-current={title === tab ? 'page' : undefined}>
@@ -129,9 +139,7 @@ export function Header({ tab, summary }: { readonly tab: Phrase; readonly summar
         <button type="button" class="plain" title={t('Times: UTC or yours')} onClick={switchTime}>
           {zoneName(now())}
         </button>
-        <button type="button" class="plain" onClick={() => choose('lang', isChinese ? 'en' : 'zh')}>
-          {isChinese ? 'English' : '中文'}
-        </button>
+        <LanguageButton />
         <button type="button" class="plain narrow-off" aria-label={t('Keys')} onClick={() => setShowsKeys(true)}>
           ?
         </button>

@@ -3,6 +3,7 @@
 import { type ComponentChildren, type ComponentType, options, render, type VNode } from 'preact'
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import { visible } from '../base/safe-text.js'
+import { ALL_SITES } from '../cli/sites/overview-types.js'
 import type { LiveViews } from '../features/console/types.js'
 import { currentAddress, hrefOf, type ViewProps } from './address.js'
 import { type Live, needsLogin, useLive } from './api.js'
@@ -12,7 +13,9 @@ import { clock } from './parts/time.js'
 import { ActionDialog } from './repair/action-dialog.js'
 import { ActionContext, type Intent } from './repair/actions.js'
 import { Editor } from './repair/editor.js'
-import { choose, redraw, settings } from './settings.js'
+import { choose, isLocal, redraw, settings, site } from './settings.js'
+import { AllSites } from './sites/all-sites.js'
+import { redeemKey } from './sites/api.js'
 import { Config } from './views/config.js'
 import { Hosts } from './views/hosts.js'
 import { Login } from './views/login.js'
@@ -60,7 +63,7 @@ const footer = ({ data, readMs = 0 }: Live): ComponentChildren =>
       <span>{t('cluster {0}', data.summary.cluster)}</span>
       <span class="grow" />
       {data.summary.principal}
-      {settings.token ? (
+      {isLocal ? null : settings.token ? (
         <button type="button" class="link" onClick={() => choose('token', '')}>
           {t('Log out')}
         </button>
@@ -83,8 +86,7 @@ function App(): VNode {
   const isCutOff = error !== undefined && (error.status === 0 || error.status >= 429)
   const badge = isCutOff ? '?' : data?.summary.problems
   useEffect(() => {
-    document.documentElement.lang = settings.lang === 'zh' ? 'zh-CN' : 'en'
-    document.title = visible(`${badge ? `(${badge}) ` : ''}${address.name || t(tab)} · Keeper`)
+    document.title = visible(`${badge ? `(${badge}) ` : ''}${address.name || t(tab)} · ${site && `${site} · `}Keeper`)
   })
   useLayoutEffect(() => {
     document.querySelector('main')?.focus()
@@ -107,7 +109,9 @@ function App(): VNode {
           <p class="cut wrong b" role="alert">
             {mark('wrong')}
             {sentence(
-              'This page has no news from its keeper since {0}. All below is as it was then. Open the page of another keeper.',
+              isLocal
+                ? 'This page has no news from the keepers since {0}. All below is as it was then.'
+                : 'This page has no news from its keeper since {0}. All below is as it was then. Open the page of another keeper.',
               clock(readMs),
             )}{' '}
             {error.status > 0 && error.message}
@@ -148,9 +152,14 @@ addEventListener('pointerover', ({ target }) => {
   if (cell) cell.title = cell.scrollWidth > cell.clientWidth ? cell.textContent : ''
 })
 
-for (const event of ['redraw', 'hashchange', 'resize', 'visibilitychange'])
-  addEventListener(event, () => render(<App />, document.querySelector('#app') as Element))
+function draw(): void {
+  document.documentElement.lang = settings.lang === 'zh' ? 'zh-CN' : 'en'
+  render(site === ALL_SITES ? <AllSites /> : <App />, document.querySelector('#app') as Element)
+}
+
+for (const event of ['redraw', 'hashchange', 'resize', 'visibilitychange']) addEventListener(event, draw)
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redraw)
 // Redraw periodically to update relative times such as "4 min ago".
 setInterval(() => document.hidden || redraw(), 5_000)
-redraw()
+addEventListener('hashchange', redeemKey)
+void redeemKey().then(redraw)

@@ -1,9 +1,22 @@
 /** The user's settings: language, time zone and token. */
 
+import { SITE_PATH, UNNAMED_SITE } from '../cli/sites/overview-types.js'
+
 type Setting = 'lang' | 'time' | 'token'
 
-/** The token goes to session storage, so that it is forgotten when the tab closes. */
-const storageOf = (name: Setting): Storage => (name === 'token' ? sessionStorage : localStorage)
+/** True if `keeper console` has served the page, and not a keeper. */
+export const isLocal: boolean = location.pathname.startsWith(SITE_PATH)
+
+const nameInPath = isLocal ? decodeURIComponent(location.pathname.slice(SITE_PATH.length, -1)) : UNNAMED_SITE
+
+/** The site that the page shows, or `all`. Empty without a file of sites. */
+export const site: string = nameInPath === UNNAMED_SITE ? '' : nameInPath
+
+/**
+ * A keeper's token goes to session storage, so that it is forgotten when the tab closes. That of `keeper console` ends
+ * with the command, and further tabs need it too.
+ */
+const storageOf = (name: Setting): Storage => (name === 'token' && !isLocal ? sessionStorage : localStorage)
 
 function stored(name: Setting): string | null {
   try {

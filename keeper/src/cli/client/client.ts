@@ -8,19 +8,17 @@ import {
   type ResponseOf,
   type ServiceName,
   services,
-  status as statusCodec,
   type TlsFiles,
   tlsTrouble,
 } from '@keeper/proto'
 import { readToken, type TokenSource, tokenHeader } from '@keeper/proto/wire'
-import { GrpcStatus, isErrorCode, KeeperError } from '../../base/errors.js'
+import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { fromGrpcError } from './grpc-errors.js'
 import { isKeeperFailure, newRequestId, withRetries } from './retry.js'
 
 /** The metadata key of the request id. It must match session/grpc/calls.ts. */
 const REQUEST_ID = 'keeper-request-id'
-/** Trailer that carries a serialized keeper.v1.Status. */
-const ERROR_TRAILER = 'keeper-error-bin'
 
 /** The response stream of a call. */
 export interface ResponseStream<Response> extends AsyncIterable<Response> {
@@ -35,6 +33,8 @@ export interface StreamCall<Request, Response> extends ResponseStream<Response> 
 export interface ClientOptions extends TokenSource {
   readonly deadlineMs?: number
   readonly tls?: TlsFiles | undefined
+  /** Gets the cluster id of each endpoint before the token goes there. It throws to refuse the endpoint. */
+  readonly admit?: (clusterId: string, endpoint: string) => void
 }
 
 interface UnaryCall {
@@ -43,6 +43,7 @@ interface UnaryCall {
   readonly request: object
   readonly requestId: string
   readonly waitMs: number
+  readonly isAnonymous?: boolean
 }
 
 /**
@@ -60,12 +61,46 @@ export class KeeperClient {
   readonly #token: TokenSource
   readonly #deadlineMs: number
   readonly #tls: TlsFiles | undefined
+  readonly #admit: ClientOptions['admit']
+  readonly #admitted = new Set<string>()
 
   constructor(endpoints: readonly string[], options: ClientOptions = {}) {
     this.#token = options
     this.#endpoints = endpoints
     this.#deadlineMs = options.deadlineMs ?? 10_000
     this.#tls = options.tls
+    this.#admit = options.admit
+  }
+
+  /** The endpoint that gave the last response. */
+  get answeredLast(): string {
+    return this.#answeredLast
+  }
+
+  /** Asks one endpoint for its cluster, and lets `admit` judge it. Rejects as a call does, without a retry. */
+  async identify(endpoint: string): Promise<void> {
+    await this.#admitAt(endpoint).catch(async (error: KeeperError) => {
+      throw await this.#withTlsDiagnosis(error, endpoint)
+    })
+  }
+
+  /** Makes later calls try this endpoint first. */
+  prefer(endpoint: string): void {
+    this.#endpoints = inFront(endpoint, this.#endpoints)
+  }
+
+  async #admitAt(endpoint: string): Promise<void> {
+    if (!this.#admit || this.#admitted.has(endpoint)) return
+    const call = { service: 'cluster', request: {}, requestId: newRequestId(), waitMs: this.#deadlineMs } as const
+    const ask = (method: string, isAnonymous: boolean): Promise<{ clusterId: string }> =>
+      this.#unary(endpoint, { ...call, method, isAnonymous })
+    const { clusterId } = await ask('Identify', true).catch((error: KeeperError) => {
+      if (error.code !== 'E_UNSUPPORTED') throw error
+      // A keeper of 0.12.0 or older names its cluster only to a client that may read.
+      return ask('Status', false)
+    })
+    this.#admit(clusterId, endpoint)
+    this.#admitted.add(endpoint)
   }
 
   /**
@@ -111,6 +146,7 @@ export class KeeperClient {
     // If no endpoint connects quickly, each is still tried, which yields the reason for the error.
     for (const endpoint of ready === undefined ? this.#endpoints : inFront(ready, this.#endpoints)) {
       try {
+        await this.#admitAt(endpoint)
         const response = await this.#unary<Response>(endpoint, unaryCall)
         this.#failing.clear()
         this.#answeredLast = endpoint
@@ -181,7 +217,8 @@ export class KeeperClient {
     for (const client of this.#clients.values()) client.close()
   }
 
-  #unary<Response>(endpoint: string, { service, method, request, requestId, waitMs }: UnaryCall): Promise<Response> {
+  #unary<Response>(endpoint: string, call: UnaryCall): Promise<Response> {
+    const { service, method, request, requestId, waitMs, isAnonymous } = call
     const definition = methodDefinition(service, method)
     return new Promise((resolve, reject) => {
       this.#client(endpoint).makeUnaryRequest(
@@ -189,7 +226,7 @@ export class KeeperClient {
         definition.requestSerialize,
         definition.responseDeserialize,
         request,
-        this.#metadata(endpoint, requestId),
+        isAnonymous ? new grpc.Metadata() : this.#metadata(endpoint, requestId),
         { deadline: Date.now() + waitMs },
         (error, response) => (error ? reject(fromGrpcError(error, endpoint)) : resolve(response as Response)),
       )
@@ -197,16 +234,24 @@ export class KeeperClient {
   }
 
   async #connected(service: ServiceName, method: string) {
+    const endpoint = await this.#connectedEndpoint()
+    await this.#admitAt(endpoint).catch((error: KeeperError) => {
+      this.#markFailed(endpoint, error)
+      throw error
+    })
+    return { client: this.#client(endpoint), definition: methodDefinition(service, method), endpoint }
+  }
+
+  async #connectedEndpoint(): Promise<string> {
     const ready = await this.#firstReady()
-    const definition = methodDefinition(service, method)
-    if (ready !== undefined) return { client: this.#client(ready), definition, endpoint: ready }
+    if (ready !== undefined) return ready
     let last = new KeeperError('E_CONNECTION', 'no endpoint given')
     for (const endpoint of this.#endpoints) {
       const client = this.#client(endpoint)
       const error = await new Promise<Error | undefined>((done) =>
         client.waitForReady(Date.now() + this.#deadlineMs, done),
       )
-      if (!error) return { client, definition, endpoint }
+      if (!error) return endpoint
       last = await this.#withTlsDiagnosis(
         new KeeperError('E_CONNECTION', `no keeper answers at ${endpoint}`, { endpoint }, { cause: error }),
         endpoint,
@@ -291,55 +336,6 @@ const methodDefinition = (service: ServiceName, method: string) => {
   if (!definition) throw new KeeperError('E_INTERNAL', `no method ${service}.${method}`)
   return definition
 }
-
-/** Converts a gRPC failure to the KeeperError in its trailer, or to the closest match. */
-export function fromGrpcError(error: grpc.ServiceError, endpoint: string): KeeperError {
-  const trailer = error.metadata?.get(ERROR_TRAILER)[0]
-  if (trailer instanceof Buffer) {
-    const sent = statusCodec.decode(trailer)
-    const details = sent.detailsJson === '' ? {} : (JSON.parse(sent.detailsJson) as Record<string, unknown>)
-    if (isErrorCode(sent.code)) return new KeeperError(sent.code, sent.message, details)
-    return new KeeperError('E_UNSUPPORTED', `${sent.code}: ${sent.message}`, details)
-  }
-  if (isBroken(error)) {
-    return new KeeperError('E_CONNECTION', `no keeper answers at ${endpoint}`, { endpoint }, { cause: error })
-  }
-  if (error.code === GrpcStatus.deadlineExceeded) {
-    return new KeeperError(
-      'E_TIMEOUT',
-      `the keeper at ${endpoint} did not answer in time: it hangs or is overloaded, as when many processes start at once`,
-      { endpoint },
-      { cause: error },
-    )
-  }
-  if (error.code === GrpcStatus.unimplemented) {
-    return new KeeperError('E_UNSUPPORTED', `${endpoint} does not know this request`, { endpoint }, { cause: error })
-  }
-  const proxied = fromProxy(error, endpoint)
-  if (proxied) return proxied
-  return new KeeperError('E_INTERNAL', error.details || error.message, { endpoint }, { cause: error })
-}
-
-/**
- * Converts an HTTP error status to a KeeperError. A keeper always answers 200, so it came from a proxy or another
- * server. Returns undefined for other errors.
- */
-function fromProxy(error: grpc.ServiceError, endpoint: string): KeeperError | undefined {
-  const status = /^Received HTTP status code (\d+)/.exec(error.details ?? '')?.[1]
-  if (status === undefined) return undefined
-  const [code, advice] =
-    status === '413'
-      ? (['E_TOO_LARGE', 'raise its limit for requests, in nginx with `client_max_body_size 0`'] as const)
-      : (['E_CONNECTION', 'it must pass gRPC on to a keeper’s client port'] as const)
-  const message = `a proxy at ${endpoint} answered with HTTP status ${status}: ${advice}`
-  return new KeeperError(code, message, { endpoint }, { cause: error })
-}
-
-/** True if the connection broke. When a keeper behind a proxy dies, gRPC reports `cancelled` or `internal`. */
-const isBroken = ({ code, details }: grpc.ServiceError): boolean =>
-  code === GrpcStatus.unavailable ||
-  code === GrpcStatus.cancelled ||
-  (code === GrpcStatus.internal && details.includes('RST_STREAM'))
 
 function wrapStream<Request, Response>(
   call: AsyncIterable<Response> & { cancel(): void; getPeer(): string },

@@ -1,41 +1,41 @@
-import type { TlsFiles } from '@keeper/proto'
 import type { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { checkNamespace } from '../../session/wire/names.js'
 import { followShell } from '../follow-parent.js'
-import { parseEndpoints } from '../input/arguments.js'
 import { exitWith } from '../output/exit-codes.js'
-import { createOutput, type Output } from '../output/output.js'
-import { ioOf } from '../process-io.js'
-import { type Client, LazyClient } from './lazy-client.js'
+import { createOutput } from '../output/output.js'
+import { ioOf, nameOf, rootOf } from '../process-io.js'
+import type { Choice } from '../sites/choice.js'
+import type { Layout } from '../sites/merging.js'
+import type { Several } from '../sites/several.js'
+import { type Connection, type ConnectionOptions, connectionOf } from './connection.js'
+import { LazyClient } from './lazy-client.js'
 import { stopOnSignals } from './stop-signals.js'
+import type { Context } from './types.js'
 
-/** The client and output of one run of a command. */
-export interface Context {
-  readonly output: Output
-  readonly client: Client
-  /** The namespace of `--namespace`. It is a separate set of configs and records in one keeper cluster. */
-  readonly namespace: string
-  /** Aborts on Ctrl-C and when the output's reader closes the pipe, so that long commands end cleanly. */
-  readonly signal: AbortSignal
-}
+export type { Context }
 
-export interface ContextOptions {
+type Body<Given, Options, Args> = (given: Given, args: Args, options: Options) => Promise<number | undefined>
+
+export interface ContextOptions<Options, Args> {
   /** If true, the command continues when the output's reader closes the pipe. */
   readonly outlivesReader?: boolean
+  /**
+   * What the command does with several sites. With a layout it runs at each, and their outputs are merged. Without
+   * this option it refuses them.
+   */
+  readonly atSites?: Layout | Body<Several, Options, Args>
+  /** Without `--site` the command takes all sites, if there is a file of them. One site is like several. */
+  readonly prefersSites?: boolean
+  /** The command joins with the SDK, which takes its credentials from the variables. */
+  readonly joins?: boolean
 }
 
-export interface GlobalOptions {
-  endpoints: string
+export interface GlobalOptions extends ConnectionOptions {
   output: 'text' | 'json' | 'markdown'
   namespace: string
-  cacert?: string
-  cert?: string
-  key?: string
-  tls?: boolean
-  tlsServerName?: string
-  tokenFile?: string
+  site?: string
 }
 
 /** A command's action. It resolves with the exit code. `never[]` admits a function with any further parameters. */
@@ -43,40 +43,24 @@ export type Action = (context: Context, ...rest: never[]) => Promise<number | un
 
 /** Wraps an action for commander: creates its context, records its exit code, and closes the client. */
 export function withContext<Options, Args extends unknown[]>(
-  body: (context: Context, args: Args, options: Options) => Promise<number | undefined>,
-  { outlivesReader = false }: ContextOptions = {},
+  body: Body<Context, Options, Args>,
+  how: ContextOptions<Options, Args> = {},
 ): (...received: unknown[]) => Promise<void> {
   return async (...received) => {
     // Commander passes the arguments, then the options, then the command.
     const command = received.at(-1) as Command
-    // A command's own option hides the global option of the same name, as in `discover --key`.
-    const globals = command.optsWithGlobals<Options & GlobalOptions>()
-    for (const own of command.options) Reflect.deleteProperty(globals, own.attributeName())
-    const options = { ...globals, ...(command.opts() as Options) }
     const io = ioOf(command)
     const abort = new AbortController()
     const stop = () => abort.abort()
     const unlisten = stopOnSignals(io, stop)
     // Under `npx`, also stop when the parent shell ends, because `npx` kills only that shell.
     const unfollow = followShell(stop)
-    if (!outlivesReader) io.stdout.once('error', stop)
-    const endpoints = parseEndpoints(options.endpoints)
-    const client = new LazyClient(endpoints, {
-      tls: tlsFiles(globalsOf(command)),
-      token: io.env.KEEPER_TOKEN || undefined,
-      tokenFile: globalsOf(command).tokenFile,
-    })
+    if (!how.outlivesReader) io.stdout.once('error', stop)
     try {
-      const context: Context = {
-        client,
-        output: createOutput(options.output === 'json', io.stdout, io.stderr),
-        namespace: namespaceOf(options),
-        signal: abort.signal,
-      }
+      const run = { command, body, how, args: received.slice(0, -2) as Args, signal: abort.signal }
       // `exitWith` only records the code. The process does not exit here.
-      exitWith(command, (await body(context, received.slice(0, -2) as Args, options)) ?? 0)
+      exitWith(command, (await runWhereChosen(run)) ?? 0)
     } finally {
-      await client.close()
       unlisten()
       unfollow()
       io.stdout.off('error', stop)
@@ -84,27 +68,76 @@ export function withContext<Options, Args extends unknown[]>(
   }
 }
 
-/** Returns the root command's options, which no subcommand's option hides. */
-function globalsOf(command: Command): GlobalOptions {
-  let root = command
-  while (root.parent) root = root.parent
-  return root.opts<GlobalOptions>()
+interface Run<Options, Args> {
+  readonly command: Command
+  readonly body: Body<Context, Options, Args>
+  readonly how: ContextOptions<Options, Args>
+  readonly args: Args
+  readonly signal: AbortSignal
 }
 
-/** Returns the namespace. Throws E_BAD_NAME for an invalid one, such as '' from a script's unset variable. */
-function namespaceOf({ namespace }: GlobalOptions): string {
-  checkNamespace(namespace, limits)
-  return namespace
+async function runWhereChosen<Options, Args>(run: Run<Options, Args>): Promise<number | undefined> {
+  const { command, how } = run
+  // The options of the root command are those that no subcommand's option hides.
+  const globals = rootOf(command).opts<GlobalOptions>()
+  const choice =
+    globals.site === undefined && !how.prefersSites
+      ? undefined
+      : await (await import('../sites/choice.js')).choiceOf(command, how.prefersSites ?? false)
+  if (!choice) return runAtOne(run, connectionOf(globals, ioOf(command).env.KEEPER_TOKEN))
+  const { only } = choice
+  if (!only) return runAtSeveral(run, choice)
+  const { siteConnection, siteOption, useAsVariables } = await import('../sites/link.js')
+  const connection = siteConnection(only, choice)
+  if (how.joins) await useAsVariables(only, connection)
+  return runAtOne(run, connection, only.options, siteOption(only))
 }
 
-/** Returns the TLS settings from the global options, or undefined for a connection without TLS. */
-export function tlsFiles({ cacert, cert, key, tls, tlsServerName }: GlobalOptions): TlsFiles | undefined {
-  if ((cert === undefined) !== (key === undefined))
-    throw new KeeperError('E_INVALID_ARGUMENT', '--cert and --key go together')
-  if (cacert === undefined && cert === undefined && tlsServerName === undefined && !tls) return undefined
-  return {
-    ...(tlsServerName === undefined ? {} : { serverName: tlsServerName }),
-    ...(cacert === undefined ? {} : { ca: cacert }),
-    ...(cert === undefined || key === undefined ? {} : { cert, key }),
+async function runAtOne<Options, Args>(
+  run: Run<Options, Args>,
+  connection: Connection,
+  ofSite?: ConnectionOptions,
+  siteOption = '',
+): Promise<number | undefined> {
+  const client = new LazyClient(connection.endpoints, connection)
+  try {
+    const { output, ...rest } = surroundingsOf(run)
+    const context = { ...rest, client, output: { ...output, siteOption } }
+    return await run.body(context, run.args, optionsOf<Options>(run.command, ofSite))
+  } finally {
+    await client.close()
   }
+}
+
+async function runAtSeveral<Options, Args>(run: Run<Options, Args>, choice: Choice): Promise<number | undefined> {
+  const { command, body, args } = run
+  const { atSites } = run.how
+  if (!atSites) throw oneSiteError(`\`keeper ${nameOf(command)}\``)
+  const { Several } = await import('../sites/several.js')
+  const several = new Several(choice, surroundingsOf(run))
+  const options = optionsOf<Options>(command)
+  try {
+    if (typeof atSites === 'function') return await atSites(several, args, options)
+    return await several.runAtEach((context) => body(context, args, options), atSites)
+  } finally {
+    several.close()
+  }
+}
+
+export const oneSiteError = (what: string): KeeperError =>
+  new KeeperError('E_INVALID_ARGUMENT', `${what} is for one site at a time: name one with --site NAME`)
+
+/** Throws E_BAD_NAME for an invalid namespace, such as '' from a script's unset variable. */
+function surroundingsOf({ command, signal }: { command: Command; signal: AbortSignal }): Omit<Context, 'client'> {
+  const { stdout, stderr } = ioOf(command)
+  const { output, namespace } = optionsOf<object>(command)
+  checkNamespace(namespace, limits)
+  return { output: createOutput(output === 'json', stdout, stderr), namespace, signal }
+}
+
+/** A command's own option hides the global option of the same name, as in `discover --key`. */
+function optionsOf<Options>(command: Command, ofSite?: ConnectionOptions): Options & GlobalOptions {
+  const globals = { ...command.optsWithGlobals<Options & GlobalOptions>(), ...ofSite }
+  for (const own of command.options) Reflect.deleteProperty(globals, own.attributeName())
+  return { ...globals, ...(command.opts() as Options) }
 }

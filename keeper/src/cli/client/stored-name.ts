@@ -32,13 +32,17 @@ export async function storedName(context: Context, given: string, source?: strin
   return given
 }
 
+export const sourceNameOf = (dir: string, { source }: { readonly source?: string }): string =>
+  source ?? `dir:${resolve(dir)}`
+
 /** The source name of a directory, and the stored names of the configs in `--release`. */
 export async function sourceHeader(
   context: Context,
   dir: string,
-  { source = `dir:${resolve(dir)}`, release }: { readonly source?: string; readonly release: readonly string[] },
+  options: { readonly source?: string; readonly release: readonly string[] },
 ): Promise<{ source: string; release: string[] }> {
-  return { source, release: await Promise.all(release.map((name) => storedName(context, name, source))) }
+  const source = sourceNameOf(dir, options)
+  return { source, release: await Promise.all(options.release.map((name) => storedName(context, name, source))) }
 }
 
 /** Narrows the list to the better items, unless there are none. */

@@ -9,7 +9,8 @@ import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { version } from '../../base/version.js'
 import { causeOf } from '../../model/sentences.js'
-import { type Context, type GlobalOptions, tlsFiles, withContext } from '../client/context.js'
+import { tlsFiles } from '../client/connection.js'
+import { type Context, type GlobalOptions, withContext } from '../client/context.js'
 import { agentName, withNameAdvice } from '../input/agent-name.js'
 import { parseEndpoints, parseLabelOption } from '../input/arguments.js'
 import { typedError } from '../input/as-process.js'
@@ -59,7 +60,7 @@ export const agentCommand = (): Command =>
       'after',
       '\nExamples:\n  keeper agent --name h7 --label zone=bj,disk=ssd --allow-user push --allow-dir /srv/push\n  keeper agent --allow-user push=push/ --allow-dir /srv/push=push/ --allow-user pay=billing/api,billing/job --allow-dir /srv/pay=billing/\n  keeper agent ps\n\nProcesses outlive the agent, and the next agent adopts them. ps, logs, stop and start need no keeper.',
     )
-    .action(withContext<Options, []>(run, { outlivesReader: true }))
+    .action(withContext<Options, []>(run, { outlivesReader: true, joins: true }))
     .addCommand(
       new Command('ps')
         .description('List the processes of this host; needs no keeper')

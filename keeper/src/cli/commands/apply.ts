@@ -1,32 +1,24 @@
-import { stat } from 'node:fs/promises'
 import { createInterface } from 'node:readline/promises'
 import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
+import { type ApplyOptions, applyAnswering, directoryHeader, runHeader, sendApply } from '../client/applying.js'
 import { type Context, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
-import { sendTree } from '../client/send-tree.js'
 import { sourceHeader } from '../client/stored-name.js'
-import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions } from '../client/waiting.js'
+import { parseWait, waitAndSpreadOptions } from '../client/waiting.js'
 import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { waitForUnchanged } from '../client/waiting-for-unchanged.js'
-import { readPlanFile } from '../files/plan-file.js'
+import { isPlanFile, readPlanFile } from '../files/plan-file.js'
 import { readDirectory } from '../files/read-directory.js'
-import { answered, originOf, sendAnswering } from '../git/checkout.js'
+import { answered } from '../git/checkout.js'
 import { authorOf } from '../input/author.js'
-import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.js'
+import { guardOption } from '../input/guarded.js'
+import { refuseWaveOptions, type WaveOptions, waveOptions } from '../input/waves.js'
 import { printPublished } from '../output/published.js'
 
-interface Options extends WaitOptions, GuardOptions {
-  reason: string
-  source?: string
-  dryRun?: boolean
-  takeover?: boolean
-  release: string[]
-  releaseCorrected?: boolean
-  acceptTypes?: boolean
-}
+type Options = ApplyOptions & WaveOptions
 
 /** `keeper apply`: publishes a directory or a saved plan as one change set. */
 export function applyCommand(): Command {
@@ -41,7 +33,7 @@ export function applyCommand(): Command {
       '--takeover',
       'publish even if another source owns the prefixes, or the directory lacks a change that was published',
     )
-  return guardOption(command)
+  guardOption(command)
     .option('--accept-types', 'allow a value without a schema to change its type')
     .option(
       '--release <name>',
@@ -50,21 +42,29 @@ export function applyCommand(): Command {
       [],
     )
     .option('--release-corrected', 'end each hold whose files have been corrected, and publish them; for pipelines')
+  return waveOptions(command)
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper apply ./config --reason "raise limits"\n  keeper apply ./config --wait --timeout 10s\n  keeper apply ./config --spread 60s --wait 20 --wait-for zone=bj\n  keeper apply ./config --source config --release-corrected --wait    # in a pipeline\n  keeper apply plan.keeper --wait    # a plan that `keeper plan ./config --out plan.keeper` saved',
+      '\nExamples:\n  keeper apply ./config --reason "raise limits"\n  keeper apply ./config --wait --timeout 10s\n  keeper apply ./config --spread 60s --wait 20 --wait-for zone=bj\n  keeper apply ./config --source config --release-corrected --wait    # in a pipeline\n  keeper apply ./config --source config --site all    # wave by wave\n  keeper apply plan.keeper --wait    # a plan that `keeper plan ./config --out plan.keeper` saved',
     )
     .action(
-      withContext<Options, [string]>(async (context, [path], options) => {
-        const wait = parseWait(options, context.output)
-        const { header, tree } = await readRequest(path, options, context)
-        const result = await publish(context, header, tree, path)
-        const code = printPublished(context.output, result, header.asPlanned ? '' : path)
-        if (!wait || options.dryRun) return code
-        if (!result.changed) return code || (await waitForUnchanged(context, tree, wait))
-        // A config on hold is left out of the change set. The other configs were published, so wait for them.
-        return (await waitForPublished(context, result, wait)) || code
-      }),
+      withContext<Options, [string]>(
+        async (context, [path], options) => {
+          refuseWaveOptions(options)
+          const wait = parseWait(options, context.output)
+          const { header, tree } = await readRequest(path, options, context)
+          const result = await publish(context, header, tree, path)
+          const code = printPublished(context.output, result, header.asPlanned ? '' : path)
+          if (!wait || options.dryRun) return code
+          if (!result.changed) return code || (await waitForUnchanged(context, tree, wait))
+          // A config on hold is left out of the change set. The other configs were published, so wait for them.
+          return (await waitForPublished(context, result, wait)) || code
+        },
+        {
+          atSites: async (several, [dir], options) =>
+            (await import('../waves/config-change.js')).applyInWaves(several, dir, options),
+        },
+      ),
     )
 }
 
@@ -76,19 +76,14 @@ interface ApplyInput {
 /** Reads the directory, or the files that a saved plan contains. */
 async function readRequest(path: string, options: Options, context: Context): Promise<ApplyInput> {
   const { namespace } = context
-  const { reason, dryRun = false } = options
-  const maxAffected = maxAffectedOf(options)
-  const limit = maxAffected === undefined ? {} : { maxAffected }
-  const common = { reason, dryRun, namespace, ...limit, spreadMs: parseSpread(options) }
-  const isFile = await stat(path).then(
-    (found) => found.isFile(),
-    () => false,
-  )
-  if (!isFile)
-    return {
-      header: exact<ApplyHeader>()({ ...(await headerOf(context, path, options)), ...common }),
-      tree: await readDirectory(path),
+  const common = runHeader(namespace, options)
+  if (!(await isPlanFile(path))) {
+    const own = {
+      ...(await sourceHeader(context, path, options)),
+      ...(await directoryHeader(path, options, context.output)),
     }
+    return { header: exact<ApplyHeader>()({ ...own, ...common }), tree: await readDirectory(path) }
+  }
   if (options.source !== undefined || options.takeover || options.release.length > 0 || options.releaseCorrected)
     throw new KeeperError(
       'E_INVALID_ARGUMENT',
@@ -109,16 +104,6 @@ async function readRequest(path: string, options: Options, context: Context): Pr
   }
 }
 
-const headerOf = async (context: Context, dir: string, options: Options): Promise<ApplyHeader> =>
-  exact<ApplyHeader>()({
-    ...(await sourceHeader(context, dir, options)),
-    author: await authorOf(dir),
-    takeover: options.takeover ?? false,
-    releaseCorrected: options.releaseCorrected ?? false,
-    refuseTypeChanges: !options.acceptTypes,
-    ...(await originOf(dir, context.output)),
-  })
-
 /** Sends the apply. If the keeper refuses a change of type and the user confirms it, sends the apply again. */
 async function publish(
   context: Context,
@@ -126,23 +111,10 @@ async function publish(
   tree: SourceTree,
   path: string,
 ): Promise<PublishResult__Output> {
-  const { reply: result, header } = await sendAnswering(
-    { dir: path, header: first, output: context.output },
-    (one) => send(context, one, tree),
-    ({ unseen }) => unseen,
-  )
+  const { reply: result, header } = await applyAnswering(context, first, tree, path)
   if (result.status?.code !== 'E_TYPE_CHANGED' || !(await isAccepted(context, result.status.message, path)))
     return result
-  return send(context, { ...header, refuseTypeChanges: false }, tree)
-}
-
-async function send(context: Context, header: ApplyHeader, tree: SourceTree): Promise<PublishResult__Output> {
-  const open = (requestId: string) => context.client.stream('configs', 'Apply', requestId)
-  // In JSON each diagnostic is a line of its own, and scripts parse the output of a clean apply as one value.
-  const answers = await sendTree(context, open, { ...header, reportDrift: !context.output.json }, tree)
-  const result = answers.findLast((answer) => answer.result)?.result
-  if (!result) throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a result')
-  return result
+  return sendApply(context, { ...header, refuseTypeChanges: false }, tree)
 }
 
 async function isAccepted({ output }: Context, message: string, path: string): Promise<boolean> {

@@ -52,8 +52,12 @@ export function eventsCommand(): Command {
       'after',
       '\nExamples:\n  keeper events\n  keeper events --follow\n  keeper events --target room-7 --since 1h\n  keeper events --since 14:00 --until 14:30 --no-fold\n  keeper events --last all --kind published,held,released --output json\n  keeper events --follow --last 0    # only new events',
     )
-    .action(withContext<Options, []>(run))
+    .action(
+      withContext<Options, []>(run, { atSites: { heading: 'EVENT', rankOf: (row) => timeOfLine(row.get('EVENT')) } }),
+    )
 }
+
+const timeOfLine = (line = ''): number => Date.parse(line.slice(0, line.indexOf(' ')))
 
 /** `--until` waits this much longer, because the leader records an event shortly after its cause. */
 const LATE_LINES_MS = 1_000

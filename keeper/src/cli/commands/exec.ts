@@ -4,7 +4,8 @@ import type { JoinOptions, Keeper } from '@keeper/sdk'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { type Context, type GlobalOptions, tlsFiles, withContext } from '../client/context.js'
+import { tlsFiles } from '../client/connection.js'
+import { type Context, type GlobalOptions, withContext } from '../client/context.js'
 import { parseSignal } from '../exec/child.js'
 import { goProfile, parsePprof } from '../exec/go-profile.js'
 import { runLifecycle } from '../exec/lifecycle.js'
@@ -83,6 +84,7 @@ export function execCommand(): Command {
     .action(
       withContext<Options, [string[]]>((context, [command], options) => exec(context, command, options), {
         outlivesReader: true,
+        joins: true,
       }),
     )
 }

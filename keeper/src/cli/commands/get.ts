@@ -36,27 +36,30 @@ export function getCommand(): Command {
       '\nExamples:\n  keeper get push/room\n  keeper get push/room --as room-7 --path /redis/addr --raw\n  keeper get push/room#/redis/addr\n  keeper get push/room --revision ~1',
     )
     .action(
-      withContext<Options, [string]>(async (context, [which], options) => {
-        const { client, output, namespace } = context
-        const [given = '', inName] = which.split(/#(.*)/s)
-        const name = await storedName(context, given)
-        const { path = inName } = options
-        const view = await client.call('configs', 'Get', {
-          name,
-          namespace,
-          orOld: true,
-          ...parseAs(options.as),
-          ...parseRevision(options.revision),
-        })
-        if (view.removed) throw new KeeperError('E_NOT_FOUND', `${name} was removed at r${view.revision}`)
-        warnIfStale(output, view.oldSinceMs)
-        const value: unknown = parseExact(view.valueJson)
-        const part = path === undefined ? value : atPointer(value, path)
-        if (part === undefined) throw new KeeperError('E_NOT_FOUND', `${name} has nothing at ${path}`)
-        if (options.raw && typeof part === 'string') output.data(part)
-        else if (output.json) output.value({ name, revision: Number(view.revision), value: part, ...oldSince(view) })
-        else output.data(output.terminal ? safeJson(plainJson(part, 2)) : plainJson(part))
-        return 0
-      }),
+      withContext<Options, [string]>(
+        async (context, [which], options) => {
+          const { client, output, namespace } = context
+          const [given = '', inName] = which.split(/#(.*)/s)
+          const name = await storedName(context, given)
+          const { path = inName } = options
+          const view = await client.call('configs', 'Get', {
+            name,
+            namespace,
+            orOld: true,
+            ...parseAs(options.as),
+            ...parseRevision(options.revision),
+          })
+          if (view.removed) throw new KeeperError('E_NOT_FOUND', `${name} was removed at r${view.revision}`)
+          warnIfStale(output, view.oldSinceMs)
+          const value: unknown = parseExact(view.valueJson)
+          const part = path === undefined ? value : atPointer(value, path)
+          if (part === undefined) throw new KeeperError('E_NOT_FOUND', `${name} has nothing at ${path}`)
+          if (options.raw && typeof part === 'string') output.data(part)
+          else if (output.json) output.value({ name, revision: Number(view.revision), value: part, ...oldSince(view) })
+          else output.data(output.terminal ? safeJson(plainJson(part, 2)) : plainJson(part))
+          return 0
+        },
+        { atSites: { heading: 'VALUE' } },
+      ),
     )
 }

@@ -17,7 +17,7 @@ import { parseRevision } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.js'
 import { changeLines, plainLines, wholeDiffCommand } from '../output/diff-view.js'
-import { type Output, table } from '../output/output.js'
+import type { Output } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { printPublished } from '../output/published.js'
 import { secretText } from '../output/secret-change.js'
@@ -42,22 +42,28 @@ export function historyCommand(): Command {
       '\nExamples:\n  keeper history push/room\n  keeper history push/room --limit 3 --diff\n  keeper history --changesets --output json',
     )
     .action(
-      withContext<HistoryOptions, [string | undefined]>(async (context, [given], options) => {
-        const name = given && (await storedName(context, given))
-        const { limit, diff = false, changesets = false } = options
-        if (!/^\d{1,6}$/.test(limit))
-          throw new KeeperError('E_INVALID_ARGUMENT', `--limit: expected a whole number of at least 1, got "${limit}"`)
-        // Exactly one of a name and `--changesets` is required.
-        if (changesets === (name !== undefined))
-          throw new KeeperError('E_INVALID_ARGUMENT', 'give the name of a config, or --changesets')
-        const what = { namespace: context.namespace, limit: Number(limit), diff }
-        if (name === undefined) printChangeSets(context.output, await fetchChangeSets(context, what))
-        else
-          await listRevisions(context, { ...what, name }).catch((error) =>
-            listSecret(context, { ...what, name }, error),
-          )
-        return 0
-      }),
+      withContext<HistoryOptions, [string | undefined]>(
+        async (context, [given], options) => {
+          const name = given && (await storedName(context, given))
+          const { limit, diff = false, changesets = false } = options
+          if (!/^\d{1,6}$/.test(limit))
+            throw new KeeperError(
+              'E_INVALID_ARGUMENT',
+              `--limit: expected a whole number of at least 1, got "${limit}"`,
+            )
+          // Exactly one of a name and `--changesets` is required.
+          if (changesets === (name !== undefined))
+            throw new KeeperError('E_INVALID_ARGUMENT', 'give the name of a config, or --changesets')
+          const what = { namespace: context.namespace, limit: Number(limit), diff }
+          if (name === undefined) printChangeSets(context.output, await fetchChangeSets(context, what))
+          else
+            await listRevisions(context, { ...what, name }).catch((error) =>
+              listSecret(context, { ...what, name }, error),
+            )
+          return 0
+        },
+        { atSites: { heading: 'HISTORY', rankOf: (row) => -Date.parse(row.get('TIME') ?? '') } },
+      ),
     )
 }
 
@@ -99,17 +105,8 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
   })
   const shown = rows.slice(0, request.limit || undefined)
   const head = ['REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CHANGE SET', 'REASON', ...used.head]
-  const lines = table(
-    head,
-    shown.map(({ cells }) => cells),
-    `${request.name} has no history`,
-  )
-  output.line(
-    withBelow(
-      lines,
-      shown.map(({ below }) => below),
-    ),
-  )
+  const empty = `${request.name} has no history`
+  output.table({ head, rows: shown.map(({ cells }) => cells), empty, below: shown.map(({ below }) => below) })
   output.line(used.linesBelow(request.name, entries))
 }
 
@@ -155,7 +152,7 @@ function printChangeSets(output: Output, { sets, oldSinceMs }: ChangeSetsRespons
   ])
   const head = ['CHANGE SET', 'REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CONFIGS', 'REASON']
   const below = sets.map(({ deltas, revision }) => deltas.flatMap((delta) => deltaLines(output, delta, revision)))
-  for (const line of withBelow(table(head, rows, 'no change sets yet: keeper apply DIR'), below)) output.line(line)
+  output.table({ head, rows, empty: 'no change sets yet: keeper apply DIR', below })
 }
 
 /** `push/room/max 1 → 2` for each changed value, or else the name of the config and its diff below. */
@@ -173,10 +170,6 @@ const oldJson = (sinceMs: string): object => (sinceMs === '0' ? {} : { oldSinceM
 
 const reasonText = (reason: string, approvedBy: string): string =>
   approvedBy === '' ? reason : `${reason}${reason === '' ? '' : ' · '}approved by ${approvedBy}`
-
-/** Inserts extra lines below each row of a table. The first line is the heading, and gets none. */
-const withBelow = (lines: readonly string[], below: readonly (readonly string[])[]): string[] =>
-  lines.flatMap((line, at) => [line, ...(below[at - 1] ?? [])])
 
 interface RollbackOptions extends WaitOptions, GuardOptions {
   to: string
@@ -241,24 +234,27 @@ export function releaseCommand(): Command {
   return new Command('release')
     .description('End the hold that a rollback, an undo or an edit put on a config')
     .argument('<name>', 'a config, such as push/room')
-    .addHelpText('after', '\nExamples:\n  keeper release push/room')
+    .addHelpText('after', '\nExamples:\n  keeper release push/room\n  keeper release push/room --site all')
     .action(
-      withContext<object, [string]>(async (context, [given]) => {
-        const { client, output, namespace } = context
-        const name = await storedName(context, given)
-        const { released } = await client.call('configs', 'Release', {
-          name,
-          namespace,
-          author: await authorOf(),
-        })
-        if (output.json) output.value({ name, released })
-        else
-          output.line(
-            released
-              ? `${name} released: its source may change it again; a watched folder tries its last edit at once`
-              : `${name} was not held`,
-          )
-        return 0
-      }),
+      withContext<object, [string]>(
+        async (context, [given]) => {
+          const { client, output, namespace } = context
+          const name = await storedName(context, given)
+          const { released } = await client.call('configs', 'Release', {
+            name,
+            namespace,
+            author: await authorOf(),
+          })
+          if (output.json) output.value({ name, released })
+          else
+            output.line(
+              released
+                ? `${name} released: its source may change it again; a watched folder tries its last edit at once`
+                : `${name} was not held`,
+            )
+          return 0
+        },
+        { atSites: { heading: 'RESULT' } },
+      ),
     )
 }

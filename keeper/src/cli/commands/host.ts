@@ -9,7 +9,7 @@ import { membersIfKnown } from '../client/fleet.js'
 import { placementsOf, untilFinished } from '../client/placements.js'
 import { parseDuration } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
-import { ago, paint, table } from '../output/output.js'
+import { ago, paint } from '../output/output.js'
 import { warnIfStale } from '../output/stale.js'
 import { noteIfMixed, versionText } from '../output/versions-view.js'
 
@@ -33,7 +33,7 @@ export const hostCommand = (): Command =>
       new Command('list')
         .description('List each host with its state, processes, labels and the version of its agent')
         .addHelpText('after', '\nExamples:\n  keeper host list')
-        .action(withContext<object, []>(list)),
+        .action(withContext<object, []>(list, { atSites: { heading: 'HOSTS', keepsEqualRows: true } })),
     )
     .addCommand(
       changeCommand(
@@ -128,7 +128,7 @@ async function list(context: Context): Promise<number> {
   ])
   // Scripts read the columns by their place, so a new one goes last.
   const head = ['HOST', 'STATE', 'SINCE', 'UP', 'LABELS', 'NOTE', 'VERSION']
-  output.line(table(head, rows, 'no hosts: start `keeper agent` on one'))
+  output.table({ head, rows, empty: 'no hosts: start `keeper agent` on one' })
   noteIfMixed(output, versionGroups(await membersIfKnown(context), answer.hosts))
   return ExitCode.done
 }

@@ -1,12 +1,14 @@
-import { join } from 'node:path'
+import { homedir } from 'node:os'
+import { basename, join, resolve, sep } from 'node:path'
 import { Command } from 'commander'
 import { limits } from '../../base/limits.js'
 import { versionNumber } from '../../base/version.js'
 import { type Context, withContext } from '../client/context.js'
 import type { Written } from '../init/cluster.js'
 import { ADMIN, endpointOf, type Host, type HostOptions, keepersOf, usageError } from '../init/hosts.js'
-import { shellWord } from '../init/texts.js'
+import { shellWord, siteEntry } from '../init/texts.js'
 import { table } from '../output/output.js'
+import { isSiteName, SITES_FILE } from '../sites/file.js'
 
 interface Options extends HostOptions {
   readonly days: string
@@ -105,13 +107,29 @@ async function create(context: Context, [folder]: [string], options: Options): P
     context.output.error(
       `${keepers.length} keepers survive no more losses than ${keepers.length - 1}: prefer an odd number`,
     )
-  return report(context, folder, written, [
-    `${installStep(folder)} ${ARCHIVE}`,
-    `. ${pathOf(folder, ADMIN, 'env')}`,
-    `KEEPER_TOKEN=$(ssh root@${keepers[0]?.address} keeper access init --data-dir /var/lib/keeper/data) ${applyAccess(folder)}`,
-    ...clientSteps(written.hosts),
-    `Keep ${pathOf(folder, ADMIN)} safe, and off the hosts: it has the CAs’ keys and the secret key`,
-  ])
+  return report(
+    context,
+    folder,
+    written,
+    [
+      `${installStep(folder)} ${ARCHIVE}`,
+      `. ${pathOf(folder, ADMIN, 'env')}`,
+      `KEEPER_TOKEN=$(ssh root@${keepers[0]?.address} keeper access init --data-dir /var/lib/keeper/data) ${applyAccess(folder)}`,
+      ...clientSteps(written.hosts),
+      `Keep ${pathOf(folder, ADMIN)} safe, and off the hosts: it has the CAs’ keys and the secret key`,
+    ],
+    siteLines(folder, written),
+  )
+}
+
+/** The entry for the file of sites. It names a folder below the home folder with `~`, because people share that file. */
+function siteLines(folder: string, { hosts }: Written): string[] {
+  const [name, admin, home] = [basename(resolve(folder)), resolve(folder, ADMIN), homedir()]
+  return siteEntry(
+    isSiteName(name) ? name : FOLDER,
+    admin.startsWith(home + sep) ? `~${admin.slice(home.length)}` : admin,
+    hosts,
+  )
 }
 
 async function addHosts(context: Context, [folder]: [string], options: Options): Promise<number> {
@@ -137,18 +155,30 @@ async function renewHosts(context: Context, [folder, names]: [string, string[]],
   ])
 }
 
-function report({ output }: Context, folder: string, written: Written, next: readonly string[]): number {
+function report(
+  { output }: Context,
+  folder: string,
+  written: Written,
+  next: readonly string[],
+  site?: readonly string[],
+): number {
   const hosts = written.hosts.map(({ name, address, keeper, agent }) => ({
     name,
     folder: join(folder, name),
     ...(address !== undefined && { address }),
     duties: [keeper && 'keeper', agent && 'agent', address === undefined && 'client'].filter(Boolean),
   }))
-  if (output.json) output.value({ folder, hosts, next })
+  if (output.json) output.value({ folder, hosts, next, ...(site && { siteEntry: site.join('\n') }) })
   else {
     const rows = hosts.map((one) => [one.folder, one.address ?? '-', one.duties.join(', ')])
     output.line(table(['FOLDER', 'ADDRESS', 'IS'], rows, ''))
     if (next.length > 0) output.line(['', 'Next:', ...next.map((step, at) => `  ${at + 1}. ${step}`)])
+    if (site)
+      output.line([
+        '',
+        `With several keeper clusters, add this one to ${SITES_FILE}:`,
+        ...site.map((line) => `  ${line}`),
+      ])
   }
   return 0
 }

@@ -8,7 +8,7 @@ import { listProcesses } from '../client/processes.js'
 import { followStream } from '../client/repeating.js'
 import { storedName } from '../client/stored-name.js'
 import { deliveryAdvice } from '../output/delivery.js'
-import { ago, type Output, paint, table } from '../output/output.js'
+import { ago, type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { deliveryCounts, fencedIn, isUnconfirmed, ledgerSummary } from '../output/published.js'
 import { warnIfStale } from '../output/stale.js'
@@ -24,25 +24,29 @@ export function ledgerCommand(): Command {
     .option('--follow', 'keep printing after every change')
     .addHelpText('after', '\nExamples:\n  keeper ledger push/room\n  keeper ledger push/room --follow')
     .action(
-      withContext<{ follow?: boolean }, [string | undefined]>(async (context, [given], options) => {
-        const name = given && (await storedName(context, given))
-        const { client, output, namespace } = context
-        const request = { name: name ?? '', namespace }
-        if (!options.follow) {
-          const view = await client.call('configs', 'Ledger', { ...request, orOld: true })
-          warnIfStale(output, view.oldSinceMs)
-          printLedger(output, view)
-          if (name && !output.json) for (const line of await sessionlessWarning(context, name, view)) output.line(line)
+      withContext<{ follow?: boolean }, [string | undefined]>(
+        async (context, [given], options) => {
+          const name = given && (await storedName(context, given))
+          const { client, output, namespace } = context
+          const request = { name: name ?? '', namespace }
+          if (!options.follow) {
+            const view = await client.call('configs', 'Ledger', { ...request, orOld: true })
+            warnIfStale(output, view.oldSinceMs)
+            printLedger(output, view)
+            if (name && !output.json)
+              for (const line of await sessionlessWarning(context, name, view)) output.line(line)
+            return 0
+          }
+          let printed = ''
+          for await (const view of followStream(context, 'configs', 'WatchLedger', () => request)) {
+            const text = JSON.stringify(view)
+            if (text !== printed) printLedger(output, view)
+            printed = text
+          }
           return 0
-        }
-        let printed = ''
-        for await (const view of followStream(context, 'configs', 'WatchLedger', () => request)) {
-          const text = JSON.stringify(view)
-          if (text !== printed) printLedger(output, view)
-          printed = text
-        }
-        return 0
-      }),
+        },
+        { atSites: { heading: 'LEDGER', keepsEqualRows: true } },
+      ),
     )
 }
 
@@ -116,7 +120,8 @@ function printLedger(output: Output, view: LedgerView__Output): void {
       row.reason,
     ]
   })
-  output.line(table(['INSTANCE', 'CONFIG', 'RUNS', 'WANTED', 'STATE', 'SINCE', 'REASON'], rows, 'no process concerned'))
+  const head = ['INSTANCE', 'CONFIG', 'RUNS', 'WANTED', 'STATE', 'SINCE', 'REASON']
+  output.table({ head, rows, empty: 'no process concerned' })
   output.line(paint(output, view.rejected + view.failed + fencedIn(view) > 0 ? 'red' : 'dim', ledgerSummary(view)))
   if (view.rows.some(isUnconfirmed))
     output.line('received: the process has not confirmed its newest value. RUNS is the last revision that it reported.')

@@ -7,7 +7,7 @@ import { parseWait, type WaitOptions, waitingOptions } from '../client/waiting.j
 import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { authorOf } from '../input/author.js'
 import { changeLines, NO_LARGER_DIFF, plainLines } from '../output/diff-view.js'
-import { ago, type Output, paint, table } from '../output/output.js'
+import { ago, type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { printPublished } from '../output/published.js'
 import { isUncounted, touchLines, UNCOUNTED } from '../output/touches.js'
@@ -23,13 +23,16 @@ export function pendingCommand(): Command {
       '\nExamples:\n  keeper pending\n  keeper pending 4f2a\n  keeper approve 4f2a --reason "agreed with the room team"',
     )
     .action(
-      withContext<object, [string | undefined]>(async ({ client, output, namespace }, [id = '']) => {
-        const { sets } = await client.call('control', 'Pending', { namespace, id, wholeDiff: true })
-        if (output.json) for (const set of sets) output.value(plain(set))
-        else if (id === '') printAll(output, sets)
-        else for (const set of sets) printOne(output, set)
-        return 0
-      }),
+      withContext<object, [string | undefined]>(
+        async ({ client, output, namespace }, [id = '']) => {
+          const { sets } = await client.call('control', 'Pending', { namespace, id, wholeDiff: true })
+          if (output.json) for (const set of sets) output.value(plain(set))
+          else if (id === '') printAll(output, sets)
+          else for (const set of sets) printOne(output, set)
+          return 0
+        },
+        { atSites: { heading: 'CHANGE SET' } },
+      ),
     )
 }
 
@@ -54,7 +57,8 @@ function printAll(output: Output, sets: readonly PendingSet__Output[]): void {
     set.names.slice(0, 3).join(', ') + (set.changes > 3 ? ` and ${set.changes - 3} more` : ''),
     set.guards.map(({ message }) => message).join('; '),
   ])
-  output.line(table(['ID', 'STATE', 'SINCE', 'AUTHOR', 'SOURCE', 'CONFIGS', 'WHY'], rows, 'no change set is parked'))
+  const head = ['ID', 'STATE', 'SINCE', 'AUTHOR', 'SOURCE', 'CONFIGS', 'WHY']
+  output.table({ head, rows, empty: 'no change set is parked' })
 }
 
 function printOne(output: Output, set: PendingSet__Output): void {
@@ -72,7 +76,7 @@ function printOne(output: Output, set: PendingSet__Output): void {
   for (const line of touchLines(set.touches)) output.line(line)
   if (set.rejectedBy !== '') return
   output.line(
-    `until ${new Date(Number(set.expiresMs)).toISOString()}: keeper approve ${set.id} · keeper reject ${set.id}`,
+    `until ${new Date(Number(set.expiresMs)).toISOString()}: keeper approve ${set.id}${output.siteOption} · keeper reject ${set.id}${output.siteOption}`,
   )
 }
 
@@ -95,7 +99,9 @@ export function approveCommand(): Command {
         if (!result.changed) return reportPromotion(context, id, 'approved', wait)
         const code = printPublished(context.output, result)
         if (!context.output.json)
-          context.output.line(`approved: ${result.changeSet}; \`keeper undo ${result.changeSet}\` takes it back`)
+          context.output.line(
+            `approved: ${result.changeSet}; \`keeper undo ${result.changeSet}${context.output.siteOption}\` takes it back`,
+          )
         if (code !== ExitCode.done || !wait) return code
         return waitForPublished(context, result, wait)
       }),

@@ -6,14 +6,14 @@ import { ExitCode, errorKinds, isErrorCode, KeeperError } from '../../base/error
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { hasListMark } from '../../model/records/deploy.js'
 import { plainName } from '../../model/sources.js'
-import { type Context, type GlobalOptions, withContext } from '../client/context.js'
+import { type Context, type GlobalOptions, oneSiteError, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
 import { sendTree } from '../client/send-tree.js'
 import { sourceHeader } from '../client/stored-name.js'
 import { writePlanFile } from '../files/plan-file.js'
 import { plannedTexts } from '../files/planned-lists.js'
 import { readDirectory } from '../files/read-directory.js'
-import { originOf, sendAnswering } from '../git/checkout.js'
+import { type Origin, originOf, sendAnswering } from '../git/checkout.js'
 import { parseShare } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { hasDiffering } from '../output/files-state.js'
@@ -21,6 +21,7 @@ import { plain } from '../output/plain.js'
 import { planComment } from '../output/plan-markdown.js'
 import { describePlan, type Plan, printPlan } from '../output/plan-view.js'
 import { printDiagnostics } from '../output/published.js'
+import type { Several, SiteContext } from '../sites/several.js'
 
 interface Options {
   out?: string
@@ -59,26 +60,69 @@ export function planCommand(): Command {
     .option('--rendered', 'also show each text that lists instances, filled in with the live ones')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper plan ./config\n  keeper plan ./config --out plan.keeper && keeper apply plan.keeper --wait\n  keeper plan ./config --source config --check    # fails unless the files are live\n  keeper plan ./config --rendered    # a load balancer’s file with its servers\n  keeper plan ./config --output json | jq .configs[].name\n  keeper plan ./config --output markdown > comment.md    # a comment for a pull request',
+      '\nExamples:\n  keeper plan ./config\n  keeper plan ./config --out plan.keeper && keeper apply plan.keeper --wait\n  keeper plan ./config --source config --check    # fails unless the files are live\n  keeper plan ./config --source config --site all\n  keeper plan ./config --rendered    # a load balancer’s file with its servers\n  keeper plan ./config --output json | jq .configs[].name\n  keeper plan ./config --output markdown > comment.md    # a comment for a pull request',
     )
     .action(
-      withContext<Options, [string]>(async (context, [dir], options) => {
-        const tree = await readDirectory(dir)
-        const reportDrift = !context.output.json || options.check === true
-        const { reply, header } = await sendAnswering(
-          { dir, header: await headerOf(dir, options, context), output: context.output },
-          (one) => fetchPlan(context, { ...one, reportDrift }, tree),
-          ({ summary }) => summary.unseen,
-        )
-        const plan = await withPlannedLists(context, reply, tree, options.rendered === true)
-        if (options.output === 'markdown') showComment(context, plan, dir)
-        else show(context, plan, dir)
-        if (options.out !== undefined && plan.summary.ok && plan.summary.refusals.length === 0)
-          await savePlan(context, options.out, dir, header, tree, plan, options.output)
-        const code = exitCodeOf(plan)
-        return code === ExitCode.done && options.check ? check(context, plan) : code
-      }),
+      withContext<Options, [string]>(
+        async (context, [dir], options) => {
+          const tree = await readDirectory(dir)
+          const { plan, header } = await planAt(context, { dir, tree, origin: await readOrigin(dir, context) }, options)
+          if (options.output === 'markdown') showComment(context, plan, dir)
+          else show(context, plan, dir)
+          if (options.out !== undefined && plan.summary.ok && plan.summary.refusals.length === 0)
+            await savePlan(context, options.out, dir, header, tree, plan, options.output)
+          return checkedExitCode(context, plan, options)
+        },
+        { atSites: planAtSites },
+      ),
     )
+}
+
+interface Directory {
+  readonly dir: string
+  readonly tree: SourceTree
+  readonly origin: Origin & { readonly author: string }
+}
+
+const readOrigin = async (dir: string, { output }: Pick<Context, 'output'>): Promise<Directory['origin']> => ({
+  author: await authorOf(dir),
+  ...(await originOf(dir, output)),
+})
+
+async function planAt(
+  context: Context,
+  directory: Directory,
+  options: Options,
+): Promise<{ plan: Plan; header: ApplyHeader }> {
+  const { dir, tree } = directory
+  const reportDrift = !context.output.json || options.check === true
+  const { reply, header } = await sendAnswering(
+    { dir, header: await headerOf(directory, options, context), output: context.output },
+    (one) => fetchPlan(context, { ...one, reportDrift }, tree),
+    ({ summary }) => summary.unseen,
+  )
+  return { plan: await withPlannedLists(context, reply, tree, options.rendered === true), header }
+}
+
+async function planAtSites(several: Several, [dir]: [string], options: Options): Promise<number> {
+  if (options.out !== undefined) throw oneSiteError('--out')
+  const directory = { dir, tree: await readDirectory(dir), origin: await readOrigin(dir, several) }
+  const plans = new Map<string, Plan>()
+  const planOne = async (context: SiteContext): Promise<number> => {
+    const { plan } = await planAt(context, directory, options)
+    plans.set(context.site.name, plan)
+    if (context.output.json) show(context, plan, dir)
+    else if (options.output === 'text') printDiagnostics(context.output, plan.summary.diagnostics, dir)
+    return checkedExitCode(context, plan, options)
+  }
+  if (several.output.json) return several.runAtEach(planOne, { heading: 'PLAN' })
+  const { printPlans } = await import('../sites/plan.js')
+  return printPlans(several, planOne, { dir, plans, isComment: options.output === 'markdown' })
+}
+
+function checkedExitCode(context: Context, plan: Plan, options: Options): number {
+  const code = exitCodeOf(plan)
+  return code === ExitCode.done && options.check ? check(context, plan) : code
 }
 
 /** Adds the lists of instances in the changed configs, or with `areShown` in all. */
@@ -92,15 +136,14 @@ async function withPlannedLists(context: Context, plan: Plan, tree: SourceTree, 
   return texts.length > 0 ? { ...plan, lists: { texts, areShown } } : plan
 }
 
-const headerOf = async (dir: string, options: Options, context: Context): Promise<ApplyHeader> =>
+const headerOf = async ({ dir, origin }: Directory, options: Options, context: Context): Promise<ApplyHeader> =>
   exact<ApplyHeader>()({
     ...(await sourceHeader(context, dir, options)),
-    author: await authorOf(dir),
     namespace: context.namespace,
     takeover: options.takeover ?? false,
     releaseCorrected: options.releaseCorrected ?? false,
     ...(options.maxAffected !== undefined && { maxAffected: parseShare('--max-affected', options.maxAffected) }),
-    ...(await originOf(dir, context.output)),
+    ...origin,
   })
 
 /** Asks a keeper what applying a directory would change. */
@@ -131,7 +174,7 @@ function show({ output }: Context, plan: Plan, dir: string): void {
   const { diagnostics, ...rest } = summary
   printDiagnostics(output, diagnostics, dir)
   if (output.json) output.value({ ...(plain({ ...rest, configs }) as object), ...(lists && { rendered: lists.texts }) })
-  else if (summary.ok) printPlan(output, plan, dir)
+  else if (summary.ok) printPlan(output, describePlan(output, plan, dir), dir)
 }
 
 function showComment({ output }: Context, plan: Plan, dir: string): void {

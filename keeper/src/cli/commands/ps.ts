@@ -253,13 +253,7 @@ function printProcesses({ output }: Context, rows: readonly Row[], empty: string
   const metrics = [...named.filter((metric) => metric === 'errors'), ...own.slice(0, METRICS_SHOWN)]
   const lines = rows.map((row) => cellsOf(row, hasAgents, metrics, isWide))
   const head = lines[0]?.map(([heading]) => heading) ?? []
-  output.line(
-    table(
-      head,
-      lines.map((line) => line.map(([, cell]) => cell)),
-      empty,
-    ),
-  )
+  output.table({ head, rows: lines.map((line) => line.map(([, cell]) => cell)), empty })
 }
 
 /** Prints the result of `keeper discover`. */
@@ -305,6 +299,7 @@ export function psCommand(): Command {
           printProcesses(context, rows, target === '' ? 'no processes' : `no process matches ${target}`, wide)
           return target !== '' && rows.length === 0 ? ExitCode.failed : ExitCode.done
         },
+        { atSites: { heading: 'PROCESSES', keepsEqualRows: true } },
       ),
     )
 }

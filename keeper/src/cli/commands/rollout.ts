@@ -43,6 +43,7 @@ export const rolloutCommand = (): Command =>
           )
           return 0
         },
+        { atSites: { heading: 'ROLLOUT' } },
       ),
     )
 
@@ -99,7 +100,8 @@ export async function reportPromotion(
   const { client, output, namespace } = context
   const { rollouts } = await client.call('rollouts', 'List', { namespace, target })
   const revision = rollouts[0]?.revision ?? '0'
-  if (!output.json) output.line(`${verb}: r${revision} goes to all now; \`keeper undo r${revision}\` takes it back`)
+  if (!output.json)
+    output.line(`${verb}: r${revision} goes to all now; \`keeper undo r${revision}${output.siteOption}\` takes it back`)
   if (wait) return waitForRollout(context, { names: rollouts.flatMap(({ names }) => names), revision }, wait)
   if (output.json) printRollouts(output, rollouts)
   return ExitCode.done

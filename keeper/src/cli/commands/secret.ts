@@ -1,14 +1,16 @@
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
-import { type Context, withContext } from '../client/context.js'
+import { type Context, oneSiteError, withContext } from '../client/context.js'
 import { parseWait, type WaitOptions, waitingOptions } from '../client/waiting.js'
 import { waitForPublished, waitForSecret } from '../client/waiting-for-rollout.js'
 import { authorOf } from '../input/author.js'
 import { addSealingKey } from '../input/sealing-keys.js'
 import { keepNewlineOption, readSecret, withoutNewline } from '../input/secret-input.js'
-import { ago, table } from '../output/output.js'
+import { refuseWaveOptions, type WaveOptions, waveOptions } from '../input/waves.js'
+import { ago, type Output, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { printPublished } from '../output/published.js'
+import type { Several } from '../sites/several.js'
 
 /** `keeper secret`: manages the secrets that configs refer to as ${secret:NAME}. */
 export function secretCommand(): Command {
@@ -25,7 +27,7 @@ export function secretCommand(): Command {
     .addCommand(keygenCommand())
 }
 
-interface PutOptions extends WaitOptions {
+interface PutOptions extends WaitOptions, WaveOptions {
   rollout?: boolean
   fromFile?: string
   keepNewline?: boolean
@@ -34,7 +36,7 @@ interface PutOptions extends WaitOptions {
 
 /** Adds the options that `put` and `rotate` share. */
 const withInput = (command: Command): Command =>
-  waitingOptions(command)
+  waveOptions(waitingOptions(command))
     .option('--rollout', 'send the new value by the steps of each role’s `rollout`, and take it back if processes fail')
     .option(
       '--from-file <file>',
@@ -56,7 +58,11 @@ Examples:
   keeper secret put deploy/key --from-file id_ed25519 --keep-newline
   vault kv get -field=pw redis | keeper secret put redis/password --from-file -`,
     )
-    .action(withContext<PutOptions, [string]>((context, [name], options) => put(context, name, options, false)))
+    .action(
+      withContext<PutOptions, [string]>((context, [name], options) => put(context, name, options, false), {
+        atSites: (several, [name], options) => putInWaves(several, name, options, false),
+      }),
+    )
 }
 
 function rotateCommand(): Command {
@@ -69,13 +75,16 @@ function rotateCommand(): Command {
 Examples:
   keeper secret rotate redis/password --from-file new.txt
   keeper secret rotate redis/password --from-file new.txt --rollout --wait
+  keeper secret rotate redis/password --from-file new.txt --site all
   keeper undo redis/password                     # the value before
   keeper secret keygen /etc/keeper/secret.key    # add a key; then restart every keeper with this file
   keeper secret rotate                           # encrypt all secrets with the new key`,
     )
     .action(
-      withContext<PutOptions, [string | undefined]>((context, [name], options) =>
-        name === undefined ? reseal(context, options) : put(context, name, options, true),
+      withContext<PutOptions, [string | undefined]>(
+        (context, [name], options) =>
+          name === undefined ? reseal(context, options) : put(context, name, options, true),
+        { atSites: (several, [name], options) => putInWaves(several, name, options, true) },
       ),
     )
 }
@@ -83,10 +92,9 @@ Examples:
 /** Stores a secret's value. `rotate` sets `mustExist`, so that it never creates a secret. */
 async function put(context: Context, name: string, options: PutOptions, mustExist: boolean): Promise<number> {
   const { client, output, namespace } = context
+  refuseWaveOptions(options)
   const wait = parseWait(options, output)
-  // The second argument is the prompt, for a value that is typed in.
-  const bytes = await readSecret(options.fromFile, `${name}: `)
-  const value = options.keepNewline ? bytes : withoutNewline(name, bytes, output)
+  const value = await readValue(name, options, output)
   const request = { namespace, name, value, author: await authorOf(), reason: options.reason, mustExist }
   if (options.rollout) {
     const result = await client.call('secrets', 'RollOut', request)
@@ -102,6 +110,23 @@ async function put(context: Context, name: string, options: PutOptions, mustExis
     output.line(`r${done.revision} ${name}  version ${done.version}  ${uses}`)
   }
   return wait ? waitForSecret(context, { names: done.usedBy, revision: done.revision }, wait) : 0
+}
+
+async function readValue(name: string, { fromFile, keepNewline }: PutOptions, output: Output): Promise<Buffer> {
+  // The second argument is the prompt, for a value that is typed in.
+  const bytes = await readSecret(fromFile, `${name}: `)
+  return keepNewline ? bytes : withoutNewline(name, bytes, output)
+}
+
+async function putInWaves(
+  several: Several,
+  name: string | undefined,
+  options: PutOptions,
+  mustExist: boolean,
+): Promise<number> {
+  if (name === undefined) throw oneSiteError('`keeper secret rotate` without a name')
+  const { secretInWaves } = await import('../waves/secret-change.js')
+  return secretInWaves(several, { name, mustExist, value: await readValue(name, options, several.output) }, options)
 }
 
 const AT_ONCE = 'the value went out at once: no role that you may read has a `rollout` and a process with this secret'

@@ -2,17 +2,12 @@ import type { ResponseOf, StatusResponse__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
-import { problemsOfKeeper } from '../../model/problems/keeper.js'
-import { problemOf } from '../../model/problems/list.js'
-import { plainWords } from '../../model/problems/texts.js'
-import { problemOfView } from '../../model/problems/wire.js'
 import type { ProblemKind } from '../../model/records/problem.js'
-import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { warningsByKind } from '../../model/sentences.js'
 import { isMixed, versionGroups } from '../../model/versions.js'
 import { type Context, withContext } from '../client/context.js'
 import { hostsIfKnown, membersIfKnown } from '../client/fleet.js'
-import { configTable } from '../output/config-table.js'
+import { isSound, readProblems, readStatus } from '../client/keeper-state.js'
+import { printConfigs } from '../output/config-table.js'
 import { plain } from '../output/plain.js'
 import type { DescribedProblem } from '../output/problem-view.js'
 import { type Activity, noActivity, statusLines } from '../output/status-view.js'
@@ -39,9 +34,13 @@ export function statusCommand(): Command {
     .option('--check', 'exit with 1 if there is a problem')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper status\n  keeper status --output json\n  keeper status --check && keeper apply config',
+      '\nExamples:\n  keeper status\n  keeper status --site all\n  keeper status --output json\n  keeper status --check && keeper apply config',
     )
-    .action(withContext<StatusOptions, []>((context, _, options) => showStatus(context, options)))
+    .action(
+      withContext<StatusOptions, []>((context, _, options) => showStatus(context, options), {
+        atSites: { heading: 'STATUS' },
+      }),
+    )
 }
 
 /** Prints the status. If the configs cannot be listed, it still prints the keeper's own state, and then throws. */
@@ -56,7 +55,10 @@ async function showStatus(context: Context, { all = false, check = false }: Stat
     output.value(plain({ ...status, configs, ...rest, mixedVersions: isMixed(rest.versions), deploy, problems }))
   } else {
     for (const line of statusLines(output, status, activity, problems, all)) output.line(line)
-    if (configs) output.line(['', ...configTable(configs, all)])
+    if (configs) {
+      output.line('')
+      printConfigs(output, configs, all)
+    }
   }
   if (listed instanceof KeeperError) throw listed
   // A missing leader always fails. Any other problem fails only with `--check`.
@@ -68,15 +70,13 @@ async function showStatus(context: Context, { all = false, check = false }: Stat
 async function readSoundKeeper(context: Context): Promise<Reading> {
   const { client, namespace } = context
   for (;;) {
-    const status = await client.call('cluster', 'Status', { namespace })
-    const isSound = status.leader !== '' && status.trouble === ''
-    if (!isSound && (await client.passOver())) continue
+    const status = await readStatus(context)
     const [listed, activity, problems] = await Promise.all([
       client.call('configs', 'List', { namespace, orOld: true }).catch((thrown: unknown) => asKeeperError(thrown)),
       hasLeader(status) ? readActivity(context) : noActivity,
       readProblems(context, status),
     ])
-    const hasLostLeader = isSound && problems.some(({ kind }) => kind === 'no-leader')
+    const hasLostLeader = isSound(status) && problems.some(({ kind }) => kind === 'no-leader')
     if (!hasLostLeader || !(await client.passOver())) return { status, listed, activity, problems }
   }
 }
@@ -85,32 +85,6 @@ const hasLeader = ({ noLeaderSinceMs }: StatusResponse__Output): boolean => noLe
 
 /** The field `deploy` of the JSON has a line for each problem of these kinds. */
 const deployKinds: readonly ProblemKind[] = ['brake', 'not-running', 'crashing', 'host-silent']
-
-/**
- * Lists the problems. If that call fails, it returns the problems in the keeper's own status. It then adds one problem
- * that reports the failed call.
- */
-async function readProblems(
-  { client, namespace }: Context,
-  status: StatusResponse__Output,
-): Promise<DescribedProblem[]> {
-  try {
-    const { problems } = await client.call('problems', 'List', { namespace })
-    return problems.map((view) => {
-      const { title, detail, advice, command } = view
-      const where = command[0] === 'keeper' && namespace !== DEFAULT_NAMESPACE ? ['--namespace', namespace] : []
-      return { ...problemOfView(view), title, detail, advice, command: [...command, ...where] }
-    })
-  } catch (thrown) {
-    const { code, message } = asKeeperError(thrown)
-    const { memberName, version } = status
-    const reason =
-      code === 'E_UNSUPPORTED' ? `keeper ${memberName} (${version}) keeps no list of problems: upgrade it.` : message
-    const own = problemsOfKeeper({ ...status, ...warningsByKind(status.warnings) })
-    const problems = [...own, problemOf('unread', memberName, { reason })]
-    return problems.map((problem) => ({ ...problem, ...plainWords(problem) }))
-  }
-}
 
 /**
  * Reads automation state, slow processes, drained hosts, versions and rollouts. A part whose call fails is left out,

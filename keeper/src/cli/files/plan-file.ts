@@ -4,7 +4,7 @@
  */
 
 import { createHash } from 'node:crypto'
-import { open, readFile, rename, rm } from 'node:fs/promises'
+import { open, readFile, rename, rm, stat } from 'node:fs/promises'
 import type { ApplyHeader } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
@@ -45,6 +45,13 @@ export async function writePlanFile(path: string, { header, tree, directory, mad
     throw error
   }
 }
+
+/** `keeper apply` takes a file for a plan, and anything else for a directory. */
+export const isPlanFile = (path: string): Promise<boolean> =>
+  stat(path).then(
+    (found) => found.isFile(),
+    () => false,
+  )
 
 /** Rejects with E_INVALID_ARGUMENT if the file is not a plan, is truncated or was modified. */
 export async function readPlanFile(path: string): Promise<PlanFile> {

@@ -45,6 +45,8 @@ export const answered = <Header extends ApplyHeader>(header: Header, seen: reado
     ? { ...header, checkout: { ...header.checkout, seen: [...seen], isAnswered: true } }
     : header
 
+let lastSearch: Promise<unknown> = Promise.resolve()
+
 /**
  * Sends a directory. If the keeper asks whether its history contains earlier publishes, looks for them and sends the
  * directory again. Returns the last reply, and the header with the answer.
@@ -57,6 +59,9 @@ export async function sendAnswering<Reply>(
   const reply = await send(header)
   const unseen = unseenOf(reply)
   if (unseen.length === 0) return { reply, header }
-  const withAnswer = answered(header, await seenOf(dir, unseen, output))
+  // Several sites may ask at once, and git locks a shallow clone while it fetches.
+  const seen = lastSearch.then(() => seenOf(dir, unseen, output))
+  lastSearch = seen.catch(() => {})
+  const withAnswer = answered(header, await seen)
   return { reply: await send(withAnswer), header: withAnswer }
 }

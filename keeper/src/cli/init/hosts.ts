@@ -40,7 +40,7 @@ export interface HostOptions {
 export const ADMIN = 'admin'
 const CLIENT_PORT = 7400
 /** The offset of each port of a keeper from its client port. */
-const portOffsets = { client: 0, peer: 1, http: 80 } as const
+export const portOffsets = { client: 0, peer: 1, http: 80 } as const
 type Port = keyof typeof portOffsets
 
 export const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)

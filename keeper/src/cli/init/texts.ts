@@ -122,6 +122,19 @@ export function environment(folder: string, file: string, hosts: readonly Host[]
   return `# Read this file with ". FILE". If you move the folder, change the paths.\n${lines.join('')}`
 }
 
+/** The cluster's entry in `keeper-sites.yaml`, with the administrator's certificate. `folder` is as the file should name it. */
+export function siteEntry(name: string, folder: string, hosts: readonly Host[]): string[] {
+  const entry = {
+    endpoints: endpointsOf(hosts).split(','),
+    cacert: `${folder}/clients-ca.pem`,
+    cert: `${folder}/${ADMIN}.pem`,
+    key: `${folder}/${ADMIN}.key`,
+  }
+  return stringify({ sites: { [name]: entry } }, { lineWidth: 0 })
+    .trimEnd()
+    .split('\n')
+}
+
 /** The line of the access file that lets a host's agent in. */
 export function accessLine({ name, agent }: Host): string {
   const on = agent?.on.length ? `, on: [${agent.on.map((one) => `'${one}'`).join(', ')}]` : ''

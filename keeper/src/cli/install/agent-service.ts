@@ -8,7 +8,7 @@ import { briefList } from '../../base/brief-list.js'
 import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { KeeperClient } from '../client/client.js'
-import { type GlobalOptions, tlsFiles } from '../client/context.js'
+import { type ConnectionOptions, tlsFiles } from '../client/connection.js'
 import { isKeeperFailure } from '../client/retry.js'
 import { parseEndpoints } from '../input/arguments.js'
 import { AGENT_UNIT } from './layout.js'
@@ -89,7 +89,7 @@ async function obstacleOf(name: string, setting: Setting): Promise<Seen | undefi
     tlsServerName: setting('--tls-server-name', 'KEEPER_TLS_SERVER_NAME'),
   }
   const endpoints = parseEndpoints(setting('--endpoints', 'KEEPER_ENDPOINTS') ?? '127.0.0.1:7400')
-  const tls = tlsFiles(files as GlobalOptions)
+  const tls = tlsFiles(files as ConnectionOptions)
   const client = new KeeperClient(endpoints, { tls, tokenFile, deadlineMs: limits.installAskMs })
   try {
     const who = `${tokenFile ? 'token' : 'cert'}:${name}`

@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest'
-import { configTable } from './config-table.js'
+import { printConfigs } from './config-table.js'
+import { createOutput } from './output.js'
+
+function configTable(configs: Parameters<typeof printConfigs>[1], all: boolean) {
+  let text = ''
+  printConfigs(createOutput(false, { write: (part) => (text += part) }), configs, all)
+  return text.trimEnd().split('\n')
+}
 
 test('of 10,000 configs, status lists those in trouble and counts the others', () => {
   const configs = Array.from({ length: 10_000 }, (_, at) => ({

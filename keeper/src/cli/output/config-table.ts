@@ -1,5 +1,5 @@
 import type { ListConfigsResponse__Output } from '@keeper/proto'
-import { table } from './output.js'
+import type { Output, Table } from './output.js'
 
 type Configs = ListConfigsResponse__Output['configs']
 
@@ -9,17 +9,22 @@ const rowsMax = 40
  * The table of configs in `keeper status`. If there are many, it lists only those that are held or not applied
  * everywhere, then the totals.
  */
-export function configTable(configs: Configs, all: boolean): string[] {
-  if (all || configs.length <= rowsMax) return tableOf(configs)
+export function printConfigs(output: Output, configs: Configs, all: boolean): void {
+  if (all || configs.length <= rowsMax) output.table(tableOf(configs))
+  else printTroubled(output, configs)
+}
+
+function printTroubled(output: Output, configs: Configs): void {
   const live = configs.filter(({ removed }) => !removed)
   const behind = live.filter(({ applied, processes }) => applied < processes)
   const held = configs.filter((config) => config.held)
   const wrong = [...new Set([...behind, ...held])].slice(0, rowsMax)
   const counts = `${live.length} configs · ${behind.length} not applied everywhere · ${held.length} held · ${configs.length - live.length} removed · keeper status --all`
-  return wrong.length > 0 ? [...tableOf(wrong), counts] : [counts]
+  if (wrong.length > 0) output.table(tableOf(wrong))
+  output.line(counts)
 }
 
-function tableOf(configs: Configs): string[] {
+function tableOf(configs: Configs): Table {
   const rows = configs.map((config) => [
     config.name,
     `r${config.revision}`,
@@ -29,9 +34,6 @@ function tableOf(configs: Configs): string[] {
       .map(([label, value]) => `${label}=${value}`)
       .join(',') || 'nobody',
   ])
-  return table(
-    ['CONFIG', 'REVISION', 'STATE', 'APPLIED', 'AUDIENCE'],
-    rows,
-    'no configs yet, or none that you may read; keeper apply DIR publishes some',
-  )
+  const empty = 'no configs yet, or none that you may read; keeper apply DIR publishes some'
+  return { head: ['CONFIG', 'REVISION', 'STATE', 'APPLIED', 'AUDIENCE'], rows, empty }
 }

@@ -1,12 +1,11 @@
 import type { Command } from 'commander'
+import { rootOf } from '../process-io.js'
 
 const exitCodes = new WeakMap<Command, number>()
 
 /** Records the exit code of a command on its root program. */
 export function exitWith(command: Command, code: number): void {
-  let root = command
-  while (root.parent) root = root.parent
-  exitCodes.set(root, code)
+  exitCodes.set(rootOf(command), code)
 }
 
 /** The recorded exit code; 0 if there is none. */

@@ -7,11 +7,24 @@ import { safeJson, safeLine, safeLines } from '../../base/safe-text.js'
 /** Text to print. Each string is one line. Control characters are escaped, because the text may be untrusted. */
 export type Lines = string | readonly string[]
 
+export interface Table {
+  readonly head: readonly string[]
+  readonly rows: readonly (readonly string[])[]
+  /** Stands in place of a table without rows. */
+  readonly empty: string
+  /** For each row, the lines below it. */
+  readonly below?: readonly (readonly string[])[]
+}
+
 export interface Output {
   readonly json: boolean
   readonly terminal: boolean
+  /** ` --site NAME`, or nothing. An advised command needs it, because the same revision is another change elsewhere. */
+  readonly siteOption: string
   line(text: Lines): void
   error(text: Lines): void
+  /** Prints a table. Those of several sites become one. */
+  table(table: Table): void
   /** Prints a value for scripts: unchanged in a pipe, with control characters escaped on a terminal. */
   data(text: string): void
   /** Writes bytes or text unchanged, and resolves when the stream has taken them. */
@@ -36,6 +49,11 @@ export function createOutput(json: boolean, stdout: Stream = process.stdout, std
   return {
     json,
     terminal: stdout.isTTY === true && !json,
+    siteOption: '',
+    table({ head, rows, empty, below = [] }) {
+      endProgress()
+      stdout.write(shownLines(table(head, rows, empty).flatMap((line, at) => [line, ...(below[at - 1] ?? [])])))
+    },
     line(text) {
       endProgress()
       stdout.write(shownLines(text))

@@ -37,15 +37,23 @@ export interface Plan {
   readonly lists?: { readonly texts: readonly PlannedText[]; readonly areShown: boolean }
 }
 
-/** Describes the plan of the directory `dir`. Its texts have the colours of `output`. */
-export function describePlan(output: Output, { summary, configs, lists }: Plan, dir: string): PlanDescription {
+/**
+ * Describes the plan of the directory `dir`. Its texts have the colours of `output`. With `isForAnySite`, its configs
+ * have no revisions and processes, so that those of several sites can be compared.
+ */
+export function describePlan(
+  output: Output,
+  { summary, configs, lists }: Plan,
+  dir: string,
+  isForAnySite = false,
+): PlanDescription {
   if (!summary.ok) return { headline: ': the files do not compile', configs: [], effects: [], notices: [] }
   const description = {
     headline: headline(summary, configs),
     configs: configs.map((config) => {
       const rest = liveDiffCommand(config.name, dir)
-      const lines = configLines(output, config, rest, !isUncounted(config.name, summary.touches))
-      return { title: configTitle(output, config), lines, rest }
+      const lines = configLines(output, config, rest, !isForAnySite && !isUncounted(config.name, summary.touches))
+      return { title: configTitle(output, isForAnySite ? { ...config, fromRevision: '0' } : config), lines, rest }
     }),
     effects: [...touchLines(summary.touches), ...summary.rollouts.flatMap((planned) => plannedLines(output, planned))],
     notices: [...releases(summary), ...blockers(summary), ...unknowns(summary)],
@@ -53,8 +61,7 @@ export function describePlan(output: Output, { summary, configs, lists }: Plan, 
   return lists ? withLists(description, lists.texts, lists.areShown) : description
 }
 
-export function printPlan(output: Output, plan: Plan, dir: string): void {
-  const { headline, configs, effects, notices } = describePlan(output, plan, dir)
+export function printPlan(output: Output, { headline, configs, effects, notices }: PlanDescription, dir: string): void {
   output.line(`${paint(output, 'bold', `plan of ${dir}`)}${headline}`)
   for (const { title, lines } of configs) output.line([title, ...plainLines(lines, 2)])
   output.line(effects)

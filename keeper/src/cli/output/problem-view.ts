@@ -25,9 +25,11 @@ function linesOf(output: Output, problem: DescribedProblem): string[] {
   const since = sinceMs > 0 ? ` · since ${new Date(sinceMs).toISOString()} (${ago(sinceMs, Date.now())})` : ''
   const below = [
     detail,
-    ...suspects.map((one, at) => `before: ${changeText(one)}${at === 0 && undo ? ` · keeper undo ${undo}` : ''}`),
-    ...profileLines(problem),
-    [advice, command.map(shellWord).join(' ')].join(' '),
+    ...suspects.map(
+      (one, at) => `before: ${changeText(one)}${at === 0 && undo ? ` · keeper undo ${undo}${output.siteOption}` : ''}`,
+    ),
+    ...profileLines(output, problem),
+    `${advice} ${commandText(output, command)}`,
   ]
   return [
     paint(output, 'red', oneLine(`${kind}: ${title}`)) + since,
@@ -35,7 +37,10 @@ function linesOf(output: Output, problem: DescribedProblem): string[] {
   ]
 }
 
-function profileLines({ profile, role }: Problem): string[] {
+const commandText = ({ siteOption }: Output, words: readonly string[]): string =>
+  words.map(shellWord).join(' ') + (words[0] === 'keeper' ? siteOption : '')
+
+function profileLines(output: Output, { profile, role }: Problem): string[] {
   if (!profile) return []
   const { state, kind, id, instance, beforeRevision, reason } = profile
   const what = kind === 'heap' ? 'heap profile' : 'profile'
@@ -43,7 +48,7 @@ function profileLines({ profile, role }: Problem): string[] {
   const command = ['keeper', 'profile', role, '--id', id, ...(beforeRevision ? ['--before', `r${beforeRevision}`] : [])]
   // For a profile that was taken, `reason` says why no earlier profile is available for comparison.
   const alone = reason && ` (no comparison: ${reason})`
-  return [`${what} of ${instanceOf(instance)}${alone}: ${command.map(shellWord).join(' ')}`]
+  return [`${what} of ${instanceOf(instance)}${alone}: ${commandText(output, command)}`]
 }
 
 /** Describes a suspect: a change or a failure that came before the problem, and may have caused it. */

@@ -95,7 +95,7 @@ function parkedLines(output: Output, { id, guards }: { id: string; guards: reado
   if (id === '') return lines
   return [
     ...lines,
-    `        nothing was changed (E_PARKED); look: keeper pending ${id} · let it through: keeper approve ${id}`,
+    `        nothing was changed (E_PARKED); look: keeper pending ${id}${output.siteOption} · let it through: keeper approve ${id}${output.siteOption}`,
   ]
 }
 

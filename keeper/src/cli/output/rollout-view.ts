@@ -77,7 +77,9 @@ const healthOf = ({ exits, errors, errorsOfOthers, silent, braked }: RolloutView
 export const rolloutLines = (output: Output, view: RolloutView__Output): string[] => [
   rolloutLine(output, view),
   ...(view.state === 'paused'
-    ? [`  go on: keeper rollout resume ${view.role} · go back: keeper undo r${view.revision}`]
+    ? [
+        `  go on: keeper rollout resume ${view.role}${output.siteOption} · go back: keeper undo r${view.revision}${output.siteOption}`,
+      ]
     : []),
   ...(view.undone.length > 0 ? [`  ${paint(output, 'red', 'undone meanwhile')}: ${briefList(view.undone)}`] : []),
   ...view.waiting.map(({ id, names, author }) => `  waits behind it: ${id} ${briefList(names)}, by ${author}`),

@@ -60,7 +60,7 @@ export function firstLines(
   const lines = [
     ...problemLines(output, problems, all),
     ...suspendedLines(output, status, activity),
-    ...activity.drained.map((line) => paint(output, 'yellow', line)),
+    ...activity.drained.map((line) => paint(output, 'yellow', line + output.siteOption)),
     ...mixedLines(output, activity.versions),
     ...rollouts('paused'),
     ...rollouts('running'),
@@ -86,7 +86,7 @@ function suspendedLines(
   ) => [
     name,
     `${what} ${ago(Number(one.wallMs), now)} by ${one.author.replace(/ <.*/, '')}${one.reason ? `: ${cut(oneLine(one.reason))}` : ''}`,
-    command,
+    command + output.siteOption,
   ]
   // For `push/room/room-7`, advise the short name `room-7`.
   const targetOf = ({ name }: HeldName__Output) => name.split('/')[2] ?? name
@@ -144,7 +144,7 @@ function sourceLine(output: Output, source: SourceStatus__Output): string[] {
   const notes = [
     source.lastError && paint(output, 'red', `  refused: ${source.lastError}`),
     source.waitsFor && `  stands by: ${source.waitsFor}`,
-    source.pending && paint(output, 'yellow', `  parked: keeper pending ${source.pending}`),
+    source.pending && paint(output, 'yellow', `  parked: keeper pending ${source.pending}${output.siteOption}`),
     source.held.length > 0 && paint(output, 'yellow', `  its change waits for a release: ${briefList(source.held)}`),
     source.drift.length > 0 && `  live differs from its last publish: ${briefList(source.drift)}`,
   ]

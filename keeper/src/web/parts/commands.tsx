@@ -3,7 +3,7 @@
 import type { VNode } from 'preact'
 import { useRef, useState } from 'preact/hooks'
 import { shellWord } from '../../base/safe-text.js'
-import { namespace } from '../settings.js'
+import { namespace, site } from '../settings.js'
 import { type Phrase, t } from '../words.js'
 
 export function Command({ words }: { readonly words: readonly string[] }): VNode {
@@ -33,5 +33,7 @@ export function Command({ words }: { readonly words: readonly string[] }): VNode
 
 /** A command of `keeper` to copy. */
 export const keeperCommand = (...words: string[]): VNode => (
-  <Command words={['keeper', ...words, ...(namespace ? ['--namespace', namespace] : [])]} />
+  <Command
+    words={['keeper', ...words, ...(namespace ? ['--namespace', namespace] : []), ...(site ? ['--site', site] : [])]}
+  />
 )

@@ -37,9 +37,11 @@ interface FormProps {
   readonly children: ComponentChildren
 }
 
+export const newRequestId = (): string => crypto.getRandomValues(new Uint32Array(4)).join('-')
+
 export function ActionForm({ name, request, title, isReady, onDone, children }: FormProps): VNode {
   // A retry after a lost response has the same id, so that the keepers act once.
-  const requestId = useMemo(() => crypto.getRandomValues(new Uint32Array(4)).join('-'), Object.values(request))
+  const requestId = useMemo(newRequestId, Object.values(request))
   const [reason, setReason] = useState('')
   const [sentId, setSentId] = useState('')
   const [work, follow] = useRequest<void>()

@@ -4,7 +4,7 @@ import { currentAddress, hrefOf } from '../address.js'
 import type { ApiError } from '../api.js'
 import { keeperCommand } from '../parts/commands.js'
 import { errorLine } from '../parts/inline.js'
-import { choose, settings } from '../settings.js'
+import { choose, isLocal, settings } from '../settings.js'
 import { t } from '../words.js'
 
 /** The login form. It keeps the current URL, so that a shared link opens its view after the login. */
@@ -15,6 +15,14 @@ export function Login({ error }: { readonly error?: ApiError | undefined }): VNo
     if (currentAddress().view === 'login') location.hash = hrefOf('')
     choose('token', token.trim())
   }
+  // `keeper console` has the credentials.
+  if (isLocal)
+    return (
+      <div>
+        <h1>{t('No access')}</h1>
+        {errorLine(error)}
+      </div>
+    )
   return (
     <form onSubmit={submit}>
       <h1>{t('Log in')}</h1>

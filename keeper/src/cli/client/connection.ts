@@ -1,0 +1,50 @@
+import type { TlsFiles } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import { parseEndpoints } from '../input/arguments.js'
+import type { ClientOptions } from './client.js'
+
+/** The global options that say where the keepers are, and who the client is. */
+export interface ConnectionOptions {
+  endpoints: string
+  cacert?: string | undefined
+  cert?: string | undefined
+  key?: string | undefined
+  tls?: boolean | undefined
+  tlsServerName?: string | undefined
+  tokenFile?: string | undefined
+}
+
+/** The variable that gives each of them its default. */
+export const connectionVariables: Readonly<Record<keyof ConnectionOptions, string>> = {
+  endpoints: 'KEEPER_ENDPOINTS',
+  cacert: 'KEEPER_CACERT',
+  cert: 'KEEPER_CERT',
+  key: 'KEEPER_KEY',
+  tls: 'KEEPER_TLS',
+  tlsServerName: 'KEEPER_TLS_SERVER_NAME',
+  tokenFile: 'KEEPER_TOKEN_FILE',
+}
+
+export interface Connection extends ClientOptions {
+  readonly endpoints: readonly string[]
+}
+
+/** Throws E_INVALID_ARGUMENT. */
+export const connectionOf = (options: ConnectionOptions, token: string | undefined): Connection => ({
+  endpoints: parseEndpoints(options.endpoints),
+  tls: tlsFiles(options),
+  token: token || undefined,
+  tokenFile: options.tokenFile,
+})
+
+/** Returns the TLS settings from the global options, or undefined for a connection without TLS. */
+export function tlsFiles({ cacert, cert, key, tls, tlsServerName }: ConnectionOptions): TlsFiles | undefined {
+  if ((cert === undefined) !== (key === undefined))
+    throw new KeeperError('E_INVALID_ARGUMENT', '--cert and --key go together')
+  if (cacert === undefined && cert === undefined && tlsServerName === undefined && !tls) return undefined
+  return {
+    ...(tlsServerName === undefined ? {} : { serverName: tlsServerName }),
+    ...(cacert === undefined ? {} : { ca: cacert }),
+    ...(cert === undefined || key === undefined ? {} : { cert, key }),
+  }
+}

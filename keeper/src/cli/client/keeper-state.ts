@@ -1,0 +1,49 @@
+import type { StatusResponse__Output } from '@keeper/proto'
+import { asKeeperError } from '../../base/errors.js'
+import { problemsOfKeeper } from '../../model/problems/keeper.js'
+import { problemOf } from '../../model/problems/list.js'
+import { plainWords } from '../../model/problems/texts.js'
+import { problemOfView } from '../../model/problems/wire.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { warningsByKind } from '../../model/sentences.js'
+import type { DescribedProblem } from '../output/problem-view.js'
+import type { Context } from './types.js'
+
+type Asking = Pick<Context, 'client' | 'namespace'>
+
+/** Only a keeper with a leader and without trouble knows the state of the cluster. */
+export const isSound = ({ leader, trouble }: StatusResponse__Output): boolean => leader !== '' && trouble === ''
+
+/** Asks the keepers in turn until one is sound. Otherwise it returns the status of the last. */
+export async function readStatus({ client, namespace }: Asking): Promise<StatusResponse__Output> {
+  for (;;) {
+    const status = await client.call('cluster', 'Status', { namespace })
+    if (isSound(status) || !(await client.passOver())) return status
+  }
+}
+
+/**
+ * Lists the problems. If that call fails, it returns the problems in the keeper's own status. It then adds one problem
+ * that reports the failed call.
+ */
+export async function readProblems(
+  { client, namespace }: Asking,
+  status: StatusResponse__Output,
+): Promise<DescribedProblem[]> {
+  try {
+    const { problems } = await client.call('problems', 'List', { namespace })
+    return problems.map((view) => {
+      const { title, detail, advice, command } = view
+      const where = command[0] === 'keeper' && namespace !== DEFAULT_NAMESPACE ? ['--namespace', namespace] : []
+      return { ...problemOfView(view), title, detail, advice, command: [...command, ...where] }
+    })
+  } catch (thrown) {
+    const { code, message } = asKeeperError(thrown)
+    const { memberName, version } = status
+    const reason =
+      code === 'E_UNSUPPORTED' ? `keeper ${memberName} (${version}) keeps no list of problems: upgrade it.` : message
+    const own = problemsOfKeeper({ ...status, ...warningsByKind(status.warnings) })
+    const problems = [...own, problemOf('unread', memberName, { reason })]
+    return problems.map((problem) => ({ ...problem, ...plainWords(problem) }))
+  }
+}

@@ -1,0 +1,117 @@
+import { Command } from 'commander'
+import { KeeperError } from '../../base/errors.js'
+import { groupBy } from '../../base/lists.js'
+import { oneLine } from '../../base/one-line.js'
+import { hasUncommittedEdits } from '../../model/commits.js'
+import { withContext } from '../client/context.js'
+import { counted } from '../output/counted.js'
+import { ago, type Output, paint } from '../output/output.js'
+import { noFileError } from '../sites/choice.js'
+import { Merger } from '../sites/merging.js'
+import { overviewOf, type Reading, readSite } from '../sites/overview.js'
+import type { AnsweredSite, Overview, SourceState } from '../sites/overview-types.js'
+import { Recording } from '../sites/recording.js'
+import { exitCodeAtSite, type Several, worstOf } from '../sites/several.js'
+import { stagesText } from '../sites/stages.js'
+
+/** `keeper sites`: one row for each keeper cluster. */
+export const sitesCommand = (): Command =>
+  new Command('sites')
+    .description('Show the keepers, problems, commit and version of each site, and where the sites differ')
+    .addHelpText(
+      'after',
+      `
+A site is one keeper cluster. keeper-sites.yaml lists them, in this folder or above, or at KEEPER_SITES:
+
+  sites:
+    staging: { endpoints: [k1.staging.example:7400], cacert: ca/staging.pem, tokenEnv: STAGING_TOKEN }
+    bj: { endpoints: [k1.bj.example:7400], cacert: ca/bj.pem, cert: ~/.keeper/bj.pem, key: ~/.keeper/bj.key }
+  waves: [staging, bj]
+  watch: 10m
+
+Examples:
+  keeper sites
+  keeper ps --site bj               # every command takes one site
+  keeper status --site all          # also ps, ledger, get, history, rollout, events, host list, pending, plan
+  keeper apply config --site all    # wave by wave; also secret put and secret rotate
+  keeper undo --site all            # at once; also release`,
+    )
+    .action(withContext<object, []>(() => Promise.reject(noFileError()), { prefersSites: true, atSites: showSites }))
+
+async function showSites(several: Several): Promise<number> {
+  const { output, choice } = several
+  const readings = new Map<string, Reading | KeeperError>()
+  const names = choice.sites.map(({ name }) => name)
+  const merger = new Merger(output, { heading: 'STATE', keepsEqualRows: true }, names, (some) => some.join())
+  const printed = new Set<string>()
+  const print = (): void => {
+    const rows = overviewOf(choice, readings).sites.filter(({ site }) => !printed.has(site))
+    for (const { site } of rows) printed.add(site)
+    const recordings = rows.map((row) => {
+      const recording = new Recording(row.site, output)
+      if ('error' in row) recording.fail(readings.get(row.site) as KeeperError)
+      else printRow(recording.output, row)
+      return recording
+    })
+    merger.print(recordings)
+  }
+  await several.inBatches({
+    run: async (context) => void readings.set(context.site.name, await readSite(context)),
+    fail: ({ name }, error) => void readings.set(name, error),
+    print,
+  })
+  if (!output.json) output.line(notesOf(several, overviewOf(choice, readings)))
+  return worstOf([...readings.values()].flatMap((one) => (one instanceof KeeperError ? exitCodeAtSite(one) : [])))
+}
+
+function printRow(output: Output, row: AnsweredSite): void {
+  const { keepers, processes, problems, sources, versions } = row
+  const head = ['KEEPERS', 'PROCESSES', 'PROBLEMS', ...sources.map(({ source }) => `SOURCE ${source}`), 'VERSION']
+  const cells = [`${keepers.answering}/${keepers.members}`, String(processes), String(problems)]
+  if (output.json) output.value(row)
+  else output.table({ head, rows: [[...cells, ...sources.map(sourceCell), versions.join(', ')]], empty: '' })
+}
+
+const SHORT_COMMIT_CHARS = 7
+
+const stateWords: Readonly<Record<SourceState['state'], string>> = {
+  live: '',
+  none: '',
+  'rolling-out': 'rolling out',
+  parked: 'a change is parked',
+  held: 'held',
+}
+
+/** `4f2a91c  2 min ago`, `b07e113  1 change behind` */
+function sourceCell({ commit, wallMs, state, behind }: SourceState): string {
+  const short = commit && commit.slice(0, SHORT_COMMIT_CHARS) + (hasUncommittedEdits(commit) ? '+' : '')
+  const notes = [stateWords[state], behind > 0 && `${counted(behind, 'change')} behind`].filter(Boolean)
+  return [short, notes.join(', ') || ago(wallMs, Date.now())].filter(Boolean).join('  ')
+}
+
+/** The changes on their way, the worst problems, and the versions if they differ. */
+function notesOf(several: Several, { sites, changes }: Overview): string[] {
+  const { output } = several
+  const answered = sites.filter((row): row is AnsweredSite => !('error' in row))
+  const ofChanges = changes.flatMap(({ changeSet, subject, author, reason, sites: stages }) => [
+    paint(output, 'yellow', `change ${changeSet} of ${subject} by ${author}${reason && `: ${oneLine(reason)}`}`),
+    `  ${stagesText(stages)} · keeper undo ${changeSet} --site ${several.nameOf()}`,
+  ])
+  const problems = answered.flatMap(({ site, worst }) =>
+    worst.map(({ kind, title }) => ({ site, text: oneLine(`${kind}: ${title}`) })),
+  )
+  const ofProblems = [...groupBy(problems, ({ text }) => text)].map(([text, group]) => {
+    const where = several.nameOf([...new Set(group.map(({ site }) => site))])
+    return `${paint(output, 'red', text)} · keeper status --site ${where}`
+  })
+  const versions = [...new Set(answered.flatMap((row) => row.versions))].map((version) => {
+    const some = answered.filter((row) => row.versions.includes(version))
+    return `${oneLine(version)} at ${some.map(({ site }) => site).join(', ')}`
+  })
+  const lines = [
+    ...ofChanges,
+    ...ofProblems,
+    ...(versions.length > 1 ? [`versions differ · ${versions.join(' · ')}`] : []),
+  ]
+  return lines.length > 0 ? ['', ...lines] : []
+}

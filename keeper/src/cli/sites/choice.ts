@@ -1,0 +1,83 @@
+/** Finds the file of sites, and those that `--site` names. */
+
+import { readFile, stat } from 'node:fs/promises'
+import { dirname, join, resolve } from 'node:path'
+import type { Command } from 'commander'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { connectionVariables } from '../client/connection.js'
+import { ioOf, nameOf, rootOf } from '../process-io.js'
+import { parseSitesFile, SITES_FILE, type Site, type SitesFile, unknownSite } from './file.js'
+import { ALL_SITES } from './overview-types.js'
+
+export interface Choice {
+  readonly file: SitesFile
+  /** In the order of the file. */
+  readonly sites: readonly Site[]
+  /** Set if one site is named. `all` counts as several, so that a second site does not change the output's form. */
+  readonly only: Site | undefined
+  /** Has the tokens. */
+  readonly env: NodeJS.ProcessEnv
+}
+
+/** These commands call no keeper of `--endpoints`, so a pipeline's KEEPER_SITE does not concern them. */
+const localCommands =
+  /^(?:check|dev|types|schema|init|serve|completion|secret keygen|access init|agent .*|snapshot (?!save))/
+
+const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
+
+/** Undefined if the command takes its keepers from `--endpoints`. Rejects with E_INVALID_ARGUMENT. */
+export async function choiceOf(command: Command, prefersSites: boolean): Promise<Choice | undefined> {
+  const { env } = ioOf(command)
+  const root = rootOf(command)
+  const isTyped = (option: string): boolean => root.getOptionValueSource(option) === 'cli'
+  if (!isTyped('site') && (isTyped('endpoints') || localCommands.test(nameOf(command)))) return undefined
+  const text: string | undefined = root.getOptionValue('site')
+  const path = env.KEEPER_SITES ? resolve(env.KEEPER_SITES) : await findFile(process.cwd())
+  if (path === undefined && text === undefined) return undefined
+  if (path === undefined) throw noFileError()
+  const other = root.options.find((one) => one.attributeName() in connectionVariables && isTyped(one.attributeName()))
+  if (other) throw usageError(`${other.long} does not go with a site: ${path} says how to reach each site`)
+  const file = parseSitesFile(path, await readSitesFile(path))
+  if (text === undefined || text === ALL_SITES) return { file, sites: file.sites, only: undefined, env }
+  const sites = sitesNamed('--site', text, file)
+  return { file, sites, only: prefersSites || text.includes(',') ? undefined : sites[0], env }
+}
+
+export const noFileError = (): KeeperError =>
+  usageError(
+    `there is no ${SITES_FILE} in this folder or above: change to the config repository, or name the file in KEEPER_SITES`,
+  )
+
+/** The sites of a list such as `bj,sh`. Throws E_INVALID_ARGUMENT. */
+export function sitesNamed(option: string, list: string, { path, sites }: SitesFile): Site[] {
+  const names = list.split(',').map((name) => name.trim())
+  const unknown = names.find((name) => !sites.some((site) => site.name === name))
+  if (unknown !== undefined) throw usageError(`${option}: ${unknownSite(unknown, sites)} in ${path}`)
+  return sites.filter(({ name }) => names.includes(name))
+}
+
+/** The mode bit that lets every user write. */
+const WORLD_WRITABLE = 0o002
+
+async function findFile(folder: string): Promise<string | undefined> {
+  const path = join(folder, SITES_FILE)
+  const found = await stat(path).catch(() => undefined)
+  if (!found) return dirname(folder) === folder ? undefined : findFile(dirname(folder))
+  // The file says where tokens go, and anybody may put one into a folder such as /tmp.
+  if (found.uid !== (process.getuid?.() ?? found.uid) && (await stat(folder)).mode & WORLD_WRITABLE)
+    throw usageError(
+      `${path} belongs to another user, in a folder that all may write to: to trust it, name it in KEEPER_SITES`,
+    )
+  return path
+}
+
+async function readSitesFile(path: string): Promise<Buffer> {
+  try {
+    if ((await stat(path)).size > limits.sitesFileBytesMax)
+      throw new Error(`it has more than ${limits.sitesFileBytesMax} bytes`)
+    return await readFile(path)
+  } catch (cause) {
+    throw usageError(`cannot read ${path}: ${(cause as Error).message}`)
+  }
+}

@@ -1,0 +1,89 @@
+/** The connection to one site. It sends the site's token only to keepers of that site's cluster. */
+
+import { readToken } from '@keeper/proto/wire'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { spokenDuration } from '../../base/times.js'
+import { KeeperClient } from '../client/client.js'
+import { type Connection, connectionOf, connectionVariables } from '../client/connection.js'
+import { isKeeperFailure } from '../client/retry.js'
+import type { Choice } from './choice.js'
+import type { Site } from './file.js'
+
+export const siteOption = ({ name }: Pick<Site, 'name'>): string => ` --site ${name}`
+
+/** By cluster id: the site that has answered with it. */
+export type Claims = Map<string, string>
+
+/** Throws E_INVALID_ARGUMENT if the site's token cannot be read. */
+export function siteConnection(site: Site, { file, env }: Choice, claims: Claims = new Map()): Connection {
+  const { name, options, tokenEnv } = site
+  const unusable = (why: string): KeeperError =>
+    new KeeperError('E_INVALID_ARGUMENT', `the token of ${name} is in ${tokenEnv ?? options.tokenFile}: ${why}`)
+  if (tokenEnv !== undefined && !env[tokenEnv]) throw unusable('that variable is not set')
+  const connection = connectionOf(options, tokenEnv && env[tokenEnv])
+  try {
+    readToken(connection)
+  } catch (cause) {
+    throw unusable((cause as Error).message)
+  }
+  let own = site.clusterId
+  const admit = (clusterId: string, endpoint: string): void => {
+    const owner = file.sites.find((one) => one.clusterId === clusterId)?.name ?? claims.get(clusterId) ?? name
+    const foreign = (which: string): KeeperError =>
+      new KeeperError('E_WRONG_SITE', `${endpoint} of ${name} leads to the cluster ${clusterId}, ${which}`, {
+        endpoint,
+      })
+    if (owner !== name) throw foreign(`which is the site ${owner}`)
+    if (clusterId !== (own ?? clusterId))
+      throw foreign(site.clusterId ? `but its clusterId is ${own}` : `and another of its endpoints to ${own}`)
+    own = clusterId
+    claims.set(clusterId, name)
+  }
+  return { ...connection, admit }
+}
+
+/** Rejects with E_TIMEOUT unless `work` has ended after `ms`. */
+export function within<Result>(ms: number, work: Promise<Result>): Promise<Result> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new KeeperError('E_TIMEOUT', `no answer in ${spokenDuration(ms)}`)), ms)
+    work.then(resolve, reject).finally(() => clearTimeout(timer))
+  })
+}
+
+/** Asks all endpoints at once, so that a hung one delays nothing. The first that answers gets the calls. */
+export async function reach(client: KeeperClient, { endpoints }: Connection): Promise<void> {
+  const answers = endpoints.map((endpoint) => client.identify(endpoint).then(() => endpoint))
+  const first = new Promise<string>((resolve, reject) => {
+    // A wrong cluster or certificate is an answer, but a keeper that is down leaves the word to the others.
+    const refusals = answers.map((answer) => answer.then(resolve, (error) => isKeeperFailure(error) || reject(error)))
+    void Promise.all(refusals).then(() => answers[0]?.catch(reject))
+  })
+  client.prefer(await within(limits.siteAnswerMs, first))
+}
+
+/** Rejects with E_WRONG_SITE if any endpoint that answers in time belongs to another cluster. */
+export async function requireOwnEndpoints(client: KeeperClient, { endpoints }: Connection): Promise<void> {
+  const check = (endpoint: string): Promise<void> =>
+    within(limits.siteAnswerMs, client.identify(endpoint)).catch((thrown) => {
+      if (asKeeperError(thrown).code === 'E_WRONG_SITE') throw thrown
+    })
+  await Promise.all(endpoints.map(check))
+}
+
+/**
+ * Gives this process the site's variables, for the SDK and for the programs that it starts. Rejects with E_WRONG_SITE.
+ * Keepers that are down are no error, because a program starts from its last good values then.
+ */
+export async function useAsVariables({ options }: Site, connection: Connection): Promise<void> {
+  const client = new KeeperClient(connection.endpoints, connection)
+  await requireOwnEndpoints(client, connection).finally(() => client.close())
+  const given = Object.entries(options).map(([key, value]) => [
+    connectionVariables[key as keyof typeof options],
+    value === true ? 'on' : value,
+  ])
+  for (const [variable, value] of [...given, ['KEEPER_TOKEN', connection.token]] as [string, string | undefined][]) {
+    if (value) process.env[variable] = value
+    else delete process.env[variable]
+  }
+}

@@ -1,0 +1,173 @@
+/** Reads the state of each site, and finds where sites differ. */
+
+import type { MembersResponse__Output, SourceStatus__Output, StatusResponse__Output } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
+import { prefixOf, sourceParts } from '../../model/sources.js'
+import { versionGroups } from '../../model/versions.js'
+import { isWaveId } from '../../model/waves.js'
+import { membersIfKnown } from '../client/fleet.js'
+import { isSound, readProblems, readStatus } from '../client/keeper-state.js'
+import type { Context } from '../client/types.js'
+import type { DescribedProblem } from '../output/problem-view.js'
+import type { Choice } from './choice.js'
+import {
+  type ChangeSet,
+  canGoBack,
+  type History,
+  isSameChange,
+  readHistory,
+  sourceSubject,
+  standingOf,
+  subjectOf,
+} from './history.js'
+import type { Overview, SiteRow, SiteStage, SourceState, Spread } from './overview-types.js'
+import { failureJson } from './recording.js'
+
+export interface Reading {
+  readonly status: StatusResponse__Output
+  readonly members: MembersResponse__Output | undefined
+  readonly problems: readonly DescribedProblem[]
+  /** Undefined without a quorum. */
+  readonly history: History | undefined
+}
+
+/** By site. One that has not answered yet is missing. */
+export type Readings = ReadonlyMap<string, Reading | KeeperError>
+
+export async function readSite(context: Pick<Context, 'client' | 'namespace'>): Promise<Reading> {
+  const status = await readStatus(context)
+  const [members, problems, history] = await Promise.all([
+    membersIfKnown(context),
+    readProblems(context, status),
+    isSound(status) ? readHistory(context, limits.siteChangeSetsMax).catch(() => undefined) : undefined,
+  ])
+  return { status, members, problems, history }
+}
+
+type Chosen = Pick<Choice, 'file' | 'sites'>
+
+export function overviewOf(choice: Chosen, readings: Readings): Overview {
+  const names = choice.sites.map(({ name }) => name)
+  const answered = [...readings.values()].filter((one): one is Reading => !(one instanceof KeeperError))
+  const sites = names.flatMap((site) => {
+    const reading = readings.get(site)
+    return reading ? rowOf(site, reading, answered) : []
+  })
+  return { names, sites, changes: changesOnTheirWay(choice, readings, answered) }
+}
+
+function rowOf(site: string, reading: Reading | KeeperError, all: readonly Reading[]): SiteRow {
+  if (reading instanceof KeeperError) return { site, ...failureJson(reading) }
+  const { status, members, problems } = reading
+  const versions = versionGroups(members).flatMap(({ version }) => version || [])
+  const listed = members?.members ?? [{ active: true }]
+  const sources = new Set(all.flatMap((one) => one.status.sources.map(({ source }) => source)))
+  return {
+    site,
+    clusterId: status.clusterId,
+    keepers: { answering: listed.filter(({ active }) => active).length, members: listed.length },
+    processes: Math.max(0, status.sessions - status.agents),
+    problems: problems.length,
+    worst: problems.slice(0, limits.siteProblemsMax),
+    sources: [...sources].sort().map((source) => sourceState(source, reading, all)),
+    versions: versions.length > 0 ? versions : [status.version],
+  }
+}
+
+/** The publishes of a source that are not undone, newest first. */
+const publishesOf = (source: string, { history }: Reading): ChangeSet[] =>
+  history?.sets.filter((set) => subjectOf(set) === sourceSubject(source) && !set.undone) ?? []
+
+function sourceState(source: string, reading: Reading, all: readonly Reading[]): SourceState {
+  const record = reading.status.sources.find((one) => one.source === source)
+  const [set] = publishesOf(source, reading)
+  const isRollingOut = set && reading.history && standingOf(reading.history, set.id).stage === 'rolling-out'
+  const others = reading.history ? all.filter((other) => other !== reading) : []
+  return {
+    source,
+    commit: set ? sourceParts(set.source).commit : (record?.gitCommit ?? ''),
+    changeSet: set?.id ?? record?.changeSet ?? '',
+    wallMs: Number(set?.wallMs ?? 0),
+    state: isRollingOut ? 'rolling-out' : stateOf(record, reading.status),
+    behind: Math.max(0, ...others.map((other) => changesBehind(source, reading, record, other))),
+  }
+}
+
+function stateOf(record: SourceStatus__Output | undefined, { holds }: StatusResponse__Output): SourceState['state'] {
+  if (!record) return 'none'
+  if (record.pending !== '') return 'parked'
+  const isOwn = (name: string): boolean => record.prefixes.some(({ prefix }) => prefixOf(name) === prefix)
+  return holds.some(isOwn) ? 'held' : 'live'
+}
+
+/**
+ * How many later publishes of the source `other` has. Without a publish in common only changes in waves count, because
+ * each site may have a source of its own under that name, such as `access`.
+ */
+function changesBehind(source: string, own: Reading, record: SourceStatus__Output | undefined, other: Reading): number {
+  const had = publishesOf(source, own)
+  // A publish that only ends a hold leaves no change set, but it is in the source's record.
+  const last = record && { id: record.changeSet, source: `${source} @ ${record.gitCommit}` }
+  const marks = last && !own.history?.sets.some((set) => isSameChange(set, last)) ? [last, ...had] : had
+  const theirs = publishesOf(source, other)
+  const common = theirs.findIndex((set) => marks.some((mark) => isSameChange(set, mark)))
+  // The last publish may be older than the change sets that were read.
+  if (common >= 0 || (record && had.length === 0 && own.history?.sets.length === limits.siteChangeSetsMax))
+    return Math.max(0, common)
+  return theirs.filter(({ id, wallMs }) => isWaveId(id) && Number(wallMs) > Number(had[0]?.wallMs ?? 0)).length
+}
+
+type Described = Pick<ChangeSet, 'id' | 'action' | 'source' | 'author' | 'reason' | 'wallMs'> &
+  Partial<Pick<ChangeSet, 'secret'>>
+
+/** For each source and secret, its newest change in waves, unless that is over. */
+function changesOnTheirWay(choice: Chosen, readings: Readings, answered: readonly Reading[]): Spread[] {
+  const seen = answered
+    .flatMap(({ history }): Described[] => [...(history?.sets ?? []), ...(history?.parked ?? [])])
+    .filter((one) => isWaveId(one.id) && subjectOf(one) !== undefined)
+    .sort((a, b) => Number(b.wallMs) - Number(a.wallMs))
+  const isWatched = (id: string): boolean =>
+    answered.some(({ history, status }) => {
+      const standing = history && standingOf(history, id)
+      return standing?.stage === 'live' && Number(status.wallMs) - standing.movedMs < choice.file.watchMs
+    })
+  return [...groupBy(seen, subjectOf).values()].flatMap(([newest]) => {
+    const spread = spreadOf(choice, readings, newest)
+    const open = spread.sites.filter((one) => one.canGoBack && one.stage !== 'replaced')
+    const isEverywhere = spread.sites.every(({ stage }) => ['live', 'replaced', 'unknown'].includes(stage))
+    const isRecent = Date.now() - Number(newest.wallMs) < choice.file.watchMs + limits.waveResumeMs
+    const isOnItsWay =
+      open.length > 0 && (isEverywhere ? isWatched(newest.id) : isRecent || open.some(({ stage }) => stage !== 'live'))
+    return isOnItsWay ? spread : []
+  })
+}
+
+/** Where one change stands at each site. */
+export function spreadOf({ file, sites }: Chosen, readings: Readings, change: Described): Spread {
+  const stageAt = (site: string, wave: number): SiteStage => {
+    const reading = readings.get(site)
+    const history = reading instanceof KeeperError ? undefined : reading?.history
+    if (!history) return { site, wave, stage: 'unknown', changeSet: '', revision: 0, canGoBack: false }
+    const own = history.sets.find(({ id }) => id === change.id) ?? history.sets.find((set) => isSameChange(set, change))
+    const standing = standingOf(history, own?.id ?? change.id)
+    const changeSet = (standing.set ?? standing.parked)?.id ?? ''
+    return {
+      site,
+      wave,
+      stage: standing.stage,
+      changeSet,
+      revision: Number(own?.revision ?? 0),
+      canGoBack: canGoBack(standing),
+    }
+  }
+  const isChosen = (name: string): boolean => sites.some((site) => site.name === name)
+  return {
+    changeSet: change.id,
+    subject: subjectOf(change) ?? change.action,
+    author: change.author,
+    reason: change.reason,
+    sites: file.waves.flatMap((wave, at) => wave.filter(isChosen).map((site) => stageAt(site, at + 1))),
+  }
+}

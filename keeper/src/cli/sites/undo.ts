@@ -1,0 +1,140 @@
+/** `keeper undo` with several sites: it takes one change back, at every site that has it, at once. */
+
+import type { FoundChangeSet__Output } from '@keeper/proto'
+import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { isWaveId } from '../../model/waves.js'
+import { storedName } from '../client/stored-name.js'
+import { changeText, findChangeSet, isRevision, targetOf, type UndoOptions, undoTarget } from '../client/undoing.js'
+import { parseWait } from '../client/waiting.js'
+import { authorOf } from '../input/author.js'
+import { confirmed } from '../input/confirm.js'
+import type { Site } from './file.js'
+import { type ChangeSet, isSameChange } from './history.js'
+import { within } from './link.js'
+import type { Several, SiteContext } from './several.js'
+
+/** What the user's argument means at one site. Without `set`, the site has no such change. */
+interface Found extends Partial<FoundChangeSet__Output> {
+  readonly context: SiteContext
+  /** The argument, with the site's own name for a shared file. */
+  readonly what: string
+}
+
+export async function undoEverywhere(several: Several, what: string, options: UndoOptions): Promise<number> {
+  if (isRevision(what))
+    throw new KeeperError(
+      'E_INVALID_ARGUMENT',
+      `${what} is another change at each site: give a name, or the id from \`keeper history --changesets --site all\``,
+    )
+  const wait = parseWait(options, several.output)
+  const searches = new Map(several.choice.sites.map((site) => [site, find(several, site, what)]))
+  // A search that fails is reported with its site's result.
+  for (const search of searches.values()) search.catch(() => {})
+  // The id of a change in waves is the same everywhere, so no site has to wait for another.
+  const change = isWaveId(what) ? { id: what, source: '' } : await newestChange(several, what, searches, options)
+  if (change === 'declined') return ExitCode.failed
+  let isKnown = false
+  const undoAt = async (context: SiteContext): Promise<number> => {
+    const found = (await searches.get(context.site)) as Found
+    const set = found.set && change && isSameChange(found.set, change) ? found.set : undefined
+    isKnown ||= set !== undefined
+    if (set && !set.undone) return undoTarget(context, targetOf(set, found.what), options, wait)
+    const isRejected = !set && change !== undefined && (await rejectParked(context, change.id, options))
+    isKnown ||= isRejected
+    const state = isRejected ? 'rejected' : set ? 'undone' : 'absent'
+    if (context.output.json) context.output.value({ changed: false, state })
+    else context.output.line(isRejected && options.dryRun ? 'it is parked, and would be rejected' : stateTexts[state])
+    return ExitCode.done
+  }
+  const code = await several.runAtEach(
+    undoAt,
+    { heading: 'UNDO' },
+    async (site) => ((await searches.get(site)) as Found).context,
+  )
+  if (!isKnown && code === ExitCode.done)
+    throw new KeeperError('E_NOT_FOUND', `no site has a change${what && ` ${what}`} to take back`)
+  if (code === ExitCode.timedOut && change)
+    several.output.error(
+      `to end it, run again: keeper undo ${isKnown && what === '' ? change.id : what} --site ${several.nameOf()}`,
+    )
+  return code
+}
+
+const stateTexts = {
+  rejected: 'it was parked, and is rejected',
+  undone: 'it is taken back already',
+  absent: 'does not have this change',
+} as const
+
+async function find(several: Several, site: Site, given: string): Promise<Found> {
+  const context = await several.connect(site)
+  const what = await storedName(context, given)
+  try {
+    const found = await findChangeSet(context.client, { namespace: context.namespace, changeSet: what })
+    if (found.set) return { ...found, context, what }
+    throw new KeeperError(
+      'E_UNSUPPORTED',
+      `this keeper cannot say what an undo would take back: run it with --site ${site.name}`,
+    )
+  } catch (thrown) {
+    const { code } = asKeeperError(thrown)
+    // A client without the permission on all names gets E_PERMISSION for an unknown id.
+    const isAbsent =
+      code === 'E_NOT_FOUND' || (code === 'E_PERMISSION' && isWaveId(what) && (await lacks(context, what)))
+    if (isAbsent) return { context, what }
+    throw thrown
+  }
+}
+
+async function lacks({ client, namespace }: SiteContext, id: string): Promise<boolean> {
+  const { sets } = await client.call('control', 'ChangeSets', { namespace, limit: limits.undoChangeSetsMax })
+  return !sets.some((set) => set.id === id)
+}
+
+/**
+ * The newest change among the sites' own answers. A site that never got it has named an older one, which must stay.
+ * Undefined if no site has one.
+ */
+async function newestChange(
+  { output }: Several,
+  what: string,
+  searches: ReadonlyMap<Site, Promise<Found>>,
+  { yes = false, dryRun = false }: UndoOptions,
+): Promise<ChangeSet | 'declined' | undefined> {
+  const answers = await Promise.all(
+    [...searches.values()].map((search) => within(limits.siteAnswerMs, search).catch(() => undefined)),
+  )
+  const sets = answers.flatMap((found) => found?.set ?? [])
+  const [newest] = sets.sort((a, b) => Number(b.wallMs) - Number(a.wallMs))
+  if (!newest) return undefined
+  const change = `${newest.id}: ${changeText(newest)}`
+  const isById = what !== '' && newest.id.startsWith(what)
+  const isAfterUndo = answers.some((found) => found?.afterUndo && found.set && isSameChange(found.set, newest))
+  const silent = [...searches.keys()].filter((_, at) => !answers[at]).map(({ name }) => name)
+  const doubt = isAfterUndo
+    ? 'The newest change is an undo already.'
+    : silent.length > 0 && `The newest change of ${silent.join(', ')} is not known.`
+  const needsYes = doubt && !isById && !yes && !dryRun
+  if (needsYes && process.stdin.isTTY)
+    return (await confirmed(`${doubt} Take back ${change}?`, false)) ? newest : 'declined'
+  // A script that undoes a second time, or after a take-back, means the change that has gone back.
+  if (needsYes && isAfterUndo) {
+    output.error(`${doubt} Nothing was changed. --yes takes back ${change}`)
+    return 'declined'
+  }
+  output.error(`${doubt && !isById ? `${doubt} ` : ''}${dryRun ? 'This would take' : 'Taking'} back ${change}`)
+  return newest
+}
+
+/** Rejects the change if it waits for approval at this site, because an approval would bring it there. */
+async function rejectParked(
+  { client, namespace }: SiteContext,
+  id: string,
+  { reason, dryRun }: UndoOptions,
+): Promise<boolean> {
+  const { sets } = await client.call('control', 'Pending', { namespace })
+  if (!sets.some((set) => set.id === id && set.rejectedBy === '')) return false
+  if (!dryRun) await client.call('control', 'Reject', { namespace, id, reason, author: await authorOf() })
+  return true
+}

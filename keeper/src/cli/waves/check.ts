@@ -1,0 +1,85 @@
+/** Before the first wave: every site tries the change, and says what its history has. */
+
+import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { wavesSince } from '../../model/waves.js'
+import type { Site } from '../sites/file.js'
+import { readHistory } from '../sites/history.js'
+import { requireOwnEndpoints } from '../sites/link.js'
+import { Merger } from '../sites/merging.js'
+import { Recording } from '../sites/recording.js'
+import { exitCodeAtSite, type Several, type SiteContext, worstOf } from '../sites/several.js'
+import type { Change, Checked } from './change.js'
+import type { Seen } from './decision.js'
+
+export interface CheckedSite extends Seen {
+  readonly context: SiteContext
+  readonly checked: Checked | undefined
+}
+
+export interface Check {
+  /** The sites that have answered, also those that refuse the change. */
+  readonly seen: readonly CheckedSite[]
+  /** By site. */
+  readonly errors: ReadonlyMap<string, KeeperError>
+  /** Prints the diagnostics and the errors. Returns the worst exit code. */
+  print(): number
+}
+
+export async function checkEverywhere(
+  several: Several,
+  sites: readonly Site[],
+  change: Change,
+  needsUndo: boolean,
+): Promise<Check> {
+  const errors = new Map<string, KeeperError>()
+  const recordings = sites.map(({ name }) => new Recording(name, several.output))
+  const checkAt = async (site: Site, at: number): Promise<CheckedSite[]> => {
+    const context = await several.connect(site, recordings[at]?.output)
+    await requireOwnEndpoints(context.client, context.connection)
+    const checked = await change.check(context, needsUndo).catch(asKeeperError)
+    if (checked instanceof KeeperError && exitCodeAtSite(checked) === ExitCode.timedOut) throw checked
+    // In this order, the history has every change that the check has seen, and the status the holds of every undo.
+    const history = await readHistory(context, limits.undoChangeSetsMax).catch(asKeeperError)
+    const { clusterVersion, version, wallMs, holds } = await context.client.call('cluster', 'Status', {
+      namespace: several.namespace,
+    })
+    if (clusterVersion < wavesSince) throw tooOld(site, version)
+    if (history instanceof KeeperError) throw history
+    if (checked instanceof KeeperError) errors.set(site.name, checked)
+    return [
+      {
+        site: site.name,
+        context,
+        history,
+        holds,
+        nowMs: Number(wallMs),
+        checked: checked instanceof KeeperError ? undefined : checked,
+      },
+    ]
+  }
+  const seen = await Promise.all(
+    sites.map((site, at) =>
+      checkAt(site, at).catch((thrown) => {
+        errors.set(site.name, asKeeperError(thrown))
+        return []
+      }),
+    ),
+  )
+  const print = (): number => {
+    for (const recording of recordings) {
+      const error = errors.get(recording.site)
+      if (error) recording.fail(error)
+    }
+    const names = sites.map(({ name }) => name)
+    new Merger(several.output, { heading: 'CHECK' }, names, (some) => several.nameOf(some)).print(recordings)
+    return worstOf([...errors.values()].map(exitCodeAtSite))
+  }
+  return { seen: seen.flat(), errors, print }
+}
+
+const tooOld = ({ name }: Site, version: string): KeeperError =>
+  new KeeperError(
+    'E_UNSUPPORTED',
+    `it has a keeper of 0.12.0 or older, which takes no change in waves (the one that answered runs ${version}): upgrade the site, or add --skip ${name} and then run the command with --site ${name}`,
+  )

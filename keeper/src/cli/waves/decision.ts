@@ -1,0 +1,119 @@
+/** Decides from the sites' histories what a run does: begin, continue, finish a take-back, or give way. No I/O. */
+
+import { limits } from '../../base/limits.js'
+import { KEEPER_AUTHOR } from '../../model/records/config.js'
+import { attemptOf, isWaveId, waveId } from '../../model/waves.js'
+import { namesOf } from '../client/undoing.js'
+import { canGoBack, type History, hasFailed, type Standing, standingOf, subjectOf } from '../sites/history.js'
+import { type Change, type Checked, takeBackKey } from './change.js'
+
+/** What a site has said before the first wave. */
+export interface Seen {
+  readonly site: string
+  readonly history: History
+  /** The site's own time. */
+  readonly nowMs: number
+  readonly holds: readonly string[]
+  /** Undefined if the site would refuse the change. */
+  readonly checked: Pick<Checked, 'isLive' | 'revision'> | undefined
+}
+
+export type Decision =
+  | { readonly to: 'go'; readonly id: string }
+  /** An earlier run has found that the change fails at `site`, and has not ended its take-back. */
+  | { readonly to: 'take-back'; readonly id: string; readonly site: string; readonly standing: Standing }
+  /** Another change of the same source or secret is on its way, at `site`. */
+  | { readonly to: 'give-way'; readonly id: string; readonly site: string; readonly standing: Standing }
+
+interface Rules {
+  readonly watchMs: number
+  readonly keep: boolean
+}
+
+type Found = Seen & { readonly standing: Standing }
+
+const foundAt = (all: readonly Seen[], id: string): Found[] =>
+  all.map((one) => ({ ...one, standing: standingOf(one.history, id) }))
+
+/** The highest attempt with this key that these histories know; 0 if there is none. */
+export function lastAttempt(key: string, histories: readonly History[]): number {
+  const ids = histories.flatMap(({ sets, parked, rollouts }) => [
+    ...[...sets, ...parked].map(({ id }) => id),
+    ...rollouts.map(({ changeSet }) => changeSet),
+  ])
+  return ids.reduce((last, id) => Math.max(last, attemptOf(key, id)), 0)
+}
+
+export function decide(
+  { key, subject }: Pick<Change, 'key' | 'subject'>,
+  all: readonly Seen[],
+  rules: Rules,
+): Decision {
+  const attempt = lastAttempt(
+    key,
+    all.map(({ history }) => history),
+  )
+  const last = waveId(key, attempt)
+  const found = foundAt(all, last)
+  const isOpen = attempt > 0 && !isOver(found, rules) && found.every(hasOurContent)
+  const failed = found.find((one) => isKnownFailure(one, last))
+  if (isOpen && failed && !rules.keep && found.some(({ standing }) => canGoBack(standing)))
+    return { to: 'take-back', id: last, site: failed.site, standing: failed.standing }
+  const goesOn = isOpen && !found.some((one) => hasFailed(one.standing) || isFollowed(one, subject))
+  const id = goesOn ? last : waveId(key, attempt + 1)
+  return otherOnItsWay(subject, id, all, rules) ?? { to: 'go', id }
+}
+
+/** True if a later publish has come, even one that is undone. The files of a revert are then a change of their own. */
+function isFollowed({ standing: { set }, history }: Found, subject: string): boolean {
+  return set !== undefined && history.sets.find((one) => subjectOf(one) === subject) !== set
+}
+
+/** A change that has served for a while is not taken back, even if a site that was left out cannot take it. */
+function isOver(found: readonly Found[], { watchMs }: Rules): boolean {
+  if (found.some(({ standing }) => standing.stage === 'parked' || standing.stage === 'rolling-out')) return false
+  const isEverywhere = found.every(({ standing, checked }) => checked?.isLive && !hasFailed(standing))
+  const ageMs = Math.min(...found.map(({ nowMs, standing }) => nowMs - standing.movedMs))
+  return ageMs > watchMs + (isEverywhere ? limits.waveFinishedMs : limits.waveResumeMs)
+}
+
+/** False if the live change set of this id has other content. The id of a secret does not depend on its value. */
+function hasOurContent({ standing: { stage, set }, checked }: Found): boolean {
+  if (!set || !checked || (stage !== 'live' && stage !== 'rolling-out')) return true
+  // A change set that came after the check may be ours. Its publish finds that out.
+  return checked.isLive || Number(set.revision) > checked.revision
+}
+
+/**
+ * True if the keepers or an earlier run took the change back, and nobody has released it since. An operator's undo is
+ * for that site alone.
+ */
+function isKnownFailure({ standing: { stage, set, later }, holds }: Found, id: string): boolean {
+  if (stage === 'rejected') return true
+  if (stage !== 'undone' || !set || !later) return false
+  const isAutomatic = later.author === KEEPER_AUTHOR || attemptOf(takeBackKey(id), later.id) > 0
+  const held = new Set(holds)
+  // The undo of a secret sets no hold.
+  return isAutomatic && (set.secret !== null || namesOf(later).some((name) => held.has(name)))
+}
+
+/** Finds another change in waves whose command may still run. */
+function otherOnItsWay(subject: string, own: string, all: readonly Seen[], { watchMs }: Rules): Decision | undefined {
+  const newest = all.flatMap(({ history: { sets, parked } }) => [
+    ...parked.filter((one) => subjectOf(one) === subject),
+    ...sets.filter((one) => subjectOf(one) === subject).slice(0, 1),
+  ])
+  for (const id of new Set(newest.map((one) => one.id).filter((one) => isWaveId(one) && one !== own))) {
+    const found = foundAt(all, id)
+    const stages = found.map(({ standing }) => standing.stage)
+    if (found.some(({ standing }) => hasFailed(standing) || standing.stage === 'replaced')) continue
+    const busy = found.find(
+      ({ standing: { stage, movedMs }, nowMs }) =>
+        stage === 'parked' ||
+        stage === 'rolling-out' ||
+        (stage === 'live' && stages.includes('absent') && nowMs - movedMs < watchMs),
+    )
+    if (busy) return { to: 'give-way', id, site: busy.site, standing: busy.standing }
+  }
+  return undefined
+}

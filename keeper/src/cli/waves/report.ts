@@ -1,0 +1,67 @@
+/** Prints the waves: results to standard output, and progress to standard error. */
+
+import type { Output } from '../output/output.js'
+import type { SiteStage } from '../sites/overview-types.js'
+import { stagesText } from '../sites/stages.js'
+import type { WaveSite } from './site.js'
+
+/** `failed`: evidence speaks against the change. `stopped`: a second run may continue. `refused`: no wave began. */
+export type Result = 'done' | 'checked' | 'refused' | 'failed' | 'stopped'
+
+export class Report {
+  readonly #output: Output
+  readonly #names: readonly string[]
+  readonly #width: number
+
+  constructor(output: Output, names: readonly string[]) {
+    this.#output = output
+    this.#names = names
+    this.#width = Math.max(...names.map(({ length }) => length))
+  }
+
+  /** The output for the steps at one site. Each line says where it is from. */
+  outputOf(site: string, wave: number): Pick<Output, 'error' | 'progress'> {
+    const head = this.#head({ name: site, wave })
+    return {
+      error: (text) => this.#output.error([text].flat().map((line) => `${head}  ${line}`)),
+      progress: (text) => this.#output.progress(`${head}  ${text}`),
+    }
+  }
+
+  #head({ name, wave }: Pick<WaveSite, 'name' | 'wave'>): string {
+    return `wave ${wave}  ${name.padEnd(this.#width)}`
+  }
+
+  /** A line that only people need. */
+  say(text: string): void {
+    if (!this.#output.json) this.#output.line(text)
+  }
+
+  /** `wave 1  staging  r812  12/12 applied · good for 10 min` */
+  row(site: WaveSite, result: 'good' | Result, text: string, details: readonly string[] = []): void {
+    const revision = site.standing.set?.revision
+    if (this.#output.json)
+      this.#output.value({
+        site: site.name,
+        wave: site.wave,
+        changeSet: site.id,
+        revision: Number(revision ?? 0),
+        result,
+        text,
+        details,
+      })
+    else this.#output.line([`${this.#head(site)}  ${revision ? `r${revision}  ` : ''}${text}`, ...details])
+  }
+
+  /** Says what each site has. One without an entry in `sites` is unknown. */
+  end(result: Result, changeSet: string, sites: readonly WaveSite[], advice: readonly string[] = []): void {
+    const stages = this.#names.map((name): Pick<SiteStage, 'site' | 'stage' | 'revision'> => {
+      const site = sites.find((one) => one.name === name)
+      const stage = site && !site.isSilent ? site.standing.stage : 'unknown'
+      return { site: name, stage, revision: Number(site?.standing.set?.revision ?? 0) }
+    })
+    if (this.#output.json) this.#output.value({ result, changeSet, sites: stages })
+    else if (result === 'failed' || result === 'stopped') this.#output.line(stagesText(stages))
+    if (!this.#output.json) this.#output.line(advice)
+  }
+}

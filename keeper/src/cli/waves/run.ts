@@ -1,0 +1,293 @@
+/** Brings one change to several sites, wave by wave. See README.md. */
+
+import { setMaxListeners } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { briefList } from '../../base/brief-list.js'
+import { ExitCode, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { oneLine } from '../../base/one-line.js'
+import { spokenDuration } from '../../base/times.js'
+import { parseWait, type Wait, type WaitOptions } from '../client/waiting.js'
+import type { WaveOptions } from '../input/waves.js'
+import { counted } from '../output/counted.js'
+import { sitesNamed } from '../sites/choice.js'
+import { type Site, WATCH_FORM, watchOf } from '../sites/file.js'
+import { canGoBack } from '../sites/history.js'
+import { remediesOf } from '../sites/merging.js'
+import { exitCodeAtSite, type Several, worstOf } from '../sites/several.js'
+import type { Change, Checked } from './change.js'
+import { type Check, checkEverywhere } from './check.js'
+import { type Decision, decide } from './decision.js'
+import { Report } from './report.js'
+import { asStop, failureIn, Stop, WaveSite } from './site.js'
+import { takeBack } from './take-back.js'
+
+export interface RunOptions extends WaitOptions, WaveOptions {
+  readonly dryRun?: boolean
+}
+
+interface Plan {
+  /** Without the sites that are not chosen, or skipped. */
+  readonly waves: readonly (readonly Site[])[]
+  readonly skipped: readonly string[]
+  readonly watchMs: number
+  readonly wait: Wait
+  readonly keep: boolean
+}
+
+const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
+
+function planOf({ choice, output }: Several, options: RunOptions): Plan {
+  const wait = parseWait({ wait: '100%', ...options }, output)
+  if (!wait) throw usageError('--no-wait is for one site: each wave waits for the one before')
+  const watchMs = options.watch === undefined ? choice.file.watchMs : watchOf(options.watch)
+  if (watchMs === undefined) throw usageError(`--watch: expected ${WATCH_FORM}, got "${options.watch}"`)
+  const skipped = (options.skip ?? [])
+    .flatMap((list) => sitesNamed('--skip', list, choice.file))
+    .map(({ name }) => name)
+  const taken = choice.sites.filter(({ name }) => !skipped.includes(name))
+  if (taken.length === 0) throw usageError('--skip leaves no site')
+  const waves = choice.file.waves.map((wave) => wave.flatMap((name) => taken.filter((site) => site.name === name)))
+  return { waves, skipped, watchMs, wait, keep: options.keep ?? false }
+}
+
+/** Returns the exit code. */
+export async function runWaves(several: Several, change: Change, options: RunOptions): Promise<number> {
+  const plan = planOf(several, options)
+  several.output.progress(`checking at ${counted(plan.waves.flat().length, 'site')}`)
+  const check = await checkEverywhere(several, plan.waves.flat(), change, !plan.keep)
+  const decision = decide(change, check.seen, { ...plan, keep: plan.keep || options.dryRun === true })
+  const run = new Run(several, change, plan, check, decision.id)
+  if (decision.to === 'take-back') return run.endTakeBack(decision)
+  const code = check.print()
+  if (code !== ExitCode.done) return run.refuse(code)
+  if (decision.to === 'give-way') return run.giveWay(decision)
+  return run.go(options.dryRun ?? false)
+}
+
+class Run {
+  readonly #several: Several
+  readonly #change: Change
+  readonly #plan: Plan
+  readonly #check: Check
+  readonly #id: string
+  readonly #report: Report
+  /** In the order of the waves. */
+  readonly #sites: readonly WaveSite[]
+
+  constructor(several: Several, change: Change, plan: Plan, check: Check, id: string) {
+    this.#several = several
+    this.#change = change
+    this.#plan = plan
+    this.#check = check
+    this.#id = id
+    this.#report = new Report(
+      several.output,
+      plan.waves.flat().map(({ name }) => name),
+    )
+    this.#sites = check.seen.map(({ site, context, history }) => {
+      const wave = 1 + plan.waves.findIndex((some) => some.includes(context.site))
+      const output = { ...several.output, ...this.#report.outputOf(site, wave), siteOption: context.output.siteOption }
+      return new WaveSite({ ...context, output }, wave, id, history)
+    })
+  }
+
+  get #undoCommand(): string {
+    return `keeper undo ${this.#id} --site ${this.#several.nameOf()}`
+  }
+
+  refuse(code: number): number {
+    const { errors } = this.#check
+    const failed = [...errors.keys()].sort()
+    // Bad files and holds need a repair. A site that cannot take part may be left out.
+    const needsRepair = [...errors.values()].some(
+      ({ kind }) => kind.exit === ExitCode.invalidConfig || kind.exit === ExitCode.conflict,
+    )
+    const maySkip = !needsRepair && failed.length < this.#plan.waves.flat().length
+    const skip = maySkip ? ` · --skip ${failed.join()} goes on without ${failed.length > 1 ? 'them' : 'it'}` : ''
+    this.#report.end('refused', '', this.#sites, [`the check failed, and nothing was changed${skip}`])
+    return code
+  }
+
+  giveWay({ site, standing: { stage, set, parked } }: Extract<Decision, { to: 'give-way' }>): never {
+    const { author = '', reason = '' } = set ?? parked ?? {}
+    const what = `${this.#id} of ${this.#change.subject} by ${author}${reason && ` (${oneLine(reason)})`}`
+    const stages: Partial<Record<typeof stage, string>> = { parked: 'is parked', 'rolling-out': 'rolls out' }
+    const state = stages[stage] ?? `came less than ${spokenDuration(this.#plan.watchMs)} ago`
+    const message = `another change is on its way: ${what} ${state} at ${site}. Let it end, or take it back with \`${this.#undoCommand}\`; nothing was changed`
+    throw new KeeperError('E_CONFLICT', message, { changeSet: this.#id, site })
+  }
+
+  /** Ends the take-back of an earlier run. */
+  endTakeBack({ site, standing }: Extract<Decision, { to: 'take-back' }>): Promise<number> {
+    const failed = this.#sites.find(({ name }) => name === site) as WaveSite
+    return this.#stop(new Stop(failed, 'failure', ExitCode.rejected, failureIn(standing) ?? ''))
+  }
+
+  async go(isDryRun: boolean): Promise<number> {
+    const report = this.#report
+    const names = [...new Set(this.#sites.flatMap((site) => this.#checked(site).names))]
+    const skipped = this.#plan.skipped.length > 0 ? ` · skipped: ${this.#plan.skipped.join(', ')}` : ''
+    const what = names.length > 0 ? ` · ${this.#id} changes ${briefList(names)}` : ''
+    report.say(`checked at ${counted(this.#sites.length, 'site')}${what}${skipped}`)
+    if (isDryRun) return this.#showChecks()
+    const interrupted = new Promise<never>((_, reject) => {
+      const { signal } = this.#several
+      if (signal.aborted) reject(signal.reason)
+      signal.addEventListener('abort', () => reject(signal.reason))
+    })
+    try {
+      for (const wave of new Set(this.#sites.map((site) => site.wave)))
+        await Promise.race([interrupted, this.#wave(wave)])
+    } catch (thrown) {
+      if (this.#several.signal.aborted) return this.#interrupted()
+      if (!(thrown instanceof Stop)) throw thrown
+      return this.#stop(thrown)
+    }
+    const isChanged = this.#sites.some(({ standing }) => standing.set)
+    report.end('done', this.#id, this.#sites, [
+      isChanged ? `done · to take it back: ${this.#undoCommand}` : 'nothing to change',
+    ])
+    return ExitCode.done
+  }
+
+  #showChecks(): number {
+    for (const site of this.#sites) {
+      const { isLive, names, guards } = this.#checked(site)
+      const parks = guards.map((guard) => `  would be parked: ${guard}`)
+      this.#report.row(site, 'checked', isLive ? 'nothing to change' : `would change ${briefList(names)}`, parks)
+    }
+    this.#report.end('checked', this.#id, this.#sites)
+    return ExitCode.done
+  }
+
+  /** A run goes only if every site has passed the check. */
+  #checked({ name }: WaveSite): Checked {
+    return this.#check.seen.find(({ site }) => site === name)?.checked as Checked
+  }
+
+  /** Rejects with a Stop. */
+  async #wave(wave: number): Promise<void> {
+    const sites = this.#sites.filter((site) => site.wave === wave)
+    const later = this.#sites.filter((site) => site.wave > wave)
+    const lacks = (site: WaveSite): boolean => !this.#checked(site).isLive
+    // An earlier run began a later wave only after this one was good.
+    const isPassed =
+      later.some(({ standing }) => standing.stage !== 'absent') &&
+      sites.every((site) => !lacks(site) && site.standing.set)
+    // Nobody has watched since an earlier run died, so its watch begins again. That of the last wave only ends.
+    const watchMs = [...sites, ...later].some(lacks) ? this.#plan.watchMs : this.#restOfWatch(sites)
+    // A site that has the files gets them too, because they may end a hold there.
+    await this.#publish(sites)
+    if (isPassed) {
+      for (const site of sites) this.#report.row(site, 'good', 'good in an earlier run')
+      return
+    }
+    const watched = await this.#waitAndWatch(sites, watchMs)
+    for (const site of sites) {
+      const [result = site.standing.set ? 'no config uses it' : 'has it already', ...details] = site.report
+      const time =
+        watched.includes(site) && this.#plan.watchMs > 0 ? ` · good for ${spokenDuration(this.#plan.watchMs)}` : ''
+      this.#report.row(site, 'good', `${result}${time}`, details)
+    }
+  }
+
+  #restOfWatch(sites: readonly WaveSite[]): number {
+    const ageOf = ({ name, standing }: WaveSite): number =>
+      standing.stage === 'rolling-out'
+        ? 0
+        : (this.#check.seen.find(({ site }) => site === name)?.nowMs ?? 0) - standing.movedMs
+    return Math.max(0, this.#plan.watchMs - Math.min(...sites.map(ageOf)))
+  }
+
+  async #publish(sites: readonly WaveSite[]): Promise<void> {
+    // Of two operators who begin at the same time, the first site lets only one go on.
+    for (const some of [sites.slice(0, 1), sites.slice(1)]) {
+      this.#several.signal.throwIfAborted()
+      // A take-back must not overtake a publish, so all of them end first.
+      const steps = some.map((site) => atEach([site], () => site.publish(this.#checked(site), !this.#plan.keep)))
+      const stops = (await Promise.allSettled(steps)).flatMap((one): Stop[] =>
+        one.status === 'rejected' ? [one.reason] : [],
+      )
+      if (stops[0]) throw stops.find(({ kind }) => kind === 'failure') ?? stops[0]
+    }
+  }
+
+  /**
+   * Returns the watched sites. Meanwhile it looks at every site that has the change, because an earlier wave may turn
+   * bad late.
+   */
+  async #waitAndWatch(sites: readonly WaveSite[], watchMs: number): Promise<WaveSite[]> {
+    const ended = new AbortController()
+    const signal = AbortSignal.any([ended.signal, this.#several.signal])
+    setMaxListeners(0, signal)
+    const having = this.#sites.filter((site) => sites.includes(site) || site.standing.stage !== 'absent')
+    const watched: WaveSite[] = []
+    const waitAndWatch = async (): Promise<void> => {
+      await atEach(sites, async (site) => {
+        if (await site.wait(this.#checked(site), this.#plan.wait, signal)) watched.push(site)
+      })
+      if (watched.length === 0 || watchMs === 0) return
+      const names = sites.flatMap((site) => (watched.includes(site) ? site.name : [])).join(', ')
+      const until = new Date(Date.now() + watchMs).toISOString()
+      this.#several.output.error(
+        `wave ${sites[0]?.wave}  watching ${names} for ${spokenDuration(watchMs)}, until ${until}`,
+      )
+      await sleep(watchMs, undefined, { signal })
+    }
+    try {
+      await Promise.race([waitAndWatch(), atEach(having, (site) => site.monitor(signal))])
+    } finally {
+      ended.abort()
+    }
+    // Silence during the last seconds of the watch is no evidence.
+    await atEach(having, (site) => site.look())
+    return watched
+  }
+
+  async #stop({ site, kind, exitCode, message, cause }: Stop): Promise<number> {
+    const isFailure = kind === 'failure'
+    this.#report.row(site, isFailure ? 'failed' : 'stopped', message, site.report)
+    if (cause instanceof KeeperError) this.#several.output.error(remediesOf([cause]))
+    const why = [message, ...site.report.slice(0, 1)].map(oneLine).join(' · ').replace(/ {2,}/g, ' ')
+    if (isFailure && !this.#plan.keep) return this.#takeBack(`failed at ${site.name}: ${why}`)
+    const stays = this.#sites.some(({ standing, isSilent }) => isSilent || canGoBack(standing))
+    const again = isFailure ? [] : ['the same command continues']
+    const advice = [...again, ...(stays ? [`to take it back: ${this.#undoCommand}`] : [])].join(' · ')
+    this.#report.end(isFailure ? 'failed' : 'stopped', this.#id, this.#sites, advice ? [advice] : [])
+    return exitCode
+  }
+
+  async #takeBack(why: string): Promise<number> {
+    const by = { author: this.#change.author, reason: why.slice(0, limits.eventTextChars) }
+    const having = this.#sites.filter((site) => site.isBegun || site.standing.stage !== 'absent')
+    // Sites that have not answered the check may have the change too.
+    const codes = [...this.#check.errors].flatMap(([name, error]) =>
+      this.#sites.some((site) => site.name === name) ? [] : exitCodeAtSite(error),
+    )
+    const undo = (site: WaveSite): Promise<void> =>
+      takeBack(site, by).catch((thrown) => {
+        const { message, exitCode } = asStop(site, thrown)
+        this.#report.row(site, 'stopped', `its take-back has not ended: ${message}`)
+        codes.push(exitCode)
+      })
+    await Promise.all(having.map(undo))
+    const advice = codes.length > 0 ? [`the same command ends the take-back, and so does ${this.#undoCommand}`] : []
+    this.#report.end('failed', this.#id, this.#sites, advice)
+    return worstOf([ExitCode.rejected, ...codes])
+  }
+
+  #interrupted(): number {
+    const advice = `interrupted · the same command continues · to take it back: ${this.#undoCommand}`
+    // A publish may be on its way.
+    for (const site of this.#sites)
+      site.isSilent ||= site.isBegun && site.standing.stage === 'absent' && !this.#checked(site).isLive
+    this.#report.end('stopped', this.#id, this.#sites, [advice])
+    return ExitCode.failed
+  }
+}
+
+/** Takes a step at these sites at once. Rejects with the first Stop. */
+async function atEach(sites: readonly WaveSite[], step: (site: WaveSite) => Promise<unknown>): Promise<void> {
+  await Promise.all(sites.map((site) => step(site).catch((thrown) => Promise.reject(asStop(site, thrown)))))
+}

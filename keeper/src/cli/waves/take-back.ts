@@ -1,0 +1,59 @@
+import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { waveId } from '../../model/waves.js'
+import type { Wait } from '../client/waiting.js'
+import { waitForPublished } from '../client/waiting-for-rollout.js'
+import { canGoBack } from '../sites/history.js'
+import { within } from '../sites/link.js'
+import { takeBackKey } from './change.js'
+import { lastAttempt } from './decision.js'
+import type { WaveSite } from './site.js'
+
+interface Why {
+  readonly author: string
+  readonly reason: string
+}
+
+const allProcesses: Wait = { share: 1, count: 0, selector: {}, timeoutMs: limits.applyWaitDefaultMs }
+
+/**
+ * Undoes the change at one site, or rejects it while it is parked. It then waits until the processes have the values
+ * from before, and says so if some have not. Rejects if the change stays.
+ */
+export async function takeBack(site: WaveSite, by: Why): Promise<void> {
+  const { client, namespace, output } = site.context
+  const { id } = site
+  if ((await site.read()).stage === 'parked')
+    await unlessDone(site, () => client.call('control', 'Reject', { namespace, id, ...by }), true)
+  if (!site.standing.set || site.standing.set.undone) return
+  const key = takeBackKey(id)
+  const takeBackId = waveId(key, lastAttempt(key, [site.history]) + 1)
+  const undone = await unlessDone(site, () =>
+    client.call('changes', 'Undo', { namespace, changeSet: id, takeBackId, ...by }),
+  )
+  if (undone?.parked)
+    throw new KeeperError('E_PARKED', `its undo is parked: keeper approve ${undone.parked.id}${output.siteOption}`)
+  if (!undone?.deltas.length) return
+  const said: string[] = []
+  const keep: typeof output.line = (text) => void said.push(...[text].flat())
+  const quiet = { ...site.context, output: { ...output, json: false, line: keep, error: keep } }
+  const code = await within(allProcesses.timeoutMs + limits.waveSilentMs, waitForPublished(quiet, undone, allProcesses))
+  if (code !== ExitCode.done) output.error(['it is undone, but not every process has the values from before', ...said])
+}
+
+/**
+ * Takes a step, and reads the result. A refusal does not count if somebody else has taken the change back meanwhile,
+ * or with `mayBePublished` has approved it.
+ */
+async function unlessDone<Result>(
+  site: WaveSite,
+  step: () => Promise<Result>,
+  mayBePublished = false,
+): Promise<Result | undefined> {
+  const result = await site.patiently(step).catch(asKeeperError)
+  if (site.isSilent) throw result
+  const standing = await site.read()
+  if (!(result instanceof KeeperError)) return result
+  if (canGoBack(standing) && !(mayBePublished && standing.set)) throw result
+  return undefined
+}

@@ -1,0 +1,181 @@
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { noCertificates } from '../harness/certificates.js'
+import { keeperCommand } from '../harness/command-line.js'
+import { until } from '../harness/keeper-process.js'
+import { buildRelease, isInClone, newestRelease } from '../harness/older-keeper.js'
+import { writeTree } from '../harness/tree.js'
+import { jsonLines, World } from './world.js'
+
+describe.skipIf(noCertificates() || !isInClone(newestRelease))('what stops a change before the first wave', () => {
+  let world: World
+  let good = 0
+  const rest = { waves: ['a', 'b'] }
+  const current = ['--site', 'a,b,c']
+  const apply = (...more) => world.run('apply', world.dir, '--source', 'config', ...current, ...more)
+  const live = () => Promise.all(['a', 'b', 'c'].map((name) => world.site(name).live()))
+  const clusterOf = async (name) => JSON.parse(await world.site(name).command('status', '--output', 'json')).clusterId
+  const refusals = (name) =>
+    world
+      .site(name)
+      .cluster.process('n1')
+      .errorOutput.match(/refused/g)?.length ?? 0
+
+  async function expectStop(code, text, ...more) {
+    await world.write({ max: 13 })
+    const ended = await apply(...more)
+    expect({ code: ended.code, text: ended.stdout + ended.stderr }).toMatchObject({
+      code,
+      text: expect.stringMatching(text),
+    })
+    expect(await live()).toEqual([good, good, good])
+  }
+
+  beforeAll(async () => {
+    const { program } = await buildRelease(newestRelease)
+    world = await World.begin({ a: {}, b: {}, c: {}, old: { program } }, rest)
+  })
+  beforeEach(async () => {
+    await world.writeSites({}, rest)
+    await world.write({ max: ++good })
+    expect((await apply()).code).toBe(0)
+  })
+  afterAll(() => world?.end())
+
+  test('two names for one keeper cluster', async () => {
+    await world.writeSites({ c: { endpoints: world.site('b').endpoints } }, rest)
+    await expectStop(2, /keeper-sites.yaml:\d+: sites.c.endpoints: b has .* too/)
+    await writeFile(join(world.folder, 'copy'), world.site('b').tokens.ops)
+    await world.writeSites({ c: { endpoints: world.site('b').cluster.endpoints, tokenFile: 'copy' } }, rest)
+    await expectStop(2, /leads to the cluster \w+, which is the site [bc] \(E_WRONG_SITE\)/)
+  })
+
+  test('endpoints that lead to another cluster, which never gets the token', async () => {
+    const before = refusals('b')
+    const [own, other] = [world.site('c').endpoints, world.site('b').cluster.endpoints]
+    const clusterId = await clusterOf('c')
+    for (const endpoints of [other, [...own, ...other]]) {
+      await world.writeSites({ c: { endpoints, clusterId } }, rest)
+      await expectStop(2, /^c .*E_WRONG_SITE/m)
+    }
+    await world.writeSites({ c: { endpoints: other, clusterId } }, rest)
+    expect(await world.run('ps', '--site', 'c')).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining(`its clusterId is ${clusterId}`),
+    })
+    // A site without an id of its own is refused at a cluster that the file names.
+    await world.writeSites({ b: { clusterId: await clusterOf('b') }, c: { endpoints: other } }, rest)
+    expect(await world.run('ps', '--site', 'c')).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('which is the site b'),
+    })
+    expect(refusals('b')).toBe(before)
+    // Without any id the token goes where the file says, so this counter does see a foreign token.
+    await world.writeSites({ c: { endpoints: other } }, rest)
+    await world.run('ps', '--site', 'c')
+    await until('the refusal', () => refusals('b') > before)
+  })
+
+  test('a token that has ended at the last site', async () => {
+    const token = await world.site('c').command('token', 'create', 'ops-short', '--ttl', '1s')
+    await writeFile(join(world.folder, 'short'), token)
+    await world.writeSites({ c: { tokenFile: 'short' } }, rest)
+    await until('its end', async () => (await world.run('ps', '--site', 'c')).code !== 0)
+    await expectStop(1, /^c .*E_UNAUTHENTICATED.*--skip c goes on without it/ms)
+  })
+
+  test('a token that could not take the change back, unless it is to be kept', async () => {
+    await world.writeSites({ c: { tokenFile: 'c.ci' } }, rest)
+    await expectStop(
+      1,
+      /token:ci lacks the permission undo on push\/room, which waves need to take a failed change back/,
+    )
+    expect((await apply('--keep')).code).toBe(0)
+    expect(await world.run('undo', 'abcdefabcdef-1', ...current)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('no site has a change'),
+    })
+  })
+
+  test('files that do not compile at one site', async () => {
+    await writeTree(world.dir, { 'push/room@site=c.yaml': 'max: ${ref:push/none#/x}\n' })
+    await expectStop(3, /room@site=c.yaml/)
+    await writeTree(world.dir, { 'push/room@site=c.yaml': 'other: 1\n' })
+  })
+
+  test('a hold at the last site, and a silent site', async () => {
+    await world.site('c').command('undo', 'push/room')
+    await world.write({ max: 13 })
+    expect(await apply()).toMatchObject({ code: 4, stdout: expect.stringMatching(/^c +a hold keeps push\/room/m) })
+    await world.write({ max: good })
+    expect((await apply('--release', 'push/room')).code).toBe(0)
+    world.shape('c', { stalled: true })
+    await expectStop(6, /^c +unknown: no answer in 3 s/m)
+    world.links.heal()
+  })
+
+  test('a site of the last release, which reads and an undo do reach', async () => {
+    await world.write({ max: 13 })
+    expect(await world.run(...world.applyAll)).toMatchObject({
+      code: 1,
+      stdout: expect.stringMatching(/^old .*0\.12\.0 or older.*--skip old/m),
+    })
+    expect(await live()).toEqual([good, good, good])
+    for (const max of [14, 15]) {
+      await world.write({ max })
+      expect((await world.run('apply', world.dir, '--source', 'config', '--site', 'old')).code).toBe(0)
+    }
+    expect(await world.run('sites')).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(/versions differ.* 0\.12\.0 at old/),
+    })
+    expect(jsonLines(await world.run('status', '--site', 'all', '--output', 'json'))).toHaveLength(4)
+    expect((await world.run('undo', '--site', 'all')).code).toBe(0)
+    expect([await world.site('old').live(), ...(await live())]).toEqual([14, good, good, good])
+  })
+
+  describe('two operators', () => {
+    const other = async (max, ...more) => {
+      const dir = await writeTree(join(world.folder, `other-${max}`), { 'push/room.yaml': `max: ${max}\n` })
+      return keeperCommand(['apply', dir, '--source', 'config', ...current, '--takeover', ...more], {
+        KEEPER_SITES: world.file,
+      })
+    }
+
+    test('the second is refused while the first change is on its way, and joins it with the same files', async () => {
+      await world.write({ max: 21 })
+      const first = world.start(
+        'apply',
+        world.dir,
+        '--source',
+        'config',
+        ...current,
+        '--watch',
+        '10m',
+        '--reason',
+        'mine',
+      )
+      await until('the watch', () => first.stderr.includes('watching a'))
+      expect(await other(22, '--watch', '10m')).toMatchObject({
+        code: 4,
+        stderr: expect.stringMatching(/another change is on its way: .*\(mine\)/),
+      })
+      expect(await live()).toEqual([21, good, good])
+      const before = (await world.site('a').changeSets()).length
+      expect((await apply()).code).toBe(0)
+      expect((await world.site('a').changeSets()).length).toBe(before)
+      // A change without a watch overtakes it. The first command then stops, and takes nothing back.
+      expect((await other(23)).code).toBe(0)
+      expect(await first.ended()).toBe(4)
+      expect(await live()).toEqual([23, 23, 23])
+    })
+
+    test('of two who begin at the same moment, one change is at all sites', async () => {
+      const ended = await Promise.all([31, 32].map((max) => other(max, '--watch', '2s')))
+      expect(ended.map(({ code }) => code).sort()).toEqual([0, 4])
+      const winner = ended[0].code === 0 ? 31 : 32
+      expect(await live()).toEqual([winner, winner, winner])
+    })
+  })
+})

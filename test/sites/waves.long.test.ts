@@ -1,0 +1,192 @@
+import { rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { noCertificates } from '../harness/certificates.js'
+import { until } from '../harness/keeper-process.js'
+import { jsonLines, World } from './world.js'
+
+const waves = ['staging', 'bj', 'sh']
+const rollout = { '_keeper/roles/push/room.yaml': 'rollout: { steps: [1, 100%], watch: 200ms }\n' }
+
+describe.skipIf(noCertificates())('a change in waves', () => {
+  let world: World
+  let good = 0
+  const apply = (...more) => world.run(...world.applyAll, ...more)
+  const idIn = (text) => /[0-9a-f]{12}-\d+/.exec(text)?.[0]
+  const having = async (id) => {
+    const all = await Promise.all(
+      world.sites.map(async (site) => (await site.changeSets()).some((set) => set.id === id) && site.name),
+    )
+    return all.filter(Boolean)
+  }
+
+  beforeAll(async () => {
+    world = await World.begin({ staging: {}, bj: {}, sh: {}, gz: {} }, { waves })
+    await world.publish({ max: good })
+    await world.populate(2)
+  })
+  // The revert of a failed change ends its holds.
+  beforeEach(async () => {
+    await world.publish({ max: good })
+    good += 100
+    await world.publish({ max: good })
+  })
+  afterAll(() => world?.end())
+
+  test('reaches the sites in order, under one id, and a second run changes nothing', async () => {
+    await world.write({ max: ++good })
+    const { code, stdout } = await apply('--watch', '1s', '--reason', 'room 1.8.2')
+    expect(code).toBe(0)
+    expect(stdout).toMatch(
+      /^checked at 4 sites.*\nwave 1 {2}staging {2}r\d+ {2}2\/2 applied · good for 1 s\nwave 2 {2}bj /,
+    )
+    const newest = await Promise.all(world.sites.map(async (site) => (await site.changeSets())[0]))
+    expect(newest.map(({ id }) => id)).toEqual(Array(4).fill(idIn(stdout)))
+    for (const at of [1, 2, 3]) expect(newest[at].wallMs - newest[at - 1].wallMs).toBeGreaterThanOrEqual(1_000)
+    expect(jsonLines(await apply('--output', 'json')).at(-1)).toMatchObject({ result: 'done', changeSet: idIn(stdout) })
+    expect(await Promise.all(world.sites.map(async (site) => (await site.changeSets())[0]))).toEqual(newest)
+  })
+
+  test('that the third wave refuses reaches no later site, and is back and held at the earlier ones', async () => {
+    await world.write({ max: 13, refusedAt: 'sh' })
+    const { code, stdout } = await apply()
+    expect(code).toBe(5)
+    expect(stdout).toMatch(/wave 3 {2}sh .*not enough memory.*\ntaken back at staging, bj, sh · gz never had it\n$/s)
+    await world.allHave(good)
+    expect(await having(idIn(stdout))).toEqual(['staging', 'bj', 'sh'])
+    expect(await world.site('staging').command('status')).toContain('held by undo')
+    expect(await apply()).toMatchObject({ code: 4, stdout: expect.stringContaining('E_HELD') })
+    // Without the held config, another change would pass the first waves, and bring the bad one to gz.
+    await world.write({ max: 13, refusedAt: 'sh' }, { 'push/gate.yaml': 'a: 1\n' })
+    expect((await apply()).code).toBe(4)
+    await rm(join(world.dir, 'push/gate.yaml'))
+  })
+
+  test('is tried again under a new id after a release, and --keep leaves it', async () => {
+    await world.write({ max: 14, refusedAt: 'bj' })
+    const first = await apply()
+    expect((await world.run('release', 'push/room', '--site', 'all')).code).toBe(0)
+    const second = await apply('--keep')
+    expect([first.code, second.code]).toEqual([5, 5])
+    expect(idIn(second.stdout)).toBe(idIn(first.stdout).replace(/1$/, '2'))
+    expect(second.stdout).toContain('live at staging, bj · sh, gz never had it')
+    expect(await world.live()).toEqual([14, 14, good, good])
+    // The newest change of sh and gz is an older one, which must stay.
+    const undone = await world.run('undo', '--site', 'all', '--wait')
+    expect(undone).toMatchObject({ code: 0, stdout: expect.stringMatching(/^sh,gz +does not have this change$/m) })
+    await world.allHave(good)
+    expect(await world.run('undo', '--site', 'all')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('--yes'),
+    })
+    expect(await world.run('undo', idIn(second.stdout), '--site', 'all')).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining('taken back already'),
+    })
+    expect(await world.run('undo', 'r12', '--site', 'all')).toMatchObject({ code: 2 })
+    expect(await world.live()).toEqual([good, good, good, good])
+  })
+
+  test('is taken back without approval, also if that removes a config which processes hold', async () => {
+    await world.write(
+      { max: 15, refusedAt: 'bj' },
+      {
+        'push/room/extra.yaml': 'a: 1\n',
+        '_keeper/settings.yaml': 'audiences: { push/room/extra: { cluster: push } }\n',
+      },
+    )
+    expect(await apply()).toMatchObject({ code: 5, stdout: expect.stringContaining('taken back at staging, bj') })
+    for (const path of ['push/room', '_keeper/settings.yaml']) await rm(join(world.dir, path), { recursive: true })
+  })
+
+  test('waits for the approval of a parked change set, and fails at its rejection', async () => {
+    await world.write({ max: 17 })
+    const running = world.start(...world.applyAll, '--max-affected', '10%')
+    await until('staging', () => running.stderr.includes('--site staging'))
+    const id = idIn(running.stdout)
+    await world.site('staging').command('approve', id)
+    await until('bj', () => running.stderr.includes(`keeper reject ${id} --site bj`))
+    await world.site('bj').command('reject', id, '--reason', 'not before the weekend')
+    expect(await running.ended()).toBe(5)
+    expect(running.stdout).toMatch(
+      /not before the weekend\ntaken back at staging · rejected at bj · sh, gz never had it/,
+    )
+    await world.allHave(good)
+  })
+
+  test('ends when somebody undoes it everywhere meanwhile, and is then not left parked', async () => {
+    await world.write({ max: 18 })
+    const running = world.start(...world.applyAll, '--max-affected', '10%')
+    await until('staging', () => running.stderr.includes('--site staging'))
+    await world.site('staging').command('approve', idIn(running.stdout))
+    await until('bj', () => running.stderr.includes('--site bj'))
+    expect((await world.run('undo', 'push/room', '--site', 'all')).code).toBe(0)
+    expect(await running.ended()).toBe(5)
+    expect(await world.site('bj').command('pending')).toContain('rejected by')
+    await world.allHave(good)
+  })
+
+  test('waits for each rollout, and follows one that goes back by itself', async () => {
+    await world.write({ max: good }, rollout)
+    expect((await apply()).code).toBe(0)
+    await world.write({ max: 19, refusedAt: 'bj' })
+    const { code, stdout } = await apply()
+    expect(code).toBe(5)
+    expect(stdout).toMatch(/wave 2 {2}bj +r\d+ {2}went back: .*not enough memory/)
+    await world.allHave(good)
+    await world.write({ max: ++good })
+    expect((await apply('--release-corrected')).code).toBe(0)
+    await world.allHave(good)
+    await rm(join(world.dir, '_keeper/roles'), { recursive: true })
+  })
+
+  describe('of a secret', () => {
+    const secret = async (verb, value, ...more) => {
+      const file = join(world.folder, 'secret.txt')
+      await writeFile(file, value)
+      return world.run('secret', verb, 'push/word', '--from-file', file, '--site', 'all', ...more)
+    }
+    const inProcesses = () => world.sites.map(({ rooms }) => rooms[1].value.refusedAt)
+
+    test('must be at every site before a config names it, rotates in waves, and goes back', async () => {
+      await world.write({ max: good, refusedAt: '${secret:push/word}' })
+      expect(await secret('rotate', 'one')).toMatchObject({
+        code: 1,
+        stdout: expect.stringContaining('there is no secret'),
+      })
+      expect((await secret('put', 'one', '--skip', 'gz')).code).toBe(0)
+      expect(await apply()).toMatchObject({ code: 1, stdout: expect.stringMatching(/^gz .*E_SECRET_UNKNOWN/m) })
+      expect((await secret('put', 'one')).code).toBe(0)
+      expect(JSON.parse(await world.site('bj').command('secret', 'list', '--output', 'json')).version).toBe(1)
+      expect((await apply()).code).toBe(0)
+      for (const how of [[], ['--rollout']]) {
+        await world.write({ max: good, refusedAt: '${secret:push/word}' }, how.length > 0 ? rollout : {})
+        expect((await apply()).code).toBe(0)
+        expect(await secret('rotate', 'sh', ...how)).toMatchObject({
+          code: 5,
+          stdout: expect.stringContaining('taken back at staging, bj, sh · gz never had it'),
+        })
+        await expect.poll(inProcesses).toEqual(['one', 'one', 'one', 'one'])
+      }
+      await rm(join(world.dir, '_keeper/roles'), { recursive: true })
+      const { code, stdout } = await secret('rotate', 'two')
+      expect([code, ...inProcesses()]).toEqual([0, 'two', 'two', 'two', 'two'])
+      // The id says nothing about the value.
+      expect(idIn(stdout).slice(0, 12)).toBe(idIn((await secret('rotate', 'three')).stdout).slice(0, 12))
+      expect((await world.run('undo', 'push/word', '--site', 'all', '--wait')).code).toBe(0)
+      expect(inProcesses()).toEqual(['two', 'two', 'two', 'two'])
+    })
+  })
+
+  test('fails if a problem names it during the watch, though --wait has passed', async () => {
+    await world.write({ max: 16 })
+    const running = world.start(...world.applyAll, '--watch', '10m')
+    await until('the watch', () => running.stderr.includes('watching staging'))
+    const [process] = world.site('staging').processes
+    process.health(() => {
+      throw new Error('its pool is empty')
+    })
+    expect(await running.ended()).toBe(5)
+    expect(running.stdout).toMatch(/is a suspect of: .*taken back at staging · bj, sh, gz never had it/s)
+  })
+})
