@@ -1,21 +1,24 @@
 # Checks every change of the config directory, shows on a pull request what it would change for which live processes,
-# and applies it on merge. Copy it to .github/workflows/config.yml; its commands are those of any other pipeline, too.
+# and on merge applies it to staging and then to two production sites. Copy it to .github/workflows/config.yml; its
+# commands are those of any other pipeline, too.
 #
-# - KEEPER_ENDPOINTS (a variable of the repository) says where the keepers are; the runners of `plan` and `apply` reach
-#   them. With TLS set KEEPER_CACERT, KEEPER_CERT and KEEPER_KEY as well.
+# - keeper-sites.yaml says where the keepers are; the runners of `plan` and `apply` reach them. With one keeper cluster,
+#   set KEEPER_ENDPOINTS, KEEPER_CACERT and KEEPER_TOKEN, and write `--wait` in place of `--site all` for `apply`.
+# - A pull request can change keeper-sites.yaml, so its job gets tokens that may only read. Those of `apply` need read,
+#   publish, deploy and undo: keep them in the environment `production`, for the branch main alone.
 # - `--source config` is who publishes: the same name on every runner, and for each person who applies from a checkout.
 #   A checkout that lacks a published change is refused.
-# - A release that its processes refuse goes back by itself, and the job fails. Push its revert or a correction: either
-#   ends the hold, and nobody has to run a command.
+# - A release that fails at one site goes back at all that have it, and the job fails. Push its revert or a correction:
+#   either ends the holds, and nobody has to run a command. A job that was cancelled continues when it is run again.
 
 name: config
 
 on:
   pull_request:
-    paths: ["config/**", "types/**"]
+    paths: ["config/**", "types/**", "keeper-sites.yaml"]
   push:
     branches: [main]
-    paths: ["config/**"]
+    paths: ["config/**", "keeper-sites.yaml"]
   schedule:
     - cron: "17 6 * * *"
 
@@ -45,14 +48,16 @@ jobs:
     runs-on: [self-hosted]
     permissions: { contents: read, pull-requests: write }
     env:
-      KEEPER_ENDPOINTS: ${{ vars.KEEPER_ENDPOINTS }}
+      STAGING_TOKEN: ${{ secrets.STAGING_READ_TOKEN }}
+      BJ_TOKEN: ${{ secrets.BJ_READ_TOKEN }}
+      SH_TOKEN: ${{ secrets.SH_READ_TOKEN }}
       GH_TOKEN: ${{ github.token }}
       PULL_REQUEST: ${{ github.event.number }}
     steps:
       - uses: actions/checkout@v4
       - run: npm ci
       - name: What it would change, for which live processes
-        run: npx keeper plan config --source config --release-corrected --output markdown | tee plan.md "$GITHUB_STEP_SUMMARY"
+        run: npx keeper plan config --source config --site all --release-corrected --output markdown | tee plan.md "$GITHUB_STEP_SUMMARY"
       - name: The plan as a comment, also if it is refused
         if: always()
         run: gh pr comment "$PULL_REQUEST" --body-file plan.md
@@ -61,10 +66,13 @@ jobs:
     if: github.event_name == 'push'
     needs: check
     runs-on: [self-hosted]
+    environment: production
     # One after the other, in the order of the merges.
     concurrency: { group: config, cancel-in-progress: false }
     env:
-      KEEPER_ENDPOINTS: ${{ vars.KEEPER_ENDPOINTS }}
+      STAGING_TOKEN: ${{ secrets.STAGING_TOKEN }}
+      BJ_TOKEN: ${{ secrets.BJ_TOKEN }}
+      SH_TOKEN: ${{ secrets.SH_TOKEN }}
       # By way of the environment: a commit message is text, never a command.
       REASON: ${{ github.event.head_commit.message }}
     steps:
@@ -72,18 +80,20 @@ jobs:
       - uses: actions/checkout@v4
         with: { ref: main }
       - run: npm ci
-      - name: Publish; exit 4 when a config is held, 5 when processes refuse the change, 6 when one is late
-        run: npx keeper apply config --source config --release-corrected --wait --reason "$REASON"
+      - name: Publish in waves; exit 4 when a config is held, 5 when the change fails, 6 when a site or a process is late
+        run: npx keeper apply config --source config --site all --release-corrected --reason "$REASON"
       - name: The files are what is live
-        run: npx keeper plan config --source config --check
+        run: npx keeper plan config --source config --site all --check
 
   # Finds an undo or an edit that nobody has brought into git.
   drift:
     if: github.event_name == 'schedule'
     runs-on: [self-hosted]
     env:
-      KEEPER_ENDPOINTS: ${{ vars.KEEPER_ENDPOINTS }}
+      STAGING_TOKEN: ${{ secrets.STAGING_READ_TOKEN }}
+      BJ_TOKEN: ${{ secrets.BJ_READ_TOKEN }}
+      SH_TOKEN: ${{ secrets.SH_READ_TOKEN }}
     steps:
       - uses: actions/checkout@v4
       - run: npm ci
-      - run: npx keeper plan config --source config --check
+      - run: npx keeper plan config --source config --site all --check

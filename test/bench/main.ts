@@ -22,6 +22,7 @@ import { pushBench } from './push/bench.js'
 import { isUsageError } from './report.js'
 import { rolloutBench } from './rollout.js'
 import { scaleBench } from './scale.js'
+import { sitesBench } from './sites.js'
 import { slowBench } from './slow.js'
 import { stacksBench } from './stacks.js'
 import { telemetryBench } from './telemetry.js'
@@ -45,6 +46,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   rollout: rolloutBench,
   scale: scaleBench,
   pauses: pausesBench,
+  sites: sitesBench,
   slow: slowBench,
   failover: failoverBench,
   control: controlBench,
@@ -72,6 +74,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   crowd      thousands of sessions join at once and rest, beside ZooKeeper and etcd; their keepers die
   age        what a publish, the timeline and the status cost after thousands of publishes
   commands   the time of \`keeper get\` and \`keeper status\`, beside the newest release
+  sites      the time of \`keeper status\` for nine keeper clusters, beside that for one
   compile    10,000 configs with overlays and references: all of them, and one changed file
   edit       from saving a file to the callback in a process
   console    the first view of the web page with 3,000 processes, and what open pages cost a keeper

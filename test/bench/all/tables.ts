@@ -287,6 +287,13 @@ const control: Table = {
   ],
 }
 
+const sites: Table = {
+  title: 'Sites',
+  intro: 'Nine single keepers with TLS, access files and two services each. A round trip to each takes 100 ms.',
+  subjects: ['keeper'],
+  rows: rowsOf('sites', 'own', ['`keeper status` of one site', 'oneMs', 'ms'], ['of all nine', 'allMs', 'ms']),
+}
+
 const sdks: Table = {
   title: 'SDKs and agents',
   intro:
@@ -328,4 +335,4 @@ const sdks: Table = {
   ],
 }
 
-export const tables: readonly Table[] = [changes, keys, crowds, zooKeeper, configs, control, sdks]
+export const tables: readonly Table[] = [changes, keys, crowds, zooKeeper, configs, control, sites, sdks]

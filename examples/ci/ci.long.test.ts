@@ -1,11 +1,12 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { chmod, cp, readFile } from 'node:fs/promises'
+import { chmod, cp, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { parse } from 'yaml'
-import { Counter } from '../../test/harness/counter.js'
+import { parse, stringify } from 'yaml'
 import { type Clone, Origin } from '../../test/harness/git.js'
+import { writeTree } from '../../test/harness/tree.js'
+import { World } from '../../test/sites/world.js'
 
 interface Job {
   readonly if?: string
@@ -14,17 +15,20 @@ interface Job {
 }
 
 const home = import.meta.dirname
-let counter: Counter
+let world: World
+/** The secrets of the repository. */
+const secrets: Record<string, string> = {}
 let origin: Origin
 let author: Clone
 let jobs: Record<string, Job>
 let runs = 0
 
 beforeEach(async () => {
-  counter = await Counter.open()
-  origin = new Origin(counter.folder)
+  world = await World.begin({ staging: {}, bj: {}, sh: {} })
+  origin = new Origin(world.folder)
   author = origin.clone('author')
   for (const part of ['config', 'types']) await cp(join(home, part), join(author.folder, part), { recursive: true })
+  await placeSites()
   author.commit({}, 'More "rooms" $(touch broken) in Beijing').push()
   jobs = parse(await readFile(join(home, 'github-actions.yml'), 'utf8')).jobs
   const keeper = resolve(home, '../../keeper/bin/keeper.js')
@@ -32,13 +36,26 @@ beforeEach(async () => {
     // It has the keeper at hand, and starts no package manager to find that out.
     npx: `#!/bin/sh\n[ "$1" = keeper ] && shift && exec "${process.execPath}" "${keeper}" "$@"\n`,
     // It keeps the comment that GitHub would get.
-    gh: `#!/bin/sh\n[ "$1 $2 $3 $4" = "pr comment 7 --body-file" ] && cp "$5" "${counter.folder}/comment.md"\n`,
+    gh: `#!/bin/sh\n[ "$1 $2 $3 $4" = "pr comment 7 --body-file" ] && cp "$5" "${world.folder}/comment.md"\n`,
   }
-  const bin = await counter.directory('bin', programs)
+  const bin = await writeTree(join(world.folder, 'bin'), programs)
   for (const name of Object.keys(programs)) await chmod(join(bin, name), 0o755)
 })
 
-afterEach(() => counter.close())
+afterEach(() => world.end())
+
+/** Gives the example's sites the addresses, the CA and the tokens of those that run here. */
+async function placeSites(): Promise<void> {
+  const file = parse(await readFile(join(home, 'keeper-sites.yaml'), 'utf8'))
+  await mkdir(join(author.folder, 'ca'))
+  for (const site of world.sites) {
+    const { cacert, tokenEnv } = Object.assign(file.sites[site.name], { endpoints: site.endpoints })
+    await cp(site.env.KEEPER_CACERT as string, join(author.folder, cacert))
+    secrets[tokenEnv] = await site.command('token', 'create', 'pipeline')
+    secrets[tokenEnv.replace('_', '_READ_')] = await site.command('token', 'create', 'review')
+  }
+  await writeFile(join(author.folder, 'keeper-sites.yaml'), stringify({ ...file, watch: '0s' }))
+}
 
 /** Runs a job as its runner would, in a new shallow clone of `main`. Gives the first exit code above 0, and all output. */
 async function run(name: string): Promise<{ code: number | null; text: string; folder: string }> {
@@ -46,7 +63,7 @@ async function run(name: string): Promise<{ code: number | null; text: string; f
   const runner = origin.clone(`runner-${runs++}`, '--depth=1')
   const given = (text: string): string =>
     text
-      .replace('${{ vars.KEEPER_ENDPOINTS }}', counter.keeper.endpoint)
+      .replace(/\$\{\{ secrets\.(\w+) \}\}/, (_, name) => secrets[name] as string)
       .replace('${{ github.event.number }}', '7')
       .replace('${{ github.event.head_commit.message }}', () => runner.git('log', '-1', '--format=%B'))
   const own = Object.fromEntries(Object.entries(env).map(([key, value]) => [key, given(value)]))
@@ -58,8 +75,8 @@ async function run(name: string): Promise<{ code: number | null; text: string; f
       env: {
         ...process.env,
         ...own,
-        PATH: `${counter.folder}/bin:${process.env.PATH}`,
-        GITHUB_STEP_SUMMARY: join(counter.folder, 'summary.md'),
+        PATH: `${world.folder}/bin:${process.env.PATH}`,
+        GITHUB_STEP_SUMMARY: join(world.folder, 'summary.md'),
       },
       stdio: ['ignore', 'pipe', 'pipe'],
     })
@@ -78,44 +95,42 @@ test('a pull request is checked and shown, and changes nothing; a merge is appli
   expect(await run('check')).toMatchObject({ code: 0, text: expect.stringContaining('2 tests') })
   expect(await run('plan')).toMatchObject({ code: 0 })
   for (const file of ['summary.md', 'comment.md'])
-    expect(await readFile(join(counter.folder, file), 'utf8')).toContain('`+ push/room ')
-  expect((await counter.run('get', 'push/room')).stderr).toContain('E_NOT_FOUND')
+    expect(await readFile(join(world.folder, file), 'utf8')).toContain('`+ push/room ')
+  const [staging] = world.sites
+  await expect(staging.command('get', 'push/room')).rejects.toThrow('E_NOT_FOUND')
   const { code, folder } = await run('apply')
   expect(code).toBe(0)
-  expect(JSON.parse((await counter.run('get', 'push/room')).stdout)).toEqual({ maxConnections: 1000, timeout: 30000 })
-  const { stdout } = await counter.run('history', 'push/room', '--output', 'json')
-  expect(JSON.parse(stdout)).toMatchObject({ reason: 'More "rooms" $(touch broken) in Beijing' })
+  for (const site of world.sites) {
+    expect(JSON.parse(await site.command('get', 'push/room'))).toEqual({ maxConnections: 1000, timeout: 30000 })
+    const history = await site.command('history', 'push/room', '--output', 'json')
+    expect(JSON.parse(history)).toMatchObject({ reason: 'More "rooms" $(touch broken) in Beijing' })
+  }
   await expect(readFile(join(folder, 'broken'))).rejects.toThrow('ENOENT')
 })
 
-test('a bad release goes back; its revert, the next release and a correction go out unattended', async () => {
+test('a release that bj refuses goes back at staging too; its revert, the next release and a correction go out unattended', async () => {
   await run('apply')
-  const rooms = []
-  for (const instance of ['room-0', 'room-1']) {
-    const joined = await counter.join({ cluster: 'push', instance })
-    const validate = ({ maxConnections }: { maxConnections: number }) => {
-      if (maxConnections === 1313) throw new Error('unlucky')
-    }
-    rooms.push(await joined.config('push/room', { validate }))
-  }
+  for (const site of world.sites)
+    await site.join('room-0', ({ maxConnections }) => site.name === 'bj' && maxConnections === 1313)
+  const rooms = world.sites.flatMap((site) => site.rooms)
   const pipeline = async () => {
     author.push()
     const { code } = await run('apply')
     return [code, ...rooms.map(({ value }) => value.maxConnections)]
   }
   author.commit(room(1313))
-  expect(await pipeline()).toEqual([5, 1000, 1000])
-  expect(await pipeline()).toEqual([4, 1000, 1000])
+  expect(await pipeline()).toEqual([5, 1000, 1000, 1000])
+  expect(await pipeline()).toEqual([4, 1000, 1000, 1000])
   author.git('revert', '--no-edit', 'HEAD')
-  expect(await pipeline()).toEqual([0, 1000, 1000])
+  expect(await pipeline()).toEqual([0, 1000, 1000, 1000])
   author.commit(room(1200))
-  expect(await pipeline()).toEqual([0, 1200, 1200])
+  expect(await pipeline()).toEqual([0, 1200, 1200, 1200])
   author.commit(room(1313))
-  expect(await pipeline()).toEqual([5, 1200, 1200])
+  expect(await pipeline()).toEqual([5, 1200, 1200, 1200])
   author.commit(room(1300))
-  expect(await pipeline()).toEqual([0, 1300, 1300])
+  expect(await pipeline()).toEqual([0, 1300, 1300, 1300])
   expect(await run('drift')).toMatchObject({ code: 0 })
-  await counter.run('undo')
+  await world.site('sh').command('undo')
   expect(await run('drift')).toMatchObject({ code: 1, text: expect.stringContaining('push/room') })
 })
 
