@@ -151,7 +151,7 @@ describe.skipIf(noCertificates() || !chromiumPath || !isInClone(newestRelease))(
       ['process/room-0', 'push/room'],
       ['config/push/room', 'What changed from'],
       ['edit/push/room', 'push/room.yaml'],
-      ['rollouts', 'ollout'],
+      ['rollouts', 'Configs on their way'],
       ['timeline', 'published'],
       ['profiles', 'rofile'],
       ['roles', 'push/room'],

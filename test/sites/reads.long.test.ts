@@ -46,7 +46,7 @@ describe.skipIf(noCertificates())('commands at three sites', () => {
     expect(await run({ SH_TOKEN: world.site('sh').tokens.ops })).toMatchObject({ code: 0, stdout: '7\n' })
     expect(await run({})).toMatchObject({
       code: 2,
-      stderr: expect.stringContaining('SH_TOKEN: that variable is not set'),
+      stderr: expect.stringContaining('SH_TOKEN: that variable is empty or not set'),
     })
     await world.writeSites({})
   })

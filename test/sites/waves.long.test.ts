@@ -73,7 +73,7 @@ describe.skipIf(noCertificates())('a change in waves', () => {
     expect(await world.live()).toEqual([14, 14, good, good])
     // The newest change of sh and gz is an older one, which must stay.
     const undone = await world.run('undo', '--site', 'all', '--wait')
-    expect(undone).toMatchObject({ code: 0, stdout: expect.stringMatching(/^sh,gz +does not have this change$/m) })
+    expect(undone).toMatchObject({ code: 0, stdout: expect.stringMatching(/^sh,gz +never had this change/m) })
     await world.allHave(good)
     expect(await world.run('undo', '--site', 'all')).toMatchObject({
       code: 1,
@@ -97,6 +97,47 @@ describe.skipIf(noCertificates())('a change in waves', () => {
     )
     expect(await apply()).toMatchObject({ code: 5, stdout: expect.stringContaining('taken back at staging, bj') })
     for (const path of ['push/room', '_keeper/settings.yaml']) await rm(join(world.dir, path), { recursive: true })
+  })
+
+  test('is corrected by any other value after its take-back, as a rollout is', async () => {
+    await world.write({ max: ++good, refusedAt: 'bj' })
+    expect((await apply()).code).toBe(5)
+    await world.write({ max: good })
+    expect((await apply()).code).toBe(4)
+    expect((await apply('--release-corrected')).code).toBe(0)
+    await world.allHave(good)
+  })
+
+  test('says so if a process does not take the values from before', async ({ onTestFinished }) => {
+    let isStubborn = false
+    const stubborn = await world.site('staging').join('stubborn', ({ max }) => {
+      isStubborn ||= max === 20
+      return isStubborn && max !== 20
+    })
+    world.site('staging').rooms.pop()
+    onTestFinished(() => stubborn.leave())
+    await world.write({ max: 20, refusedAt: 'bj' })
+    const last = /but not every process has the values from before: keeper ledger --site staging\n$/
+    expect(await apply()).toMatchObject({ code: 5, stdout: expect.stringMatching(last) })
+  })
+
+  test('fails if a program crashes during the watch and is not started again, though no problem opens', async () => {
+    const [file, crash] = [join(world.folder, 'room.json'), join(world.folder, 'crash')]
+    const script = `while [ ! -e '${crash}' ]; do sleep 0.1; done; exit 139`
+    const identity = ['--site', 'staging', '--as', 'cluster=push,role=room,instance=edge']
+    const exec = world.start('exec', ...identity, '--render', `push/room=${file}`, '--', 'sh', '-c', script)
+    await until('the program', async () =>
+      /edge .*(written|applied)/.test(await world.site('staging').command('ledger')),
+    )
+    await world.write({ max: 21 })
+    const running = world.start(...world.applyAll, '--watch', '5s')
+    await until('the watch', () => running.stderr.includes('watching staging'))
+    await writeFile(crash, '')
+    expect(await exec.ended()).toBe(139)
+    expect(await running.ended()).toBe(5)
+    expect(running.stdout).toMatch(
+      /push\/room\/edge has ended and is not back: .*139.*\ntaken back at staging · bj, sh, gz never/,
+    )
   })
 
   test('waits for the approval of a parked change set, and fails at its rejection', async () => {
@@ -175,6 +216,15 @@ describe.skipIf(noCertificates())('a change in waves', () => {
       expect(idIn(stdout).slice(0, 12)).toBe(idIn((await secret('rotate', 'three')).stdout).slice(0, 12))
       expect((await world.run('undo', 'push/word', '--site', 'all', '--wait')).code).toBe(0)
       expect(inProcesses()).toEqual(['two', 'two', 'two', 'two'])
+      // A value that only some sites got comes back there.
+      await secret('rotate', 'four', '--skip', 'sh,gz')
+      await secret('rotate', 'five')
+      expect((await world.run('undo', 'push/word', '--site', 'all')).stderr).toMatch(
+        /may differ between sites.* at staging, bj; .* at sh, gz/,
+      )
+      expect((await world.run('sites')).stdout).toMatch(
+        /of secret push\/word .*\n {2}live at staging, bj · sh, gz never had it/,
+      )
     })
   })
 

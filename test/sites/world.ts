@@ -159,7 +159,7 @@ export class World {
 
   /** Runs a command in a process of its own. */
   start(...args: string[]): RunningCommand {
-    const command = new RunningCommand(args, { KEEPER_SITES: this.file })
+    const command = new RunningCommand(args, { KEEPER_SITES: this.file, KEEPER_STATE_DIR: this.folder })
     this.#running.push(command)
     return command
   }

@@ -1,6 +1,6 @@
 /** The connection to one site. It sends the site's token only to keepers of that site's cluster. */
 
-import { readToken } from '@keeper/proto/wire'
+import { readToken, secureContext } from '@keeper/proto/wire'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { spokenDuration } from '../../base/times.js'
@@ -15,17 +15,25 @@ export const siteOption = ({ name }: Pick<Site, 'name'>): string => ` --site ${n
 /** By cluster id: the site that has answered with it. */
 export type Claims = Map<string, string>
 
-/** Throws E_INVALID_ARGUMENT if the site's token cannot be read. */
+/** Throws E_INVALID_ARGUMENT if the site's token or certificates cannot be read. */
 export function siteConnection(site: Site, { file, env }: Choice, claims: Claims = new Map()): Connection {
   const { name, options, tokenEnv } = site
   const unusable = (why: string): KeeperError =>
     new KeeperError('E_INVALID_ARGUMENT', `the token of ${name} is in ${tokenEnv ?? options.tokenFile}: ${why}`)
-  if (tokenEnv !== undefined && !env[tokenEnv]) throw unusable('that variable is not set')
+  if (tokenEnv !== undefined && !env[tokenEnv]) throw unusable('that variable is empty or not set')
   const connection = connectionOf(options, tokenEnv && env[tokenEnv])
   try {
     readToken(connection)
   } catch (cause) {
     throw unusable((cause as Error).message)
+  }
+  try {
+    if (connection.tls) secureContext(connection.tls)
+  } catch (cause) {
+    throw new KeeperError(
+      'E_INVALID_ARGUMENT',
+      `cacert, cert or key of ${name} in ${file.path}: ${(cause as Error).message}`,
+    )
   }
   let own = site.clusterId
   const admit = (clusterId: string, endpoint: string): void => {

@@ -1,6 +1,6 @@
 /** Prints the outputs of several sites as one, with a column SITE. What is equal at some sites is shown once. */
 
-import type { KeeperError } from '../../base/errors.js'
+import type { ErrorCode, KeeperError } from '../../base/errors.js'
 import { groupBy } from '../../base/lists.js'
 import { isKeeperFailure } from '../client/retry.js'
 import { type Output, paint, table } from '../output/output.js'
@@ -133,11 +133,14 @@ function unionOf(heads: readonly (readonly string[])[]): string[] {
   return union
 }
 
-/** What to do about these errors, once for each kind. */
+/** The usual remedies of these errors name options and variables that a site does not use. */
+const remedies: Partial<Record<ErrorCode, string>> = {
+  E_UNAUTHENTICATED: 'Renew the token or certificate that keeper-sites.yaml names for the site.',
+  E_TLS: 'Check the site’s cacert, cert and key in keeper-sites.yaml, and the certificates of its keepers.',
+}
+
+/** What to do about these errors, once for each kind. An invalid argument says that itself. */
 export function remediesOf(errors: readonly KeeperError[]): string[] {
-  const remedyOf = ({ code, kind }: KeeperError): string =>
-    code === 'E_UNAUTHENTICATED'
-      ? 'Renew the token or certificate that keeper-sites.yaml names for the site.'
-      : kind.fix
-  return [...new Set(errors.filter((error) => !isKeeperFailure(error)).map((error) => `        ${remedyOf(error)}`))]
+  const open = errors.filter((error) => !isKeeperFailure(error) && error.code !== 'E_INVALID_ARGUMENT')
+  return [...new Set(open.map(({ code, kind }) => `        ${remedies[code] ?? kind.fix}`))]
 }

@@ -122,10 +122,14 @@ function changesBehind(source: string, own: Reading, record: SourceStatus__Outpu
 type Described = Pick<ChangeSet, 'id' | 'action' | 'source' | 'author' | 'reason' | 'wallMs'> &
   Partial<Pick<ChangeSet, 'secret'>>
 
-/** For each source and secret, its newest change in waves, unless that is over. */
+/** For each source and secret, the newest change in waves that some site still has, unless that is over. */
 function changesOnTheirWay(choice: Chosen, readings: Readings, answered: readonly Reading[]): Spread[] {
-  const seen = answered
-    .flatMap(({ history }): Described[] => [...(history?.sets ?? []), ...(history?.parked ?? [])])
+  const histories = answered.flatMap(({ history }) => history ?? [])
+  const open = histories
+    .flatMap(({ sets, parked }): Described[] => [
+      ...sets.filter(({ undone }) => !undone),
+      ...parked.filter(({ rejectedBy }) => rejectedBy === ''),
+    ])
     .filter((one) => isWaveId(one.id) && subjectOf(one) !== undefined)
     .sort((a, b) => Number(b.wallMs) - Number(a.wallMs))
   const isWatched = (id: string): boolean =>
@@ -133,14 +137,15 @@ function changesOnTheirWay(choice: Chosen, readings: Readings, answered: readonl
       const standing = history && standingOf(history, id)
       return standing?.stage === 'live' && Number(status.wallMs) - standing.movedMs < choice.file.watchMs
     })
-  return [...groupBy(seen, subjectOf).values()].flatMap(([newest]) => {
+  return [...groupBy(open, subjectOf).values()].flatMap(([newest]) => {
     const spread = spreadOf(choice, readings, newest)
-    const open = spread.sites.filter((one) => one.canGoBack && one.stage !== 'replaced')
-    const isEverywhere = spread.sites.every(({ stage }) => ['live', 'replaced', 'unknown'].includes(stage))
-    const isRecent = Date.now() - Number(newest.wallMs) < choice.file.watchMs + limits.waveResumeMs
-    const isOnItsWay =
-      open.length > 0 && (isEverywhere ? isWatched(newest.id) : isRecent || open.some(({ stage }) => stage !== 'live'))
-    return isOnItsWay ? spread : []
+    const stages = new Set(spread.sites.map(({ stage }) => stage))
+    if (stages.has('parked') || stages.has('rolling-out') || isWatched(newest.id)) return spread
+    const isUneven = stages.has('live') && (stages.has('absent') || stages.has('undone') || stages.has('rejected'))
+    // The row of a site says that it lacks an older change of a source. No row has secrets.
+    const isShown =
+      Boolean(newest.secret) || Date.now() - Number(newest.wallMs) < choice.file.watchMs + limits.waveResumeMs
+    return isUneven && isShown ? spread : []
   })
 }
 

@@ -88,7 +88,11 @@ function joinedPlans(
   const sections = shared(all, ({ configs }) => configs).sort((a, b) => b.sites.length - a.sites.length)
   const differing = sections.filter(({ sites }) => sites.length < all.length).length
   const sameness =
-    differing > 0 ? 'the changes differ between sites' : sections.length > 0 ? 'the same changes at each' : 'no changes'
+    differing > 0
+      ? 'the changes differ between sites'
+      : sections.length > 0
+        ? 'the same changes at each'
+        : 'nothing to publish'
   const width = Math.max(0, ...all.map(({ site }) => site.length))
   return {
     headline: ` at ${counted(all.length, 'site')}${all.length > 0 ? `: ${sameness}` : ''}`,

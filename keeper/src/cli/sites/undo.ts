@@ -3,6 +3,7 @@
 import type { FoundChangeSet__Output } from '@keeper/proto'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
 import { isWaveId } from '../../model/waves.js'
 import { storedName } from '../client/stored-name.js'
 import { changeText, findChangeSet, isRevision, targetOf, type UndoOptions, undoTarget } from '../client/undoing.js'
@@ -54,6 +55,7 @@ export async function undoEverywhere(several: Several, what: string, options: Un
   )
   if (!isKnown && code === ExitCode.done)
     throw new KeeperError('E_NOT_FOUND', `no site has a change${what && ` ${what}`} to take back`)
+  if (code === ExitCode.done && !options.dryRun) await warnOfOtherValues(several, await Promise.all(searches.values()))
   if (code === ExitCode.timedOut && change)
     several.output.error(
       `to end it, run again: keeper undo ${isKnown && what === '' ? change.id : what} --site ${several.nameOf()}`,
@@ -61,10 +63,26 @@ export async function undoEverywhere(several: Several, what: string, options: Un
   return code
 }
 
+/** Each site goes back to its own value of a secret, and nobody can read those to compare them. */
+async function warnOfOtherValues(several: Several, all: readonly Found[]): Promise<void> {
+  const name = all.find(({ set }) => set?.secret)?.set?.secret?.name
+  if (name === undefined) return
+  const liveAt = async ({ context: { client, namespace, site } }: Found) => {
+    const found = await findChangeSet(client, { namespace, changeSet: name }).catch(() => undefined)
+    return { site: site.name, id: found?.set?.id ?? '' }
+  }
+  const groups = groupBy(await Promise.all(all.map(liveAt)), ({ id }) => (isWaveId(id) ? id : 'another change'))
+  if (groups.size === 1) return
+  const origins = [...groups].map(([id, sites]) => `${id} at ${sites.map(({ site }) => site).join(', ')}`)
+  several.output.error(
+    `warning · the value of ${name} may differ between sites, because it comes from ${origins.join('; ')}: keeper secret rotate ${name} --site ${several.nameOf()}`,
+  )
+}
+
 const stateTexts = {
   rejected: 'it was parked, and is rejected',
   undone: 'it is taken back already',
-  absent: 'does not have this change',
+  absent: 'never had this change, or has taken it back',
 } as const
 
 async function find(several: Several, site: Site, given: string): Promise<Found> {

@@ -58,7 +58,12 @@ export class Report {
     const stages = this.#names.map((name): Pick<SiteStage, 'site' | 'stage' | 'revision'> => {
       const site = sites.find((one) => one.name === name)
       const stage = site && !site.isSilent ? site.standing.stage : 'unknown'
-      return { site: name, stage, revision: Number(site?.standing.set?.revision ?? 0) }
+      return {
+        site: name,
+        stage,
+        revision: Number(site?.standing.set?.revision ?? 0),
+        ...(site?.hasStragglers && { stragglers: true }),
+      }
     })
     if (this.#output.json) this.#output.value({ result, changeSet, sites: stages })
     else if (result === 'failed' || result === 'stopped') this.#output.line(stagesText(stages))

@@ -179,15 +179,13 @@ class Run {
     const watchMs = [...sites, ...later].some(lacks) ? this.#plan.watchMs : this.#restOfWatch(sites)
     // A site that has the files gets them too, because they may end a hold there.
     await this.#publish(sites)
-    if (isPassed) {
-      for (const site of sites) this.#report.row(site, 'good', 'good in an earlier run')
-      return
-    }
-    const watched = await this.#waitAndWatch(sites, watchMs)
+    const watched = await this.#waitAndWatch(sites, isPassed ? 0 : watchMs)
+    const goodFor = isPassed
+      ? 'in an earlier run'
+      : this.#plan.watchMs > 0 && `for ${spokenDuration(this.#plan.watchMs)}`
     for (const site of sites) {
       const [result = site.standing.set ? 'no config uses it' : 'has it already', ...details] = site.report
-      const time =
-        watched.includes(site) && this.#plan.watchMs > 0 ? ` · good for ${spokenDuration(this.#plan.watchMs)}` : ''
+      const time = watched.includes(site) && goodFor ? ` · good ${goodFor}` : ''
       this.#report.row(site, 'good', `${result}${time}`, details)
     }
   }
@@ -234,6 +232,8 @@ class Run {
         `wave ${sites[0]?.wave}  watching ${names} for ${spokenDuration(watchMs)}, until ${until}`,
       )
       await sleep(watchMs, undefined, { signal })
+      // A problem takes some seconds to open, so the processes must pass once more.
+      await atEach(watched, (site) => site.wait(this.#checked(site), this.#plan.wait, signal))
     }
     try {
       await Promise.race([waitAndWatch(), atEach(having, (site) => site.monitor(signal))])
@@ -252,7 +252,8 @@ class Run {
     const why = [message, ...site.report.slice(0, 1)].map(oneLine).join(' · ').replace(/ {2,}/g, ' ')
     if (isFailure && !this.#plan.keep) return this.#takeBack(`failed at ${site.name}: ${why}`)
     const stays = this.#sites.some(({ standing, isSilent }) => isSilent || canGoBack(standing))
-    const again = isFailure ? [] : ['the same command continues']
+    // After another operator's change, the files need an update first.
+    const again = isFailure || exitCode === ExitCode.conflict ? [] : ['the same command continues']
     const advice = [...again, ...(stays ? [`to take it back: ${this.#undoCommand}`] : [])].join(' · ')
     this.#report.end(isFailure ? 'failed' : 'stopped', this.#id, this.#sites, advice ? [advice] : [])
     return exitCode
@@ -272,7 +273,12 @@ class Run {
         codes.push(exitCode)
       })
     await Promise.all(having.map(undo))
-    const advice = codes.length > 0 ? [`the same command ends the take-back, and so does ${this.#undoCommand}`] : []
+    const stragglers = having.filter((site) => site.hasStragglers).map(({ name }) => name)
+    const advice = [
+      stragglers.length > 0 &&
+        `but not every process has the values from before: keeper ledger --site ${stragglers.join()}`,
+      codes.length > 0 && `the same command ends the take-back, and so does ${this.#undoCommand}`,
+    ].filter((line) => line !== false)
     this.#report.end('failed', this.#id, this.#sites, advice)
     return worstOf([ExitCode.rejected, ...codes])
   }

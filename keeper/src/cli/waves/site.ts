@@ -14,6 +14,7 @@ import { within } from '../sites/link.js'
 import { failureText } from '../sites/recording.js'
 import { exitCodeAtSite, type SiteContext } from '../sites/several.js'
 import type { Checked } from './change.js'
+import { crashAfter } from './crashes.js'
 
 /** Ends the waves. Only a `failure` is evidence against the change. */
 export class Stop extends Error {
@@ -53,6 +54,8 @@ export class WaveSite {
   isSilent = false
   /** True once this run has sent the change there. */
   isBegun = false
+  /** True if the change is undone, and some process has not taken the values from before. */
+  hasStragglers = false
   /** What `--wait` has said at its end. */
   readonly report: string[] = []
 
@@ -164,6 +167,7 @@ export class WaveSite {
    */
   async wait(checked: Checked, wait: Wait, signal: AbortSignal): Promise<boolean> {
     await this.#untilApproved(wait, signal)
+    this.report.length = 0
     const { set, hasRollout } = this.standing
     const { client, namespace, output } = this.context
     const users =
@@ -181,7 +185,12 @@ export class WaveSite {
       changed ? waitFor(context, changed, wait) : checked.waitForUnchanged(context, wait),
     )
     signal.throwIfAborted()
-    if (code === ExitCode.done) return set !== undefined
+    if (code === ExitCode.done) {
+      const crash = changed && (await this.patiently(() => crashAfter(context, changed)))
+      if (!crash) return set !== undefined
+      this.report.length = 0
+      throw new Stop(this, 'failure', ExitCode.rejected, oneLine(crash))
+    }
     const text = failureIn(await this.read()) ?? this.report.shift() ?? 'its processes lack the change'
     throw new Stop(this, code === ExitCode.rejected ? 'failure' : 'halt', code, text)
   }

@@ -38,7 +38,8 @@ export async function takeBack(site: WaveSite, by: Why): Promise<void> {
   const keep: typeof output.line = (text) => void said.push(...[text].flat())
   const quiet = { ...site.context, output: { ...output, json: false, line: keep, error: keep } }
   const code = await within(allProcesses.timeoutMs + limits.waveSilentMs, waitForPublished(quiet, undone, allProcesses))
-  if (code !== ExitCode.done) output.error(['it is undone, but not every process has the values from before', ...said])
+  site.hasStragglers = code !== ExitCode.done
+  if (site.hasStragglers) output.error(['it is undone, but not every process has the values from before', ...said])
 }
 
 /**

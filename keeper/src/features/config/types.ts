@@ -147,8 +147,8 @@ export interface PublishOptions {
   readonly approved?: Verdict
   /** True if the change set was approved while it waited for another rollout. All processes then get it at once. */
   readonly beside?: boolean
-  /** No guard parks this intervention. */
-  readonly isUnguarded?: boolean
+  /** This undo takes back a change in waves that has failed. It counts as the revert of a rollout does. */
+  readonly isTakeBack?: boolean
 }
 
 /** A config as a plan showed it. The change set is refused if it would differ from the plan. */

@@ -90,7 +90,7 @@ export interface Plan {
   /** The secret whose value changes. `deltas` then has the configs that name it. */
   readonly secret?: string
   /** The touched processes, by their strongest touch. `processes` has the paths of the first few. */
-  readonly touches: readonly TouchGroup[]
+  readonly touches?: readonly TouchGroup[]
   /** The messages of the guards that would park the change. */
   readonly guards: readonly string[]
 }

@@ -74,8 +74,8 @@ export const planOf = ({ deltas, status, diagnostics = [], parked, touches, secr
   diagnostics,
   total: deltas.length,
   deltas: deltas.slice(0, limits.consoleListedMax),
-  // The page is served by the keeper that made the plan, so it knows each kind.
-  touches: (touches?.groups ?? []) as Plan['touches'],
+  // This keeper has made the plan, so it knows each kind.
+  touches: (touches?.groups ?? []) as NonNullable<Plan['touches']>,
   guards: parked?.guards ?? [],
 })
 

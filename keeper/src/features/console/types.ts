@@ -1,4 +1,7 @@
-/** The JSON of the console's routes. The page imports this file, so it must run in a browser. Times are Unix ms. */
+/**
+ * The JSON of the console's routes. The page imports this file, so it must run in a browser. Times are Unix ms.
+ * A field that 0.12.0 lacks is optional, because `keeper console` shows this page for its keepers too.
+ */
 
 import type { Difference } from '../../model/difference.js'
 import type { Change, Problem as Listed } from '../../model/records/problem.js'
@@ -249,7 +252,7 @@ export interface LiveViews {
     readonly zookeeper: { readonly sessions: number; readonly nodes: number; readonly bytes: number } | null
     readonly counts: Counts
     readonly keepers: readonly KeeperRow[]
-    readonly versions: Versions
+    readonly versions?: Versions
     readonly lastChange: Change | undefined
     readonly events: readonly TimelineEvent[]
   }
@@ -260,7 +263,7 @@ export interface LiveViews {
     readonly total: number
     readonly down: number
     readonly brake: string
-    readonly versions: Versions
+    readonly versions?: Versions
   }
   readonly processes: Paged<ProcessRow> & {
     readonly counts: Counts
@@ -281,7 +284,7 @@ export interface LiveViews {
     readonly progress: ConfigProgress
     /** Some of the processes that are known not to run the live value. */
     readonly exceptions: readonly LedgerRow[]
-    readonly keys: readonly KeyReport[]
+    readonly keys?: readonly KeyReport[]
     /** The problems that a change of this config most likely caused, except those in `exceptions`. */
     readonly problems: readonly Problem[]
     readonly hold: Halt | undefined

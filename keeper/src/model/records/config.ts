@@ -190,8 +190,10 @@ export interface HoldRecord {
   readonly wallMs: number
   /** `rollback`, `undo`, `edit`. */
   readonly action?: string
-  /** The id of the rollout that went back, if that set the hold. */
+  /** The id of the rollout, or of the change in waves, that went back, if that set the hold. */
   readonly rollout?: string
+  /** Set if waves took their change back. */
+  readonly isTakeBack?: true
 }
 
 /** Why a change set is parked: it needs approval, or waits for the end of a `rollout` or a `hold`. */

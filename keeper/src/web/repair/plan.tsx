@@ -9,7 +9,9 @@ import { type Phrase, sentence, stateWord, t } from '../words.js'
 export const diagnosticText = ({ pointer, message }: Diagnostic): string =>
   pointer ? `${pointer}: ${message}` : message
 
-const touchPhrases: Readonly<Record<Plan['touches'][number]['how'], Phrase>> = {
+type Touched = NonNullable<Plan['touches']>[number]
+
+const touchPhrases: Readonly<Record<Touched['how'], Phrase>> = {
   stop: 'Stops {0}: {1}',
   start: 'Starts {0}: {1}',
   move: 'Moves {0} to another host: {1}',
@@ -25,7 +27,7 @@ const touchPhrases: Readonly<Record<Plan['touches'][number]['how'], Phrase>> = {
   'next-run': 'Changes the next run of {0}: {1}',
 }
 
-function touchLine({ how, count, processes, startOnly = [] }: Plan['touches'][number]): VNode {
+function touchLine({ how, count, processes, startOnly = [] }: Touched): VNode {
   const names = [...processes.map(instanceOf), ...(count > processes.length ? ['…'] : [])]
   return (
     <p>
@@ -63,7 +65,7 @@ function deltaView({ name, paths, kind, reaches, diff }: Plan['deltas'][number],
 
 /** Shows what a change would do, which may be more than the user selected. */
 export const planView = (
-  { refusal, diagnostics, deltas, total, touches, guards, secret }: Plan,
+  { refusal, diagnostics, deltas, total, touches = [], guards, secret }: Plan,
   rest?: RestCommand,
 ): VNode => (
   <div class="plan">

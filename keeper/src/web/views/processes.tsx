@@ -16,7 +16,7 @@ import { type Column, Table } from '../parts/table.js'
 import { when } from '../parts/time.js'
 import { bytes, count, milliseconds, orDash, percent, stateWord, t } from '../words.js'
 
-const total = (counts: Counts): number => counts.wrong + counts.unknown + counts.change + counts.idle + counts.fine
+const total = (counts: Counts): number => Object.values(counts).reduce((sum, count) => sum + count, 0)
 
 const filters = [
   ['wrong', 'Wrong'],

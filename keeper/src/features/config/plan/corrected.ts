@@ -14,8 +14,8 @@ type Verdict = 'corrected' | 'uncorrected' | 'unaffected'
  *
  * - A config that was undone or rolled back, if its files bring back nothing of the mistake.
  * - An edited config, if its files have the edit.
- * - All configs of a rollout that went back, once one of them is corrected. If the keepers took it back, any other value
- *   counts as a correction, because they would take the same mistake back again.
+ * - All configs of a rollout that went back, once one of them is corrected. If the keepers or waves took it back, any
+ *   other value counts as a correction, because they would take the same mistake back again.
  */
 export function correctedOf(view: PublishView, folder: Folder, held: readonly string[]): string[] {
   /** By the revision of a change set, because all its configs would ask. */
@@ -27,9 +27,9 @@ export function correctedOf(view: PublishView, folder: Folder, held: readonly st
   }
   const judged = held.map((name) => {
     const past = sinceFiles(folder.pastOf(name))
-    const { rollout, author } = view.hold(name)?.record ?? {}
+    const { rollout, author, isTakeBack = false } = view.hold(name)?.record ?? {}
     const hasOtherValues = valuesOf(folder.configs.get(name)) !== valuesOf(past[0]?.entry.config)
-    const isTakenBack = rollout !== undefined && author === KEEPER_AUTHOR
+    const isTakenBack = isTakeBack || (rollout !== undefined && author === KEEPER_AUTHOR)
     const isRetried = isTakenBack && (hasOtherValues || wasCorrectedAt(past[0]?.revision ?? 0))
     return { name, rollout, verdict: isRetried ? 'corrected' : verdictOf(folder, name, past) }
   })

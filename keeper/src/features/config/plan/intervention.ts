@@ -43,7 +43,8 @@ export function planIntervention(
   )
   const drafts = undone ? wanted : markOperating(view, { drafts: wanted, blobs })
   const writes = new Writes()
-  if (drafts.length > 0) writeIntervention(writes, view, drafts, intervention, options, undone?.record.id)
+  const wentBack = options.isTakeBack ? undoes : undone?.record.id
+  if (drafts.length > 0) writeIntervention(writes, view, drafts, intervention, options, wentBack)
   if (undone) {
     writeGoingBack(writes, undone, isPart ? holds : undone.record.names, options)
     writeUnpublished(writes, view, undone, drafts)
@@ -61,7 +62,7 @@ export function planIntervention(
     held: [],
     problems: undone ? [] : [...rolloutConflicts(running, drafts), ...exactIntegerProblems(view, drafts, blobs)],
     guards:
-      options.approved || options.isUnguarded || undone
+      options.approved || options.isTakeBack || undone
         ? []
         : [...guardsOf(drafts, touches, options.affected ?? noAffectedLimit), ...deployGuards(view, { drafts, blobs })],
     deltas: drafts.map(({ record, before }) => deltaOf(before, record, touches, values)),

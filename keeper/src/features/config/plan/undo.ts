@@ -38,10 +38,10 @@ export function planUndo(
   const holds = drafts.map(({ record }) => record.name)
   const taken = new Set(names)
   const intervention = { holds, undoes: id, ...(all.some((name) => !taken.has(name)) && { isPart: true as const }) }
-  // As for a running rollout, no guard keeps a change that is still on its way from going back.
-  const isUnguarded =
+  // No guard parks a take-back, so only a recent change can have one.
+  const isTakeBack =
     takeBackId !== undefined && isWaveId(id) && options.wallMs - target.record.wallMs < limits.waveResumeMs
-  const plan = planIntervention(view, drafts, intervention, { ...options, isUnguarded }, blobs)
+  const plan = planIntervention(view, drafts, intervention, { ...options, isTakeBack }, blobs)
   return { plan: { ...plan, blobs }, warnings }
 }
 

@@ -143,10 +143,18 @@ export function writeHolds(
   writes: Writes,
   view: PublishView,
   names: readonly string[],
-  { author, reason, wallMs, action }: PublishOptions,
+  { author, reason, wallMs, action, isTakeBack }: PublishOptions,
   rollout: string | undefined,
 ): void {
-  const record: HoldRecord = { v: 1, author, reason, wallMs, action, ...(rollout !== undefined && { rollout }) }
+  const record: HoldRecord = {
+    v: 1,
+    author,
+    reason,
+    wallMs,
+    action,
+    ...(rollout !== undefined && { rollout }),
+    ...(isTakeBack && { isTakeBack }),
+  }
   for (const name of names) writes.put(recordKey(view.namespace, 'hold', name), 'hold', record)
   writes.addToTimeline(view.namespace, wallMs, ...holdEntries('held', names, { author, reason }))
 }
