@@ -35,7 +35,8 @@ describe.skipIf(noCertificates())('a change in waves', () => {
 
   test('reaches the sites in order, under one id, and a second run changes nothing', async () => {
     await world.write({ max: ++good })
-    const { code, stdout } = await apply('--watch', '1s', '--reason', 'room 1.8.2')
+    const command = ['apply', world.dir, '--source', 'config', '--site', 'all', '--reason', 'room 1.8.2']
+    const { code, stdout } = await world.run(...command, '--watch', '1s')
     expect(code).toBe(0)
     expect(stdout).toMatch(
       /^checked at 4 sites.*\nwave 1 {2}staging {2}r\d+ {2}2\/2 applied · good for 1 s\nwave 2 {2}bj /,
@@ -176,7 +177,10 @@ describe.skipIf(noCertificates())('a change in waves', () => {
     expect(stdout).toMatch(/wave 2 {2}bj +r\d+ {2}went back: .*not enough memory/)
     await world.allHave(good)
     await world.write({ max: ++good })
-    expect((await apply('--release-corrected')).code).toBe(0)
+    expect(await apply('--release-corrected')).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(/wave 2 {2}bj +r\d+ {2}2\/2 applied.*\nwave 3 /),
+    })
     await world.allHave(good)
     await rm(join(world.dir, '_keeper/roles'), { recursive: true })
   })

@@ -106,6 +106,8 @@ const given: Readonly<Record<string, unknown>> = {
   strategy: '',
   follow: false,
   rangeEnd: undefined,
+  wave: undefined,
+  takeBackId: undefined,
 }
 
 /** On and off, each for real, and one dry run that also has the name in the fields that only narrow a request. */

@@ -180,7 +180,14 @@ export class WaveSite {
     const line: typeof output.line = (text) => void this.report.push(...[text].flat())
     const error: typeof output.error = (text) => (this.report.length > 0 ? line(text) : output.error(text))
     const context = { ...this.context, signal, output: { ...output, json: false, line, error } }
-    const waitFor = hasRollout ? waitForRollout : users ? waitForSecret : waitForProcesses
+    const waitForSteps: typeof waitForRollout = async (...what) => {
+      const code = await waitForRollout(...what)
+      if (code !== ExitCode.done) return code
+      // The result of a good rollout is how many processes have the change.
+      this.report.length = 0
+      return waitForProcesses(...what)
+    }
+    const waitFor = hasRollout ? waitForSteps : users ? waitForSecret : waitForProcesses
     const code = await this.#whileAnswering(() =>
       changed ? waitFor(context, changed, wait) : checked.waitForUnchanged(context, wait),
     )
