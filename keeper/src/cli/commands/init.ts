@@ -3,12 +3,13 @@ import { basename, join, resolve, sep } from 'node:path'
 import { Command } from 'commander'
 import { limits } from '../../base/limits.js'
 import { versionNumber } from '../../base/version.js'
+import { SITES_FILE } from '../../features/config/compile/source/naming.js'
 import { type Context, withContext } from '../client/context.js'
 import type { Written } from '../init/cluster.js'
 import { ADMIN, endpointOf, type Host, type HostOptions, keepersOf, usageError } from '../init/hosts.js'
 import { shellWord, siteEntry } from '../init/texts.js'
 import { table } from '../output/output.js'
-import { isSiteName, SITES_FILE } from '../sites/file.js'
+import { isSiteName } from '../sites/file.js'
 
 interface Options extends HostOptions {
   readonly days: string

@@ -5,9 +5,10 @@ import { dirname, join, resolve } from 'node:path'
 import type { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { SITES_FILE } from '../../features/config/compile/source/naming.js'
 import { connectionVariables } from '../client/connection.js'
 import { ioOf, nameOf, rootOf } from '../process-io.js'
-import { parseSitesFile, SITES_FILE, type Site, type SitesFile, unknownSite } from './file.js'
+import { parseSitesFile, type Site, type SitesFile, unknownSite } from './file.js'
 import { ALL_SITES } from './overview-types.js'
 
 export interface Choice {

@@ -13,8 +13,6 @@ import { decodeSource } from '../../features/config/compile/text/text.js'
 import type { ConnectionOptions } from '../client/connection.js'
 import { ALL_SITES } from './overview-types.js'
 
-export const SITES_FILE = 'keeper-sites.yaml'
-
 /** One keeper cluster, under the name that operators give it. */
 export interface Site {
   readonly name: string

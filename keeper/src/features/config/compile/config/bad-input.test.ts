@@ -362,4 +362,8 @@ describe('names', () => {
       'error room.yaml: a config lives in a folder named after its cluster, e.g. push/room.yaml',
     ])
   })
+  test('the list of sites is no config at the top, and is one in a cluster', () => {
+    const output = compileTree(tree({ 'keeper-sites.yaml': 'sites: {}', 'push/keeper-sites.yaml': 'a: 1' }))
+    expect(output).toMatchObject({ ok: true, configs: [{ name: 'push/keeper-sites' }] })
+  })
 })

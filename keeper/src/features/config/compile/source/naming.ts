@@ -33,11 +33,14 @@ const editorTempFiles = /~$|\.sw[a-z]$|^#.*#$|\.(?:bak|orig|rej|tmp|old|dpkg-\w+
  */
 export function whyIgnored(segment: string, isTop: boolean): string | undefined {
   if (segment.startsWith('.')) return 'its name begins with a dot'
+  if (isTop && segment === SITES_FILE) return 'it lists the sites'
   if (segment.startsWith('_') && !(isTop && (segment === '_shared' || segment === keeperFolder)))
     return 'its name begins with an underscore'
   return editorTempFiles.test(segment) ? 'an editor left it' : undefined
 }
 
+/** The command line reads it. It lies among the configs if they fill the whole repository. */
+export const SITES_FILE = 'keeper-sites.yaml'
 /** The folder of Keeper's own files. */
 export const keeperFolder = '_keeper'
 export const settingsPath = `${keeperFolder}/settings.yaml`
