@@ -33,7 +33,7 @@ export class Answers {
     const supervisor = this.#supervisors.named(request.path)
     maskLog(this.#host, supervisor)
     await supervisor.setStoppedHere(request.kind === 'stop')
-    if (request.kind === 'stop') await supervisor.running?.gone
+    if (request.kind === 'stop') await supervisor.untilGone()
     return supervisor.saved.order
   }
 

@@ -37,6 +37,8 @@ export class Supervisor {
   readonly #init: Init
   readonly #proxy: InstanceProxy
   readonly #watch: ProcessWatch
+  /** The newest start that is past the last check for a stop. It never rejects. */
+  #starting: Promise<unknown> | undefined
 
   constructor(host: Host, saved: Saved) {
     this.#host = host
@@ -52,6 +54,12 @@ export class Supervisor {
 
   get running(): Running | undefined {
     return this.#instance.running
+  }
+
+  /** Resolves when the process and its descendants are gone. A process that is being started counts too. */
+  async untilGone(): Promise<void> {
+    await this.#starting
+    await this.running?.gone
   }
 
   /** Takes a new order. */
@@ -171,11 +179,9 @@ export class Supervisor {
       // Before any file is rendered, because `init` may need an empty data folder.
       await this.#init.runIfDue(prepared)
       const launch = await this.#proxy.awaitMayStart(prepared, this.#backoff.hasFailed)
-      const files = await this.#proxy.session?.starting()
-      await this.#job.starting(() => this.file.save())
-      const child = await host.machine.spawn(host, launch, this.log)
-      const started = this.#recordStart(launch, child, files)
-      await this.#watch.untilGone(started, child)
+      const starting = this.#start(launch)
+      this.#starting = starting.catch(() => {})
+      await (await starting).watched
     } catch (error) {
       const reason = host.secrets.hide(order.path, reasonOf(error))
       await this.#proxy.close(reason)
@@ -186,6 +192,14 @@ export class Supervisor {
     const { monotonicMs } = host.machine
     const untilMs = monotonicMs() + this.#backoff.delayMs
     while (isUnchanged() && monotonicMs() < untilMs) await instance.wakeups.next(untilMs - monotonicMs())
+  }
+
+  /** Resolves when the process is `running`. `watched` resolves when it is gone and its end is recorded. */
+  async #start(launch: Launch): Promise<{ readonly watched: Promise<void> }> {
+    const files = await this.#proxy.session?.starting()
+    await this.#job.starting(() => this.file.save())
+    const child = await this.#host.machine.spawn(this.#host, launch, this.log)
+    return { watched: this.#watch.untilGone(this.#recordStart(launch, child, files), child) }
   }
 
   /** Saves what the next agent needs to adopt the process, and reports its start. */

@@ -6,6 +6,7 @@ import { chmod, mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { askLocally } from '../../agent/src/local.js'
 import { exists, statOf } from '../../agent/src/proc.js'
 import { Deployment } from '../harness/deployment.js'
 import { PATIENCE_MS, until } from '../harness/keeper-process.js'
@@ -104,6 +105,26 @@ describe.concurrent('a stop', () => {
     site.agents.get('paused').kill('SIGCONT')
     await stopped
     expect(web.output()).toContain('got SIGTERM\nflushed\n')
+  })
+
+  test('at any moment of a start returns only when that process is gone', async () => {
+    const one = await run('early', { command: ['sleep', '600'] })
+    await one.until()
+    const ask = (kind) => askLocally(join(site.folder, 'early'), { kind, path: 'early-0' })
+    const starts = () => one.log().split('started pid').length
+    const untilStopped = () => until('the stop', async () => (await ask('ps'))[0].state === 'stopped')
+    await ask('stop')
+    await untilStopped()
+    // The stop comes later each time, until some starts have been faster.
+    for (let delayMs = 0, enough = starts() + 4; starts() < enough; delayMs = delayMs * 1.2 + 1) {
+      await ask('start')
+      await sleep(delayMs)
+      await ask('stop')
+      const before = starts()
+      expect(site.pids('early-0')).toEqual([])
+      await untilStopped()
+      expect(starts()).toBe(before)
+    }
   })
 
   test('sends the stopSignal', async () => {
