@@ -1,17 +1,8 @@
 /** Requests to the keeper that served the page. */
 
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type {
-  ActionName,
-  ActionRequest,
-  ActionResult,
-  Details,
-  LiveViews,
-  ParameterOf,
-  RouteName,
-  Summary,
-} from '../features/console/types.js'
-import { routeParameters } from '../features/console/types.js'
+import { type ParameterOf, type RouteName, routeParameters } from '../features/console/routes.js'
+import type { ActionName, ActionRequest, ActionResult, Details, LiveViews, Summary } from '../features/console/types.js'
 import { type Query, searchOf, sitePath } from './address.js'
 import { namespace, settings } from './settings.js'
 

@@ -31,7 +31,7 @@ import { type LiveView, liveViews, type Overview, overviewOf, summaryOf } from '
 import type { Query } from './query.js'
 import type { RequestContext } from './question.js'
 import { Readings } from './readings.js'
-import { routeParameters } from './types.js'
+import { routeParameters } from './routes.js'
 
 const prefix = '/v1/console/'
 const noStore = { 'cache-control': 'no-store' }

@@ -15,7 +15,8 @@ import { arrival, liveFile, preview } from './edits.js'
 import { exits, logs, profile, profiles, revisions, series } from './evidence.js'
 import { oneOf, required, wholeNumber } from './query.js'
 import type { RequestContext } from './question.js'
-import type { Details, RouteName, TimelineEvent } from './types.js'
+import type { RouteName } from './routes.js'
+import type { Details, TimelineEvent } from './types.js'
 
 export interface Detail<Data, Route extends RouteName = RouteName> {
   readonly read: (context: RequestContext<Route>) => Promise<Data>

@@ -11,6 +11,7 @@ import type { Depth, Facts } from './facts.js'
 import { compare, hostList, roleList, versionsOf } from './fleet.js'
 import { countsOf, type Process, processesOf } from './processes.js'
 import { oneOf, pageOf, type Query, required } from './query.js'
+import type { RouteName } from './routes.js'
 import type {
   ConfigProgress,
   Halt,
@@ -21,7 +22,6 @@ import type {
   Problem,
   ProcessRow,
   Rollout,
-  RouteName,
   Summary,
 } from './types.js'
 

@@ -2,7 +2,8 @@
 
 import { limits } from '../../base/limits.js'
 import { invalid } from '../../http/query.js'
-import type { Paged, ParameterOf, RouteName } from './types.js'
+import type { ParameterOf, RouteName } from './routes.js'
+import type { Paged } from './types.js'
 
 /** The query parameters of a route. Parameters with empty values are left out. */
 export type Query<Route extends RouteName = RouteName> = Values<ParameterOf<Route>>

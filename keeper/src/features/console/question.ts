@@ -3,7 +3,7 @@ import type { Editing } from '../config/types.js'
 import type { Client } from './client.js'
 import type { Overview } from './live-views.js'
 import type { Query } from './query.js'
-import type { RouteName } from './types.js'
+import type { RouteName } from './routes.js'
 
 /** The context of a request, for the handler of a detail or an action. */
 export interface RequestContext<Route extends RouteName = RouteName> {
