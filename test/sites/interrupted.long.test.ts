@@ -31,8 +31,8 @@ describe.skipIf(noCertificates())('waves that are interrupted', () => {
     return sent
   }
 
-  test('end a take-back that one site has missed', async () => {
-    await writeBad()
+  /** Kills the command when it has undone the change at bj, and not at staging. */
+  async function killInTakeBack() {
     const running = world.start(...world.applyAll, '--watch', '1s')
     await running.says('wave 2')
     world.shape('staging', { stalled: true })
@@ -41,12 +41,33 @@ describe.skipIf(noCertificates())('waves that are interrupted', () => {
     await running.ended()
     world.links.reset()
     world.links.heal()
+  }
+
+  test('end a take-back that one site has missed', async () => {
+    await writeBad()
+    await killInTakeBack()
     expect(await world.site('staging').live()).toBe(bad)
     expect(await world.run(...world.applyAll)).toMatchObject({
       code: 5,
       stdout: expect.stringContaining('taken back at staging, bj, sh · gz never had it'),
     })
     await world.allHave(GOOD)
+  })
+
+  test('name the stragglers of a site that the first run has undone', async ({ onTestFinished }) => {
+    await writeBad()
+    let isStubborn = false
+    const stubborn = await world.site('bj').join('stubborn', ({ max }) => {
+      isStubborn ||= max === bad
+      return isStubborn && max !== bad
+    })
+    world.site('bj').rooms.pop()
+    onTestFinished(() => stubborn.leave())
+    await killInTakeBack()
+    expect(await world.run(...world.applyAll)).toMatchObject({
+      code: 5,
+      stdout: expect.stringContaining('but not every process has the values from before: keeper ledger --site bj\n'),
+    })
   })
 
   test('continue after Ctrl-C with the wave that was watched', async () => {

@@ -9,7 +9,7 @@ import { isKeeperFailure, retryDelay } from '../client/retry.js'
 import { namesOf } from '../client/undoing.js'
 import { type Wait, waitForProcesses } from '../client/waiting.js'
 import { waitForRollout, waitForSecret } from '../client/waiting-for-rollout.js'
-import { type History, readHistory, type Standing, standingOf } from '../sites/history.js'
+import { type ChangeSet, type History, readHistory, type Standing, standingOf } from '../sites/history.js'
 import { within } from '../sites/link.js'
 import { failureText } from '../sites/recording.js'
 import { exitCodeAtSite, type SiteContext } from '../sites/several.js'
@@ -169,28 +169,21 @@ export class WaveSite {
     await this.#untilApproved(wait, signal)
     this.report.length = 0
     const { set, hasRollout } = this.standing
-    const { client, namespace, output } = this.context
-    const users =
-      set?.secret &&
-      (await this.patiently(() => client.call('changes', 'FindChangeSet', { namespace, changeSet: this.id })))
-        .secretUsers
-    const changed = set && { names: users ?? namesOf(set), revision: set.revision }
+    const { output } = this.context
+    const changed = set && { names: await this.changedNames(), revision: set.revision }
     if (changed?.names.length === 0) return false
     // The first line is the result. Errors after it give the reasons, and those before it the progress.
     const line: typeof output.line = (text) => void this.report.push(...[text].flat())
     const error: typeof output.error = (text) => (this.report.length > 0 ? line(text) : output.error(text))
     const context = { ...this.context, signal, output: { ...output, json: false, line, error } }
-    const waitForSteps: typeof waitForRollout = async (...what) => {
-      const code = await waitForRollout(...what)
-      if (code !== ExitCode.done) return code
+    const code = await this.#whileAnswering(async () => {
+      if (!changed) return checked.waitForUnchanged(context, wait)
+      const code = await this.waiterFor(set)(context, changed, wait)
+      if (code !== ExitCode.done || !hasRollout) return code
       // The result of a good rollout is how many processes have the change.
       this.report.length = 0
-      return waitForProcesses(...what)
-    }
-    const waitFor = hasRollout ? waitForSteps : users ? waitForSecret : waitForProcesses
-    const code = await this.#whileAnswering(() =>
-      changed ? waitFor(context, changed, wait) : checked.waitForUnchanged(context, wait),
-    )
+      return waitForProcesses(context, changed, wait)
+    })
     signal.throwIfAborted()
     if (code === ExitCode.done) {
       const crash = changed && (await this.patiently(() => crashAfter(context, changed)))
@@ -200,6 +193,21 @@ export class WaveSite {
     }
     const text = failureIn(await this.read()) ?? this.report.shift() ?? 'its processes lack the change'
     throw new Stop(this, code === ExitCode.rejected ? 'failure' : 'halt', code, text)
+  }
+
+  /** The configs by which the change reaches processes: its own, or those that name its secret. */
+  async changedNames(): Promise<readonly string[]> {
+    const { set } = this.standing
+    if (!set?.secret) return set ? namesOf(set) : []
+    const { client, namespace } = this.context
+    const found = await this.patiently(() => client.call('changes', 'FindChangeSet', { namespace, changeSet: this.id }))
+    return found.secretUsers
+  }
+
+  /** The kind of `--wait` for the change, or for its undo. */
+  waiterFor({ id, secret }: ChangeSet): typeof waitForProcesses {
+    if (this.history.rollouts.some(({ changeSet }) => changeSet === id)) return waitForRollout
+    return secret ? waitForSecret : waitForProcesses
   }
 
   async #untilApproved({ hasDefaultTimeout, timeoutMs }: Wait, signal: AbortSignal): Promise<void> {

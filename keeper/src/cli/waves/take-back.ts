@@ -2,8 +2,7 @@ import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { waveId } from '../../model/waves.js'
 import type { Wait } from '../client/waiting.js'
-import { waitForPublished } from '../client/waiting-for-rollout.js'
-import { canGoBack } from '../sites/history.js'
+import { type ChangeSet, canGoBack } from '../sites/history.js'
 import { within } from '../sites/link.js'
 import { takeBackKey } from './change.js'
 import { lastAttempt } from './decision.js'
@@ -21,11 +20,18 @@ const allProcesses: Wait = { share: 1, count: 0, selector: {}, timeoutMs: limits
  * from before, and says so if some have not. Rejects if the change stays.
  */
 export async function takeBack(site: WaveSite, by: Why): Promise<void> {
+  const { client, namespace } = site.context
+  if ((await site.read()).stage === 'parked')
+    await unlessDone(site, () => client.call('control', 'Reject', { namespace, id: site.id, ...by }), true)
+  if (site.standing.set && !site.standing.set.undone) await undo(site, by)
+  // An earlier run, the keepers or an operator may have made the undo. Nobody has seen it arrive then.
+  const { stage, later } = site.standing
+  if (stage === 'undone' && later) await waitForUndo(site, later)
+}
+
+async function undo(site: WaveSite, by: Why): Promise<void> {
   const { client, namespace, output } = site.context
   const { id } = site
-  if ((await site.read()).stage === 'parked')
-    await unlessDone(site, () => client.call('control', 'Reject', { namespace, id, ...by }), true)
-  if (!site.standing.set || site.standing.set.undone) return
   const key = takeBackKey(id)
   const takeBackId = waveId(key, lastAttempt(key, [site.history]) + 1)
   const undone = await unlessDone(site, () =>
@@ -33,11 +39,17 @@ export async function takeBack(site: WaveSite, by: Why): Promise<void> {
   )
   if (undone?.parked)
     throw new KeeperError('E_PARKED', `its undo is parked: keeper approve ${undone.parked.id}${output.siteOption}`)
-  if (!undone?.deltas.length) return
+}
+
+async function waitForUndo(site: WaveSite, undone: ChangeSet): Promise<void> {
+  const { output } = site.context
+  const names = await site.changedNames()
+  if (names.length === 0) return
   const said: string[] = []
   const keep: typeof output.line = (text) => void said.push(...[text].flat())
   const quiet = { ...site.context, output: { ...output, json: false, line: keep, error: keep } }
-  const code = await within(allProcesses.timeoutMs + limits.waveSilentMs, waitForPublished(quiet, undone, allProcesses))
+  const waiting = site.waiterFor(undone)(quiet, { names, revision: undone.revision }, allProcesses)
+  const code = await within(allProcesses.timeoutMs + limits.waveSilentMs, waiting)
   site.hasStragglers = code !== ExitCode.done
   if (site.hasStragglers) output.error(['it is undone, but not every process has the values from before', ...said])
 }
