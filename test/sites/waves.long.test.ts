@@ -122,23 +122,61 @@ describe.skipIf(noCertificates())('a change in waves', () => {
     expect(await apply()).toMatchObject({ code: 5, stdout: expect.stringMatching(last) })
   })
 
-  test('fails if a program crashes during the watch and is not started again, though no problem opens', async () => {
-    const [file, crash] = [join(world.folder, 'room.json'), join(world.folder, 'crash')]
-    const script = `while [ ! -e '${crash}' ]; do sleep 0.1; done; exit 139`
-    const identity = ['--site', 'staging', '--as', 'cluster=push,role=room,instance=edge']
-    const exec = world.start('exec', ...identity, '--render', `push/room=${file}`, '--', 'sh', '-c', script)
-    await until('the program', async () =>
-      /edge .*(written|applied)/.test(await world.site('staging').command('ledger')),
-    )
-    await world.write({ max: 21 })
-    const running = world.start(...world.applyAll, '--watch', '5s')
-    await until('the watch', () => running.stderr.includes('watching staging'))
-    await writeFile(crash, '')
-    expect(await exec.ended()).toBe(139)
-    expect(await running.ended()).toBe(5)
-    expect(running.stdout).toMatch(
-      /push\/room\/edge has ended and is not back: .*139.*\ntaken back at staging · bj, sh, gz never/,
-    )
+  describe('during which a program crashes that is not started again, so that no problem opens', () => {
+    /** Runs the command while a reader of push/room at staging crashes. */
+    async function withCrash(...command) {
+      const [file, crash] = [join(world.folder, 'room.json'), join(world.folder, 'crash')]
+      await rm(crash, { force: true })
+      const script = `while [ ! -e '${crash}' ]; do sleep 0.1; done; exit 139`
+      const identity = ['--site', 'staging', '--as', 'cluster=push,role=room,instance=edge']
+      const exec = world.start('exec', ...identity, '--render', `push/room=${file}`, '--', 'sh', '-c', script)
+      await until('the program', async () =>
+        /edge .*(written|applied)/.test(await world.site('staging').command('ledger')),
+      )
+      const running = world.start(...command, '--watch', '5s')
+      await until('the watch', () => running.stderr.includes('watching staging'))
+      await writeFile(crash, '')
+      expect(await exec.ended()).toBe(139)
+      return { code: await running.ended(), stdout: running.stdout }
+    }
+
+    const failed = {
+      code: 5,
+      stdout: expect.stringMatching(
+        /push\/room\/edge has ended and is not back: .*139.*\ntaken back at staging · bj, sh, gz never/,
+      ),
+    }
+
+    test.for([
+      ['at once', {}],
+      ['by a rollout', rollout],
+    ])('fails if the program has got a changed config %s', async ([, files], { onTestFinished }) => {
+      await world.write({ max: good }, files)
+      onTestFinished(() => rm(join(world.dir, '_keeper/roles'), { recursive: true, force: true }))
+      await world.publish({ max: good })
+      await world.write({ max: 21 })
+      expect(await withCrash(...world.applyAll)).toMatchObject(failed)
+    })
+
+    test('fails if the program has got a changed secret', async () => {
+      const file = join(world.folder, 'secret.txt')
+      const command = (verb) => ['secret', verb, 'push/key', '--from-file', file, '--site', 'all']
+      await writeFile(file, 'one')
+      expect((await world.run(...command('put'))).code).toBe(0)
+      await world.publish({ max: good, refusedAt: '${secret:push/key}' })
+      await writeFile(file, 'two')
+      expect(await withCrash(...command('rotate'))).toMatchObject(failed)
+    })
+
+    test('goes on if the change is for another zone of its cluster', async ({ onTestFinished }) => {
+      const files = {
+        'push/zoned.yaml': 'a: 1\n',
+        '_keeper/settings.yaml': 'audiences: { push/zoned: { cluster: push, zone: east } }\n',
+      }
+      await world.write({ max: good }, files)
+      onTestFinished(() => Promise.all(Object.keys(files).map((path) => rm(join(world.dir, path)))))
+      expect(await withCrash(...world.applyAll, '--skip', 'bj,sh,gz')).toMatchObject({ code: 0 })
+    })
   })
 
   test('waits for the approval of a parked change set, and fails at its rejection', async () => {
@@ -202,7 +240,8 @@ describe.skipIf(noCertificates())('a change in waves', () => {
       expect((await secret('put', 'one', '--skip', 'gz')).code).toBe(0)
       expect(await apply()).toMatchObject({ code: 1, stdout: expect.stringMatching(/^gz .*E_SECRET_UNKNOWN/m) })
       expect((await secret('put', 'one')).code).toBe(0)
-      expect(JSON.parse(await world.site('bj').command('secret', 'list', '--output', 'json')).version).toBe(1)
+      const listed = jsonLines({ stdout: await world.site('bj').command('secret', 'list', '--output', 'json') })
+      expect(listed).toContainEqual(expect.objectContaining({ name: 'push/word', version: 1 }))
       expect((await apply()).code).toBe(0)
       for (const how of [[], ['--rollout']]) {
         await world.write({ max: good, refusedAt: '${secret:push/word}' }, how.length > 0 ? rollout : {})

@@ -186,7 +186,7 @@ export class WaveSite {
     })
     signal.throwIfAborted()
     if (code === ExitCode.done) {
-      const crash = changed && (await this.patiently(() => crashAfter(context, changed)))
+      const crash = set && (await this.#whileAnswering(() => crashAfter(context, set)))
       if (!crash) return set !== undefined
       this.report.length = 0
       throw new Stop(this, 'failure', ExitCode.rejected, oneLine(crash))
