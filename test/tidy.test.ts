@@ -97,6 +97,7 @@ function isAllowed(from: string, to: string): boolean {
   if (module === 'cli') return true
   if (module === 'web')
     return [
+      'features/console/routes.ts',
       'features/console/types.ts',
       'cli/sites/overview-types.ts',
       'model/difference.ts',
