@@ -5,7 +5,7 @@ import type { LabelledReading } from '../../http/metrics.js'
 import { problemOf } from '../../model/problems/list.js'
 import { plainWords } from '../../model/problems/texts.js'
 import { readMemberName } from '../../model/read.js'
-import { FAILURE, type Problem, type Suspect } from '../../model/records/problem.js'
+import { FAILURE, type Problem, type ProblemProfile, type Suspect } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { readRole } from '../../model/role.js'
 import { MemberCall } from '../../runtime/member-call.js'
@@ -76,6 +76,8 @@ const isChangeSet = ({ action }: Suspect): boolean => action !== FAILURE
 /** Whether an undo could fix the problem. It cannot reach a process that is disconnected. */
 const canUndoReach = ({ kind }: Problem): boolean => kind !== 'lost' && kind !== 'away' && kind !== 'unknown'
 
+const profileView = ({ dueSinceMs: _, ...shown }: ProblemProfile): ProblemProfile => shown
+
 const viewOf = (problem: Problem): ProblemView => ({
   ...problem,
   ...plainWords(problem),
@@ -84,7 +86,7 @@ const viewOf = (problem: Problem): ProblemView => ({
   undo: problem.undo ?? '',
   reasonOf: problem.reasonOf ?? '',
   withoutAgent: problem.withoutAgent ?? false,
-  profile: problem.profile ?? null,
+  profile: problem.profile ? profileView(problem.profile) : null,
   cause: problem.cause ? causeOnWire(problem) : null,
 })
 

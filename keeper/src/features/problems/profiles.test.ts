@@ -66,6 +66,21 @@ test('a new leader takes over the running capture, which is long enough for the 
   expect(captures).toMatchObject([{ instance: 'push/room/a', seconds: 36 }])
 })
 
+test('a problem that closes and comes back during its capture gets that profile', async () => {
+  const { captures, problem, lead } = scene(17_000)
+  const record = { ...problem('slow'), sinceMs: 1_000 }
+  const round = lead(record)
+  record.profile = await round()
+  record.endedMs = 11_000
+  await round()
+  Object.assign(record, { sinceMs: 21_000, endedMs: undefined })
+  await round()
+  captures[0].end()
+  const taken = { state: 'taken', id: 'p0' }
+  expect([await round(), await lead(record)()]).toMatchObject([taken, taken])
+  expect(captures).toHaveLength(1)
+})
+
 test('a capture that fails gives its reason, and the next process is tried', async () => {
   const { captures, problem, lead } = scene()
   const round = lead(problem('errors'))

@@ -47,8 +47,12 @@ export function profileKindOf(
   return kind === 'slow' || kind === 'errors' || kind === 'unmet' || kind === 'blocked' ? 'cpu' : undefined
 }
 
-/** The key of a problem's capture. Every leader computes the same one. */
-const keyOf = (record: ProblemRecord): string => `${problemPath(record)} ${record.sinceMs}`
+/**
+ * The key of a problem's capture. Every leader computes the same one. A problem may close and come back between two
+ * stalls, with a later beginning, and must then find the capture that still runs.
+ */
+const keyOf = (record: ProblemRecord): string =>
+  `${problemPath(record)} ${record.profile?.dueSinceMs ?? record.sinceMs}`
 
 /** Problems of one role with another first suspect may be about other code. */
 const leakOf = ({ role, suspects }: ProblemRecord): string => `${role} ${suspects[0]?.revision ?? 0}`
@@ -73,7 +77,8 @@ export class ProblemProfiles {
     const kind = profileKindOf(record)
     if (!kind) return undefined
     const known = this.#attempts.get(keyOf(record))?.profile ?? record.profile
-    return known ?? { state: 'pending', kind, id: '', instance: '', beforeRevision: 0, reason: '' }
+    const dueSinceMs = record.sinceMs
+    return known ?? { state: 'pending', kind, id: '', instance: '', beforeRevision: 0, reason: '', dueSinceMs }
   }
 
   /**

@@ -123,6 +123,8 @@ export interface ProblemProfile {
   readonly beforeRevision: number
   /** Why there is no profile, or no comparison. */
   readonly reason: string
+  /** Until it is taken: the beginning that the problem had when it first opened. Clients do not get it. */
+  readonly dueSinceMs?: number
 }
 
 export interface Problem extends ProblemFacts {
