@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { mkdtemp, readdir, rm } from 'node:fs/promises'
+import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { InstancesResponse__Output, KvTxnResponse__Output, StatusResponse__Output } from '@keeper/proto'
@@ -101,7 +101,8 @@ describe.skipIf(!mayMount)('a full disk (needs root, for a small file system)', 
     }
     await fill('k')
     expect(await missing(client, acknowledged)).toEqual([])
-    expect(await restart('SIGTERM')).toBe(0)
+    const stopped = keeper
+    expect(await restart('SIGTERM'), stopped.errorOutput).toBe(0)
     expect(await missing(client, acknowledged)).toEqual([])
     // a start lets go of what it had written twice
     await fill('l')
@@ -110,6 +111,22 @@ describe.skipIf(!mayMount)('a full disk (needs root, for a small file system)', 
     disk.grow(256)
     await until('space', async () => (await put('k/again', value)) === '')
     await restart('SIGKILL')
+    expect(await missing(client, acknowledged)).toEqual([])
+  })
+
+  test('stopped without room to save its state: it ends cleanly, and starts from its log', async () => {
+    for (let at = 0; at < 10; at++) expect(await put(`k/${at}`)).toBe('')
+    await until('ballast', async () => (await readdir(dataDir)).includes('ballast'))
+    // The spare room is enough for the log, and too little for a flush.
+    const spare = join(disk.path, 'spare')
+    await writeFile(spare, Buffer.alloc(3_000_000))
+    await disk.fill()
+    await until('no ballast', async () => !(await readdir(dataDir)).includes('ballast'))
+    await disk.fill()
+    await rm(spare)
+    const stopped = keeper
+    expect(await restart('SIGTERM'), stopped.errorOutput).toBe(0)
+    expect(stopped.errorOutput).toContain('flush waits for space')
     expect(await missing(client, acknowledged)).toEqual([])
   })
 

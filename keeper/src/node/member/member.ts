@@ -316,9 +316,16 @@ class RunningMember implements StartedMember {
     this.#parts.leadership.end()
     this.#rejectAll(new KeeperError('E_STOPPED', 'this keeper stopped'))
     await this.#options.transport?.close()
-    if (!this.#fault) await this.#parts.flusher.flushNow().catch((error) => this.#halt(error))
+    if (!this.#fault) await this.#flushAtStop()
     await this.#parts.flusher.settled()
     await this.#options.disk.close()
+  }
+
+  /** The last flush only shortens the next start. If it has no room, that start replays the log. */
+  async #flushAtStop(): Promise<void> {
+    await this.#parts.flusher.flushNow().catch((error) => {
+      if (asKeeperError(error).code !== 'E_NO_SPACE') this.#halt(error)
+    })
   }
 }
 
