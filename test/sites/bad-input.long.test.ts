@@ -70,10 +70,21 @@ describe.skipIf(noCertificates() || !isInClone(newestRelease))('what stops a cha
       code: 2,
       stderr: expect.stringContaining('which is the site b'),
     })
-    expect(refusals('b')).toBe(before)
-    // Without any id the token goes where the file says, so this counter does see a foreign token.
+    // Without any id, the token tells which entry is wrong.
+    for (const endpoints of [other, [...own, ...other]]) {
+      await world.writeSites({ c: { endpoints } }, rest)
+      await expectStop(2, /^c .*E_WRONG_SITE/m)
+    }
     await world.writeSites({ c: { endpoints: other } }, rest)
-    await world.run('ps', '--site', 'c')
+    const render = `push/room=${join(world.folder, 'room.json')}`
+    for (const command of [['ps'], ['exec', '--as', 'cluster=push,role=room', '--render', render, '--', 'true']])
+      expect(await world.run('--site', 'c', ...command)).toMatchObject({
+        code: 2,
+        stderr: expect.stringContaining('which does not know the token of c'),
+      })
+    expect(refusals('b')).toBe(before)
+    // The counter does see a foreign token.
+    await keeperCommand(['ps'], { ...world.site('b').env, KEEPER_TOKEN: world.site('c').tokens.ops })
     await until('the refusal', () => refusals('b') > before)
   })
 

@@ -255,7 +255,7 @@ export const errorKinds = {
   ),
   E_WRONG_SITE: kind(
     'failedPrecondition',
-    'Correct the site’s endpoints or clusterId in keeper-sites.yaml. Each keeper cluster has one name.',
+    'Correct the site’s endpoints, clusterId or token in keeper-sites.yaml. Each keeper cluster has one name.',
     { exit: 'usage' },
   ),
   E_MEMBER_REMOVED: kind(

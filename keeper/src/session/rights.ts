@@ -66,6 +66,8 @@ export interface Gate {
   readonly isEnforced: boolean
   /** Rejects with E_TLS, E_UNAUTHENTICATED or E_TOO_MANY. */
   identify(proof: Proof): Promise<Rights>
+  /** Whether the cluster has a token with this hash, valid or not. Rejects with E_UNAVAILABLE or E_TOO_MANY. */
+  knowsToken(hash: string): Promise<boolean>
   /**
    * Returns the rights of principals that were authenticated earlier, perhaps by another member. With `lines`, it
    * evaluates that proposed access file instead of the live one.
@@ -97,6 +99,7 @@ export const openGate: Gate = {
     if (reason !== undefined) throw certificateRefusal(reason)
     return allRights
   },
+  knowsToken: async () => false,
   rightsOf: () => allRights,
 }
 

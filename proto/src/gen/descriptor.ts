@@ -5750,13 +5750,22 @@ export const descriptor: object = {
        }
       },
       "IdentifyRequest": {
-       "fields": {}
+       "fields": {
+        "tokenHash": {
+         "type": "string",
+         "id": 1
+        }
+       }
       },
       "IdentifyResponse": {
        "fields": {
         "clusterId": {
          "type": "string",
          "id": 1
+        },
+        "isTokenUnknown": {
+         "type": "bool",
+         "id": 2
         }
        }
       },

@@ -14,6 +14,7 @@ import {
 import { readToken, type TokenSource, tokenHeader } from '@keeper/proto/wire'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { tokenHash } from '../../model/records/access.js'
 import { fromGrpcError } from './grpc-errors.js'
 import { isKeeperFailure, newRequestId, withRetries } from './retry.js'
 
@@ -30,11 +31,17 @@ export interface StreamCall<Request, Response> extends ResponseStream<Response> 
   end(): void
 }
 
+/** What an endpoint says before it gets the token. A keeper of 0.12.0 or older says nothing about the token. */
+export interface ClusterIdentity {
+  readonly clusterId: string
+  readonly isTokenUnknown?: boolean
+}
+
 export interface ClientOptions extends TokenSource {
   readonly deadlineMs?: number
   readonly tls?: TlsFiles | undefined
-  /** Gets the cluster id of each endpoint before the token goes there. It throws to refuse the endpoint. */
-  readonly admit?: (clusterId: string, endpoint: string) => void
+  /** Gets the identity of each endpoint before the token goes there. It throws to refuse the endpoint. */
+  readonly admit?: (identity: ClusterIdentity, endpoint: string) => void
 }
 
 interface UnaryCall {
@@ -91,15 +98,16 @@ export class KeeperClient {
 
   async #admitAt(endpoint: string): Promise<void> {
     if (!this.#admit || this.#admitted.has(endpoint)) return
-    const call = { service: 'cluster', request: {}, requestId: newRequestId(), waitMs: this.#deadlineMs } as const
-    const ask = (method: string, isAnonymous: boolean): Promise<{ clusterId: string }> =>
-      this.#unary(endpoint, { ...call, method, isAnonymous })
-    const { clusterId } = await ask('Identify', true).catch((error: KeeperError) => {
+    const hash = this.#withToken((token) => (token === undefined ? '' : tokenHash(token)))
+    const call = { service: 'cluster', requestId: newRequestId(), waitMs: this.#deadlineMs } as const
+    const ask = (method: string, request: object, isAnonymous: boolean): Promise<ClusterIdentity> =>
+      this.#unary(endpoint, { ...call, method, request, isAnonymous })
+    const identity = await ask('Identify', { tokenHash: hash }, true).catch((error: KeeperError) => {
       if (error.code !== 'E_UNSUPPORTED') throw error
       // A keeper of 0.12.0 or older names its cluster only to a client that may read.
-      return ask('Status', false)
+      return ask('Status', {}, false)
     })
-    this.#admit(clusterId, endpoint)
+    this.#admit(identity, endpoint)
     this.#admitted.add(endpoint)
   }
 
@@ -270,9 +278,14 @@ export class KeeperClient {
   }
 
   #metadata(endpoint: string, requestId?: string): grpc.Metadata {
+    const header = this.#withToken((token) => tokenHeader(token, endpoint, this.#tls !== undefined))
+    return grpc.Metadata.fromHttp2Headers({ ...header, ...(requestId !== undefined && { [REQUEST_ID]: requestId }) })
+  }
+
+  /** Reads the token anew, because its file may change. Throws E_INVALID_ARGUMENT if that or `use` fails. */
+  #withToken<Result>(use: (token: string | undefined) => Result): Result {
     try {
-      const header = tokenHeader(readToken(this.#token), endpoint, this.#tls !== undefined)
-      return grpc.Metadata.fromHttp2Headers({ ...header, ...(requestId !== undefined && { [REQUEST_ID]: requestId }) })
+      return use(readToken(this.#token))
     } catch (cause) {
       throw new KeeperError('E_INVALID_ARGUMENT', `--token-file, KEEPER_TOKEN: ${(cause as Error).message}`)
     }

@@ -4,7 +4,7 @@ import { readToken, secureContext } from '@keeper/proto/wire'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { spokenDuration } from '../../base/times.js'
-import { KeeperClient } from '../client/client.js'
+import { type ClusterIdentity, KeeperClient } from '../client/client.js'
 import { type Connection, connectionOf, connectionVariables } from '../client/connection.js'
 import { isKeeperFailure } from '../client/retry.js'
 import type { Choice } from './choice.js'
@@ -36,13 +36,15 @@ export function siteConnection(site: Site, { file, env }: Choice, claims: Claims
     )
   }
   let own = site.clusterId
-  const admit = (clusterId: string, endpoint: string): void => {
+  const admit = ({ clusterId, isTokenUnknown }: ClusterIdentity, endpoint: string): void => {
     const owner = file.sites.find((one) => one.clusterId === clusterId)?.name ?? claims.get(clusterId) ?? name
     const foreign = (which: string): KeeperError =>
       new KeeperError('E_WRONG_SITE', `${endpoint} of ${name} leads to the cluster ${clusterId}, ${which}`, {
         endpoint,
       })
     if (owner !== name) throw foreign(`which is the site ${owner}`)
+    // Without a clusterId, only the token tells whose cluster this is.
+    if (isTokenUnknown && !site.clusterId) throw foreign(`which does not know the token of ${name}`)
     if (clusterId !== (own ?? clusterId))
       throw foreign(site.clusterId ? `but its clusterId is ${own}` : `and another of its endpoints to ${own}`)
     own = clusterId

@@ -126,6 +126,12 @@ export class AccessGate implements Gate, Authority {
     })
   }
 
+  async knowsToken(hash: string): Promise<boolean> {
+    const find = (): object | undefined => this.#tokenOf(hash) ?? this.#holderOf(hash)
+    // Anybody may ask, so all questions for unknown tokens share one limit.
+    return (find() ?? (await this.#afterCatchUp(ANONYMOUS, find))) !== undefined
+  }
+
   async #identify({ socket, mutual, token, atPort = [] }: Proof): Promise<Rights> {
     // Read the certificate and the address before any `await`, because the socket may close meanwhile.
     const presented = mutual ? this.#certificateOf(socket) : undefined
@@ -151,14 +157,16 @@ export class AccessGate implements Gate, Authority {
     if (!this.isEnforced) return this.#withoutToken(certificate, socket, atPort)
     if (!isPrivate)
       throw unauthenticated('a token counts only over TLS or loopback; others could read this one: revoke it')
-    return this.#afterCatchUp(from, () => this.#byToken(hash, certificate, atPort))
+    const newer = await this.#afterCatchUp(from, () => this.#byToken(hash, certificate, atPort))
+    if (!newer) throw unauthenticated(NOT_VALID)
+    return newer
   }
 
   /**
    * Catches up with the leader and looks for the token again, because it may be newer than this member's state.
    * Each catch-up is a round trip to the leader, so their rate is limited for each client address.
    */
-  async #afterCatchUp(from: string | undefined, find: () => Client | undefined): Promise<Client> {
+  async #afterCatchUp<Found>(from: string | undefined, find: () => Found | undefined): Promise<Found | undefined> {
     const wrong = (this.#wrongTokens.get(from) ?? 0) + 1
     this.#wrongTokens.set(from, wrong)
     if (wrong > limits.wrongTokensPerSecond)
@@ -167,9 +175,8 @@ export class AccessGate implements Gate, Authority {
         `more than ${limits.wrongTokensPerSecond} wrong tokens a second from this address`,
       )
     const isCurrent = await this.#catchUp()
-    const client = find()
-    if (client) return client
-    if (isCurrent) throw unauthenticated(NOT_VALID)
+    const found = find()
+    if (found || isCurrent) return found
     throw new KeeperError('E_UNAVAILABLE', 'this keeper does not know the token, and has no quorum to ask')
   }
 

@@ -32,7 +32,10 @@ export interface ClusterContext extends Platform {
 /** keeper.v1.Cluster: the status of this member. */
 export function clusterService(context: ClusterContext, calls: Calls): Pick<ClusterHandlers, 'Status' | 'Identify'> {
   return {
-    Identify: calls.unary(() => ({ clusterId: context.member.status().identity.clusterId })),
+    Identify: calls.unary(async ({ tokenHash }) => ({
+      clusterId: context.member.status().identity.clusterId,
+      isTokenUnknown: tokenHash !== '' && !(await context.access.knowsToken(tokenHash)),
+    })),
     Status: calls.unary(async (request, { rights }) => {
       const failing = await context.controllers.warnings()
       return status(context, request.namespace || DEFAULT_NAMESPACE, failing, rights)

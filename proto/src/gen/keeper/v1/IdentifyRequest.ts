@@ -2,7 +2,9 @@
 
 
 export interface IdentifyRequest {
+  'tokenHash'?: (string);
 }
 
 export interface IdentifyRequest__Output {
+  'tokenHash': (string);
 }

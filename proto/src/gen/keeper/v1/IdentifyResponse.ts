@@ -3,8 +3,10 @@
 
 export interface IdentifyResponse {
   'clusterId'?: (string);
+  'isTokenUnknown'?: (boolean);
 }
 
 export interface IdentifyResponse__Output {
   'clusterId': (string);
+  'isTokenUnknown': (boolean);
 }
