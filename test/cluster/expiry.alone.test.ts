@@ -5,7 +5,7 @@ import { build } from 'esbuild'
 import { describe, test, vi } from 'vitest'
 import { keeperCommand } from '../harness/command-line.js'
 import { Deployment } from '../harness/deployment.js'
-import { Hanging, hangingProgram } from '../harness/hanging.js'
+import { Hanging, hangingProgram, untilExpired } from '../harness/hanging.js'
 import { PATIENCE_MS, until } from '../harness/keeper-process.js'
 import { RunningCommand } from '../harness/running-command.js'
 import { ServiceProcess } from '../harness/service-process.js'
@@ -91,7 +91,7 @@ describe.runIf(process.platform === 'linux').concurrent('an agent', () => {
 
 test.concurrent('a bundled process gives its stack when healthy, in a native call, and after its session', async (context) => {
   const { expect } = context
-  const { site, entryOf } = await begin(context, undefined)
+  const { site } = await begin(context, undefined)
   const outfile = join(site.folder, 'bundle.cjs')
   await build({ entryPoints: [hangingProgram], outfile, bundle: true, platform: 'node', minify: true, keepNames: true })
   const one = new Hanging(site.folder, 'bundled', { ...site.env, ...shortTtl() }, outfile)
@@ -104,7 +104,7 @@ test.concurrent('a bundled process gives its stack when healthy, in a native cal
   await one.release()
   await one.says('goes on after native')
   await one.hang('spin')
-  await until('the end of its session', async () => !(await entryOf('bundled'))?.session)
+  await untilExpired(site.client, 'bundled')
   const { stdout, code } = await site.keeper('profile', 'bundled', '--stack', '--output', 'json')
   expect([code, stdout]).toEqual([0, expect.stringContaining('"name":"spin"')])
   expect(stdout).not.toContain('the value of a variable')

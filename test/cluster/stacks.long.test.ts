@@ -8,7 +8,7 @@ import { noCertificates, TestAuthority } from '../harness/certificates.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { Deployment } from '../harness/deployment.js'
 import { go, hasGo } from '../harness/go.js'
-import { Hanging, hangingProgram } from '../harness/hanging.js'
+import { Hanging, hangingProgram, untilExpired } from '../harness/hanging.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { until } from '../harness/keeper-process.js'
 import { writeTree } from '../harness/tree.js'
@@ -19,8 +19,7 @@ let site: Deployment
 const inSrv = (name) => join(site.folder, 'srv', name)
 const stackOf = async (target) => (await site.client.call('stacks', 'Take', { target })).stacks[0]
 const exitsOf = (target) => site.client.call('stacks', 'Exits', { target })
-const entryOf = async (target, client = site.client) =>
-  (await client.call('operations', 'List', { target })).processes[0]
+const entryOf = async (target) => (await site.client.call('operations', 'List', { target })).processes[0]
 
 function start(name, env) {
   alone.push(new Hanging(site.folder, name, env))
@@ -128,7 +127,7 @@ describe.concurrent('stacks', () => {
       )
       expect(applied.code, applied.stdout + applied.stderr).toBe(0)
       await start('safe', env('app')).hang('wait')
-      await until('the end of its session', async () => !(await entryOf('safe', ops))?.session)
+      await untilExpired(ops, 'safe')
       const [target, denied] = ['safe', { code: 'E_PERMISSION' }]
       expect((await ops.call('stacks', 'Take', { target })).stacks).toMatchObject([{ kind: 'blocked' }])
       await expect(app.call('stacks', 'Take', { target })).rejects.toMatchObject(denied)

@@ -2,9 +2,18 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { until } from './keeper-process.js'
 
 export const hangingProgram: string = join(import.meta.dirname, 'hanging.mjs')
+
+/** Waits until the end of its first session is stored. That comes one commit after the process has left `keeper ps`. */
+export async function untilExpired(client: KeeperClient, target: string): Promise<void> {
+  await until(`the end of the session of ${target}`, async () => {
+    const known = await client.call('stacks', 'Exits', { target }).catch(() => undefined)
+    return known?.exits[0]
+  })
+}
 
 /** `hanging.mjs` as a process of the role shop/alone, without an agent. */
 export class Hanging {
