@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Keeper } from '@keeper/sdk'
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFailed, onTestFinished, test } from 'vitest'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { until } from '../harness/keeper-process.js'
@@ -27,6 +27,7 @@ afterAll(async () => {
 test('a leader whose disk hangs hands over, sends its clients away, is named, and returns with its disk', async () => {
   const name = await cluster.leader()
   const sick = cluster.process(name)
+  onTestFailed(() => console.error(sick.errorOutput))
   const get = (path: string) => fetch(`http://${sick.ready.http}${path}`)
   // The operator's first endpoint is the sick keeper.
   const env = { KEEPER_ENDPOINTS: [...new Set([sick.endpoint, ...cluster.endpoints])].join() }

@@ -36,10 +36,19 @@ const ways = {
   },
 }
 
+function wantedWay() {
+  try {
+    return readFileSync(file, 'utf8')
+  } catch {
+    // A test may remove the file at any moment.
+    return ''
+  }
+}
+
 Keeper.join().then(() => {
   console.log('joined')
   setInterval(async () => {
-    const way = existsSync(file) && readFileSync(file, 'utf8')
+    const way = wantedWay()
     if (!way) return
     console.log(`begins to ${way}`)
     await ways[way]()

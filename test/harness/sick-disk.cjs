@@ -3,7 +3,15 @@ const fs = require('node:fs')
 const { syncBuiltinESMExports } = require('node:module')
 
 const file = `${process.argv[process.argv.indexOf('--data-dir') + 1]}.delay`
-const delayMs = () => (fs.existsSync(file) ? Number(fs.readFileSync(file, 'utf8')) : 0)
+function delayMs() {
+  // A test may remove the file at any moment, so a check before the read would prove nothing.
+  try {
+    return Number(fs.readFileSync(file, 'utf8'))
+  } catch (error) {
+    if (error.code === 'ENOENT') return 0
+    throw error
+  }
+}
 const { write } = fs
 fs.write = (...args) => {
   const [, , , , position] = args
