@@ -11,7 +11,6 @@ import { readState } from '../../agent/src/state-file.js'
 import { Tree } from '../../agent/src/tree.js'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { Deployment } from '../harness/deployment.js'
-import { until } from '../harness/keeper-process.js'
 import { RunningCommand } from '../harness/running-command.js'
 import { writeTree } from '../harness/tree.js'
 
@@ -30,6 +29,7 @@ const haproxyConf = (port, more = '', server = '{{name}} {{addresses.http}}') =>
 defaults
   mode http
   retries 0
+  option idle-close-on-response
   timeout client 10s
   timeout server 10s
   timeout connect 2s
@@ -59,7 +59,7 @@ let scenes = 0
 
 /** The balancer runs on the host `front`, and `count` processes of `shop/api` on `back`. */
 async function scene(expect, members: number, count: number) {
-  const firstPort = 23_300 + 20 * scenes++
+  const firstPort = 20_800 + 20 * scenes++
   const site = await Deployment.begin(members)
   ends.push(async () => {
     await site.killAgent('front')
@@ -100,20 +100,23 @@ async function scene(expect, members: number, count: number) {
   return { eventually, site, port, read, apiRole, lbRole, write, apply, listed, log, ledger, kill }
 }
 
-/** Sends `perSecond` requests, each on a new connection, until the returned function is called. */
+const agent = new Agent({ keepAlive: false })
+
+/** Sends one request on a new connection. Resolves with the body, or with what went wrong. */
+const ask = (port: number) =>
+  new Promise<string>((resolve) => {
+    get({ host: '127.0.0.1', port, agent }, async (answer) => {
+      const parts = await answer.toArray().catch((error) => [error.code])
+      resolve(answer.statusCode === 200 ? parts.join('') : `status ${answer.statusCode}`)
+    }).on('error', (error: NodeJS.ErrnoException) => resolve(String(error.code)))
+  })
+
+/** Sends `perSecond` requests until the returned function is called. */
 function load(port: number, perSecond: number) {
-  const agent = new Agent({ keepAlive: false })
   const answers: Promise<string>[] = []
-  const ask = () =>
-    new Promise<string>((resolve) => {
-      get({ host: '127.0.0.1', port, agent }, async (answer) => {
-        const parts = await answer.toArray().catch((error) => [error.code])
-        resolve(answer.statusCode === 200 ? parts.join('') : `status ${answer.statusCode}`)
-      }).on('error', (error: NodeJS.ErrnoException) => resolve(String(error.code)))
-    })
   const beganAt = performance.now()
   const timer = setInterval(() => {
-    while (answers.length < ((performance.now() - beganAt) * perSecond) / 1_000) answers.push(ask())
+    while (answers.length < ((performance.now() - beganAt) * perSecond) / 1_000) answers.push(ask(port))
   }, 5)
   ends.push(() => clearInterval(timer))
   return async () => {
@@ -131,7 +134,7 @@ test.concurrent('behind HAProxy, a rollout of ten processes loses none of 200 re
   await write(haproxyConf(port))
   expect(await apply({ api: apiRole('one'), lb: lbRole() })).toMatchObject({ code: 0 })
   await eventually(listed).toHaveLength(10)
-  await until('a server', () => fetch(`http://127.0.0.1:${port}/`).then(({ ok }) => ok))
+  await eventually(() => ask(port)).toBe('one')
 
   const finish = load(port, 200)
   expect(await apply({ api: apiRole('two') })).toMatchObject({ code: 0 })
@@ -209,7 +212,7 @@ test.concurrent('a drain waits for a slow reload, and the old file stays beside 
 
   await write(haproxyConf(port, '# new\n'))
   const { stdout } = await site.keeper('plan', join(site.folder, 'config'), '--rendered')
-  expect(stdout).toMatch(/rendered shop\/lb#\/conf\n[\s\S]* server api-1 127\.0\.0\.1:23\d+\n +server api-2 /)
+  expect(stdout).toMatch(/rendered shop\/lb#\/conf\n[\s\S]* server api-1 127\.0\.0\.1:20\d+\n +server api-2 /)
   expect(stdout).toContain('lists · shop/lb#/conf: shop/api (2 instances)')
 })
 
@@ -218,7 +221,7 @@ test.concurrent('the list stays whole while keepers are away, and while agents r
   await write(haproxyConf(port))
   expect(await apply({ api: apiRole('one'), lb: lbRole() })).toMatchObject({ code: 0 })
   await eventually(listed).toHaveLength(3)
-  await until('a server', () => fetch(`http://127.0.0.1:${port}/`).then(({ ok }) => ok))
+  await eventually(() => ask(port)).toBe('one')
   const finish = load(port, 50)
   let fewest = 3
   const timer = setInterval(() => (fewest = Math.min(fewest, listed().length)), 10)

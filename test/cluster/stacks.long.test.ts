@@ -63,7 +63,7 @@ beforeAll(async () => {
     loud: { deploy: { command: ['sh', '-c', loud], render: { 'shop/loud': inSrv('loud.json') } } },
     crash: { deploy: { command: ['sh', '-c', 'echo no database; exit 3'] } },
     ...(hasGo && {
-      gate: { deploy: { command: ['./gate'], ports: { http: '23400-23499' }, up: 'http', pprof: 'http' } },
+      gate: { deploy: { command: ['./gate'], ports: { http: '20900-20999' }, up: 'http', pprof: 'http' } },
     }),
   })
   expect(code, stderr).toBe(0)

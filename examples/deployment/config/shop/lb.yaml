@@ -6,6 +6,7 @@ conf: |
     # A request that a crashed process refuses goes to another.
     retries 2
     option redispatch 1
+    option idle-close-on-response
     timeout connect 2s
     timeout client 30s
     timeout server 30s
