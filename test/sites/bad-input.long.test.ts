@@ -190,3 +190,19 @@ describe.skipIf(noCertificates() || !isInClone(newestRelease))('what stops a cha
     })
   })
 })
+
+test.skipIf(noCertificates())('keeper exec refuses another cluster that has no quorum', async ({ onTestFinished }) => {
+  const world = await World.begin({ a: {}, b: { members: 3 } })
+  onTestFinished(() => world.end())
+  const { clusterId } = JSON.parse(await world.site('a').command('status', '--output', 'json'))
+  const { cluster } = world.site('b')
+  await Promise.all(['n2', 'n3'].map((name) => cluster.kill(name, 'SIGKILL')))
+  await world.writeSites({ a: { endpoints: [...world.site('a').endpoints, cluster.endpoints[0]], clusterId } })
+  const joins = ['--as', 'cluster=push,role=room', '--render', `push/room=${join(world.folder, 'room.json')}`]
+  await world.write({ max: 1 })
+  await world.site('a').command('apply', world.dir, '--source', 'config')
+  expect(await world.run('--site', 'a', 'exec', ...joins, '--', 'true')).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining(`its clusterId is ${clusterId}`),
+  })
+})

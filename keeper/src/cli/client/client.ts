@@ -42,6 +42,8 @@ export interface ClientOptions extends TokenSource {
   readonly tls?: TlsFiles | undefined
   /** Gets the identity of each endpoint before the token goes there. It throws to refuse the endpoint. */
   readonly admit?: (identity: ClusterIdentity, endpoint: string) => void
+  /** `admit` needs only the cluster's id. A keeper names that without a quorum, but cannot say that a token is unknown. */
+  readonly admitsById?: boolean
 }
 
 interface UnaryCall {
@@ -69,6 +71,7 @@ export class KeeperClient {
   readonly #deadlineMs: number
   readonly #tls: TlsFiles | undefined
   readonly #admit: ClientOptions['admit']
+  readonly #admitsById: boolean
   readonly #admitted = new Set<string>()
 
   constructor(endpoints: readonly string[], options: ClientOptions = {}) {
@@ -77,6 +80,7 @@ export class KeeperClient {
     this.#deadlineMs = options.deadlineMs ?? 10_000
     this.#tls = options.tls
     this.#admit = options.admit
+    this.#admitsById = options.admitsById ?? false
   }
 
   /** The endpoint that gave the last response. */
@@ -98,7 +102,7 @@ export class KeeperClient {
 
   async #admitAt(endpoint: string): Promise<void> {
     if (!this.#admit || this.#admitted.has(endpoint)) return
-    const hash = this.#withToken((token) => (token === undefined ? '' : tokenHash(token)))
+    const hash = this.#withToken((token) => (token === undefined || this.#admitsById ? '' : tokenHash(token)))
     const call = { service: 'cluster', requestId: newRequestId(), waitMs: this.#deadlineMs } as const
     const ask = (method: string, request: object, isAnonymous: boolean): Promise<ClusterIdentity> =>
       this.#unary(endpoint, { ...call, method, request, isAnonymous })

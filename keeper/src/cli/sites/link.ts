@@ -44,13 +44,13 @@ export function siteConnection(site: Site, { file, env }: Choice, claims: Claims
       })
     if (owner !== name) throw foreign(`which is the site ${owner}`)
     // Without a clusterId, only the token tells whose cluster this is.
-    if (isTokenUnknown && !site.clusterId) throw foreign(`which does not know the token of ${name}`)
+    if (isTokenUnknown) throw foreign(`which does not know the token of ${name}`)
     if (clusterId !== (own ?? clusterId))
       throw foreign(site.clusterId ? `but its clusterId is ${own}` : `and another of its endpoints to ${own}`)
     own = clusterId
     claims.set(clusterId, name)
   }
-  return { ...connection, admit }
+  return { ...connection, admit, admitsById: site.clusterId !== undefined }
 }
 
 /** Rejects with E_TIMEOUT unless `work` has ended after `ms`. */
