@@ -46,9 +46,12 @@ export class ProcessWatch {
     proxy.keepSlot(running)
 
     while (!running.exit) {
+      const { holder } = saved.order
       await this.#recogniseSession(running)
       this.#recogniseLifecycle(started)
       await proxy.passSlotOn(running)
+      // An order that came meanwhile may name a new session of this very process. Unrecognised, it counts as a rival.
+      if (saved.order.holder?.session !== holder?.session) continue
       this.#killIfStopHangs(running)
       const stop = reasonToStop(saved, host, running, proxy.session) ?? this.#job.reasonToStop(running.ageMs)
       if (running.exit) break
