@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { blocksFor } from '../docs/tested-blocks.js'
+import { until } from '../harness/keeper-process.js'
 import { SystemdHosts } from '../harness/systemd-hosts.js'
 import { toolSets } from '../harness/tool-sets.js'
 import { writeTree } from '../harness/tree.js'
@@ -272,7 +273,26 @@ if (bootsHosts)
       await hosts.on(2, 'sh cluster/*/install.sh next; sh cluster/*/install.sh --back')
       const tokens = () => fleet.admin('keeper token list | grep -c valid')
       const before = await tokens()
-      const both = await Promise.all([1, 2].map((host) => fleet.install(host, 'next')))
+      // This systemctl holds the first host in its turn, so that the other one meets it however late it comes.
+      const holding =
+        '#!/bin/sh\n[ "$1" != restart ] || until [ -e /root/go ]; do sleep 0.1; done\nexec /usr/bin/systemctl "$@"\n'
+      const pair = [1, 2]
+      const installs = pair.map((host) => {
+        writeFileSync(hosts.pathOn(host, '/root/systemctl'), holding, { mode: 0o755 })
+        writeFileSync(hosts.pathOn(host, '/root/said'), '')
+        return hosts.attemptOn(
+          host,
+          `trap 'cat /root/said' EXIT; PATH=/root:$PATH sh cluster/*/install.sh next >/root/said 2>&1`,
+        )
+      })
+      const waits = (host: number) =>
+        readFileSync(hosts.pathOn(host, '/root/said'), 'utf8').includes('it is the turn of')
+      try {
+        await until('a host that waits for its turn', () => pair.some(waits))
+      } finally {
+        for (const host of pair) writeFileSync(hosts.pathOn(host, '/root/go'), '')
+      }
+      const both = await Promise.all(installs)
       expect(both).toEqual(Array(2).fill({ code: 0, output: expect.stringContaining('and is ready') }))
       expect(both.filter(({ output }) => output.includes('it is the turn of'))).toHaveLength(1)
       expect(await tokens()).toBe(before)
