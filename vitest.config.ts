@@ -81,6 +81,7 @@ const sources = [
   { find: '@keeper/agent/wanted', replacement: source('./agent/src/wanted.ts') },
   { find: '@keeper/sdk/testing', replacement: source('./sdk/src/testing/index.ts') },
   { find: '@keeper/sdk/host-lock', replacement: source('./sdk/src/edge/host-lock.ts') },
+  { find: '@keeper/sdk/state-dir', replacement: source('./sdk/src/edge/state-dir.ts') },
   { find: '@keeper/sdk', replacement: source('./sdk/src/index.ts') },
 ]
 

@@ -1,7 +1,6 @@
 import { createHash, randomUUID } from 'node:crypto'
-import { access, constants, type FileHandle, lstat, mkdir, open, readFile, rename, rm, stat } from 'node:fs/promises'
-import { homedir, tmpdir } from 'node:os'
-import { delimiter, dirname, join } from 'node:path'
+import { type FileHandle, mkdir, open, readFile, rename, rm, stat } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
 import type { RememberedPeers } from '../control/peer-list.js'
 import type { RolePolicy } from '../control/role-policy.js'
 import type { Memory, Origin } from '../core/client-deps.js'
@@ -133,56 +132,7 @@ async function sync(handle: FileHandle): Promise<void> {
 
 const syncRefused: ReadonlySet<unknown> = new Set(['ERR_ACCESS_DENIED', 'EINVAL', 'ENOSYS', 'ENOTSUP', 'EOPNOTSUPP'])
 
-/**
- * The default state folder: below systemd's STATE_DIRECTORY, XDG_STATE_HOME, or the home folder. If that is not
- * writable, it is a folder below the temporary folder. Throws if another user owns that one, which may be an attack.
- */
-export async function defaultStateDir(env: NodeJS.ProcessEnv, homeFolder: () => string = homedir): Promise<string> {
-  const given = env.STATE_DIRECTORY?.split(delimiter)[0] || env.XDG_STATE_HOME
-  const state = given ? join(given, 'keeper') : stateBelow(homeFolder)
-  if (state !== undefined && (await canWriteTo(state))) return state
-  const fallback = join(tmpdir(), `keeper-${process.getuid?.() ?? 'state'}`)
-  await mkdir(fallback, { mode: 0o700 }).catch(ignoreExisting)
-  await refuseForeign(fallback)
-  return fallback
-}
-
-/** Returns the state folder below the home folder. Undefined if the user has none, as in some containers. */
-function stateBelow(homeFolder: () => string): string | undefined {
-  try {
-    return join(homeFolder(), '.local', 'state', 'keeper')
-  } catch {
-    return undefined
-  }
-}
-
-/** Creates the folder and checks access, because it may already exist and belong to another user. */
-async function canWriteTo(folder: string): Promise<boolean> {
-  try {
-    await mkdir(folder, { recursive: true, mode: 0o700 })
-    await access(folder, constants.W_OK | constants.X_OK)
-    return true
-  } catch {
-    return false
-  }
-}
-
-/** Throws E_PERMISSION unless `folder` is a folder of this user that no other may write to. */
-export async function refuseForeign(folder: string): Promise<void> {
-  const info = await lstat(folder)
-  const uid = process.getuid?.()
-  // Windows has no user ids, so nothing can be checked there.
-  if (uid === undefined) return
-  if (!info.isDirectory() || info.uid !== uid || (info.mode & 0o022) !== 0) {
-    throw new KeeperClientError('E_PERMISSION', `${folder} is not a private folder of this user: set KEEPER_STATE_DIR`)
-  }
-}
-
 const isMissing = (error: unknown) => codeOf(error) === 'ENOENT'
-
-function ignoreExisting(error: unknown): void {
-  if (codeOf(error) !== 'EEXIST') throw error
-}
 
 /**
  * The last-good file: a header line with the checksum of the rest, then one JSON document. Values are stored in it as
