@@ -148,7 +148,7 @@ export function allowedUser({ users, defaultUser }: AllowList, wanted = defaultU
 export const pathOf = ({ fd }: { readonly fd: number }): string => `/proc/self/fd/${fd}`
 
 /** The folders that an agent makes in its data folder. */
-const agentFolders = ['processes', 'artefacts', 'private', 'data']
+const agentFolders = ['processes', 'artefacts', 'private', 'data', 'checked-endpoints']
 
 /**
  * Returns why a role may not use this real path, if so. The agent's data folder is off limits even below an allowed

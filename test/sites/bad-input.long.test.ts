@@ -137,6 +137,12 @@ describe.skipIf(noCertificates() || !isInClone(newestRelease))('what stops a cha
       await world.write({ max })
       expect((await world.run('apply', world.dir, '--source', 'config', '--site', 'old')).code).toBe(0)
     }
+    // That release names its cluster to no token of a process.
+    await writeFile(join(world.folder, 'old.room'), world.site('old').tokens.room)
+    await world.writeSites({ old: { tokenFile: 'old.room' } }, rest)
+    const joins = ['--as', 'cluster=push,role=room', '--render', `push/room=${join(world.folder, 'old.json')}`]
+    expect(await world.start('exec', '--site', 'old', ...joins, '--', 'true').ended()).toBe(0)
+    await world.writeSites({}, rest)
     expect(await world.run('sites')).toMatchObject({
       code: 0,
       stdout: expect.stringMatching(/versions differ.* 0\.12\.0 at old/),

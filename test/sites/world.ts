@@ -154,7 +154,10 @@ export class World {
   }
 
   run(...args: string[]): Promise<Ended> {
-    return keeperCommand(args, { KEEPER_SITES: this.file })
+    return keeperCommand(args, {
+      KEEPER_SITES: this.file,
+      ...(args.includes('exec') && { KEEPER_STATE_DIR: this.folder }),
+    })
   }
 
   /** Runs a command in a process of its own. */

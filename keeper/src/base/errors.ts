@@ -127,7 +127,7 @@ export const errorKinds = {
   ),
   E_UNAUTHENTICATED: kind(
     'unauthenticated',
-    'Provide a valid token (KEEPER_TOKEN, --token-file) or certificate. Resuming a session needs the secret that it was given.',
+    'Provide a valid token (KEEPER_TOKEN, --token-file, or the site’s own with --site) or certificate. Resuming a session needs the secret that it was given.',
   ),
   E_ACCESS_FILE: kind('failedPrecondition', 'Follow the message; nothing was changed. See docs/operating/access.md.', {
     exit: 'invalidConfig',
@@ -255,7 +255,7 @@ export const errorKinds = {
   ),
   E_WRONG_SITE: kind(
     'failedPrecondition',
-    'Correct the site’s endpoints, clusterId or token in keeper-sites.yaml. Each keeper cluster has one name.',
+    'Correct the site’s endpoints, clusterId or token in keeper-sites.yaml. Each keeper cluster has one name. A restore gives it a new clusterId, and the snapshot’s tokens.',
     { exit: 'usage' },
   ),
   E_MEMBER_REMOVED: kind(

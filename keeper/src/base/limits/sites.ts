@@ -4,6 +4,7 @@ export const siteLimits = {
   sitesMax: 200, // sites in `keeper-sites.yaml`
   sitesFileBytesMax: 256 * 1024, // `keeper-sites.yaml`
   siteAnswerMs: 3_000, // time without a first answer after which a site is unknown
+  siteRetryMs: 1_000, // time between two questions of an agent or `keeper exec` to a site that has never answered
   siteBatchMs: 1_000, // time for which the output of several sites waits for one that has not answered
   siteChangeSetsMax: 100, // newest change sets of each site that `keeper sites` and `keeper console` compare
   siteProblemsMax: 3, // problems of each site that they name; they count all

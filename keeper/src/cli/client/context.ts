@@ -7,6 +7,7 @@ import { exitWith } from '../output/exit-codes.js'
 import { createOutput } from '../output/output.js'
 import { ioOf, nameOf, rootOf } from '../process-io.js'
 import type { Choice } from '../sites/choice.js'
+import type { Joining } from '../sites/joining.js'
 import type { Layout } from '../sites/merging.js'
 import type { Several } from '../sites/several.js'
 import { type Connection, type ConnectionOptions, connectionOf } from './connection.js'
@@ -28,8 +29,8 @@ export interface ContextOptions<Options, Args> {
   readonly atSites?: Layout | Body<Several, Options, Args>
   /** Without `--site` the command takes all sites, if there is a file of them. One site is like several. */
   readonly prefersSites?: boolean
-  /** The command joins with the SDK, which takes its credentials from the variables. */
-  readonly joins?: boolean
+  /** For a command that joins with the SDK, which takes its credentials from the variables. */
+  readonly joins?: (options: Options) => Promise<Joining>
 }
 
 export interface GlobalOptions extends ConnectionOptions {
@@ -87,10 +88,12 @@ async function runWhereChosen<Options, Args>(run: Run<Options, Args>): Promise<n
   if (!choice) return runAtOne(run, connectionOf(globals, ioOf(command).env.KEEPER_TOKEN))
   const { only } = choice
   if (!only) return runAtSeveral(run, choice)
-  const { siteConnection, siteOption, useAsVariables } = await import('../sites/link.js')
+  const { siteConnection, siteOption } = await import('../sites/link.js')
   const connection = siteConnection(only, choice)
-  if (how.joins) await useAsVariables(only, connection)
-  return runAtOne(run, connection, only.options, siteOption(only))
+  if (!how.joins) return runAtOne(run, connection, only.options, siteOption(only))
+  const { prepareJoin } = await import('../sites/joining.js')
+  const around = { ...surroundingsOf(run), ...(await how.joins(optionsOf<Options>(command))) }
+  return runAtOne(run, connection, await prepareJoin(only, connection, around), siteOption(only))
 }
 
 async function runAtOne<Options, Args>(

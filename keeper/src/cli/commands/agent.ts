@@ -16,6 +16,7 @@ import { parseEndpoints, parseLabelOption } from '../input/arguments.js'
 import { typedError } from '../input/as-process.js'
 import { ago, table } from '../output/output.js'
 import { printExitList } from '../profile/print-stacks.js'
+import type { Joining } from '../sites/joining.js'
 import { bareLogsCommand, type LogOptions, linesOf, printLog } from './logs.js'
 import { megabytesOf, percentOf } from './ps.js'
 
@@ -60,7 +61,7 @@ export const agentCommand = (): Command =>
       'after',
       '\nExamples:\n  keeper agent --name h7 --label zone=bj,disk=ssd --allow-user push --allow-dir /srv/push\n  keeper agent --allow-user push=push/ --allow-dir /srv/push=push/ --allow-user pay=billing/api,billing/job --allow-dir /srv/pay=billing/\n  keeper agent ps\n\nProcesses outlive the agent, and the next agent adopts them. ps, logs, stop and start need no keeper.',
     )
-    .action(withContext<Options, []>(run, { outlivesReader: true, joins: true }))
+    .action(withContext<Options, []>(run, { outlivesReader: true, joins }))
     .addCommand(
       new Command('ps')
         .description('List the processes of this host; needs no keeper')
@@ -98,6 +99,15 @@ const stateHome = (): string =>
     'keeper-agent',
   )
 
+const dataDirOf = ({ dataDir, name = hostname() }: Options): string => dataDir ?? join(stateHome(), name)
+
+/** The users of its programs pass through the data folder. */
+const joins = async (options: Options): Promise<Joining> => ({
+  folder: dataDirOf(options),
+  mode: 0o755,
+  waitMs: Number.POSITIVE_INFINITY,
+})
+
 const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
 function agentOptions({ output, namespace }: Context, options: Options): AgentOptions {
@@ -115,7 +125,7 @@ function agentOptions({ output, namespace }: Context, options: Options): AgentOp
     name,
     labels,
     address: options.address ?? (isOneMachine ? '127.0.0.1' : hostname()),
-    dataDir: options.dataDir ?? join(stateHome(), name),
+    dataDir: dataDirOf(options),
     version,
     allowUsers: options.allowUser ?? [],
     allowDirs: options.allowDir ?? [],

@@ -16,6 +16,7 @@ import { checkTargets, parseTargets, type Target } from '../exec/targets.js'
 import { parseUp } from '../exec/up.js'
 import { parseDuration, parseEndpoints } from '../input/arguments.js'
 import { processIdentity, typedError } from '../input/as-process.js'
+import type { Joining } from '../sites/joining.js'
 
 interface Options extends GlobalOptions {
   render: string[]
@@ -84,9 +85,15 @@ export function execCommand(): Command {
     .action(
       withContext<Options, [string[]]>((context, [command], options) => exec(context, command, options), {
         outlivesReader: true,
-        joins: true,
+        joins,
       }),
     )
+}
+
+async function joins({ timeout }: Options): Promise<Joining> {
+  const { defaultStateDir } = await import('@keeper/sdk/state-dir')
+  const folder = process.env.KEEPER_STATE_DIR || (await defaultStateDir(process.env))
+  return { folder, mode: 0o700, waitMs: parseDuration('--timeout', timeout) }
 }
 
 async function exec({ output, signal }: Context, command: readonly string[], options: Options): Promise<number> {

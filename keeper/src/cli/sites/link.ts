@@ -4,8 +4,8 @@ import { readToken, secureContext } from '@keeper/proto/wire'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { spokenDuration } from '../../base/times.js'
-import { type ClusterIdentity, KeeperClient } from '../client/client.js'
-import { type Connection, connectionOf, connectionVariables } from '../client/connection.js'
+import type { ClusterIdentity, KeeperClient } from '../client/client.js'
+import { type Connection, connectionOf } from '../client/connection.js'
 import { isKeeperFailure } from '../client/retry.js'
 import type { Choice } from './choice.js'
 import type { Site } from './file.js'
@@ -79,21 +79,4 @@ export async function requireOwnEndpoints(client: KeeperClient, { endpoints }: C
       if (asKeeperError(thrown).code === 'E_WRONG_SITE') throw thrown
     })
   await Promise.all(endpoints.map(check))
-}
-
-/**
- * Gives this process the site's variables, for the SDK and for the programs that it starts. Rejects with E_WRONG_SITE.
- * Keepers that are down are no error, because a program starts from its last good values then.
- */
-export async function useAsVariables({ options }: Site, connection: Connection): Promise<void> {
-  const client = new KeeperClient(connection.endpoints, connection)
-  await requireOwnEndpoints(client, connection).finally(() => client.close())
-  const given = Object.entries(options).map(([key, value]) => [
-    connectionVariables[key as keyof typeof options],
-    value === true ? 'on' : value,
-  ])
-  for (const [variable, value] of [...given, ['KEEPER_TOKEN', connection.token]] as [string, string | undefined][]) {
-    if (value) process.env[variable] = value
-    else delete process.env[variable]
-  }
 }

@@ -1,0 +1,99 @@
+/**
+ * Prepares a command that joins a site with the SDK. No SDK asks an endpoint for its cluster, and the programs that the
+ * command starts inherit its endpoints. So they get only endpoints that have answered as this site, in this run or earlier.
+ */
+
+import { createHash } from 'node:crypto'
+import { existsSync } from 'node:fs'
+import { mkdir, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { KeeperClient } from '../client/client.js'
+import { type Connection, type ConnectionOptions, connectionVariables } from '../client/connection.js'
+import { isKeeperFailure } from '../client/retry.js'
+import type { Context } from '../client/types.js'
+import type { Site } from './file.js'
+import { within } from './link.js'
+
+export interface Joining {
+  /** It keeps the command's other state for a start without keepers. */
+  readonly folder: string
+  /** Its mode, if it does not exist yet. */
+  readonly mode: number
+  /** How long to wait for the first answer of a site that has never answered. */
+  readonly waitMs: number
+}
+
+type Surroundings = Joining & Pick<Context, 'output' | 'signal'>
+
+/** Returns the site's options with its checked endpoints, and sets them as this process's variables. */
+export async function prepareJoin(
+  site: Site,
+  connection: Connection,
+  around: Surroundings,
+): Promise<ConnectionOptions> {
+  const options = { ...site.options, endpoints: (await checkedEndpoints(site, connection, around)).join(',') }
+  const given = Object.entries(options).map(([key, value]) => [
+    connectionVariables[key as keyof ConnectionOptions],
+    value === true ? 'on' : value,
+  ])
+  for (const [variable, value] of [...given, ['KEEPER_TOKEN', connection.token]] as [string, string | undefined][]) {
+    if (value) process.env[variable] = value
+    else delete process.env[variable]
+  }
+  return options
+}
+
+/** Rejects with E_WRONG_SITE, or with the first endpoint's error if none is known as the site's. */
+async function checkedEndpoints(site: Site, connection: Connection, around: Surroundings): Promise<string[]> {
+  const { output, signal, waitMs } = around
+  const deadline = performance.now() + waitMs
+  for (let isFirst = true; ; isFirst = false) {
+    const doubts = await doubtsOf(site, connection, around)
+    const errors = [...doubts.values()]
+    const foreign = errors.find(({ code }) => code === 'E_WRONG_SITE')
+    if (foreign) throw foreign
+    const checked = connection.endpoints.filter((endpoint) => !doubts.has(endpoint))
+    if (checked.length > 0) {
+      for (const [endpoint, { message }] of doubts)
+        output.error(`keeper: ${endpoint} has never answered as ${site.name}, so this run leaves it out: ${message}`)
+      return checked
+    }
+    const [{ code, message, details }] = errors as [KeeperError]
+    const why = `no endpoint has ever answered as ${site.name}: ${message}`
+    if (!errors.some(mayPass) || signal.aborted || performance.now() > deadline)
+      throw new KeeperError(code, why, details)
+    if (isFirst) output.error(`keeper: waiting, because ${why}`)
+    await sleep(limits.siteRetryMs)
+  }
+}
+
+const mayPass = (error: KeeperError): boolean => isKeeperFailure(error) || error.code === 'E_TOO_MANY'
+
+/** Asks all endpoints once. Returns the error of each that is not known as the site's. */
+async function doubtsOf(site: Site, connection: Connection, around: Surroundings): Promise<Map<string, KeeperError>> {
+  const client = new KeeperClient(connection.endpoints, connection)
+  const doubts = new Map<string, KeeperError>()
+  const check = async (endpoint: string): Promise<void> => {
+    const error = await within(limits.siteAnswerMs, client.identify(endpoint)).then(() => undefined, asKeeperError)
+    const pair = `${site.name} ${endpoint}\n`
+    const folder = join(around.folder, 'checked-endpoints')
+    const mark = join(folder, createHash('sha256').update(pair).digest('hex'))
+    const warn = (cause: Error): void =>
+      around.output.error(`keeper: the check of ${endpoint} is not saved: ${cause.message}`)
+    // A keeper of 0.12.0 or older knows the token, but names its cluster only to a client that may read.
+    if (!error || error.code === 'E_PERMISSION') {
+      if (existsSync(mark)) return
+      await mkdir(folder, { recursive: true, mode: around.mode })
+        .then(() => writeFile(mark, pair, { flush: true }))
+        .catch(warn)
+    } else if (error.code === 'E_WRONG_SITE') {
+      doubts.set(endpoint, error)
+      await rm(mark, { force: true }).catch(warn)
+    } else if (!existsSync(mark)) doubts.set(endpoint, error)
+  }
+  await Promise.all(connection.endpoints.map(check)).finally(() => client.close())
+  return doubts
+}
