@@ -137,7 +137,7 @@ async function measure(
   const cpuBefore = await fineCpuSeconds(subject.pid)
   const spinners = spin(options.busy, options.updates * options.paceMs + SPIN_ON_MS)
   try {
-    const { sent, committed } = await publishAll(subject, options, first, last)
+    const { sent, committed } = await publishAll(subject, fleet, options, first, last)
     // On a busy machine, what has not arrived by the end is counted, not waited for.
     if (options.busy === 0) await everywhere(fleet, last, options.sessions)
     else await everywhere(fleet, last, options.sessions, SPIN_ON_MS).catch(() => {})
@@ -149,7 +149,8 @@ async function measure(
   }
 }
 
-async function publishAll(subject: Subject, { bytes, paceMs }: PushOptions, first: number, last: number) {
+async function publishAll(subject: Subject, fleet: Fleet, options: PushOptions, first: number, last: number) {
+  const { bytes, paceMs, sessions, busy } = options
   const sent = new Map<number, number>()
   const committed = new Map<number, number>()
   for (let seq = first; seq <= last; seq++) {
@@ -157,6 +158,8 @@ async function publishAll(subject: Subject, { bytes, paceMs }: PushOptions, firs
     sent.set(seq, at)
     const commit = await subject.publish(seq, bytes)
     if (commit !== undefined) committed.set(seq, commit)
+    // The acks of one update can take etcd longer than the pace, and it refuses writes once they pile up.
+    if (subject.kind === 'etcd-ack' && busy === 0) await everywhere(fleet, seq, sessions)
     await pause(Math.max(0, paceMs - (performance.timeOrigin + performance.now() - at)))
   }
   return { sent, committed }
