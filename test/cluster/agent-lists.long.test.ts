@@ -111,12 +111,17 @@ const ask = (port: number) =>
     }).on('error', (error: NodeJS.ErrnoException) => resolve(String(error.code)))
   })
 
+/** A stalled test catches up in a burst, and nginx resets connections beyond its default of 512, two for each request. */
+const OPEN_MAX = 100
+
 /** Sends `perSecond` requests until the returned function is called. */
 function load(port: number, perSecond: number) {
   const answers: Promise<string>[] = []
   const beganAt = performance.now()
+  let open = 0
   const timer = setInterval(() => {
-    while (answers.length < ((performance.now() - beganAt) * perSecond) / 1_000) answers.push(ask(port))
+    const due = ((performance.now() - beganAt) * perSecond) / 1_000
+    for (; answers.length < due && open < OPEN_MAX; open++) answers.push(ask(port).finally(() => open--))
   }, 5)
   ends.push(() => clearInterval(timer))
   return async () => {
