@@ -1,9 +1,10 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { Keeper, silentLogger } from '@keeper/sdk'
+import { type Keeper, silentLogger } from '@keeper/sdk'
 import { stringify } from 'yaml'
 import { addSealingKey } from '../../keeper/src/cli/input/sealing-keys.js'
+import { joinCalmly } from '../harness/calm-process.js'
 import { TestAuthority } from '../harness/certificates.js'
 import { type Ended, keeperCommand } from '../harness/command-line.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
@@ -71,14 +72,13 @@ export class TestSite {
 
   /** Joins a process of push/room. By default it refuses a value whose `refusedAt` names this site. */
   async join(instance: string, refuses = (value: Room): boolean => value.refusedAt === this.name): Promise<Keeper> {
-    const joined = await Keeper.join({
+    const joined = await joinCalmly({
       cluster: 'push',
       role: 'room',
       instance,
       endpoints: [...this.cluster.endpoints],
       tls: { ca: this.env.KEEPER_CACERT as string },
       token: this.tokens.room as string,
-      stateDir: false,
       logger: silentLogger,
     })
     this.processes.push(joined)
