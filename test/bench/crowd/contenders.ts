@@ -13,7 +13,6 @@ import { type Client, clients } from './messages.js'
 /** A kind of server with the generator of its load. */
 export interface Contender {
   readonly name: string
-  readonly subject: SubjectName
   /** The name of this tree's keepers with the same client. */
   readonly rival: string
   /** Its sessions use an SDK of Keeper, so they outlive a fault. */
@@ -62,7 +61,7 @@ export async function contenders(choice: Choice, folder: string): Promise<Conten
       const hasSdk = client !== 'lean' && (subject === 'keeper' || subject === 'release')
       const load = hasSdk ? await sdkLoad(client, release, folder) : await otherLoad(client, subject, folder)
       const suffix = choice.clients.length > 1 ? ` ${client}` : ''
-      all.push({ name: subject + suffix, subject, rival: `keeper${suffix}`, hasSdk, make, client, ...load })
+      all.push({ name: subject + suffix, rival: `keeper${suffix}`, hasSdk, make, client, ...load })
     }
   }
   return all

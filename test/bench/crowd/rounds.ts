@@ -70,9 +70,7 @@ async function restTogether(all: readonly Contender[], plan: Plan, note: Note): 
       await join(stage)
       await body(rest(stage, allJoined).then((figures) => note(one, 'rest', figures)))
     })
-  // etcd's leases expire while a later crowd takes the CPU.
-  const etcdLast = all.toSorted((a, b) => Number(a.subject === 'etcd') - Number(b.subject === 'etcd'))
-  await withEach(etcdLast, withResting, async (resting) => {
+  await withEach(all, withResting, async (resting) => {
     joins.dispatchEvent(new Event('done'))
     await Promise.all(resting)
   })

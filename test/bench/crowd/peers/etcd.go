@@ -44,6 +44,12 @@ func joinEtcd(given generator.Spec, index int, secure *tls.Config, counts *gener
 		return fmt.Errorf("etcd made no watch: %w", created.Err())
 	}
 	counts.Joined(func() string { return endpoint })
+	// clientv3 stops renewing if the first answer takes 5 s, as it can in a crowd. The lease itself outlives that.
+	if _, isRenewed := <-renewals; !isRenewed {
+		if renewals, err = client.KeepAlive(ctx, lease.ID); err != nil {
+			return err
+		}
+	}
 	for range renewals {
 	}
 	counts.Change(func(r *generator.Report) { r.Lost++ })
