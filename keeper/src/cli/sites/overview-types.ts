@@ -22,8 +22,10 @@ export interface SourceState {
   readonly wallMs: number
   /** `held`: a hold keeps live configs apart from its files. */
   readonly state: 'live' | 'rolling-out' | 'parked' | 'held' | 'none'
-  /** The later changes of the source that another site has. */
+  /** The later changes of the source that another site has, and that this one never had. */
   readonly behind: number
+  /** Those that this site has undone, and another one has not. */
+  readonly undone: number
 }
 
 export interface AnsweredSite {

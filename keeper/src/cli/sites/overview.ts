@@ -85,15 +85,24 @@ function sourceState(source: string, reading: Reading, all: readonly Reading[]):
   const [set] = publishesOf(source, reading)
   const isRollingOut = set && reading.history && standingOf(reading.history, set.id).stage === 'rolling-out'
   const others = reading.history ? all.filter((other) => other !== reading) : []
+  const lacking = others.map((other) => laterPublishes(source, reading, record, other))
+  const mostOf = (counts: (set: ChangeSet) => boolean): number =>
+    Math.max(0, ...lacking.map((sets) => sets.filter(counts).length))
   return {
     source,
     commit: set ? sourceParts(set.source).commit : (record?.gitCommit ?? ''),
     changeSet: set?.id ?? record?.changeSet ?? '',
     wallMs: Number(set?.wallMs ?? 0),
     state: isRollingOut ? 'rolling-out' : stateOf(record, reading.status),
-    behind: Math.max(0, ...others.map((other) => changesBehind(source, reading, record, other))),
+    behind: mostOf((one) => !hasUndone(reading, one)),
+    undone: mostOf((one) => hasUndone(reading, one)),
   }
 }
+
+/** A further attempt with the same commit is another change in waves, so there only the id counts. */
+const hasUndone = ({ history }: Reading, change: ChangeSet): boolean =>
+  history?.sets.some((own) => own.undone && (isWaveId(change.id) ? own.id === change.id : isSameChange(own, change))) ??
+  false
 
 function stateOf(record: SourceStatus__Output | undefined, { holds }: StatusResponse__Output): SourceState['state'] {
   if (!record) return 'none'
@@ -103,10 +112,15 @@ function stateOf(record: SourceStatus__Output | undefined, { holds }: StatusResp
 }
 
 /**
- * How many later publishes of the source `other` has. Without a publish in common only changes in waves count, because
+ * The later publishes of the source that `other` has. Without a publish in common only changes in waves count, because
  * each site may have a source of its own under that name, such as `access`.
  */
-function changesBehind(source: string, own: Reading, record: SourceStatus__Output | undefined, other: Reading): number {
+function laterPublishes(
+  source: string,
+  own: Reading,
+  record: SourceStatus__Output | undefined,
+  other: Reading,
+): ChangeSet[] {
   const had = publishesOf(source, own)
   // A publish that only ends a hold leaves no change set, but it is in the source's record.
   const last = record && { id: record.changeSet, source: `${source} @ ${record.gitCommit}` }
@@ -115,8 +129,8 @@ function changesBehind(source: string, own: Reading, record: SourceStatus__Outpu
   const common = theirs.findIndex((set) => marks.some((mark) => isSameChange(set, mark)))
   // The last publish may be older than the change sets that were read.
   if (common >= 0 || (record && had.length === 0 && own.history?.sets.length === limits.siteChangeSetsMax))
-    return Math.max(0, common)
-  return theirs.filter(({ id, wallMs }) => isWaveId(id) && Number(wallMs) > Number(had[0]?.wallMs ?? 0)).length
+    return theirs.slice(0, Math.max(0, common))
+  return theirs.filter(({ id, wallMs }) => isWaveId(id) && Number(wallMs) > Number(had[0]?.wallMs ?? 0))
 }
 
 type Described = Pick<ChangeSet, 'id' | 'action' | 'source' | 'author' | 'reason' | 'wallMs'> &
