@@ -104,11 +104,11 @@ const keys: Table = {
   title: 'Keys',
   intro:
     'Three members, values of 256 bytes, and 256 closed loops in 8 processes. ZooKeeper’s linearizable read is `sync`, then `getData`. ' +
-    'A single writer waits for several synced writes and event loops in a row. `scale` has one member. A delete is atomic, so its pause grows with its keys.',
+    'A single writer waits for several synced writes and event loops in a row. Single gaps differ by a factor of two or more. `scale` has one member. A delete is atomic, so its pause grows with its keys.',
   subjects: ['keeper', 'release', 'etcd', 'zookeeper'],
   rows: [
     ...rowsOf(
-      `writes --warm-once --warmup 30 --seconds 4 ${withRelease}`,
+      `writes --warm-once --warmup 30 --seconds 4 --rounds 9 ${withRelease}`,
       'own',
       ['writes a second', '$ put median perSecond', '', { headline: 'writes a second' }],
       ['their p99', '$ put median p99Ms', 'ms'],

@@ -158,7 +158,7 @@ async function publishAll(subject: Subject, fleet: Fleet, options: PushOptions, 
     sent.set(seq, at)
     const commit = await subject.publish(seq, bytes)
     if (commit !== undefined) committed.set(seq, commit)
-    // The acks of one update can take etcd longer than the pace, and it refuses writes once they pile up.
+    // The puts that confirm one update must not queue behind those of the one before.
     if (subject.kind === 'etcd-ack' && busy === 0) await everywhere(fleet, seq, sessions)
     await pause(Math.max(0, paceMs - (performance.timeOrigin + performance.now() - at)))
   }
