@@ -29,7 +29,7 @@ import (
 	"example.com/keeper/internal/work"
 )
 
-const version = "0.12.0"
+const version = "0.14.0"
 
 // Client is a process that has joined. A program has one, and shares it.
 type Client struct {

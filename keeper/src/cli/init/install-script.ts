@@ -23,7 +23,7 @@ Installs this folder on its host, starts the units, and waits until they are rea
   --replace  overwrite the options, units and secret.key of the host
 
 Examples:
-  sh install.sh keeper-0.12.0-linux-x64.tar.gz   # install or upgrade
+  sh install.sh keeper-0.14.0-linux-x64.tar.gz   # install or upgrade
   sh install.sh                                  # renewed certificates; nothing restarts`
 
 const freeKilobytes = limits.installFreeBytesMin / 1024
