@@ -19,7 +19,7 @@ export const commonHelp = `  --only NAMES      of keeper, etcd, zookeeper, separ
 
 export const releaseOption = { keeper: { type: 'string' } } as const
 
-export const releaseHelp = `  --keeper RELEASE  a version or its commit, as the further subject "release": its keepers and its SDK, on Node 20`
+export const releaseHelp = `  --keeper RELEASE  a version or its commit, as the further subject "release": its keepers and its SDK, on its Node`
 
 /** The command line asks for what there is not. */
 export class UsageError extends Error {}

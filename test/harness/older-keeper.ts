@@ -17,10 +17,12 @@ const cache = join(root, 'node_modules/.cache/keeper-releases')
 export interface Release {
   readonly version: string
   readonly commit: string
-  /** Its `CLUSTER_VERSION`. Constants such as `problemsSince` tell from it what the release lacks. */
+  /** Its `CLUSTER_VERSION`. The table `sinceVersion` tells from it what the release lacks. */
   readonly clusterVersion: number
   /** The release has only configs, secrets and keys: no control, agents, access or ZooKeeper port. */
   readonly isConfigOnly?: true
+  /** It has no archive for hosts, which brings its own Node. */
+  readonly lacksArchive?: true
   readonly lacksGoSdk?: true
   /** Its keepers do not report whether a process is healthy. */
   readonly lacksHealth?: true
@@ -28,9 +30,19 @@ export interface Release {
 
 /** All releases, the oldest first. Tests build no other commit. */
 export const releases: readonly Release[] = [
-  { version: '0.1.0', commit: 'eb12846', clusterVersion: 4, isConfigOnly: true, lacksGoSdk: true, lacksHealth: true },
-  { version: '0.2.0', commit: '1d7974b', clusterVersion: 5, lacksGoSdk: true, lacksHealth: true },
-  { version: '0.12.0', commit: 'dbe66b79', clusterVersion: 12 },
+  {
+    version: '0.1.0',
+    commit: 'eb12846',
+    clusterVersion: 4,
+    lacksArchive: true,
+    isConfigOnly: true,
+    lacksGoSdk: true,
+    lacksHealth: true,
+  },
+  { version: '0.2.0', commit: '1d7974b', clusterVersion: 5, lacksArchive: true, lacksGoSdk: true, lacksHealth: true },
+  { version: '0.12.0', commit: 'dbe66b79', clusterVersion: 12, lacksArchive: true },
+  // It calls itself 0.12.0. Unlike that release, its keepers and agents report a hash after the number.
+  { version: '0.13.0', commit: '3b5b577e', clusterVersion: 13 },
 ]
 
 export const newestRelease = releases.at(-1) as Release
@@ -48,6 +60,8 @@ export function lastReleaseBefore(clusterVersion: number): Release {
 export interface BuiltRelease extends Release {
   /** All test runs share this folder, so no test writes into it. */
   readonly folder: string
+  /** The version under which a keeper of this tree lists it: with the hash of its sources, if it has one. */
+  readonly listedVersion: string
   /** Its command `keeper`. */
   readonly program: string
   /** Loaded at its first use, as is `startKeeper`. That fails under tsx, which looks for the CommonJS copy. */
@@ -78,9 +92,11 @@ export async function buildRelease(release: Release): Promise<BuiltRelease> {
   if (!existsSync(folder)) await addToCache(release, folder)
   // Node must load these modules, because vitest would resolve their `@keeper/…` imports to this tree.
   const load = createRequire(join(folder, 'package.json'))
+  const idFile = join(folder, 'keeper/dist/build.json')
   return {
     ...release,
     folder,
+    listedVersion: existsSync(idFile) ? `${release.version}+${load(idFile).id}` : release.version,
     program: join(folder, 'keeper/bin/keeper.js'),
     get sdk() {
       return load('./sdk/dist/index.js').Keeper
@@ -129,6 +145,9 @@ async function compile(release: Release, folder: string): Promise<void> {
     await symlink(join('../..', workspace), join(modules, name))
     await transpile(home)
   }
+  // From 0.13.0 on, the command is a bundle that knows the hash of its sources.
+  for (const script of ['scripts/build-id.mjs', 'scripts/build-bundles.mjs'])
+    if (existsSync(join(folder, script))) execFileSync(process.execPath, [script], { cwd: folder })
 }
 
 /** Without a look at the types: they were right when it was committed. */

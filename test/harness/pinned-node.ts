@@ -1,4 +1,4 @@
-/** The versions of Node that benches run on. Each is fetched once, and verified as the archive for hosts does it. */
+/** The versions of Node that benches and long tests run on. Each is fetched once, and verified as the archive for hosts does it. */
 
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -18,8 +18,8 @@ export interface NodePin {
 
 export const productionNode: NodePin = JSON.parse(readFileSync(join(root, 'scripts/host-archive/node.json'), 'utf8'))
 
-/** The figures of all releases in `older-keeper.ts` were taken on it. */
-export const releasesNode: NodePin = {
+/** The figures of the releases up to 0.12.0 were taken on it. */
+export const oldestNode: NodePin = {
   version: '20.20.2',
   integrity: {
     x64: 'sha512-PeHQM8wAdmHtZA1mBocygZxs5LiUWtsJezQTkBd0iY987KpGrD1O2tVEydvMZiuXceRanxt7rjTnDEBwOPujoQ==',

@@ -28,7 +28,7 @@ const blocks = blocksFor('docs/operating/upgrading.md', import.meta.filename).ma
 const [prepare, upgrade, back] = blocks
 const [, , role] = blocksFor('docs/operating/production.md', join(import.meta.dirname, 'production.long.test.ts'))
 /** The last release whose install.sh used npm for every host. */
-const release = releases.find(({ commit }) => commit === 'dbe66b79')
+const release = releases.findLast(({ lacksArchive }) => lacksArchive)
 const upgraded = [...keepers, 4]
 const ARCHIVE_NODE = /^\/opt\/keeper\/versions\/[^/]+-linux-[^/]+\/node\/bin\/node$/
 

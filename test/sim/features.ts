@@ -1,4 +1,5 @@
 import type { Clock } from '../../keeper/src/base/clock.js'
+import { CLUSTER_VERSION } from '../../keeper/src/base/cluster-versions.js'
 import { silentLogger } from '../../keeper/src/base/logger.js'
 import type { Random } from '../../keeper/src/base/random.js'
 import { Members } from '../../keeper/src/features/members/members.js'
@@ -7,7 +8,6 @@ import type { Member, StartedMember } from '../../keeper/src/node/types.js'
 import { Controllers } from '../../keeper/src/runtime/controller.js'
 import { TestHub } from '../../keeper/src/session/testing/test-hub.js'
 import type { MemberDisk } from '../../keeper/src/storage/types.js'
-import { CLUSTER_VERSION } from '../../keeper/src/store/commands/cluster-version.js'
 import type { SimProcess } from './process.js'
 import type { Owner } from './virtual-time.js'
 

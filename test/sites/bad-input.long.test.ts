@@ -1,14 +1,17 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { noCertificates } from '../harness/certificates.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { until } from '../harness/keeper-process.js'
-import { buildRelease, isInClone, newestRelease } from '../harness/older-keeper.js'
+import { buildRelease, isInClone, lastReleaseBefore } from '../harness/older-keeper.js'
 import { writeTree } from '../harness/tree.js'
 import { jsonLines, World } from './world.js'
 
-describe.skipIf(noCertificates() || !isInClone(newestRelease))('what stops a change before the first wave', () => {
+const withoutWaves = lastReleaseBefore(sinceVersion.waves)
+
+describe.skipIf(noCertificates() || !isInClone(withoutWaves))('what stops a change before the first wave', () => {
   let world: World
   let good = 0
   const rest = { waves: ['a', 'b'] }
@@ -33,7 +36,7 @@ describe.skipIf(noCertificates() || !isInClone(newestRelease))('what stops a cha
   }
 
   beforeAll(async () => {
-    const { program } = await buildRelease(newestRelease)
+    const { program } = await buildRelease(withoutWaves)
     world = await World.begin({ a: {}, b: {}, c: {}, old: { program } }, rest)
   })
   beforeEach(async () => {

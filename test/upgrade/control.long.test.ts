@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Keeper, silentLogger } from '@keeper/sdk'
 import { expect, onTestFinished, test } from 'vitest'
-import { holdersSince } from '../../keeper/src/model/epoch.js'
+import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { releasesOfRun } from '../harness/older-keeper.js'
 import { describeReleases, eventually, longTtlMs, Site } from './site.js'
 
@@ -46,7 +46,7 @@ describeReleases((release, built) => {
     await site.publish({ [roleFile]: 'slots: 2' })
     const keeper = await joinWithNewSdk(site, 'till-1')
     const slots = slotsOf(keeper)
-    const of = release.clusterVersion < holdersSince ? 0 : 2
+    const of = release.clusterVersion < sinceVersion.holders ? 0 : 2
     await expect.poll(() => slots, eventually).toMatchObject([{ number: 0, of }])
     const lock = await keeper.lock('ledger')
     await lock.release()

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
+import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { keeperCommand } from '../harness/command-line.js'
-import { newestRelease } from '../harness/older-keeper.js'
+import { lastReleaseBefore } from '../harness/older-keeper.js'
 import { writeTree } from '../harness/tree.js'
 import { describeReleases, Site } from './site.js'
 
@@ -27,5 +28,5 @@ describeReleases(
         })
     })
   },
-  [newestRelease],
+  [lastReleaseBefore(sinceVersion.status)],
 )

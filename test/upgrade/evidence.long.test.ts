@@ -1,7 +1,7 @@
 /** This tree says what it cannot know while a release without problems, stacks and kept evidence takes part. */
 
 import { expect, test } from 'vitest'
-import { problemsSince } from '../../keeper/src/model/problems/list.js'
+import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { until } from '../harness/keeper-process.js'
 import { lastReleaseBefore } from '../harness/older-keeper.js'
@@ -57,5 +57,5 @@ describeReleases(
       expect(await site.run('profile web-0 --seconds 1')).toContain('waitForDisk')
     })
   },
-  [lastReleaseBefore(problemsSince)],
+  [lastReleaseBefore(sinceVersion.problems)],
 )

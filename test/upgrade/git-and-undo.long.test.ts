@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
+import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { Origin } from '../harness/git.js'
 import { withFolder } from '../harness/keeper-process.js'
-import { newestRelease } from '../harness/older-keeper.js'
+import { lastReleaseBefore } from '../harness/older-keeper.js'
 import { describeReleases, newKeyFile, Site } from './site.js'
 
 const files = (till: number, gate: number) => ({
@@ -33,5 +34,5 @@ describeReleases(
         expect(await keeper('undo', 'shop/gate')).toMatch(/^0 .*which stay: shop\/till/s)
       }))
   },
-  [newestRelease],
+  [lastReleaseBefore(sinceVersion.status)],
 )

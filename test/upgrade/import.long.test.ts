@@ -1,7 +1,7 @@
 /** An old release imports ZooKeeper's nodes without closing a subtree, and without marking them. */
 
 import { expect, onTestFinished, test } from 'vitest'
-import { treeEditsSince } from '../../keeper/src/store/commands/cluster-version.js'
+import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess } from '../harness/keeper-process.js'
 import { lastReleaseBefore } from '../harness/older-keeper.js'
@@ -46,5 +46,5 @@ describeReleases(
       expect(values).toEqual(['later', 'on Keeper', 'later'])
     })
   },
-  [lastReleaseBefore(treeEditsSince)],
+  [lastReleaseBefore(sinceVersion.treeEdits)],
 )

@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { jobRunsSince } from '../../keeper/src/model/records/jobs.js'
+import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { Deployment } from '../harness/deployment.js'
 import { lastReleaseBefore } from '../harness/older-keeper.js'
 import { describeReleases, eventually, longTtlMs, outputOf } from './site.js'
@@ -36,5 +36,5 @@ describeReleases(
         })
     })
   },
-  [lastReleaseBefore(jobRunsSince)],
+  [lastReleaseBefore(sinceVersion.jobRuns)],
 )

@@ -5,10 +5,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Keeper, silentLogger } from '@keeper/sdk'
 import { expect, onTestFinished, test } from 'vitest'
+import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess } from '../harness/keeper-process.js'
-import { newestRelease } from '../harness/older-keeper.js'
+import { lastReleaseBefore, newestRelease } from '../harness/older-keeper.js'
 import { writeTree } from '../harness/tree.js'
 import { describeReleases, eventually, longTtlMs, outputOf } from './site.js'
 
@@ -97,5 +98,5 @@ describeReleases(
       expect(seen).toEqual(['start'])
     })
   },
-  [newestRelease],
+  [lastReleaseBefore(sinceVersion.status), newestRelease],
 )

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { placingSince } from '../../keeper/src/model/records/placing.js'
+import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { Deployment } from '../harness/deployment.js'
 import { lastReleaseBefore } from '../harness/older-keeper.js'
 import { describeReleases, longTtlMs, outputOf } from './site.js'
@@ -22,5 +22,5 @@ describeReleases(
       expect([site.pids('db-0'), existsSync(join(site.folder, 'h1/data'))]).toEqual([[], false])
     })
   },
-  [lastReleaseBefore(placingSince)],
+  [lastReleaseBefore(sinceVersion.placing)],
 )

@@ -1,12 +1,10 @@
 /** Stores every kind of data with a released keeper, and reads all of it from a running keeper. */
 
+import { spawn } from 'node:child_process'
 import { expect } from 'vitest'
-import { problemsSince } from '../../keeper/src/model/problems/list.js'
+import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { everything } from '../../keeper/src/model/read.js'
-import { jobRunsSince } from '../../keeper/src/model/records/jobs.js'
-import { placingSince } from '../../keeper/src/model/records/placing.js'
-import { retiredSince } from '../../keeper/src/model/records/secret.js'
-import { treeEditsSince } from '../../keeper/src/store/commands/cluster-version.js'
+import { DEPLOYED_LABEL } from '../../keeper/src/model/records/deploy.js'
 import type { Keyspace, KeyValue } from '../../keeper/src/store/types.js'
 import type { RunningKeeper } from '../../keeper/src/types.js'
 import { keeperCommand } from '../harness/command-line.js'
@@ -23,16 +21,19 @@ export async function storeEverything(site: Site): Promise<void> {
   await storeConfigsAndKeys(site)
   if (isConfigOnly) return
   await storeControl(site)
-  if (clusterVersion >= Math.max(placingSince, jobRunsSince)) await storePlacingAndJobs(site)
+  if (clusterVersion >= Math.max(sinceVersion.placing, sinceVersion.jobRuns)) await storePlacingAndJobs(site)
   await storeTree(site)
-  if (clusterVersion >= treeEditsSince) await storeMove(site)
+  if (clusterVersion >= sinceVersion.treeEdits) await storeMove(site)
+  if (clusterVersion >= sinceVersion.silent) await storeSilence(site)
+  if (clusterVersion >= sinceVersion.backups) await site.runNew('snapshot save', site.path('backup'))
+  if (clusterVersion >= sinceVersion.startOnly) await storeRestart(site)
   await site.runNew('control pause')
-  if (clusterVersion >= problemsSince) await awaitProblem(site, 'paused')
+  if (clusterVersion >= sinceVersion.problems) await awaitProblem(site, 'paused')
 }
 
 /** Stores configs with history, a secret with a former value, a hold, a parked change set, sessions, keys and a lease. */
 async function storeConfigsAndKeys(site: Site): Promise<void> {
-  if (site.release.clusterVersion >= retiredSince) await site.putSecret('redis', 'former value')
+  if (site.release.clusterVersion >= sinceVersion.retiredSecrets) await site.putSecret('redis', 'former value')
   await site.putSecret('redis', 'hunter2')
   for (const limit of [1, 2])
     await site.publish({
@@ -107,6 +108,36 @@ async function storeMove({ deployment: { client } }: Site): Promise<void> {
   await client.call('zookeeper', 'CloseSubtree', { ...move, purpose: 'move', source: 'zookeeper.example:2181' })
   await client.call('zookeeper', 'Import', { ...move, step: 1, nodes: [node] })
   await client.call('zookeeper', 'OpenSubtree', { ...move, nodes: 1 })
+}
+
+/** Stores the last state of an active process whose session has expired. */
+async function storeSilence({ deployment, release }: Site): Promise<void> {
+  const { endpoints } = deployment.cluster
+  const options = { cluster: 'shop', role: 'mute', instance: 'mute-1', endpoints, stateDir: false, ttlMs: 3_000 }
+  const code = `import('@keeper/sdk').then(async ({ Keeper }) => (await Keeper.join(${JSON.stringify(options)})).run({}))`
+  const child = spawn(process.execPath, ['--eval', code], { cwd: release.folder, stdio: 'ignore' })
+  const listed = async (): Promise<string> => outputOf(await keeperCommand(['discover', 'shop/mute'], deployment.env))
+  try {
+    await expect.poll(listed, eventually).toContain('mute-1')
+  } finally {
+    child.kill('SIGKILL')
+  }
+  await expect.poll(listed, eventually).toContain('unknown')
+}
+
+/** Stores the request to restart a process for a start-only key. No agent runs that process, so the request stays. */
+async function storeRestart(site: Site): Promise<void> {
+  const schema = JSON.stringify({ properties: { buckets: { onChange: 'restart' } } })
+  const publish = async (buckets: number): Promise<string> =>
+    site.runNew(
+      'apply',
+      await writeTree(site.path('cache'), { 'cache/app.yaml': `buckets: ${buckets}`, 'cache/app.schema.json': schema }),
+    )
+  await publish(1)
+  const cache = await site.join('app-2', { cluster: 'cache', labels: { [DEPLOYED_LABEL]: '1' } })
+  await cache.config('cache/app')
+  await publish(2)
+  await expect.poll(() => site.runNew('ledger cache/app'), eventually).toContain('needs restart')
 }
 
 /** Waits until the leader has stored a problem of this kind. */

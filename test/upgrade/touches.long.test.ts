@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { statusSince } from '../../keeper/src/model/records/process.js'
+import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { lastReleaseBefore } from '../harness/older-keeper.js'
 import { writeTree } from '../harness/tree.js'
@@ -18,5 +18,5 @@ describeReleases(
       }
     })
   },
-  [lastReleaseBefore(statusSince)],
+  [lastReleaseBefore(sinceVersion.status)],
 )

@@ -1,6 +1,7 @@
 /** The lists, the status and the page show which keepers and agents an upgrade has reached. */
 
 import { expect, onTestFinished, test } from 'vitest'
+import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { version } from '../../keeper/src/base/version.js'
 import { chromiumPath, launchBrowser, visit } from '../console/browser.js'
 import { keeperCommand } from '../harness/command-line.js'
@@ -18,7 +19,7 @@ describeReleases((release, built) => {
       (await run(`${words} --output json`)).stdout.split('\n').flatMap((line) => (line ? JSON.parse(line) : []))
     const keepers = async () => (await rows('member list')).map(({ runningVersion }) => runningVersion)
     const agents = async () => (await rows('host list')).map((host) => host.version)
-    const old = release.version
+    const old = built().listedVersion
 
     await expect.poll(async () => new Set(await keepers()).has(''), eventually).toBe(false)
     expect((await run('member list')).stderr).toBe('')
@@ -29,7 +30,10 @@ describeReleases((release, built) => {
     expect((await run('status')).stdout).toContain(note)
     expect(await site.run('member list')).toContain(version)
     const saved = await run(`snapshot save --out ${site.path('mixed')} --output json`)
-    expect([JSON.parse(outputOf(saved)).recorded, saved.stderr]).toEqual([false, ''])
+    expect([JSON.parse(outputOf(saved)).recorded, saved.stderr]).toEqual([
+      release.clusterVersion >= sinceVersion.backups,
+      '',
+    ])
 
     await site.restartAsNew('n2')
     await cluster.kill('n3', 'SIGKILL')

@@ -5,9 +5,6 @@ import type { StoreReader } from '../store/types.js'
 import type { Writes } from './writes.js'
 import { putOf, unchanged } from './writes.js'
 
-/** From this cluster version on, members respect the epoch floor, and a change of `slots` restarts every holder. */
-export const holdersSince = 7
-
 /** The key of the epoch floor: the greatest epoch of the slots and locks that were deleted. */
 const FLOOR_KEY: Uint8Array = encodeText('/_keeper/epoch/floor')
 

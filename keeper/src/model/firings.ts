@@ -2,9 +2,6 @@
 
 import { limits } from '../base/limits.js'
 
-/** The cluster version from which every leader keeps these spans. */
-export const firedSpansSince = 13
-
 /** The first and the last of consecutive firings that have come, in Unix milliseconds. */
 export type FiredSpan = readonly [firstMs: number, lastMs: number]
 

@@ -1,8 +1,9 @@
 /** For each kind of record: whether a full store accepts it, and when it is deleted. The table is exhaustive. */
 
+import { sinceVersion } from '../base/cluster-versions.js'
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
-import { holdersSince, raiseFloor } from './epoch.js'
+import { raiseFloor } from './epoch.js'
 import { instanceOf, isFenced, roleOf } from './process.js'
 import { hasRecord, readPaths, readRecords } from './read.js'
 import type { HostRecord } from './records/deploy.js'
@@ -189,7 +190,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
     retention: [
       {
         // Unused: nobody holds the lock, and all members know the epoch floor, which preserves its epoch.
-        unused: (store) => (lock) => lock.session === '' && store.clusterVersion() >= holdersSince,
+        unused: (store) => (lock) => lock.session === '' && store.clusterVersion() >= sinceVersion.holders,
         keptMax: 0,
         also: raiseFloor,
       },

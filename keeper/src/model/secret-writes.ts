@@ -1,10 +1,11 @@
 /** The writes that change a secret. Each change is a change set, so that the history lists it and an undo finds it. */
 
+import { sinceVersion } from '../base/cluster-versions.js'
 import type { Sealed } from '../base/sealing.js'
 import type { StoreReader } from '../store/types.js'
 import { readRecord, type Stored } from './read.js'
 import type { ChangedSecret, Verdict } from './records/config.js'
-import { type RetiredRecord, retiredSince, type SecretRecord, withRetired } from './records/secret.js'
+import { type RetiredRecord, type SecretRecord, withRetired } from './records/secret.js'
 import { recordKey } from './records.js'
 import { type Rollout, readRollouts } from './rollout/record.js'
 import type { Writes } from './writes.js'
@@ -46,7 +47,7 @@ export function writeSecret(
   const before = view.secret(name)
   const key = recordKey(view.namespace, 'secret', name)
   writes.expect(key, before)
-  if (before && view.clusterVersion >= retiredSince) {
+  if (before && view.clusterVersion >= sinceVersion.retiredSecrets) {
     const retired = view.retired(name)
     const retiredKey = recordKey(view.namespace, 'retired', name)
     const end = { untilWallMs: wallMs, revisions: [before.modRevision, view.revision], endedBy: changeSet } as const

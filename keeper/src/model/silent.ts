@@ -3,10 +3,11 @@
  * keepers, so discovery lists them as unknown while they are part of a majority of their role.
  */
 
+import { sinceVersion } from '../base/cluster-versions.js'
 import type { Operation, StoreReader } from '../store/types.js'
 import { heldSlotOf, type LiveProcess, pathOf, readProcess } from './process.js'
 import { readPaths, readRecord, readRecords } from './read.js'
-import { labelsOf, silentSince } from './records/process.js'
+import { labelsOf } from './records/process.js'
 import { DEFAULT_NAMESPACE, encodeRecord, recordKey } from './records.js'
 import { parseSelector, selects } from './selector.js'
 import { putOf } from './writes.js'
@@ -20,7 +21,7 @@ export type ListedProcess = LiveProcess & { readonly unknown?: true }
  */
 export function writesAtExpiry(store: StoreReader, lease: bigint): Operation[] {
   const session = readRecord(store, DEFAULT_NAMESPACE, 'session', String(lease))?.record
-  if (!session || store.clusterVersion() < silentSince) return []
+  if (!session || store.clusterVersion() < sinceVersion.silent) return []
   const process = readProcess(store, pathOf(session.identity))
   const { path, live, life, stopped } = process
   if (live?.session !== String(lease) || life?.state !== 'active' || stopped || heldSlotOf(process)) return []

@@ -10,9 +10,6 @@ import { SECRET_ACTION } from './records/secret.js'
 /** The config that `_keeper/settings.yaml` becomes. */
 export const SETTINGS_CONFIG = '_keeper/settings'
 
-/** The cluster version for qualified names. An older member would treat one as a file of every source. */
-export const qualifiedNamesSince = 10
-
 /** True for a source's settings or a config of its `_shared/`, by the plain or the qualified name. */
 export const isOwnFile = (name: string): boolean =>
   name.startsWith('_shared/') || name === SETTINGS_CONFIG || name.startsWith(`${SETTINGS_CONFIG}@`)

@@ -4,9 +4,6 @@ import { sortedRules } from '@keeper/proto/wire'
 import { briefList } from '../base/brief-list.js'
 import type { ConfigRecord } from './records/config.js'
 
-/** The cluster version from which all keepers know start-only keys. An older one would report such a change as applied. */
-export const startOnlySince = 13
-
 type Marks = { readonly [Key in 'startOnly' | 'startOnlyBefore']?: ConfigRecord[Key] | undefined }
 
 /**

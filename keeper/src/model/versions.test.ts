@@ -7,6 +7,7 @@ const sdk = (number) => `@keeper/sdk ${number} node 20.19.0 +stacks`
 test.each([
   [sdk(own.split('+')[0]), own, own],
   [sdk('0.12.0'), undefined, '0.12.0'],
+  [sdk('0.12.0'), '0.12.0+0123abcd', '0.13.0+0123abcd'],
   // An old agent reports KEEPER_VERSION of its environment.
   [sdk('0.12.0'), '7.1.0+0123abcd', '0.12.0'],
   [sdk('0.1.0'), '', '0.2.0'],
@@ -18,6 +19,11 @@ test.each([
 
 test('the two releases that report 0.1.0 differ in their cluster version', () => {
   expect([4, 5].map((format) => announcedVersion({ version: '0.1.0', format }))).toEqual(['0.1.0', '0.2.0'])
+})
+
+test('the two releases that report 0.12.0 differ in the hash', () => {
+  expect(announcedVersion({ version: '0.12.0', format: 12 })).toBe('0.12.0')
+  expect(announcedVersion({ version: '0.12.0+0123abcd', format: 13 })).toBe('0.13.0+0123abcd')
 })
 
 const members = [

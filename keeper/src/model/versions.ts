@@ -7,9 +7,12 @@ import type { MemberRecord } from './records.js'
 /** The keepers and agents of this release report the number of the one before. That one had no agents. */
 const misnumbered = { reports: '0.1.0', is: '0.2.0', clusterVersion: 5 } as const
 
+/** Release 0.13.0 reports the number of the one before, too. That one added no hash to its number. */
+const withTrueNumber = (version: string): string => version.replace(/^0\.12\.0\+/, '0.13.0+')
+
 /** The version with which a keeper announced itself last. */
 export const announcedVersion = ({ version, format }: Pick<MemberRecord, 'version' | 'format'>): string =>
-  version === misnumbered.reports && format === misnumbered.clusterVersion ? misnumbered.is : version
+  version === misnumbered.reports && format === misnumbered.clusterVersion ? misnumbered.is : withTrueNumber(version)
 
 /**
  * The version of a live agent. One of 0.12.0 or older reports only the number of its SDK, and its `version` is whatever
@@ -20,7 +23,7 @@ export function agentVersion({ sdk, version = '' }: Pick<ProcessIdentity, 'sdk' 
   if (number === undefined) return ''
   if (number === misnumbered.reports) return misnumbered.is
   const [, ofBuild] = /^(.+)\+[\da-f]{8}$/.exec(version) ?? []
-  return ofBuild === number ? version : number
+  return ofBuild === number ? withTrueNumber(version) : number
 }
 
 interface Versioned {

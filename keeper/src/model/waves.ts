@@ -8,9 +8,6 @@ import { newestChangeSets } from './history.js'
 import { readRecord } from './read.js'
 import { readRollout } from './rollout/record.js'
 
-/** The cluster version from which every member takes the client's id. */
-export const wavesSince = 13
-
 export const WAVE_KEY_CHARS = 12
 
 /** The key names what changes. The attempt keeps ids unique, because the same files may be published again. */

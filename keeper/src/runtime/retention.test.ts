@@ -1,7 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest'
+import { sinceVersion } from '../base/cluster-versions.js'
 import { limits } from '../base/limits.js'
 import { silentLogger } from '../base/logger.js'
-import { holdersSince, nextEpoch } from '../model/epoch.js'
+import { nextEpoch } from '../model/epoch.js'
 import { readPaths } from '../model/read.js'
 import { Writes } from '../model/writes.js'
 import { ManualClock } from '../session/testing/manual-clock.js'
@@ -10,7 +11,7 @@ import { Controllers } from './controller.js'
 import { retention } from './retention.js'
 import { bySystem, transact } from './transact.js'
 
-function stage(version = holdersSince) {
+function stage(version = sinceVersion.holders) {
   const clock = new ManualClock()
   const log = new SharedLog(clock, ['n1'])
   const [member] = log.members
@@ -105,7 +106,7 @@ test('epochs grow past deleted locks and slots, although the clock is behind', a
 })
 
 test('a free lock stays while an older member, which knows no floor of epochs, is in the cluster', async () => {
-  const { write, pass, paths } = stage(holdersSince - 1)
+  const { write, pass, paths } = stage(sinceVersion.holders - 1)
   await write('lock', ['a'], () => lock)
   await pass()
   expect(paths('lock')).toEqual(['a'])

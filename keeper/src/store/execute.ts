@@ -1,7 +1,7 @@
 /** One executor per kind of command. Each may throw a KeeperError midway, and the caller then rolls back. */
 
+import { sinceVersion } from '../base/cluster-versions.js'
 import { KeeperError } from '../base/errors.js'
-import { historyPartsSince, steppedDeletesVersion } from './commands/cluster-version.js'
 import { deleteStep, SteppedBudget } from './commands/stepped-deletes.js'
 import { executeTxn, type TxnOutcome } from './commands/txn.js'
 import { TxnBudget } from './commands/txn-budget.js'
@@ -40,8 +40,8 @@ const done: Outcome = { succeeded: true, results: [] }
 
 /** Returns the limits of a user's transaction at a cluster version. Old and new members must get the same result. */
 function budgetFor(version: number): TxnBudget | undefined {
-  if (version >= historyPartsSince) return new TxnBudget()
-  return version === steppedDeletesVersion ? new SteppedBudget() : undefined
+  if (version >= sinceVersion.historyParts) return new TxnBudget()
+  return version === sinceVersion.steppedDeletes ? new SteppedBudget() : undefined
 }
 
 const executors: Executors = {

@@ -1,9 +1,9 @@
 /** All replicated state in one object, so that a snapshot replaces it in one step. */
 
+import { CLUSTER_VERSION, sinceVersion } from '../base/cluster-versions.js'
 import { ByteReader, ByteWriter } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
 import { Blobs } from './blobs/blobs.js'
-import { CLUSTER_VERSION, smallStateSince } from './commands/cluster-version.js'
 import { Dedup } from './commands/dedup.js'
 import { DeletesInProgress } from './commands/stepped-deletes.js'
 import { Collector } from './history/collector.js'
@@ -29,7 +29,7 @@ import {
 import { Tree } from './tree/tree.js'
 import type { Keyspace, StatePut, StateReader } from './types.js'
 
-/** Formats of the meta record. Format 1 is written until the cluster version reaches `smallStateSince`. */
+/** Formats of the meta record. Format 1 is written until the cluster version reaches `sinceVersion.smallState`. */
 const META_FORMATS = [1, 2]
 const META_KEY = Buffer.of(META)
 /** The table number under which the meta record enters the state hash. No real table has this number. */
@@ -169,7 +169,7 @@ export class State {
     let total = bytes
     for (const { keyspace, history, collector } of [this.user, this.system]) {
       for (const key of collector.take()) gone.push(key)
-      const taken = history.take(keyspace.compacted, this.clusterVersion >= smallStateSince)
+      const taken = history.take(keyspace.compacted, this.clusterVersion >= sinceVersion.smallState)
       parts.push(taken.puts)
       total += taken.bytes
       collector.start(Math.min(keyspace.compacted, history.diskRevision))
@@ -205,7 +205,7 @@ function* allOf<T>(parts: readonly Iterable<T>[]): Generator<T> {
   for (const part of parts) yield* part
 }
 
-const metaFormat = (clusterVersion: number): number => (clusterVersion < smallStateSince ? 1 : 2)
+const metaFormat = (clusterVersion: number): number => (clusterVersion < sinceVersion.smallState ? 1 : 2)
 
 interface Meta {
   readonly user: SideMeta

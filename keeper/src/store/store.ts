@@ -2,8 +2,8 @@
  * The replicated state machine. `apply` is synchronous and deterministic: time and randomness come from the entry.
  */
 
+import { sinceVersion } from '../base/cluster-versions.js'
 import { asKeeperError, type ErrorCode, KeeperError } from '../base/errors.js'
-import { historyPartsSince, smallStateSince } from './commands/cluster-version.js'
 import { decodeBatch, decodeCommand } from './commands/command-codec.js'
 import { hasMore } from './commands/stepped-deletes.js'
 import { type EntryContext, execute, isMutating, keyspaceOf, type Outcome } from './execute.js'
@@ -259,7 +259,8 @@ class MvccStore implements Store {
     if (known) return known.ok ? { ...known, repeated: true } : known
     const step = this.#attempt(body, deletedSoFar === 0 ? entry : { ...entry, isContinuation: true }, events)
     const result = deletes.count(requestId, deletedSoFar, step)
-    if (!hasMore(result)) dedup.record(requestId, result, entry.index, this.#state.clusterVersion >= smallStateSince)
+    if (!hasMore(result))
+      dedup.record(requestId, result, entry.index, this.#state.clusterVersion >= sinceVersion.smallState)
     journal.length = 0
     return result
   }
@@ -292,7 +293,7 @@ class MvccStore implements Store {
 
   #change(body: CommandBody, { wallMs, nextId }: EntryContext): Change {
     const keyspace = keyspaceOf(body)
-    const packed = keyspace === 'user' && this.#state.clusterVersion >= historyPartsSince ? [] : undefined
+    const packed = keyspace === 'user' && this.#state.clusterVersion >= sinceVersion.historyParts ? [] : undefined
     return {
       revision: this.revision(keyspace) + 1,
       wallMs,

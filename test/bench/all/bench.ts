@@ -6,11 +6,11 @@ import { cpus, totalmem, type } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { newestRelease } from '../../harness/older-keeper.js'
-import { releasesNode } from '../../harness/pinned-node.js'
 import { runBench } from '../against.js'
 import { commonOptions, progress, UsageError } from '../report.js'
 import { sum } from '../subjects/cluster.js'
 import { etcdVersion } from '../subjects/etcd.js'
+import { nodeOf } from '../subjects/release.js'
 import { zooKeeperVersion } from '../subjects/zookeeper.js'
 import { table } from '../table.js'
 import { headlines, performancePage, type Sitting, section } from './page.js'
@@ -86,7 +86,7 @@ async function newSitting(): Promise<Sitting> {
     machine: `${cpus().length} cores (${cpus()[0]?.model}), ${memory}, ${type()}, Node ${process.versions.node}`,
     titles: {
       keeper: `Keeper ${version}`,
-      release: `release ${newestRelease.version} on Node ${Number.parseInt(releasesNode.version, 10)}`,
+      release: `release ${newestRelease.version} on Node ${Number.parseInt(nodeOf(newestRelease).version, 10)}`,
       floor: 'floor',
       etcd: `etcd ${etcd}`,
       zookeeper: `ZooKeeper ${zooKeeper}`,

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { buildRelease, isInClone, type Release, releases } from '../../harness/older-keeper.js'
-import { pinnedNode, releasesNode } from '../../harness/pinned-node.js'
+import { type NodePin, oldestNode, pinnedNode, productionNode } from '../../harness/pinned-node.js'
 import { UsageError } from '../report.js'
 
 /** A built tree of Keeper, and the Node that runs its keepers and its SDK. */
@@ -20,6 +20,9 @@ export function releaseOf(option: string, name: string): Release {
   return release
 }
 
+/** The Node on which a release ran in production. Hosts get their own from 0.13.0 on. */
+export const nodeOf = ({ lacksArchive }: Release): NodePin => (lacksArchive ? oldestNode : productionNode)
+
 export async function buildOf(release: Release): Promise<Build> {
-  return { tree: (await buildRelease(release)).folder, node: await pinnedNode(releasesNode) }
+  return { tree: (await buildRelease(release)).folder, node: await pinnedNode(nodeOf(release)) }
 }

@@ -1,8 +1,8 @@
 /** Before the first wave: every site tries the change, and says what its history has. */
 
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { wavesSince } from '../../model/waves.js'
 import type { Site } from '../sites/file.js'
 import { readHistory } from '../sites/history.js'
 import { requireOwnEndpoints } from '../sites/link.js'
@@ -44,7 +44,7 @@ export async function checkEverywhere(
     const { clusterVersion, version, wallMs, holds } = await context.client.call('cluster', 'Status', {
       namespace: several.namespace,
     })
-    if (clusterVersion < wavesSince) throw tooOld(site, version)
+    if (clusterVersion < sinceVersion.waves) throw tooOld(site, version)
     if (history instanceof KeeperError) throw history
     if (checked instanceof KeeperError) errors.set(site.name, checked)
     return [

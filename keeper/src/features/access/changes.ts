@@ -4,6 +4,7 @@
  * a role, a process or another resource. The *cluster version* is the feature level that all members support.
  */
 
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { isPortPrincipal } from '../../model/port-principals.js'
 import { readOlderMembers } from '../../model/read.js'
@@ -18,11 +19,6 @@ import { lacks } from './rules.js'
 import { foreignSecrets, requireSecrets, requireSecretUndo } from './secret-use.js'
 import type { Tokens } from './tokens.js'
 import type { Change } from './types.js'
-
-/** The cluster version that introduced the access file. Older members would ignore it and admit every client. */
-const ACCESS_SINCE = 5
-/** The cluster version that introduced lines for clients of the ZooKeeper port. Older members would ignore them. */
-const PORT_PRINCIPALS_SINCE = 11
 
 export interface ChangeContext {
   readonly store: StoreReader
@@ -44,11 +40,11 @@ export function checkChange(context: ChangeContext, change: Change): string[] {
   if (!file) return []
   if (namespace !== DEFAULT_NAMESPACE)
     throw refused(`it counts only in the namespace ${DEFAULT_NAMESPACE}, for all namespaces`)
-  requireKnownToAll(context.store, ACCESS_SINCE, 'it')
+  requireKnownToAll(context.store, sinceVersion.access, 'it')
   // A variant is a config's value for one set of labels. The access file is read from its first variant.
   const lines = linesOf(change.blob(file.variants[0]?.hash ?? ''))
   if (lines.some(({ who }) => isPortPrincipal(who)))
-    requireKnownToAll(context.store, PORT_PRINCIPALS_SINCE, 'its lines for digest:, sasl:, ip: and anonymous')
+    requireKnownToAll(context.store, sinceVersion.portPrincipals, 'its lines for digest:, sasl:, ip: and anonymous')
   // Only a client's change has `rights`. A directory that a keeper watches can fix the file without an administrator.
   if (rights && !hasAdmin(context, lines))
     throw refused(

@@ -1,7 +1,8 @@
 /** Assigns the slots of each role to its standbys. */
 
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
-import { holdersSince, nextEpoch } from '../../model/epoch.js'
+import { nextEpoch } from '../../model/epoch.js'
 import type { LiveProcess } from '../../model/process.js'
 import { instanceOf, probeFaultOf, readProcess, roleOf } from '../../model/process.js'
 import { isControlPaused, readRecords } from '../../model/read.js'
@@ -121,9 +122,6 @@ interface SlotPlan {
   readonly untaken: readonly string[]
 }
 
-/** An older member confirms a heartbeat even if the leader has not renewed its session. */
-const withholdsSince = 13
-
 /** Assigns free slots and updates the other slot records. */
 function planSlots(tx: Tx, role: string, ends: SessionEnds): SlotPlan {
   const { store } = tx
@@ -138,8 +136,9 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): SlotPlan {
   })
   const taken = all.filter(({ waitMs }) => waitMs > 0)
   // A key must not have two holders, so a resize waits until all old holders have stopped. Members older than
-  // `holdersSince` never stop their holders for a resize, so there is no wait while such members may run.
-  const isResizing = store.clusterVersion() >= holdersSince && taken.some(({ record }) => isResized(record, slots))
+  // `sinceVersion.holders` never stop their holders for a resize, so there is no wait while such members may run.
+  const isResizing =
+    store.clusterVersion() >= sinceVersion.holders && taken.some(({ record }) => isResized(record, slots))
   const numbers = new Set(taken.map(({ number }) => number))
   const free = Array.from({ length: slots }, (_, number) => number).filter((number) => !numbers.has(number))
   const unhealthy = taken.filter(({ isUnhealthy }) => isUnhealthy)
@@ -186,7 +185,8 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): SlotPlan {
     if (!given.has(number) && !isCurrent && tx.puts.length < limits.holdersPerTxnMax)
       tx.set('slot', path, { ...record, session, of: record.of ?? slots, ...(handOver && { handOver }) })
   }
-  const replaceable = store.clusterVersion() >= withholdsSince ? untaken.slice(0, Math.max(0, spare)) : []
+  const replaceable =
+    store.clusterVersion() >= sinceVersion.withheldHeartbeats ? untaken.slice(0, Math.max(0, spare)) : []
   return {
     waitMs: Math.min(...taken.map(({ waitMs }) => waitMs)),
     untaken: replaceable.map(({ record }) => record.session),

@@ -2,13 +2,11 @@
 
 import type { ChangeDataRequest__Output, ChangeDataResponse, DataFoldersResponse, DataFolderView } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { readOlderMembers } from '../../model/read.js'
-import { stacksSince } from '../../model/records/deploy.js'
-import { placingSince } from '../../model/records/placing.js'
-import { statusSince } from '../../model/records/process.js'
 import { decodeRole, type RoleSpec, roleOfFile } from '../../model/role.js'
 import { type Tx, transact } from '../../runtime/transact.js'
 import type { Caller } from '../../session/grpc/calls.js'
@@ -82,7 +80,8 @@ export function listData(platform: Deploying, after: string, rights: Rights): Da
  */
 export async function changeData(context: Context, given: Request, caller: Caller): Promise<ChangeDataResponse> {
   const { member, questions } = context
-  if (member.store.clusterVersion() < placingSince) throw versionTooLow(member.store.clusterVersion(), placingSince)
+  if (member.store.clusterVersion() < sinceVersion.placing)
+    throw versionTooLow(member.store.clusterVersion(), sinceVersion.placing)
   if (!['move', 'delete'].includes(given.action))
     throw new KeeperError('E_INVALID_ARGUMENT', 'action: expected move or delete')
   const request = {
@@ -209,9 +208,9 @@ function note(tx: Tx, { author, reason, action }: Request, path: string, text: s
 /** Refuses a role file that uses a key unknown to some member. As leader, that member would misplace instances. */
 export function requireKeysKnown(store: StoreReader, { records, blob }: Change): void {
   const keys = [
-    { key: 'deploy.data', since: placingSince, isIn: ({ deploy }: RoleSpec) => deploy?.program.data },
-    { key: 'deploy.stacks', since: stacksSince, isIn: ({ deploy }: RoleSpec) => deploy?.stacks !== undefined },
-    { key: 'expect', since: statusSince, isIn: ({ expect }: RoleSpec) => expect.length > 0 },
+    { key: 'deploy.data', since: sinceVersion.placing, isIn: ({ deploy }: RoleSpec) => deploy?.program.data },
+    { key: 'deploy.stacks', since: sinceVersion.stacks, isIn: ({ deploy }: RoleSpec) => deploy?.stacks !== undefined },
+    { key: 'expect', since: sinceVersion.status, isIn: ({ expect }: RoleSpec) => expect.length > 0 },
   ]
   for (const { key, since, isIn } of keys) {
     if (store.clusterVersion() >= since) continue

@@ -1,9 +1,10 @@
 import type { Used } from '@keeper/agent'
 import type { PlacementView } from '@keeper/proto'
 import { services } from '@keeper/proto'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { AGENT_ROLE, agentsSince, isSilent } from '../../model/records/deploy.js'
+import { AGENT_ROLE, isSilent } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { Leading } from '../../runtime/controller.js'
 import type { Rights } from '../../session/rights.js'
@@ -48,7 +49,7 @@ export function deployFeature(base: Platform, options: DeployOptions): DeployFea
   const agentOf = ({ identity, namespace, rights }: Session): Agent => {
     if (`${identity.cluster}/${identity.role}` !== AGENT_ROLE || namespace !== DEFAULT_NAMESPACE)
       throw new KeeperError('E_PERMISSION', `only a process that joined as ${AGENT_ROLE} may call this`)
-    if (member.store.clusterVersion() < agentsSince)
+    if (member.store.clusterVersion() < sinceVersion.agents)
       throw new KeeperError('E_UNSUPPORTED', 'agents wait until every keeper is upgraded')
     const { instance: host, labels } = identity
     return { host, labels, mayRun: (role) => !hostRule(host, rights.principals).bars(role) }

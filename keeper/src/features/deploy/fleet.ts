@@ -1,8 +1,8 @@
 /** The scheduler's input: hosts, roles and instances, read from the store. Every member can read it. */
 
 import type { Holder } from '@keeper/agent'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { groupBy } from '../../base/lists.js'
-import { firedSpansSince } from '../../model/firings.js'
 import { type Health, healthOf, type Moment } from '../../model/health.js'
 import type { Process } from '../../model/process.js'
 import { currentRun, instanceOf, probeFaultOf, readProcess, roleOf } from '../../model/process.js'
@@ -167,7 +167,7 @@ export class FleetCache {
       brake: readBrake(store),
       isPaused: isControlPaused(store),
       restore: readRecord(store, namespace, 'paused', 'restore')?.record,
-      keepsFiredSpans: store.clusterVersion() >= firedSpansSince,
+      keepsFiredSpans: store.clusterVersion() >= sinceVersion.firedSpans,
     }
   }
 

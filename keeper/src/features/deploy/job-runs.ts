@@ -1,13 +1,14 @@
 /** Writes the history of job runs, and lists it for `keeper runs`. */
 
 import type { JobRun, RunsRequest__Output, RunsResponse } from '@keeper/proto'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { attemptsOf, endOf } from '../../model/job.js'
 import { currentRun, instanceOf, type Process, readProcess, roleOf } from '../../model/process.js'
 import { readPaths, readRecord, readRecords } from '../../model/read.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
-import { type JobRunRecord, jobRunsSince } from '../../model/records/jobs.js'
+import type { JobRunRecord } from '../../model/records/jobs.js'
 import { DEFAULT_NAMESPACE as namespace, recordKey } from '../../model/records.js'
 import { readRole } from '../../model/role.js'
 import { selectPlaced } from '../../model/selector.js'
@@ -25,7 +26,7 @@ export function writeJobRuns(
   next: PlacementRecord | undefined,
   isAdopted: boolean,
 ): void {
-  if (tx.store.clusterVersion() < jobRunsSince) return
+  if (tx.store.clusterVersion() < sinceVersion.jobRuns) return
   const records = (['last', 'skipped'] as const).flatMap((key) =>
     JSON.stringify(next?.job?.[key]) === JSON.stringify(before.job?.[key]) ? [] : (next?.job?.[key] ?? []),
   )
@@ -53,7 +54,7 @@ export function writeJobRuns(
 
 /** The newest runs of a target's jobs that the client may read. Throws E_NOT_FOUND, E_UNSUPPORTED. */
 export function listRuns(store: StoreReader, { target, limit }: RunsRequest__Output, rights: Rights): RunsResponse {
-  if (store.clusterVersion() < jobRunsSince) throw versionTooLow(store.clusterVersion(), jobRunsSince)
+  if (store.clusterVersion() < sinceVersion.jobRuns) throw versionTooLow(store.clusterVersion(), sinceVersion.jobRuns)
   const named = new Set(target === '' ? [] : selectPlaced(store, target))
   const isSelected = (path: string): boolean =>
     rights.may('read', path) &&

@@ -1,12 +1,13 @@
 /** `agent.follow`: streams a host's orders (the desired state of each instance) to its agent, then each change. */
 
 import type { Following, Inventory, Message, Order, Program } from '@keeper/agent'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
 import { hasRecord, readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
-import { hostOfPreflight, placingSince } from '../../model/records/placing.js'
+import { hostOfPreflight } from '../../model/records/placing.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { roleDefaults, roleOfFile } from '../../model/role.js'
 import { causeOfPlacement } from '../../model/sentences.js'
@@ -85,7 +86,7 @@ export async function sendOrders(
     if (unconfirmed.length > 0 && leftMs > 0) againIn(leftMs)
     else if (unconfirmed.length > 0) await confirm(actor, host, unconfirmed)
     // Poll, because no watched record changes when the last keeper is upgraded.
-    if (store.clusterVersion() < placingSince && unconfirmed.length === 0) againIn(limits.agentAnswerMs)
+    if (store.clusterVersion() < sinceVersion.placing && unconfirmed.length === 0) againIn(limits.agentAnswerMs)
     const own = [...paths].filter((path) => claimant.mayRun(roleOf(path)))
     const secrets = masks ? own.flatMap((path) => secretsFor(store, masks, host, path)) : []
     const all = [...secrets, ...messagesFor(store, claimant, own, new Set(unconfirmed))]
@@ -137,7 +138,7 @@ function messagesFor(
     paths,
     roles: [...roles.keys()],
     fetch,
-    ...(store.clusterVersion() >= placingSince && { trials: preflightsOf(store, agent) }),
+    ...(store.clusterVersion() >= sinceVersion.placing && { trials: preflightsOf(store, agent) }),
   }
   return [...orders.map((order) => ({ order })), { inventory }]
 }

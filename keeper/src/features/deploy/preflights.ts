@@ -5,10 +5,10 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Ability, Preflight, PreflightResult, Program } from '@keeper/agent'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
-import { hostRightsSince } from '../../model/records/deploy.js'
 import { type AbilityRecord, hostOfPreflight, preflightId, roleOfPreflight } from '../../model/records/placing.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import type { Tx } from '../../runtime/transact.js'
@@ -56,7 +56,7 @@ export function writeResults(tx: Tx, host: string, results: readonly PreflightRe
 export function writeAbility(tx: Tx, { host, mayRun }: Agent, ability: Ability, storeEpoch: number): void {
   const { features, users, defaultUser, folders, memoryBytes, data } = ability
   const known = { features, users, ...(defaultUser !== undefined && { defaultUser }), folders, memoryBytes, data }
-  const bindings = tx.store.clusterVersion() >= hostRightsSince && ability.bindings
+  const bindings = tx.store.clusterVersion() >= sinceVersion.hostRights && ability.bindings
   const exits = ability.exits?.filter((path) => mayRun(roleOf(path))) ?? []
   const record: AbilityRecord = {
     v: 1,

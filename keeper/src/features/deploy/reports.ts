@@ -3,13 +3,13 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Report } from '@keeper/agent'
 import type { Plain } from '@keeper/proto'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import type { PlacementRecord, RunRecord } from '../../model/records/deploy.js'
-import { placingSince } from '../../model/records/placing.js'
-import { statusSince, unknownConfigs } from '../../model/records/process.js'
+import { unknownConfigs } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { causeOf, causeOfPlacement } from '../../model/sentences.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
@@ -58,7 +58,7 @@ export async function takeReports(
     if (!isDeepStrictEqual(artefacts, readRecord(tx.store, namespace, 'fetched', host)?.record.artefacts ?? []))
       tx.set('fetched', host, artefacts.length > 0 ? { v: 1, artefacts } : undefined)
     writeResults(tx, host, trials)
-    if (ability && tx.store.clusterVersion() >= placingSince)
+    if (ability && tx.store.clusterVersion() >= sinceVersion.placing)
       writeAbility(tx, agent, ability, actor.member.status().identity.storeEpoch)
   })
 }
@@ -76,7 +76,7 @@ export function writePlacement(
   const before = tx.get('placement', path)
   const credential = readRecord(tx.store, namespace, 'run', path)?.record.credential
   // An older leader would keep the cause when it changes `why`.
-  const keepsCause = tx.store.clusterVersion() >= statusSince
+  const keepsCause = tx.store.clusterVersion() >= sinceVersion.status
   tx.set('placement', path, next && !keepsCause ? { ...next, cause: undefined } : next)
   const cause = next && causeOfPlacement(next)
   // Log the restart here, because a hung process has no session whose end would log it.

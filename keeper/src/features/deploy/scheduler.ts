@@ -1,13 +1,8 @@
 import { delay } from '../../base/clock.js'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, processKinds, restartReasonOf, roleOf } from '../../model/process.js'
-import {
-  agentsSince,
-  type HostRecord,
-  hostRightsSince,
-  isKept,
-  type PlacementRecord,
-} from '../../model/records/deploy.js'
+import { type HostRecord, isKept, type PlacementRecord } from '../../model/records/deploy.js'
 import type { Reconciler, Scope } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Tx } from '../../runtime/transact.js'
@@ -60,7 +55,7 @@ export class Scheduler implements Reconciler {
 
   async reconcile(): Promise<number | undefined> {
     const { member, clock } = this.#platform
-    if (member.store.clusterVersion() < agentsSince) return limits.scheduleEveryMs
+    if (member.store.clusterVersion() < sinceVersion.agents) return limits.scheduleEveryMs
     const beganMs = clock.monotonic()
     const written = this.#scope.transact((tx) => this.#decide(tx))
     // Pause nine times as long as the planning took, so that planning takes at most a tenth of the leader's time.
@@ -77,7 +72,7 @@ export class Scheduler implements Reconciler {
   #decide(tx: Tx): void {
     const { clock, quorum } = this.#platform
     const fleet = this.#cache.read(quorum.moment())
-    for (const [name, host] of changedHosts(fleet, tx.store.clusterVersion() >= hostRightsSince))
+    for (const [name, host] of changedHosts(fleet, tx.store.clusterVersion() >= sinceVersion.hostRights))
       writeHost(tx, fleet, name, host)
     if (tx.isEmpty) writeBrake(tx, fleet)
     if (!tx.isEmpty) return

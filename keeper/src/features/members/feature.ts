@@ -1,7 +1,7 @@
 import { services } from '@keeper/proto'
+import { CLUSTER_VERSION } from '../../base/cluster-versions.js'
 import { lastBackupMs } from '../../model/backup.js'
 import type { Controller } from '../../runtime/controller.js'
-import { CLUSTER_VERSION } from '../../store/commands/cluster-version.js'
 import type { Feature, Platform } from '../feature.js'
 import type { Agreement } from './agreement.js'
 import { type ClusterContext, clusterService } from './cluster-service.js'

@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest'
 import { systemClock } from '../../base/clock.js'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { lastBackupMs } from '../../model/backup.js'
 import { readProblems } from '../../model/problems/list.js'
-import { backupsSince } from '../../model/records/backup.js'
 import { scopeOf } from '../../runtime/testing/scope.js'
 import { makeShop } from '../config/testing/shop.js'
 import { recordBackup } from '../members/snapshots/backups.js'
@@ -12,7 +12,7 @@ import { problemsController } from './controller.js'
 const HOUR = 3_600_000
 
 /** A cluster in virtual time. `lead` begins the term of a leader with that --backup-max-age. */
-function cluster(clusterVersion = backupsSince) {
+function cluster(clusterVersion = sinceVersion.backups) {
   const { member, log } = makeShop(clusterVersion)
   let [nowMs, steppedMs, reconciler] = [1e12, 0, undefined]
   const clock = { ...systemClock, monotonic: () => nowMs, wall: () => nowMs + steppedMs }
@@ -83,11 +83,11 @@ test('with the option off nothing is written, and the count starts when it is tu
 })
 
 test('nothing is recorded beside an older keeper, and the count starts at the upgrade', async () => {
-  const { after, save, log, member } = cluster(backupsSince - 1)
+  const { after, save, log, member } = cluster(sinceVersion.backups - 1)
   const revision = member.store.revision('system')
   expect([await after(0), await after(100), (await save()).code]).toEqual([[], [], 'E_UNSUPPORTED'])
   expect(member.store.revision('system')).toBe(revision)
-  log.apply([{ principal: 'test', body: { kind: 'clusterVersion', version: backupsSince } }])
+  log.apply([{ principal: 'test', body: { kind: 'clusterVersion', version: sinceVersion.backups } }])
   expect([await after(0), await after(25), await after(1)]).toEqual([[], [], never])
 })
 

@@ -1,9 +1,10 @@
 /** Finds that the last backup is too old. `features/members/snapshots/` records the backups. */
 
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { spokenDuration } from '../../base/times.js'
 import { readBackup } from '../../model/backup.js'
 import { isFuture } from '../../model/clocks.js'
-import { type BackupRecord, backupsSince, LAST_BACKUP } from '../../model/records/backup.js'
+import { type BackupRecord, LAST_BACKUP } from '../../model/records/backup.js'
 import type { ClockSync } from '../../runtime/clock-sync.js'
 import type { Scope } from '../../runtime/controller.js'
 import type { Actor } from '../../runtime/transact.js'
@@ -24,7 +25,7 @@ export async function backupSymptoms(
   { time, backupMaxAgeMs }: BackupSources,
   scope: Pick<Scope, 'transact'>,
 ): Promise<Symptom[]> {
-  if (!backupMaxAgeMs || member.store.clusterVersion() < backupsSince) return []
+  if (!backupMaxAgeMs || member.store.clusterVersion() < sinceVersion.backups) return []
   const { storeEpoch } = member.status().identity
   const read = (): BackupRecord | undefined => readBackup(member.store, storeEpoch)
   // After the cluster time has stepped back, a timestamp in the future would delay the problem by that step.

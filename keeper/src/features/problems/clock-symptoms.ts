@@ -1,10 +1,10 @@
 /** Finds the keepers and hosts whose wall clocks differ from the cluster time. */
 
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { spokenDuration } from '../../base/times.js'
 import { differs, measure, nearest } from '../../model/clocks.js'
 import { readMemberName, readRecord, readRecords } from '../../model/read.js'
-import { statusSince } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { ClockSync } from '../../runtime/clock-sync.js'
 import type { Platform } from '../feature.js'
@@ -37,7 +37,7 @@ export class ClockSymptoms {
   symptoms(): Symptom[] {
     const { store } = this.#platform.member
     // An older keeper has no words for this kind of problem.
-    if (store.clusterVersion() < statusSince) return []
+    if (store.clusterVersion() < sinceVersion.status) return []
     const { time } = this.#sources
     // A cluster time that is about to step is no measure for the clocks of hosts.
     if (time.willStep) this.#hosts.clear()

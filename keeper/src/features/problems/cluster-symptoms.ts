@@ -3,6 +3,7 @@
  * It opens a problem if it lasts.
  */
 
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { pathOf, roleOf } from '../../model/process.js'
@@ -12,7 +13,6 @@ import type { TaskRecord } from '../../model/records/control.js'
 import { taskTitle } from '../../model/records/control.js'
 import { AGENT_ROLE, type HostRecord } from '../../model/records/deploy.js'
 import type { ProblemKind } from '../../model/records/problem.js'
-import { statusSince } from '../../model/records/process.js'
 import { closureText } from '../../model/records/tree-move.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
 import { readRollouts } from '../../model/rollout/record.js'
@@ -110,7 +110,7 @@ export class ClusterSymptoms {
 
   #ofTroubles(): Symptom[] {
     // An older keeper has no words for these kinds of problem.
-    if (this.#actor.member.store.clusterVersion() < statusSince) return []
+    if (this.#actor.member.store.clusterVersion() < sinceVersion.status) return []
     return keeperTroubles(this.#actor).map((one) => ({ ...one, role: '', count: 0 }))
   }
 
@@ -153,7 +153,7 @@ export class ClusterSymptoms {
     return [...this.#hosts.keys()].flatMap((host) => {
       const path = `${AGENT_ROLE}/${host}`
       const { refusal, endedWallMs: sinceMs = 0 } = readRecord(store, namespace, 'lastword', path)?.record ?? {}
-      return refusal && store.clusterVersion() >= statusSince
+      return refusal && store.clusterVersion() >= sinceVersion.status
         ? symptomOf(path, { ...refusedFault(refusal), sinceMs })
         : []
     })

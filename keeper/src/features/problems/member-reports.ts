@@ -15,7 +15,7 @@ export interface ReportRequest {
   /** The configs whose readers the member must count, each as `namespace name`. */
   readonly counted: readonly string[]
   /**
-   * Set by a leader that cannot ask for rows, before cluster version `statusSince`. The member then adds the symptoms
+   * Set by a leader that cannot ask for rows, before `sinceVersion.status`. The member then adds the symptoms
    * of its processes, and lists the configs of these.
    */
   readonly processes?: readonly string[]

@@ -1,7 +1,7 @@
 /** Asks the members for what the log does not have. */
 
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { readMemberName, readRecord } from '../../model/read.js'
-import { statusSince } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { LiveRow } from '../../model/status/row.js'
 import type { MemberCall } from '../../runtime/member-call.js'
@@ -47,7 +47,7 @@ export class Members {
   }
 
   get #haveRows(): boolean {
-    return this.#platform.member.store.clusterVersion() >= statusSince
+    return this.#platform.member.store.clusterVersion() >= sinceVersion.status
   }
 
   /**

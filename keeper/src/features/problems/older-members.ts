@@ -1,4 +1,4 @@
-/** Before cluster version `statusSince`, a member's report carries the faults of its processes as symptoms. */
+/** Before `sinceVersion.status`, a member's report carries the faults of its processes as symptoms. */
 
 import { limits } from '../../base/limits.js'
 import type { ProblemKind } from '../../model/records/problem.js'

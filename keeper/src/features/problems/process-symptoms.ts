@@ -1,14 +1,14 @@
 /** Finds symptoms (observed faults) of processes and slots. A round reads only changed and unhealthy processes. */
 
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import type { Health, Moment } from '../../model/health.js'
 import type { Process } from '../../model/process.js'
 import { instanceOf, processKinds, readProcess, roleOf } from '../../model/process.js'
 import { readPaths, readRecord } from '../../model/read.js'
 import { AGENT_ROLE, DEPLOYED_LABEL } from '../../model/records/deploy.js'
-import { jobRunsSince } from '../../model/records/jobs.js'
 import type { ProblemKind, ProblemRecord } from '../../model/records/problem.js'
-import { type ProcessIdentity, statusSince } from '../../model/records/process.js'
+import type { ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
 import type { RoleSpec } from '../../model/role.js'
 import { deployedPaths, readRole, readRoleNames, roleOfFile } from '../../model/role.js'
@@ -35,10 +35,10 @@ interface Ended {
 
 /** The cluster version that a kind needs, because an older member has no words for it. */
 const kindsSince: Partial<Record<ProblemKind, number>> = {
-  'job-failed': jobRunsSince,
-  'job-overdue': jobRunsSince,
-  refused: statusSince,
-  memory: statusSince,
+  'job-failed': sinceVersion.jobRuns,
+  'job-overdue': sinceVersion.jobRuns,
+  refused: sinceVersion.status,
+  memory: sinceVersion.status,
 }
 
 export class ProcessSymptoms {
@@ -151,7 +151,8 @@ export class ProcessSymptoms {
   /** A process that its keeper has shut out did not fall silent. */
   #lossOf(path: string, sinceMs: number): Fault {
     const final = readRecord(this.#store, namespace, 'lastword', path)?.record
-    const isRefused = final?.refusal && final.endedWallMs === sinceMs && this.#store.clusterVersion() >= statusSince
+    const isRefused =
+      final?.refusal && final.endedWallMs === sinceMs && this.#store.clusterVersion() >= sinceVersion.status
     return isRefused ? { ...refusedFault(final.refusal), sinceMs } : { kind: 'lost', reason: '', sinceMs }
   }
 

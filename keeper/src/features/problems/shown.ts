@@ -1,13 +1,7 @@
 /** Builds the list that one member serves: the stored problems, overridden by its live knowledge of itself. */
 
-import {
-  isGuarded,
-  problemOf,
-  problemPath,
-  problemsSince,
-  readProblems,
-  worstFirst,
-} from '../../model/problems/list.js'
+import { sinceVersion } from '../../base/cluster-versions.js'
+import { isGuarded, problemOf, problemPath, readProblems, worstFirst } from '../../model/problems/list.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import type { Problem } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -24,7 +18,7 @@ export function shownProblems(platform: Platform, own: readonly Problem[], names
   // `format` is the newest cluster version that a member understands; 0 if the member has not reported it yet.
   const older = readRecords(store, DEFAULT_NAMESPACE, 'member')
     .map(({ record }) => record)
-    .filter(({ format, wanted }) => format > 0 && format < problemsSince && wanted !== 'removed')
+    .filter(({ format, wanted }) => format > 0 && format < sinceVersion.problems && wanted !== 'removed')
   const ofCluster = readProblems(store).filter(({ role }) => role === '' || namespace === DEFAULT_NAMESPACE)
   const records = [...ofCluster, ...(namespace === DEFAULT_NAMESPACE ? [] : readProblems(store, namespace))]
   // Ignore the records while an older keeper leads, because it does not update them.

@@ -8,11 +8,12 @@ import type {
   ProcessList,
   ProcessView,
 } from '@keeper/proto'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { hasQuorum, runsWantedProgram, uncheckedHealth } from '../../model/health.js'
 import { registeredLabels } from '../../model/presence.js'
 import { instanceOf, readProcess, readProgramPid, roleOf } from '../../model/process.js'
 import { joinProcesses } from '../../model/process-list.js'
-import { type FinalStateRecord, labelsOf, statusSince } from '../../model/records/process.js'
+import { type FinalStateRecord, labelsOf } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { parseSelector, selects } from '../../model/selector.js'
 import { StatusReader } from '../../model/status/read.js'
@@ -38,7 +39,8 @@ export interface ListSources {
 export type ListContext = Platform & ListSources
 
 async function gather(context: ListContext, filter: RowFilter, sessionsOnly: boolean): Promise<OlderRows> {
-  if (context.member.store.clusterVersion() < statusSince) return await olderRows(context.older, filter, sessionsOnly)
+  if (context.member.store.clusterVersion() < sinceVersion.status)
+    return await olderRows(context.older, filter, sessionsOnly)
   const { rows, silent } = await context.rows.gather({ ...filter, withDetails: true })
   const withProcesses = silent.filter((id) => rows.some(({ member }) => member === id))
   return { rows, silent: withProcesses, withoutUsage: silent.map((id) => context.hub.nameOf(id)) }

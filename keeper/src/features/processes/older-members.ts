@@ -1,4 +1,4 @@
-/** Builds the rows for a list of processes from the calls of members before cluster version `statusSince`. */
+/** Builds the rows for a list of processes from the calls of members before `sinceVersion.status`. */
 
 import type { ProcessUsage, ProcessView } from '@keeper/proto'
 import { groupBy } from '../../base/lists.js'

@@ -1,9 +1,9 @@
 /** Gathers the rows of a rollout's processes from all members. */
 
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
-import { statusSince } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type Rollout, readRollout } from '../../model/rollout/record.js'
 import type { Delivery, LiveRow, RowFilter } from '../../model/status/row.js'
@@ -18,7 +18,7 @@ export interface Reported {
   readonly isComplete: boolean
 }
 
-/** A row as members before cluster version `statusSince` ask for it and send it. */
+/** A row as members before cluster version `sinceVersion.status` ask for it and send it. */
 interface OlderReport extends MemberRow, Delivery, Pick<LiveRow, 'silentMs' | 'provenAgoMs' | 'errors'> {
   /** `cluster/role` */
   readonly role: string
@@ -54,7 +54,7 @@ export class Reports {
   }
 
   async gather(rollout: Rollout): Promise<Reported> {
-    if (this.#member.store.clusterVersion() >= statusSince) {
+    if (this.#member.store.clusterVersion() >= sinceVersion.status) {
       const { rows, isCurrentAt } = await this.#rows.gather(filterOf(rollout))
       return { rows: rows.filter(({ change }) => change), isComplete: isCurrentAt(rollout.modRevision) }
     }

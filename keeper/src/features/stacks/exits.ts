@@ -1,11 +1,11 @@
 /** Collects the exit records of one instance from the hosts that store them. */
 
 import type { Plain } from '@keeper/proto'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readProcess } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
-import { stacksSince } from '../../model/records/deploy.js'
 import { labelsOf } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { labelsOfPath, parseSelector, selectPaths, selects } from '../../model/selector.js'
@@ -82,7 +82,7 @@ async function atHost(
     const exits = (run?.exits ?? []).map((exit) => ({ ...emptyExit, ...exit, ageMs: exit.ageMs ?? 0, host }))
     return { exits, missing: [`${why}: log lines, stacks, planned stops and older exits are missing`] }
   }
-  if (store.clusterVersion() < stacksSince) return reported('a keeper is older than 0.12.0')
+  if (store.clusterVersion() < sinceVersion.stacks) return reported('a keeper is older than 0.12.0')
   if (!readRecord(store, namespace, 'ability', host)?.record.features.includes('exits'))
     return reported(`the agent of ${host} is older than 0.12.0`)
   try {

@@ -1,10 +1,10 @@
 import type { Used } from '@keeper/agent'
 import type { Plain } from '@keeper/proto'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { readGoroutines } from '../../base/goroutines.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, type Process, readProcess, readSession } from '../../model/process.js'
 import { readMemberName, readRecord } from '../../model/read.js'
-import { stacksSince } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { refusesGoroutines } from '../../model/sentences.js'
 import { MemberCall } from '../../runtime/member-call.js'
@@ -82,7 +82,7 @@ export class Stacks {
     if (await this.#isSuspended(process))
       return { error: `it is suspended, as by SIGSTOP: kill -CONT -${run?.pid} on ${placement?.host} continues it` }
     if (found) return found
-    if (mayOffer && member.store.clusterVersion() < stacksSince)
+    if (mayOffer && member.store.clusterVersion() < sinceVersion.stacks)
       return { error: 'it does not answer at this keeper: stacks need 0.12.0 or later at every keeper' }
     if (!mayOffer && (isProxied ? !live : sdk === '')) return { error: `it has no session: ${WITHOUT_SDK}` }
     const silent = await this.#silentKeeperOf(path)

@@ -18,9 +18,6 @@ export interface KeptProfile {
   readonly problem?: string | undefined
 }
 
-/** The first cluster version that stores non-CPU profiles. Older releases read every stored one as a CPU profile. */
-export const evidenceSince = 12
-
 /** Can it serve as a baseline? A profile that was taken for a problem does not show normal behaviour. */
 export const isBaseline = ({ kind, problem }: KeptProfile): boolean => kind === undefined && problem === undefined
 

@@ -5,6 +5,7 @@
  */
 
 import { delay } from '../../base/clock.js'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
@@ -16,7 +17,7 @@ import { MemberCall } from '../../runtime/member-call.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 import type { BackgroundProfiles } from './background-profiles.js'
-import { evidenceSince, isBaseline, type KeptProfile, type KeptProfiles } from './kept-profiles.js'
+import { isBaseline, type KeptProfile, type KeptProfiles } from './kept-profiles.js'
 import type { Profiles } from './profiles.js'
 import type { Samples } from './samples.js'
 import { switchedOff } from './switch.js'
@@ -55,8 +56,8 @@ export class ProblemCaptures implements ProblemProfiler {
   /** Returns why the keepers may not profile the process automatically; undefined if they may. */
   refusal(instance: string): string | undefined {
     const { store } = this.#options.member
-    // `evidenceSince` is the first cluster version (the feature level of all members) that can store these profiles.
-    if (store.clusterVersion() < evidenceSince) return 'it needs 0.12.0 on every keeper'
+    // `sinceVersion.evidence` is the first cluster version (the feature level of all members) that can store these profiles.
+    if (store.clusterVersion() < sinceVersion.evidence) return 'it needs 0.12.0 on every keeper'
     if (readRole(store, roleOf(instance)).profileShare === 0) return 'the role file says `profile: off`'
     return switchedOff(store, instance)?.message
   }

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { KeptProfileResponse, KeptProfileView, ProcessProfile } from '@keeper/proto'
 import { pprofOf } from '@keeper/proto/wire'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readCaptured, readPprof } from '../../base/profile/pprof.js'
@@ -13,7 +14,7 @@ import { ALL_NAMES, allRights, type Rights } from '../../session/rights.js'
 import type { Masking } from '../../session/wire/free-text.js'
 import type { Platform } from '../feature.js'
 import type { CaptureRequest, Captures } from './captures.js'
-import { evidenceSince, isBaseline, type KeptProfile, type KeptProfiles } from './kept-profiles.js'
+import { isBaseline, type KeptProfile, type KeptProfiles } from './kept-profiles.js'
 
 /** `ProcessProfile` as JSON: the profiles are in base64. */
 type Taken = Omit<ProcessProfile, 'profile' | 'pprof'> & {
@@ -160,7 +161,8 @@ export class Profiles {
   async #keep(about: Pick<KeptProfile, 'instance' | 'kind' | 'problem'>, pprof: Buffer): Promise<string> {
     const { member, clock, logger } = this.#platform
     // Store nothing during an alarm, such as a low disk. A non-CPU profile also needs every member to know its kind.
-    if (member.status().alarms.length > 0 || (about.kind && member.store.clusterVersion() < evidenceSince)) return ''
+    if (member.status().alarms.length > 0 || (about.kind && member.store.clusterVersion() < sinceVersion.evidence))
+      return ''
     try {
       return await this.#kept.add({ ...about, revision: member.store.revision('system'), wallMs: clock.wall() }, pprof)
     } catch (err) {

@@ -9,9 +9,6 @@ import type { HealthCause } from '../records/process.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 import { causeOf } from '../sentences.js'
 
-/** The cluster version that the list needs. An older leader stores no problems, and an older member reports none. */
-export const problemsSince = 8
-
 /** The kind of problem that an unhealthy process has. */
 export const kindsByCause: Readonly<Record<HealthCause, ProblemKind>> = {
   unplaced: 'not-running',

@@ -1,8 +1,5 @@
 /** The record of the last backup. */
 
-/** The cluster version from which all keepers know this record, and the problem `backup`. */
-export const backupsSince = 13
-
 /** The path of the one record. */
 export const LAST_BACKUP = 'last'
 

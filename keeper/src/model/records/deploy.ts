@@ -6,12 +6,6 @@ import type { JobState } from './jobs.js'
 
 type Labels = Readonly<Record<string, string>>
 
-/** The cluster version that agents need, because an older leader would schedule nothing. */
-export const agentsSince = 5
-
-/** The principals of agents and their bindings are stored from this cluster version on. */
-export const hostRightsSince = 10
-
 /** The `why` of a placement for which the access file admits no host. */
 export const NOT_ADMITTED =
   "the access file lets no host run it, of those that fit: check its `place.hosts`, and `on` of the agents' lines"
@@ -65,7 +59,7 @@ export interface PlacementRecord {
   /** When the generation began, and why. */
   readonly wallMs: number
   readonly why: string
-  /** `why` as data, from cluster version `statusSince` on. Read it with `causeOfPlacement`. */
+  /** `why` as data, from `sinceVersion.status` on. Read it with `causeOfPlacement`. */
   readonly cause?: ProcessCause | undefined
   readonly program: Program
   /** The revision of the role file that has this program. */
@@ -114,6 +108,3 @@ export interface FetchedRecord {
   readonly v: 1
   readonly artefacts: readonly Fetched[]
 }
-
-/** The cluster version from which keepers know `deploy.stacks`, and ask agents for exits. */
-export const stacksSince = 12

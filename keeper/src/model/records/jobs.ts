@@ -6,9 +6,6 @@
 import type { JobResult, ProcessCause } from '@keeper/agent'
 import type { FiredSpan } from '../firings.js'
 
-/** The cluster version for run records. An older leader would never delete them, nor describe their problems. */
-export const jobRunsSince = 9
-
 /** `/default/jobrun/<cluster>/<role>/<instance>/<firing>`: an ended run, or consecutive firings that were skipped. */
 export interface JobRunRecord {
   readonly v: 1

@@ -2,9 +2,6 @@
 
 import type { Ability, PreflightResult, Program } from '@keeper/agent'
 
-/** The cluster version for these records. An older leader would move an instance away from its data. */
-export const placingSince = 9
-
 /** `/default/ability/<host>`: what the host's agent can run. Agents before 0.12.0 do not report this. */
 export interface AbilityRecord extends Ability {
   readonly v: 1

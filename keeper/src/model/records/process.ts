@@ -3,12 +3,6 @@
 import type { ProcessCause } from '@keeper/agent'
 import type { LifeRecord } from './control.js'
 
-/** The cluster version from which all keepers keep typed causes, serve process rows, and know `expect`. */
-export const statusSince = 13
-
-/** The cluster version from which all keepers know `silent` records. */
-export const silentSince = 13
-
 /** `/<ns>/session/<id>`, bound to the lease of the same id. */
 export interface SessionRecord {
   readonly v: 1

@@ -18,14 +18,8 @@ export interface SecretRecord {
   readonly origin?: string
 }
 
-/** The cluster version for the rollout of a secret. An older member would send the new value to all processes. */
-export const secretRolloutsSince = 13
-
 /** The action of a change set that stores or removes a secret. */
 export const SECRET_ACTION = 'secret'
-
-/** No former value is stored before this cluster version. */
-export const retiredSince = 10
 
 /** A former value of a secret, and the period in which it was current. */
 export interface RetiredValue extends Pick<SecretRecord, 'origin'> {

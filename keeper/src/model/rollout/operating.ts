@@ -3,12 +3,10 @@
  * does not wait for a rollout, and is not reverted with one.
  */
 
+import { sinceVersion } from '../../base/cluster-versions.js'
 import type { ConfigRecord } from '../records/config.js'
 import { decodeRole, type RoleSpec, roleOfFile } from '../role.js'
 import type { Change, Draft, StagingView } from './staging.js'
-
-/** The cluster version for such changes. An older member would end the rollout, and restart every process. */
-export const operatingKeysSince = 9
 
 /** The part of a role file that needs a rollout, as text. */
 const rolledOutPartOf = ({ deploy }: RoleSpec): string =>
@@ -23,7 +21,7 @@ export function markOperating(
   { drafts, blobs }: Pick<Change, 'drafts' | 'blobs'>,
 ): readonly Draft[] {
   const running = view.rollouts().filter(({ record }) => !record.ended)
-  if (running.length === 0 || view.clusterVersion < operatingKeysSince) return drafts
+  if (running.length === 0 || view.clusterVersion < sinceVersion.operatingKeys) return drafts
   const rolledOutPart = (record: ConfigRecord): string =>
     rolledOutPartOf(decodeRole(record, (hash) => blobs.get(hash) ?? view.blob(hash)))
   return drafts.map((draft): Draft => {

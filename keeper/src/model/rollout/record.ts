@@ -12,9 +12,6 @@ import { roleFileName } from '../role.js'
 
 type Labels = Readonly<Record<string, string>>
 
-/** The cluster version that rollouts need, because an older member would send a change to all processes at once. */
-export const rolloutsSince = 5
-
 /** A stored rollout, with an index of the instances that it has reached. */
 export class Rollout implements Stored<RolloutRecord> {
   readonly record: RolloutRecord

@@ -2,6 +2,7 @@
 
 import type { Program } from '@keeper/agent'
 import { briefList } from '../../base/brief-list.js'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import type { ConfigRecord, Guard, Verdict } from '../records/config.js'
 import { DEPLOYED_LABEL } from '../records/deploy.js'
@@ -10,11 +11,9 @@ import type { RoleRollout } from '../records/rollout.js'
 import type { RoleSpec } from '../role.js'
 import { decodeRole, deployedPaths, isProxied, programOf, roleFileName } from '../role.js'
 import { labelsOfPath } from '../selector.js'
-import { startOnlySince } from '../start-only.js'
 import { type ConfigChange, concerns, type RoleSpecs, roleSpecsOf, type TouchView } from '../touches/subjects.js'
 import type { Touches } from '../touches.js'
 import type { Rollout } from './record.js'
-import { rolloutsSince } from './record.js'
 import { holdersByStep, instancesByStep } from './steps.js'
 
 type Labels = Readonly<Record<string, string>>
@@ -84,8 +83,8 @@ export function planStaging(
   const problems = [
     ...(approved ? rolloutConflicts(running, change.drafts) : []),
     ...(approved && !beside ? blocking.map(beganMeanwhile) : []),
-    ...(roles.length > 0 && view.clusterVersion < rolloutsSince ? [tooOld()] : []),
-    ...(view.clusterVersion < startOnlySince && hasStartOnlyKeys(change) ? [tooOldForStartOnly()] : []),
+    ...(roles.length > 0 && view.clusterVersion < sinceVersion.rollouts ? [tooOld()] : []),
+    ...(view.clusterVersion < sinceVersion.startOnly && hasStartOnlyKeys(change) ? [tooOldForStartOnly()] : []),
   ]
   return { roles, isAtOnce, guards, problems }
 }

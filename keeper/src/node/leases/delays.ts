@@ -6,9 +6,6 @@ export type Delays = ReadonlyMap<bigint, number>
 
 export const noDelays: Delays = new Map()
 
-/** The cluster version from which members pass delays on. */
-export const delaysSince = 13
-
 /** The delays in the order of `ids`, for the wire. */
 export const listDelays = (ids: readonly bigint[], delays: Delays): number[] => ids.map((id) => delays.get(id) ?? 0)
 

@@ -1,3 +1,4 @@
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { timed } from '../../base/durations.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { Listeners } from '../../base/listeners.js'
@@ -6,7 +7,7 @@ import type { ConfChange, MemberId } from '../../raft/types.js'
 import type { MemberDisk } from '../../storage/types.js'
 import type { AppliedEntry, Command, CommandResult, Keyspace, StoreReader } from '../../store/types.js'
 import type { Flusher } from '../flush/flusher.js'
-import { type Delays, delaysSince } from '../leases/delays.js'
+import type { Delays } from '../leases/delays.js'
 import { type MemberOptions, type Settings, settingsOf } from '../options.js'
 import type { MemberEntry, MemberStatus, OpenedSnapshot, StartedMember, Trouble } from '../types.js'
 import { type Engine, loadEngine } from './boot.js'
@@ -135,7 +136,11 @@ class RunningMember implements StartedMember {
   async renewLeases(keyspace: Keyspace, ids: readonly bigint[], delays?: Delays): Promise<readonly bigint[]> {
     const closed = this.#closed()
     if (closed) throw closed
-    return this.#parts.renewals.renew(keyspace, ids, this.store.clusterVersion() >= delaysSince ? delays : undefined)
+    return this.#parts.renewals.renew(
+      keyspace,
+      ids,
+      this.store.clusterVersion() >= sinceVersion.delays ? delays : undefined,
+    )
   }
 
   postponeSessionExpiry(ms: number): void {

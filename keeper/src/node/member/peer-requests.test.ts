@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { CLUSTER_VERSION } from '../../base/cluster-versions.js'
 import { ManualClock } from '../../session/testing/manual-clock.js'
-import { CLUSTER_VERSION } from '../../store/commands/cluster-version.js'
 import { PeerRequests } from './peer-requests.js'
 import { topicSince } from './topics.js'
 

@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { systemClock } from '../../base/clock.js'
+import { CLUSTER_VERSION } from '../../base/cluster-versions.js'
 import { BlobCollector } from '../../features/config/cleanup/blob-collector.js'
 import { makeShop, type Shop } from '../../features/config/testing/shop.js'
 import { scopeOf } from '../../runtime/testing/scope.js'
-import { CLUSTER_VERSION, versionOf } from '../../store/commands/cluster-version.js'
+import { versionOf } from '../../store/commands/cluster-version.js'
 import type { Command, CommandBody } from '../../store/types.js'
 import { putBlobs } from './propose.js'
 

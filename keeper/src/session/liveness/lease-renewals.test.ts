@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { silentLogger } from '../../base/logger.js'
-import { delaysSince } from '../../node/leases/delays.js'
 import { ManualClock } from '../testing/manual-clock.js'
 import { Renewals } from './lease-renewals.js'
 
-function renewing(version = delaysSince) {
+function renewing(version = sinceVersion.delays) {
   const clock = new ManualClock()
   const batches = []
   const member = {
@@ -41,7 +41,7 @@ test('an urgent renewal does not wait with the routine ones', () => {
 })
 
 test('no renewal waits while an older keeper may lead, which would put off its expiry', () => {
-  const { batches, stream } = renewing(delaysSince - 1)
+  const { batches, stream } = renewing(sinceVersion.delays - 1)
   stream(5)
   expect(batches).toHaveLength(5)
 })

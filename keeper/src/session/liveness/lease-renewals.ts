@@ -1,8 +1,8 @@
 /** Sends the lease renewals of many sessions to the leader in batches. */
 
 import type { CancelTimer, Clock } from '../../base/clock.js'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import type { Logger } from '../../base/logger.js'
-import { delaysSince } from '../../node/leases/delays.js'
 import type { Member } from '../../node/types.js'
 
 export interface RenewalsOptions {
@@ -37,7 +37,10 @@ export class Renewals {
     const now = clock.monotonic()
     this.#due.set(id, now)
     // An older leader would count the TTL from the end of the wait.
-    const at = Math.max(now + batchMs, member.store.clusterVersion() >= delaysSince ? this.#sentAt + pauseMs : 0)
+    const at = Math.max(
+      now + batchMs,
+      member.store.clusterVersion() >= sinceVersion.delays ? this.#sentAt + pauseMs : 0,
+    )
     if (this.#timer && this.#timer.at <= at) return
     this.#timer?.cancel()
     this.#timer = { at, cancel: clock.setTimer(at - now, () => void this.#flush()) }

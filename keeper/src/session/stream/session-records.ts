@@ -6,9 +6,10 @@
 
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type { Clock } from '../../base/clock.js'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import type { Random } from '../../base/random.js'
-import { AGENT_ROLE, hostRightsSince } from '../../model/records/deploy.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
 import {
   type FinalStateRecord,
   type InstanceRecord,
@@ -258,7 +259,7 @@ export class SessionLog {
   /** Returns an agent's principals for its instance record. The scheduler uses them to check what the host may run. */
   #principalsOf({ identity, principals }: JoiningSession): Pick<InstanceRecord, 'principals'> {
     const isAgent = `${identity.cluster}/${identity.role}` === AGENT_ROLE
-    return isAgent && this.#member.store.clusterVersion() >= hostRightsSince ? { principals } : {}
+    return isAgent && this.#member.store.clusterVersion() >= sinceVersion.hostRights ? { principals } : {}
   }
 
   /** The change of the instance record, which is needed when labels, addresses or an agent's principals changed. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { CLUSTER_VERSION } from '../../base/cluster-versions.js'
 import { encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -6,7 +7,6 @@ import { seededRandom } from '../../base/testing/seeded-random.js'
 import { createStore } from '../store.js'
 import { del, MemoryState, put, range, TestStore, txnBody } from '../testing/memory-state.js'
 import type { Command, CommandBatch, CommandBody, Txn } from '../types.js'
-import { CLUSTER_VERSION } from './cluster-version.js'
 import { decodeBatch, decodeCommand, encodeBatch, encodeCommand } from './command-codec.js'
 
 const key = encodeText('k')

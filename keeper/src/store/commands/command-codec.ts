@@ -3,11 +3,11 @@
  * never skipped. Decoded bytes are views of the entry.
  */
 
+import { CLUSTER_VERSION } from '../../base/cluster-versions.js'
 import { ByteReader, ByteWriter } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { readTreeAction, readTreeEdit, writeTreeAction, writeTreeEdits } from '../tree/codec.js'
 import type { Command, CommandBatch, CommandBody, Keyspace, RequestId } from '../types.js'
-import { CLUSTER_VERSION } from './cluster-version.js'
 import { natural, readCode, readList, unknown } from './codec-helpers.js'
 import { readTxn, writeTxn } from './txn-codec.js'
 

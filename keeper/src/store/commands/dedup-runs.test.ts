@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { seededRandom } from '../../base/testing/seeded-random.js'
 import { del, put, TestStore, txnBody } from '../testing/memory-state.js'
 import type { Command, CommandResult, Operation } from '../types.js'
-import { smallStateSince } from './cluster-version.js'
 
 const asks = (sequence: number, operation: Operation, { session = 1n, lowWater = 0 } = {}): Command => ({
   requestId: { session, sequence, lowWater },
@@ -17,7 +17,7 @@ const code = (result: CommandResult | undefined) => (result?.ok ? 'ok' : result?
 /** A store of a cluster in which every member remembers runs. */
 function storeWithRuns(): TestStore {
   const s = new TestStore()
-  s.run({ kind: 'clusterVersion', version: smallStateSince })
+  s.run({ kind: 'clusterVersion', version: sinceVersion.smallState })
   return s
 }
 
@@ -98,7 +98,7 @@ test('a cluster of an older version has the state that it always had, and turns 
   older.apply(...puts(1, 5))
   older.apply(...puts(6, 3), ...puts(1, 3, { session: 2n, lowWater: 1 }))
   expect(older.store.hash()).toBe('2577d97569583e89')
-  older.apply({ kind: 'clusterVersion', version: smallStateSince }, ...puts(9, 4))
+  older.apply({ kind: 'clusterVersion', version: sinceVersion.smallState }, ...puts(9, 4))
   expect(older.apply(...puts(1, 12)).results.map(({ revision }) => revision)).toEqual([
     ...range(2, 10),
     ...range(13, 17),

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { del, put, range, TestStore, txnBody } from '../testing/memory-state.js'
 import type { Command, CommandResult, OperationResult } from '../types.js'
-import { steppedDeletesVersion } from './cluster-version.js'
 
 const many = 10_000 + 2_500
 
-function storeOf(keys: number, { version = steppedDeletesVersion, value = 'v' } = {}): TestStore {
+function storeOf(keys: number, { version = sinceVersion.steppedDeletes, value = 'v' } = {}): TestStore {
   const s = new TestStore()
   s.run({ kind: 'clusterVersion', version })
   fill(s, keys, value)
@@ -76,7 +76,7 @@ test('up to the limit a delete is one revision, and in a cluster with an older m
   const revision = small.store.revision('user')
   expect(only(small.delete('k/', 'k0'))).toEqual({ kind: 'delete', deleted: 10_000, prevKvs: [] })
   expect(small.store.revision('user')).toBe(revision + 1)
-  const old = storeOf(many, { version: steppedDeletesVersion - 1 })
+  const old = storeOf(many, { version: sinceVersion.steppedDeletes - 1 })
   expect(only(old.delete('k/', 'k0'))).toEqual({ kind: 'delete', deleted: many, prevKvs: [] })
 })
 
@@ -108,7 +108,7 @@ test('a range in a transaction ends with what an answer holds, and says that the
 
 test('a lease takes more keys than a transaction may delete, and ends with all of them', () => {
   const s = new TestStore()
-  s.run({ kind: 'clusterVersion', version: steppedDeletesVersion })
+  s.run({ kind: 'clusterVersion', version: sinceVersion.steppedDeletes })
   s.run({ kind: 'leaseGrant', keyspace: 'user', id: 5n, ttlSeconds: 60 })
   for (let from = 0; from < 10_000; from += 1_000)
     s.txn({ success: Array.from({ length: 1_000 }, (_, at) => put(`l/${from + at}`, 'v', { lease: 5n })) })

@@ -121,7 +121,7 @@ export class Collector {
 
   /**
    * True if the chunk was written in the sparse format, which omits optional pointers (see `pointedKeys`). The disk
-   * does not record the format. A chunk from before `smallStateSince` has all pointers, except those of revisions that
+   * does not record the format. A chunk from before `sinceVersion.smallState` has all pointers, except those of revisions that
    * were already compacted when it was written. So this method looks up the first and the last optional pointer, and
    * the chunk is sparse if neither exists.
    */

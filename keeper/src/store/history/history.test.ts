@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { CLUSTER_VERSION, sinceVersion } from '../../base/cluster-versions.js'
 import { encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
-import { CLUSTER_VERSION, smallStateSince } from '../commands/cluster-version.js'
 import { put, range, show, showEvent, TestStore, txnBody } from '../testing/memory-state.js'
 import type { CommandResult } from '../types.js'
 
@@ -129,7 +129,7 @@ async function collected(s: TestStore): Promise<{ readonly deletes: number; read
 
 test('of compacted history nothing is deleted that was never written', async () => {
   const s = new TestStore()
-  s.run({ kind: 'clusterVersion', version: smallStateSince })
+  s.run({ kind: 'clusterVersion', version: sinceVersion.smallState })
   for (let i = 0; i < 400; i++) {
     s.put(`k${i % 5}`, `${i}`)
     if (i % 100 === 99) s.flush()
@@ -154,7 +154,7 @@ test('compacted history with full pointers goes as a whole, whatever chunk the c
       s.put(`k${i % 5}`, `${i}`)
       if (i === whole) {
         s.flush()
-        s.run({ kind: 'clusterVersion', version: smallStateSince })
+        s.run({ kind: 'clusterVersion', version: sinceVersion.smallState })
       }
     }
     s.flush()
@@ -244,7 +244,7 @@ test.each([0, CLUSTER_VERSION])(
 
 test('versions that another one followed are found without a pointer for each', async () => {
   const s = new TestStore()
-  s.run({ kind: 'clusterVersion', version: smallStateSince })
+  s.run({ kind: 'clusterVersion', version: sinceVersion.smallState })
   const pointers = () => [...s.disk.records.keys()].filter((key) => key.startsWith('6b')).length
   s.put('hot', '2')
   s.put('new', '3')
@@ -275,7 +275,7 @@ test('versions that another one followed are found without a pointer for each', 
 
 test('nor do versions need a pointer that came in a flush each', async () => {
   const s = new TestStore()
-  s.run({ kind: 'clusterVersion', version: smallStateSince })
+  s.run({ kind: 'clusterVersion', version: sinceVersion.smallState })
   for (let revision = 2; revision <= 41; revision++) {
     s.put('k', `${revision}`)
     s.flush()

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
-import { historyPartsSince } from '../commands/cluster-version.js'
 import { del, put, range, TestStore } from '../testing/memory-state.js'
 import { isHistory } from './history-codec.js'
 
@@ -11,7 +11,7 @@ const texts = (kvs) => kvs.map(({ key }) => `${Buffer.from(key)}`)
 
 function storeOf(count, { value = 'v', lease = 0n } = {}) {
   const s = new TestStore()
-  s.run({ kind: 'clusterVersion', version: historyPartsSince })
+  s.run({ kind: 'clusterVersion', version: sinceVersion.historyParts })
   if (lease) s.run({ kind: 'leaseGrant', keyspace: 'user', id: lease, ttlSeconds: 60 })
   const puts = names(count).map((key) => put(key, value, { lease }))
   while (puts.length > 0) s.txn({ success: puts.splice(0, 500) })

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { sinceVersion } from '../../../base/cluster-versions.js'
 import { limits } from '../../../base/limits.js'
-import { startOnlySince } from '../../../model/start-only.js'
 import { type ApiFixture, bidi, openApi, Stream } from '../../../session/grpc/testing/api-fixture.js'
 
 let fixture: ApiFixture
@@ -139,7 +139,7 @@ describe('keys that no process takes', () => {
 
 describe('start-only keys of a process with an older SDK', () => {
   const marked = (key) => ({ 'push/room.schema.json': `{ "properties": { "${key}": { "onChange": "restart" } } }` })
-  const upgrade = () => vi.spyOn(fixture.member.store, 'clusterVersion').mockReturnValue(startOnlySince)
+  const upgrade = () => vi.spyOn(fixture.member.store, 'clusterVersion').mockReturnValue(sinceVersion.startOnly)
   const rows = async () => (await ledger()).rows.map(({ standing, reason }) => `${standing} ${reason}`.trim())
 
   test('their change is refused while an older keeper is a member', async () => {

@@ -1,11 +1,11 @@
 /** Tells the scheduler which deployed processes of this member need a restart for a start-only key. */
 
+import { sinceVersion } from '../../../base/cluster-versions.js'
 import { limits } from '../../../base/limits.js'
 import { batchesOf } from '../../../base/lists.js'
 import { readRecord } from '../../../model/read.js'
 import { DEPLOYED_LABEL } from '../../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
-import { startOnlySince } from '../../../model/start-only.js'
 import type { Controller, Reconciler, Scope } from '../../../runtime/controller.js'
 import type { Tx } from '../../../runtime/transact.js'
 import type { LocalSessions, Session } from '../../../session/stream/session.js'
@@ -62,7 +62,7 @@ export class RestartRequests implements Controller {
   }
 
   async #write({ transact }: Scope): Promise<undefined> {
-    if (this.#store.clusterVersion() < startOnlySince) this.#due.clear()
+    if (this.#store.clusterVersion() < sinceVersion.startOnly) this.#due.clear()
     for (const batch of batchesOf([...this.#due], limits.holdersPerTxnMax)) {
       await transact((tx) => {
         for (const session of batch) this.#plan(tx, session)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
+import { sinceVersion } from '../../../base/cluster-versions.js'
 import { readPaths } from '../../../model/read.js'
-import { rolloutsSince } from '../../../model/rollout/record.js'
 import { allRights } from '../../../session/rights.js'
 import { compileTree } from '../compile/config/compiler.js'
 import { type Files, makeShop, type Shop } from '../testing/shop.js'
@@ -94,7 +94,7 @@ describe('corrected files', () => {
       ...room(limit, size),
       '_keeper/roles/push/room.yaml': 'rollout: { watch: 1h }',
     })
-    const shop = makeShop(rolloutsSince)
+    const shop = makeShop(sinceVersion.rollouts)
     await shop.publish(files(1, 1))
     shop.enter('push', 'room', 'room-0')
     await shop.publish(files(2, 1))
@@ -141,7 +141,7 @@ describe('corrected files', () => {
       'push/room.yaml': `${comment}limit: ${limit}`,
       'push/room/other.yaml': `other: ${other}`,
     })
-    const shop = makeShop(rolloutsSince)
+    const shop = makeShop(sinceVersion.rollouts)
     await shop.publish(release(1, 1))
     shop.enter('push', 'room', 'room-0')
     await shop.publisher.revert((await shop.publish(release(2, 2))).changeSet, 'room-0 refused it', [])

@@ -4,17 +4,10 @@
  * name, which includes the source.
  */
 
+import { sinceVersion } from '../../../base/cluster-versions.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import {
-  isOwnFile,
-  plainName,
-  prefixesOf,
-  prefixOf,
-  qualifiedName,
-  qualifiedNamesSince,
-  qualifierOf,
-} from '../../../model/sources.js'
+import { isOwnFile, plainName, prefixesOf, prefixOf, qualifiedName, qualifierOf } from '../../../model/sources.js'
 import type { CompiledConfig, CompileOutput, Diagnostic } from '../compile/types.js'
 import { losesAll, ownersOf, sourceFinder } from '../records/owners.js'
 import type { PublishRequest, PublishView } from '../types.js'
@@ -78,11 +71,11 @@ function plainNames(
 }
 
 function newQualifiedName(view: PublishView, plain: string, { source, action }: NamingRequest): string {
-  if (view.clusterVersion < qualifiedNamesSince)
+  if (view.clusterVersion < sinceVersion.qualifiedNames)
     throw new KeeperError(
       // A watched directory retries by itself, and a new cluster has no version at first.
       action === 'watch' || view.clusterVersion === 0 ? 'E_UNAVAILABLE' : 'E_NOT_OWNER',
-      `${plain}: each source has its own settings and _shared/ from cluster version ${qualifiedNamesSince} on, and the cluster has ${view.clusterVersion}: upgrade every member first`,
+      `${plain}: each source has its own settings and _shared/ from cluster version ${sinceVersion.qualifiedNames} on, and the cluster has ${view.clusterVersion}: upgrade every member first`,
     )
   const name = qualifiedName(plain, source)
   if (Buffer.byteLength(name) <= limits.nameBytesMax) return name

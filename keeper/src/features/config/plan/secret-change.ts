@@ -5,11 +5,12 @@
  * until its step, as in any rollout, and the push fills that revision with the former value.
  */
 
+import { sinceVersion } from '../../../base/cluster-versions.js'
 import { decodeText, encodeText } from '../../../base/codec.js'
 import { KeeperError } from '../../../base/errors.js'
 import type { Stored } from '../../../model/read.js'
 import type { ChangedSecret, ChangeSetRecord, ConfigRecord } from '../../../model/records/config.js'
-import { placeholderOf, secretRolloutsSince } from '../../../model/records/secret.js'
+import { placeholderOf } from '../../../model/records/secret.js'
 import { recordRange } from '../../../model/records.js'
 import type { Rollout } from '../../../model/rollout/record.js'
 import { type Change, type Draft, planStaging } from '../../../model/rollout/staging.js'
@@ -32,7 +33,7 @@ export function planSecretRollout(
   options: PublishOptions,
 ): ChangeSetPlan {
   if (!view.secret(name)) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
-  if (view.clusterVersion < secretRolloutsSince)
+  if (view.clusterVersion < sinceVersion.secretRollouts)
     throw new KeeperError(
       'E_UNSUPPORTED',
       'an older keeper would send this secret to everybody at once: upgrade all keepers',

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { readRollouts, rolloutsSince } from '../../../model/rollout/record.js'
+import { sinceVersion } from '../../../base/cluster-versions.js'
+import { readRollouts } from '../../../model/rollout/record.js'
 import { type Files, makeShop, type Shop } from '../testing/shop.js'
 
 const by = { author: 'on-call', reason: '' }
@@ -18,7 +19,7 @@ async function undo({ publisher }: Shop, changeSet: string, only?: string) {
 const undoName = (shop: Shop, name: string) => undo(shop, name, name)
 
 async function published(...trees: Files[]) {
-  const shop = makeShop(rolloutsSince)
+  const shop = makeShop(sinceVersion.rollouts)
   const ids = []
   for (const files of trees) ids.push((await shop.publish(files)).changeSet)
   return { shop, id: ids.at(-1) }

@@ -5,10 +5,11 @@
 
 import { Mask } from '@keeper/agent/mask'
 import type { Clock } from '../../../base/clock.js'
+import { sinceVersion } from '../../../base/cluster-versions.js'
 import { asKeeperError, type KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { countRecords, readRecord } from '../../../model/read.js'
-import { type RetiredValue, retiredSince, withRetired } from '../../../model/records/secret.js'
+import { type RetiredValue, withRetired } from '../../../model/records/secret.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../../model/records.js'
 import type { Member } from '../../../node/types.js'
 import { type RecordChange, watchRecords } from '../../../runtime/record-watch.js'
@@ -120,7 +121,7 @@ class NamespaceMasks {
     if (kind === '' || kind === 'config') this.#uses.changed(kind === '' ? undefined : path)
     if (kind !== 'secret') return
     this.#byValues.clear()
-    if (prevKv && member.store.clusterVersion() < retiredSince)
+    if (prevKv && member.store.clusterVersion() < sinceVersion.retiredSecrets)
       this.#unstored.set(
         path,
         withRetired(this.#unstored.get(path), decodeRecord('secret', prevKv.value), { untilWallMs: clock.wall() }),

@@ -1,14 +1,12 @@
 /** This member's evidence that the keepers' history went back. It is the source of the problem `went-back`. */
 
 import type { Clock } from '../../../base/clock.js'
+import { sinceVersion } from '../../../base/cluster-versions.js'
 import { limits } from '../../../base/limits.js'
 import type { Logger } from '../../../base/logger.js'
 import { lastPublishRevision } from '../../../model/history.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Outbox, Subscription } from './outbox.js'
-
-/** From this cluster version on, every member knows the problem. */
-const wentBackSince = 13
 
 interface Notice {
   readonly reason: string
@@ -37,7 +35,7 @@ export class WentBack {
    * and after the first evidence until the next publish, or for `wentBackShownMs`.
    */
   get reason(): string | undefined {
-    if (this.#store.clusterVersion() < wentBackSince) return undefined
+    if (this.#store.clusterVersion() < sinceVersion.wentBack) return undefined
     const kept = [...this.#keeping].flatMap(({ subscriptions }) => subscriptions.find((one) => one.isWithheld) ?? [])
     const [first] = kept
     if (!first) return this.#current()?.reason

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto'
 import { briefList } from '../../../base/brief-list.js'
+import { sinceVersion } from '../../../base/cluster-versions.js'
 import { limits } from '../../../base/limits.js'
 import { isFuture } from '../../../model/clocks.js'
-import { type FiredSpan, firedSpansSince, nextUnfired, spansUpTo, spanWith, withFired } from '../../../model/firings.js'
+import { type FiredSpan, nextUnfired, spansUpTo, spanWith, withFired } from '../../../model/firings.js'
 import { roleOf } from '../../../model/process.js'
 import { isControlPaused, readRecords } from '../../../model/read.js'
 import type { HandlerEvent, HandlingRecord, TaskRecord } from '../../../model/records/control.js'
@@ -177,7 +178,7 @@ class EventQueue implements Reconciler {
   #fire(tx: Tx, role: Role, before: HandlingRecord, tasks: Tasks): { handling: HandlingRecord; dueAt: number } {
     const servers = isControlPaused(tx.store) ? [] : (role.servers ?? []).filter(({ isStopped }) => !isStopped)
     const schedules = new Map(servers.flatMap(({ record }) => record.schedules).map((one) => [scheduleKey(one), one]))
-    const keepsSpans = tx.store.clusterVersion() >= firedSpansSince
+    const keepsSpans = tx.store.clusterVersion() >= sinceVersion.firedSpans
     let [handling, dueAt] = [before, Number.POSITIVE_INFINITY]
     const advance = (key: string, last: number, spans: readonly FiredSpan[]): void => {
       const fired = keepsSpans && { fired: { ...handling.fired, [key]: spans } }

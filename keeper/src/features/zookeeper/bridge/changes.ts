@@ -4,6 +4,7 @@
  */
 
 import { briefList } from '../../../base/brief-list.js'
+import { sinceVersion } from '../../../base/cluster-versions.js'
 import { KeeperError } from '../../../base/errors.js'
 import type { BridgeLine, ConfigLine } from '../../../model/bridge.js'
 import {
@@ -17,7 +18,6 @@ import {
 import { readOlderMembers, readRecord } from '../../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { readRole } from '../../../model/role.js'
-import { treeEditsSince } from '../../../store/commands/cluster-version.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Change } from '../../access/types.js'
 import { Children } from './children.js'
@@ -59,8 +59,8 @@ export function checkChange(parts: WriterOptions, { namespace, records, blob }: 
 function requireEffect(store: StoreReader, namespace: string): void {
   if (namespace !== DEFAULT_NAMESPACE)
     throw new KeeperError('E_INVALID_ARGUMENT', `${BRIDGE_CONFIG} counts only in the namespace ${DEFAULT_NAMESPACE}`)
-  if (store.clusterVersion() >= treeEditsSince) return
-  const older = readOlderMembers(store, treeEditsSince)
+  if (store.clusterVersion() >= sinceVersion.treeEdits) return
+  const older = readOlderMembers(store, sinceVersion.treeEdits)
   throw older.length > 0
     ? new KeeperError('E_UNSUPPORTED', `${older.join(', ')} would ignore ${BRIDGE_CONFIG}: upgrade every member first`)
     : new KeeperError(

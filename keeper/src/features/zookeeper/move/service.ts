@@ -1,13 +1,14 @@
 /** keeper.v1.ZooKeeper: the keeper's side of `keeper import zookeeper --tree` and `keeper export zookeeper`. */
 
 import type { ImportedNode__Output, ListedNode__Output, TreeMove, ZooKeeperHandlers } from '@keeper/proto'
+import { sinceVersion } from '../../../base/cluster-versions.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { readMoves } from '../../../model/read.js'
 import { movePurposes, type TreeMoveRecord } from '../../../model/records/tree-move.js'
 import { transact } from '../../../runtime/transact.js'
 import type { Calls } from '../../../session/grpc/calls.js'
-import { treeEditsSince, versionTooLow } from '../../../store/commands/cluster-version.js'
+import { versionTooLow } from '../../../store/commands/cluster-version.js'
 import { newZnode } from '../../../store/tree/operations.js'
 import { folderOf, isWithin } from '../../../store/tree/tree.js'
 import type { ImportedZnode, TreeReader } from '../../../store/tree/types.js'
@@ -37,7 +38,8 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
       // `sourceSession` is the command's session at the source. If it exists here, the source is this cluster.
       if (tree.session(BigInt(sourceSession)))
         throw invalid('the source is this cluster itself: give the addresses of ZooKeeper’s own servers')
-      if (store.clusterVersion() < treeEditsSince) throw versionTooLow(store.clusterVersion(), treeEditsSince)
+      if (store.clusterVersion() < sinceVersion.treeEdits)
+        throw versionTooLow(store.clusterVersion(), sinceVersion.treeEdits)
       const moves = readMoves(store)
       // A subtree that was exported back to ZooKeeper no longer counts as moved.
       const hasGoneBack = (path: string): boolean => moves.some((one) => isExportedBy(one, path))
