@@ -8,14 +8,14 @@ const quoted = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`
 
 /**
  * Runs the command line on a terminal (util-linux `script`): what it shows there, colours and all, and its exit code.
- * `typed` is typed once `prompt` has been shown.
+ * `typed` is typed once `prompt` has been shown. The terminal reports `columns` as its width.
  */
 export async function onTerminal(
   args: readonly string[],
   env: Record<string, string>,
-  { prompt = '', typed = '' } = {},
+  { prompt = '', typed = '', columns = 0 } = {},
 ): Promise<{ code: number | null; shown: string }> {
-  const command = [process.execPath, bin, ...args].map(quoted).join(' ')
+  const command = `stty cols ${columns}; exec ${[process.execPath, bin, ...args].map(quoted).join(' ')}`
   const child = spawn('script', ['--quiet', '--return', '--command', command, '/dev/null'], {
     env: { ...process.env, TERM: 'xterm', ...env },
     stdio: ['pipe', 'pipe', 'inherit'],

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { noCertificates } from '../harness/certificates.js'
 import { keeperCommand, keeperProcess } from '../harness/command-line.js'
 import { until } from '../harness/keeper-process.js'
+import { onTerminal } from '../harness/terminal.js'
 import { jsonLines, World } from './world.js'
 
 describe.skipIf(noCertificates())('commands at three sites', () => {
@@ -169,6 +170,10 @@ describe.skipIf(noCertificates())('commands at three sites', () => {
     expect(jsonLines(await world.run('sites', '--output', 'json'))).toContainEqual(
       expect.objectContaining({ site: 'bj', unknown: true }),
     )
+    const { code, shown } = await onTerminal(['status', '--site', 'all'], { KEEPER_SITES: world.file, NO_COLOR: '1' })
+    expect(code).toBe(6)
+    expect(shown).toMatch(/^.*UNKNOWN:? at bj/)
+    expect(shown).toMatch(/^site bj · UNKNOWN.*\n {2}no answer in 3 s/m)
     world.links.heal()
   })
 })

@@ -105,7 +105,7 @@ async function runAtOne<Options, Args>(
   const client = new LazyClient(connection.endpoints, connection)
   try {
     const { output, ...rest } = surroundingsOf(run)
-    const context = { ...rest, client, output: { ...output, siteOption } }
+    const context = { ...rest, client, connection, output: { ...output, siteOption } }
     return await run.body(context, run.args, optionsOf<Options>(run.command, ofSite))
   } finally {
     await client.close()

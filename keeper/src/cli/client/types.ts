@@ -1,8 +1,11 @@
 import type { Output } from '../output/output.js'
+import type { Connection } from './connection.js'
 import type { Client } from './lazy-client.js'
 
 /** The client and output of one run of a command. */
 export interface Context {
+  /** How `client` connects. Absent if a command has made the client itself. */
+  readonly connection?: Connection
   readonly output: Output
   readonly client: Client
   /** The namespace of `--namespace`. It is a separate set of configs and records in one keeper cluster. */

@@ -1,4 +1,4 @@
-import type { ResponseOf, StatusResponse__Output } from '@keeper/proto'
+import type { MembersResponse__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
@@ -8,22 +8,26 @@ import { type Context, withContext } from '../client/context.js'
 import { hostsIfKnown, membersIfKnown } from '../client/fleet.js'
 import { isSound, readProblems, readStatus } from '../client/keeper-state.js'
 import { printConfigs } from '../output/config-table.js'
+import { type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
-import type { DescribedProblem } from '../output/problem-view.js'
-import { type Activity, noActivity, statusLines } from '../output/status-view.js'
+import { sitesVerdict, statusVerdict, verdictLine } from '../output/status-verdict.js'
+import {
+  type Activity,
+  hasLeader,
+  lacksLeader,
+  noActivity,
+  type StatusReading,
+  statusLines,
+} from '../output/status-view.js'
+import { wrapping } from '../output/wrapping.js'
+import type { Several } from '../sites/several.js'
 import { drainedLines } from './host.js'
 import { rolloutsInProgress } from './rollout.js'
 
 interface StatusOptions {
   readonly all?: boolean
   readonly check?: boolean
-}
-
-interface Reading {
-  readonly status: StatusResponse__Output
-  readonly listed: ResponseOf<'configs', 'List'> | KeeperError
-  readonly activity: Activity
-  readonly problems: DescribedProblem[]
+  readonly verbose?: boolean
 }
 
 /** `keeper status`: shows problems, the state of a keeper, and its configs. */
@@ -32,56 +36,116 @@ export function statusCommand(): Command {
     .description('Show the current problems, the state of this keeper, its configs, and how many processes run them')
     .option('--all', 'list every config and every problem, however many there are')
     .option('--check', 'exit with 1 if there is a problem')
+    .option('--verbose', 'on a terminal, also show Raft’s counters; piped output always has them')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper status\n  keeper status --site all\n  keeper status --output json\n  keeper status --check && keeper apply config',
+      '\nExamples:\n  keeper status\n  keeper status --verbose\n  keeper status --site all\n  keeper status --output json\n  keeper status --check && keeper apply config',
     )
     .action(
-      withContext<StatusOptions, []>((context, _, options) => showStatus(context, options), {
-        atSites: { heading: 'STATUS' },
-      }),
+      withContext<StatusOptions, []>(
+        (context, _, options) => (context.output.terminal ? showOnTerminal : showStatus)(context, options),
+        {
+          atSites: (several, _, options) => showSites(several, options),
+        },
+      ),
     )
 }
 
 /** Prints the status. If the configs cannot be listed, it still prints the keeper's own state, and then throws. */
-async function showStatus(context: Context, { all = false, check = false }: StatusOptions): Promise<number> {
+async function showStatus(context: Context, options: StatusOptions): Promise<number> {
   const { output } = context
-  const { status, listed, activity, problems } = await readSoundKeeper(context)
+  const reading = await readSoundKeeper(context)
+  const { status, listed, activity, problems } = reading
   const configs = listed instanceof KeeperError ? undefined : listed.configs
   if (output.json) {
     const { drained, ...rest } = activity
     const ofAgents = problems.filter(({ kind }) => deployKinds.includes(kind))
     const deploy = [...ofAgents.map(({ title, detail }) => oneLine(`${title}: ${detail}`)), ...drained]
     output.value(plain({ ...status, configs, ...rest, mixedVersions: isMixed(rest.versions), deploy, problems }))
-  } else {
-    for (const line of statusLines(output, status, activity, problems, all)) output.line(line)
-    if (configs) {
-      output.line('')
-      printConfigs(output, configs, all)
-    }
-  }
-  if (listed instanceof KeeperError) throw listed
-  // A missing leader always fails. Any other problem fails only with `--check`.
-  const hasFailed = !hasLeader(status) || problems.some(({ kind }) => check || kind === 'no-leader')
-  return hasFailed ? ExitCode.failed : ExitCode.done
+  } else printReading(output, reading, options)
+  const outcome = outcomeOf(reading, options)
+  if (outcome instanceof KeeperError) throw outcome
+  return outcome
+}
+
+async function showOnTerminal(context: Context, options: StatusOptions): Promise<number> {
+  const output = wrapping(context.output)
+  const reading = await readSoundKeeper(context).catch((thrown: unknown) => asKeeperError(thrown))
+  output.line(verdictLine(output, statusVerdict(reading)))
+  printReading(output, reading, options)
+  const outcome = outcomeOf(reading, options)
+  if (!(outcome instanceof KeeperError)) return outcome
+  // The program reports a bug itself, with its stack if asked.
+  if (outcome.code === 'E_INTERNAL') throw outcome
+  output.error([`keeper: ${outcome.message} (${outcome.code})`, `  ${outcome.kind.fix}`])
+  return outcome.kind.exit
+}
+
+/** A terminal waits for every site, because its first line is about all of them. */
+async function showSites(several: Several, options: StatusOptions): Promise<number> {
+  if (!several.output.terminal)
+    return several.runAtEach((context) => showStatus(context, options), { heading: 'STATUS' })
+  // These load gRPC, which `--help` does without.
+  const { siteOption } = await import('../sites/link.js')
+  const { remediesOf } = await import('../sites/merging.js')
+  const { exitCodeAtSite, worstOf } = await import('../sites/several.js')
+  const sites = await Promise.all(
+    several.choice.sites.map(async (site) => ({
+      name: site.name,
+      reading: await several
+        .connect(site)
+        .then(readSoundKeeper)
+        .catch((thrown: unknown) => asKeeperError(thrown)),
+    })),
+  )
+  const output = wrapping(several.output)
+  output.line([verdictLine(output, sitesVerdict(sites)), ''])
+  const codes = sites.map(({ name, reading }) => {
+    const verdict = statusVerdict(reading)
+    const isDetailed = verdict.level !== 'OK' || options.all || options.verbose
+    output.line(`${paint(output, 'bold', `site ${name}`)} · ${verdictLine(output, verdict)}`)
+    if (isDetailed) printReading({ ...output, siteOption: siteOption({ name }) }, reading, options)
+    const outcome = outcomeOf(reading, options)
+    if (outcome instanceof KeeperError)
+      output.line([`  ${outcome.message} (${outcome.code})`, ...remediesOf([outcome])])
+    if (isDetailed) output.line('')
+    return outcome instanceof KeeperError ? exitCodeAtSite(outcome) : outcome
+  })
+  return worstOf(codes)
+}
+
+function printReading(output: Output, reading: StatusReading | KeeperError, options: StatusOptions): void {
+  if (reading instanceof KeeperError) return
+  if (output.terminal) output.line('')
+  output.line(statusLines(output, reading, options))
+  if (reading.listed instanceof KeeperError) return
+  output.line('')
+  printConfigs(output, reading.listed.configs, options.all ?? false)
+}
+
+/** The error of a failed call, or the exit code. A missing leader always fails, another problem only with `--check`. */
+function outcomeOf(reading: StatusReading | KeeperError, { check }: StatusOptions): KeeperError | number {
+  if (reading instanceof KeeperError) return reading
+  if (reading.listed instanceof KeeperError) return reading.listed
+  return lacksLeader(reading) || (check && reading.problems.length > 0) ? ExitCode.failed : ExitCode.done
 }
 
 /** Asks the keepers in turn until one has a leader and no trouble. Only such a one knows the state of the cluster. */
-async function readSoundKeeper(context: Context): Promise<Reading> {
-  const { client, namespace } = context
+async function readSoundKeeper(context: Context): Promise<StatusReading> {
+  const { client, namespace, connection } = context
+  const hasCredentials = Boolean(connection?.token || connection?.tokenFile || connection?.tls?.cert)
   for (;;) {
     const status = await readStatus(context)
-    const [listed, activity, problems] = await Promise.all([
+    const [listed, { members, activity }, problems] = await Promise.all([
       client.call('configs', 'List', { namespace, orOld: true }).catch((thrown: unknown) => asKeeperError(thrown)),
-      hasLeader(status) ? readActivity(context) : noActivity,
+      hasLeader(status) ? readActivity(context) : { members: undefined, activity: noActivity },
       readProblems(context, status),
     ])
     const hasLostLeader = isSound(status) && problems.some(({ kind }) => kind === 'no-leader')
-    if (!hasLostLeader || !(await client.passOver())) return { status, listed, activity, problems }
+    if (!hasLostLeader || !(await client.passOver()))
+      return { status, listed, members, activity, problems, namespace, hasCredentials }
   }
 }
-
-const hasLeader = ({ noLeaderSinceMs }: StatusResponse__Output): boolean => noLeaderSinceMs === '0'
 
 /** The field `deploy` of the JSON has a line for each problem of these kinds. */
 const deployKinds: readonly ProblemKind[] = ['brake', 'not-running', 'crashing', 'host-silent']
@@ -90,7 +154,9 @@ const deployKinds: readonly ProblemKind[] = ['brake', 'not-running', 'crashing',
  * Reads automation state, slow processes, drained hosts, versions and rollouts. A part whose call fails is left out,
  * because an older keeper does not know these calls.
  */
-async function readActivity(context: Context): Promise<Activity> {
+async function readActivity(
+  context: Context,
+): Promise<{ members: MembersResponse__Output | undefined; activity: Activity }> {
   const { client, namespace } = context
   const [control, usage, fleet, members, rollouts] = await Promise.all([
     client.call('operations', 'Automation', { namespace }).catch(() => undefined),
@@ -100,11 +166,12 @@ async function readActivity(context: Context): Promise<Activity> {
     rolloutsInProgress(context),
   ])
   const slow = (usage?.processes ?? []).filter((one) => one.slow).map(({ role, name }) => `${role}/${name}`)
-  return {
+  const activity = {
     slow,
     drained: drainedLines(fleet?.hosts ?? []),
     versions: versionGroups(members, fleet?.hosts),
     rollouts,
     ...(control && { automation: { ...control, profilingOff: usage?.profilingOff } }),
   }
+  return { members, activity }
 }

@@ -1,5 +1,5 @@
 import type { ListConfigsResponse__Output } from '@keeper/proto'
-import type { Output, Table } from './output.js'
+import { type Output, type Table, unbroken } from './output.js'
 
 type Configs = ListConfigsResponse__Output['configs']
 
@@ -10,7 +10,7 @@ const rowsMax = 40
  * everywhere, then the totals.
  */
 export function printConfigs(output: Output, configs: Configs, all: boolean): void {
-  if (all || configs.length <= rowsMax) output.table(tableOf(configs))
+  if (all || configs.length <= rowsMax) output.table(tableOf(output, configs))
   else printTroubled(output, configs)
 }
 
@@ -19,12 +19,12 @@ function printTroubled(output: Output, configs: Configs): void {
   const behind = live.filter(({ applied, processes }) => applied < processes)
   const held = configs.filter((config) => config.held)
   const wrong = [...new Set([...behind, ...held])].slice(0, rowsMax)
-  const counts = `${live.length} configs · ${behind.length} not applied everywhere · ${held.length} held · ${configs.length - live.length} removed · keeper status --all`
-  if (wrong.length > 0) output.table(tableOf(wrong))
+  const counts = `${live.length} configs · ${behind.length} not applied everywhere · ${held.length} held · ${configs.length - live.length} removed · ${unbroken(output, 'keeper status --all')}`
+  if (wrong.length > 0) output.table(tableOf(output, wrong))
   output.line(counts)
 }
 
-function tableOf(configs: Configs): Table {
+function tableOf(output: Output, configs: Configs): Table {
   const rows = configs.map((config) => [
     config.name,
     `r${config.revision}`,
@@ -34,6 +34,6 @@ function tableOf(configs: Configs): Table {
       .map(([label, value]) => `${label}=${value}`)
       .join(',') || 'nobody',
   ])
-  const empty = 'no configs yet, or none that you may read; keeper apply DIR publishes some'
+  const empty = `no configs yet, or none that you may read; ${unbroken(output, 'keeper apply DIR')} publishes some`
   return { head: ['CONFIG', 'REVISION', 'STATE', 'APPLIED', 'AUDIENCE'], rows, empty }
 }

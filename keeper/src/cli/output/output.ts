@@ -1,6 +1,7 @@
 /** What the command line prints: tables and colour on a terminal, plain when piped, JSON when asked. */
 
 import { randomUUID } from 'node:crypto'
+import { stripVTControlCharacters } from 'node:util'
 import { plainJson } from '@keeper/proto/wire'
 import { safeJson, safeLine, safeLines } from '../../base/safe-text.js'
 
@@ -19,6 +20,8 @@ export interface Table {
 export interface Output {
   readonly json: boolean
   readonly terminal: boolean
+  /** The width of the terminal, or the usual width if it reports none. */
+  readonly columns: number
   /** ` --site NAME`, or nothing. An advised command needs it, because the same revision is another change elsewhere. */
   readonly siteOption: string
   line(text: Lines): void
@@ -38,7 +41,10 @@ export interface Output {
 interface Stream {
   write(data: string | Uint8Array, done?: () => void): unknown
   readonly isTTY?: boolean
+  readonly columns?: number
 }
+
+const USUAL_COLUMNS = 80
 
 export function createOutput(json: boolean, stdout: Stream = process.stdout, stderr: Stream = process.stderr): Output {
   let hasProgressLine = false
@@ -49,6 +55,7 @@ export function createOutput(json: boolean, stdout: Stream = process.stdout, std
   return {
     json,
     terminal: stdout.isTTY === true && !json,
+    columns: stdout.columns || USUAL_COLUMNS,
     siteOption: '',
     table({ head, rows, empty, below = [] }) {
       endProgress()
@@ -81,8 +88,17 @@ export function createOutput(json: boolean, stdout: Stream = process.stdout, std
 
 /** A placeholder for the escape character in coloured text. It is random, so that untrusted text cannot contain it. */
 const OWN_ESCAPE = randomUUID()
+/** A placeholder for a space at which no line breaks. */
+const OWN_SPACE = randomUUID()
 
-const shown = (text: string): string => safeLine(text).replaceAll(OWN_ESCAPE, '\x1b')
+const shown = (text: string): string => safeLine(text).replaceAll(OWN_ESCAPE, '\x1b').replaceAll(OWN_SPACE, ' ')
+
+/** The characters that a terminal shows of a text. */
+export const uncoloured = (text: string): string => stripVTControlCharacters(shown(text))
+
+/** Keeps a command on one line, so that it can be copied. The result must be printed through an `Output`. */
+export const unbroken = (output: Output, text: string): string =>
+  output.terminal ? text.replaceAll(' ', OWN_SPACE) : text
 
 const shownLines = (text: Lines): string =>
   [text]

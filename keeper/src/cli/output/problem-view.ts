@@ -3,10 +3,11 @@
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { shellWord } from '../../base/safe-text.js'
-import type { PlainProblemText } from '../../model/problems/texts.js'
+import type { Sentence } from '../../model/problems/sentence.js'
+import { inEnglish, type PlainProblemText, problemTextOf } from '../../model/problems/texts.js'
 import { instanceOf } from '../../model/process.js'
 import { FAILURE, type Problem, type Suspect } from '../../model/records/problem.js'
-import { ago, type Output, paint } from './output.js'
+import { ago, type Output, paint, unbroken } from './output.js'
 import { cut } from './path-change.js'
 
 export type DescribedProblem = Problem & PlainProblemText
@@ -15,8 +16,8 @@ export function problemLines(output: Output, problems: readonly DescribedProblem
   const shown = all ? problems : problems.slice(0, limits.consoleProblemsMax)
   const more = problems.length - shown.length
   return [
-    ...shown.flatMap((problem) => linesOf(output, problem)),
-    ...(more > 0 ? [paint(output, 'red', `${more} more problems · keeper status --all`)] : []),
+    ...shown.flatMap((problem) => (output.terminal ? terminalLinesOf : linesOf)(output, problem)),
+    ...(more > 0 ? [paint(output, 'red', `${more} more problems · ${unbroken(output, 'keeper status --all')}`)] : []),
   ]
 }
 
@@ -26,7 +27,8 @@ function linesOf(output: Output, problem: DescribedProblem): string[] {
   const below = [
     detail,
     ...suspects.map(
-      (one, at) => `before: ${changeText(one)}${at === 0 && undo ? ` · keeper undo ${undo}${output.siteOption}` : ''}`,
+      (one, at) =>
+        `before: ${changeText(one)}${one.action === FAILURE ? ` · keeper ps ${one.name}` : ''}${at === 0 && undo ? ` · keeper undo ${undo}${output.siteOption}` : ''}`,
     ),
     ...profileLines(output, problem),
     `${advice} ${commandText(output, command)}`,
@@ -37,8 +39,43 @@ function linesOf(output: Output, problem: DescribedProblem): string[] {
   ]
 }
 
-const commandText = ({ siteOption }: Output, words: readonly string[]): string =>
-  words.map(shellWord).join(' ') + (words[0] === 'keeper' ? siteOption : '')
+/** A problem as a paragraph, in which its command has a line of its own. */
+function terminalLinesOf(output: Output, problem: DescribedProblem): string[] {
+  const { kind, title, sinceMs, detail, suspects, undo, advice, command } = problem
+  const own = problemTextOf(problem)
+  const since = sinceMs > 0 ? ` · ${unbroken(output, `began ${ago(sinceMs, Date.now())}`)}` : ''
+  const run = (words: readonly string[]): string => `  ${paint(output, 'bold', commandText(output, words))}`
+  const below = [
+    ...sentenceLines(output, detail, own.detail),
+    ...suspects.flatMap((one, at) => [
+      `before: ${changeText(one)}`,
+      ...(one.action === FAILURE ? [run(['keeper', 'ps', one.name])] : []),
+      ...(at === 0 && undo ? [run(['keeper', 'undo', undo])] : []),
+    ]),
+    ...profileLines(output, problem),
+    ...sentenceLines(output, advice, own.advice),
+    ...(command.length > 0 ? [run(command)] : []),
+  ]
+  return [paint(output, 'red', oneLine(`${kind}: ${title}`)) + since, ...below.map((line) => `  ${line}`), '']
+}
+
+/**
+ * A line for each sentence, because a quoted reason ends without a stop. A keeper of another release may word the
+ * problem differently. Its text then stays as it was sent.
+ */
+function sentenceLines(output: Output, sent: string, sentences: readonly Sentence[]): string[] {
+  const lineOf = ([phrase, ...parts]: Sentence): string => {
+    // A name within a phrase is a command or a key. A name that stands alone is a whole message.
+    const kept = parts.map((part) =>
+      typeof part === 'object' && 'name' in part && phrase !== '{0}' ? unbroken(output, part.name) : part,
+    )
+    return inEnglish([[phrase, ...kept]])
+  }
+  return (inEnglish(sentences) === sent ? sentences.map(lineOf) : [sent]).map(oneLine).filter((line) => line !== '')
+}
+
+const commandText = (output: Output, words: readonly string[]): string =>
+  unbroken(output, words.map(shellWord).join(' ') + (words[0] === 'keeper' ? output.siteOption : ''))
 
 function profileLines(output: Output, { profile, role }: Problem): string[] {
   if (!profile) return []
@@ -53,8 +90,7 @@ function profileLines(output: Output, { profile, role }: Problem): string[] {
 
 /** Describes a suspect: a change or a failure that came before the problem, and may have caused it. */
 function changeText({ revision, action, name, others, author, reason, reachedMs }: Suspect): string {
-  if (action === FAILURE)
-    return `${name}, which it discovers, failed ${ago(reachedMs, Date.now())}: ${cut(reason)} · keeper ps ${name}`
+  if (action === FAILURE) return `${name}, which it discovers, failed ${ago(reachedMs, Date.now())}: ${cut(reason)}`
   const what = action === 'secret' ? `secret ${name}` : others > 0 ? `${name} and ${others} more` : name
   return `r${revision} ${what}, ${ago(reachedMs, Date.now())} by ${author.replace(/ <.*/, '')}${reason && `: ${cut(reason)}`}`
 }

@@ -3,7 +3,7 @@
 import type { PlannedRollout__Output, RolloutView__Output, TroubledProcess__Output } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
-import { ago, type Output, paint } from './output.js'
+import { ago, type Output, paint, unbroken } from './output.js'
 import { plain } from './plain.js'
 
 /** Milliseconds and name of the unit in which a time reads best. */
@@ -73,12 +73,14 @@ const healthOf = ({ exits, errors, errorsOfOthers, silent, braked }: RolloutView
   ...(silent > 0 && !braked ? [`${silent} silent`] : []),
 ]
 
+const advised = (output: Output, words: string): string => unbroken(output, `keeper ${words}${output.siteOption}`)
+
 /** A rollout's line, the commands to resume or undo it if it is paused, and the change sets queued behind it. */
 export const rolloutLines = (output: Output, view: RolloutView__Output): string[] => [
   rolloutLine(output, view),
   ...(view.state === 'paused'
     ? [
-        `  go on: keeper rollout resume ${view.role}${output.siteOption} · go back: keeper undo r${view.revision}${output.siteOption}`,
+        `  go on: ${advised(output, `rollout resume ${view.role}`)} · go back: ${advised(output, `undo r${view.revision}`)}`,
       ]
     : []),
   ...(view.undone.length > 0 ? [`  ${paint(output, 'red', 'undone meanwhile')}: ${briefList(view.undone)}`] : []),

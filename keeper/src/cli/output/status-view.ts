@@ -3,16 +3,20 @@
 import type {
   AutomationView__Output,
   HeldName__Output,
+  ListConfigsResponse__Output,
+  MembersResponse__Output,
   RolloutView__Output,
   SourceStatus__Output,
   StatusResponse__Output,
   UsageResponse__Output,
 } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
+import type { KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { spokenDuration } from '../../base/times.js'
 import type { VersionGroup } from '../../model/versions.js'
-import { ago, type Output, paint, table } from './output.js'
+import { counted } from './counted.js'
+import { ago, type Output, paint, table, unbroken } from './output.js'
 import { cut } from './path-change.js'
 import { type DescribedProblem, problemLines } from './problem-view.js'
 import { rolloutLines } from './rollout-view.js'
@@ -34,18 +38,36 @@ export interface Activity {
 
 export const noActivity: Activity = { slow: [], drained: [], versions: [], rollouts: [] }
 
-/** All lines above the table of configs. */
-export const statusLines = (
+/** The answers of one cluster. */
+export interface StatusReading {
+  readonly status: StatusResponse__Output
+  readonly listed: ListConfigsResponse__Output | KeeperError
+  readonly members: MembersResponse__Output | undefined
+  readonly activity: Activity
+  readonly problems: readonly DescribedProblem[]
+  readonly namespace: string
+  /** The client has a token or a certificate, so an access file may limit the answers. */
+  readonly hasCredentials: boolean
+}
+
+export const hasLeader = ({ noLeaderSinceMs }: StatusResponse__Output): boolean => noLeaderSinceMs === '0'
+
+export const lacksLeader = ({ status, problems }: StatusReading): boolean =>
+  !hasLeader(status) || problems.some(({ kind }) => kind === 'no-leader')
+
+/** The lines between the verdict and the table of configs. Scripts read the piped form, so it must not change. */
+export function statusLines(
   output: Output,
-  status: StatusResponse__Output,
-  activity: Activity,
-  problems: readonly DescribedProblem[],
-  all: boolean,
-): string[] => [
-  ...firstLines(output, status, activity, problems, all),
-  ...keeperLines(output, status),
-  ...sourceLines(output, status),
-]
+  reading: StatusReading,
+  { all = false, verbose = false }: { readonly all?: boolean; readonly verbose?: boolean },
+): string[] {
+  const { status, activity, problems } = reading
+  return [
+    ...firstLines(output, status, activity, problems, all),
+    ...(output.terminal && !verbose ? briefKeeperLines(reading) : keeperLines(output, status)),
+    ...sourceLines(output, status),
+  ]
+}
 
 /** The lines that need attention, and an empty one after them. None when all is well. */
 export function firstLines(
@@ -60,13 +82,16 @@ export function firstLines(
   const lines = [
     ...problemLines(output, problems, all),
     ...suspendedLines(output, status, activity),
-    ...activity.drained.map((line) => paint(output, 'yellow', line + output.siteOption)),
+    ...activity.drained.map((line) => paint(output, 'yellow', withLastPartUnbroken(output, line + output.siteOption))),
     ...mixedLines(output, activity.versions),
     ...rollouts('paused'),
     ...rollouts('running'),
   ]
-  return lines.length > 0 ? [...lines, ''] : []
+  return lines.at(-1) ? [...lines, ''] : lines
 }
+
+const withLastPartUnbroken = (output: Output, line: string): string =>
+  line.replace(/(?<= · )[^·]*$/, (command) => unbroken(output, command))
 
 /**
  * One line for each thing that is paused, stopped, held or parked. The line shows its name, the time, the author, and
@@ -86,7 +111,7 @@ function suspendedLines(
   ) => [
     name,
     `${what} ${ago(Number(one.wallMs), now)} by ${one.author.replace(/ <.*/, '')}${one.reason ? `: ${cut(oneLine(one.reason))}` : ''}`,
-    command + output.siteOption,
+    unbroken(output, command + output.siteOption),
   ]
   // For `push/room/room-7`, advise the short name `room-7`.
   const targetOf = ({ name }: HeldName__Output) => name.split('/')[2] ?? name
@@ -104,6 +129,25 @@ function suspendedLines(
   // The table only aligns the columns, so its empty heading is dropped.
   const [, ...lines] = table(['', '', ''], rows)
   return lines.map((line) => paint(output, 'yellow', line))
+}
+
+/** The keeper that answers and its cluster, without Raft's counters and exact times. */
+function briefKeeperLines({ status, members }: StatusReading): string[] {
+  const { memberName, version, role, sessions, agents, zookeeper } = status
+  const keepers = members?.oldSinceMs === '0' ? members.members : undefined
+  const counts = [
+    ...(keepers ? [`${keepers.filter(({ active }) => active).length} of ${counted(keepers.length, 'keeper')} up`] : []),
+    counted(Math.max(0, sessions - agents), 'process'),
+    ...(agents > 0 ? [counted(agents, 'agent')] : []),
+    ...(zookeeper ? [counted(zookeeper.sessions, 'ZooKeeper session')] : []),
+  ]
+  const backupMs = Number(status.lastBackupMs)
+  return [
+    `keeper ${memberName} ${version} · ${role} · started ${ago(Number(status.startedUnixMs), Date.now())}`,
+    counts.join(' · '),
+    ...(zookeeper?.closed ?? []).map((text) => `  ${text}`),
+    ...(backupMs > 0 ? [`last backup ${ago(backupMs, Date.now())}`] : backupLines(status)),
+  ]
 }
 
 /** The state of the keeper that answers. */
@@ -144,7 +188,8 @@ function sourceLine(output: Output, source: SourceStatus__Output): string[] {
   const notes = [
     source.lastError && paint(output, 'red', `  refused: ${source.lastError}`),
     source.waitsFor && `  stands by: ${source.waitsFor}`,
-    source.pending && paint(output, 'yellow', `  parked: keeper pending ${source.pending}${output.siteOption}`),
+    source.pending &&
+      paint(output, 'yellow', `  parked: ${unbroken(output, `keeper pending ${source.pending}${output.siteOption}`)}`),
     source.held.length > 0 && paint(output, 'yellow', `  its change waits for a release: ${briefList(source.held)}`),
     source.drift.length > 0 && `  live differs from its last publish: ${briefList(source.drift)}`,
   ]

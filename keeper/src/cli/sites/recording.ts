@@ -32,7 +32,7 @@ export class Recording {
   readonly output: Output
   #recorded = nothing()
 
-  constructor(site: string, { json, terminal, siteOption }: Output) {
+  constructor(site: string, { json, terminal, columns, siteOption }: Output) {
     this.site = site
     const line: Output['line'] = (text) => {
       const { table, lines, linesBelow } = this.#recorded
@@ -43,6 +43,7 @@ export class Recording {
     this.output = {
       json,
       terminal,
+      columns,
       siteOption,
       line,
       data,

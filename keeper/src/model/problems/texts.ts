@@ -21,7 +21,7 @@ function textOf(part: Part): string {
   return shown.join(', ') + (part.count > shown.length ? ` and ${part.count - shown.length} more` : '')
 }
 
-const inEnglish = (sentences: readonly Sentence[]): string =>
+export const inEnglish = (sentences: readonly Sentence[]): string =>
   sentences.map(([phrase, ...parts]) => filled(phrase, parts[0] === 1, parts.map(textOf)).join('')).join(' ')
 
 export interface PlainProblemText {

@@ -1,0 +1,101 @@
+/** The first line of `keeper status` on a terminal. */
+
+import { briefList } from '../../base/brief-list.js'
+import { KeeperError } from '../../base/errors.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { counted } from './counted.js'
+import { type Colour, type Output, paint } from './output.js'
+import { lacksLeader, type StatusReading } from './status-view.js'
+
+const worstFirst = ['NO LEADER', 'PROBLEMS', 'UNKNOWN', 'NOTICE', 'OK'] as const
+
+export interface StatusVerdict {
+  readonly level: (typeof worstFirst)[number]
+  readonly text: string
+}
+
+const colours: Record<StatusVerdict['level'], Colour> = {
+  'NO LEADER': 'red',
+  PROBLEMS: 'red',
+  UNKNOWN: 'red',
+  NOTICE: 'yellow',
+  OK: 'green',
+}
+
+export const verdictLine = (output: Output, { level, text }: StatusVerdict): string =>
+  paint(output, colours[level], `${level}: ${text}`)
+
+/** The level is `OK` or `NOTICE` exactly if `--check` exits with 0. */
+export function statusVerdict(reading: StatusReading | KeeperError): StatusVerdict {
+  if (reading instanceof KeeperError) return { level: 'UNKNOWN', text: 'the status could not be read' }
+  const { status, listed, problems } = reading
+  if (lacksLeader(reading))
+    return { level: 'NO LEADER', text: `keeper ${status.memberName} has no quorum, and its answers may be old` }
+  const kinds = problems.map(({ kind }) => kind).filter((kind) => kind !== 'unread')
+  const isIncomplete = kinds.length < problems.length
+  if (kinds.length > 0) {
+    const text = `${isIncomplete ? 'at least ' : ''}${kinds.length} open (${briefList([...new Set(kinds)])})`
+    return { level: 'PROBLEMS', text }
+  }
+  if (isIncomplete) return { level: 'UNKNOWN', text: 'the list of problems is incomplete' }
+  if (listed instanceof KeeperError) return { level: 'UNKNOWN', text: 'the configs could not be read' }
+  const behind = listed.configs.filter(({ removed, applied, processes }) => !removed && applied < processes)
+  const notice =
+    keeperNotice(reading) ??
+    (behind.length > 0 ? `not every process has applied ${briefList(behind.map(({ name }) => name))}` : undefined) ??
+    operatorNotice(reading)
+  const none = noProblems([reading])
+  return notice ? { level: 'NOTICE', text: `${none}, but ${notice}` } : { level: 'OK', text: none }
+}
+
+/** The worst level of several sites, and the sites that are not OK. */
+export function sitesVerdict(sites: readonly { name: string; reading: StatusReading | KeeperError }[]): StatusVerdict {
+  const [worst, ...others] = worstFirst.flatMap((level) => {
+    const names = sites.filter(({ reading }) => statusVerdict(reading).level === level).map(({ name }) => name)
+    return names.length > 0 ? [{ level, text: `at ${briefList(names)}` }] : []
+  })
+  if (!worst) return { level: 'UNKNOWN', text: 'no site was asked' }
+  if (worst.level === 'OK') {
+    const readings = sites.flatMap(({ reading }) => (reading instanceof KeeperError ? [] : [reading]))
+    return { level: 'OK', text: `${noProblems(readings)} at ${counted(sites.length, 'site')}` }
+  }
+  const rest = others.filter(({ level }) => level !== 'OK').map(({ level, text }) => `${level} ${text}`)
+  return { level: worst.level, text: [worst.text, ...rest].join(' · ') }
+}
+
+/** A keeper leaves out what a client may not read, and does not say so. */
+function noProblems(readings: readonly StatusReading[]): string {
+  const namespace = readings.find((one) => one.namespace !== DEFAULT_NAMESPACE)?.namespace
+  const scope = readings.some(({ hasCredentials }) => hasCredentials) ? ' that you may see' : ''
+  return `no problems${scope}${namespace ? ` in namespace ${namespace}` : ''}`
+}
+
+/** A fault of the keepers shows in their answers some seconds before its problem opens. */
+function keeperNotice({ status, members }: StatusReading): string | undefined {
+  const { memberName, leader, trouble, alarms, condition } = status
+  if (leader === '') return `keeper ${memberName} knows no leader`
+  if (trouble !== '') return `keeper ${memberName} has trouble: ${trouble}`
+  if (alarms.length > 0) return `an alarm is raised: ${briefList(alarms)}`
+  if (condition !== 'clean') return `keeper ${memberName} is ${condition}`
+  if (members?.oldSinceMs !== '0') return 'the state of the keepers is unknown'
+  const away = members.members.filter(({ active }) => !active).map(({ name }) => name)
+  return away.length > 0 ? `no answer from keeper ${briefList(away)}` : undefined
+}
+
+/** The first thing that waits for an operator. */
+function operatorNotice({ status, activity }: StatusReading): string | undefined {
+  const names = (some: readonly { name: string }[]): string[] => some.map(({ name }) => name)
+  const waiting = {
+    paused: [
+      ...(activity.automation?.pausedBy ? ['control'] : []),
+      ...activity.rollouts.filter(({ state }) => state === 'paused').map(({ role }) => `the rollout of ${role}`),
+    ],
+    stopped: names(status.stopped),
+    held: names(status.held),
+    parked: names(status.parked),
+    refused: status.sources.filter(({ lastError }) => lastError).map(({ source }) => source),
+  }
+  for (const [state, some] of Object.entries(waiting))
+    if (some.length > 0) return `${briefList(some)} ${some.length === 1 ? 'is' : 'are'} ${state}`
+  return undefined
+}
