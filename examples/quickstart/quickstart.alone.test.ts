@@ -8,6 +8,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { keeperCommand } from '../../test/harness/command-line.js'
 import { until } from '../../test/harness/keeper-process.js'
+import { onTerminal } from '../../test/harness/terminal.js'
 
 const home = import.meta.dirname
 const { scripts } = JSON.parse(await readFile(join(home, '../../package.json'), 'utf8'))
@@ -160,6 +161,26 @@ test('a register is killed, and the other one takes over its slot and its users'
   expect(Number(second)).toBeGreaterThan(Number(first))
   await run.says(new RegExp(`${heir} {2}has 200 users of 2 rooms`))
   await run.says(new RegExp(`${heir} {2}says: user-107 is in room-1\n`))
+})
+
+test('the demo ends healthy with a standby, and status says so on a terminal until an edit is refused', async () => {
+  port = String(await freePort())
+  const env = { KEEPER_ENDPOINTS: `127.0.0.1:${port}` }
+  const status = (...args) => onTerminal(['status', '--check', ...args], { ...env, NO_COLOR: '1' }, { columns: 60 })
+  const run = new Run()
+  const [, standby] = await run.says(/(register-\d) {2}started again, and stands by\n→ edit/)
+  const healthy = await status()
+  expect(healthy).toEqual({ code: 0, shown: expect.stringMatching(/^OK: no problems\n.* 4 processes\n/s) })
+  expect(healthy.shown).not.toContain('flushed')
+  expect((await keeperCommand(['ps'], env)).stdout).toMatch(new RegExp(`${standby} .*standby`))
+  expect((await keeperCommand(['status'], env)).stdout).toMatch(/^keeper n1 .*\ncluster .* flushed /)
+
+  await edit('maxConnections: 1000', 'maxConnections: lots')
+  await run.says(/refused · /)
+  const { code, shown } = await status('--verbose')
+  expect(code).toBe(1)
+  expect(shown).toMatch(/^PROBLEMS: 1 open \(source-refused\)\n.*flushed/s)
+  expect(shown.split('\n').filter((line) => line.length > 60 && line.trim().includes(' '))).toEqual([])
 })
 
 test('what another shell does is told too: a rollback, by whom and why', async () => {

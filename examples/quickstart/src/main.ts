@@ -1,5 +1,5 @@
 // `npm start`: an embedded keeper that watches examples/quickstart/config, and four small services beside it. One of them
-// is killed, and another takes over.
+// is killed, another takes over, and the killed one starts again as the standby.
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { dirname, join, relative } from 'node:path'
@@ -56,7 +56,10 @@ async function start(instance: string): Promise<void> {
   await once(child, 'message')
 }
 
-/** Kills the register that works; the other one asks the rooms for their users, and answers in its place. */
+/**
+ * Kills the register that works; the other one asks the rooms for their users, and answers in its place. Then it starts
+ * the killed one again, as an agent or systemd would.
+ */
 async function killRegister(): Promise<void> {
   const gate = await Keeper.join({
     cluster: 'push',
@@ -75,6 +78,9 @@ async function killRegister(): Promise<void> {
   const second = await holder(found, first)
   output.line(`  ${second.name.padEnd(11)} says: user-107 is in ${await whereIs('user-107', second)}`)
   await gate.leave()
+  await start(first.name)
+  await applied(registers)
+  output.line(`  ${first.name.padEnd(11)} started again, and stands by`)
 }
 
 /** The register that holds the slot; not `before`. */
