@@ -5,6 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { blocksFor } from '../docs/tested-blocks.js'
 import { ArtefactServer, sumOf } from '../harness/artefact-server.js'
 import { TestAuthority } from '../harness/certificates.js'
 import { Deployment } from '../harness/deployment.js'
@@ -21,9 +22,10 @@ const files = {
   'srv/run.sh': 'the program of root',
   'config/shop/common.json': '{ "limit": 7 }',
 }
+const [makeVenv] = blocksFor('docs/deploying/artefacts.md', import.meta.filename)
 const build = `(cd node; npm install --offline --no-audit --no-fund --install-links ../tool; zip -qry ../node.zip .)
   for one in linked copied; do mkdir $one; cp pyz/__main__.py $one/app.py; done
-  /usr/bin/python3 -m venv --without-pip linked/venv; /usr/bin/python3 -m venv --copies copied/venv --without-pip
+  /usr/bin/python3 -m venv --without-pip linked/venv; (cd copied; /usr/bin/${makeVenv} --without-pip)
   (cd pyz; zip -q ../app.zip __main__.py); echo 'echo ran; exec sleep 600' > main.sh; tar czf remote.tgz main.sh
   chown -R daemon billing; chmod 700 billing`
 const password = 'correct-horse-battery'

@@ -9,6 +9,7 @@ import { ZooKeeperClient } from '../bench/clients/zookeeper.js'
 import type { Blueprint } from '../bench/subjects/cluster.js'
 import { etcdBlueprint, etcdVersion } from '../bench/subjects/etcd.js'
 import { zooKeeperVersion } from '../bench/subjects/zookeeper.js'
+import { argumentsOf, blocksFor } from '../docs/tested-blocks.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { until } from '../harness/keeper-process.js'
 import { briefZooKeeper } from '../zookeeper/servers.js'
@@ -39,8 +40,20 @@ async function start(blueprint: Blueprint): Promise<string> {
   return blueprint.endpoints[0] as string
 }
 
-async function imported(out: string, ...args: string[]) {
-  const ended = await keeperCommand(['import', ...args, '--out', join(folder, out)])
+const imported = (out: string, ...args: string[]) => resultOf(out, ['import', ...args, '--out', join(folder, out)])
+
+/** Runs the guide's command that has the address `shown`, with the address `own`. */
+function importedByGuide(out: string, shown: string, own: string) {
+  const blocks = blocksFor('docs/moving-in/import.md', import.meta.filename)
+  const commands = argumentsOf(blocks, { [shown]: own, config: join(folder, out) })
+  return resultOf(
+    out,
+    commands.find((args) => args.includes(own)),
+  )
+}
+
+async function resultOf(out: string, args: string[]) {
+  const ended = await keeperCommand(args)
   const names = await readdir(join(folder, out), { recursive: true, withFileTypes: true }).catch(() => [])
   const files = names
     .filter((one) => one.isFile())
@@ -77,7 +90,7 @@ describe.skipIf(!zooKeeperVersion())('a real ZooKeeper (skipped where there is n
   })
 
   test('becomes a directory that compiles, with what cannot be a config listed', async () => {
-    const { code, stdout, stderr, files } = await imported('zk', 'zookeeper', `${endpoint}/push`)
+    const { code, stdout, stderr, files } = await importedByGuide('zk', 'zk1:2181,zk2:2181/push', `${endpoint}/push`)
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
     expect(files).toEqual(['_import/skipped.jsonl', 'push/register.yaml', 'push/room.json', 'push/room/timeouts.yaml'])
     expect(await text('zk/push/register.yaml')).toContain('redis: 10.0.0.1:6379\nshards: 16\n')
@@ -129,7 +142,7 @@ describe.skipIf(!etcdVersion())('a real etcd (skipped where there is none)', () 
   })
 
   test('becomes a directory that compiles, page by page', async () => {
-    const { code, stdout, files } = await imported('etcd', 'etcd', `http://${endpoint}/push`)
+    const { code, stdout, files } = await importedByGuide('etcd', 'http://etcd1:2379/push', `http://${endpoint}/push`)
     expect(code).toBe(0)
     expect(files).toEqual([
       '_import/skipped.jsonl',

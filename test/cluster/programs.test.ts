@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
+import { argumentsOf, blocksFor } from '../docs/tested-blocks.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess, PATIENCE_MS, until, withFolder } from '../harness/keeper-process.js'
 import { RunningCommand } from '../harness/running-command.js'
@@ -18,8 +19,11 @@ test('a Go program is measured and profiled, and the timeline tells how it ended
     const env = { KEEPER_ENDPOINTS: keeper.endpoint }
     const address = await freeAddress()
     const stop = join(folder, 'stop')
-    const as = ['--as', 'cluster=push,role=gate,instance=gate-1']
-    const program = new RunningCommand(['exec', ...as, '--pprof', `http://${address}`, '--', gate, address, stop], {
+    const [exec] = argumentsOf(blocksFor('docs/operating/diagnosis.md', import.meta.filename), {
+      'http://127.0.0.1:6060': `http://${address}`,
+      './gate': gate,
+    })
+    const program = new RunningCommand([...exec, address, stop], {
       ...env,
       KEEPER_STATE_DIR: join(folder, 'state'),
     })

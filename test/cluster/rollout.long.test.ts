@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Keeper } from '@keeper/sdk'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { argumentsOf, blocksFor } from '../docs/tested-blocks.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { writeTree } from '../harness/tree.js'
@@ -68,10 +69,12 @@ test('a config that a room refuses goes back and is held; the corrected one goes
   expect((await keeper('plan', dir)).text).toMatch(
     /step 1: push-0\n.*step 2: push-1, push-2\n.*step 3: push-3, push-6, push-9\n/,
   )
-  const bad = await keeper('apply', dir, '--reason', 'room 1.8.2', '--wait', '100%', '--max-affected', '10%')
+  const [apply, show] = argumentsOf(blocksFor('docs/deploying/rollouts.md', import.meta.filename), { config: dir })
+  const bad = await keeper(...apply, '--max-affected', '10%')
   expect(bad.text).toContain('on its way: push-0, then 2, 3 and 4 more')
   expect(bad).toMatchObject({ code: 5, text: expect.stringMatching(/went back.*push-2 refused push\/room.*not here/) })
   await expect.poll(() => rooms.map(({ seen }) => seen.join('')).join(' ')).toMatch(/^121 1(21)?( 1){8}$/)
+  expect((await keeper(...show)).text).toMatch(/push\/room +r\d+ "room 1.8.2" +step 2 of 4/)
   expect(await keeper('apply', dir)).toMatchObject({ code: 4, text: expect.stringContaining('E_HELD') })
   const good = await keeper('apply', await write('n: 3'), '--release', 'push/room', '--wait', '100%')
   expect(good).toMatchObject({ code: 0, text: expect.stringContaining('10/10 applied') })

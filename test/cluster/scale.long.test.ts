@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
+import { argumentsOf, blocksFor } from '../docs/tested-blocks.js'
 import { Deployment } from '../harness/deployment.js'
 import { writeTree } from '../harness/tree.js'
 
@@ -16,7 +17,11 @@ test('`keeper scale` edits the count during a rollout, and the undo of the rollo
   await running()
   const { changeSet } = JSON.parse((await apply(web(602, 2), '--output', 'json')).stdout)
 
-  const scaled = await site.keeper('scale', 'shop/web', '3')
+  const [scale] = argumentsOf(blocksFor('docs/reference/rollouts.md', import.meta.filename), {
+    'push/room': 'shop/web',
+    40: '3',
+  })
+  const scaled = await site.keeper(...scale)
   expect(scaled).toMatchObject({ code: 0, stdout: expect.stringContaining(`${NAME} is held`) })
   expect(scaled.stdout).toContain('then apply it: that ends the hold')
   expect(await running()).toBe(3)

@@ -54,15 +54,13 @@ export const isCommand = (block: Block): boolean => commands.has(block.language)
 /** A block whose first word is a path is a file to save, even if it is a script. */
 const pathOf = ({ info: [first = ''] }: Block): string | undefined => (/^[^=]*[./]/.test(first) ? first : undefined)
 
-/** The test that runs the block, if the page names one. */
-export function testedBy(block: Block): string | undefined {
-  return block.info.find((word) => word.startsWith('test='))?.slice('test='.length)
-}
+/** The tests that run the block, if the page names any. */
+export const testsOf = (block: Block): string[] => wordOf(block, 'test')?.split(',') ?? []
 
 /** All steps of a page, in order. A block that is neither a file nor a command gives none. */
 export function stepsOf(page: string): Step[] {
   return readBlocks(page).flatMap((block) => {
-    if (testedBy(block) !== undefined) return []
+    if (testsOf(block).length > 0) return []
     if (!isCommand(block)) return fileOf(block)
     const terminal = wordOf(block, 'terminal')
     return terminal === undefined ? runsOf(block) : watchesOf(block, terminal)

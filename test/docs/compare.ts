@@ -45,6 +45,8 @@ function fits([first, ...rest]: readonly string[], printed: readonly string[]): 
 }
 
 function fitsLine(shown: string, printed: string): boolean {
-  const parts = shown.split('…').map((part) => part.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))
+  const parts = shown.split('…').map(escapeRegExp)
   return new RegExp(`^${parts.join('.*')}$`).test(printed)
 }
+
+export const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')

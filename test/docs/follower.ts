@@ -13,7 +13,8 @@ import { contains, matches } from './compare.js'
 const root = join(import.meta.dirname, '../..')
 
 /** Commands that only read: their answer may need a moment to become what the page shows. */
-const readOnly = /^keeper (?:ledger|status|instances|history|secret list|member list)\b[^|;&\n]*$/
+const readOnly =
+  /^keeper (?:ledger|status|instances|history|secret list|member list|logs|profile \S+ --stack)\b[^|;&\n]*$/
 const readPauseMs = 200
 /** A shell may leave Ctrl-C to its child. */
 const endMsMax = 10_000

@@ -8,6 +8,7 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { version } from '../../sdk/src/version.js'
+import { argumentsOf, blocksFor } from '../docs/tested-blocks.js'
 import { isShortRun } from '../harness/system.js'
 import { cloneOfThisTree, commitAll, installMs, quickly, trust } from './packages.js'
 
@@ -74,6 +75,10 @@ interface Way {
 
 /** The packed files need no install script, of any package. */
 const npmInstall = ['npm', 'install', '--ignore-scripts', ...quickly]
+const [byNpm, byPnpm, byYarn] = argumentsOf(blocksFor('docs/start/install.md', import.meta.filename), {
+  [`./keeper-${version}.tgz`]: keeperFile,
+  [`./keeper-sdk-${version}.tgz`]: sdkFile,
+})
 const ways: Way[] = [
   {
     name: 'npm from a git URL',
@@ -85,10 +90,10 @@ const ways: Way[] = [
     isSlow: true,
   },
   { name: 'npm from the keeper file', install: () => [...npmInstall, '--omit=optional', keeperFile], isReleased: true },
-  { name: 'npm from both files', install: () => [...npmInstall, keeperFile, sdkFile] },
-  { name: 'pnpm', install: () => [...pnpm, 'add', '--ignore-scripts', keeperFile, sdkFile], isSlow: true },
-  { name: 'Yarn 1', install: () => [...yarn1, 'add', '--ignore-scripts', keeperFile, sdkFile], isSlow: true },
-  { name: 'Yarn 4', install: () => [...yarn4, 'add', keeperFile, sdkFile, 'typescript@5'], runner: yarn4 },
+  { name: 'npm from both files', install: () => ['npm', ...byNpm, '--ignore-scripts', ...quickly] },
+  { name: 'pnpm', install: () => [...pnpm, ...byPnpm], isSlow: true },
+  { name: 'Yarn 1', install: () => [...yarn1, ...byYarn, '--ignore-scripts'], isSlow: true },
+  { name: 'Yarn 4', install: () => [...yarn4, ...byYarn, 'typescript@5'], runner: yarn4 },
 ].filter(({ isSlow }) => !(isSlow && isShortRun))
 
 const program = (instance: string, imports: string) => `${imports}

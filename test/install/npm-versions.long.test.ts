@@ -44,7 +44,15 @@ async function typed(cwd: string, line: string, major?: number, more = {}): Prom
 }
 
 const emptyProject = (name: string) => writeTree(join(folder, name), { 'package.json': '{}' })
-const gitLine = (repository: string) => fromGit.replace('REPOSITORY-URL', pathToFileURL(repository).href)
+const gitLine = (repository: string, line = fromGit) => line.replace('REPOSITORY-URL', pathToFileURL(repository).href)
+
+/** A package that installs much faster than Keeper. */
+async function smallRepository(name: string): Promise<string> {
+  const manifest = JSON.stringify({ name: 'small', version: '1.0.0', main: 'package.json' })
+  const repository = await writeTree(join(folder, name), { 'package.json': manifest })
+  await commitAll(repository)
+  return repository
+}
 
 describe.runIf(isLinux)('npm', () => {
   beforeAll(async () => {
@@ -66,13 +74,20 @@ describe.runIf(isLinux)('npm', () => {
 
   test.each(majors)('%i takes the git URL of the README, and again with the .npmrc of the manual', async (major) => {
     expect(blocksFor('docs/start/install.md', import.meta.filename)).toEqual([fromGit])
-    const manifest = JSON.stringify({ name: 'small', version: '1.0.0', main: 'package.json' })
-    const repository = await writeTree(join(folder, `small-${major}`), { 'package.json': manifest })
-    await commitAll(repository)
+    const repository = await smallRepository(`small-${major}`)
     const project = await emptyProject(`uses-small-${major}`)
     await typed(project, gitLine(repository), major)
     await writeFile(join(project, '.npmrc'), npmrc)
     expect(await typed(project, `npm ci --silent && node -p "require('small').version"`, major)).toBe('1.0.0\n')
+  })
+
+  test.each(majors)('%i takes the install of the tutorial, whose tools then run', async (major) => {
+    const [install] = blocksFor('docs/start/tutorial.md', import.meta.filename)
+    const project = await emptyProject(`tutorial-${major}`)
+    await typed(project, gitLine(await smallRepository(`for-tutorial-${major}`), install), major)
+    await writeTree(project, { 'main.ts': "console.log(require('small').version as string)" })
+    const tools = 'npm exec -- tsc --noEmit --skipLibCheck --types node main.ts && npm exec -- tsx main.ts'
+    expect(await typed(project, tools, major)).toBe('1.0.0\n')
   })
 
   if (isShortRun) return

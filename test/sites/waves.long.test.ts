@@ -1,11 +1,14 @@
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { argumentsOf, blocksFor } from '../docs/tested-blocks.js'
 import { noCertificates } from '../harness/certificates.js'
 import { until } from '../harness/keeper-process.js'
 import { jsonLines, World } from './world.js'
 
 const waves = ['staging', 'bj', 'sh']
+const guide = blocksFor('docs/operating/sites.md', import.meta.filename)
+const [, undoEverywhere, releaseEverywhere] = argumentsOf(guide)
 const rollout = { '_keeper/roles/push/room.yaml': 'rollout: { steps: [1, 100%], watch: 200ms }\n' }
 
 describe.skipIf(noCertificates())('a change in waves', () => {
@@ -35,7 +38,7 @@ describe.skipIf(noCertificates())('a change in waves', () => {
 
   test('reaches the sites in order, under one id, and a second run changes nothing', async () => {
     await world.write({ max: ++good })
-    const command = ['apply', world.dir, '--source', 'config', '--site', 'all', '--reason', 'room 1.8.2']
+    const [command] = argumentsOf(guide, { './config': world.dir })
     const { code, stdout } = await world.run(...command, '--watch', '1s')
     expect(code).toBe(0)
     expect(stdout).toMatch(
@@ -66,7 +69,7 @@ describe.skipIf(noCertificates())('a change in waves', () => {
   test('is tried again under a new id after a release, and --keep leaves it', async () => {
     await world.write({ max: 14, refusedAt: 'bj' })
     const first = await apply()
-    expect((await world.run('release', 'push/room', '--site', 'all')).code).toBe(0)
+    expect((await world.run(...releaseEverywhere)).code).toBe(0)
     const second = await apply('--keep')
     expect([first.code, second.code]).toEqual([5, 5])
     expect(idIn(second.stdout)).toBe(idIn(first.stdout).replace(/1$/, '2'))
@@ -200,7 +203,7 @@ describe.skipIf(noCertificates())('a change in waves', () => {
     await until('staging', () => running.stderr.includes('--site staging'))
     await world.site('staging').command('approve', idIn(running.stdout))
     await until('bj', () => running.stderr.includes('--site bj'))
-    expect((await world.run('undo', 'push/room', '--site', 'all')).code).toBe(0)
+    expect((await world.run(...undoEverywhere)).code).toBe(0)
     expect(await running.ended()).toBe(5)
     expect(await world.site('bj').command('pending')).toContain('rejected by')
     await world.allHave(good)

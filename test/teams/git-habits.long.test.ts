@@ -3,6 +3,7 @@
 import { cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { argumentsOf, blocksFor } from '../docs/tested-blocks.js'
 import { keeperProcess } from '../harness/command-line.js'
 import { Counter } from '../harness/counter.js'
 import { type FileChanges, Origin } from '../harness/git.js'
@@ -55,7 +56,11 @@ describe('a checkout that lacks a published change', () => {
       's',
     )
     expect(await keeper('plan', bob.config, '--source', 'git')).toMatch(refusal)
-    expect(await apply(bob)).toMatch(refusal)
+    const [ofGuide] = argumentsOf(blocksFor('docs/configs/git.md', import.meta.filename), {
+      './config': bob.config,
+      config: 'git',
+    })
+    expect(await keeper(...ofGuide)).toMatch(refusal)
     expect([await live(), await live('push/gate')]).toMatchObject([{ limit: 2 }, { limit: 1 }])
     expect((await keeper('events')).match(/refused/g)).toHaveLength(2)
     expect(await apply(ann.commit(room(4)))).toMatch(/^0 /)

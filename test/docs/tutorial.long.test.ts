@@ -1,0 +1,4 @@
+import { testByFollowing } from './follow-page.js'
+import { tutorial } from './pages.js'
+
+testByFollowing(tutorial)
