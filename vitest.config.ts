@@ -3,62 +3,17 @@ import { defineConfig } from 'vitest/config'
 import type { ProjectConfig } from 'vitest/node'
 import { builtFiles, builtModules } from './test/built-modules.js'
 import { largeYoungGeneration, thriftyFlags } from './test/harness/node-flags.js'
+import { aloneFiles, filesOf, longFiles, testFiles } from './test/suites/files.js'
+import { linuxOnly, suites } from './test/suites/table.js'
 
 const source = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 
-/**
- * Whole clusters, simulations, and pages that are followed with real keepers: minutes together. `npm test` leaves them out,
- * `npm run test:long` runs just them.
- */
-const long = [
-  '{keeper,sdk,agent,test,examples}/**/*.long.test.ts',
-  'test/docs/docs.test.ts',
-  'examples/ci/ci.test.ts',
-  'examples/go-service/go-service.test.ts',
-  'test/cluster/*.test.ts',
-  'examples/monitoring/monitoring.test.ts',
-  'keeper/src/features/config/compile/{source/watcher,config/robust,worker/worker}.test.ts',
-  'keeper/src/features/{members/members,control/control,control/strategies}.test.ts',
-  'keeper/src/{storage/reserve,node/membership/membership}.test.ts',
-  'sdk/src/package.test.ts',
-  'test/bench/**/*.test.ts',
-  'test/types/commands.test.ts',
-  'test/types/go.test.ts',
-  'test/types/typescript.test.ts',
-  'test/harness/tools.test.ts',
-  'test/install/install.test.ts',
-]
+const simulated = Object.values(suites).flatMap((suite) => (suite.onlyComputes ? filesOf(suite) : []))
 
-/**
- * Long tests that only compute, in virtual time or without any. A busy machine cannot fail them, so the gate gives them the CPU
- * that the others leave. They do not share their modules, because a scenario can depend on the files before it.
- */
-const simulated = [
-  'test/sim/{,disk/}*.test.ts',
-  'test/sim/**/*.long.test.ts',
-  'test/mutants/mutants.test.ts',
-  'keeper/src/{session/hub/random-walk,store/model,features/config/compile/config/incremental}.test.ts',
-]
-
-/**
- * Long tests with short real deadlines, or with dozens of busy processes. They run last, one file at a time. Linux shares the CPU
- * among sessions, and each deployed program has its own, so another file would starve beside them.
- */
-const alone = ['{keeper,sdk,agent,test,examples}/**/*.alone.test.ts']
-
-/** The agent needs Linux, and so do the tests that start one. */
-const linuxOnly = [
-  'agent/src/!(platform).test.ts',
-  'agent/src/install/*.test.ts',
-  'test/cluster/agent*.test.ts',
-  'test/teams/whole-day.long.test.ts',
-  'examples/{deployment,push-cluster}/*.{long,alone}.test.ts',
-]
-
-const isLong = process.argv.includes('--mode=long') || process.env.KEEPER_TESTS === 'long'
+const isLong = process.argv.includes('--mode=long')
 const namesFiles = process.argv.slice(2).some((word) => !/^(-|run$|\d+$)/.test(word))
 
-/** `npm test` and `npm run test:long` have just built the tree. Any other run takes the sources, as they are saved. */
+/** `npm test` and `.ci/run` have just built the tree. Any other run takes the sources, as they are saved. */
 const isBuilt = process.argv.includes('--mode=long') || process.argv.includes('--mode=quick')
 
 /** A long test may need 20 s of CPU for its commands and keepers, and shares two cores with two other files. */
@@ -91,19 +46,14 @@ export default defineConfig({
     ...(isLong
       ? {
           projects: [
-            inPhase(0, { name: 'simulated', include: simulated, maxWorkers: 1, ...withoutDeadline }),
+            inPhase(0, { name: 'simulated', include: simulated, maxWorkers: 2, ...withoutDeadline }),
             // Most long tests wait for timeouts, so two files leave the cores idle much of the time.
-            inPhase(1, { name: 'together', include: long, exclude: [...simulated, ...alone], maxWorkers: 3, ...real }),
-            inPhase(2, { name: 'alone', include: alone, maxWorkers: 1, ...real }),
+            inPhase(1, { name: 'together', include: [longFiles], exclude: simulated, maxWorkers: 3, ...real }),
+            inPhase(2, { name: 'alone', include: [aloneFiles], maxWorkers: 1, ...real }),
           ],
         }
-      : { include: ['{proto,keeper,sdk,agent}/src/**/*.test.ts', 'test/**/*.test.ts', 'examples/**/*.test.ts'] }),
-    // a file that is named on the command line is run whatever it is
-    exclude: [
-      '**/node_modules/**',
-      ...(isLong || namesFiles ? [] : [...long, ...simulated, ...alone]),
-      ...(process.platform === 'linux' ? [] : linuxOnly),
-    ],
+      : { include: namesFiles ? [testFiles] : filesOf(suites.quick) }),
+    exclude: ['**/node_modules/**', ...(process.platform === 'linux' ? [] : linuxOnly)],
     server: { deps: { external: [builtFiles] } },
     testTimeout: hangsAfterMs,
     hookTimeout: hangsAfterMs,
@@ -117,6 +67,12 @@ export default defineConfig({
     // With this variable each Node parses all root certificates at its start. Only installs need them.
     env: { NODE_EXTRA_CA_CERTS: '', REGISTRY_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '' },
     setupFiles: ['./test/cost-of-file.ts', './test/byte-equality.ts'],
-    reporters: ['default', './test/early-failures.ts', './test/cost-table.ts', './test/closing-line.ts'],
+    reporters: [
+      'default',
+      './test/early-failures.ts',
+      './test/cost-table.ts',
+      './test/failed-files.ts',
+      './test/closing-line.ts',
+    ],
   },
 })

@@ -13,7 +13,7 @@ export default class ClosingLine implements Reporter {
     const skipped = testsThat('skipped')
     const forbidden = process.env.KEEPER_SKIPS === 'fail' ? skipped.splice(0) : []
     for (const { module, fullName } of forbidden)
-      console.error(`SKIPPED ${module.relativeModuleId} > ${fullName}: install what it needs in .ci/set-up`)
+      console.error(`SKIPPED ${module.relativeModuleId} > ${fullName}: add what it needs to test/suites/table.ts`)
     const failed = testsThat('failed').length + broken.length + unhandledErrors.length + forbidden.length
     if (failed > 0) process.exitCode = 1
     const line = `${testsThat('passed').length} passed, ${failed} failed`

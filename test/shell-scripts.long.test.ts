@@ -49,7 +49,7 @@ describe.skipIf(!existsSync(join(root, '.git')) || spawnSync('shellcheck', ['--v
   () => {
     test('each file that is a shell script', () => {
       const files = tracked().filter((file) => file.endsWith('.sh') || beginsAsScript(read(file)))
-      expect(files).toEqual(expect.arrayContaining(['.ci/run', '.ci/set-up', 'sdk/go/generate.sh']))
+      expect(files).toEqual(expect.arrayContaining(['.ci/run', 'sdk/go/generate.sh']))
       expect(findings(files)).toBe('')
     })
 

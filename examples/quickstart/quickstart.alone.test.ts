@@ -6,14 +6,17 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
+import { blocksFor } from '../../test/docs/tested-blocks.js'
 import { keeperCommand } from '../../test/harness/command-line.js'
 import { until } from '../../test/harness/keeper-process.js'
 import { onTerminal } from '../../test/harness/terminal.js'
 
 const home = import.meta.dirname
 const { scripts } = JSON.parse(await readFile(join(home, '../../package.json'), 'utf8'))
-/** The program that `npm start` runs after the build. */
-const main = join(home, '../..', scripts.start.split(' ').at(-1))
+const [commands] = blocksFor('README.md', import.meta.filename)
+const [, script] = /^npm install && npm (\w+)/.exec(commands)
+/** The program that the README's first command runs after the build. */
+const main = join(home, '../..', scripts[script].split(' ').at(-1))
 let folder: string
 let runs: Run[]
 

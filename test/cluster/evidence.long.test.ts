@@ -10,7 +10,6 @@ import { writeTree } from '../harness/tree.js'
 /** Three keepers and an agent. All processes join n3, and questions go to n1. */
 
 const timeout = 180_000
-const isAll = process.env.KEEPER_VARIANTS === 'all'
 /** V8 counts inlined functions, and loops that it compiled before the capture, for their callers. */
 const exactFrames = ['--no-turbo-inlining', '--no-use-osr']
 
@@ -65,7 +64,7 @@ describe.runIf(isLinux)('evidence', { timeout }, () => {
 
   beforeAll(async () => {
     site = await Deployment.begin(3)
-    const roles = ['leak', 'errors', 'blocked', ...(isAll ? ['slow'] : [])]
+    const roles = ['leak', 'errors', 'blocked', 'slow']
     await writeTree(join(site.folder, 'srv'), { 'app.mjs': app, 'plain.mjs': 'setInterval(() => {}, 1_000)' })
     await writeTree(
       join(site.folder, 'config'),
@@ -84,7 +83,7 @@ describe.runIf(isLinux)('evidence', { timeout }, () => {
 
   afterAll(() => site?.end(), timeout)
 
-  test.concurrent.each(['errors', ...(isAll ? ['slow'] : [])])(
+  test.concurrent.each(['errors', 'slow'])(
     'a problem of kind %s in a new role gets one profile across an election, compared with one from before',
     async (role) => {
       await soon('the first profile', async () => (await kept(`shop/${role}`))[0])

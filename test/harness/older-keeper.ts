@@ -9,7 +9,6 @@ import { join } from 'node:path'
 import type { Keeper } from '@keeper/sdk'
 import { build } from 'esbuild'
 import type { startKeeper } from '../../keeper/src/main.js'
-import { isShortRun } from './system.js'
 
 const root = join(import.meta.dirname, '../..')
 const cache = join(root, 'node_modules/.cache/keeper-releases')
@@ -47,8 +46,8 @@ export const releases: readonly Release[] = [
 
 export const newestRelease = releases.at(-1) as Release
 
-/** The releases for a test of something that all of them have. A short run takes only the newest. */
-export const releasesOfRun: readonly Release[] = isShortRun ? [newestRelease] : releases
+/** The releases for a test of something that all of them have. The gate takes only the newest. */
+export const releasesOfRun: readonly Release[] = process.env.KEEPER_RELEASES === 'newest' ? [newestRelease] : releases
 
 /** The newest release that lacks what came with this cluster version. */
 export function lastReleaseBefore(clusterVersion: number): Release {

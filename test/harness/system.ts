@@ -4,6 +4,3 @@ export const isLinux: boolean = process.platform === 'linux'
 
 /** File modes, symbolic links for every user, `sh` and `curl` with HTTP/2: Linux and macOS have them. */
 export const isPosix: boolean = process.platform !== 'win32'
-
-/** `.ci/run` must be short. A test that repeats itself for several tools or releases runs there for some of them. */
-export const isShortRun: boolean = process.env.KEEPER_VARIANTS === 'few'

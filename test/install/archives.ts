@@ -2,18 +2,19 @@
 
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { versionNumber as version } from '../../keeper/src/base/version.js'
+import { mayMount } from '../harness/small-disk.js'
 import { quickly, trust } from './packages.js'
 
 const root = resolve(import.meta.dirname, '../..')
 const run = async (cwd: string, program: string, ...args: string[]): Promise<string> =>
   (await promisify(execFile)(program, args, { cwd, env: { ...process.env, ...trust } })).stdout.trim()
 
-/** Booting hosts takes minutes, so only `.ci/run --full` does. */
-export const bootsHosts: boolean = process.env.KEEPER_VARIANTS === 'all'
+/** Only root can boot hosts, and they run this system's systemd. */
+export const bootsHosts: boolean = mayMount && existsSync('/usr/lib/systemd/systemd')
 
 export const packageName: string = `keeper-${version}.tgz`
 export const archiveTop: string = `keeper-${version}-linux-${process.arch}`

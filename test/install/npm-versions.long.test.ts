@@ -11,11 +11,11 @@ import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { versionNumber as version } from '../../keeper/src/base/version.js'
 import { blocksFor } from '../docs/tested-blocks.js'
-import { isLinux, isShortRun } from '../harness/system.js'
+import { isLinux } from '../harness/system.js'
 import { writeTree } from '../harness/tree.js'
 import { cloneOfThisTree, commitAll, installMs, trust } from './packages.js'
 
-const majors = isShortRun ? [12] : [10, 11, 12]
+const majors = [10, 11, 12]
 const page = await readFile(join(import.meta.dirname, '../../docs/start/install.md'), 'utf8')
 const [fromGit] = blocksFor('README.md', import.meta.filename)
 const fromFiles = /^npm install \.\/.*/m.exec(page)[0]
@@ -89,8 +89,6 @@ describe.runIf(isLinux)('npm', () => {
     const tools = 'npm exec -- tsc --noEmit --skipLibCheck --types node main.ts && npm exec -- tsx main.ts'
     expect(await typed(project, tools, major)).toBe('1.0.0\n')
   })
-
-  if (isShortRun) return
 
   describe('installs Keeper', () => {
     let clone: string

@@ -37,116 +37,112 @@ test('the page has the blocks that the hosts follow', () => {
   expect(upgrade).toContain(archiveName)
 })
 
-if (bootsHosts)
-  describe('hosts that the release installed', { timeout: 400_000 }, () => {
-    let hosts: SystemdHosts
-    let fleet: Fleet
-    let old: BuiltRelease
-    let programs: number[]
+describe.runIf(bootsHosts)('hosts that the release installed', { timeout: 400_000 }, () => {
+  let hosts: SystemdHosts
+  let fleet: Fleet
+  let old: BuiltRelease
+  let programs: number[]
 
-    beforeAll(async () => {
-      hosts = new SystemdHosts()
-      fleet = new Fleet(hosts)
-      old = await buildRelease(release)
-      const [fresh, npmHome] = ['new', 'npm'].map((name) => join(hosts.home, name))
-      mkdirSync(npmHome)
-      await Promise.all([pack(old.folder, hosts.home), packThisTree(fresh)])
-      await fillNpmCache(npmHome, [join(hosts.home, `keeper-${old.version}.tgz`), join(fresh, packageName)])
-      for (const host of [...upgraded, 5]) {
-        await hosts.add(host, { hasNode: true })
-        cpSync(npmHome, hosts.pathOn(host, '/root'), { recursive: true })
-      }
-      hosts.link('keeper', old.program)
-    }, 2 * installMs)
-    afterAll(() => hosts?.close(), installMs)
+  beforeAll(async () => {
+    hosts = new SystemdHosts()
+    fleet = new Fleet(hosts)
+    old = await buildRelease(release)
+    const [fresh, npmHome] = ['new', 'npm'].map((name) => join(hosts.home, name))
+    mkdirSync(npmHome)
+    await Promise.all([pack(old.folder, hosts.home), packThisTree(fresh)])
+    await fillNpmCache(npmHome, [join(hosts.home, `keeper-${old.version}.tgz`), join(fresh, packageName)])
+    for (const host of [...upgraded, 5]) {
+      await hosts.add(host, { hasNode: true })
+      cpSync(npmHome, hosts.pathOn(host, '/root'), { recursive: true })
+    }
+    hosts.link('keeper', old.program)
+  }, 2 * installMs)
+  afterAll(() => hosts?.close(), installMs)
 
-    test('run a service', async () => {
-      const page = readFileSync(join(old.folder, 'docs/operating/production.md'), 'utf8')
-      const [install, access, , deploy] = readBlocks(page).map(({ text }) => text)
-      await hosts.type(install)
-      await fleet.untilKeepersReady()
-      await hosts.type(access)
-      await writeTree(join(hosts.home, 'config'), { '_keeper/roles/shop/hello.yaml': role })
-      await fleet.eventually('test "$(keeper host list | grep -c " up ")" = 2')
-      await fleet.admin(`${deploy}\nkeeper kv put job kept`)
-      programs = await fleet.programsOn(4)
-      expect(programs).toHaveLength(1)
-    })
-
-    test('take the new npm package with the released install.sh', async () => {
-      await fleet.copy(5, [`new/${packageName}`])
-      const pid = await fleet.pidOf(5)
-      expect(await fleet.install(5, `new/${packageName}`)).toMatchObject({ code: 0 })
-      await hosts.on(5, 'systemctl restart keeper-agent; keeper init-host keeper-agent.service | grep "is connected"')
-      expect(await fleet.pidOf(5)).not.toBe(pid)
-    })
-
-    test('take renewed certificates and the backup without a new version', async () => {
-      await hosts.type(`mv new/${archiveName}* .; tar -xzf ${archiveName}`)
-      hosts.link('keeper', join(hosts.home, archiveTop, 'bin/keeper'))
-      await hosts.type(prepare)
-      const pid = await fleet.pidOf(1)
-      await fleet.copy(1, [archiveName, `${archiveName}.sha256`])
-      expect(await fleet.install(1, '')).toEqual({ code: 0, output: expect.stringContaining('cannot say whether') })
-      await hosts.on(1, 'systemctl start keeper-backup; test -s /var/lib/keeper-backup/latest.snapshot')
-      expect(await fleet.pidOf(1)).toBe(pid)
-    })
-
-    test('keep the quorum of released keepers, and go back while one of those runs', async () => {
-      await hosts.on(2, 'systemctl stop keeper')
-      expect(await fleet.install(1, archiveName)).toEqual({
-        code: 1,
-        output: expect.stringContaining('E_QUORUM_AT_RISK'),
-      })
-      await hosts.on(2, 'systemctl start keeper')
-      await fleet.untilKeepersReady()
-      expect(await fleet.install(1, archiveName)).toEqual({ code: 0, output: expect.stringMatching(/is ready\n$/) })
-      expect(await fleet.install(1, '--back')).toEqual({ code: 0, output: expect.stringMatching(/is ready\n$/) })
-      expect(await fleet.nodeOf(1)).not.toMatch(ARCHIVE_NODE)
-    })
-
-    test('upgrade by the page, and the program runs on', async () => {
-      const startMs = performance.now()
-      const output = await fleet.admin(upgrade)
-      console.log(`${output}upgrading four hosts took ${((performance.now() - startMs) / 1000).toFixed(1)} s`)
-      expect(output.match(/ and is ready$| and is connected, with 1 of 1 processes adopted$/gm)).toHaveLength(4)
-      for (const host of upgraded) expect(await fleet.nodeOf(host)).toMatch(ARCHIVE_NODE)
-      expect(await fleet.programsOn(4)).toEqual(programs)
-    })
-
-    test('an agent goes back, and a keeper whose data is too new returns to the new version', async () => {
-      expect(await hosts.type(back)).toContain('1 of 1 processes adopted')
-      expect(await fleet.nodeOf(4)).not.toMatch(ARCHIVE_NODE)
-      await hosts.type(back)
-      expect(await fleet.programsOn(4)).toEqual(programs)
-      const ran = await fleet.install(1, '--back')
-      expect(ran).toEqual({ code: 1, output: expect.stringMatching(/E_DATA_VERSION.*This host runs \S+ again/s) })
-    })
-
-    test('an npm package runs with a Node from a home folder, and fails quickly without a registry', async () => {
-      await fleet.copy(5, [])
-      const hidden = nodePrograms.map((name) => `/usr/bin/${name}`).join(' ')
-      await hosts.on(
-        5,
-        `mkdir .nvm; cp /usr/bin/node .nvm; ln -s $(readlink -f /usr/bin/npm) .nvm/npm; rm -f ${hidden}`,
-      )
-      const install = `PATH=/root/.nvm:$PATH sh cluster/*/install.sh new/${packageName}`
-      const online = await hosts.attemptOn(5, `npm_config_offline=false npm_config_cache=/root/empty ${install}`)
-      expect(online).toEqual({
-        code: 1,
-        output: expect.stringContaining('the npm registry does not answer: use keeper-'),
-      })
-      expect(await hosts.on(5, install)).toMatch(/is connected, with 1 of 1 processes adopted$/)
-      expect(await fleet.nodeOf(5)).toMatch(/^\/opt\/keeper\/versions\/npm-/)
-    })
-
-    test('come back after a reboot without Node', async () => {
-      for (const host of upgraded) await hosts.on(host, `cd /usr/bin; rm -f ${nodePrograms.join(' ')}`)
-      await Promise.all(upgraded.map((host) => hosts.reboot(host)))
-      await fleet.untilKeepersReady()
-      await fleet.untilHello(4)
-      expect(await fleet.admin('keeper kv get job')).toBe('kept\n')
-      for (const host of keepers)
-        await hosts.on(host, 'systemctl is-active keeper-backup.timer; systemctl start keeper-backup')
-    })
+  test('run a service', async () => {
+    const page = readFileSync(join(old.folder, 'docs/operating/production.md'), 'utf8')
+    const [install, access, , deploy] = readBlocks(page).map(({ text }) => text)
+    await hosts.type(install)
+    await fleet.untilKeepersReady()
+    await hosts.type(access)
+    await writeTree(join(hosts.home, 'config'), { '_keeper/roles/shop/hello.yaml': role })
+    await fleet.eventually('test "$(keeper host list | grep -c " up ")" = 2')
+    await fleet.admin(`${deploy}\nkeeper kv put job kept`)
+    programs = await fleet.programsOn(4)
+    expect(programs).toHaveLength(1)
   })
+
+  test('take the new npm package with the released install.sh', async () => {
+    await fleet.copy(5, [`new/${packageName}`])
+    const pid = await fleet.pidOf(5)
+    expect(await fleet.install(5, `new/${packageName}`)).toMatchObject({ code: 0 })
+    await hosts.on(5, 'systemctl restart keeper-agent; keeper init-host keeper-agent.service | grep "is connected"')
+    expect(await fleet.pidOf(5)).not.toBe(pid)
+  })
+
+  test('take renewed certificates and the backup without a new version', async () => {
+    await hosts.type(`mv new/${archiveName}* .; tar -xzf ${archiveName}`)
+    hosts.link('keeper', join(hosts.home, archiveTop, 'bin/keeper'))
+    await hosts.type(prepare)
+    const pid = await fleet.pidOf(1)
+    await fleet.copy(1, [archiveName, `${archiveName}.sha256`])
+    expect(await fleet.install(1, '')).toEqual({ code: 0, output: expect.stringContaining('cannot say whether') })
+    await hosts.on(1, 'systemctl start keeper-backup; test -s /var/lib/keeper-backup/latest.snapshot')
+    expect(await fleet.pidOf(1)).toBe(pid)
+  })
+
+  test('keep the quorum of released keepers, and go back while one of those runs', async () => {
+    await hosts.on(2, 'systemctl stop keeper')
+    expect(await fleet.install(1, archiveName)).toEqual({
+      code: 1,
+      output: expect.stringContaining('E_QUORUM_AT_RISK'),
+    })
+    await hosts.on(2, 'systemctl start keeper')
+    await fleet.untilKeepersReady()
+    expect(await fleet.install(1, archiveName)).toEqual({ code: 0, output: expect.stringMatching(/is ready\n$/) })
+    expect(await fleet.install(1, '--back')).toEqual({ code: 0, output: expect.stringMatching(/is ready\n$/) })
+    expect(await fleet.nodeOf(1)).not.toMatch(ARCHIVE_NODE)
+  })
+
+  test('upgrade by the page, and the program runs on', async () => {
+    const startMs = performance.now()
+    const output = await fleet.admin(upgrade)
+    console.log(`${output}upgrading four hosts took ${((performance.now() - startMs) / 1000).toFixed(1)} s`)
+    expect(output.match(/ and is ready$| and is connected, with 1 of 1 processes adopted$/gm)).toHaveLength(4)
+    for (const host of upgraded) expect(await fleet.nodeOf(host)).toMatch(ARCHIVE_NODE)
+    expect(await fleet.programsOn(4)).toEqual(programs)
+  })
+
+  test('an agent goes back, and a keeper whose data is too new returns to the new version', async () => {
+    expect(await hosts.type(back)).toContain('1 of 1 processes adopted')
+    expect(await fleet.nodeOf(4)).not.toMatch(ARCHIVE_NODE)
+    await hosts.type(back)
+    expect(await fleet.programsOn(4)).toEqual(programs)
+    const ran = await fleet.install(1, '--back')
+    expect(ran).toEqual({ code: 1, output: expect.stringMatching(/E_DATA_VERSION.*This host runs \S+ again/s) })
+  })
+
+  test('an npm package runs with a Node from a home folder, and fails quickly without a registry', async () => {
+    await fleet.copy(5, [])
+    const hidden = nodePrograms.map((name) => `/usr/bin/${name}`).join(' ')
+    await hosts.on(5, `mkdir .nvm; cp /usr/bin/node .nvm; ln -s $(readlink -f /usr/bin/npm) .nvm/npm; rm -f ${hidden}`)
+    const install = `PATH=/root/.nvm:$PATH sh cluster/*/install.sh new/${packageName}`
+    const online = await hosts.attemptOn(5, `npm_config_offline=false npm_config_cache=/root/empty ${install}`)
+    expect(online).toEqual({
+      code: 1,
+      output: expect.stringContaining('the npm registry does not answer: use keeper-'),
+    })
+    expect(await hosts.on(5, install)).toMatch(/is connected, with 1 of 1 processes adopted$/)
+    expect(await fleet.nodeOf(5)).toMatch(/^\/opt\/keeper\/versions\/npm-/)
+  })
+
+  test('come back after a reboot without Node', async () => {
+    for (const host of upgraded) await hosts.on(host, `cd /usr/bin; rm -f ${nodePrograms.join(' ')}`)
+    await Promise.all(upgraded.map((host) => hosts.reboot(host)))
+    await fleet.untilKeepersReady()
+    await fleet.untilHello(4)
+    expect(await fleet.admin('keeper kv get job')).toBe('kept\n')
+    for (const host of keepers)
+      await hosts.on(host, 'systemctl is-active keeper-backup.timer; systemctl start keeper-backup')
+  })
+})

@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { noCertificates } from '../harness/certificates.js'
 import { until } from '../harness/keeper-process.js'
-import { isShortRun } from '../harness/system.js'
 import { World } from './world.js'
 
 const waves = ['staging', 'bj', 'sh']
@@ -124,7 +123,7 @@ describe.skipIf(noCertificates())('waves that are interrupted', () => {
     const atLast = await countAt('gz')
     await writeBad()
     const all = await killAfter(Number.POSITIVE_INFINITY)
-    const kills = Number(process.env.KEEPER_KILLS ?? (isShortRun ? 3 : 12))
+    const kills = Number(process.env.KEEPER_KILLS ?? 12)
     // The first third is the check, which changes nothing.
     for (let kill = 0; kill < kills; kill++) {
       await world.publish({ max: GOOD })

@@ -12,6 +12,7 @@ import { Counter } from '../harness/counter.js'
 import { type Clone, Origin } from '../harness/git.js'
 
 const SEEDS = Number(process.env.KEEPER_GIT_SEEDS ?? 4)
+const newSeeds = process.env.SEED ? [Number(process.env.SEED)] : []
 const STEPS = 70
 const FIRST = 'the first publish'
 
@@ -327,7 +328,7 @@ class World {
 
 const outcomes = new Set<string>()
 
-test.each(Array.from({ length: SEEDS }, (_, at) => at + 1))(
+test.each(Array.from({ length: SEEDS }, (_, at) => at + 1).concat(newSeeds))(
   'seed %i loses no published change, and ends with the live values of main',
   async (seed) => {
     const world = new World(seed)

@@ -9,7 +9,6 @@ import type { RunningKeeper } from '../../keeper/src/types.js'
 import { putAt, valueAt } from '../harness/asking.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { recordKindsOf, releases } from '../harness/older-keeper.js'
-import { isShortRun } from '../harness/system.js'
 import { writeTree } from '../harness/tree.js'
 import { newFolder } from '../zookeeper/servers.js'
 import { describeReleases, listWith, newKeyFile, outputOf, Site } from './site.js'
@@ -94,7 +93,7 @@ function keptOf(key, stored) {
   return { ...stored, value, modRevision: expect.any(Number), version: expect.any(Number) }
 }
 
-const signals = isShortRun ? ['SIGKILL'] : ['SIGKILL', 'SIGTERM']
+const signals = ['SIGKILL', 'SIGTERM']
 
 describeReleases((release, built) => {
   test.each(signals)('a folder opens whose keeper got %s at its start', async (signal) => {

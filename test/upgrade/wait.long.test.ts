@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest'
 import { keeperCommand } from '../harness/command-line.js'
 import { releases } from '../harness/older-keeper.js'
-import { isShortRun } from '../harness/system.js'
 import { writeTree } from '../harness/tree.js'
 import { describeReleases, Site } from './site.js'
 
-const withoutHealth = releases.filter(({ lacksHealth, isConfigOnly }) => lacksHealth && !(isShortRun && isConfigOnly))
+const withoutHealth = releases.filter(({ lacksHealth }) => lacksHealth)
 
 describeReleases((release, built) => {
   test('`--wait` of this command line waits for configs at its keeper, and says that it sees no health', async () => {

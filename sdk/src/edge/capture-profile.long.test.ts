@@ -1,31 +1,84 @@
-import { execFile } from 'node:child_process'
-import { promisify } from 'node:util'
-import { expect, test } from 'vitest'
+import { execSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
+import { runInThisContext } from 'node:vm'
+import { expect, onTestFinished, test } from 'vitest'
+import { captureProfile } from './capture-profile.js'
 
-/** Serves its own requests. The young generation has a fixed size, because V8 would grow it by more than the limit. */
-const program = `
-  import { once } from 'node:events'
-  import { createServer, get } from 'node:http'
-  import { captureProfile } from '${new URL('../../dist/edge/capture-profile.js', import.meta.url)}'
-  const server = createServer((request, response) => response.end(JSON.stringify(request.headers))).listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const ask = () => new Promise((done) => get('http://127.0.0.1:' + server.address().port, (answer) => answer.resume().on('end', done)))
-  for (let at = 0; at < 10_000; at++) await ask()
-  const { signal } = new AbortController()
-  const memory = []
-  for (let at = 1; at <= 500; at++) {
-    const heap = at % 50 === 5 ? { allowLongPause: false } : undefined
-    let isDone = false
-    captureProfile(0.012, signal, heap).then(() => { isDone = true })
-    while (!isDone) await ask()
-    if (at === 10 || at === 500) { gc(); memory.push(process.memoryUsage.rss()) }
-  }
-  server.close()
-  console.log(memory[1] - memory[0])`
+function spin(ms) {
+  const began = performance.now()
+  let sum = 0
+  while (performance.now() - began < ms) for (let at = 0; at < 1_000; at++) sum += Math.sqrt(at)
+  return sum
+}
+const dear = () => spin(14) + 1
+const cheap = () => spin(6) + 1
 
-test('a process under load survives 500 captures, with at most 10 MB more memory than after the tenth', async () => {
-  const flags = ['--expose-gc', '--max-semi-space-size=1', '--input-type=module']
-  const { stdout, stderr } = await promisify(execFile)(process.execPath, [...flags, '-e', program])
-  expect(stderr).toBe('')
-  expect(Number.parseInt(stdout, 10)).toBeLessThan(10e6)
-}, 240_000)
+test('a profile tells which function takes how much, and leaves nothing behind', async () => {
+  const timer = setInterval(async () => {
+    dear()
+    await null
+    cheap()
+  }, 25)
+  const { frames, stacks, samples } = await captureProfile(2, new AbortController().signal)
+  clearInterval(timer)
+  const spent = (name) =>
+    stacks.reduce((sum, [stack, us]) => (stack.some((at) => frames[at][0] === name) ? sum + us : sum), 0)
+  const share = spent('dear') / (spent('dear') + spent('cheap'))
+  expect(samples).toBeGreaterThan(20)
+  expect(share).toBeGreaterThan(0.55)
+  expect(share).toBeLessThan(0.85)
+  const again = new AbortController()
+  again.abort()
+  expect((await captureProfile(60, again.signal)).durationMs).toBeLessThan(5_000)
+})
+
+test.skipIf(process.platform === 'win32')('a pause of the whole process is not the cost of a function', async () => {
+  const enough = new AbortController()
+  setTimeout(() => {
+    execSync(`sleep 0.05; kill -STOP ${process.pid}; sleep 1; kill -CONT ${process.pid}`)
+    enough.abort()
+  })
+  const { stacks, samples } = await captureProfile(60, enough.signal)
+  const spentUs = stacks.reduce((sum, [, us]) => sum + us, 0)
+  expect(spentUs / samples).toBeLessThanOrEqual(50_000)
+})
+
+test('a profile finds sources below the sourceRoot of their map', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'keeper-map-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const map = { version: 3, sourceRoot: '/build/src', sources: ['room.ts'], names: [], mappings: 'AAAA' }
+  writeFileSync(join(folder, 'room.map'), JSON.stringify(map))
+  writeFileSync(
+    join(folder, 'room.cjs'),
+    'exports.run = function run(work) { work() }\n//# sourceMappingURL=room.map\n',
+  )
+  const timer = setInterval(createRequire(import.meta.url)(join(folder, 'room.cjs')).run, 1, dear)
+  onTestFinished(() => clearInterval(timer))
+  const frames = async () => (await captureProfile(0.2, new AbortController().signal)).frames
+  await expect.poll(frames, { timeout: 10_000 }).toContainEqual(['run', resolve(folder, '/build/src/room.ts'), 1])
+})
+
+test('a synchronous wait is wall time without CPU, and anonymous functions of one line stay apart', async () => {
+  const enough = new AbortController()
+  const wait = '() => { Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 150) }'
+  setTimeout(() => {
+    for (const work of runInThisContext(`[${wait}, ${wait}]`, 'waits.js')) work()
+    enough.abort()
+  })
+  const { frames, wall, cpuMs, durationMs, pauseMs, pauseTotalMs } = await captureProfile(60, enough.signal)
+  expect(wall).toBe(true)
+  expect(cpuMs).toBeLessThan(durationMs / 2)
+  expect(pauseTotalMs).toBeGreaterThan(pauseMs)
+  for (const column of [2, wait.length + 4]) expect(frames).toContainEqual(['(anonymous)', 'waits.js', 1, column])
+})
+
+test('a heap profile reports the growth of Buffers', async () => {
+  const kept = []
+  // Other tests leave Buffers behind, whose collection counts against the growth.
+  setTimeout(() => kept.push(Buffer.alloc(500e6)))
+  const { externalBytes } = await captureProfile(0.02, new AbortController().signal, { allowLongPause: true })
+  expect(externalBytes).toBeGreaterThan(kept[0].length / 2)
+})

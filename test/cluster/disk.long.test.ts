@@ -8,7 +8,7 @@ import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess, until } from '../harness/keeper-process.js'
 import { missing, type Written, write } from './kill-loop.js'
 
-/** A real process on a disk that fails, or that was damaged. A full one: disk-full.test.ts. */
+/** A real process on a disk that fails, or that was damaged. A full one: disk-full.long.test.ts. */
 
 let folder: string
 let dataDir: string

@@ -9,7 +9,6 @@ import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { version } from '../../sdk/src/version.js'
 import { argumentsOf, blocksFor } from '../docs/tested-blocks.js'
-import { isShortRun } from '../harness/system.js'
 import { cloneOfThisTree, commitAll, installMs, quickly, trust } from './packages.js'
 
 let folder: string
@@ -57,7 +56,7 @@ beforeAll(async () => {
 beforeAll(() => runOnline(clone, 'npm', 'run', 'package'), installMs)
 beforeAll(async () => {
   const compilers = [5, 7].map((major) => `typescript${major}@npm:typescript@${major}`)
-  const tools = [...(isShortRun ? [] : ['pnpm@10']), 'yarn@1', '@yarnpkg/cli-dist@4', '@types/node@20', ...compilers]
+  const tools = ['pnpm@10', 'yarn@1', '@yarnpkg/cli-dist@4', '@types/node@20', ...compilers]
   await runOnline(await emptyProject('tools'), 'npm', 'install', '--no-bin-links', ...tools, ...quickly)
 }, installMs)
 afterAll(() => rm(folder, { recursive: true, force: true }), installMs)
@@ -69,8 +68,6 @@ interface Way {
   readonly runner?: string[]
   /** The ways of Keeper 0.2.0 give all four packages. */
   readonly isReleased?: boolean
-  /** A short run leaves it out. */
-  readonly isSlow?: boolean
 }
 
 /** The packed files need no install script, of any package. */
@@ -87,14 +84,13 @@ const ways: Way[] = [
       return ['npm', 'install', '--allow-git=root', `git+${pathToFileURL(clone)}`, ...quickly]
     },
     isReleased: true,
-    isSlow: true,
   },
   { name: 'npm from the keeper file', install: () => [...npmInstall, '--omit=optional', keeperFile], isReleased: true },
   { name: 'npm from both files', install: () => ['npm', ...byNpm, '--ignore-scripts', ...quickly] },
-  { name: 'pnpm', install: () => [...pnpm, ...byPnpm], isSlow: true },
-  { name: 'Yarn 1', install: () => [...yarn1, ...byYarn, '--ignore-scripts'], isSlow: true },
+  { name: 'pnpm', install: () => [...pnpm, ...byPnpm] },
+  { name: 'Yarn 1', install: () => [...yarn1, ...byYarn, '--ignore-scripts'] },
   { name: 'Yarn 4', install: () => [...yarn4, ...byYarn, 'typescript@5'], runner: yarn4 },
-].filter(({ isSlow }) => !(isSlow && isShortRun))
+]
 
 const program = (instance: string, imports: string) => `${imports}
 async function main() {

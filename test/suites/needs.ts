@@ -1,0 +1,66 @@
+/** What a suite may need beside Node and git, and how `.ci/run` gets it. */
+
+interface Provision {
+  /** Debian's packages. */
+  readonly packages?: readonly string[]
+  readonly usesGo?: true
+  /** A shell command that downloads or builds, so that no test waits for it. */
+  readonly prepare?: string
+}
+
+const goTools = (...names: string[]): Provision => ({
+  usesGo: true,
+  prepare: ['go -C sdk/go build ./...', ...names.map((name) => `go -C test/go tool -n ${name} >/dev/null`)].join(
+    ' && ',
+  ),
+})
+
+const table = {
+  /** Every long test file may use these. */
+  basics: { packages: ['curl', 'iproute2', 'jq', 'mount', 'openssl', 'procps'] },
+  actionlint: goTools('actionlint'),
+  apidiff: goTools('apidiff'),
+  archivers: { packages: ['bzip2', 'xz-utils', 'zip', 'zstd'] },
+  balancers: { packages: ['haproxy', 'nginx-light'] },
+  chromium: { packages: ['chromium'] },
+  etcd: { packages: ['etcd-server'] },
+  faults: { packages: ['strace'] },
+  go: goTools(),
+  goChecks: {
+    usesGo: true,
+    // The race detector needs a C compiler.
+    packages: ['gcc', 'libc6-dev'],
+    prepare: `${goTools('staticcheck').prepare} && CGO_ENABLED=1 go -C sdk/go build -race ./...`,
+  },
+  grpcTools: goTools('grpcurl', 'protoc-gen-go', 'protoc-gen-go-grpc'),
+  interop: { usesGo: true, packages: ['maven'], prepare: 'node --import tsx test/interop/main.ts --set-up' },
+  java: { packages: ['default-jdk-headless'] },
+  postgres: { packages: ['postgresql'] },
+  prometheus: { packages: ['prometheus'] },
+  protoc: { packages: ['protobuf-compiler'] },
+  python: { packages: ['python3-venv', 'python3-yaml'] },
+  redis: { packages: ['redis-server'] },
+  releases: { prepare: 'if [ "$(git rev-parse --is-shallow-repository)" = true ]; then git fetch --unshallow; fi' },
+  shellcheck: { packages: ['shellcheck'] },
+  shells: { packages: ['fish', 'zsh'] },
+  systemd: { packages: ['dbus', 'systemd'] },
+  toolSets: { packages: ['busybox', 'rust-coreutils'] },
+  zookeeper: { packages: ['libcurator-discovery-java', 'libcurator-recipes-java', 'python3-kazoo', 'zookeeper'] },
+} satisfies Record<string, Provision>
+
+export type Need = keyof typeof table
+
+export interface SetUp {
+  readonly packages: readonly string[]
+  readonly usesGo: boolean
+  readonly commands: readonly string[]
+}
+
+export function setUpFor(needs: readonly Need[]): SetUp {
+  const provisions = [...new Set(needs)].map((need): Provision => table[need])
+  return {
+    packages: provisions.flatMap(({ packages = [] }) => packages),
+    usesGo: provisions.some(({ usesGo }) => usesGo),
+    commands: provisions.flatMap(({ prepare }) => prepare ?? []),
+  }
+}
