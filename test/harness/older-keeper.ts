@@ -5,6 +5,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { mkdir, mkdtemp, readdir, rename, rm, symlink } from 'node:fs/promises'
 import { createRequire } from 'node:module'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Keeper } from '@keeper/sdk'
 import { build } from 'esbuild'
@@ -117,14 +118,20 @@ function hashOfInputs(): string {
 async function addToCache(release: Release, folder: string): Promise<void> {
   await mkdir(cache, { recursive: true })
   const draft = await mkdtemp(`${folder}.draft-`)
+  // A release's bundler takes each file below a node_modules for a library, so it cannot run in the cache.
+  const outside = await mkdtemp(join(tmpdir(), 'keeper-release-'))
   try {
-    await compile(release, draft)
+    const tree = join(outside, 'tree')
+    await mkdir(tree)
+    await symlink(join(root, 'node_modules'), join(outside, 'node_modules'))
+    await compile(release, tree)
+    execFileSync('mv', ['--no-target-directory', tree, draft])
     await rename(draft, folder)
   } catch (error) {
     const wasBuiltMeanwhile = existsSync(folder)
     if (!wasBuiltMeanwhile) throw error
   } finally {
-    await rm(draft, { recursive: true, force: true })
+    for (const used of [draft, outside]) await rm(used, { recursive: true, force: true })
   }
 }
 
@@ -157,7 +164,7 @@ async function transpile(folder: string): Promise<void> {
     entryPoints: files.filter((file) => /(?<!\.test|\.d)\.ts$/.test(file)).map((file) => join(source, file)),
     outbase: source,
     outdir: join(folder, 'dist'),
-    format: 'esm',
+    // With a `format`, esbuild would rename each module's `require`, which a release's bundler looks for.
     platform: 'node',
     target: 'node20',
     logLevel: 'error',
