@@ -87,7 +87,11 @@ test('of too many watches on one connection, those above the limit are refused',
       })
       call.on('data', () => resolve('open')).on('error', ({ message }) => resolve(message))
     })
-  const answers = await Promise.all(Array.from({ length: limits.watchersMax + 1_000 }, watch))
+  // The HTTP/2 client of Node 24 closes its own connection when it has queued 5,000 frames.
+  const atOnce = 1_000
+  const answers = []
+  while (answers.length <= limits.watchersMax)
+    answers.push(...(await Promise.all(Array.from({ length: atOnce }, watch))))
   expect(answers.filter((answer) => answer === 'open')).toHaveLength(limits.watchersMax)
   expect([...new Set(answers)]).toEqual(['open', expect.stringMatching(/RESOURCE_EXHAUSTED.*watch a prefix/)])
 })
