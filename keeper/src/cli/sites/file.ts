@@ -180,7 +180,11 @@ function siteOf(name: string, value: unknown, folder: string): Site {
     name,
     options,
     tokenEnv: text('tokenEnv', /^[A-Za-z_]\w*$/, 'the name of a variable, without $'),
-    clusterId: text('clusterId', /^[0-9a-f]{16}$/i, 'the 16 hex digits that `keeper status` shows')?.toLowerCase(),
+    clusterId: text(
+      'clusterId',
+      /^[0-9a-f]{16}$/i,
+      'the 16 hex digits that `keeper status --verbose` shows',
+    )?.toLowerCase(),
     http: fields.has('http') ? addressesOf(fields.get('http'), [...place, 'http']) : [],
   }
 }
