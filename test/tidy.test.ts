@@ -245,6 +245,14 @@ describe('a sentence for people', () => {
   })
 })
 
+test('only one table has the numbers of cluster versions', () => {
+  const numbered = /const \w+(?:Since|_SINCE) = [1-9]|[cC]lusterVersion(?:\(\))? [<>=!]+ [1-9]/
+  expect(
+    product.filter(({ text }) => numbered.test(text)).map(({ path }) => path),
+    'add a row to base/cluster-versions.ts',
+  ).toEqual([])
+})
+
 test('the store knows no roles, rollouts or agents', () => {
   const store = product.filter(({ path }) => path.startsWith('store/'))
   const knowing = store.filter(({ text }) => /@keeper\/agent|\b(?:rollout|placement)s?\b/i.test(text))

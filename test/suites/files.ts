@@ -8,7 +8,7 @@ export const root: string = join(import.meta.dirname, '../..')
 const anywhere = '{proto,keeper,sdk,agent,test,examples}/**/*'
 export const testFiles: string = `${anywhere}.test.ts`
 
-/** They take more than two seconds of CPU, or need more than Node and git. */
+/** They take several seconds of CPU, or need more than Node and git. */
 export const longFiles: string = `${anywhere}.long.test.ts`
 
 /**

@@ -8,6 +8,9 @@ interface Provision {
   readonly prepare?: string
 }
 
+/** For cgo and the race detector. */
+const cCompiler = ['gcc', 'libc6-dev']
+
 const goTools = (...names: string[]): Provision => ({
   usesGo: true,
   prepare: ['go -C sdk/go build ./...', ...names.map((name) => `go -C test/go tool -n ${name} >/dev/null`)].join(
@@ -28,8 +31,6 @@ const table = {
   go: goTools(),
   goChecks: {
     usesGo: true,
-    // The race detector needs a C compiler.
-    packages: ['gcc', 'libc6-dev'],
     prepare: `${goTools('staticcheck').prepare} && CGO_ENABLED=1 go -C sdk/go build -race ./...`,
   },
   grpcTools: goTools('grpcurl', 'protoc-gen-go', 'protoc-gen-go-grpc'),
@@ -58,9 +59,10 @@ export interface SetUp {
 
 export function setUpFor(needs: readonly Need[]): SetUp {
   const provisions = [...new Set(needs)].map((need): Provision => table[need])
+  const usesGo = provisions.some((one) => one.usesGo)
   return {
-    packages: provisions.flatMap(({ packages = [] }) => packages),
-    usesGo: provisions.some(({ usesGo }) => usesGo),
+    packages: [...provisions.flatMap(({ packages = [] }) => packages), ...(usesGo ? cCompiler : [])],
+    usesGo,
     commands: provisions.flatMap(({ prepare }) => prepare ?? []),
   }
 }
