@@ -3,6 +3,7 @@
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cp } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { versionNumber as version } from '../../keeper/src/base/version.js'
@@ -29,7 +30,10 @@ export async function pack(tree: string, folder: string): Promise<void> {
   const { scripts: _scripts, ...manifest } = JSON.parse(readFileSync(join(tree, 'package.json'), 'utf8'))
   mkdirSync(copy, { recursive: true })
   writeFileSync(join(copy, 'package.json'), JSON.stringify(manifest))
-  await run(tree, 'cp', '--archive', 'proto', 'sdk', 'agent', 'keeper', copy)
+  // The commands of other tests write and rename files in the code cache meanwhile.
+  const filter = (path: string): boolean => path !== join(tree, 'keeper/dist/bundles/cache')
+  for (const name of ['proto', 'sdk', 'agent', 'keeper'])
+    await cp(join(tree, name), join(copy, name), { recursive: true, verbatimSymlinks: true, filter })
   await run(copy, 'npm', 'pack', '--silent', '--pack-destination', folder)
   rmSync(copy, { recursive: true })
 }
