@@ -36,7 +36,7 @@ test('the version is the package’s', async () => {
   expect(version).toBe(JSON.parse(await readFile(`${folder}/package.json`, 'utf8')).version)
 })
 
-// `npm test` builds first; a watch run on sources alone has nothing to look at.
+// `.ci/run` builds first; a watch run on sources alone has nothing to look at.
 describe.skipIf(!existsSync(`${folder}/dist/cjs/index.cjs`))('the built package, in a process of its own', () => {
   test('is required from CommonJS, both entries sharing their classes, and lets the process end', async () => {
     const source = `

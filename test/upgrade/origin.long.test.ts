@@ -45,7 +45,7 @@ async function openKeeper() {
   }
 }
 
-describeReleases((_release, built) => {
+describeReleases((release, built) => {
   test('its SDK follows after a rollback, a restore and a rebuild, and its file starts the new SDK', async () => {
     const { home, dataDir, run, publish, join: joinAs, whileDown } = await openKeeper()
     const [copy, snapshot] = [join(home, 'copy'), join(home, 'saved')]
@@ -68,8 +68,13 @@ describeReleases((_release, built) => {
     await follows(13)
     await keeper.leave()
 
-    const alone = await joinAs(Keeper, { endpoints: [await freeAddress()], labels: { pod: 'new' } })
-    expect((await alone.config('shop/till')).value).toEqual({ limit: 13 })
+    // Only a file that does not name its keepers starts a process under any endpoints.
+    const namesKeepers = release.clusterVersion >= sinceVersion.wentBack
+    const elsewhere = namesKeepers ? {} : { endpoints: [await freeAddress()] }
+    await whileDown(async () => {
+      const alone = await joinAs(Keeper, { ...elsewhere, labels: { pod: 'new' } })
+      expect((await alone.config('shop/till')).value).toEqual({ limit: 13 })
+    })
   })
 })
 

@@ -17,9 +17,14 @@ export const leaseId = 4711n
 
 /** Stores each kind of record that the release of the site has. */
 export async function storeEverything(site: Site): Promise<void> {
-  const { isConfigOnly, clusterVersion } = site.release
   await storeConfigsAndKeys(site)
-  if (isConfigOnly) return
+  if (!site.release.isConfigOnly) await storeLaterKinds(site)
+  // The hold comes last, because an apply may end it.
+  await site.runNew('rollback shop/held --to ~1')
+}
+
+async function storeLaterKinds(site: Site): Promise<void> {
+  const { clusterVersion } = site.release
   await storeControl(site)
   if (clusterVersion >= Math.max(sinceVersion.placing, sinceVersion.jobRuns)) await storePlacingAndJobs(site)
   await storeTree(site)
@@ -31,7 +36,7 @@ export async function storeEverything(site: Site): Promise<void> {
   if (clusterVersion >= sinceVersion.problems) await awaitProblem(site, 'paused')
 }
 
-/** Stores configs with history, a secret with a former value, a hold, a parked change set, sessions, keys and a lease. */
+/** Stores configs with history, a secret with a former value, a parked change set, sessions, keys and a lease. */
 async function storeConfigsAndKeys(site: Site): Promise<void> {
   if (site.release.clusterVersion >= sinceVersion.retiredSecrets) await site.putSecret('redis', 'former value')
   await site.putSecret('redis', 'hunter2')
@@ -42,8 +47,6 @@ async function storeConfigsAndKeys(site: Site): Promise<void> {
       'shop/common.json': JSON.stringify(listWith(`list ${limit}`)),
       'shop/held.toml': `limit = ${limit}`,
     })
-  await site.runNew('rollback shop/held --to ~1')
-  await writeTree(site.path('config'), { 'shop/held.toml': 'limit = 1' })
   const other = await writeTree(site.path('other'), { 'other/app.json': '{"a": 1}' })
   await site.runNew('apply', other)
   await site.runNew('apply --namespace staging', other)

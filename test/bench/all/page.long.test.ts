@@ -29,5 +29,8 @@ test('a subject may have a path of its own, and a slow bench that ran once says 
 test('docs/performance.md has every row and command of the tables', () => {
   const page = readFileSync(new URL('../../../docs/performance.md', import.meta.url), 'utf8')
   const texts = tables.flatMap(({ rows }) => rows.flatMap(({ label, run }) => [`| ${label} |`, `\`${run}\``]))
-  expect(texts.filter((text) => !page.includes(text))).toEqual([])
+  // The page names the release that was the newest when its figures were taken.
+  const [, release] = /\| release (\S+) on Node/.exec(page)
+  const asMeasured = (text) => text.replace(/--keeper [\d.]+/, `--keeper ${release}`)
+  expect(texts.filter((text) => !page.includes(asMeasured(text)))).toEqual([])
 })
