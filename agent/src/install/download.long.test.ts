@@ -1,8 +1,9 @@
 /** Artefacts from https servers on loopback, through the real installer. */
 
 import { execSync } from 'node:child_process'
+import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
-import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { type AddressInfo, connect } from 'node:net'
 import { tmpdir, userInfo } from 'node:os'
@@ -109,7 +110,8 @@ test('an unknown authority is named with its cure', async () => {
   await expect(fetch(server.serve('/untrusted', whole))).rejects.toThrow(/certificate.*NODE_EXTRA_CA_CERTS/)
 })
 
-test('https_proxy is used with its login, except for no_proxy', async () => {
+/** A proxy that wants the login `me:right`. */
+async function startProxy() {
   const tunnels: unknown[] = []
   const proxy = createServer().on('connect', ({ url, headers }, socket) => {
     if (headers['proxy-authorization'] !== `Basic ${btoa('me:right')}`)
@@ -122,6 +124,11 @@ test('https_proxy is used with its login, except for no_proxy', async () => {
   await once(proxy.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => void proxy.close())
   const address = `127.0.0.1:${(proxy.address() as AddressInfo).port}`
+  return { address, tunnels }
+}
+
+test('https_proxy is used with its login, except for no_proxy', async () => {
+  const { address, tunnels } = await startProxy()
   const from = server.serve('/proxied', whole)
   vi.stubEnv('https_proxy', `http://me:wrong@${address}`)
   await expect(fetch(from)).rejects.toThrow(`artefact proxied: the proxy ${address} answers 407`)
@@ -130,4 +137,31 @@ test('https_proxy is used with its login, except for no_proxy', async () => {
   vi.stubEnv('no_proxy', 'localhost,127.0.0.0/8')
   expect(await mainOf(server.serve('/direct', whole))).toBe('hello\n')
   expect(tunnels).toEqual([new URL(from).host])
+})
+
+test('a large file comes whole through a proxy whose server answers before the request has its socket', async () => {
+  const late = `const { prototype } = require('http').ClientRequest, { onSocket } = prototype
+    prototype.onSocket = function (...args) {
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300)
+      onSocket.apply(this, args)
+    }`
+  writeFileSync(join(folder, 'late.cjs'), late)
+  vi.stubEnv('NODE_OPTIONS', `--require "${folder}/late.cjs"`)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const { address, tunnels } = await startProxy()
+  vi.stubEnv('https_proxy', `http://me:right@${address}`)
+  const large = randomBytes(30e6)
+  const from = server.serve('/large.bin', (answer) => answer.end(large))
+  const stored = await fetch(from, { sha256: sumOf(large), staysFile: true })
+  expect(sumOf(readFileSync(join(stored, 'large.bin')))).toBe(sumOf(large))
+  expect(tunnels).toHaveLength(1)
+})
+
+test('a cut and a wrong certificate are noticed through a proxy', async () => {
+  vi.stubEnv('https_proxy', `http://me:right@${(await startProxy()).address}`)
+  const from = server.serve('/cut-tunnel', (answer) => half(sized(answer), () => answer.destroy()))
+  await expect(fetch(from)).rejects.toThrow('the server cut the download')
+  await expect(fetch(from.replace('127.0.0.1', 'other.invalid'))).rejects.toThrow(/other.invalid.*altnames/)
+  vi.stubEnv('NODE_EXTRA_CA_CERTS', '')
+  await expect(fetch(from)).rejects.toThrow(/certificate.*NODE_EXTRA_CA_CERTS/)
 })

@@ -8,7 +8,6 @@ import { unescape as percentDecoded } from 'node:querystring'
 import type { Transform } from 'node:stream'
 import { checkServerIdentity } from 'node:tls'
 import { createBrotliDecompress, createUnzip } from 'node:zlib'
-import { HttpsProxyAgent } from 'https-proxy-agent'
 import { codeOf, reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
 import { fileNameOf } from '../wanted.js'
@@ -16,6 +15,7 @@ import type { Copied } from './job.js'
 import { type Job, TransientError } from './job.js'
 import { proxyFor } from './proxies.js'
 import type { Tree } from './tree.js'
+import { TunnelAgent } from './tunnel-agent.js'
 
 const redirects: readonly number[] = [301, 302, 303, 307, 308]
 const isTransient = (status: number): boolean => status === 408 || status === 429 || (status >= 500 && status !== 501)
@@ -141,7 +141,7 @@ function get(url: URL, authorization: string | undefined, signal: AbortSignal): 
   return new Promise((resolve, reject) => {
     const request = (url.protocol === 'https:' ? httpsRequest : httpRequest)(bare, {
       headers: { ...headers, ...(authorization && { authorization }) },
-      agent: proxy ? new HttpsProxyAgent(proxy, { signal }) : false,
+      agent: proxy ? new TunnelAgent(proxy, { signal }) : false,
       // With the proxy agent, Node would check the certificate of an IP address against `localhost`.
       checkServerIdentity: (_host, certificate) =>
         checkServerIdentity(url.hostname.replace(/^\[|\]$/g, ''), certificate),
