@@ -173,7 +173,7 @@ test('the demo ends healthy with a standby, and status says so on a terminal unt
   const run = new Run()
   const [, standby] = await run.says(/(register-\d) {2}started again, and stands by\n→ edit/)
   const healthy = await status()
-  expect(healthy).toEqual({ code: 0, shown: expect.stringMatching(/^OK: no problems\n.* 4 processes\n/s) })
+  expect(healthy).toEqual({ code: 0, shown: expect.stringMatching(/^OK: no problems\n.* 4 processes connected\n/s) })
   expect(healthy.shown).not.toContain('flushed')
   expect((await keeperCommand(['ps'], env)).stdout).toMatch(new RegExp(`${standby} .*standby`))
   expect((await keeperCommand(['status'], env)).stdout).toMatch(/^keeper n1 .*\ncluster .* flushed /)

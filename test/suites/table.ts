@@ -84,7 +84,7 @@ const table = {
   },
   agents: {
     about: 'agents and `keeper exec` with real programs',
-    needs: ['archivers', 'balancers', 'python', 'redis', 'releases', 'toolSets'],
+    needs: ['archivers', 'balancers', 'go', 'python', 'redis', 'releases', 'toolSets'],
     files: long('agent/src/**/*', 'test/cluster/{agent*,exec*,jobs,programs}'),
   },
   rollouts: {

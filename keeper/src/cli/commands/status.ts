@@ -7,6 +7,7 @@ import { isMixed, versionGroups } from '../../model/versions.js'
 import { type Context, withContext } from '../client/context.js'
 import { hostsIfKnown, membersIfKnown } from '../client/fleet.js'
 import { isSound, readProblems, readStatus } from '../client/keeper-state.js'
+import { listProcesses } from '../client/processes.js'
 import { printConfigs } from '../output/config-table.js'
 import { type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
@@ -36,7 +37,7 @@ export function statusCommand(): Command {
     .description('Show the current problems, the state of this keeper, its configs, and how many processes run them')
     .option('--all', 'list every config and every problem, however many there are')
     .option('--check', 'exit with 1 if there is a problem')
-    .option('--verbose', 'on a terminal, also show Raft’s counters; piped output always has them')
+    .option('--verbose', 'on a terminal, show Raft’s counters; piped output always has them')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper status\n  keeper status --verbose\n  keeper status --site all\n  keeper status --output json\n  keeper status --check && keeper apply config',
@@ -136,14 +137,17 @@ async function readSoundKeeper(context: Context): Promise<StatusReading> {
   const hasCredentials = Boolean(connection?.token || connection?.tokenFile || connection?.tls?.cert)
   for (;;) {
     const status = await readStatus(context)
-    const [listed, { members, activity }, problems] = await Promise.all([
+    const [listed, { members, activity }, problems, processes] = await Promise.all([
       client.call('configs', 'List', { namespace, orOld: true }).catch((thrown: unknown) => asKeeperError(thrown)),
       hasLeader(status) ? readActivity(context) : { members: undefined, activity: noActivity },
       readProblems(context, status),
+      context.output.terminal && hasLeader(status)
+        ? listProcesses(context, { target: '' }).catch(() => undefined)
+        : undefined,
     ])
     const hasLostLeader = isSound(status) && problems.some(({ kind }) => kind === 'no-leader')
     if (!hasLostLeader || !(await client.passOver()))
-      return { status, listed, members, activity, problems, namespace, hasCredentials }
+      return { status, listed, members, activity, problems, processes: processes?.processes, namespace, hasCredentials }
   }
 }
 

@@ -48,9 +48,9 @@ function terminalLinesOf(output: Output, problem: DescribedProblem): string[] {
   const below = [
     ...sentenceLines(output, detail, own.detail),
     ...suspects.flatMap((one, at) => [
-      `before: ${changeText(one)}`,
+      `suspect: ${changeText({ ...one, reason: one.reason && `“${one.reason}”` })}`,
       ...(one.action === FAILURE ? [run(['keeper', 'ps', one.name])] : []),
-      ...(at === 0 && undo ? [run(['keeper', 'undo', undo])] : []),
+      ...(at === 0 && undo ? ['To take that change back:', run(['keeper', 'undo', undo])] : []),
     ]),
     ...profileLines(output, problem),
     ...sentenceLines(output, advice, own.advice),

@@ -42,6 +42,7 @@ export function statusVerdict(reading: StatusReading | KeeperError): StatusVerdi
   const behind = listed.configs.filter(({ removed, applied, processes }) => !removed && applied < processes)
   const notice =
     keeperNotice(reading) ??
+    processNotice(reading) ??
     (behind.length > 0 ? `not every process has applied ${briefList(behind.map(({ name }) => name))}` : undefined) ??
     operatorNotice(reading)
   const none = noProblems([reading])
@@ -80,6 +81,16 @@ function keeperNotice({ status, members }: StatusReading): string | undefined {
   if (members?.oldSinceMs !== '0') return 'the state of the keepers is unknown'
   const away = members.members.filter(({ active }) => !active).map(({ name }) => name)
   return away.length > 0 ? `no answer from keeper ${briefList(away)}` : undefined
+}
+
+/** So does the fault of a process. Keepers up to 0.12.0 give only its health. */
+function processNotice({ processes }: StatusReading): string | undefined {
+  if (!processes) return 'the state of the processes is unknown'
+  const unwell = processes.filter(({ status, health }) =>
+    status ? ['wrong', 'unknown'].includes(status.level) : ['unhealthy', 'unknown'].includes(health?.state ?? ''),
+  )
+  const texts = unwell.map(({ name, status, health }) => `${name} (${status?.condition ?? health?.state})`)
+  return texts.length > 0 ? `see \`keeper ps\` for ${briefList(texts)}` : undefined
 }
 
 /** The first thing that waits for an operator. */

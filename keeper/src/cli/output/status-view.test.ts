@@ -100,6 +100,7 @@ const readingOf = ({ status = {}, ...rest }: Record<string, object | string | bo
     members: { oldSinceMs: '0', members: [{ name: 'n1', active: true }] },
     activity: noActivity,
     problems: [],
+    processes: [{ name: 'job-0', status: { level: 'idle' } }],
     namespace: 'default',
     ...rest,
   }) as unknown as Parameters<typeof statusLines>[1]
@@ -120,6 +121,9 @@ test.each([
   [/^NOTICE.*unknown/, { members: undefined }],
   [/^NOTICE.*unknown/, { members: { oldSinceMs: '5', members: [] } }],
   [/^NOTICE.*keeper n3/, { members: { oldSinceMs: '0', members: [{ name: 'n3', active: false }] } }],
+  [/^NOTICE.*web-0 \(crashing/, { processes: [{ name: 'web-0', status: { level: 'wrong', condition: 'crashing' } }] }],
+  [/^NOTICE.*web-0 \(unhealthy/, { processes: [{ name: 'web-0', status: null, health: { state: 'unhealthy' } }] }],
+  [/^NOTICE.*processes is unknown/, { processes: undefined }],
   [/^NOTICE.*applied push/, { listed: { configs: [{ ...config, applied: 1 }] } }],
   [/^NOTICE.*room is stopped/, { status: { stopped: [{ name: 'push/room' }] } }],
 ])('the first line on a terminal is %s', (line, given) => {
@@ -188,6 +192,7 @@ test.each([0, 20, 40, 120])('a terminal of %i columns gets lines that fit, and w
     [],
   )
   expect(text).toContain('"lots"\n  Processes keep')
+  expect(text.replace(/\s+/g, ' ')).toContain('Correct the files before you release')
   expect(text).not.toMatch(/clean|flushed|d7621e|\.\d{3}Z/)
 })
 

@@ -5,6 +5,7 @@ import type {
   HeldName__Output,
   ListConfigsResponse__Output,
   MembersResponse__Output,
+  ProcessEntry__Output,
   RolloutView__Output,
   SourceStatus__Output,
   StatusResponse__Output,
@@ -45,6 +46,8 @@ export interface StatusReading {
   readonly members: MembersResponse__Output | undefined
   readonly activity: Activity
   readonly problems: readonly DescribedProblem[]
+  /** Only a terminal asks for them. Undefined if the call has failed. */
+  readonly processes: readonly ProcessEntry__Output[] | undefined
   readonly namespace: string
   /** The client has a token or a certificate, so an access file may limit the answers. */
   readonly hasCredentials: boolean
@@ -128,7 +131,11 @@ function suspendedLines(
   if (rows.length === 0) return []
   // The table only aligns the columns, so its empty heading is dropped.
   const [, ...lines] = table(['', '', ''], rows)
-  return lines.map((line) => paint(output, 'yellow', line))
+  const caution = 'Correct the files before you release a hold, because the next publish makes them live.'
+  return [
+    ...lines.map((line) => paint(output, 'yellow', line)),
+    ...(output.terminal && held.length > 0 ? [caution] : []),
+  ]
 }
 
 /** The keeper that answers and its cluster, without Raft's counters and exact times. */
@@ -137,7 +144,7 @@ function briefKeeperLines({ status, members }: StatusReading): string[] {
   const keepers = members?.oldSinceMs === '0' ? members.members : undefined
   const counts = [
     ...(keepers ? [`${keepers.filter(({ active }) => active).length} of ${counted(keepers.length, 'keeper')} up`] : []),
-    counted(Math.max(0, sessions - agents), 'process'),
+    `${counted(Math.max(0, sessions - agents), 'process')} connected`,
     ...(agents > 0 ? [counted(agents, 'agent')] : []),
     ...(zookeeper ? [counted(zookeeper.sessions, 'ZooKeeper session')] : []),
   ]
@@ -193,6 +200,7 @@ function sourceLine(output: Output, source: SourceStatus__Output): string[] {
     source.held.length > 0 && paint(output, 'yellow', `  its change waits for a release: ${briefList(source.held)}`),
     source.drift.length > 0 && `  live differs from its last publish: ${briefList(source.drift)}`,
   ]
-  const head = `source ${source.source} · ${source.configs} configs${owns ? ` · owns ${owns}` : ''}${commit}${watches}`
+  const configs = output.terminal ? counted(source.configs, 'config') : `${source.configs} configs`
+  const head = `source ${source.source} · ${configs}${owns ? ` · owns ${owns}` : ''}${commit}${watches}`
   return [head, ...notes.filter((note) => typeof note === 'string' && note !== '').map(String)]
 }
