@@ -58,8 +58,11 @@ test('`ps` names the paused keeper that a drain waits for, and the drain begins 
 
 test('a drain waits for a paused keeper that has no session, but holds a long poll', async () => {
   const paused = keepers.process(await keepers.follower())
+  // After its pause the keeper would close a kept connection as idle, before it reads the poll.
   const get = (query = '', headers = {}) =>
-    fetch(`http://${paused.ready.http}/v1/discover/push/polled${query}`, { headers })
+    fetch(`http://${paused.ready.http}/v1/discover/push/polled${query}`, {
+      headers: { ...headers, connection: 'close' },
+    })
   let hasDrained = false
   ;(await joinAt(leader, 'polled')).run({ drain: () => (hasDrained = true) })
   await expect.poll(async () => (await get()).json()).toHaveLength(1)

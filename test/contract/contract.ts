@@ -10,8 +10,6 @@ export interface Case {
   readonly name: string
   /** What the keeper has published at its start. */
   readonly configs?: Configs
-  /** It blocks the event loop, so it must not run beside cases with a short TTL. */
-  readonly isHeavy?: boolean
   /** It waits for a TTL or relies on a short time limit, so against a real keeper it runs alone. */
   readonly isTimed?: boolean
   run(subject: Subject): Promise<void>

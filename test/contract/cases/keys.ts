@@ -18,7 +18,6 @@ async function take(watch: AsyncIterator<KvChange>, count: number): Promise<stri
 export const keyCases: readonly Case[] = [
   {
     name: 'a key has 1 byte to 64 KiB, a value at most 1.5 MiB, a transaction at most 10,000 operations',
-    isHeavy: true,
     async run({ join }) {
       const { kv } = await join('job', 'a')
       const reads = (length: number) => ({ failure: Array.from({ length }, () => ({ range: 'a' })) })
@@ -35,7 +34,6 @@ export const keyCases: readonly Case[] = [
   },
   {
     name: 'a range returns any amount, and a transaction whose answer exceeds 8 MiB changes nothing',
-    isHeavy: true,
     async run({ join }) {
       const { kv } = await join('job', 'a')
       for (const key of 'abcdef') await kv.put(key, Buffer.alloc(valueBytesMax))
@@ -125,7 +123,6 @@ export const keyCases: readonly Case[] = [
   },
   {
     name: 'a process has at most 1,000 open calls',
-    isHeavy: true,
     async run({ join }) {
       const { kv } = await join('job', 'a')
       const codes: string[] = []

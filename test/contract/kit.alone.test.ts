@@ -11,5 +11,6 @@ test('the test keeper has the limits of a real keeper', () => {
   expect(limits).toMatchObject(keeperLimits)
 })
 
-for (const one of cases.filter(({ isHeavy }) => isHeavy)) test(one.name, () => runCase(openKit, one))
-for (const one of cases.filter(({ isHeavy }) => !isHeavy)) test.concurrent(one.name, () => runCase(openKit, one))
+// The work of other cases must not delay a renewal, so the timed ones run last.
+for (const one of cases.filter(({ isTimed }) => !isTimed)) test(one.name, () => runCase(openKit, one))
+for (const one of cases.filter(({ isTimed }) => isTimed)) test.concurrent(one.name, () => runCase(openKit, one))
