@@ -4,14 +4,13 @@ import { asking, statusAt } from '../harness/asking.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { Deployment } from '../harness/deployment.js'
 import { until } from '../harness/keeper-process.js'
+import { exactFrames } from '../harness/node-flags.js'
 import { isLinux } from '../harness/system.js'
 import { writeTree } from '../harness/tree.js'
 
 /** Three keepers and an agent. All processes join n3, and questions go to n1. */
 
 const timeout = 180_000
-/** V8 counts inlined functions, and loops that it compiled before the capture, for their callers. */
-const exactFrames = ['--no-turbo-inlining', '--no-use-osr']
 
 /** Each role shows the fault of its name once its config says so. */
 const app = `import { Keeper } from '@keeper/sdk'

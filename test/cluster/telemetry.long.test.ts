@@ -6,6 +6,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { until } from '../harness/keeper-process.js'
+import { exactFrames } from '../harness/node-flags.js'
 import { ServiceProcess } from '../harness/service-process.js'
 import { writeTree } from '../harness/tree.js'
 
@@ -43,7 +44,7 @@ afterAll(async () => {
 })
 
 async function start(instance, body) {
-  const service = ServiceProcess.start(identity(instance), body)
+  const service = ServiceProcess.start(identity(instance), body, undefined, exactFrames)
   ends.push(() => service.kill())
   await service.says('ready')
   return service

@@ -1,4 +1,4 @@
-/** V8's flags that save the tests CPU time. None of them changes what a program computes. */
+/** V8's flags for tests, mostly to save CPU time. None of them changes what a program computes. */
 
 /** It spares a program that allocates all the time most of its collections. */
 export const largeYoungGeneration: readonly string[] = ['--min-semi-space-size=64', '--max-semi-space-size=64']
@@ -14,3 +14,6 @@ export const thriftyFlags: readonly string[] = [...largeYoungGeneration, ...late
 
 /** For a keeper or an agent. Under vitest it keeps its shipped heap; benchmarks and tools run it without any of these. */
 export const flagsUnderTest: readonly string[] = process.env.VITEST ? lateOptimizer : []
+
+/** V8 counts inlined functions, and loops that it compiled before the capture, for their callers. */
+export const exactFrames: readonly string[] = ['--no-turbo-inlining', '--no-maglev-inlining', '--no-use-osr']

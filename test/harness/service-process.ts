@@ -33,9 +33,10 @@ export class ServiceProcess {
     options: JoinOptions,
     body: (scope: ServiceScope<Given>) => unknown,
     given?: Given,
+    nodeFlags: readonly string[] = [],
   ): ServiceProcess {
     const args = [JSON.stringify(options), String(body), JSON.stringify(given ?? null)]
-    return new ServiceProcess(fork(join(import.meta.dirname, 'service.mjs'), args, { execArgv: [] }))
+    return new ServiceProcess(fork(join(import.meta.dirname, 'service.mjs'), args, { execArgv: [...nodeFlags] }))
   }
 
   count(what: string): number {
