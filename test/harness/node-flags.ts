@@ -15,5 +15,5 @@ export const thriftyFlags: readonly string[] = [...largeYoungGeneration, ...late
 /** For a keeper or an agent. Under vitest it keeps its shipped heap; benchmarks and tools run it without any of these. */
 export const flagsUnderTest: readonly string[] = process.env.VITEST ? lateOptimizer : []
 
-/** V8 counts inlined functions, and loops that it compiled before the capture, for their callers. */
-export const exactFrames: readonly string[] = ['--no-turbo-inlining', '--no-maglev-inlining', '--no-use-osr']
+/** V8 counts inlined functions, and code that it compiled before the capture, for their callers. */
+export const exactFrames: readonly string[] = ['--no-turbo-inlining', '--no-maglev', '--no-sparkplug', '--no-use-osr']
