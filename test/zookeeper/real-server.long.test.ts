@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { seededRandom } from '../../keeper/src/base/testing/seeded-random.js'
 import { type JuteReader, Op } from '../../keeper/src/features/zookeeper/wire.js'
 import { openAcl } from '../../keeper/src/store/tree/acl.js'
@@ -20,6 +20,7 @@ import {
   multi,
   multiRead,
   numbered,
+  ping,
   type Request,
   remove,
   set,
@@ -146,6 +147,10 @@ describe.skipIf(!zooKeeperVersion())('beside a real ZooKeeper (skipped where the
     await old.must(remove('/dc/app/q/0000002499'))
     const zk = await newClient(keeper)
     await expect(ZkClient.connect(portOf(keeper), old)).rejects.toThrow('connection lost')
+
+    // On a busy machine the imports outlast the timeout of an idle session.
+    const pings = setInterval(() => Promise.allSettled([old.ask(ping), zk.ask(ping)]), old.timeoutMs / 4)
+    onTestFinished(() => clearInterval(pings))
 
     expect((await run('/dc/app')).stderr).toContain('/dc/app/secret: the source hides')
     expect(await zk.names('/')).toEqual(['zookeeper'])
