@@ -1,7 +1,10 @@
 import { spawnSync } from 'node:child_process'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { exists } from '../../agent/src/proc.js'
 import { withFolder } from '../harness/keeper-process.js'
+import { mayMount } from '../harness/small-disk.js'
 import { writeTree } from '../harness/tree.js'
 import { root } from './files.js'
 import { runPart, summaryOf } from './run.js'
@@ -67,6 +70,17 @@ test('an interruption stops the step with its children, and starts no other', as
     failed: 1,
   })
   expect(lines).toContain('stopped')
+})
+
+test('a step leaves no program in a session of its own, no mount and no temporary folder', async () => {
+  const lines = []
+  const script = `cd "$(mktemp -d)"; ${mayMount ? 'mkdir disk; mount -t tmpfs tmpfs disk;' : ''}
+    env -i KEEPER_PROCESS="$PWD" setsid sh -c 'echo $$ >pid; exec sleep 600' >log 2>&1 &
+    until [ -s pid ]; do sleep 0.05; done; echo left "$(cat pid)" "$PWD"`
+  await run([script], { print: (line) => lines.push(line) })
+  const [, pid, folder] = lines.find((line) => line.startsWith('left')).split(' ')
+  expect(existsSync(folder)).toBe(false)
+  await expect.poll(() => exists(Number(pid))).toBe(false)
 })
 
 test('the program lists the suites for the workflow, and refuses a wrong name before it runs anything', () => {

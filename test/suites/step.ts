@@ -2,11 +2,12 @@
 
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { chmodSync, existsSync, mkdtempSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { removeLeftovers } from './leftovers.js'
 
 export interface Step {
   readonly command: string
@@ -32,11 +33,14 @@ export interface StepContext {
 
 /** How long the processes of a step get to end, and to close their output. */
 const graceMs = 10_000
+const sharedByAllUsers = 0o1777
 const closingLine = /(\d+) passed, (\d+) failed(?:, \d+ skipped)?$/
 
 /** A command without a closing line counts as one test. */
 export async function runStep({ command, env }: Step, context: StepContext): Promise<StepResult> {
-  const folder = mkdtempSync(join(tmpdir(), 'keeper-step-'))
+  // The name is short, because the path of a Unix socket has at most 107 bytes.
+  const folder = mkdtempSync(join(tmpdir(), 'k'))
+  chmodSync(folder, sharedByAllUsers)
   const report = join(folder, 'failed.json')
   let counts: readonly number[] | undefined
   const print = (line: string): void => {
@@ -44,12 +48,13 @@ export async function runStep({ command, env }: Step, context: StepContext): Pro
     context.print(line)
   }
   try {
-    const isGreen = await succeeds({ command, env: { ...env, KEEPER_FAILED_FILES: report } }, { ...context, print })
+    const step = { command, env: { ...env, TMPDIR: folder, KEEPER_FAILED_FILES: report } }
+    const isGreen = await succeeds(step, { ...context, print })
     const [passed = Number(isGreen), failed = 0] = counts ?? []
     const failedFiles = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : []
     return { passed, failed: Math.max(failed, Number(!isGreen)), failedFiles }
   } finally {
-    rmSync(folder, { recursive: true })
+    await removeLeftovers(folder).catch((error: Error) => context.print(`${folder} stays: ${error.message}`))
   }
 }
 
