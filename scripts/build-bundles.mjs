@@ -12,7 +12,8 @@ const quotedPath = (from, to) => JSON.stringify(relative(from, to).replaceAll(se
 
 /** The name and folder of the third-party package that holds a file; undefined for a file of ours. */
 function packageOf(file) {
-  const found = /^.*node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/.exec(file)
+  // The checkout itself may lie below a node_modules.
+  const found = /^.*node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/.exec(relative('.', file))
   return found ? { name: found[1].replace(sep, '/'), folder: found[0] } : undefined
 }
 
