@@ -50,9 +50,16 @@ describe.skipIf(!chromiumPath)('the console of three keepers', () => {
     await tab.shows(`2 of 15 processes refuse push/room ${revision}`)
     await tab.shows('/maxConnections 100000 → 250000', 'article')
     await tab.shows(`keeper undo ${revision}`)
-    await page.keyboard.press('c')
-    await expect.poll(() => page.evaluate('navigator.clipboard.readText()')).toMatch(/^keeper undo r\d+ --reason '.+'$/)
-    await page.locator('article', { hasText: 'processes refuse' }).getByRole('link', { name: 'room-2' }).click()
+    const refusal = page.locator('article', { hasText: 'processes refuse' })
+    const firstCommand = (within) => within.locator('.cmd code').first().textContent()
+    expect(await firstCommand(refusal)).toMatch(/^keeper undo r\d+ --reason '.+'$/)
+    // On a busy machine, a problem of slow processes comes first.
+    const copiesTheFirst = async () => {
+      await page.keyboard.press('c')
+      return (await page.evaluate('navigator.clipboard.readText()')) === (await firstCommand(page.locator('main')))
+    }
+    await expect.poll(copiesTheFirst).toBe(true)
+    await refusal.getByRole('link', { name: 'room-2' }).click()
     await tab.shows('room-2', 'h1')
     await tab.shows(`it refuses push/room ${revision}: push/room: not enough memory`)
     // The other process gives another reason, so the problem says whose it shows.
