@@ -17,7 +17,7 @@ const DefaultWeight = 100
 // servesAdverts is the bit of Welcome.Serves for metadata and weights.
 const servesAdverts = 16
 
-const oldKeeper = "the keeper is too old for metadata and weights: upgrade the keepers to a release after 0.12.0"
+const oldKeeper = "the keeper is too old for metadata and weights: upgrade the keepers to 0.13.0 or later"
 
 // SetMetadata replaces what callers see in [Instance.Metadata]. It does not block, and lasts across connections and
 // sessions. Changes within a second merge. Metadata has up to 32 keys and 4 KiB, and a key or a value up to 256 bytes.

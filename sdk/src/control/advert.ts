@@ -21,7 +21,7 @@ export const advertOf = ({
   ...(weight !== undefined && { weight }),
 })
 
-const oldKeeper = 'the keeper is too old for metadata and weights: upgrade the keepers to a release after 0.12.0'
+const oldKeeper = 'the keeper is too old for metadata and weights: upgrade the keepers to 0.13.0 or later'
 
 /** This process's own advert. Changes in quick succession merge into one report. */
 export class OwnAdvert {

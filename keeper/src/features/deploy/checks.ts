@@ -19,7 +19,7 @@ export type Verdict =
   | { readonly state: 'unable'; readonly why: string; readonly isCommand?: boolean }
 
 export const TOO_OLD = 'its agent or a keeper is older than 0.12.0'
-export const NOT_NEWER = 'its agent is not newer than 0.12.0'
+export const AGENT_TOO_OLD = 'its agent is older than 0.13.0'
 
 function userFault(ability: AbilityRecord, role: string, program: Program): string | undefined {
   // With `bindings`, the agent allows some users only for certain roles. `shareOf` selects those of this role.
@@ -49,7 +49,7 @@ export class HostChecks {
     const ability = this.#fleet.abilities?.get(host)
     if (program.data && !ability?.features.includes('data')) return `${TOO_OLD}, and knows no deploy.data`
     const unknown = (['init', 'verify'] as const).find((key) => program[key] && !ability?.features.includes(key))
-    if (unknown) return `${NOT_NEWER}, and knows no deploy.${unknown}`
+    if (unknown) return `${AGENT_TOO_OLD}, and knows no deploy.${unknown}`
     return ability && (bindingFault(ability, role, program) ?? userFault(ability, role, program))
   }
 

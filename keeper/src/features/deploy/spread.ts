@@ -3,7 +3,7 @@ import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { type HostRecord, NOT_ADMITTED } from '../../model/records/deploy.js'
-import { type HostChecks, NOT_NEWER, TOO_OLD } from './checks.js'
+import { AGENT_TOO_OLD, type HostChecks, TOO_OLD } from './checks.js'
 import { type DeployedInstance, type Fleet, mayRun } from './fleet.js'
 import { fits, labelOf, type Release, type RenderFeature, type Role } from './roles.js'
 
@@ -150,7 +150,7 @@ export class Spread {
       return isNeeded
     }
     if (lacks('process-values')) return `${TOO_OLD}, and fills no values of the process into configs`
-    return lacks('templates') ? `${NOT_NEWER}, and fills no lists of instances into configs` : undefined
+    return lacks('templates') ? `${AGENT_TOO_OLD}, and fills no lists of instances into configs` : undefined
   }
 
   /**
