@@ -185,6 +185,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     backupMaxAgeMs: backupMaxAgeOf(options),
     hostTime: (name) => deploy.agents.ask(name, { kind: 'clock' }),
     tokenUses: access.tokenUses,
+    mayUndoSecret: access.mayUndoSecret,
     profiles: telemetry.forProblems,
     rollouts: rollout.progress,
     bridgeFaults: bridge.faults,

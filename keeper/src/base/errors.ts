@@ -127,7 +127,7 @@ export const errorKinds = {
   ),
   E_UNAUTHENTICATED: kind(
     'unauthenticated',
-    'Provide a valid token (KEEPER_TOKEN, --token-file, or the site’s own with --site) or certificate. Resuming a session needs the secret that it was given.',
+    'Provide a valid token (KEEPER_TOKEN, --token-file, or the site’s own with --site) or certificate.',
   ),
   E_ACCESS_FILE: kind('failedPrecondition', 'Follow the message; nothing was changed. See docs/operating/access.md.', {
     exit: 'invalidConfig',

@@ -10257,6 +10257,20 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "ProblemView",
          "id": 1
+        },
+        "readsAll": {
+         "type": "bool",
+         "id": 2
+        },
+        "undone": {
+         "rule": "repeated",
+         "type": "uint64",
+         "id": 3
+        },
+        "undoDenied": {
+         "rule": "repeated",
+         "type": "uint64",
+         "id": 4
         }
        }
       },

@@ -6,7 +6,7 @@ import { plainWords } from '../../model/problems/texts.js'
 import { problemOfView } from '../../model/problems/wire.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { warningsByKind } from '../../model/sentences.js'
-import type { DescribedProblem } from '../output/problem-view.js'
+import type { ProblemReading } from '../output/problem-view.js'
 import type { Context } from './types.js'
 
 type Asking = Pick<Context, 'client' | 'namespace'>
@@ -29,14 +29,15 @@ export async function readStatus({ client, namespace }: Asking): Promise<StatusR
 export async function readProblems(
   { client, namespace }: Asking,
   status: StatusResponse__Output,
-): Promise<DescribedProblem[]> {
+): Promise<ProblemReading> {
   try {
-    const { problems } = await client.call('problems', 'List', { namespace })
-    return problems.map((view) => {
+    const { problems: views, ...notes } = await client.call('problems', 'List', { namespace })
+    const problems = views.map((view) => {
       const { title, detail, advice, command } = view
       const where = command[0] === 'keeper' && namespace !== DEFAULT_NAMESPACE ? ['--namespace', namespace] : []
       return { ...problemOfView(view), title, detail, advice, command: [...command, ...where] }
     })
+    return { problems, notes }
   } catch (thrown) {
     const { code, message } = asKeeperError(thrown)
     const { memberName, version } = status
@@ -44,6 +45,6 @@ export async function readProblems(
       code === 'E_UNSUPPORTED' ? `keeper ${memberName} (${version}) keeps no list of problems: upgrade it.` : message
     const own = problemsOfKeeper({ ...status, ...warningsByKind(status.warnings) })
     const problems = [...own, problemOf('unread', memberName, { reason })]
-    return problems.map((problem) => ({ ...problem, ...plainWords(problem) }))
+    return { problems: problems.map((problem) => ({ ...problem, ...plainWords(problem) })) }
   }
 }

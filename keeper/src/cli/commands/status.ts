@@ -137,7 +137,7 @@ async function readSoundKeeper(context: Context): Promise<StatusReading> {
   const hasCredentials = Boolean(connection?.token || connection?.tokenFile || connection?.tls?.cert)
   for (;;) {
     const status = await readStatus(context)
-    const [listed, { members, activity }, problems, processes] = await Promise.all([
+    const [listed, { members, activity }, found, processes] = await Promise.all([
       client.call('configs', 'List', { namespace, orOld: true }).catch((thrown: unknown) => asKeeperError(thrown)),
       hasLeader(status) ? readActivity(context) : { members: undefined, activity: noActivity },
       readProblems(context, status),
@@ -145,9 +145,9 @@ async function readSoundKeeper(context: Context): Promise<StatusReading> {
         ? listProcesses(context, { target: '' }).catch(() => undefined)
         : undefined,
     ])
-    const hasLostLeader = isSound(status) && problems.some(({ kind }) => kind === 'no-leader')
+    const hasLostLeader = isSound(status) && found.problems.some(({ kind }) => kind === 'no-leader')
     if (!hasLostLeader || !(await client.passOver()))
-      return { status, listed, members, activity, problems, processes: processes?.processes, namespace, hasCredentials }
+      return { status, listed, members, activity, ...found, processes: processes?.processes, namespace, hasCredentials }
   }
 }
 

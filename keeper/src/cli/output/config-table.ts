@@ -24,15 +24,19 @@ function printTroubled(output: Output, configs: Configs): void {
   output.line(counts)
 }
 
+/** The cells APPLIED and AUDIENCE. No process applies a role file or another of Keeper's own files. */
+function readersOf(output: Output, { name, applied, processes, audience }: Configs[number]): string[] {
+  const labels = Object.entries(audience).map(([label, value]) => `${label}=${value}`)
+  if (output.terminal && name.startsWith('_keeper/')) return ['-', 'the keepers']
+  return [`${applied}/${processes}`, labels.join(',') || 'nobody']
+}
+
 function tableOf(output: Output, configs: Configs): Table {
   const rows = configs.map((config) => [
     config.name,
     `r${config.revision}`,
     config.removed ? 'removed' : config.held ? 'held' : 'live',
-    `${config.applied}/${config.processes}`,
-    Object.entries(config.audience)
-      .map(([label, value]) => `${label}=${value}`)
-      .join(',') || 'nobody',
+    ...readersOf(output, config),
   ])
   const empty = `no configs yet, or none that you may read; ${unbroken(output, 'keeper apply DIR')} publishes some`
   return { head: ['CONFIG', 'REVISION', 'STATE', 'APPLIED', 'AUDIENCE'], rows, empty }

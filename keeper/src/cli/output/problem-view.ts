@@ -1,5 +1,6 @@
 /** Formats the problems in `keeper status`. */
 
+import type { ProblemList__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { shellWord } from '../../base/safe-text.js'
@@ -12,11 +13,19 @@ import { cut } from './path-change.js'
 
 export type DescribedProblem = Problem & PlainProblemText
 
-export function problemLines(output: Output, problems: readonly DescribedProblem[], all: boolean): string[] {
+export interface ProblemReading {
+  readonly problems: readonly DescribedProblem[]
+  /** What only a terminal shows. Absent if the keeper has given no list. */
+  readonly notes?: Omit<ProblemList__Output, 'problems'>
+}
+
+export function problemLines(output: Output, { problems, notes }: ProblemReading, all: boolean): string[] {
   const shown = all ? problems : problems.slice(0, limits.consoleProblemsMax)
   const more = problems.length - shown.length
   return [
-    ...shown.flatMap((problem) => (output.terminal ? terminalLinesOf : linesOf)(output, problem)),
+    ...shown.flatMap((problem) =>
+      output.terminal ? terminalLinesOf(output, problem, notes) : linesOf(output, problem),
+    ),
     ...(more > 0 ? [paint(output, 'red', `${more} more problems · ${unbroken(output, 'keeper status --all')}`)] : []),
   ]
 }
@@ -40,17 +49,24 @@ function linesOf(output: Output, problem: DescribedProblem): string[] {
 }
 
 /** A problem as a paragraph, in which its command has a line of its own. */
-function terminalLinesOf(output: Output, problem: DescribedProblem): string[] {
+function terminalLinesOf(output: Output, problem: DescribedProblem, notes: ProblemReading['notes']): string[] {
   const { kind, title, sinceMs, detail, suspects, undo, advice, command } = problem
   const own = problemTextOf(problem)
   const since = sinceMs > 0 ? ` · ${unbroken(output, `began ${ago(sinceMs, Date.now())}`)}` : ''
   const run = (words: readonly string[]): string => `  ${paint(output, 'bold', commandText(output, words))}`
+  const isAmong = (revisions: readonly string[] | undefined, { revision }: Suspect): boolean =>
+    revisions?.includes(String(revision)) === true
+  const offer = (one: Suspect): string =>
+    isAmong(notes?.undoDenied, one)
+      ? 'You lack the permission undo. To take that change back, ask someone to run:'
+      : 'To take that change back:'
   const below = [
     ...sentenceLines(output, detail, own.detail),
     ...suspects.flatMap((one, at) => [
       `suspect: ${changeText({ ...one, reason: one.reason && `“${one.reason}”` })}`,
       ...(one.action === FAILURE ? [run(['keeper', 'ps', one.name])] : []),
-      ...(at === 0 && undo ? ['To take that change back:', run(['keeper', 'undo', undo])] : []),
+      ...(isAmong(notes?.undone, one) ? ['That change is taken back already.'] : []),
+      ...(at === 0 && undo ? [offer(one), run(['keeper', 'undo', undo])] : []),
     ]),
     ...profileLines(output, problem),
     ...sentenceLines(output, advice, own.advice),

@@ -64,10 +64,12 @@ export function sitesVerdict(sites: readonly { name: string; reading: StatusRead
   return { level: worst.level, text: [worst.text, ...rest].join(' · ') }
 }
 
-/** A keeper leaves out what a client may not read, and does not say so. */
+/** A keeper leaves out what a client may not read. One before 0.14.0 does not say whether it reads all. */
 function noProblems(readings: readonly StatusReading[]): string {
   const namespace = readings.find((one) => one.namespace !== DEFAULT_NAMESPACE)?.namespace
-  const scope = readings.some(({ hasCredentials }) => hasCredentials) ? ' that you may see' : ''
+  const scope = readings.some(({ hasCredentials, notes }) => hasCredentials && !notes?.readsAll)
+    ? ' that you may see'
+    : ''
   return `no problems${scope}${namespace ? ` in namespace ${namespace}` : ''}`
 }
 

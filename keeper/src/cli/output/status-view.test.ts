@@ -50,7 +50,7 @@ test('status begins with a lost quorum, then lists what stands still and how it 
     held: [{ name: 'push/room', action: 'undo', author, reason: '', wallMs: minutesAgo(4) }],
     parked: [{ name: '0f3c', action: 'apply', author, reason: '', wallMs: minutesAgo(5) }],
   }
-  const lines = firstLines(output, status, undefined, worded(status))
+  const lines = firstLines(output, status, undefined, { problems: worded(status) })
   expect(lines[0]).toMatch(/^no-leader: The keepers have no leader · since .* \(3 min ago\)$/)
   expect(lines[1]).toContain('Slot holders stop, unless')
   expect(lines[2]).toContain('n2, n3')
@@ -81,7 +81,7 @@ test('status lists problems, then what stands still, then running rollouts', () 
       versions: [],
       rollouts: [rollout('push/running', 'running'), rollout('push/paused', 'paused')],
     },
-    worded({ ...well, alarms: ['quota'] }),
+    { problems: worded({ ...well, alarms: ['quota'] }) },
   )
   expect(lines.join('\n').match(/^\S+/gm)).toEqual(['quota:', 'push/held', 'host', 'push/paused', 'push/running'])
 })

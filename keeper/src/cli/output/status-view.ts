@@ -19,7 +19,7 @@ import type { VersionGroup } from '../../model/versions.js'
 import { counted } from './counted.js'
 import { ago, type Output, paint, table, unbroken } from './output.js'
 import { cut } from './path-change.js'
-import { type DescribedProblem, problemLines } from './problem-view.js'
+import { type ProblemReading, problemLines } from './problem-view.js'
 import { rolloutLines } from './rollout-view.js'
 import { mixedLines } from './versions-view.js'
 
@@ -40,12 +40,11 @@ export interface Activity {
 export const noActivity: Activity = { slow: [], drained: [], versions: [], rollouts: [] }
 
 /** The answers of one cluster. */
-export interface StatusReading {
+export interface StatusReading extends ProblemReading {
   readonly status: StatusResponse__Output
   readonly listed: ListConfigsResponse__Output | KeeperError
   readonly members: MembersResponse__Output | undefined
   readonly activity: Activity
-  readonly problems: readonly DescribedProblem[]
   /** Only a terminal asks for them. Undefined if the call has failed. */
   readonly processes: readonly ProcessEntry__Output[] | undefined
   readonly namespace: string
@@ -64,10 +63,11 @@ export function statusLines(
   reading: StatusReading,
   { all = false, verbose = false }: { readonly all?: boolean; readonly verbose?: boolean },
 ): string[] {
-  const { status, activity, problems } = reading
+  const { status, activity } = reading
   return [
-    ...firstLines(output, status, activity, problems, all),
+    ...firstLines(output, status, activity, reading, all),
     ...(output.terminal && !verbose ? briefKeeperLines(reading) : keeperLines(output, status)),
+    ...(output.terminal && verbose ? keepersUp(reading) : []),
     ...sourceLines(output, status),
   ]
 }
@@ -77,13 +77,13 @@ export function firstLines(
   output: Output,
   status: StatusResponse__Output,
   activity: Activity = noActivity,
-  problems: readonly DescribedProblem[] = [],
+  found: ProblemReading = { problems: [] },
   all = false,
 ): string[] {
   const rollouts = (state: string) =>
     activity.rollouts.filter((view) => view.state === state).flatMap((view) => rolloutLines(output, view))
   const lines = [
-    ...problemLines(output, problems, all),
+    ...problemLines(output, found, all),
     ...suspendedLines(output, status, activity),
     ...activity.drained.map((line) => paint(output, 'yellow', withLastPartUnbroken(output, line + output.siteOption))),
     ...mixedLines(output, activity.versions),
@@ -138,12 +138,18 @@ function suspendedLines(
   ]
 }
 
+function keepersUp({ members }: StatusReading): string[] {
+  if (members?.oldSinceMs !== '0') return []
+  const keepers = members.members
+  return [`${keepers.filter(({ active }) => active).length} of ${counted(keepers.length, 'keeper')} up`]
+}
+
 /** The keeper that answers and its cluster, without Raft's counters and exact times. */
-function briefKeeperLines({ status, members }: StatusReading): string[] {
+function briefKeeperLines(reading: StatusReading): string[] {
+  const { status } = reading
   const { memberName, version, role, sessions, agents, zookeeper } = status
-  const keepers = members?.oldSinceMs === '0' ? members.members : undefined
   const counts = [
-    ...(keepers ? [`${keepers.filter(({ active }) => active).length} of ${counted(keepers.length, 'keeper')} up`] : []),
+    ...keepersUp(reading),
     `${counted(Math.max(0, sessions - agents), 'process')} connected`,
     ...(agents > 0 ? [counted(agents, 'agent')] : []),
     ...(zookeeper ? [counted(zookeeper.sessions, 'ZooKeeper session')] : []),

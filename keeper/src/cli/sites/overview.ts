@@ -38,7 +38,7 @@ export type Readings = ReadonlyMap<string, Reading | KeeperError>
 
 export async function readSite(context: Pick<Context, 'client' | 'namespace'>): Promise<Reading> {
   const status = await readStatus(context)
-  const [members, problems, history] = await Promise.all([
+  const [members, { problems }, history] = await Promise.all([
     membersIfKnown(context),
     readProblems(context, status),
     isSound(status) ? readHistory(context, limits.siteChangeSetsMax).catch(() => undefined) : undefined,

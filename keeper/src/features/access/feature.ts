@@ -9,6 +9,7 @@ import { every } from '../../runtime/controller.js'
 import { bySystem, transact } from '../../runtime/transact.js'
 import type { Gate } from '../../session/rights.js'
 import type { Feature, Platform } from '../feature.js'
+import type { UndoRights } from '../problems/types.js'
 import { checkChange } from './changes.js'
 import { AccessGate } from './gate.js'
 import { hostRule } from './hosts.js'
@@ -16,6 +17,7 @@ import { newToken, takeInitFile } from './init-file.js'
 import { linesOf } from './policy.js'
 import { Refusals } from './refusals.js'
 import { RevocationLists } from './revocation-lists.js'
+import { mayUndoSecret } from './secret-use.js'
 import { accessService } from './service.js'
 import { Tokens } from './tokens.js'
 import type { Change, CheckChange, HostRule, TokenUse } from './types.js'
@@ -31,7 +33,7 @@ export interface AccessOptions {
   readonly peerTls: { readonly sharedAuthority: string | undefined } | undefined
 }
 
-export interface AccessFeature extends Feature {
+export interface AccessFeature extends Feature, UndoRights {
   readonly gate: Gate
   readonly checkChange: CheckChange
   readonly hostRule: HostRule
@@ -66,7 +68,7 @@ export function accessFeature(
   })
   const tokens = new Tokens(platform)
   const author = `\`keeper access init\` at ${options.name}`
-  const warnings = (): string[] => [...warningsOf(gate, options, clock.wall()), ...peerWarnings(options)]
+  const warnings = (): string[] => [...warningsOf(gate, tokens, options, clock.wall()), ...peerWarnings(options)]
   const logged = new Set<string>()
   const warn = ({ message }: { message: string }): void => {
     if (!logged.has(message)) logger.warn({}, message)
@@ -135,6 +137,7 @@ export function accessFeature(
       return file && linesOf(blob(file.variants[0]?.hash ?? ''))
     },
     warnings,
+    mayUndoSecret: (...asked) => mayUndoSecret(member.store, ...asked),
     fileWarnings: () => gate.fileWarnings,
     tokenUses: () => gate.tokenUses.lasting(),
     credentialFor(process) {
@@ -148,9 +151,12 @@ export function accessFeature(
   }
 }
 
-function warningsOf(gate: AccessGate, options: AccessOptions, nowMs: number): string[] {
-  const step = `run \`keeper access init --data-dir ${options.dataDir}\`, then publish _keeper/access.yaml (docs/operating/access.md)`
+function warningsOf(gate: AccessGate, tokens: Tokens, options: AccessOptions, nowMs: number): string[] {
   if (gate.lines) return expiringHosts(gate, nowMs)
+  const init = `\`keeper access init --data-dir ${options.dataDir}\``
+  const publish = 'publish _keeper/access.yaml (docs/operating/access.md)'
+  const hasFirstToken = tokens.valid().some((token) => token.init)
+  const step = hasFirstToken ? `${publish} with the token that ${init} has printed` : `run ${init}, then ${publish}`
   if (gate.isEnforced) return [`this keeper is closed and refuses every client: ${step}`]
   const isLocal = [options.listenClient, options.listenHttp].every(({ host }) => isLoopback(host))
   return isLocal ? [] : [`every client that reaches this keeper may do everything: ${step}`]

@@ -42,11 +42,14 @@ export function requireSecrets(
 
 /** Throws E_PERMISSION unless the client may take back the change of a secret. That may bring back a leaked value. */
 export function requireSecretUndo(store: StoreReader, rights: Rights, namespace: string, name: string): void {
+  if (!mayUndoSecret(store, rights, namespace, name)) throw lacks(rights, 'undo', `secret:${name}`)
+}
+
+export function mayUndoSecret(store: StoreReader, rights: Rights, namespace: string, name: string): boolean {
   const secret = `secret:${name}`
-  if ((['undo', 'publish', 'write'] as const).some((one) => rights.may(one, secret))) return
+  if ((['undo', 'publish', 'write'] as const).some((one) => rights.may(one, secret))) return true
   const users = secretUses(store, namespace).get(name)
-  if (rights.isReserved(secret) || !users?.every((config) => rights.may('undo', config)))
-    throw lacks(rights, 'undo', secret)
+  return !rights.isReserved(secret) && users?.every((config) => rights.may('undo', config)) === true
 }
 
 const referencesSecret = (store: StoreReader, namespace: string, config: string, secret: string): boolean =>

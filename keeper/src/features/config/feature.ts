@@ -72,7 +72,7 @@ export interface ConfigFeature extends Feature {
   readonly masks: ProcessSecrets
   /** The secret mask for the process at `cluster/role/instance`, by the labels of its session if it has one. */
   maskOfProcess(path: string): Masking
-  readonly forProblems: Pick<ProblemSources, 'sessionsOf' | 'readerRows' | 'canUndo'>
+  readonly forProblems: Pick<ProblemSources, 'sessionsOf' | 'readerRows' | 'undoState'>
   /** Why this member believes that the keepers have lost changes; undefined if it does not. */
   wentBack(): string | undefined
   /** The directory that this member watches, if it has one. */
@@ -160,7 +160,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     forProblems: {
       sessionsOf: (namespace, name) => push.sessionsOf(namespace, name),
       readerRows: (namespace, name) => push.readers.entries(namespace, name, new Set()),
-      canUndo: undoCheck(platform.member.store),
+      undoState: undoCheck(platform.member.store),
     },
     rollOutSecret: secretRollout(publisher),
     forRollouts: {

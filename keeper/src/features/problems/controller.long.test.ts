@@ -25,7 +25,7 @@ function lead(shop = makeShop(), symptoms = [], startMs = 1e12) {
       rollouts: () => ({}),
       accessWarnings: () => [],
       bridgeFaults: () => [],
-      canUndo: () => false,
+      undoState: () => 'useless',
     },
     reports: { all: async () => ({ answers: [{ symptoms, configs: {} }], unreachable: [] }) },
     notices: { areSent: false },

@@ -248,7 +248,7 @@ class Problems implements Reconciler {
   #isOtherCrash(namespace: string, before: ProblemRecord, problem: Finding['problem']): boolean {
     if (profileKindOf(before) === profileKindOf(problem)) return false
     const [suspect] = before.suspects
-    return !suspect || !this.#options.sources.canUndo(namespace, suspect.revision)
+    return !suspect || this.#options.sources.undoState(namespace, suspect.revision) !== 'possible'
   }
 
   /** Returns the record with its current `profile` field. Only processes of the default namespace get a profile. */

@@ -6,11 +6,13 @@ import { problemOf } from '../../model/problems/list.js'
 import { plainWords } from '../../model/problems/texts.js'
 import { readMemberName } from '../../model/read.js'
 import { FAILURE, type Problem, type ProblemProfile, type Suspect } from '../../model/records/problem.js'
+import { SECRET_ACTION } from '../../model/records/secret.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { readRole } from '../../model/role.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import { causeOnWire } from '../../session/grpc/cause-on-wire.js'
+import { ALL_NAMES } from '../../session/rights.js'
 import type { Feature, Platform } from '../feature.js'
 import type { BackupSources } from './backup-symptoms.js'
 import type { ClockSources } from './clock-symptoms.js'
@@ -18,10 +20,13 @@ import { problemsController } from './controller.js'
 import { MemberReports, type Report, type ReportRequest } from './member-reports.js'
 import { Notices } from './notices.js'
 import { shownProblems, shownTo } from './shown.js'
-import type { ProblemSources } from './types.js'
+import type { ProblemSources, UndoRights, UndoState } from './types.js'
 
 /** Maintains the cluster's list of open problems, and serves it by gRPC and as metrics. */
-export function problemsFeature(platform: Platform, sources: ProblemSources & ClockSources & BackupSources): Feature {
+export function problemsFeature(
+  platform: Platform,
+  sources: ProblemSources & ClockSources & BackupSources & UndoRights,
+): Feature {
   const here = new MemberReports(platform, sources)
   const notices = new Notices(platform, () => here.hasSymptoms())
   const reports = new MemberCall<ReportRequest, Report>(platform.member, 'problems.report', (asked) => {
@@ -41,7 +46,7 @@ export function problemsFeature(platform: Platform, sources: ProblemSources & Cl
 
 const problemsService = (
   platform: Platform,
-  sources: Pick<ProblemSources, 'canUndo'>,
+  sources: Pick<ProblemSources, 'undoState'> & UndoRights,
   here: MemberReports,
   calls: Calls,
 ): ProblemsHandlers => ({
@@ -53,25 +58,31 @@ const problemsService = (
     // Add failing controllers directly, because the controller that maintains the list may be one of them.
     const unlisted = failing.filter((line) => !problems.some(({ reason }) => reason.includes(line)))
     const leader = readMemberName(member.store, member.status().leader)
+    const undoState = (suspect: Suspect): UndoState =>
+      suspect.action === FAILURE ? 'useless' : sources.undoState(namespace, suspect.revision)
+    const mayUndo = ({ action, name }: Suspect): boolean =>
+      action === SECRET_ACTION ? sources.mayUndoSecret(rights, namespace, name) : rights.may('undo', name)
     const withUndo = (problem: Problem): Problem => {
       const [first] = problem.suspects
-      const canUndo = first && isChangeSet(first) && canUndoReach(problem) && sources.canUndo(namespace, first.revision)
+      const canUndo = first && canUndoReach(problem) && undoState(first) === 'possible'
       return canUndo ? { ...problem, undo: `r${first.revision}` } : problem
     }
     const withAgent = (problem: Problem): Problem =>
       problem.role && !readRole(member.store, problem.role).deploy ? { ...problem, withoutAgent: true } : problem
+    const shown = [
+      ...problems.map(withUndo).map(withAgent),
+      ...unlisted.map((reason) => problemOf('warning', leader, { reason })),
+    ].flatMap((problem) => shownTo(rights, member.store, problem))
+    const firstSuspects = (test: (one: Suspect) => boolean): number[] =>
+      shown.flatMap(({ suspects: [first] }) => (first && test(first) ? first.revision : []))
     return {
-      problems: [
-        ...problems.map(withUndo).map(withAgent),
-        ...unlisted.map((reason) => problemOf('warning', leader, { reason })),
-      ]
-        .flatMap((problem) => shownTo(rights, member.store, problem))
-        .map(viewOf),
+      problems: shown.map(viewOf),
+      readsAll: rights.may('read', ALL_NAMES),
+      undone: firstSuspects((one) => undoState(one) === 'done'),
+      undoDenied: firstSuspects((one) => undoState(one) === 'possible' && !mayUndo(one)),
     }
   }),
 })
-
-const isChangeSet = ({ action }: Suspect): boolean => action !== FAILURE
 
 /** Whether an undo could fix the problem. It cannot reach a process that is disconnected. */
 const canUndoReach = ({ kind }: Problem): boolean => kind !== 'lost' && kind !== 'away' && kind !== 'unknown'

@@ -3,6 +3,7 @@
 import type { BridgeFault } from '../../model/bridge.js'
 import type { KeeperState } from '../../model/problems/keeper.js'
 import type { Problem, ProblemFacts } from '../../model/records/problem.js'
+import type { Rights } from '../../session/rights.js'
 import type { Session } from '../../session/stream/session.js'
 import type { LedgerEntry } from '../../session/types.js'
 import type { TokenUse } from '../access/types.js'
@@ -53,6 +54,12 @@ export interface ProblemSources extends MemberSources {
   vacantSlots(role: string): readonly number[]
   /** On the leader: by `id role`, what each rollout waits for, and how long it has been blocked. */
   rollouts(): Readonly<Record<string, { readonly waitsFor: string; readonly blockedMs?: number } | undefined>>
-  /** Would `keeper undo` of this change set change something? */
-  canUndo(namespace: string, revision: number): boolean
+  undoState(namespace: string, revision: number): UndoState
+}
+
+/** `possible` if `keeper undo` of a change set would change something; `done` if the change set is taken back. */
+export type UndoState = 'possible' | 'done' | 'useless'
+
+export interface UndoRights {
+  mayUndoSecret(rights: Rights, namespace: string, name: string): boolean
 }

@@ -332,7 +332,7 @@ function checkOwner(record: SessionRecord, identity: ProcessIdentity, secret: Ui
   const wanted = Buffer.from(record.secretHash, 'hex')
   const given = sha256(secret)
   if (wanted.length !== given.length || !timingSafeEqual(wanted, given))
-    throw new KeeperError('E_UNAUTHENTICATED', 'the secret is not the session’s')
+    throw new KeeperError('E_UNAUTHENTICATED', 'the secret is not the session’s: resume with the one that it was given')
   const fields = ['cluster', 'role', 'instance', 'incarnation'] as const
   const other = fields.find((field) => record.identity[field] !== identity[field])
   if (other) throw new KeeperError('E_UNAUTHENTICATED', `the session belongs to a process with another ${other}`)

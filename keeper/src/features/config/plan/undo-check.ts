@@ -6,42 +6,48 @@ import { markOperating } from '../../../model/rollout/operating.js'
 import { type Draft, rolloutConflicts } from '../../../model/rollout/staging.js'
 import { prefixOf } from '../../../model/sources.js'
 import type { StoreReader } from '../../../store/types.js'
+import type { UndoState } from '../../problems/types.js'
 import { viewOf } from '../records/view.js'
-import { findChangeSet } from './find-change-set.js'
+import type { PublishView } from '../types.js'
+import { type FoundChangeSet, findChangeSet } from './find-change-set.js'
 import { valueBefore } from './secret-change.js'
 import { undoableNames, undoDrafts } from './undo.js'
 
-/**
- * Returns a test of whether the change set at a revision is worth undoing. Results are cached until the next change set.
- */
-export function undoCheck(store: StoreReader): (namespace: string, revision: number) => boolean {
-  const answers = new Map<string, boolean>()
+/** Tells whether the change set at a revision is worth undoing. Results are cached until the next change set. */
+export function undoCheck(store: StoreReader): (namespace: string, revision: number) => UndoState {
+  const answers = new Map<string, UndoState>()
   return (namespace, revision) => {
     const range = { ...everything, ...recordRange(namespace, 'changeset'), keysOnly: true, limit: 1 }
     const [newest] = store.range('system', { ...range, sortTarget: 'key', sortOrder: 'descend' }).kvs
     const key = `${namespace} ${revision} ${newest?.modRevision}`
     // Callers ask about one change set for each problem, so that limit bounds the cache.
     if (answers.size >= limits.problemsMax) answers.clear()
-    if (!answers.has(key)) answers.set(key, hasDrafts(store, namespace, revision))
-    return answers.get(key) === true
+    const state = answers.get(key) ?? undoStateOf(store, namespace, revision)
+    answers.set(key, state)
+    return state
   }
 }
 
-/** True if the undo would change a config or a secret, takes back no first publish, and conflicts with no other running rollout. */
-function hasDrafts(store: StoreReader, namespace: string, revision: number): boolean {
+function undoStateOf(store: StoreReader, namespace: string, revision: number): UndoState {
   const view = viewOf(store, namespace)
+  let target: FoundChangeSet | undefined
   try {
-    const target = findChangeSet(view, `r${revision}`)
-    const { id, secret } = target.record
-    if (secret) return valueBefore(view, target, secret) !== undefined
-    const { drafts, blobs } = undoDrafts(view, target, undoableNames(view, target), '')
-    const others = view.rollouts().filter(({ record }) => !record.ended && record.id !== id)
-    if (drafts.length === 0 || isFirstPublish(store, namespace, revision, drafts)) return false
-    return rolloutConflicts(others, markOperating(view, { drafts, blobs })).length === 0
+    target = findChangeSet(view, `r${revision}`)
+    if (hasDrafts(store, namespace, view, target)) return 'possible'
   } catch (thrown) {
-    if (thrown instanceof KeeperError) return false
-    throw thrown
+    if (!(thrown instanceof KeeperError)) throw thrown
   }
+  return target?.isUndone ? 'done' : 'useless'
+}
+
+/** True if the undo would change a config or a secret, takes back no first publish, and conflicts with no other running rollout. */
+function hasDrafts(store: StoreReader, namespace: string, view: PublishView, target: FoundChangeSet): boolean {
+  const { id, secret } = target.record
+  if (secret) return valueBefore(view, target, secret) !== undefined
+  const { drafts, blobs } = undoDrafts(view, target, undoableNames(view, target), '')
+  const others = view.rollouts().filter(({ record }) => !record.ended && record.id !== id)
+  if (drafts.length === 0 || isFirstPublish(store, namespace, target.modRevision, drafts)) return false
+  return rolloutConflicts(others, markOperating(view, { drafts, blobs })).length === 0
 }
 
 /** True if the undo only removes configs, and their clusters have none from before them to go back to. */
