@@ -93,7 +93,8 @@ describe.skipIf(!mayMount)('a full disk (needs root, for a small file system)', 
   })
 
   test('filled by its own writes, and stopped and started while it is: nothing is lost', async () => {
-    const value = 'x'.repeat(100_000)
+    // A slow writer would never fill the disk with values that each flush compresses.
+    const value = randomBytes(75_000).toString('base64')
     const fill = async (prefix: string) => {
       let refused = ''
       for (let at = 0; at < 5_000 && refused === ''; at++) refused = await put(`${prefix}/${at}`, value)
