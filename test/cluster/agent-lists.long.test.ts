@@ -6,7 +6,7 @@ import { Agent, get } from 'node:http'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Keeper, silentLogger } from '@keeper/sdk'
-import { afterAll, test } from 'vitest'
+import { afterEach, expect, test } from 'vitest'
 import { readState } from '../../agent/src/state-file.js'
 import { Tree } from '../../agent/src/tree.js'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
@@ -51,14 +51,14 @@ const haproxy = {
 }
 
 const ends: (() => unknown)[] = []
-afterAll(async () => {
+afterEach(async () => {
   for (const end of ends.splice(0).reverse()) await end()
 })
 
 let scenes = 0
 
 /** The balancer runs on the host `front`, and `count` processes of `shop/api` on `back`. */
-async function scene(expect, members: number, count: number) {
+async function scene(members: number, count: number) {
   const firstPort = 20_800 + 20 * scenes++
   const site = await Deployment.begin(members)
   ends.push(async () => {
@@ -132,10 +132,8 @@ function load(port: number, perSecond: number) {
   }
 }
 
-test.concurrent('behind HAProxy, a rollout of ten processes loses none of 200 requests a second, and a killed one leaves', async ({
-  expect,
-}) => {
-  const { eventually, site, port, read, apiRole, lbRole, write, apply, listed, kill } = await scene(expect, 3, 10)
+test('behind HAProxy, a rollout of ten processes loses none of 200 requests a second, and a killed one leaves', async () => {
+  const { eventually, site, port, read, apiRole, lbRole, write, apply, listed, kill } = await scene(3, 10)
   await write(haproxyConf(port))
   expect(await apply({ api: apiRole('one'), lb: lbRole() })).toMatchObject({ code: 0 })
   await eventually(listed).toHaveLength(10)
@@ -156,8 +154,8 @@ test.concurrent('behind HAProxy, a rollout of ten processes loses none of 200 re
   await eventually(listed).toContain('api-3')
 })
 
-test.concurrent('a drain waits for a slow reload, and the old file stays beside bad input', async ({ expect }) => {
-  const { eventually, site, port, read, apiRole, lbRole, write, apply, listed, log, ledger } = await scene(expect, 1, 3)
+test('a drain waits for a slow reload, and the old file stays beside bad input', async () => {
+  const { eventually, site, port, read, apiRole, lbRole, write, apply, listed, log, ledger } = await scene(1, 3)
   // The check waits while `slow` exists, and refuses while `refuse` does.
   const script = 'while [ -e slow ]; do sleep 0.1; done; [ ! -e refuse ] && /usr/sbin/haproxy -c -q -f "$0"'
   const flag = (name, isSet) =>
@@ -221,8 +219,8 @@ test.concurrent('a drain waits for a slow reload, and the old file stays beside 
   expect(stdout).toContain('lists · shop/lb#/conf: shop/api (2 instances)')
 })
 
-test.concurrent('the list stays whole while keepers are away, and while agents restart', async ({ expect }) => {
-  const { eventually, site, port, read, apiRole, lbRole, write, apply, listed, log, ledger } = await scene(expect, 1, 3)
+test('the list stays whole while keepers are away, and while agents restart', async () => {
+  const { eventually, site, port, read, apiRole, lbRole, write, apply, listed, log, ledger } = await scene(1, 3)
   await write(haproxyConf(port))
   expect(await apply({ api: apiRole('one'), lb: lbRole() })).toMatchObject({ code: 0 })
   await eventually(listed).toHaveLength(3)
@@ -266,8 +264,8 @@ test.concurrent('the list stays whole while keepers are away, and while agents r
   await eventually(listed).toEqual(['api-1', 'api-2'])
 })
 
-test.concurrent('nginx under keeper exec follows a role from no instance on', async ({ expect }) => {
-  const { eventually, site, port, read, apiRole, write, apply, listed } = await scene(expect, 1, 2)
+test('nginx under keeper exec follows a role from no instance on', async () => {
+  const { eventually, site, port, read, apiRole, write, apply, listed } = await scene(1, 2)
   const srv = join(site.folder, 'srv')
   const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((one) => `${one}_temp_path ${srv}/tmp;`)
   await write(`daemon off; pid ${srv}/nginx.pid; error_log stderr; events {}
