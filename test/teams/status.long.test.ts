@@ -34,6 +34,8 @@ test('status on a terminal says who may take a suspect back, and when that is do
   sick.run({ start: () => Promise.reject(new Error('no database')) })
   await expect.poll(() => status('push')).toMatch(/To take that change back:\s+keeper undo r\d+/)
   expect(await status('review')).toMatch(/You lack the permission undo.*\s+keeper undo r\d+/)
+  const typed = ['--endpoints', teams.keeper.addresses.client, '--namespace', 'default']
+  expect(await status('push', ...typed)).toMatch(new RegExp(`keeper undo r\\d+ ${typed.join(' ')}\n`))
   await teams.call('push', 'changes', 'Undo')
   expect(await status('push')).toContain('That change is taken back already.')
 })

@@ -291,7 +291,10 @@ export class KeeperClient {
     try {
       return use(readToken(this.#token))
     } catch (cause) {
-      throw new KeeperError('E_INVALID_ARGUMENT', `--token-file, KEEPER_TOKEN: ${(cause as Error).message}`)
+      throw new KeeperError(
+        'E_INVALID_ARGUMENT',
+        `--token-file, KEEPER_TOKEN_FILE, KEEPER_TOKEN: ${(cause as Error).message}`,
+      )
     }
   }
 

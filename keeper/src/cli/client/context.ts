@@ -1,6 +1,7 @@
 import type { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { shellWord } from '../../base/safe-text.js'
 import { checkNamespace } from '../../session/wire/names.js'
 import { followShell } from '../follow-parent.js'
 import { exitWith } from '../output/exit-codes.js'
@@ -10,7 +11,7 @@ import type { Choice } from '../sites/choice.js'
 import type { Joining } from '../sites/joining.js'
 import type { Layout } from '../sites/merging.js'
 import type { Several } from '../sites/several.js'
-import { type Connection, type ConnectionOptions, connectionOf } from './connection.js'
+import { type Connection, type ConnectionOptions, connectionOf, connectionVariables } from './connection.js'
 import { LazyClient } from './lazy-client.js'
 import { stopOnSignals } from './stop-signals.js'
 import type { Context } from './types.js'
@@ -105,7 +106,7 @@ async function runAtOne<Options, Args>(
   const client = new LazyClient(connection.endpoints, connection)
   try {
     const { output, ...rest } = surroundingsOf(run)
-    const context = { ...rest, client, connection, output: { ...output, siteOption } }
+    const context = { ...rest, client, connection, output: { ...output, siteOption: siteOption + output.siteOption } }
     return await run.body(context, run.args, optionsOf<Options>(run.command, ofSite))
   } finally {
     await client.close()
@@ -135,8 +136,26 @@ function surroundingsOf({ command, signal }: { command: Command; signal: AbortSi
   const { stdout, stderr } = ioOf(command)
   const { output, namespace } = optionsOf<object>(command)
   checkNamespace(namespace, limits)
-  return { output: createOutput(output === 'json', stdout, stderr), namespace, signal }
+  const created = createOutput(output === 'json', stdout, stderr)
+  // Scripts read piped advice, so it keeps its form.
+  return {
+    output: { ...created, siteOption: created.terminal ? typedOptions(rootOf(command)) : '' },
+    namespace,
+    signal,
+  }
 }
+
+const repeatedInAdvice = [...Object.keys(connectionVariables), 'namespace']
+
+/** The typed options without which an advised command would reach other keepers, or none. */
+const typedOptions = (root: Command): string =>
+  root.options
+    .map((option) => {
+      const name = option.attributeName()
+      if (!repeatedInAdvice.includes(name) || root.getOptionValueSource(name) !== 'cli') return ''
+      return option.isBoolean() ? ` ${option.long}` : ` ${option.long} ${shellWord(root.getOptionValue(name))}`
+    })
+    .join('')
 
 /** A command's own option hides the global option of the same name, as in `discover --key`. */
 function optionsOf<Options>(command: Command, ofSite?: ConnectionOptions): Options & GlobalOptions {

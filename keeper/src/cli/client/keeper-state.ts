@@ -27,14 +27,18 @@ export async function readStatus({ client, namespace }: Asking): Promise<StatusR
  * that reports the failed call.
  */
 export async function readProblems(
-  { client, namespace }: Asking,
+  { client, namespace, output }: Asking & Partial<Pick<Context, 'output'>>,
   status: StatusResponse__Output,
 ): Promise<ProblemReading> {
   try {
     const { problems: views, ...notes } = await client.call('problems', 'List', { namespace })
     const problems = views.map((view) => {
       const { title, detail, advice, command } = view
-      const where = command[0] === 'keeper' && namespace !== DEFAULT_NAMESPACE ? ['--namespace', namespace] : []
+      // A terminal gets the namespace with the other typed options.
+      const where =
+        command[0] === 'keeper' && namespace !== DEFAULT_NAMESPACE && !output?.terminal
+          ? ['--namespace', namespace]
+          : []
       return { ...problemOfView(view), title, detail, advice, command: [...command, ...where] }
     })
     return { problems, notes }

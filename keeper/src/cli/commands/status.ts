@@ -105,7 +105,7 @@ async function showSites(several: Several, options: StatusOptions): Promise<numb
     const verdict = statusVerdict(reading)
     const isDetailed = verdict.level !== 'OK' || options.all || options.verbose
     output.line(`${paint(output, 'bold', `site ${name}`)} · ${verdictLine(output, verdict)}`)
-    if (isDetailed) printReading({ ...output, siteOption: siteOption({ name }) }, reading, options)
+    if (isDetailed) printReading({ ...output, siteOption: siteOption({ name }) + output.siteOption }, reading, options)
     const outcome = outcomeOf(reading, options)
     if (outcome instanceof KeeperError)
       output.line([`  ${outcome.message} (${outcome.code})`, ...remediesOf([outcome])])

@@ -22,7 +22,10 @@ export interface Output {
   readonly terminal: boolean
   /** The width of the terminal, or the usual width if it reports none. */
   readonly columns: number
-  /** ` --site NAME`, or nothing. An advised command needs it, because the same revision is another change elsewhere. */
+  /**
+   * ` --site NAME`, and on a terminal the typed options of the connection. An advised command needs them, because the same
+   * revision is another change elsewhere.
+   */
   readonly siteOption: string
   line(text: Lines): void
   error(text: Lines): void

@@ -1,7 +1,9 @@
 /** The first line of `keeper status` on a terminal. */
 
+import type { ProcessEntry__Output } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { KeeperError } from '../../base/errors.js'
+import { groupBy } from '../../base/lists.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { counted } from './counted.js'
 import { type Colour, type Output, paint } from './output.js'
@@ -45,8 +47,7 @@ export function statusVerdict(reading: StatusReading | KeeperError): StatusVerdi
     processNotice(reading) ??
     (behind.length > 0 ? `not every process has applied ${briefList(behind.map(({ name }) => name))}` : undefined) ??
     operatorNotice(reading)
-  const none = noProblems([reading])
-  return notice ? { level: 'NOTICE', text: `${none}, but ${notice}` } : { level: 'OK', text: none }
+  return notice ? { level: 'NOTICE', text: notice } : { level: 'OK', text: noProblems([reading]) }
 }
 
 /** The worst level of several sites, and the sites that are not OK. */
@@ -85,14 +86,25 @@ function keeperNotice({ status, members }: StatusReading): string | undefined {
   return away.length > 0 ? `no answer from keeper ${briefList(away)}` : undefined
 }
 
-/** So does the fault of a process. Keepers up to 0.12.0 give only its health. */
+/** True if a process serves, has done its work, or waits for its schedule. Keepers up to 0.12.0 give only its health. */
+function isWell({ status, health, placement }: ProcessEntry__Output): boolean {
+  if (!status) return health?.state === 'healthy'
+  const hasNoWork = status.condition === 'scheduled' || placement?.state === 'done'
+  return status.level === 'fine' || (status.level === 'idle' && hasNoWork)
+}
+
+/** A process that starts or fails has no problem yet, and a stopped one gets none. */
 function processNotice({ processes }: StatusReading): string | undefined {
   if (!processes) return 'the state of the processes is unknown'
-  const unwell = processes.filter(({ status, health }) =>
-    status ? ['wrong', 'unknown'].includes(status.level) : ['unhealthy', 'unknown'].includes(health?.state ?? ''),
+  const conditions = groupBy(
+    processes.filter((one) => !isWell(one)),
+    ({ status, health }) => status?.condition ?? health?.state ?? 'unknown',
   )
-  const texts = unwell.map(({ name, status, health }) => `${name} (${status?.condition ?? health?.state})`)
-  return texts.length > 0 ? `see \`keeper ps\` for ${briefList(texts)}` : undefined
+  const texts = Array.from(
+    conditions,
+    ([condition, some]) => `${briefList(some.map(({ name }) => name))} (${condition})`,
+  )
+  return texts.length > 0 ? `${texts.join('; ')}: see \`keeper ps\`` : undefined
 }
 
 /** The first thing that waits for an operator. */

@@ -100,7 +100,10 @@ const readingOf = ({ status = {}, ...rest }: Record<string, object | string | bo
     members: { oldSinceMs: '0', members: [{ name: 'n1', active: true }] },
     activity: noActivity,
     problems: [],
-    processes: [{ name: 'job-0', status: { level: 'idle' } }],
+    processes: [
+      { name: 'job-0', status: { level: 'idle', condition: 'scheduled' } },
+      { name: 'once-0', status: { level: 'idle', condition: 'stopped' }, placement: { state: 'done' } },
+    ],
     namespace: 'default',
     ...rest,
   }) as unknown as Parameters<typeof statusLines>[1]
@@ -123,6 +126,8 @@ test.each([
   [/^NOTICE.*keeper n3/, { members: { oldSinceMs: '0', members: [{ name: 'n3', active: false }] } }],
   [/^NOTICE.*web-0 \(crashing/, { processes: [{ name: 'web-0', status: { level: 'wrong', condition: 'crashing' } }] }],
   [/^NOTICE.*web-0 \(unhealthy/, { processes: [{ name: 'web-0', status: null, health: { state: 'unhealthy' } }] }],
+  [/^NOTICE.*web-0 \(starting/, { processes: [{ name: 'web-0', status: { level: 'change', condition: 'starting' } }] }],
+  [/^NOTICE.*web-0 \(stopped/, { processes: [{ name: 'web-0', status: { level: 'idle', condition: 'stopped' } }] }],
   [/^NOTICE.*processes is unknown/, { processes: undefined }],
   [/^NOTICE.*applied push/, { listed: { configs: [{ ...config, applied: 1 }] } }],
   [/^NOTICE.*room is stopped/, { status: { stopped: [{ name: 'push/room' }] } }],

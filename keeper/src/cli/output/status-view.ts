@@ -129,13 +129,15 @@ function suspendedLines(
     ...parked.map((one) => row(`parked ${one.action}`, one, one.name, `keeper approve ${one.name}`)),
   ]
   if (rows.length === 0) return []
+  if (output.terminal)
+    return [
+      ...(held.length > 0
+        ? ['Correct the files before you release a hold, because the next publish makes them live.']
+        : []),
+      ...rows.flatMap(([name, state, command]) => [paint(output, 'yellow', `${name}: ${state}`), `    ${command}`]),
+    ]
   // The table only aligns the columns, so its empty heading is dropped.
-  const [, ...lines] = table(['', '', ''], rows)
-  const caution = 'Correct the files before you release a hold, because the next publish makes them live.'
-  return [
-    ...lines.map((line) => paint(output, 'yellow', line)),
-    ...(output.terminal && held.length > 0 ? [caution] : []),
-  ]
+  return table(['', '', ''], rows).slice(1)
 }
 
 function keepersUp({ members }: StatusReading): string[] {
@@ -159,7 +161,8 @@ function briefKeeperLines(reading: StatusReading): string[] {
     `keeper ${memberName} ${version} · ${role} · started ${ago(Number(status.startedUnixMs), Date.now())}`,
     counts.join(' · '),
     ...(zookeeper?.closed ?? []).map((text) => `  ${text}`),
-    ...(backupMs > 0 ? [`last backup ${ago(backupMs, Date.now())}`] : backupLines(status)),
+    ...(backupMs > 0 ? [`last backup ${ago(backupMs, Date.now())}`] : []),
+    ...(backupMs === 0 && Number(status.backupMaxAgeMs) > 0 ? ['no backup is recorded yet'] : []),
   ]
 }
 

@@ -61,7 +61,14 @@ export class Several {
       throw thrown
     })
     const { namespace, signal } = this
-    return { site, client, connection, namespace, signal, output: { ...output, siteOption: siteOption(site) } }
+    return {
+      site,
+      client,
+      connection,
+      namespace,
+      signal,
+      output: { ...output, siteOption: siteOption(site) + output.siteOption },
+    }
   }
 
   disconnect({ client }: Pick<SiteContext, 'client'>): void {
