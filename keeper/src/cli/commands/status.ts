@@ -103,9 +103,10 @@ async function showSites(several: Several, options: StatusOptions): Promise<numb
   output.line([verdictLine(output, sitesVerdict(sites)), ''])
   const codes = sites.map(({ name, reading }) => {
     const verdict = statusVerdict(reading)
+    const atSite = { ...output, siteOption: siteOption({ name }) + output.siteOption }
     const isDetailed = verdict.level !== 'OK' || options.all || options.verbose
-    output.line(`${paint(output, 'bold', `site ${name}`)} · ${verdictLine(output, verdict)}`)
-    if (isDetailed) printReading({ ...output, siteOption: siteOption({ name }) + output.siteOption }, reading, options)
+    output.line(`${paint(output, 'bold', `site ${name}`)} · ${verdictLine(atSite, verdict)}`)
+    if (isDetailed) printReading(atSite, reading, options)
     const outcome = outcomeOf(reading, options)
     if (outcome instanceof KeeperError)
       output.line([`  ${outcome.message} (${outcome.code})`, ...remediesOf([outcome])])

@@ -6,7 +6,7 @@ import { KeeperError } from '../../base/errors.js'
 import { groupBy } from '../../base/lists.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { counted } from './counted.js'
-import { type Colour, type Output, paint } from './output.js'
+import { type Colour, type Output, paint, unbroken } from './output.js'
 import { lacksLeader, type StatusReading } from './status-view.js'
 
 const worstFirst = ['NO LEADER', 'PROBLEMS', 'UNKNOWN', 'NOTICE', 'OK'] as const
@@ -14,6 +14,8 @@ const worstFirst = ['NO LEADER', 'PROBLEMS', 'UNKNOWN', 'NOTICE', 'OK'] as const
 export interface StatusVerdict {
   readonly level: (typeof worstFirst)[number]
   readonly text: string
+  /** The command that tells more. */
+  readonly command?: string
 }
 
 const colours: Record<StatusVerdict['level'], Colour> = {
@@ -24,8 +26,9 @@ const colours: Record<StatusVerdict['level'], Colour> = {
   OK: 'green',
 }
 
-export const verdictLine = (output: Output, { level, text }: StatusVerdict): string =>
-  paint(output, colours[level], `${level}: ${text}`)
+export const verdictLine = (output: Output, { level, text, command }: StatusVerdict): string =>
+  paint(output, colours[level], `${level}: ${text}`) +
+  (command ? ` · ${unbroken(output, command + output.siteOption)}` : '')
 
 /** The level is `OK` or `NOTICE` exactly if `--check` exits with 0. */
 export function statusVerdict(reading: StatusReading | KeeperError): StatusVerdict {
@@ -42,9 +45,11 @@ export function statusVerdict(reading: StatusReading | KeeperError): StatusVerdi
   if (isIncomplete) return { level: 'UNKNOWN', text: 'the list of problems is incomplete' }
   if (listed instanceof KeeperError) return { level: 'UNKNOWN', text: 'the configs could not be read' }
   const behind = listed.configs.filter(({ removed, applied, processes }) => !removed && applied < processes)
+  const ofKeepers = keeperNotice(reading)
+  if (ofKeepers) return { level: 'NOTICE', text: ofKeepers }
+  const ofProcesses = processNotice(reading)
+  if (ofProcesses) return { level: 'NOTICE', text: ofProcesses, command: 'keeper ps' }
   const notice =
-    keeperNotice(reading) ??
-    processNotice(reading) ??
     (behind.length > 0 ? `not every process has applied ${briefList(behind.map(({ name }) => name))}` : undefined) ??
     operatorNotice(reading)
   return notice ? { level: 'NOTICE', text: notice } : { level: 'OK', text: noProblems([reading]) }
@@ -104,7 +109,7 @@ function processNotice({ processes }: StatusReading): string | undefined {
     conditions,
     ([condition, some]) => `${briefList(some.map(({ name }) => name))} (${condition})`,
   )
-  return texts.length > 0 ? `${texts.join('; ')}: see \`keeper ps\`` : undefined
+  return texts.length > 0 ? texts.join('; ') : undefined
 }
 
 /** The first thing that waits for an operator. */

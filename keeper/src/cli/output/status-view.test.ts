@@ -128,11 +128,11 @@ test.each([
   [/^NOTICE.*web-0 \(unhealthy/, { processes: [{ name: 'web-0', status: null, health: { state: 'unhealthy' } }] }],
   [/^NOTICE.*web-0 \(starting/, { processes: [{ name: 'web-0', status: { level: 'change', condition: 'starting' } }] }],
   [/^NOTICE.*web-0 \(stopped/, { processes: [{ name: 'web-0', status: { level: 'idle', condition: 'stopped' } }] }],
-  [/^NOTICE.*processes is unknown/, { processes: undefined }],
+  [/^NOTICE.*processes is unknown · keeper ps --site bj$/, { processes: undefined }],
   [/^NOTICE.*applied push/, { listed: { configs: [{ ...config, applied: 1 }] } }],
   [/^NOTICE.*room is stopped/, { status: { stopped: [{ name: 'push/room' }] } }],
 ])('the first line on a terminal is %s', (line, given) => {
-  expect(verdictLine(output, statusVerdict(readingOf(given)))).toMatch(line)
+  expect(verdictLine({ ...output, siteOption: ' --site bj' }, statusVerdict(readingOf(given)))).toMatch(line)
 })
 
 test('several sites are OK only if each one is', () => {
