@@ -79,6 +79,17 @@ test.each([
   ])
 })
 
+test('a process that fails in another way is never without a problem', async () => {
+  const { enter, fail, write, round } = lead()
+  enter('push', 'room', 'a')
+  fail('push/room/a')
+  await round()
+  expect(await round(limits.problemNewLeaderMs)).toMatchObject([{ kind: 'unhealthy' }])
+  write('life', 'push/room/a', { session: '1', state: 'starting', reason: 'bad value' })
+  for (let ms = 0; ms <= limits.problemFlickerMs; ms += 500) expect(await round(500)).not.toEqual([])
+  expect(await round(limits.problemResolvedMs)).toMatchObject([{ kind: 'start-failed' }])
+})
+
 test('a restore ends the problems of the snapshot, and its pause is one', async () => {
   const shop = makeShop()
   const storeEpoch = shop.member.status().identity.storeEpoch - 1

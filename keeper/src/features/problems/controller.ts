@@ -8,7 +8,7 @@ import { delay } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import { batchesOf, groupBy } from '../../base/lists.js'
 import { isFuture } from '../../model/clocks.js'
-import { problemOf, problemPath } from '../../model/problems/list.js'
+import { kindsByCause, problemOf, problemPath } from '../../model/problems/list.js'
 import { readSession } from '../../model/process.js'
 import { readMemberName, readNamespaces, readRecords } from '../../model/read.js'
 import { FAILURE, type ProblemRecord, type Suspect } from '../../model/records/problem.js'
@@ -275,6 +275,7 @@ class Problems implements Reconciler {
         if (isUnsampled || this.#lacksEvidence(before, unreachable, now)) return []
         const gone = this.#gone.get(key) ?? now
         this.#gone.set(key, gone)
+        if (this.#awaitsSuccessor(namespace, before, found)) return []
         // `slow` needs no debounce, because one sample already covers a longer time.
         const debounceMs = before.kind === 'slow' ? 0 : Math.min(delayOf(before.kind), limits.problemResolvedMs)
         return now.at - gone.at >= debounceMs ? write({ ...before, endedMs: gone.wallMs }) : []
@@ -301,6 +302,14 @@ class Problems implements Reconciler {
       // Another rollout or another kind of crash has other suspects, which `#openings` finds once it has lasted.
       if (!isDue || after.rollout !== before.rollout || this.#isOtherCrash(namespace, before, after)) return []
       return isDeepStrictEqual(after, before) ? [] : write(after)
+    })
+  }
+
+  /** True if one of its processes is unhealthy in another way, whose problem has not opened yet. */
+  #awaitsSuccessor(namespace: string, record: ProblemRecord, found: ReadonlyMap<string, Finding>): boolean {
+    return record.processes.some((path) => {
+      const cause = this.#processes.healthOf(path)?.cause
+      return cause && found.get(keyOf(namespace, { ...record, kind: kindsByCause[cause] }))?.hasLasted === false
     })
   }
 
