@@ -1,5 +1,6 @@
 import type { ListConfigsResponse__Output } from '@keeper/proto'
 import { type Output, type Table, unbroken } from './output.js'
+import { statusOfAll } from './problem-view.js'
 
 type Configs = ListConfigsResponse__Output['configs']
 
@@ -19,7 +20,7 @@ function printTroubled(output: Output, configs: Configs): void {
   const behind = live.filter(({ applied, processes }) => applied < processes)
   const held = configs.filter((config) => config.held)
   const wrong = [...new Set([...behind, ...held])].slice(0, rowsMax)
-  const counts = `${live.length} configs · ${behind.length} not applied everywhere · ${held.length} held · ${configs.length - live.length} removed · ${unbroken(output, 'keeper status --all')}`
+  const counts = `${live.length} configs · ${behind.length} not applied everywhere · ${held.length} held · ${configs.length - live.length} removed · ${statusOfAll(output)}`
   if (wrong.length > 0) output.table(tableOf(output, wrong))
   output.line(counts)
 }

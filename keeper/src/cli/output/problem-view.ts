@@ -19,6 +19,10 @@ export interface ProblemReading {
   readonly notes?: Omit<ProblemList__Output, 'problems'>
 }
 
+/** The command that shows what a cut list leaves out. Piped, it keeps its released form. */
+export const statusOfAll = (output: Output): string =>
+  unbroken(output, `keeper status --all${output.terminal ? output.siteOption : ''}`)
+
 export function problemLines(output: Output, { problems, notes }: ProblemReading, all: boolean): string[] {
   const shown = all ? problems : problems.slice(0, limits.consoleProblemsMax)
   const more = problems.length - shown.length
@@ -26,7 +30,7 @@ export function problemLines(output: Output, { problems, notes }: ProblemReading
     ...shown.flatMap((problem) =>
       output.terminal ? terminalLinesOf(output, problem, notes) : linesOf(output, problem),
     ),
-    ...(more > 0 ? [paint(output, 'red', `${more} more problems · ${unbroken(output, 'keeper status --all')}`)] : []),
+    ...(more > 0 ? [paint(output, 'red', `${more} more problems · ${statusOfAll(output)}`)] : []),
   ]
 }
 

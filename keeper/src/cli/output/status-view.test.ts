@@ -201,6 +201,17 @@ test.each([0, 20, 40, 120])('a terminal of %i columns gets lines that fit, and w
   expect(text).not.toMatch(/clean|flushed|d7621e|\.\d{3}Z/)
 })
 
+test.each([
+  [true, 'keeper status --all --site bj'],
+  [false, 'keeper status --all'],
+])('a cut list names the command for the rest (terminal: %s)', (isTTY, command) => {
+  let text = ''
+  const to = { ...createOutput(false, { isTTY, write: (part) => (text += part) }), siteOption: ' --site bj' }
+  to.line(firstLines(to, well, noActivity, { problems: Array(500).fill(described('quota')) }))
+  printConfigs(to, Array(500).fill(config), false)
+  expect(stripVTControlCharacters(text).match(/keeper status --all.*/g)).toEqual([command, command])
+})
+
 test('piped status is byte for byte that of 0.13.0', () => {
   expect(printed({})).toMatchInlineSnapshot(`
     "lost: room-1 is gone · since 1970-01-01T00:01:30.123Z (59 min ago)
