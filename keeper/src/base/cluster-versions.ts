@@ -4,7 +4,7 @@
  */
 
 /** The newest cluster version that this program understands. */
-export const CLUSTER_VERSION = 13
+export const CLUSTER_VERSION = 14
 
 /** The cluster version from which all members know each thing. A released version gets no further row. */
 export const sinceVersion = {
@@ -102,4 +102,8 @@ export const sinceVersion = {
   wentBack: 13,
   /** An older member confirms a heartbeat even if the leader has not renewed its session. */
   withheldHeartbeats: 13,
+
+  // Release 0.14.0
+  /** Every leader gives a verdict on a change. */
+  verdicts: 14,
 } as const
