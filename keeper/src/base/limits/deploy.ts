@@ -25,9 +25,7 @@ export const deployLimits = {
   hungAfterMs: 6_000,
   /** A standby whose `start` failed is healthy again after this time without another failure. */
   failedStartMs: 45_000,
-  /** From this number of exits on, an agent's backoff counts as long. Changing the role's configs ends the backoff. */
-  longBackoffExits: 4,
-  /** How many of the newest change sets are searched for such a change. */
+  /** How many of the newest change sets are searched for one that ends the backoff of a crashing process. */
   curingChangesMax: 20,
   /**
    * After a restore, a host may claim an instance that it runs although the snapshot places it elsewhere. The

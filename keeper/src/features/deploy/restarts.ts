@@ -54,14 +54,12 @@ export class Restarts {
     const run = currentRun(instance)
     if (!health || !run || health.state === 'healthy' || health.state === 'stopped') return undefined
 
-    if (run.state === 'failed' || (run.state === 'backoff' && run.restarts >= limits.longBackoffExits)) {
+    // After a first exit the agent starts it again soon enough.
+    if (run.state === 'failed' || (run.state === 'backoff' && run.restarts > 1)) {
       draft.watch()
-      const triedMs = run.state === 'failed' ? 0 : run.sinceWallMs - (run.exits.at(-1)?.ageMs ?? 0)
-      const isChanged = role.isChangedSince(
-        instanceOf(instance.path),
-        Math.max(triedMs, instance.placement.wallMs),
-        fleet.nowMs,
-      )
+      // A start just after a change may still have had the old values. So only a new generation counts as a try.
+      const sinceMs = Math.max(instance.placement.wallMs, run.failingSinceWallMs ?? 0)
+      const isChanged = role.isChangedSince(instanceOf(instance.path), sinceMs, fleet.nowMs)
       return isChanged ? { reason: 'its configs have changed' } : undefined
     }
 

@@ -2,18 +2,15 @@
 
 import type { Program, WantedArtefact } from '@keeper/agent'
 import { wantedBy } from '@keeper/agent/wanted'
-import { limits } from '../../base/limits.js'
-import { within } from '../../model/audience.js'
-import { isFuture } from '../../model/clocks.js'
-import { everything, readRecord, type Stored } from '../../model/read.js'
+import { readRecord, type Stored } from '../../model/read.js'
 import type { ConfigRecord } from '../../model/records/config.js'
 import { type HostRecord, hasListMark, hasProcessMark } from '../../model/records/deploy.js'
-import { DEFAULT_NAMESPACE, decodeRecord, recordRange } from '../../model/records.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { DeploySpec, RoleSpec } from '../../model/role.js'
 import { decodeRole, readRoleNames } from '../../model/role.js'
 import { readRoleFiles, readRunningRollout } from '../../model/rollout/record.js'
-import { labelsOfPath } from '../../model/selector.js'
 import type { StoreReader } from '../../store/types.js'
+import { changesReaching } from './cures.js'
 
 const marks = { 'process-values': hasProcessMark, templates: hasListMark } as const
 
@@ -43,7 +40,7 @@ export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'slots' | 'sta
   isReachedByRollout(instance: string): boolean
   /** True if the rollout's old program uses the SDK. A new process then counts as up only after it opens a session. */
   readonly mustJoin: boolean
-  /** Has a change of the role's configs reached an instance after this time? */
+  /** Has a change of the role's configs, its secrets or the access file reached an instance after this time? */
   isChangedSince(instance: string, wallMs: number, nowMs: number): boolean
   /** Does a config that the program renders need this feature of an agent? */
   rendersWith?(program: Program, feature: RenderFeature): boolean
@@ -81,12 +78,7 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
         : newest,
     isReachedByRollout: (instance) => running?.rollout.hasReached(name, instance) === true,
     mustJoin: running?.part.mustJoin === true,
-    isChangedSince: (instance, wallMs, nowMs) =>
-      running
-        ? // `turns` lists the instances of each step, and `step` counts from 1. Only the current step's instances count.
-          running.part.turns[running.part.step - 1]?.includes(instance) === true &&
-          (running.part.stepWallMs ?? 0) > wallMs
-        : isPublishedSince(store, name, wallMs, nowMs),
+    isChangedSince: changesReaching(store, name, running),
   }
 }
 
@@ -95,19 +87,6 @@ function rendersWith(store: StoreReader, { render = {} }: Program, feature: Rend
     (what) => readRecord(store, DEFAULT_NAMESPACE, 'config', what.split('#')[0] ?? '')?.record.variants ?? [],
   )
   return variants.some(({ hash }) => marks[feature](store.blob(hash)))
-}
-
-/** Has a change set after `wallMs` changed a config that the role may get? Only the newest few are checked. */
-function isPublishedSince(store: StoreReader, role: string, wallMs: number, nowMs: number): boolean {
-  const range = { ...everything, ...recordRange(DEFAULT_NAMESPACE, 'changeset'), limit: limits.curingChangesMax }
-  const isForRole = (name: string): boolean => {
-    const config = readRecord(store, DEFAULT_NAMESPACE, 'config', name)?.record
-    return config !== undefined && !within(config.audience, labelsOfPath(role)).nobody
-  }
-  return store
-    .range('system', { ...range, sortTarget: 'key', sortOrder: 'descend' })
-    .kvs.map(({ value }) => decodeRecord('changeset', value))
-    .some((set) => set.wallMs > wallMs && !isFuture(set.wallMs, nowMs) && set.names.some(isForRole))
 }
 
 /** The roles with `deploy`, by name. */

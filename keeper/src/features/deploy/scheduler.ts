@@ -23,6 +23,7 @@ export class Scheduler implements Reconciler {
     ...processKinds,
     'lastword', // how an instance's last session ended
     'config',
+    'changeset',
     'rollout',
     'host',
     'paused',
@@ -47,6 +48,8 @@ export class Scheduler implements Reconciler {
   }
 
   changed(change: RecordChange): boolean {
+    // It may cure a crashing process, whose role is due already.
+    if (change.kind === 'changeset') return this.#due?.size !== 0
     const concerned = this.#cache.changed(change)
     if (concerned === 'all') this.#due = undefined
     else if (concerned) this.#due?.add(concerned.role)
