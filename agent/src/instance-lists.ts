@@ -2,9 +2,10 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import type { Instance, ProgramLink, ProgramRole } from '@keeper/sdk'
+import type { Instance, Omission, ProgramLink, ProgramRole } from '@keeper/sdk'
 import { limits } from './limits.js'
-import type { Lists } from './protocol.js'
+import { Omissions } from './omissions.js'
+import type { FilledList, Lists } from './protocol.js'
 
 export interface ListsOptions {
   readonly link: ProgramLink
@@ -14,6 +15,9 @@ export interface ListsOptions {
   isRunning(): boolean
 }
 
+/** `taken`: the program runs these configs, and only instances have changed. It may still refuse `new` ones. */
+type Configs = 'taken' | 'new'
+
 /** Follows the roles that the files list, and tells the keepers which instances the program may still call. */
 export class InstanceLists {
   readonly #options: ListsOptions
@@ -22,6 +26,9 @@ export class InstanceLists {
   readonly #roles = new Map<string, ListedRole>()
   /** The sentences about instances that are left out, of the last files and of those being rendered. */
   #told = { before: new Set<string>(), now: new Set<string>() }
+  /** The lists of the last rendering. */
+  #filled: readonly FilledList[] = []
+  #configs: Configs = 'new'
 
   constructor(options: ListsOptions, changed: () => void) {
     this.#options = options
@@ -38,7 +45,18 @@ export class InstanceLists {
    */
   async render<Result>(work: (lists: Lists) => Promise<Result>): Promise<Result> {
     const asked = new Set<string>()
-    const result = await work({ of: (name) => this.#take(name, asked), leftOut: (why) => this.#leftOut(why) })
+    const filled: FilledList[] = []
+    this.#filled = filled
+    const result = await work({
+      of: (name) => this.#take(name, asked),
+      leftOut: (list) => {
+        filled.push(list)
+        for (const warning of list.warnings) this.#leftOut(warning)
+      },
+    }).finally(() => {
+      // A rollout of the listed role must not wait for the reload. If no instance fits, the rendering even fails.
+      if (this.#configs === 'taken' && this.#filled === filled) this.#report(new Set(filled.map(({ role }) => role)))
+    })
     const roles = [...this.#roles]
     const [empty] = roles.find(([name, role]) => asked.has(name) && !role.isLive && role.isEmpty) ?? []
     const [lost] = roles.find(([name, role]) => !asked.has(name) && role.isLive && !role.isEmpty) ?? []
@@ -58,6 +76,10 @@ export class InstanceLists {
     return role.take()
   }
 
+  #report(roles: Iterable<string>): void {
+    for (const name of roles) this.#roles.get(name)?.report(this.#filled.filter(({ role }) => role === name))
+  }
+
   #leftOut(why: string): void {
     const { before, now } = this.#told
     if (!before.has(why) && !now.has(why)) this.#options.tell(why)
@@ -70,7 +92,9 @@ export class InstanceLists {
   }
 
   /** Call it before the files are rendered. */
-  begin(): void {
+  begin(configs: Configs): void {
+    this.#configs = configs
+    this.#filled = []
     this.#told = { before: this.#told.now, now: new Set() }
     for (const role of this.#roles.values()) role.begin()
   }
@@ -78,6 +102,7 @@ export class InstanceLists {
   /** Call it when the program runs the files that were rendered since `begin`. It lets the drains of all others go on. */
   commit(): void {
     for (const role of this.#roles.values()) role.commit()
+    this.#report(this.#roles.keys())
   }
 }
 
@@ -102,6 +127,10 @@ class ListedRole {
   /** The names that the files since `begin` may have. */
   #recent = new Set<string>()
   #isTaken = false
+  readonly #omissions = new Omissions()
+  /** The instances of the last rendering that have not left since. */
+  #stayed = new Set<string>()
+  #omitted: readonly Omission[] = []
 
   constructor(source: ProgramRole, changed: () => void, isRunning: () => boolean) {
     this.#source = source
@@ -117,6 +146,7 @@ class ListedRole {
 
   take(): readonly Instance[] {
     this.#isTaken = true
+    this.#stayed = namesOf(this.#instances)
     if (!this.isListed) {
       this.isListed = true
       this.#recent = namesOf(this.#instances)
@@ -137,10 +167,25 @@ class ListedRole {
     this.#use(new Set(this.isListed ? this.#recent : []))
   }
 
+  /** Tells the keepers which instances these lists leave out. */
+  report(lists: readonly FilledList[]): void {
+    this.#omit(this.#omissions.of(lists))
+  }
+
+  #omit(rendered: readonly Omission[]): void {
+    const omissions = rendered.filter(({ instance }) => this.#stayed.has(instance))
+    if (isDeepStrictEqual(omissions, this.#omitted)) return
+    this.#omitted = omissions
+    this.#source.omit?.(omissions)
+  }
+
   #refresh(): void {
     const before = this.#instances
     this.#instances = this.#current()
     if (!this.isListed || isDeepStrictEqual(before, this.#instances)) return
+    // The successor of an instance has its name, and must not inherit its fault.
+    this.#stayed = namesOf(this.#instances.filter(({ name }) => this.#stayed.has(name)))
+    this.#omit(this.#omitted)
     for (const { name } of this.#instances) this.#recent.add(name)
     this.#use(this.#isRunning() ? new Set([...this.#inUse, ...this.#recent]) : namesOf(this.#instances))
     this.#changed()

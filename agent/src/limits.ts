@@ -79,6 +79,10 @@ export const limits = {
   listBatchMs: 100,
   /** The pause before a failed update of a list is repeated. */
   listRetryMs: 5_000,
+  /** The most names that are remembered for one selector of a list. */
+  listedNamesMax: 10_000,
+  /** The most left-out instances of one role that a program reports. */
+  omissionsMax: 200,
   /** How long an instance stays in a list while it joins anew at the same addresses. */
   rejoinMs: 5_000,
   /** How long a session stays open after its program died of a change, so that the failure is reported. */

@@ -68,7 +68,7 @@ export class ListUpdates {
     this.#isDue = false
     let pauseMs: number = limits.listBatchMs
     try {
-      this.lists.begin()
+      this.lists.begin(delivery === this.#base && this.#base.isTaken ? 'taken' : 'new')
       const taken = await reader.apply(configs, { revision, signal })
       signal.throwIfAborted()
       this.lists.commit()

@@ -61,8 +61,22 @@ export interface ProcessValues {
 export interface Lists {
   /** The instances of a role that may be picked. */
   of(role: string): Promise<readonly Instance[]>
-  /** Gets a sentence for each instance that a list leaves out. */
-  leftOut(why: string): void
+  /** Gets what each list leaves out, also if that is nothing. */
+  leftOut(list: FilledList): void
+}
+
+/** Which instances one list has taken. The maps give the reason for each instance name. */
+export interface FilledList {
+  readonly role: string
+  /** The labels that the list selects, as `zone=bj`; empty if it selects all instances. */
+  readonly selector: string
+  readonly listed: readonly string[]
+  /** For people: what the list lacks. */
+  readonly warnings: readonly string[]
+  /** The selected instances whose values do not fit the list. */
+  readonly unfit: ReadonlyMap<string, string>
+  /** The instances that the selector may miss by mistake: they lack one of its labels, or it selects none at all. */
+  readonly missed: ReadonlyMap<string, string>
 }
 
 /** A request for a page of a log. Without a cursor it asks for the last `lines`. */

@@ -43,7 +43,7 @@ const valuesOf = ({ order, data, ports }: Launch): ProcessValues => ({
 
 /** Refuses a list of the own role if each change restarts the program, because each restart would change the list. */
 const withoutRestartLoop = ({ order }: Launch, lists: Lists): Lists => ({
-  leftOut: (why) => lists.leftOut(why),
+  ...lists,
   async of(role) {
     if (order.program.onChange === 'restart' && role === roleOfName(order.path))
       throw new Error(`${role} lists itself, so onChange: restart would never end: use deploy.signal`)

@@ -38,6 +38,7 @@ export type {
   Life,
   LifeState,
   Lock,
+  Omission,
   Peers,
   Slot,
   Strategy,

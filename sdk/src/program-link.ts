@@ -1,7 +1,7 @@
 import { checkName } from './arguments.js'
 import { slotEndsAtMs, stopEndsAtMs } from './control/role-policy.js'
 import type { SlotHolding } from './control/slot-holding.js'
-import type { Instance } from './control/types.js'
+import type { Instance, Omission } from './control/types.js'
 import type { ClientUse } from './core/client-use.js'
 import type { ConfigReader, FedConfigs, Taken } from './core/feed.js'
 
@@ -17,6 +17,8 @@ export interface ProgramRole {
   onChange(listener: () => void): () => void
   /** Names the instances that the program may still call. Their drains wait until a later call lacks them. */
   use(names: readonly string[]): void
+  /** Names the instances that the files leave out. They have the problem `unlisted` until a later call lacks them. */
+  omit?(omissions: readonly Omission[]): void
 }
 
 /** The API with which a supervisor, such as an agent, represents a program that it runs. */
@@ -63,6 +65,7 @@ export function programLink(use: ClientUse): ProgramLink {
         isReceived: () => control.discovery.isReceived(role),
         onChange: (listener) => list.onChange(listener),
         use: (names) => control.discovery.use(role, names),
+        omit: (omissions) => control.discovery.omit(role, omissions),
       }
     },
     holdsSecrets: (name) => configs.entry(name)?.held?.secret === true,

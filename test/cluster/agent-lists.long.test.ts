@@ -219,6 +219,56 @@ test('a drain waits for a slow reload, and the old file stays beside bad input',
   expect(stdout).toContain('lists · shop/lb#/conf: shop/api (2 instances)')
 })
 
+test('an instance that the list leaves out is a problem, by its own change or by that of the list', async () => {
+  const { eventually, site, port, lbRole, write, apply, listed } = await scene(3, 0)
+  const unlisted = async () =>
+    JSON.parse((await site.keeper('status', '--output', 'json')).stdout).problems.filter(
+      ({ kind }) => kind === 'unlisted',
+    )
+  const start = async (instance, more) => {
+    const { endpoints } = site.cluster
+    const stateDir = join(site.folder, instance)
+    const one = await Keeper.join({
+      cluster: 'shop',
+      role: 'api',
+      instance,
+      endpoints,
+      logger: silentLogger,
+      stateDir,
+      ...more,
+    })
+    ends.push(() => one.leave())
+    one.run()
+    return one
+  }
+  const addresses = { http: '127.0.0.1:1' }
+  await write(haproxyConf(port).replace('shop/api', 'shop/api tier=web'))
+  expect(await apply({ lb: lbRole() })).toMatchObject({ code: 0 })
+
+  // No instance fits, so the rendering fails.
+  const misnamed = await start('api-0', { addresses: { web: addresses.http }, labels: { tier: 'web' } })
+  await eventually(unlisted).toMatchObject([
+    { subject: 'shop/lb', processes: ['shop/api/api-0'], reason: 'api-0 has no addresses.http' },
+  ])
+  expect((await site.keeper('ps', 'shop/api')).stdout).toContain('a rendered list leaves it out')
+  await misnamed.leave()
+  const good = await start('api-0', { addresses, labels: { tier: 'web' } })
+  await start('api-1', { addresses, labels: { tier: 'web', rack: 'a' } })
+  await eventually(listed).toEqual(['api-0', 'api-1'])
+  await eventually(unlisted).toEqual([])
+
+  await good.leave()
+  await start('api-0', { addresses })
+  await eventually(unlisted).toMatchObject([{ reason: 'api-0 has no labels.tier' }])
+
+  await write(haproxyConf(port, '', '{{name}} {{addresses.http}} # {{labels.rack}}'))
+  await site.apply({})
+  await eventually(unlisted).toMatchObject([{ reason: 'api-0 has no labels.rack' }])
+  expect((await unlisted())[0].suspects[0].name).toBe('shop/lb')
+  await site.keeper('stop', 'shop/lb')
+  await eventually(unlisted).toEqual([])
+})
+
 test('the list stays whole while keepers are away, and while agents restart', async () => {
   const { eventually, site, port, read, apiRole, lbRole, write, apply, listed, log, ledger } = await scene(1, 3)
   await write(haproxyConf(port))

@@ -104,6 +104,8 @@ export const sinceVersion = {
   withheldHeartbeats: 13,
 
   // Release 0.14.0
+  /** The records and the problem `unlisted`. */
+  unlisted: 14,
   /** Every leader gives a verdict on a change. */
   verdicts: 14,
 } as const

@@ -44,6 +44,7 @@ import type {
   RestartRecord,
   SessionRecord,
   SilentRecord,
+  UnlistedRecord,
 } from './records/process.js'
 import type { RequestRecord } from './records/request.js'
 import type { RolloutRecord } from './records/rollout.js'
@@ -153,6 +154,7 @@ export interface RecordTypes {
   /** The lifecycle state of a process. */
   life: LifeRecord
   restart: RestartRecord
+  unlisted: UnlistedRecord
   slot: SlotRecord
   stopped: StoppedRecord
   command: CommandRecord

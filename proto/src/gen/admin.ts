@@ -143,6 +143,7 @@ import type { MemberStatus as _keeper_v1_MemberStatus, MemberStatus__Output as _
 import type { MembersClient as _keeper_v1_MembersClient, MembersDefinition as _keeper_v1_MembersDefinition } from './keeper/v1/Members.js';
 import type { MembersResponse as _keeper_v1_MembersResponse, MembersResponse__Output as _keeper_v1_MembersResponse__Output } from './keeper/v1/MembersResponse.js';
 import type { MetricReading as _keeper_v1_MetricReading, MetricReading__Output as _keeper_v1_MetricReading__Output } from './keeper/v1/MetricReading.js';
+import type { Omission as _keeper_v1_Omission, Omission__Output as _keeper_v1_Omission__Output } from './keeper/v1/Omission.js';
 import type { Operation as _keeper_v1_Operation, Operation__Output as _keeper_v1_Operation__Output } from './keeper/v1/Operation.js';
 import type { OperationResult as _keeper_v1_OperationResult, OperationResult__Output as _keeper_v1_OperationResult__Output } from './keeper/v1/OperationResult.js';
 import type { ParkedSet as _keeper_v1_ParkedSet, ParkedSet__Output as _keeper_v1_ParkedSet__Output } from './keeper/v1/ParkedSet.js';
@@ -374,6 +375,7 @@ export interface ProtoGrpcType {
       Members: SubtypeConstructor<typeof grpc.Client, _keeper_v1_MembersClient> & { service: _keeper_v1_MembersDefinition }
       MembersResponse: MessageTypeDefinition<_keeper_v1_MembersResponse, _keeper_v1_MembersResponse__Output>
       MetricReading: MessageTypeDefinition<_keeper_v1_MetricReading, _keeper_v1_MetricReading__Output>
+      Omission: MessageTypeDefinition<_keeper_v1_Omission, _keeper_v1_Omission__Output>
       Operation: MessageTypeDefinition<_keeper_v1_Operation, _keeper_v1_Operation__Output>
       OperationResult: MessageTypeDefinition<_keeper_v1_OperationResult, _keeper_v1_OperationResult__Output>
       ParkedSet: MessageTypeDefinition<_keeper_v1_ParkedSet, _keeper_v1_ParkedSet__Output>

@@ -1,5 +1,5 @@
 // Generated from the .proto files by `npm run generate`.
-import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHighMemory, AgentHighMemory__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentJobRun, AgentJobRun__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentPathList, AgentPathList__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentSlotHeir, AgentSlotHeir__Output, AgentStack, AgentStack__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, ConfigSelectors, ConfigSelectors__Output, ConfigType, ConfigType__Output, ConfigTypes, ConfigTypes__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeptExit, KeptExit__Output, KeptExitList, KeptExitList__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessCause, ProcessCause__Output, ProcessIdentity, ProcessIdentity__Output, ProcessStack, ProcessStack__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, StackFrame, StackFrame__Output, StackThread, StackThread__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, TypeField, TypeField__Output, TypeNode, TypeNode__Output, Welcome, Welcome__Output } from './messages.js'
+import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHighMemory, AgentHighMemory__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentJobRun, AgentJobRun__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentPathList, AgentPathList__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentSlotHeir, AgentSlotHeir__Output, AgentStack, AgentStack__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, ConfigSelectors, ConfigSelectors__Output, ConfigType, ConfigType__Output, ConfigTypes, ConfigTypes__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeptExit, KeptExit__Output, KeptExitList, KeptExitList__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Omission, Omission__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessCause, ProcessCause__Output, ProcessIdentity, ProcessIdentity__Output, ProcessStack, ProcessStack__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, StackFrame, StackFrame__Output, StackThread, StackThread__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, TypeField, TypeField__Output, TypeNode, TypeNode__Output, Welcome, Welcome__Output } from './messages.js'
 import { decode, encode, type Mutable, noBytes, readEntry, readMessageEntry, readPacked } from '../wire-codec.js'
 import type { WireReader } from '../wire-reader.js'
 import type { WireWriter } from '../wire-writer.js'
@@ -2896,6 +2896,13 @@ function readDeleteResult(reader: WireReader, end: number): DeleteResult__Output
 }
 
 function writeDiscover(writer: WireWriter, message: Discover): void {
+  if (message.omissions) for (let at = message.omissions.length - 1; at >= 0; at--) {
+    const item = message.omissions[at] as NonNullable<(typeof message.omissions)[number]>
+    const before = writer.size
+    writeOmission(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(66)
+  }
   if (message.inUse) for (let at = message.inUse.length - 1; at >= 0; at--) {
     const item = message.inUse[at] as NonNullable<(typeof message.inUse)[number]>
     writer.string(item)
@@ -2932,6 +2939,7 @@ function readDiscover(reader: WireReader, end: number): Discover__Output {
   let cancel = false
   let withLoad = false
   const inUse: Mutable<Discover__Output['inUse']> = []
+  const omissions: Mutable<Discover__Output['omissions']> = []
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2942,11 +2950,12 @@ function readDiscover(reader: WireReader, end: number): Discover__Output {
       case 40: cancel = reader.boolean(); break
       case 48: withLoad = reader.boolean(); break
       case 58: inUse.push(reader.string()); break
+      case 66: omissions.push(readOmission(reader, reader.inner(end))); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { id, role, strategy, options, cancel, withLoad, inUse } as Discover__Output
+  return { id, role, strategy, options, cancel, withLoad, inUse, omissions } as Discover__Output
 }
 
 function writeEventFilter(writer: WireWriter, message: EventFilter): void {
@@ -4288,6 +4297,32 @@ function readMetricReading(reader: WireReader, end: number): MetricReading__Outp
   }
   reader.close(end)
   return { name, value, rate, histogram, kind } as MetricReading__Output
+}
+
+function writeOmission(writer: WireWriter, message: Omission): void {
+  if (message.reason?.length) {
+    writer.string(message.reason)
+    writer.byte(18)
+  }
+  if (message.instance?.length) {
+    writer.string(message.instance)
+    writer.byte(10)
+  }
+}
+
+function readOmission(reader: WireReader, end: number): Omission__Output {
+  let instance = ''
+  let reason = ''
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: instance = reader.string(); break
+      case 18: reason = reader.string(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { instance, reason } as Omission__Output
 }
 
 function writeOperation(writer: WireWriter, message: Operation): void {

@@ -567,6 +567,23 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 7
+        },
+        "omissions": {
+         "rule": "repeated",
+         "type": "Omission",
+         "id": 8
+        }
+       }
+      },
+      "Omission": {
+       "fields": {
+        "instance": {
+         "type": "string",
+         "id": 1
+        },
+        "reason": {
+         "type": "string",
+         "id": 2
         }
        }
       },

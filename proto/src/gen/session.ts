@@ -98,6 +98,7 @@ import type { LockAcquire as _keeper_v1_LockAcquire, LockAcquire__Output as _kee
 import type { LockGrant as _keeper_v1_LockGrant, LockGrant__Output as _keeper_v1_LockGrant__Output } from './keeper/v1/LockGrant.js';
 import type { LockRelease as _keeper_v1_LockRelease, LockRelease__Output as _keeper_v1_LockRelease__Output } from './keeper/v1/LockRelease.js';
 import type { MetricReading as _keeper_v1_MetricReading, MetricReading__Output as _keeper_v1_MetricReading__Output } from './keeper/v1/MetricReading.js';
+import type { Omission as _keeper_v1_Omission, Omission__Output as _keeper_v1_Omission__Output } from './keeper/v1/Omission.js';
 import type { Operation as _keeper_v1_Operation, Operation__Output as _keeper_v1_Operation__Output } from './keeper/v1/Operation.js';
 import type { OperationResult as _keeper_v1_OperationResult, OperationResult__Output as _keeper_v1_OperationResult__Output } from './keeper/v1/OperationResult.js';
 import type { Peer as _keeper_v1_Peer, Peer__Output as _keeper_v1_Peer__Output } from './keeper/v1/Peer.js';
@@ -252,6 +253,7 @@ export interface ProtoGrpcType {
       LockGrant: MessageTypeDefinition<_keeper_v1_LockGrant, _keeper_v1_LockGrant__Output>
       LockRelease: MessageTypeDefinition<_keeper_v1_LockRelease, _keeper_v1_LockRelease__Output>
       MetricReading: MessageTypeDefinition<_keeper_v1_MetricReading, _keeper_v1_MetricReading__Output>
+      Omission: MessageTypeDefinition<_keeper_v1_Omission, _keeper_v1_Omission__Output>
       Operation: MessageTypeDefinition<_keeper_v1_Operation, _keeper_v1_Operation__Output>
       OperationResult: MessageTypeDefinition<_keeper_v1_OperationResult, _keeper_v1_OperationResult__Output>
       Peer: MessageTypeDefinition<_keeper_v1_Peer, _keeper_v1_Peer__Output>

@@ -7,7 +7,7 @@ import type { Logger } from '../logger.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
 import { advertOf } from './advert.js'
 import { askedPeersOf, PeerList, peersOf, type RememberedPeers } from './peer-list.js'
-import type { AskedPeers, Instance, Peers, Strategy } from './types.js'
+import type { AskedPeers, Instance, Omission, Peers, Strategy } from './types.js'
 
 export interface DiscoveryDeps {
   readonly runtime: Runtime
@@ -31,6 +31,7 @@ interface RoleSubscription {
   state: 'asked' | 'arriving' | 'listed'
   /** As `Discover.in_use`. */
   inUse: readonly string[]
+  omissions?: readonly Omission[]
 }
 
 const hasList = (followed: RoleSubscription | undefined): boolean => followed?.state === 'listed'
@@ -178,6 +179,14 @@ export class Discovery {
     this.#deps.listChanged()
   }
 
+  /** As `ProgramRole.omit`. */
+  omit(role: string, omissions: readonly Omission[]): void {
+    const followed = this.#followed.get(role)
+    if (!followed) return
+    followed.omissions = omissions
+    if (this.#live) this.#follow(followed)
+  }
+
   /** False while the list of a role is only the remembered one. */
   isReceived(role: string): boolean {
     return hasList(this.#followed.get(role))
@@ -196,9 +205,9 @@ export class Discovery {
     return followed
   }
 
-  #follow({ id, list, inUse }: RoleSubscription): void {
+  #follow({ id, list, inUse, omissions = [] }: RoleSubscription): void {
     const discover = { id, role: list.role, withLoad: list.needsLoad, ...(inUse.length > 0 && { inUse: [...inUse] }) }
-    this.#deps.send({ discover })
+    this.#deps.send({ discover: { ...discover, ...(omissions.length > 0 && { omissions: [...omissions] }) } })
   }
 
   async #askStrategy(question: SparseQuestion): Promise<readonly Instance[]> {

@@ -190,3 +190,9 @@ export interface Firing {
   /** When it was due. */
   readonly at: Date
 }
+
+/** An active instance that a list in a rendered file leaves out. */
+export interface Omission {
+  readonly instance: string
+  readonly reason: string
+}

@@ -2,6 +2,7 @@
 export const problemLimits = {
   // Problems
   problemsMax: 1_000, // open problems; past it, the list has the worst and says that it is incomplete
+  omissionsMax: 200, // instances of one role that one program's lists make `unlisted`
   problemProcessesMax: 20, // processes that a problem names; it counts all
   problemFlickerMs: 5_000, // time for which most conditions must last before a problem opens
   problemUnknownMs: 8_000, // the same for an unknown process, a vacant slot, a high error rate and a silent keeper

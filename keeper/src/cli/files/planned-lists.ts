@@ -104,7 +104,12 @@ function filled(
   const counts = names.map((role) => [role, found.get(role)] as const)
   const roles = Object.fromEntries(counts.map(([role, one]) => [role, Array.isArray(one) ? one.length : undefined]))
   try {
-    const text = fillLists(template, { instancesOf, leftOut: (why) => warnings.add(why) })
+    const text = fillLists(template, {
+      instancesOf,
+      leftOut(list) {
+        for (const warning of list.warnings) warnings.add(warning)
+      },
+    })
     return { roles, text, warnings: [...warnings] }
   } catch (error) {
     if (!(error instanceof KeeperError)) throw error

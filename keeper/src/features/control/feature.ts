@@ -28,6 +28,7 @@ import {
 } from './service.js'
 import { silentReaper } from './silent-reaper.js'
 import { slotController, vacantSlots } from './slots.js'
+import { UnlistedReports } from './unlisted.js'
 
 export interface ControlFeature extends Feature {
   /** The lifecycle state of a target's processes; of all processes for ''. */
@@ -47,6 +48,7 @@ export function controlFeature(
   const { member, clock } = platform
   const lifecycles = new LifecycleTracker(platform, sessions)
   const presence = new PresenceFeed(platform, sessions, registry)
+  const unlisted = new UnlistedReports(member.store)
   const ends = new SessionEnds(platform)
   const locks = new Locks(platform, ends)
   const { delivery, ...commands } = connectCommands(platform, sessions)
@@ -70,7 +72,7 @@ export function controlFeature(
     lifecycles: (target) => lifecycleViews(context, target),
     processes: (target) => processViews(context, target),
     controllers: [
-      ...[ends, lifecycles, presence, presence.batches, hiding, serving, ...commands.controllers],
+      ...[ends, lifecycles, presence, presence.batches, hiding, unlisted, serving, ...commands.controllers],
       ...[
         slotController(platform, ends),
         lockReaper(platform, ends),
@@ -95,6 +97,7 @@ export function controlFeature(
         discover(session, { discover }) {
           if (!discover) return
           presence.follow(session, discover)
+          unlisted.report(session, discover)
           noteDiscovery(session, discover.role)
         },
       },
@@ -121,6 +124,7 @@ export function controlFeature(
       ended(session) {
         lifecycles.ended(session)
         presence.ended(session)
+        unlisted.ended(session)
       },
     },
     stop: () => strategies.stop(),

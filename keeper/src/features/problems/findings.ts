@@ -29,6 +29,7 @@ const delays: Partial<Record<ProblemKind, number>> = {
   token: 0,
   clock: limits.problemResolvedMs,
   'job-failed': limits.problemResolvedMs,
+  unlisted: limits.problemResolvedMs,
   rejected: limits.problemResolvedMs,
   failed: limits.problemResolvedMs,
   unknown: limits.problemUnknownMs,

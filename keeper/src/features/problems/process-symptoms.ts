@@ -26,7 +26,7 @@ import type { ProblemSources, Symptom } from './types.js'
 
 const namespace = DEFAULT_NAMESPACE
 
-export const processWatches = [...processKinds, 'lastword', 'host', 'slot', 'config', 'paused'] as const
+export const processWatches = [...processKinds, 'lastword', 'host', 'slot', 'config', 'paused', 'unlisted'] as const
 
 interface Ended {
   readonly identity?: ProcessIdentity
@@ -77,6 +77,9 @@ export class ProcessSymptoms {
       for (const [placed, host] of this.#hosts) if (host === path) this.#duePaths.add(placed)
     } else if (kind === 'paused') for (const role of readRoleNames(this.#store)) this.#dueSlots.add(role)
     else if (kind === 'slot') this.#dueSlots.add(roleOf(path))
+    else if (kind === 'unlisted')
+      for (const { instance } of kv ? decodeRecord('unlisted', kv.value).omissions : [])
+        this.#duePaths.add(`${roleOf(path)}/${instance}`)
     else if (path === roleOf(path)) this.#dueRoles.add(path)
     else this.#duePaths.add(path)
     // An `endedWallMs` of 0 means that the time of the end is not known.

@@ -60,5 +60,7 @@ export function shownTo(rights: Rights, store: StoreReader, problem: Problem): P
   // `undo` reverts the first suspect (the likeliest cause), so hide it if that change is hidden.
   const undo = suspects[0] === problem.suspects[0] ? problem.undo : undefined
   const profile = !problem.profile?.instance || mayRead(problem.profile.instance) ? problem.profile : undefined
-  return [{ ...problem, processes: problem.processes.filter(mayRead), suspects, undo, profile }]
+  // The list that leaves a process out may be another team's.
+  const shownSubject = kind === 'unlisted' && !mayRead(subject) ? role : subject
+  return [{ ...problem, subject: shownSubject, processes: problem.processes.filter(mayRead), suspects, undo, profile }]
 }

@@ -5,6 +5,7 @@ import { limits } from '../../base/limits.js'
 import { hashFor } from '../../model/audience.js'
 import { instanceOf, readProcess } from '../../model/process.js'
 import { everything, readConfigs, readPaths, readRecord, readRecords } from '../../model/read.js'
+import { ACCESS_CONFIG } from '../../model/records/access.js'
 import { type ChangeSetRecord, type ConfigRecord, KEEPER_AUTHOR } from '../../model/records/config.js'
 import type { Problem, Suspect } from '../../model/records/problem.js'
 import { configsRead, labelsOf } from '../../model/records/process.js'
@@ -33,9 +34,6 @@ interface StoredChangeSet {
   readonly record: ChangeSetRecord
 }
 
-/** The problems that no config of a process causes. */
-const unchangedKinds: readonly Problem['kind'][] = ['refused', 'token']
-
 /** Finds suspects for the problems that open in one round and namespace, and caches their common reads. */
 export class Suspects {
   readonly #store: StoreReader
@@ -54,14 +52,43 @@ export class Suspects {
 
   /** Returns the suspects, newest first. If the problem names a revision or a rollout, that is its only suspect. */
   of(problem: ProblemScope): Suspect[] {
-    if (problem.role === '' || unchangedKinds.includes(problem.kind)) return []
+    if (problem.kind === 'refused') return this.#ofAccess(problem)
+    if (problem.role === '' || problem.kind === 'token') return []
     // A process that is behind may hang on an earlier revision than the wanted one.
     const own = problem.kind === 'behind' ? undefined : this.#own(problem)
     if (own) return [own]
     const affected = this.#affected(problem)
-    return [...this.#changeSets(problem, affected), ...this.#secrets(problem, affected)]
+    return [...this.#changeSets(problem, affected), ...this.#ofList(problem), ...this.#secrets(problem, affected)]
+      .filter(({ revision }, at, all) => all.findIndex((other) => other.revision === revision) === at)
       .sort((a, b) => b.reachedMs - a.reachedMs || b.revision - a.revision)
       .slice(0, limits.suspectsMax)
+  }
+
+  /** The changes of the config whose list leaves the processes out. */
+  #ofList({ kind, subject, sinceMs }: ProblemScope): Suspect[] {
+    return kind === 'unlisted' ? this.#changesOf(subject, sinceMs) : []
+  }
+
+  /** An access file applies at once, so only its last change can be the cause. */
+  #ofAccess({ role, sinceMs }: ProblemScope): Suspect[] {
+    // A refusal without a role is that of a token that has ended.
+    return role === '' ? [] : this.#changesOf(ACCESS_CONFIG, sinceMs).slice(0, 1)
+  }
+
+  /** The recent changes of a config that the problem's processes do not read themselves. */
+  #changesOf(name: string, sinceMs: number): Suspect[] {
+    return this.#setsBefore(sinceMs)
+      .filter(({ record }) => record.names.includes(name) && sinceMs - record.wallMs <= limits.suspectAgeMs)
+      .map((set) => suspectOf(set, name, set.record.wallMs))
+  }
+
+  /** An automatic revert is never a suspect, because it restores values that worked. */
+  #setsBefore(sinceMs: number): StoredChangeSet[] {
+    this.#sets ??= this.#newestSets()
+    return this.#sets.filter(
+      ({ record: { wallMs, undoes, author } }) =>
+        wallMs <= sinceMs && (undoes === undefined || author !== KEEPER_AUTHOR),
+    )
   }
 
   /** The change set that the problem itself names: the revision that a process refuses, or the rollout. */
@@ -100,13 +127,10 @@ export class Suspects {
   }
 
   #changeSets({ kind, role, sinceMs, config, subject, cause }: ProblemScope, all: readonly Affected[]): Suspect[] {
-    this.#sets ??= this.#newestSets()
     const found: Suspect[] = []
     const isOfMemory = kind === 'memory' || cause?.kind === 'memory-limit'
-    for (const set of this.#sets) {
-      const { id, names, removed, wallMs, author, undoes } = set.record
-      // An automatic revert is never a suspect, because it restores values that worked.
-      if (wallMs > sinceMs || (undoes !== undefined && author === KEEPER_AUTHOR)) continue
+    for (const set of this.#setsBefore(sinceMs)) {
+      const { id, names, removed, wallMs } = set.record
       const rollout = readRollout(this.#store, this.#namespace, id)
       const part = rollout?.part(role)
       const reachedMs = Math.min(part?.stepWallMs ?? wallMs, sinceMs)

@@ -40,6 +40,10 @@ const afterGoodRun: Sentence = [
   { name: 'keeper restart' },
 ]
 
+/** The subject is the role for a client that may not read the list's config. */
+const placeOfList = ({ subject, role }: Problem): Sentence[] =>
+  subject === role ? [] : [['The list is in {0}.', { config: subject }]]
+
 const isOfRoleFile = ({ subject }: Problem): boolean => subject.startsWith('_keeper/')
 
 function runsOn(problem: Problem): Sentence {
@@ -117,6 +121,15 @@ export const processTexts = {
     detail: [withReason(problem)],
     advice: [['Check what it depends on. These are its metrics:']],
     command: ['keeper', 'ps', problem.subject],
+  }),
+  unlisted: (problem) => ({
+    title: roleSentence('A rendered list leaves out {1}|Rendered lists leave out {0} processes of {2}', {
+      ...problem,
+      subject: problem.role,
+    }),
+    detail: [withReason(problem, '{0}: {1}.'), ...placeOfList(problem)],
+    advice: [['Give the process what the list needs, or correct the list. These are the addresses of its role:']],
+    command: ['keeper', 'discover', problem.role],
   }),
   'no-metric': (problem) => ({
     title: roleSentence(

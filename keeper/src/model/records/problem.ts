@@ -30,6 +30,8 @@ export const problemKinds = [
   'errors',
   // A metric misses `expect` in its role file.
   'unmet',
+  // A list in a rendered file leaves an active instance out.
+  'unlisted',
   'slow',
   'memory',
   'failed',

@@ -114,6 +114,18 @@ export const labelsOf = (
 /** Why a process is unhealthy. `hung`: it runs, but its session expired. `probe`: its health check fails. */
 export type HealthCause = 'unplaced' | 'cannot-start' | 'late' | 'crashing' | 'start-failed' | 'hung' | 'probe'
 
+/** `/<ns>/unlisted/<cluster>/<role>/<session>`: the instances that a session's files leave out; bound to its lease. */
+export interface UnlistedRecord {
+  readonly v: 1
+  readonly omissions: readonly {
+    readonly instance: string
+    /** The config that holds the list. */
+    readonly config: string
+    readonly reason: string
+    readonly sinceWallMs: number
+  }[]
+}
+
 /** `/<ns>/restart/<cluster>/<role>/<instance>`: a deployed process needs a restart; bound to its session's lease. */
 export interface RestartRecord {
   readonly v: 1

@@ -5,12 +5,14 @@ import { groupBy } from '../../base/lists.js'
 import type { StoreReader } from '../../store/types.js'
 import { type Health, hasQuorum, type Moment, readHealth, readPossiblyUnhealthy, uncheckedHealth } from '../health.js'
 import { instanceOf, type Process, readProcess, roleOf } from '../process.js'
-import { readRecord } from '../read.js'
+import { hasRecord, readRecord } from '../read.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 import { type RoleSpec, readRole } from '../role.js'
+import type { Fault } from './fault.js'
 import type { LiveRow } from './row.js'
 import { faultsOfRow } from './row-faults.js'
 import { type ProcessStatus, statusOf } from './status.js'
+import { readUnlisted } from './unlisted.js'
 
 /** A process whose level is `wrong` or `unknown`: `TroubledProcess` on the wire. */
 export interface Troubled extends Pick<ProcessStatus, 'condition' | 'reason'> {
@@ -25,6 +27,7 @@ export class StatusReader {
   readonly #rows: ReadonlyMap<string, readonly LiveRow[]>
   readonly #silent: readonly number[]
   readonly #roles = new Map<string, RoleSpec>()
+  readonly #unlisted = new Map<string, ReadonlyMap<string, Fault>>()
 
   /** `rows` are those that the members have sent, and `silent` the members that did not answer. */
   constructor(store: StoreReader, moment: Moment, rows: readonly LiveRow[] = [], silent: readonly number[] = []) {
@@ -41,6 +44,12 @@ export class StatusReader {
     return role
   }
 
+  #unlistedOf(role: string): ReadonlyMap<string, Fault> {
+    const faults = this.#unlisted.get(role) ?? readUnlisted(this.#store, role)
+    this.#unlisted.set(role, faults)
+    return faults
+  }
+
   /** `health` replaces the one that the records give. */
   of(process: Process, health?: Health): ProcessStatus {
     const { path } = process
@@ -53,6 +62,7 @@ export class StatusReader {
       rows,
       health: health ?? readerHealth(process, rows) ?? readHealth(this.#store, process, this.#moment, role),
       final: readRecord(this.#store, DEFAULT_NAMESPACE, 'lastword', path)?.record,
+      unlisted: this.#unlistedOf(roleOf(path)).get(path),
       keeper: isSilent ? 'silent' : hasQuorum(this.#moment) ? undefined : 'cut-off',
       nowMs: this.#moment.nowMs,
     })
@@ -61,6 +71,7 @@ export class StatusReader {
   /** By path: the processes of a role that may not be fine, or of which metrics are expected. All others are fine. */
   ofRole(role: string): Map<string, ProcessStatus> {
     const paths = readPossiblyUnhealthy(this.#store, role, this.#moment)
+    for (const path of this.#unlistedOf(role).keys()) if (hasRecord(this.#store, 'instance', path)) paths.add(path)
     const isNotable = (row: LiveRow): boolean =>
       !!row.expected?.length || faultsOfRow(row, this.#moment.nowMs).length > 0
     for (const [path, rows] of this.#rows) if (roleOf(path) === role && rows.some(isNotable)) paths.add(path)

@@ -18,11 +18,17 @@ export interface Records {
   readonly role: RoleSpec
   /** How the instance's last session ended. */
   readonly final: FinalStateRecord | undefined
+  /** Set if a program has reported that its list leaves the instance out. */
+  readonly unlisted?: Fault | undefined
   readonly nowMs: number
 }
 
 export const faultsOfRecords = (records: Records): Fault[] =>
-  [healthFault, memoryKill, highMemory, refusedSettings, jobFault].flatMap((find) => find(records) ?? [])
+  [healthFault, memoryKill, highMemory, refusedSettings, jobFault, listFault].flatMap((find) => find(records) ?? [])
+
+/** Only an active process belongs in a list. */
+const listFault = ({ process, health, unlisted }: Records): Fault | undefined =>
+  process.life?.state === 'active' && health.state !== 'stopped' ? unlisted : undefined
 
 function kindOf({ life, placement }: Process, { state, cause }: Health): ProblemKind | undefined {
   if (state === 'unhealthy') return (cause && kindsByCause[cause]) ?? 'unhealthy'

@@ -424,7 +424,8 @@ type Discover struct {
 	Cancel   bool                   `protobuf:"varint,5,opt,name=cancel,proto3" json:"cancel,omitempty"`                     // ends the subscription
 	WithLoad bool                   `protobuf:"varint,6,opt,name=with_load,json=withLoad,proto3" json:"with_load,omitempty"` // also send changes of load
 	// The instances that a program still has in a rendered file. Their drains wait until a later `Discover` lacks them.
-	InUse         []string `protobuf:"bytes,7,rep,name=in_use,json=inUse,proto3" json:"in_use,omitempty"`
+	InUse         []string    `protobuf:"bytes,7,rep,name=in_use,json=inUse,proto3" json:"in_use,omitempty"`
+	Omissions     []*Omission `protobuf:"bytes,8,rep,name=omissions,proto3" json:"omissions,omitempty"` // replaces those of the last `Discover`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -508,6 +509,66 @@ func (x *Discover) GetInUse() []string {
 	return nil
 }
 
+func (x *Discover) GetOmissions() []*Omission {
+	if x != nil {
+		return x.Omissions
+	}
+	return nil
+}
+
+// An active instance that a list in a rendered file leaves out.
+type Omission struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Instance      string                 `protobuf:"bytes,1,opt,name=instance,proto3" json:"instance,omitempty"`
+	Reason        string                 `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Omission) Reset() {
+	*x = Omission{}
+	mi := &file_keeper_v1_life_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Omission) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Omission) ProtoMessage() {}
+
+func (x *Omission) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_life_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Omission.ProtoReflect.Descriptor instead.
+func (*Omission) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_life_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *Omission) GetInstance() string {
+	if x != nil {
+		return x.Instance
+	}
+	return ""
+}
+
+func (x *Omission) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 // The instances of a role, or a change of them.
 type Presence struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -523,7 +584,7 @@ type Presence struct {
 
 func (x *Presence) Reset() {
 	*x = Presence{}
-	mi := &file_keeper_v1_life_proto_msgTypes[4]
+	mi := &file_keeper_v1_life_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -535,7 +596,7 @@ func (x *Presence) String() string {
 func (*Presence) ProtoMessage() {}
 
 func (x *Presence) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_life_proto_msgTypes[4]
+	mi := &file_keeper_v1_life_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -548,7 +609,7 @@ func (x *Presence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Presence.ProtoReflect.Descriptor instead.
 func (*Presence) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_life_proto_rawDescGZIP(), []int{4}
+	return file_keeper_v1_life_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Presence) GetRole() string {
@@ -617,7 +678,7 @@ type Peer struct {
 
 func (x *Peer) Reset() {
 	*x = Peer{}
-	mi := &file_keeper_v1_life_proto_msgTypes[5]
+	mi := &file_keeper_v1_life_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -629,7 +690,7 @@ func (x *Peer) String() string {
 func (*Peer) ProtoMessage() {}
 
 func (x *Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_life_proto_msgTypes[5]
+	mi := &file_keeper_v1_life_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -642,7 +703,7 @@ func (x *Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peer.ProtoReflect.Descriptor instead.
 func (*Peer) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_life_proto_rawDescGZIP(), []int{5}
+	return file_keeper_v1_life_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Peer) GetNumber() uint32 {
@@ -786,7 +847,7 @@ const file_keeper_v1_life_proto_rawDesc = "" +
 	"\x06reason\x18\n" +
 	" \x01(\tR\x06reason\x12\x14\n" +
 	"\x05slots\x18\v \x01(\rR\x05slots\x12\x18\n" +
-	"\aresized\x18\f \x01(\bR\aresized\"\xb0\x01\n" +
+	"\aresized\x18\f \x01(\bR\aresized\"\xe3\x01\n" +
 	"\bDiscover\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x12\n" +
 	"\x04role\x18\x02 \x01(\tR\x04role\x12\x1a\n" +
@@ -794,7 +855,11 @@ const file_keeper_v1_life_proto_rawDesc = "" +
 	"\aoptions\x18\x04 \x01(\fR\aoptions\x12\x16\n" +
 	"\x06cancel\x18\x05 \x01(\bR\x06cancel\x12\x1b\n" +
 	"\twith_load\x18\x06 \x01(\bR\bwithLoad\x12\x15\n" +
-	"\x06in_use\x18\a \x03(\tR\x05inUse\"\x9b\x01\n" +
+	"\x06in_use\x18\a \x03(\tR\x05inUse\x121\n" +
+	"\tomissions\x18\b \x03(\v2\x13.keeper.v1.OmissionR\tomissions\">\n" +
+	"\bOmission\x12\x1a\n" +
+	"\binstance\x18\x01 \x01(\tR\binstance\x12\x16\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\"\x9b\x01\n" +
 	"\bPresence\x12\x12\n" +
 	"\x04role\x18\x01 \x01(\tR\x04role\x12\x14\n" +
 	"\x05delta\x18\x02 \x01(\fR\x05delta\x12\x14\n" +
@@ -849,34 +914,36 @@ func file_keeper_v1_life_proto_rawDescGZIP() []byte {
 }
 
 var file_keeper_v1_life_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_keeper_v1_life_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
+var file_keeper_v1_life_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
 var file_keeper_v1_life_proto_goTypes = []any{
 	(LifeState)(0),      // 0: keeper.v1.LifeState
 	(*Life)(nil),        // 1: keeper.v1.Life
 	(*CommandInfo)(nil), // 2: keeper.v1.CommandInfo
 	(*Assignment)(nil),  // 3: keeper.v1.Assignment
 	(*Discover)(nil),    // 4: keeper.v1.Discover
-	(*Presence)(nil),    // 5: keeper.v1.Presence
-	(*Peer)(nil),        // 6: keeper.v1.Peer
-	nil,                 // 7: keeper.v1.Life.MetadataEntry
-	nil,                 // 8: keeper.v1.Peer.LabelsEntry
-	nil,                 // 9: keeper.v1.Peer.AddressesEntry
-	nil,                 // 10: keeper.v1.Peer.MetadataEntry
+	(*Omission)(nil),    // 5: keeper.v1.Omission
+	(*Presence)(nil),    // 6: keeper.v1.Presence
+	(*Peer)(nil),        // 7: keeper.v1.Peer
+	nil,                 // 8: keeper.v1.Life.MetadataEntry
+	nil,                 // 9: keeper.v1.Peer.LabelsEntry
+	nil,                 // 10: keeper.v1.Peer.AddressesEntry
+	nil,                 // 11: keeper.v1.Peer.MetadataEntry
 }
 var file_keeper_v1_life_proto_depIdxs = []int32{
 	0,  // 0: keeper.v1.Life.state:type_name -> keeper.v1.LifeState
 	2,  // 1: keeper.v1.Life.commands:type_name -> keeper.v1.CommandInfo
-	7,  // 2: keeper.v1.Life.metadata:type_name -> keeper.v1.Life.MetadataEntry
-	6,  // 3: keeper.v1.Presence.peers:type_name -> keeper.v1.Peer
-	8,  // 4: keeper.v1.Peer.labels:type_name -> keeper.v1.Peer.LabelsEntry
-	9,  // 5: keeper.v1.Peer.addresses:type_name -> keeper.v1.Peer.AddressesEntry
-	0,  // 6: keeper.v1.Peer.state:type_name -> keeper.v1.LifeState
-	10, // 7: keeper.v1.Peer.metadata:type_name -> keeper.v1.Peer.MetadataEntry
-	8,  // [8:8] is the sub-list for method output_type
-	8,  // [8:8] is the sub-list for method input_type
-	8,  // [8:8] is the sub-list for extension type_name
-	8,  // [8:8] is the sub-list for extension extendee
-	0,  // [0:8] is the sub-list for field type_name
+	8,  // 2: keeper.v1.Life.metadata:type_name -> keeper.v1.Life.MetadataEntry
+	5,  // 3: keeper.v1.Discover.omissions:type_name -> keeper.v1.Omission
+	7,  // 4: keeper.v1.Presence.peers:type_name -> keeper.v1.Peer
+	9,  // 5: keeper.v1.Peer.labels:type_name -> keeper.v1.Peer.LabelsEntry
+	10, // 6: keeper.v1.Peer.addresses:type_name -> keeper.v1.Peer.AddressesEntry
+	0,  // 7: keeper.v1.Peer.state:type_name -> keeper.v1.LifeState
+	11, // 8: keeper.v1.Peer.metadata:type_name -> keeper.v1.Peer.MetadataEntry
+	9,  // [9:9] is the sub-list for method output_type
+	9,  // [9:9] is the sub-list for method input_type
+	9,  // [9:9] is the sub-list for extension type_name
+	9,  // [9:9] is the sub-list for extension extendee
+	0,  // [0:9] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_life_proto_init() }
@@ -885,14 +952,14 @@ func file_keeper_v1_life_proto_init() {
 		return
 	}
 	file_keeper_v1_life_proto_msgTypes[0].OneofWrappers = []any{}
-	file_keeper_v1_life_proto_msgTypes[5].OneofWrappers = []any{}
+	file_keeper_v1_life_proto_msgTypes[6].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{TypeRegistry: types,
 		File: protoimpl.DescBuilder{FileRegistry: files,
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_keeper_v1_life_proto_rawDesc), len(file_keeper_v1_life_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   10,
+			NumMessages:   11,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -1,5 +1,6 @@
 // Original file: proto/keeper/v1/life.proto
 
+import type { Omission as _keeper_v1_Omission, Omission__Output as _keeper_v1_Omission__Output } from '../../keeper/v1/Omission.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface Discover {
@@ -10,6 +11,7 @@ export interface Discover {
   'cancel'?: (boolean);
   'withLoad'?: (boolean);
   'inUse'?: (string)[];
+  'omissions'?: (_keeper_v1_Omission)[];
 }
 
 export interface Discover__Output {
@@ -20,4 +22,5 @@ export interface Discover__Output {
   'cancel': (boolean);
   'withLoad': (boolean);
   'inUse': (string)[];
+  'omissions': (_keeper_v1_Omission__Output)[];
 }

@@ -1,5 +1,6 @@
 /** Writes instances into the lists of a text. */
 
+import type { FilledList } from '@keeper/agent'
 import type { Instance } from '@keeper/sdk'
 import type Mustache from 'mustache'
 import { KeeperError } from '../../../../base/errors.js'
@@ -13,8 +14,8 @@ export type ListedInstance = Pick<Instance, 'name' | 'addresses' | 'labels' | 'm
 /** Where the lists of a text get their instances. */
 export interface ListSource {
   instancesOf(role: string): readonly ListedInstance[]
-  /** Gets a sentence for each instance that a list leaves out. */
-  leftOut(why: string): void
+  /** Gets what each list leaves out, also if that is nothing or everything. */
+  leftOut(list: FilledList): void
 }
 
 const DEFAULT_WEIGHT = 100
@@ -54,14 +55,35 @@ function listable(list: InstanceList, source: ListSource): ListedInstance[] {
   const all = ofRole
     .filter(({ labels }) => wanted.every(([key, value]) => labels[key] === value))
     .toSorted((a, b) => byName.compare(a.name, b.name))
-  if (all.length === 0 && ofRole.length > 0)
-    source.leftOut(`no instance of ${list.role} has the labels ${wanted.map((pair) => pair.join('=')).join(' ')}`)
-  const faults = all.map((instance) => faultOf(list, instance))
+  const selector = wanted.map((pair) => pair.join('=')).join(' ')
+  const unfit = reasonsOf(all, (instance) => faultOf(list, instance))
+  const fitting = all.filter(({ name }) => !unfit.has(name))
+  const missed = reasonsOf(ofRole, ({ name, labels }) => {
+    const [lacking] = wanted.find(([key]) => own(labels, key) === undefined) ?? []
+    if (lacking !== undefined) return `${name} has no labels.${lacking}`
+    return all.length === 0 ? `the labels of ${name} no longer match, and the list is empty` : undefined
+  })
+  const faults = [...unfit.values()]
+  const fitsNone = all.length > 0 && fitting.length === 0
+  const warnings = fitsNone ? [] : faults.map((fault) => `the list of ${list.role} leaves one out: ${fault}`)
+  if (all.length === 0 && ofRole.length > 0) warnings.push(`no instance of ${list.role} has the labels ${selector}`)
+  const listed = list.isInverted ? [] : fitting.map(({ name }) => name)
+  source.leftOut({ role: list.role, selector, listed, unfit, missed, warnings })
   // The template is then the likelier cause, and an empty list would be an outage.
-  if (all.length > 0 && faults.every(Boolean))
-    throw new KeeperError('E_INVALID_ARGUMENT', `no instance of ${list.role} fits its list: ${faults[0]}`)
-  for (const fault of faults) if (fault) source.leftOut(`the list of ${list.role} leaves one out: ${fault}`)
-  return all.filter((_, at) => !faults[at])
+  if (fitsNone) throw new KeeperError('E_INVALID_ARGUMENT', `no instance of ${list.role} fits its list: ${faults[0]}`)
+  return fitting
+}
+
+function reasonsOf(
+  instances: readonly ListedInstance[],
+  reasonOf: (instance: ListedInstance) => string | undefined,
+): Map<string, string> {
+  const reasons = new Map<string, string>()
+  for (const instance of instances) {
+    const reason = reasonOf(instance)
+    if (reason !== undefined) reasons.set(instance.name, reason)
+  }
+  return reasons
 }
 
 function faultOf({ printed }: InstanceList, instance: ListedInstance): string | undefined {

@@ -20,7 +20,7 @@ const api = (number, more = {}) => ({
 function fill(text, instances = [api(10), api(2), api(1)]) {
   const leftOut: string[] = []
   const instancesOf = (role) => (role === 'shop/api' ? instances : [])
-  return { text: fillLists(text, { instancesOf, leftOut: (why) => leftOut.push(why) }), leftOut }
+  return { text: fillLists(text, { instancesOf, leftOut: ({ warnings }) => leftOut.push(...warnings) }), leftOut }
 }
 const inline = (body, head = 'shop/api') => `{{#instances ${head}}}${body}{{/instances}}`
 
