@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import type { Plugin } from 'esbuild'
 import { bundleProgram } from '../sim/bundle.js'
+import { standIns } from '../sim/changes/stand-ins/plugin.js'
 import { type Mutant, mutatedFiles, root, type WorldName } from './mutant.js'
 
 /** Bundles a world with the mutant's bug in it, or as it is; gives the bundle's path. */
@@ -16,5 +17,7 @@ export function bundle(world: WorldName, mutant?: Mutant): Promise<string> {
     },
   }
   const entry = join(root, `test/mutants/worlds/${world}.ts`)
-  return bundleProgram(mutant?.name ?? `unmutated-${world}`, entry, { plugins: [plant] })
+  return bundleProgram(mutant?.name ?? `unmutated-${world}`, entry, {
+    plugins: world === 'changes' ? [standIns(files), plant] : [plant],
+  })
 }

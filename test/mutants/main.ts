@@ -16,7 +16,8 @@ meant for, and the same seeds must pass without any. Exit 1 otherwise. Sources m
 
   --only NAME    this one; may be given several times
   --world NAME   only those of one world: consensus (npm run sim), fleet (npm run sim:fleet), crowd (npm run sim:crowd),
-                 ailing (npm run sim:ailing), or sweeps: the fleet, whose store must return to its size
+                 ailing (npm run sim:ailing), changes (npm run sim:changes),
+                 or sweeps: the fleet, whose store must return to its size
   --seeds N      to look for each (1000; with --quick 10)
   --from S       the first seed (1)
   --quick        only those that some ten seeds find

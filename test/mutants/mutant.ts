@@ -12,8 +12,8 @@ export interface Patch {
   readonly replace: string
 }
 
-/** The worlds of `npm run sim`, `sim:fleet`, `sim:crowd` and `sim:ailing`. `sweeps` is the second, with one plan. */
-export const worlds = ['consensus', 'fleet', 'crowd', 'ailing', 'sweeps'] as const
+/** The worlds of `npm run sim`, `sim:fleet`, `sim:crowd`, `sim:ailing` and `sim:changes`. `sweeps` is the second, with one plan. */
+export const worlds = ['consensus', 'fleet', 'crowd', 'ailing', 'changes', 'sweeps'] as const
 export type WorldName = (typeof worlds)[number]
 
 /** A bug that somebody might well write, ready to be planted in the real source. */

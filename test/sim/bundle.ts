@@ -10,7 +10,7 @@ const fixedVersion: Plugin = {
   name: 'version',
   setup: (builder) =>
     builder.onLoad({ filter: /keeper[\\/]src[\\/]base[\\/]version\.ts$/ }, () => ({
-      contents: "export const version = '0.0.0'",
+      contents: "export const version = '0.0.0', versionNumber = version",
     })),
 }
 

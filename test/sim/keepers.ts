@@ -22,6 +22,9 @@ import type { Watcher } from './watcher.js'
 export interface KeepersOptions {
   readonly seed: number
   readonly members?: number
+  /** Several clusters of one world share their time, and differ in their id. */
+  readonly time?: VirtualTime
+  readonly clusterId?: string
   /** Gets every line of the trace. */
   readonly print?: (line: string) => void
   readonly streamsLost?: (process: SimProcess) => void
@@ -73,7 +76,7 @@ const foundersFrom = (first: number, count: number): FoundingMember[] =>
 
 /** Keepers on machines of their own, their network and their time, all from one seed; watched by the Raft checker. */
 export class Keepers {
-  readonly time = new VirtualTime()
+  readonly time: VirtualTime
   readonly random: Random
   readonly trace: Trace
   readonly network: SimNetwork
@@ -89,8 +92,8 @@ export class Keepers {
   recruits = 0
   #failure: Error | undefined
 
-  constructor({ seed, members = 3, print, ...options }: KeepersOptions) {
-    const { time } = this
+  constructor({ seed, members = 3, time = new VirtualTime(), clusterId = 'sim', print, ...options }: KeepersOptions) {
+    this.time = time
     const random = seededRandom(seed)
     const trace = new Trace(() => time.now, print)
     this.random = random
@@ -122,7 +125,7 @@ export class Keepers {
     this.ambush = new Ambush({ ...scene, plan: options.ambush })
     this.interregnum = new Interregnum({ ...scene, plan: options.interregnum })
     const founders = foundersFrom(1, members)
-    this.#era = { cluster: { clusterId: 'sim', storeEpoch: 1 }, founders, raft: new RaftChecker() }
+    this.#era = { cluster: { clusterId, storeEpoch: 1 }, founders, raft: new RaftChecker() }
     const parts = {
       time,
       random,

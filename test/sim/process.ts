@@ -212,7 +212,9 @@ export class SimProcess {
     const { raft } = this.#parts
     const { store } = member
     const { appliedIndex: index } = store
-    if (this.#furnished) raft.begins(this.id, index, member.status().term, store.hash())
+    // A single voter has applied its first entry before anybody can watch it.
+    if (this.#furnished || (this.#parts.founders.length === 1 && raft.appliedMax === 0))
+      raft.begins(this.id, index, member.status().term, store.hash())
     else raft.stands(this.id, index, store.hash())
     this.#furnished = false
   }

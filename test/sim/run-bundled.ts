@@ -4,9 +4,11 @@ import { spawnSync } from 'node:child_process'
 import { basename, dirname } from 'node:path'
 import { thriftyFlags } from '../harness/node-flags.js'
 import { bundleProgram } from './bundle.js'
+import { standIns } from './changes/stand-ins/plugin.js'
 
 const [entry = '', ...options] = process.argv.slice(2)
-const path = await bundleProgram(basename(dirname(entry)), entry, { sourcemap: 'inline' })
+const name = basename(dirname(entry))
+const path = await bundleProgram(name, entry, { sourcemap: 'inline', plugins: name === 'changes' ? [standIns()] : [] })
 const { status } = spawnSync(process.execPath, [...thriftyFlags, '--enable-source-maps', path, ...options], {
   stdio: 'inherit',
 })

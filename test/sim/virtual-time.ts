@@ -37,6 +37,7 @@ export class VirtualTime {
   #events = 0
   #millisecond = 0
   #eventsThen = 0
+  #owner: Owner | undefined
   /** The callback of an event loop that runs as the present event. */
   #work: { readonly owner: Owner; readonly onDone: () => void; spentMs: number } | undefined
 
@@ -48,6 +49,11 @@ export class VirtualTime {
   /** The process whose event loop runs the present event. */
   get working(): Owner | undefined {
     return this.#work?.owner
+  }
+
+  /** The process to which the present event belongs, with all its promises. */
+  get owner(): Owner | undefined {
+    return this.#owner
   }
 
   get events(): number {
@@ -102,8 +108,10 @@ export class VirtualTime {
         continue
       }
       this.#expectProgress()
+      this.#owner = owner
       event.fire()
       await quiet()
+      this.#owner = undefined
       if (this.#work) this.after(0, this.#work.onDone)
       this.#work = undefined
       if (++this.#events % eventsPerTurn === 0) await new Promise((resolve) => setImmediate(resolve))

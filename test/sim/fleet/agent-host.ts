@@ -42,6 +42,8 @@ export class AgentHost {
   fetch: (artefact: Artefact) => Promise<unknown> = async () => {}
   /** The `--allow-user` of the next agent. The first is that of roles without a user. */
   users = ['app']
+  /** Further options of the next agent. */
+  options: Partial<AgentOptions> = {}
   /** The names that have a data folder here. */
   readonly data = new Set<string>()
   /** The names whose folder `deploy.init` has filled. */
@@ -79,6 +81,7 @@ export class AgentHost {
       causeOf,
       newToken: () => Buffer.from(fleet.keepers.random.bytes(16)).toString('hex'),
       tell: (line) => service.note(line),
+      ...this.options,
     }
     const users = this.users.map((user) => ({ name: user, uid: 1_000, gid: 1_000, home: '/' }))
     const allowed: AllowList = { users, defaultUser: this.users[0] ?? '', folders: ['/srv'] }
@@ -185,7 +188,9 @@ export class AgentHost {
       seemsAlive: exists,
       isAlive: ({ pid }) => exists(pid),
       signal: (pid, name) => {
-        if (name === 'SIGKILL') processes.get(pid)?.exit()
+        const service = processes.get(pid)
+        if (name === 'SIGKILL') service?.exit()
+        else if (name === 'SIGHUP' && service?.onHangUp) service.clock.setTimer(0, service.onHangUp)
         else if (name !== 'SIGCONT') this.#children.get(pid)?.terminate()
         return true
       },

@@ -6,7 +6,7 @@ import { DEFAULT_NAMESPACE, type RecordKind, type RecordTypes, recordPath } from
 import type { Rollout } from '../../../keeper/src/model/rollout/record.js'
 import { readRollouts } from '../../../keeper/src/model/rollout/record.js'
 import type { AppliedEntry, Event, StoreReader } from '../../../keeper/src/store/types.js'
-import { calmPlan, Keepers } from '../keepers.js'
+import { calmPlan, Keepers, type KeepersOptions } from '../keepers.js'
 import type { SimProcess } from '../process.js'
 import { Supervisor } from '../supervisor.js'
 import type { MemberPlan } from '../swarm.js'
@@ -18,7 +18,7 @@ import { Operator } from './operator.js'
 import type { Service } from './service.js'
 import { withVirtualGlobals } from './virtual-globals.js'
 
-export interface FleetOptions {
+export interface FleetOptions extends Pick<KeepersOptions, 'members' | 'time' | 'clusterId'> {
   readonly seed: number
   readonly plan?: MemberPlan
   /** Of the sessions of agents and their programs. Default: 3 s. */
@@ -53,9 +53,9 @@ export class Fleet {
   constructor({ ttlMs = 3_000, plan = calmPlan, ...options }: FleetOptions) {
     this.ttlMs = ttlMs
     this.keepers = new Keepers({
+      members: MEMBERS,
       ...options,
       plan,
-      members: MEMBERS,
       openFeatures: (booted) => {
         const keeper = new SimKeeper(this.keepers, booted)
         this.#running.set(booted.owner, keeper)

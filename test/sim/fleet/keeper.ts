@@ -41,6 +41,8 @@ export interface Call {
   readonly requests: readonly object[]
   readonly requestId: string
   readonly token: string | undefined
+  /** Gets each answer of a stream as it comes. The result of the call then lacks them. */
+  readonly onAnswer?: (answer: object) => void
 }
 
 /** Its results depend on the tree alone. All worlds share it, because it compiles the schemas of role files only once. */
@@ -147,7 +149,10 @@ export class SimKeeper {
   }
 
   /** Runs the handler that the gRPC port would run. Rejects with the error that a client would see. */
-  async call({ service, path, method, requests, requestId, token }: Call, signal: AbortSignal): Promise<object[]> {
+  async call(
+    { service, path, method, requests, requestId, token, onAnswer }: Call,
+    signal: AbortSignal,
+  ): Promise<object[]> {
     const rights = await this.#identify(token).catch((error: KeeperError) => {
       throw clientError(statusBytes(error))
     })
@@ -166,7 +171,11 @@ export class SimKeeper {
         iterator: async function* () {
           yield* requests
         },
-        write: (answer: object) => answers.push(answer) > 0,
+        write(answer: object) {
+          if (onAnswer) onAnswer(answer)
+          else answers.push(answer)
+          return true
+        },
         end: () => resolve(answers),
       })
       signal.addEventListener('abort', () => call.emit('cancelled'))

@@ -17,6 +17,10 @@ import { clientError } from './keeper.js'
 /** No world lasts so many virtual milliseconds. */
 const NEVER = 1e12
 
+const services = new WeakMap<Owner, Service>()
+
+export const serviceOf = (owner: Owner | undefined): Service | undefined => owner && services.get(owner)
+
 /** A process on a computer. It may join the keepers with the real SDK. */
 export class Service {
   readonly owner: Owner = { dead: false, pausedUntil: 0 }
@@ -30,6 +34,8 @@ export class Service {
   keeper: Keeper | undefined
   /** Without a code it was killed. */
   onExit: (code: number | null) => void = () => {}
+  /** Without it, SIGHUP ends the process as SIGTERM does. */
+  onHangUp: (() => void) | undefined
   /** Lets a test watch or change what passes between the SDK and the network. */
   wrapTransport: (transport: Transport) => Transport = (transport) => transport
 
@@ -42,6 +48,7 @@ export class Service {
     this.pid = computer.nextPid()
     this.clock = computer.clock.for(this.owner)
     computer.processes.set(this.pid, this)
+    services.set(this.owner, this)
   }
 
   get isAlive(): boolean {

@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { VirtualTime } from '../virtual-time.js'
+import { serviceOf } from './service.js'
 
 /** Those that the SDKs of simulated processes have used. */
 const contexts = new Set<AsyncLocalStorage<unknown>>()
@@ -23,7 +24,7 @@ export async function withVirtualGlobals(time: VirtualTime, work: () => Promise<
   }
   Object.assign(globalThis, {
     setImmediate(run: (...args: unknown[]) => void, ...args: unknown[]) {
-      time.after(0, () => run(...args), time.working, 'immediates')
+      time.after(0, () => run(...args), time.working ?? serviceOf(time.owner)?.owner, 'immediates')
       return { unref() {} }
     },
   })

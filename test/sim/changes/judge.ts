@@ -1,0 +1,95 @@
+/** Compares what became of a change with its truth. */
+
+import { ExitCode } from '../../../keeper/src/base/errors.js'
+import type { CommandLine } from './command-line.js'
+import { isBad, type Scene, stepsOf, ways } from './scene.js'
+import type { Site } from './site.js'
+
+/** `failed`: the command has said so, and nothing takes back a change that has neither steps nor waves. */
+export const outcomes = ['done', 'back', 'failed', 'halted'] as const
+export type Outcome = (typeof outcomes)[number]
+
+export type Row = 'bad for all' | 'bad for some' | 'cure' | 'good' | 'small role' | 'last step' | 'no harm'
+
+export interface Judgement {
+  readonly row: Row
+  readonly outcome: Outcome
+  /** What is wrong with the outcome. */
+  readonly miss: string | undefined
+  /** Keeper's last word on the change. */
+  readonly said: string
+}
+
+const LARGE_ROLE = 10
+
+/** All programs that can run are well with the change. */
+export function hasArrived({ running, size, sick, struck }: Site): boolean {
+  return (
+    running.length >= size - sick.size - struck.size && running.every(({ hasChange, isWell }) => hasChange && isWell)
+  )
+}
+
+export function outcomeOf(scene: Scene, sites: readonly Site[], { exitCode }: CommandLine): Outcome {
+  const states = sites.flatMap(({ rollouts }) => rollouts.at(-1)?.state ?? [])
+  if (exitCode === ExitCode.done && isBad(scene)) return 'done'
+  if (states.includes('reverted') || (scene.isInWaves && exitCode === ExitCode.rejected)) return 'back'
+  if (sites.some(({ isRollingOut }) => isRollingOut)) return 'halted'
+  if (exitCode === ExitCode.done) return 'done'
+  if (scene.isInWaves) return 'halted'
+  // A plain `--wait` also fails for a process that was sick before, and the change is done all the same.
+  if (states.includes('done') || (!isBad(scene) && sites.every(hasArrived))) return 'done'
+  return exitCode === ExitCode.rejected ? 'failed' : 'halted'
+}
+
+/** The most healthy processes in the first step that has one, however many of the others come before them. */
+function canariesMax({ scene, sick, struck }: Site): number {
+  const { count, way } = scene
+  const totals = (stepsOf(scene) ?? []).map((step) =>
+    typeof step === 'number' ? step : Math.ceil((count * Number.parseInt(step, 10)) / 100),
+  )
+  const sizes = Array.from(
+    { length: sick.size + struck.size + 1 },
+    (_, before) => (totals.find((total) => total > before) ?? count) - before,
+  )
+  return Math.max(...sizes) + (ways[way].hasAgent ? 0 : 1)
+}
+
+function spreadOf({ waves }: Scene, sites: readonly Site[]): string | undefined {
+  const canariesAt = ({ tried, healthy, struck }: Site): number =>
+    [...tried].filter((name) => healthy.has(name) && !struck.has(name)).length
+  const reached = sites.filter((site) => canariesAt(site) > 0)
+  const wide = reached.find((site) => canariesAt(site) > canariesMax(site))
+  if (wide) return `reached ${canariesAt(wide)} healthy processes at ${wide.name}, not at most ${canariesMax(wide)}`
+  const passed = waves.filter((wave) => reached.some(({ name }) => wave.includes(name)))
+  return passed.length > 1 ? `reached ${passed.length} waves` : undefined
+}
+
+function rowOf(scene: Scene, sites: readonly Site[]): Row {
+  if (scene.truth === 'bad-for-all' && sites.some(({ programs }) => programs.length > 0)) return 'bad for all'
+  if (isBad(scene))
+    return sites.every((site) => site.harmed.size === 0 && hasArrived(site)) ? 'no harm' : 'bad for some'
+  if (sites.some(({ hasFailedInLastStep }) => hasFailedInLastStep)) return 'last step'
+  if (scene.truth === 'cure') return 'cure'
+  return scene.count < LARGE_ROLE ? 'small role' : 'good'
+}
+
+function missOf(scene: Scene, sites: readonly Site[], outcome: Outcome): string | undefined {
+  if (isBad(scene) && outcome === 'done') return `done, and harmed ${sites.flatMap(({ harmed }) => [...harmed]).length}`
+  if (isBad(scene)) return scene.truth === 'bad-for-all' ? spreadOf(scene, sites) : undefined
+  if (outcome === 'back' || (scene.truth === 'good' && outcome !== 'done')) return outcome
+  const behind = sites.find((site) => !hasArrived(site))
+  const well = behind?.running.filter(({ hasChange, isWell }) => hasChange && isWell)
+  return behind && `${outcome}, and ${well?.length} of ${behind.size} are well with it at ${behind.name}`
+}
+
+export function judge(scene: Scene, sites: readonly Site[], command: CommandLine): Judgement {
+  const [row, outcome] = [rowOf(scene, sites), outcomeOf(scene, sites, command)]
+  const view = sites.flatMap(({ rollouts }) => rollouts).find(({ state }) => state !== 'done')
+  const words = view?.waitsFor || view?.stateReason || command.lines.slice(-4).join(' | ')
+  return {
+    row,
+    outcome,
+    miss: row === 'no harm' ? undefined : missOf(scene, sites, outcome),
+    said: `exit ${command.exitCode ?? 'none'}: ${words.replace(/ +/g, ' ')}`,
+  }
+}

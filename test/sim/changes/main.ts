@@ -1,0 +1,82 @@
+/** Makes one change after another, and prints how often Keeper has judged them rightly. */
+
+import { numberOption, toolOptions, wrongUsage } from '../../harness/tool-options.js'
+import { reaches, reachOf } from './reach.js'
+import { describe, sceneOf } from './scene.js'
+import { ChangeWorld, type Result } from './world.js'
+
+const help = `npm run sim:changes [-- OPTIONS]
+
+Good, bad and curing changes go through the real command line, keepers and agents, in virtual time. The simulated programs
+know the truth. Prints each change that was misjudged, and a table. Exit 1 when a reach is missed, or a world breaks.
+
+  --seeds N      make so many changes (100)
+  --from X       the first seed (1)
+  --seed X,Y     only these seeds; prints each outcome, and the digest of its trace
+  --only TEXT    only the seeds whose scene has this text; may be given several times
+  --trace        print what the programs do, the rollouts, and the output of the command line
+  --records      with --trace: also what the keepers do and write
+
+Examples:
+  npm run sim:changes -- --from 1 --seeds 1000
+  npm run sim:changes -- --seeds 500 --only cure --only 'by exec'
+  npm run sim:changes -- --seed 17 --trace`
+
+const name = 'sim:changes'
+const { values } = toolOptions({
+  name,
+  help,
+  options: {
+    seeds: { type: 'string', default: '100' },
+    from: { type: 'string', default: '1' },
+    seed: { type: 'string' },
+    only: { type: 'string', multiple: true, default: [] },
+    trace: { type: 'boolean', default: false },
+    records: { type: 'boolean', default: false },
+  },
+})
+const first = numberOption(name, 'from', values.from)
+const named = values.seed?.split(',').map((seed) => numberOption(name, 'seed', seed))
+const range = Array.from({ length: numberOption(name, 'seeds', values.seeds, 1) }, (_, at) => first + at)
+const seeds = (named ?? range).filter((seed) => values.only.every((text) => describe(sceneOf(seed)).includes(text)))
+if (seeds.length === 0) wrongUsage(name, `no scene of these seeds has ${values.only.join(' and ')}`)
+
+const SAID_CHARS = 240
+/** After the site and the time, a process or the world has brackets in its name. */
+const ofStory = /^\D+[\d.]+ [\w-]*\[/
+const print = (line: string): unknown => (values.records || ofStory.test(line)) && console.log(line)
+const results: Result[] = []
+const broken = new Set<number>()
+let seed = first
+
+function breaks(error: unknown): void {
+  broken.add(seed)
+  console.log(`seed ${seed} BROKE · ${describe(sceneOf(seed))}\n${error instanceof Error ? error.stack : error}`)
+}
+process.on('unhandledRejection', breaks)
+
+for (seed of seeds) {
+  if (values.trace) console.log(describe(sceneOf(seed)))
+  const result = await new ChangeWorld(seed, values.trace ? print : undefined).run().catch(breaks)
+  if (!result) continue
+  results.push(result)
+  const { row, miss, outcome, scene, said, digest } = result
+  const verdict = miss ? `${reaches[row].goal ? 'MISS' : 'apart'} (${row}) ${miss}` : `right (${row}) ${outcome}`
+  if (miss || named)
+    console.log(
+      `seed ${seed} ${verdict} — ${describe(scene)} — ${said.slice(0, SAID_CHARS)}${named ? ` — trace ${digest}` : ''}`,
+    )
+}
+
+const { lines, isMet } = reachOf(results)
+const { user, system } = process.cpuUsage()
+const totals = [
+  `${results.length} changes`,
+  `${results.filter(({ scene }) => scene.sick).length} with sick processes`,
+  `${results.filter(({ hadIncident }) => hadIncident).length} with an incident`,
+  `${broken.size} worlds broke`,
+  `${Math.round(results.reduce((sum, { virtualMs }) => sum + virtualMs, 0) / 60_000)} virtual minutes`,
+  `${Math.round((user + system) / 1e6)} CPU s`,
+]
+if (seeds.length > 1) console.log(['', ...lines, '', totals.join(' · ')].join('\n'))
+process.exitCode = isMet && broken.size === 0 ? 0 : 1
