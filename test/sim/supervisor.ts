@@ -8,14 +8,13 @@ export interface SupervisorParts {
   readonly processes: readonly SimProcess[]
 }
 
-const lookEveryMs = 50
-
 /** Starts again what ended, sooner or later, as an init system or an operator does. */
 export class Supervisor {
   readonly #parts: SupervisorParts
   readonly #startAt = new Map<SimProcess, number>()
   /** The longest that a process stays down. */
   downMsMax = 2_500
+  lookEveryMs = 50
 
   constructor(parts: SupervisorParts) {
     this.#parts = parts
@@ -23,7 +22,7 @@ export class Supervisor {
 
   async run(): Promise<void> {
     for (;;) {
-      await this.#parts.time.sleep(lookEveryMs)
+      await this.#parts.time.sleep(this.lookEveryMs)
       for (const process of this.#parts.processes) this.#look(process)
     }
   }
@@ -37,6 +36,6 @@ export class Supervisor {
     }
     const startAt = this.#startAt.get(process)
     if (startAt === undefined) this.#startAt.set(process, time.now + random.below(this.downMsMax))
-    else if (startAt <= time.now || this.downMsMax <= lookEveryMs) process.start()
+    else if (startAt <= time.now || this.downMsMax <= this.lookEveryMs) process.start()
   }
 }

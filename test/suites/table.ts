@@ -153,6 +153,7 @@ const table = {
   fleet: {
     about: 'random worlds with all features, in virtual time',
     onlyComputes: true,
+    files: long('test/sim/changes/*'),
     commands: [`${fleetWorlds} --from 1 --seeds 50`, `${fleetWorlds} --from 51 --seeds 50`],
     commandsWithNewSeeds: [`${fleetWorlds} --from $SEED --seeds 15`],
   },

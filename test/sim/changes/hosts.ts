@@ -12,9 +12,10 @@ import { type Scene, ways } from './scene.js'
 import { systemOf } from './stand-ins/present.js'
 
 const ZONES = 3
-const PROCESSES_PER_HOST = 5
+const PROCESSES_PER_HOST = 2
+const HOSTS_MAX = 10
 /** An init system waits so long before it starts a process again. */
-const RESTART_MS = 3_000
+const RESTART_MS = 5_000
 
 type NewProgram = (service: Service, version: string) => Program
 
@@ -28,7 +29,7 @@ export function startHosts(fleet: Fleet, scene: Scene, newProgram: NewProgram): 
     const program = newProgram(service, version)
     return hasSdk ? program.runWithSdk(env) : program.runWithFile(Number(env.KEEPER_PORT_HTTP))
   }
-  const length = Math.max(ZONES, Math.ceil(scene.count / PROCESSES_PER_HOST))
+  const length = Math.max(ZONES, Math.min(HOSTS_MAX, Math.ceil(scene.count / PROCESSES_PER_HOST)))
   return Array.from({ length }, (_, at) => {
     const host = new AgentHost(fleet, `h${at}`, launch)
     host.options = { labels: { zone: zoneOf(host.computer) }, render: rendered }

@@ -41,6 +41,9 @@ const range = Array.from({ length: numberOption(name, 'seeds', values.seeds, 1) 
 const seeds = (named ?? range).filter((seed) => values.only.every((text) => describe(sceneOf(seed)).includes(text)))
 if (seeds.length === 0) wrongUsage(name, `no scene of these seeds has ${values.only.join(' and ')}`)
 
+// Each call ends with an abort, whose stack costs much. A world that breaks shows its stack with --trace.
+if (!values.trace) Error.stackTraceLimit = 0
+
 const SAID_CHARS = 240
 /** After the site and the time, a process or the world has brackets in its name. */
 const ofStory = /^\D+[\d.]+ [\w-]*\[/

@@ -86,11 +86,13 @@ function settingOf(random: Random): Setting {
   const what = weighted(random, { config: 2, secret: 1, program: hasAgent ? 2 : 0 })
   const isSmall = truth !== 'bad-for-a-tenth' && random.unit() < 0.3
   const small = truth === 'bad-for-a-zone' ? [3, 6, 9] : [1, 2, 3, 4, 6, 9]
-  const count = pick(random, isSmall ? small : [10, 10, 10, 10, 10, 11, 12, 12, 15, 20, 20, 30, 50])
-  // The default watch of a program takes long to simulate.
-  const hasRollout = random.unit() < (what === 'program' ? 0.95 : 0.8)
+  // Large roles, many sites and the default watch of a program are rare, because they take long to simulate.
+  const count = isSmall
+    ? pick(random, small)
+    : Number(weighted(random, { 10: 32, 11: 4, 12: 5, 15: 3, 20: 3, 30: 2, 50: 1 }))
+  const hasRollout = random.unit() < (what === 'program' ? 0.98 : 0.8)
   const waves =
-    random.unit() < 0.65
+    random.unit() < 0.75
       ? [['bj']]
       : pick(random, [
           [['bj'], ['sh']],
@@ -111,8 +113,8 @@ function settingOf(random: Random): Setting {
     slots,
     away: hasAgent ? pick(random, [undefined, '30%', '30%']) : undefined,
     steps: hasRollout ? pick(random, [[1], [1, '30%'], ['10%', '50%']]) : undefined,
-    watchMs: pick(random, [10_000, 10_000, 20_000, 30_000]),
-    isInWaves: waves.length > 1 || random.unit() < 0.15,
+    watchMs: pick(random, [10_000, 10_000, 10_000, 10_000, 15_000, 30_000]),
+    isInWaves: waves.length > 1 || random.unit() < 0.2,
   }
 }
 
@@ -164,7 +166,8 @@ export function sceneOf(seed: number): Scene {
     ailment: truth === 'cure' ? sicknessOf(random, setting, what === 'program') : flawOf(random, setting),
     cured: pick(random, [0.1, 0.5, 1, 1]),
     sick: count > 2 && random.unit() < 0.4 ? sick : undefined,
-    incident: random.unit() < 1 / 3 ? incidentOf(random, setting) : undefined,
+    // Some changes are over before their incident, so a third meet one.
+    incident: random.unit() < 0.38 ? incidentOf(random, setting) : undefined,
   }
 }
 

@@ -72,6 +72,7 @@ export class Site implements Fate {
 
   async start(): Promise<void> {
     const { fleet, scene } = this
+    fleet.supervisor.lookEveryMs = 1_000
     await fleet.start()
     await fleet.awaited(fleet.operator.call('secrets', 'Put', { name: SECRET, value: Buffer.from(OLD) }))
     const { revision } = await fleet.awaited(fleet.operator.apply(filesOf(scene, OLD), { source: SOURCE }))

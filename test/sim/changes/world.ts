@@ -1,9 +1,11 @@
 import { ExitCode } from '../../../keeper/src/base/errors.js'
 import { limits } from '../../../keeper/src/base/limits.js'
+import { defaultCompaction } from '../../../keeper/src/node/flush/compactor.js'
+import { defaultFlushPolicy } from '../../../keeper/src/node/flush/flusher.js'
 import { Computer } from '../fleet/computer.js'
 import { Fleet } from '../fleet/fleet.js'
-import { MEMBERS } from '../fleet/keeper.js'
-import { pick } from '../swarm.js'
+import { calmPlan } from '../keepers.js'
+import { type MemberPlan, pick } from '../swarm.js'
 import { Violation } from '../trace.js'
 import { VirtualTime } from '../virtual-time.js'
 import { CommandLine, SITES_FILE } from './command-line.js'
@@ -23,13 +25,23 @@ export interface Result extends Judgement {
   readonly digest: string
 }
 
+const plan: MemberPlan = {
+  ...calmPlan,
+  flush: defaultFlushPolicy,
+  compaction: defaultCompaction,
+  walBytesMax: 2 ** 20,
+  tickMs: 100,
+}
+/** A single keeper has no election, and needs few ticks. */
+const alone = { members: 1, plan: { ...plan, tickMs: 500 } }
+
 const LOOK_MS = 2_000
 /** The programs have been well for so long when the scene begins. */
 const STEADY_MS = 12_000
 /** A sickness has lasted so long before the change. After the longest, an agent has its longest backoff. */
-const SICK_MS = [25_000, 25_000, 40_000, 70_000]
-/** A change has halted when it has not moved for this time and two watches. It exceeds a backoff, a start and a recovery. */
-const STILL_MS = 200_000
+const SICK_MS = [20_000, 20_000, 20_000, 35_000, 70_000]
+/** A change has halted when it has not moved for this time and two watches. It exceeds a backoff and a recovery together. */
+const STILL_MS = 150_000
 /** When Keeper is done with a change, the programs have this time to follow. */
 const FOLLOW_MS = 90_000
 const [DIRECTORY, SECRET_FILE] = ['/repo/config', '/secret']
@@ -55,7 +67,7 @@ export class ChangeWorld {
         seed: -(seed * 4 + at),
         time: this.#time,
         clusterId: name,
-        members: losesKeepers ? MEMBERS : 1,
+        ...(losesKeepers ? { plan } : alone),
         ttlMs: limits.sessionTtlMs,
         print: (line) => print(`${name}${line}`),
       })

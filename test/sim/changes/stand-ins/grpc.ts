@@ -1,6 +1,5 @@
 /** As much of gRPC as the client of the command line uses. An endpoint is `SITE.` and that of a simulated keeper. */
 
-import { EventEmitter, on } from 'node:events'
 import { status as codes, connectivityState, Metadata, type ServiceDefinition } from '@grpc/grpc-js'
 import { services, status } from '@keeper/proto'
 import { REQUEST_ID } from '../../../../keeper/src/session/grpc/calls.js'
@@ -35,8 +34,8 @@ function refusal({ code, message, details }: KeeperClientError): Error {
 
 /** One call. The keeper gets its requests together, at `end`. */
 class Call {
-  readonly #events = new EventEmitter().on('error', () => {})
-  readonly #answers = on(this.#events, 'answer', { close: ['end'] })
+  readonly #answers: (object | Error | 'end')[] = []
+  #wake = (): void => {}
   readonly #requests: object[] = []
   readonly #over = new AbortController()
   readonly #client: Client
@@ -67,7 +66,7 @@ class Call {
     const back = (arrive: () => void): unknown => life?.dead || clock.setTimer(LATENCY_MS, arrive)
     const onAnswer = (answer: object): void => {
       const bytes = codec.responseSerialize(answer)
-      back(() => this.#events.emit('answer', codec.responseDeserialize(bytes)))
+      back(() => this.#arrive(codec.responseDeserialize(bytes)))
     }
     const call = { service, path, method, requests, requestId: this.#requestId, token: undefined, onAnswer }
     const serve = (): unknown =>
@@ -86,7 +85,7 @@ class Call {
 
   close(error?: Error): this {
     this.#client.calls.delete(this)
-    this.#events.emit(error ? 'error' : 'end', error)
+    this.#arrive(error ?? 'end')
     this.#over.abort('closed')
     return this
   }
@@ -100,7 +99,19 @@ class Call {
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<object> {
-    for await (const [answer] of this.#answers) yield answer
+    for (let next = this.#answers.shift(); next !== 'end'; next = this.#answers.shift()) {
+      if (next instanceof Error) throw next
+      if (next) yield next
+      else
+        await new Promise<void>((resolve) => {
+          this.#wake = resolve
+        })
+    }
+  }
+
+  #arrive(answer: object | Error | 'end'): void {
+    this.#answers.push(answer)
+    this.#wake()
   }
 }
 

@@ -1,0 +1,48 @@
+import { execFile } from 'node:child_process'
+import { join } from 'node:path'
+import { beforeAll, expect, test } from 'vitest'
+import { thriftyFlags } from '../../harness/node-flags.js'
+import { bundleProgram } from '../bundle.js'
+import { incidentKinds, type Scene, sceneOf, ways } from './scene.js'
+import { standIns } from './stand-ins/plugin.js'
+
+let bundle: string
+beforeAll(async () => {
+  bundle = await bundleProgram('changes-test', join(import.meta.dirname, 'main.ts'), { plugins: [standIns()] })
+})
+
+/** The first seed that fits, among those of a small, healthy role with steps. */
+function seedOf(fits: (scene: Scene) => boolean): number {
+  for (let seed = 1; ; seed++) {
+    const scene = sceneOf(seed)
+    if (scene.count === 3 && scene.watchMs === 10_000 && scene.steps && !scene.sick && fits(scene)) return seed
+  }
+}
+
+/** The line of each seed. */
+const linesOf = (...seeds: number[]): Promise<string[]> =>
+  new Promise((resolve) => {
+    execFile(process.execPath, [...thriftyFlags, bundle, '--seed', seeds.join()], (_error, stdout, stderr) =>
+      resolve(`${stdout}${stderr}`.split('\n').slice(0, seeds.length)),
+    )
+  })
+
+test.each([
+  ['good', 'right (small role) done'],
+  ['bad-for-all', 'right (bad for all) back'],
+])('a change that is %s gets its verdict, however its program runs', async (truth, verdict) => {
+  const isPlain = ({ incident, isRestarted, ailment, waves }: Scene): boolean =>
+    !incident && isRestarted && ailment.kind === 'crashes' && ailment.afterMs === 300 && waves.length === 2
+  const seeds = Object.keys(ways).map((way) => seedOf((one) => one.way === way && one.truth === truth && isPlain(one)))
+  expect(await linesOf(...seeds)).toEqual(seeds.map(() => expect.stringContaining(verdict)))
+})
+
+test('a seed gives the same trace each time, whatever ran before it', async () => {
+  const all = Object.keys(ways)
+  const seeds = incidentKinds.map((kind, at) =>
+    seedOf(({ truth, way, incident }) => truth === 'good' && way === all[at % all.length] && incident?.kind === kind),
+  )
+  const [lines, backwards] = await Promise.all([linesOf(...seeds), linesOf(...seeds.toReversed())])
+  expect(lines).toEqual(seeds.map(() => expect.stringMatching(/ trace [\da-f-]+$/)))
+  expect(backwards.toReversed()).toEqual(lines)
+})
