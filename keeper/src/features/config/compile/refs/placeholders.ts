@@ -109,11 +109,11 @@ const processProblem = ({ text, pointer }: ProcessRef): string | undefined =>
  * secret or process placeholder, only a type error is certain. The filled value will be a string, or a number if a
  * port placeholder is the whole value.
  */
-export function isCertain({ rule, message }: Pick<Issue, 'rule' | 'message'>, value: Json | undefined): boolean {
+export function isCertain({ types }: { readonly types?: readonly string[] }, value: Json | undefined): boolean {
   const late = typeof value === 'string' ? placeholdersIn(value).find(({ kind }) => kind !== 'ref') : undefined
   if (!late) return true
   const isPort = late.kind === 'process' && late.text === value && late.pointer.startsWith('/ports/')
-  return rule === 'schema/type' && !(isPort && /^expected [^,]*(?:integer|number)/.test(message))
+  return types !== undefined && !(isPort && types.some((type) => type === 'integer' || type === 'number'))
 }
 
 /** May the value contain a placeholder? Checked before building a pointer, because a list may have 100,000 strings. */

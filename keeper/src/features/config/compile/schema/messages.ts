@@ -11,6 +11,8 @@ export interface SchemaFault extends Issue {
   readonly schemaPointer: string
   /** The value is an object, so several files may have set its members. */
   readonly isContainer: boolean
+  /** For the rule `schema/type`: the types that the schema allows. */
+  readonly types?: readonly string[]
 }
 
 type Params = Readonly<Record<string, Json>>
@@ -163,6 +165,7 @@ function faultOf(error: ErrorObject): SchemaFault {
     rule: `schema/${error.keyword.replace(' ', '-')}`,
     pointer,
     ...message,
+    ...(error.keyword === 'type' && { types: [error.params.type].flat().map(String) }),
     schemaPointer: decodeURIComponent(error.schemaPath.replace(/^[^#]*#/, '')),
     isContainer: isObject(error.data as Json),
   }
