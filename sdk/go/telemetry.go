@@ -73,11 +73,10 @@ type Bucket struct {
 func (k *Client) Histogram(name string, read func() []Bucket) (remove func(), err error) {
 	var before []Bucket
 	return k.registered(k.telemetry.add(name, func() *pb.MetricReading {
-		buckets := slices.DeleteFunc(slices.Clone(read()), func(b Bucket) bool { return math.IsNaN(b.UpperBound) })
-		if len(buckets) == 0 || len(buckets) > limits.Buckets {
+		buckets := sortedBuckets(read())
+		if buckets == nil {
 			return nil
 		}
-		slices.SortFunc(buckets, func(a, b Bucket) int { return cmp.Compare(a.UpperBound, b.UpperBound) })
 		earlier := before
 		before = buckets
 		// The first sample, or one whose bounds have changed, has nothing to compare with.
@@ -86,6 +85,28 @@ func (k *Client) Histogram(name string, read func() []Bucket) (remove func(), er
 		}
 		return &pb.MetricReading{Kind: &pb.MetricReading_Histogram{Histogram: gained(earlier, buckets)}}
 	}))
+}
+
+// Observations is [Client.Histogram] for buckets that count only what was observed since the last call of read.
+// Their bounds may differ from call to call.
+func (k *Client) Observations(name string, read func() []Bucket) (remove func(), err error) {
+	return k.registered(k.telemetry.add(name, func() *pb.MetricReading {
+		buckets := sortedBuckets(read())
+		if buckets == nil {
+			return nil
+		}
+		return &pb.MetricReading{Kind: &pb.MetricReading_Histogram{Histogram: gained(make([]Bucket, len(buckets)), buckets)}}
+	}))
+}
+
+// sortedBuckets returns a sorted copy, or nil if there are no buckets or too many.
+func sortedBuckets(given []Bucket) []Bucket {
+	buckets := slices.DeleteFunc(slices.Clone(given), func(b Bucket) bool { return math.IsNaN(b.UpperBound) })
+	if len(buckets) == 0 || len(buckets) > limits.Buckets {
+		return nil
+	}
+	slices.SortFunc(buckets, func(a, b Bucket) int { return cmp.Compare(a.UpperBound, b.UpperBound) })
+	return buckets
 }
 
 // gained returns the increase of each bucket, not cumulative. A histogram that was reset counts from 0.

@@ -111,6 +111,8 @@ export const limits = {
   metricRestMs: 300_000,
   /** A metric with more series than this is skipped for `metricRestMs`. */
   metricSeriesMax: 20_000,
+  /** How long the total of a series is remembered after it has gone. */
+  metricSeriesKeptMs: 300_000,
   /** The timeout for an asynchronous read of a metric. */
   metricWaitMs: 1_000,
   profileSecondsMax: 60,

@@ -4,7 +4,7 @@ import { checkFunction, checkObject, invalidArgument, shown } from './arguments.
 import { cutReason, KeeperClientError } from './errors.js'
 import type { Keeper } from './keeper.js'
 import { limits } from './limits.js'
-import type { PromMetric } from './telemetry/metrics.js'
+import { IS_SUMMARY, type PromMetric } from './telemetry/metrics.js'
 
 /** The part of a registry of prom-client that is read. */
 export interface PromRegistry {
@@ -46,10 +46,7 @@ export function reportRegistry(
     for (const name of wanted) {
       const metric = all.get(name)
       if (!metric) throw invalidArgument(`the registry has no metric ${shown(name)}: create it before this call`)
-      if (metric.type === 'summary')
-        throw invalidArgument(
-          `metric ${name} is a summary, which cannot be summed over labels or processes: use a histogram`,
-        )
+      if (metric.type === 'summary') throw invalidArgument(`metric ${name} ${IS_SUMMARY}`)
       // prom-client's types call these objects descriptions, but they are the metrics themselves.
       removals.push(keeper.metric(metric as typeof metric & PromMetric))
     }

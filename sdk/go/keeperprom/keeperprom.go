@@ -26,8 +26,8 @@ import (
 // Without names it adds all counters, gauges and histograms, except those of the runtime (go_*, process_* and promhttp_*).
 // A process has up to 16 metrics. With more, the error is [keeper.ErrTooMany] and lists them, and none is added.
 //
-// A metric with labels is in no registry before its first use. Report adds it within 10 s after that, and logs a name
-// that is still missing then, or a metric for which there is no room.
+// A registered vector without series counts as 0, or as a histogram without observations. Report adds a metric that is
+// registered later within 10 s. It logs a name that is still missing then, or a metric for which there is no room.
 func Report(k *keeper.Client, registry prometheus.Gatherer, names ...string) (remove func(), err error) {
 	return newReporter(k, registry, names, limits.SampleEvery).start()
 }
@@ -74,6 +74,10 @@ func (r *reporter) wanted(all families) (names []string) {
 		if prefix != "go" && prefix != "process" && prefix != "promhttp" && isReportable(family) {
 			names = append(names, name)
 		}
+	}
+	if len(names) > limits.Metrics {
+		// The room goes to the metrics that are in use.
+		names = slices.DeleteFunc(names, func(name string) bool { return len(all[name].GetMetric()) == 0 })
 	}
 	slices.Sort(names)
 	return names
@@ -135,7 +139,7 @@ func (r *reporter) addNew() {
 		if family := all[name]; family == nil {
 			if !r.missing[name] {
 				r.missing[name] = true
-				r.k.Logger().Warn("the registry lacks a metric; one with labels appears at its first use", "metric", name)
+				r.k.Logger().Warn("the registry lacks a metric: check its name, and register it", "metric", name)
 			}
 		} else if err := r.add(family); err != nil {
 			r.removes[name] = func() {} // It is not tried again, so the log has it once.
@@ -152,16 +156,16 @@ func isReportable(family *dto.MetricFamily) bool {
 func (r *reporter) add(family *dto.MetricFamily) (err error) {
 	var remove func()
 	name := family.GetName()
-	total := func() float64 { return sumOf(r.source.family(name)) }
+	var past history
 	switch {
 	case !isReportable(family):
 		return fault.Invalid("metric %s is a %v, which cannot be summed over labels or processes: use a histogram", name, family.GetType())
 	case family.GetType() == dto.MetricType_COUNTER:
-		remove, err = r.k.Counter(name, total)
+		remove, err = r.k.Counter(name, func() float64 { return past.total(r.source.family(name)) })
 	case family.GetType() == dto.MetricType_HISTOGRAM:
-		remove, err = r.k.Histogram(name, func() []keeper.Bucket { return bucketsOf(r.source.family(name)) })
+		remove, err = r.k.Observations(name, func() []keeper.Bucket { return past.observations(r.source.family(name)) })
 	default:
-		remove, err = r.k.Gauge(name, total)
+		remove, err = r.k.Gauge(name, func() float64 { return sumOf(r.source.family(name)) })
 	}
 	r.removes[name] = remove
 	return err

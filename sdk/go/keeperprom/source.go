@@ -8,7 +8,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	dto "github.com/prometheus/client_model/go"
 
-	"example.com/keeper"
 	"example.com/keeper/internal/work"
 )
 
@@ -30,12 +29,14 @@ func (s *source) gather() (families, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if time.Since(s.at) >= s.freshFor {
+		before := s.last
 		s.last = families{}
 		s.err = <-work.Start(func() error {
 			all, err := s.registry.Gather()
 			for _, family := range all {
 				s.last[family.GetName()] = family
 			}
+			s.last.addEmpty(s.registry, before, err == nil)
 			return err
 		})
 		s.at = time.Now()
@@ -49,30 +50,13 @@ func (s *source) family(name string) *dto.MetricFamily {
 	return all[name]
 }
 
-// sumOf adds up the series of a counter or a gauge. A missing metric is NaN, because 0 would pass for a value.
+// sumOf adds up the series of a gauge or an untyped metric. A missing metric is NaN, because 0 would pass for a value.
 func sumOf(family *dto.MetricFamily) (sum float64) {
 	if family == nil {
 		return math.NaN()
 	}
 	for _, series := range family.GetMetric() {
-		sum += series.GetCounter().GetValue() + series.GetGauge().GetValue() + series.GetUntyped().GetValue()
+		sum += series.GetGauge().GetValue() + series.GetUntyped().GetValue()
 	}
 	return sum
-}
-
-// bucketsOf adds up the series of a histogram. It adds the bucket +Inf, which Prometheus's client leaves out.
-func bucketsOf(family *dto.MetricFamily) (buckets []keeper.Bucket) {
-	counts := map[float64]uint64{}
-	for _, series := range family.GetMetric() {
-		counts[math.Inf(+1)] += series.GetHistogram().GetSampleCount()
-		for _, bucket := range series.GetHistogram().GetBucket() {
-			if !math.IsInf(bucket.GetUpperBound(), +1) {
-				counts[bucket.GetUpperBound()] += bucket.GetCumulativeCount()
-			}
-		}
-	}
-	for bound, count := range counts {
-		buckets = append(buckets, keeper.Bucket{UpperBound: bound, Count: count})
-	}
-	return buckets
 }

@@ -1,4 +1,4 @@
-import { Histogram } from 'prom-client'
+import { Counter, Histogram, Summary } from 'prom-client'
 import { expect, test } from 'vitest'
 import { VirtualRuntime } from '../testing/virtual-runtime.js'
 import { Metrics } from './metrics.js'
@@ -122,4 +122,34 @@ test('a metric rests only after three slow readings in a row, and comes back wit
   }
   expect(rates).toEqual([0, ...Array(7).fill(1_000), ...Array(29).fill(0), ...Array(3).fill(1_000)])
   expect(warnings).toHaveLength(1)
+})
+
+test.each([
+  ['counter', Counter, 'inc', ({ rate }) => rate],
+  ['histogram', Histogram, 'observe', ({ buckets }) => buckets.reduce((sum, [, count]) => sum + count, 0)],
+])('each series of a %s has its own increase', async (_, Kind, verb, totalOf) => {
+  const { runtime, all } = metrics()
+  const metric = new Kind({ name: 'm', help: 'm', labelNames: ['room'], registers: [] })
+  all.add('m', () => metric.get())
+  const after = async (removed, added) => {
+    for (const room of removed) metric.remove({ room })
+    for (const room of added) metric[verb]({ room }, 1)
+    await runtime.advance(1_000)
+    return totalOf((await all.read()).m)
+  }
+  await all.read()
+  expect(await after('', ''), 'no series').toBe(0)
+  expect(await after('', 'aaabbbccc'), 'new series').toBe(9)
+  expect(await after('a', 'b'), 'one is deleted').toBe(1)
+  expect(await after('b', 'bccccc'), 'one is reset while the sum grows').toBe(6)
+  expect(await after('', 'aaaa'), 'one returns with its total').toBe(1)
+  expect(await after('abc', ''), 'all are deleted').toBe(0)
+})
+
+test('a summary is left out, and the log says so once', async () => {
+  const { all, warnings } = metrics()
+  const summary = new Summary({ name: 'm', help: 'm', registers: [] })
+  all.add('m', () => summary.get())
+  expect([await all.read(), await all.read()]).toEqual([{}, {}])
+  expect(warnings).toEqual([expect.stringContaining('use a histogram')])
 })

@@ -2,6 +2,7 @@ import { invalidArgument, shown } from '../arguments.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
+import { type PromValue, SeriesHistory, seriesOf } from './series.js'
 
 /** The part of a metric of prom-client that is read. */
 export interface PromMetric {
@@ -16,13 +17,12 @@ export type Reading =
   /** Each bucket's upper bound and count. The last bound may be null, which means infinity. */
   | { readonly buckets: readonly (readonly [number | null, number])[] }
 
+export const IS_SUMMARY = 'is a summary, which cannot be summed over labels or processes: use a histogram'
+
 interface Registered {
   readonly name: string
   readonly read: () => unknown
-  /** The totals at the last reading. Counters only grow, so the difference is reported. */
-  before: Map<string, number> | undefined
-  /** When `before` was read. */
-  readAtMs: number
+  readonly history: SeriesHistory
   /** Consecutive slow readings. A single one may be caused by a busy host. */
   slowReadings: number
   suspendedUntilMs: number
@@ -49,8 +49,7 @@ export class Metrics {
     const registered: Registered = {
       name,
       read,
-      before: undefined,
-      readAtMs: 0,
+      history: new SeriesHistory(),
       slowReadings: 0,
       suspendedUntilMs: 0,
       isLogged: false,
@@ -80,11 +79,9 @@ export class Metrics {
       this.#suspend(metric, `it has ${series} series, more than ${limits.metricSeriesMax}`)
       return undefined
     }
-    const seconds = Math.max(0.001, (began - metric.readAtMs) / 1_000)
-    const { before } = metric
-    const reading = readingOf(metric, value, seconds)
-    if (metric.before !== before) metric.readAtMs = began
-    return reading
+    if ((value as { type?: unknown } | undefined)?.type !== 'summary') return readingOf(metric, value, began)
+    this.#warnOnce(metric, IS_SUMMARY)
+    return undefined
   }
 
   #timed(metric: Registered, began: number): unknown {
@@ -101,11 +98,14 @@ export class Metrics {
     }
   }
 
-  #suspend(metric: Registered, why: string): void {
-    const { name } = metric
-    const rule = `is read only every ${limits.metricRestMs / 60_000} minutes while this lasts`
-    if (!metric.isLogged) this.#log.warn({ metric: name }, `keeper: metric ${name} ${rule}: ${why}`)
+  #warnOnce(metric: Registered, what: string): void {
+    if (!metric.isLogged) this.#log.warn({ metric: metric.name }, `keeper: metric ${metric.name} ${what}`)
     metric.isLogged = true
+  }
+
+  #suspend(metric: Registered, why: string): void {
+    const rule = `is read only every ${limits.metricRestMs / 60_000} minutes while this lasts`
+    this.#warnOnce(metric, `${rule}: ${why}`)
     metric.suspendedUntilMs = this.#runtime.monotonicMs() + limits.metricRestMs
   }
 }
@@ -116,51 +116,18 @@ const withDeadline = (runtime: Runtime, value: unknown): Promise<unknown> =>
     Promise.resolve(value).then(resolve, reject).finally(cancel)
   })
 
-function readingOf(metric: Registered, read: unknown, seconds: number): Reading | undefined {
+function readingOf(metric: Registered, read: unknown, nowMs: number): Reading | undefined {
   if (typeof read === 'number') return { value: read }
   if (typeof read !== 'object' || read === null || !('values' in read) || !Array.isArray(read.values)) return undefined
   const type = 'type' in read ? read.type : ''
   const values = read.values as readonly PromValue[]
-  const sum = values.reduce((total, { value }) => total + value, 0)
-  if (type === 'counter') {
-    // A counter has one total over all its series, stored under the key ''.
-    const grown = grownBy(metric, new Map([['', sum]])).get('')
-    return grown === undefined ? undefined : { rate: grown / seconds }
+  if (type !== 'counter' && type !== 'histogram') {
+    const sum = values.reduce((total, { value }) => total + value, 0)
+    return typeof sum === 'number' ? { value: sum } : undefined
   }
-  if (type === 'histogram') {
-    const grown = grownBy(metric, bucketsOf(values))
-    return grown.size === 0 ? undefined : { buckets: [...grown].map(([le, count]) => [boundOf(le), count] as const) }
-  }
-  return typeof sum === 'number' ? { value: sum } : undefined
-}
-
-interface PromValue {
-  readonly value: number
-  readonly metricName?: string
-  readonly labels?: Readonly<Record<string, string | number>>
-}
-
-/** Converts Prometheus's cumulative buckets to a count for each bucket. */
-function bucketsOf(values: readonly PromValue[]): Map<string, number> {
-  const sums = new Map<string, number>()
-  for (const { value, labels } of values)
-    if (labels?.le !== undefined) sums.set(String(labels.le), (sums.get(String(labels.le)) ?? 0) + value)
-  const sorted = [...sums].sort(([a], [b]) => (boundOf(a) ?? Infinity) - (boundOf(b) ?? Infinity))
-  return new Map(sorted.map(([le, sum], at) => [le, sum - (sorted[at - 1]?.[1] ?? 0)]))
-}
-
-const boundOf = (le: string): number | null => (Number.isFinite(Number(le)) ? Number(le) : null)
-
-/**
- * The increase since the last reading. It is empty at the first one, and for totals that are not finite, which would
- * spoil the next reading too. A counter that decreased was reset.
- */
-function grownBy(metric: Registered, sums: Map<string, number>): Map<string, number> {
-  if (![...sums.values()].every(Number.isFinite)) return new Map()
-  const { before } = metric
-  metric.before = sums
-  if (!before) return new Map()
-  return new Map(
-    [...sums].map(([key, sum]) => [key, sum < (before.get(key) ?? 0) ? sum : sum - (before.get(key) ?? 0)]),
-  )
+  const grown = metric.history.increase(seriesOf(type, values), nowMs)
+  if (!grown) return undefined
+  if (type === 'counter') return { rate: (grown.counts.get(Infinity) ?? 0) / grown.seconds }
+  const sorted = [...grown.counts].sort(([a], [b]) => a - b)
+  return { buckets: sorted.map(([bound, count]) => [bound === Infinity ? null : bound, count] as const) }
 }

@@ -154,3 +154,10 @@ const (
 	ProfilePart    = 48 << 10
 	MutexFraction  = 10 // one in this many contentions is sampled
 )
+
+// The limits of keeperprom.
+const (
+	SeriesKept    = 5 * time.Minute // how long the total of a series is remembered after it has gone
+	SeriesGone    = 20_000          // how many such series of one metric are remembered
+	BucketsStored = 200             // the most buckets that a keeper takes of one sample
+)
