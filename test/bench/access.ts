@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { clientFrame } from '@keeper/proto'
 import { type Authority, Client } from '../../keeper/src/features/access/client.js'
-import { Grants } from '../../keeper/src/features/access/policy.js'
+import { Grants } from '../../keeper/src/model/grants.js'
 import type { AccessLine } from '../../keeper/src/model/records/access.js'
 import { commonOptions, give, median, positive } from './report.js'
 

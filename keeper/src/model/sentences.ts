@@ -106,3 +106,6 @@ export function warningsByKind(all: readonly string[]): { certificates: string[]
   const certificates = all.filter((warning) => /certificate .* end(?:s|ed) /.test(warning))
   return { certificates, warnings: all.filter((warning) => !certificates.includes(warning)) }
 }
+
+/** True for the reason with which a command line takes a change in waves back. It quotes what failed at the site. */
+export const isOfFailedWave = (reason: string): boolean => /^failed at \S+: /.test(reason)

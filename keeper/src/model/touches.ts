@@ -2,6 +2,7 @@
 
 import { limits } from '../base/limits.js'
 import { groupBy } from '../base/lists.js'
+import { ACCESS_CONFIG } from './records/access.js'
 import { roleFileName } from './role.js'
 import { stronger, type Touch, type TouchGroup, touchKinds } from './touches/kinds.js'
 import { ProcessIndex } from './touches/process-index.js'
@@ -12,6 +13,7 @@ import {
   liveSubjects,
   roleSpecsOf,
   type Subject,
+  subjectOf,
   type TouchView,
   wantedBy,
 } from './touches/subjects.js'
@@ -20,7 +22,7 @@ import { Values } from './touches/values.js'
 /** A process that a change set touches. */
 export interface Touched {
   readonly subject: Subject
-  /** The stronger of `byRoleFile` and `byValues`. */
+  /** `shut-out`, or else the stronger of `byRoleFile` and `byValues`. */
   readonly how: Touch
   readonly byRoleFile?: Touch | undefined
   /** The strongest touch by the configs that it reads. */
@@ -91,12 +93,22 @@ export function touchesOf(
     return readers
   }
   const byConfig = new Map(drafts.map((draft) => [draft.record.name, touchedBy(draft)]))
+  const shutOut = shutOutBy(view, drafts, blob).map((one) => live.get(one.path) ?? one)
+  for (const subject of shutOut) touched.set(subject, { ...touched.get(subject), subject, how: 'shut-out' })
+  if (shutOut.length > 0) byConfig.set(ACCESS_CONFIG, shutOut)
+  const agents = shutOut.filter(({ path }) => !live.has(path))
 
   const services = allSpecs.flatMap(({ role, before }) => (before.deploy?.schedule ? [] : wantedBy(role, before)))
   const down = new Set(services.filter((path) => !live.has(path)))
-  const existing = live.size + down.size
+  const existing = live.size + down.size + agents.length
   const others = [...touched.keys()].filter(({ path, hasSession, reads }) => !hasSession && !reads && !down.has(path))
   return { touched: [...touched.values()], byConfig, existing, total: existing + others.length }
+}
+
+/** The sessions that a new access file ends. Only here do agents count as processes. */
+function shutOutBy(view: TouchView, drafts: readonly ConfigChange[], blob: TouchView['blob']): Subject[] {
+  const file = drafts.find(({ record }) => record.name === ACCESS_CONFIG && !record.removed)?.record
+  return file ? view.shutOutBy(blob(file.variants[0]?.hash ?? '')).map((labels) => subjectOf(labels, true)) : []
 }
 
 /** What the change of one config does to a process. A session counts as reading every config that is meant for it. */

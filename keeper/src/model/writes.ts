@@ -91,10 +91,13 @@ export class Writes {
 /** Truncates an entry to the timeline's limits. */
 export const shortEntry = (entry: TimelineEntry): TimelineEntry => ({
   ...entry,
-  text: cut(oneLine(entry.text)),
-  ...(entry.reason !== undefined && { reason: cut(oneLine(entry.reason)) }),
+  text: timelineText(entry.text),
+  ...(entry.reason !== undefined && { reason: timelineText(entry.reason) }),
   ...(entry.names && { names: entry.names.slice(0, limits.eventNamesMax) }),
 })
+
+/** A text as the timeline stores it. */
+export const timelineText = (text: string): string => cut(oneLine(text))
 
 const cut = (text: string): string =>
   text.length > limits.eventTextChars ? `${text.slice(0, limits.eventTextChars - 1)}…` : text

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Grants } from '../../features/access/policy.js'
+import { Grants } from '../../model/grants.js'
 import { agentName, withNameAdvice } from './agent-name.js'
 
 test('a SPIFFE ID is the agent of the host in its last segment, and of no other', () => {

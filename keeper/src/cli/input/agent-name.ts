@@ -1,6 +1,6 @@
 /** The name of an agent, which must match its certificate or token. */
 
-import { hostOf } from '../../features/access/policy.js'
+import { hostOf } from '../../model/grants.js'
 
 /** Parses `--name`. A SPIFFE ID is reduced to its last segment. */
 export const agentName = (text: string): string => hostOf(`cert:${text}`)

@@ -12,6 +12,7 @@ const NAMES_SHOWN = 5
 /** `N` stands for the number of processes. */
 const phrases: ReadonlyMap<string, string> = new Map(
   Object.entries({
+    'shut-out': 'shuts out N',
     stop: 'stops N',
     start: 'starts N',
     move: 'moves N to another host',

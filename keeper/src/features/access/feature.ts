@@ -3,6 +3,7 @@ import { isLoopback } from '@keeper/proto/wire'
 import type { HostPort } from '../../base/address.js'
 import { limits } from '../../base/limits.js'
 import type { Certificates } from '../../base/tls.js'
+import { linesOf } from '../../model/grants.js'
 import { ACCESS_CONFIG, type AccessLine, tokenHash } from '../../model/records/access.js'
 import type { Controller } from '../../runtime/controller.js'
 import { every } from '../../runtime/controller.js'
@@ -14,11 +15,11 @@ import { checkChange } from './changes.js'
 import { AccessGate } from './gate.js'
 import { hostRule } from './hosts.js'
 import { newToken, takeInitFile } from './init-file.js'
-import { linesOf } from './policy.js'
 import { Refusals } from './refusals.js'
 import { RevocationLists } from './revocation-lists.js'
 import { mayUndoSecret } from './secret-use.js'
 import { accessService } from './service.js'
+import { shutOutWarnings } from './shut-out-warnings.js'
 import { Tokens } from './tokens.js'
 import type { Change, CheckChange, HostRule, TokenUse } from './types.js'
 
@@ -107,6 +108,12 @@ export function accessFeature(
       warn(thrown as Error)
     }
   })
+  const linesAfter: AccessFeature['linesAfter'] = ({ records, blob }) => {
+    const file = records.find(({ name }) => name === ACCESS_CONFIG)
+    // Without an access file, a closed keeper admits nobody (no lines), and any other keeper admits everybody.
+    if (file?.removed) return closed ? [] : undefined
+    return file && linesOf(blob(file.variants[0]?.hash ?? ''))
+  }
   return {
     gate,
     hostRule: hostRule(gate),
@@ -128,14 +135,13 @@ export function accessFeature(
     ],
     checkChange(change) {
       const found = checkChange({ store: member.store, gate, tokens, mutual: options.tls?.mutual ?? false }, change)
-      return change.records.some(({ name }) => name === ACCESS_CONFIG) ? [...found, ...peerWarnings(options)] : []
+      const lines = linesAfter(change)
+      const shutOut = lines ? shutOutWarnings(member.store, lines) : []
+      return change.records.some(({ name }) => name === ACCESS_CONFIG)
+        ? [...shutOut, ...found, ...peerWarnings(options)]
+        : []
     },
-    linesAfter({ records, blob }) {
-      const file = records.find(({ name }) => name === ACCESS_CONFIG)
-      // Without an access file, a closed keeper admits nobody (no lines), and any other keeper admits everybody.
-      if (file?.removed) return closed ? [] : undefined
-      return file && linesOf(blob(file.variants[0]?.hash ?? ''))
-    },
+    linesAfter,
     warnings,
     mayUndoSecret: (...asked) => mayUndoSecret(member.store, ...asked),
     fileWarnings: () => gate.fileWarnings,

@@ -9,6 +9,7 @@ import { limits } from '../../base/limits.js'
 import { Listeners } from '../../base/listeners.js'
 import { type Certificates, certificateRejection, NONE_SHOWN } from '../../base/tls.js'
 import { accessWarningsOf } from '../../model/access-warnings.js'
+import { Grants, joinsAs, linesOf, reservedBy } from '../../model/grants.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG, type AccessLine, type TokenRecord, tokenHash } from '../../model/records/access.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -18,7 +19,6 @@ import { ANONYMOUS, certificateRefusal, type Gate, type Proof, type Rights } fro
 import type { StoreReader } from '../../store/types.js'
 import { CertificateReader, type ClientCertificate } from './certificates.js'
 import { type Authority, Client } from './client.js'
-import { Grants, linesOf, reservedBy } from './policy.js'
 import type { RevocationLists } from './revocation-lists.js'
 import { TokenUses, warnFromMs, whyInvalid } from './token-uses.js'
 
@@ -269,7 +269,7 @@ export class AccessGate implements Gate, Authority {
     const process = readRecord(this.store, DEFAULT_NAMESPACE, 'credential', hash)?.record.process
     if (process !== undefined) {
       const principal = `role:${process.split('/', 2).join('/')}`
-      return { principal, grants: this.#grantsOf([principal, ...atPort], [{ who: '*', may: ['join'], as: process }]) }
+      return { principal, grants: this.#grantsOf([principal, ...atPort], [joinsAs(process)]) }
     }
     const token = this.#tokenOf(hash)
     if (!token || token.revokedMs !== undefined || this.#hasExpired(token)) return undefined

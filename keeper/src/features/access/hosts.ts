@@ -1,10 +1,10 @@
 /** Decides which roles a host may run. The `on` field of the access lines that admit its agent lists them. */
 
 import { limits } from '../../base/limits.js'
+import { Grants, hostOf, linesOf } from '../../model/grants.js'
 import { type AccessLine, fits } from '../../model/records/access.js'
 import { ALL_NAMES } from '../../session/rights.js'
 import type { AccessGate } from './gate.js'
-import { Grants, hostOf, linesOf } from './policy.js'
 import type { HostRights, HostRule } from './types.js'
 
 const unlimited: HostRights = { on: undefined, mayRun: () => true, bars: () => false }

@@ -3,6 +3,7 @@
  * `secret:NAME`. Any other secret belongs to the configs that reference it.
  */
 
+import { Grants, reservedBy } from '../../model/grants.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import type { AccessLine, Permission } from '../../model/records/access.js'
 import type { ConfigRecord } from '../../model/records/config.js'
@@ -11,7 +12,6 @@ import { secretUses } from '../../model/secret-uses.js'
 import { isOwnFile } from '../../model/sources.js'
 import { ALL_NAMES, type Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
-import { Grants, reservedBy } from './policy.js'
 import { lacks } from './rules.js'
 
 /** Throws E_PERMISSION if a config references another team's secret, which the client's processes would then get. */

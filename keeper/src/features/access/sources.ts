@@ -3,6 +3,7 @@
  * line names requires the permission on `source:NAME`. For any other source, the permissions on its configs decide.
  */
 
+import type { Grants } from '../../model/grants.js'
 import { historyAt, historyRevisions } from '../../model/history.js'
 import { everything, readNamespaces, readPaths, readRecord, readRecords } from '../../model/read.js'
 import { type Permission, principalOf } from '../../model/records/access.js'
@@ -10,7 +11,6 @@ import { recordPath, recordRange } from '../../model/records.js'
 import { roleOfFile } from '../../model/role.js'
 import { isOwnFile, prefixOf, qualifierOf, SETTINGS_CONFIG, sourceOf } from '../../model/sources.js'
 import type { StoreReader } from '../../store/types.js'
-import type { Grants } from './policy.js'
 
 const SOURCE = 'source:'
 

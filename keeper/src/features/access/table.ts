@@ -127,16 +127,16 @@ export const table: Readonly<Record<string, Rule>> = {
   'Health.Watch': anyone,
   'Health.List': anyone,
 
-  'Configs.Apply': releasing(['publish', 'deploy'], 'undo'),
+  'Configs.Apply': { ...releasing(['publish', 'deploy'], 'undo'), show: views.applied },
   'Configs.Get': config,
   'Configs.Watch': config,
   'Configs.List': listing('configs', 'name'),
-  'Configs.History': on('read'),
+  'Configs.History': { ...on('read'), show: views.history },
   'Configs.Rollback': on('undo'),
   'Configs.Release': on('undo'),
   'Configs.Ledger': ledger,
   'Configs.WatchLedger': ledger,
-  'Changes.Plan': releasing(['read', 'publish', 'deploy'], 'read'),
+  'Changes.Plan': { ...releasing(['read', 'publish', 'deploy'], 'read'), show: views.planned },
   /** The configs of a directory that is applied or planned, changed or not. */
   compiled: {
     needs: ['read', 'publish', 'deploy'],
@@ -179,12 +179,13 @@ export const table: Readonly<Record<string, Rule>> = {
   },
   'Changes.Explain': {
     ...config,
-    show: ({ values = [] }: Wire.ExplainResponse, requester) => ({
+    show: ({ values = [], ...change }: Wire.ExplainResponse, requester) => ({
+      ...views.withReason(change, requester),
       values: values.map((one) => views.explanation(one, requester)),
     }),
   },
   'Control.Pending': { needs: ['read'], show: views.pending },
-  'Control.Approve': { needs: ['approve'] },
+  'Control.Approve': { needs: ['approve'], show: views.published },
   'Control.Reject': { needs: ['approve'] },
   'Control.ChangeSets': { needs: ['read'], show: views.changeSets },
   'Control.Events': reader,

@@ -3,6 +3,7 @@
 import type * as Wire from '@keeper/proto'
 import { readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { type Reasoned, reasonFor } from '../../model/revert-reasons.js'
 import { roleFileName } from '../../model/role.js'
 import { ALL_NAMES } from '../../session/rights.js'
 import { type Requester, secretPermissions } from './rules.js'
@@ -16,6 +17,37 @@ export const rowsBy = <Field extends string, Row extends { [Key in Field]?: stri
   requester: Requester,
   rows: readonly Row[] = [],
 ): Row[] => rows.filter((row) => requester.may('read', row[field] ?? ''))
+
+/** Hides why a change went back, if that quotes a process of another team. */
+export const withReason = <Row extends Reasoned>(row: Row, requester: Requester): Row => ({
+  ...row,
+  reason: reasonFor(requester, requester.store, row),
+})
+
+const withReasons = <Row extends Reasoned>(requester: Requester, rows: readonly Row[] = []): Row[] =>
+  rows.map((row) => withReason(row, requester))
+
+export const history = ({ entries }: Wire.HistoryResponse, requester: Requester): Wire.HistoryResponse => ({
+  entries: withReasons(requester, entries).map((one) => ({
+    ...one,
+    secretChanges: withReasons(requester, one.secretChanges),
+  })),
+})
+
+export const published = ({ held }: Wire.PublishResult, requester: Requester): Wire.PublishResult => ({
+  held: withReasons(requester, held),
+})
+
+export const applied = ({ result }: Wire.ApplyResponse, requester: Requester): Wire.ApplyResponse =>
+  result ? { result: { ...result, ...published(result, requester) } } : {}
+
+export const planned = ({ summary }: Wire.PlanPiece, requester: Requester): Wire.PlanPiece =>
+  summary ? { summary: { ...summary, holds: withReasons(requester, summary.holds) } } : {}
+
+const withOwnReasons = (set: Wire.ChangeSetView, requester: Requester): Wire.ChangeSetView => ({
+  ...withReason(set, requester),
+  ...(set.secret && { secret: withReason(set.secret, requester) }),
+})
 
 export function ledger(view: Wire.LedgerView, requester: Requester): Wire.LedgerView {
   const rows = rowsBy('name', requester, view.rows)
@@ -59,11 +91,11 @@ export function status(view: Wire.StatusResponse, requester: Requester): Wire.St
   })
   return {
     holds: readable(requester, view.holds),
-    held: rowsBy('name', requester, view.held),
+    held: withReasons(requester, rowsBy('name', requester, view.held)),
     stopped: rowsBy('name', requester, view.stopped),
     unowned: readable(requester, view.unowned),
     pending: parked.length,
-    parked,
+    parked: withReasons(requester, parked),
     sources: sources.map((one) => ({
       ...one,
       held: readable(requester, one.held),
@@ -83,7 +115,7 @@ export const processes = (view: Wire.ProcessList, requester: Requester): Wire.Pr
 })
 
 const changeSet = (set: Wire.ChangeSetView, requester: Requester): Wire.ChangeSetView => ({
-  ...set,
+  ...withOwnReasons(set, requester),
   names: readable(requester, set.names),
   removed: readable(requester, set.removed),
   deltas: rowsBy('name', requester, set.deltas),
@@ -100,12 +132,16 @@ export const changeSets = ({ sets = [] }: Wire.ChangeSetsResponse, requester: Re
 export function foundChangeSet({ set, secretUsers }: Wire.FoundChangeSet, requester: Requester): Wire.FoundChangeSet {
   const known = (names: readonly string[] = []): string[] =>
     names.filter((name) => requester.may('read', name) || requester.may('undo', name))
-  const shown = set && { set: { ...set, names: known(set.names), removed: known(set.removed) } }
+  const shown = set && {
+    set: { ...withOwnReasons(set, requester), names: known(set.names), removed: known(set.removed) },
+  }
   return { ...shown, secretUsers: known(secretUsers) }
 }
 
 export const pending = ({ sets = [] }: Wire.PendingResponse, requester: Requester): Wire.PendingResponse => ({
-  sets: sets.flatMap((set) => {
+  sets: withReasons(requester, sets).flatMap((stored) => {
+    // Waves reject a parked change when it fails elsewhere. A keeper's own rejection quotes no process.
+    const set = { ...stored, rejectedReason: reasonFor(requester, requester.store, { reason: stored.rejectedReason }) }
     const names = readable(requester, set.names)
     // `changes` counts all configs of the set. If some are hidden, so are the guards' messages, which may name them.
     if (names.length === set.changes) return [set]
@@ -118,7 +154,10 @@ export const pending = ({ sets = [] }: Wire.PendingResponse, requester: Requeste
 
 export const rollouts = (view: Wire.RolloutList, requester: Requester): Wire.RolloutList => ({
   rollouts: rowsBy('role', requester, view.rollouts).map((one) => ({
-    ...one,
+    ...withReason(one, requester),
+    ...(one.state === 'reverted' && {
+      stateReason: reasonFor(requester, requester.store, { author: one.stateBy, reason: one.stateReason }),
+    }),
     names: readable(requester, one.names),
     undone: readable(requester, one.undone),
     waiting: (one.waiting ?? []).map((set) => ({ ...set, names: readable(requester, set.names) })),
@@ -136,7 +175,7 @@ export const secret = ({ usedBy }: Pick<Wire.SecretSummary, 'usedBy'>, requester
 export const secrets = (view: { secrets?: Wire.SecretSummary[] }, requester: Requester): typeof view => ({
   secrets: (view.secrets ?? [])
     .filter(({ name }) => secretPermissions.some((one) => requester.may(one, `secret:${name}`)))
-    .map((one) => ({ ...one, ...secret(one, requester) })),
+    .map((one) => ({ ...withReason(one, requester), ...secret(one, requester) })),
 })
 
 /**

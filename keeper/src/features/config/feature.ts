@@ -164,7 +164,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     },
     rollOutSecret: secretRollout(publisher),
     forRollouts: {
-      revert: (id, reason, guardedBy) => publisher.revert(id, reason, guardedBy),
+      revert: (id, reason, guardedBy, role) => publisher.revert(id, reason, guardedBy, role),
       resume: (id, guardedBy) => publisher.resume(id, guardedBy),
     },
     controllers: [

@@ -136,6 +136,8 @@ export interface PublishOptions {
   readonly undoes?: string
   /** Set if it undoes only some configs of that change set. */
   readonly isPart?: true
+  /** As `ChangeSetRecord.reasonOf`. */
+  readonly reasonOf?: string | undefined
   readonly secret?: ChangedSecret
   /** The folder's location, `host:/path`. Without it, a stale folder is not detected. */
   readonly place?: string
@@ -338,7 +340,7 @@ export interface PublishResult {
 /** The config operations that the rollout controller needs. */
 export interface RolloutConfigs {
   /** Reverts a rollout. Rejects with E_NOT_FOUND if it has ended. */
-  revert(id: string, reason: string, guardedBy: readonly Compare[]): Promise<unknown>
+  revert(id: string, reason: string, guardedBy: readonly Compare[], role?: string): Promise<unknown>
   /** Replans a parked change set whose wait is over. It is then published, parked again, or rejected with a reason. */
   resume(id: string, guardedBy: readonly Compare[]): Promise<unknown>
 }

@@ -32,7 +32,10 @@ function entryOf(problem: ProblemRecord, kind: TimelineEntry['kind'], when: stri
     kind,
     code: problem.kind,
     text: `${plainWords(problem).title}${silent} · ${when}`,
-    names: [subject, ...(role === '' ? [] : processes.map(instanceOf))].filter((name) => name !== ''),
+    // The config of a list may be another team's.
+    names: [problem.kind === 'unlisted' ? role : subject, ...(role === '' ? [] : processes.map(instanceOf))].filter(
+      (name) => name !== '',
+    ),
     // `about` limits who may read the entry, because a source's errors may quote its files, and a refusal may quote a
     // config.
     ...((role !== '' || problem.kind === 'source-refused') && { about: role }),

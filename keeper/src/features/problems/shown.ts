@@ -3,8 +3,10 @@
 import { sinceVersion } from '../../base/cluster-versions.js'
 import { isGuarded, problemOf, problemPath, readProblems, worstFirst } from '../../model/problems/list.js'
 import { readRecord, readRecords } from '../../model/read.js'
+import { KEEPER_AUTHOR } from '../../model/records/config.js'
 import type { Problem } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { reasonFor } from '../../model/revert-reasons.js'
 import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
@@ -62,5 +64,17 @@ export function shownTo(rights: Rights, store: StoreReader, problem: Problem): P
   const profile = !problem.profile?.instance || mayRead(problem.profile.instance) ? problem.profile : undefined
   // The list that leaves a process out may be another team's.
   const shownSubject = kind === 'unlisted' && !mayRead(subject) ? role : subject
-  return [{ ...problem, subject: shownSubject, processes: problem.processes.filter(mayRead), suspects, undo, profile }]
+  const reason =
+    kind === 'reverted' ? reasonFor(rights, store, { author: KEEPER_AUTHOR, reason: problem.reason }) : problem.reason
+  return [
+    {
+      ...problem,
+      reason,
+      subject: shownSubject,
+      processes: problem.processes.filter(mayRead),
+      suspects: suspects.map((one) => ({ ...one, reason: reasonFor(rights, store, one) })),
+      undo,
+      profile,
+    },
+  ]
 }

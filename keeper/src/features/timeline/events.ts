@@ -4,12 +4,15 @@ import type { ControlHandlers, EventBatch, EventsRequest__Output, EventView } fr
 import { briefList } from '../../base/brief-list.js'
 import { Changes } from '../../base/change-flag.js'
 import { principalOf } from '../../model/records/access.js'
+import { KEEPER_AUTHOR } from '../../model/records/config.js'
 import { DEFAULT_NAMESPACE, recordPath, type TimelineEntry } from '../../model/records.js'
+import { reasonFor } from '../../model/revert-reasons.js'
 import { endingOf } from '../../model/sentences.js'
 import type { Member } from '../../node/types.js'
 import { type Caller, type Calls, type Sink, uint } from '../../session/grpc/calls.js'
 import { causeOnWire } from '../../session/grpc/cause-on-wire.js'
 import { ALL_NAMES, type Rights } from '../../session/rights.js'
+import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 import { type EntryFilter, processFilter } from './process-filter.js'
 import { eventsAfter, oldestEvent, startOfLast, startOfLastShown, type TimelineRecord } from './timeline.js'
@@ -71,7 +74,7 @@ async function streamEvents(
   const byProcess = request.process !== ''
   const filterNow = (): EntryFilter => (byProcess ? processFilter(store, namespace, rights, request) : () => true)
   let passes = filterNow()
-  const shown = (one: TimelineRecord): EventView[] => viewsOf(one, rights, passes)
+  const shown = (one: TimelineRecord): EventView[] => viewsOf(one, store, rights, passes)
   let after = uint('after', request.after)
   if (after === 0 && request.last > 0)
     // An admin (`all` on all names) sees every record, so no filter is needed to count them.
@@ -121,11 +124,25 @@ function shownTo(rights: Rights, entry: TimelineEntry): TimelineEntry[] {
   return [{ ...entry, names: readable, text: `${briefList(readable)} and others, by ${author}` }]
 }
 
-const viewsOf = ({ revision, record }: TimelineRecord, rights: Rights, passes: EntryFilter): EventView[] =>
+/** Hides why a change went back, if that quotes a process of another team. */
+function withReason(rights: Rights, store: StoreReader, entry: TimelineEntry): TimelineEntry {
+  const { kind, code, reason } = entry
+  // What a keeper says in other entries is about their own subject.
+  const isOfChange = code === 'reverted' || kind === 'published' || kind === 'held' || kind === 'secret'
+  const author = isOfChange ? (entry.author ?? KEEPER_AUTHOR) : undefined
+  return { ...entry, reason: reasonFor(rights, store, { author, reason }) }
+}
+
+const viewsOf = (
+  { revision, record }: TimelineRecord,
+  store: StoreReader,
+  rights: Rights,
+  passes: EntryFilter,
+): EventView[] =>
   record.entries
     .flatMap((entry) => shownTo(rights, entry))
     .filter((entry) => passes(entry, revision))
-    .map((entry) => viewOf(entry, revision, record.wallMs))
+    .map((entry) => viewOf(withReason(rights, store, entry), revision, record.wallMs))
 
 function viewOf(entry: TimelineEntry, revision: number, wallMs: number): EventView {
   const { kind, text, author = '', reason = '', source = '', names = [], changeSet = '', code = '', about = '' } = entry

@@ -117,6 +117,8 @@ export interface ChangeSetRecord {
   readonly undoes?: string
   /** Set if it undid only the configs that it lists. */
   readonly isPart?: true
+  /** The role of the process that `reason` quotes. Only its readers see the reason. */
+  readonly reasonOf?: string
   /** Set if it changed a secret. `names` then has only the configs that a rollout wrote again. */
   readonly secret?: ChangedSecret
   readonly approved?: Verdict

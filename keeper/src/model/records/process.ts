@@ -16,6 +16,8 @@ export interface SessionRecord {
   /** Member with the newest stream. */
   readonly member: number
   readonly principal: string
+  /** Set if its certificate has several names. */
+  readonly principals?: readonly string[] | undefined
   readonly openedWallMs: number
 }
 

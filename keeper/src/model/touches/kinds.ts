@@ -2,6 +2,7 @@
 
 /** The strongest first. A process that is touched in several ways counts under the strongest. */
 export const touchKinds = [
+  'shut-out',
   'stop',
   'start',
   'move',

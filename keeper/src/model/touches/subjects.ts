@@ -20,6 +20,8 @@ export interface TouchView {
   readonly readers: readonly { readonly name: string; readonly labels: Labels }[]
   /** All labels of every process with a session, cluster, role and instance among them. */
   processes(): readonly Labels[]
+  /** All labels of the processes and agents that this access file would shut out. */
+  shutOutBy(accessFile: Uint8Array | undefined): readonly Labels[]
   /** The records of one instance. */
   process(path: string): Process
   /** True if the instance has or had a session. */

@@ -164,6 +164,7 @@ export class SessionLog {
       ...counted,
       member,
       principal,
+      principals: severalOf(joining),
       openedWallMs,
     }
     const at = { session: sessionKey(namespace, id), instance: instanceKey(namespace, identity) }
@@ -237,7 +238,15 @@ export class SessionLog {
     const counted = attempt > 0 ? { attempt } : {}
     // A renewed token or certificate may have another name.
     const attachment = before.attachment + 1
-    const record: SessionRecord = { ...before, ...counted, identity, attachment, member, principal }
+    const record: SessionRecord = {
+      ...before,
+      ...counted,
+      identity,
+      attachment,
+      member,
+      principal,
+      principals: severalOf(joining),
+    }
     const instanceChange = this.#instanceChange(joining, id)
     return {
       compares: [unchanged(key, kv), ...instanceChange.compares],
@@ -345,3 +354,6 @@ export const newerStream = () =>
   new KeeperError('E_FENCED', 'a newer stream of this session took over', { by: 'attachment' })
 
 const newerProcessError = () => new KeeperError('E_FENCED', 'a newer process has this instance name')
+
+const severalOf = ({ principals }: JoiningSession): SessionRecord['principals'] =>
+  principals.length > 1 ? principals : undefined

@@ -24,6 +24,7 @@ const touchPhrases: Readonly<Record<Touched['how'], Phrase>> = {
   value: 'Sends a new value to {0}: {1}',
   removal: 'Takes a config from {0}: {1}',
   settings: 'Changes the settings of {0}: {1}',
+  'shut-out': 'Shuts out {0}: {1}',
   'next-run': 'Changes the next run of {0}: {1}',
 }
 

@@ -261,12 +261,12 @@ export class Publisher {
     return this.#writer.write({ ...this.#writeRequest(request, options), permission: 'approve', plan })
   }
 
-  /** Reverts a failing rollout. Rejects with E_NOT_FOUND if it has ended. */
-  revert(id: string, reason: string, guardedBy: readonly Compare[]): Promise<PublishResult> {
+  /** Reverts a failing rollout. `reason` quotes a process of `role`. Rejects with E_NOT_FOUND if it has ended. */
+  revert(id: string, reason: string, guardedBy: readonly Compare[], role?: string): Promise<PublishResult> {
     const options = this.#options({ author: KEEPER_AUTHOR, reason }, { source: 'undo', action: 'undo' })
     const plan = (view: PublishView) => {
       if (findRollout(view, id)?.record.ended) throw new KeeperError('E_NOT_FOUND', `the rollout ${id} has ended`)
-      return planUndo(view, { changeSet: id }, options).plan
+      return planUndo(view, { changeSet: id }, { ...options, reasonOf: role }).plan
     }
     return this.#writer.write({ ...this.#writeRequest({}, options), plan, guardedBy })
   }

@@ -1,12 +1,15 @@
+import { linesOf } from '../../../model/grants.js'
 import { readUnhealthy } from '../../../model/health.js'
 import { historyAt, historyRevisions, newestChangeSets, surplusChangeSets } from '../../../model/history.js'
 import { readPendingDeletes } from '../../../model/pending-deletes.js'
 import { readPlaced } from '../../../model/placements.js'
 import { readJoinedLabels, readProcess } from '../../../model/process.js'
 import { readConfigs, readPaths, readRecord, readRecords } from '../../../model/read.js'
+import { labelsOf } from '../../../model/records/process.js'
 import { recordKey } from '../../../model/records.js'
 import { readRoleNames, roleFileName } from '../../../model/role.js'
 import { secretsViewOf } from '../../../model/secret-writes.js'
+import { readShutOut } from '../../../model/shut-out.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { PublishView } from '../types.js'
@@ -48,6 +51,7 @@ export function viewOf(
     blobBytes: (hash) => store.blobBytes(hash),
     hasSecret: (name) => store.get('system', recordKey(namespace, 'secret', name)) !== undefined,
     processes: () => labels.read(store, namespace),
+    shutOutBy: (file) => readShutOut(store, linesOf(file)).map(({ identity }) => labelsOf(identity)),
     process: (path) => readProcess(store, path),
     hasJoined: (path) => readJoinedLabels(store, path).length > 0,
     // HTTP readers are not in the store. A caller that needs them asks the members.

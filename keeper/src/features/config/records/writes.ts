@@ -28,7 +28,7 @@ export function writeDrafts(
   if (isBulk) writes.expectUnwritten(recordRange(view.namespace, 'config'), view.revision)
   compareBlobs(writes, view, drafts)
   compareSecrets(writes, view, drafts)
-  const { author, reason, wallMs, action, changeSet, undoes, isPart, secret } = options
+  const { author, reason, wallMs, action, changeSet, undoes, isPart, secret, reasonOf } = options
   const names = drafts.filter(({ record }) => !record.removed).map(({ record }) => record.name)
   const removed = drafts.filter(({ record }) => record.removed).map(({ record }) => record.name)
   const record: ChangeSetRecord = {
@@ -43,6 +43,7 @@ export function writeDrafts(
     action,
     ...(undoes !== undefined && { undoes }),
     ...(isPart && { isPart }),
+    ...(reasonOf && { reasonOf }),
     ...(secret && { secret }),
     ...approvedBy(options),
   }

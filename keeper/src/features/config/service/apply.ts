@@ -12,6 +12,7 @@ import type {
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { DEFAULT_NAMESPACE, recordKey } from '../../../model/records.js'
+import { reasonFor } from '../../../model/revert-reasons.js'
 import { wireRollout } from '../../../model/rollout/planned.js'
 import { type Rollout, readRollout } from '../../../model/rollout/record.js'
 import type { Caller, Sink } from '../../../session/grpc/calls.js'
@@ -63,15 +64,7 @@ export async function apply(
   // A `waitShare` of 0 means that the client does not wait.
   if (!result.ok || !result.changed || header.waitShare === 0) return
   const names = (result.deltas ?? []).map((delta) => delta.name ?? '')
-  await follow(
-    context,
-    header.namespace || DEFAULT_NAMESPACE,
-    names,
-    result.changeSet ?? '',
-    header,
-    sink,
-    caller.signal,
-  )
+  await follow(context, header.namespace || DEFAULT_NAMESPACE, names, result.changeSet ?? '', header, sink, caller)
 }
 
 async function gatheredAndPublished(
@@ -196,7 +189,7 @@ async function follow(
   changeSet: string,
   { waitShare, waitTimeoutMs }: ApplyHeader__Output,
   sink: Sink<ApplyResponse>,
-  clientGone: AbortSignal,
+  { signal: clientGone, rights }: Pick<Caller, 'signal' | 'rights'>,
 ): Promise<void> {
   const ended = new AbortController()
   const timeoutMs = Math.min(waitTimeoutMs || limits.applyWaitDefaultMs, limits.applyWaitMaxMs)
@@ -211,7 +204,10 @@ async function follow(
       const entries = await ledgerEntries(context, namespace, names)
       const rollout = readRollout(context.member.store, namespace, changeSet)
       if (rollout?.record.ended?.as === 'reverted')
-        throw new KeeperError('E_MOVED', `the rollout went back: ${rollout.record.ended.reason}`)
+        throw new KeeperError(
+          'E_MOVED',
+          `the rollout went back: ${reasonFor(rights, context.member.store, rollout.record.ended)}`,
+        )
       if (rollout?.record.undone) throw new KeeperError('E_MOVED', 'a part of the change set was undone')
       // A process that the rollout has not reached is current in the ledger, but does not have the change yet.
       const rows = entries.rows.map((row) =>

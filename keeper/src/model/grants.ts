@@ -1,8 +1,8 @@
 /** Computes the permissions that the lines of an access file grant. It does no I/O. */
 
-import { needed } from '../../model/needed-permission.js'
-import { AT_PORT, networkBits } from '../../model/port-principals.js'
-import { type AccessLine, fits, kindOf, type Permission, permissions } from '../../model/records/access.js'
+import { needed } from './needed-permission.js'
+import { AT_PORT, networkBits } from './port-principals.js'
+import { type AccessLine, fits, kindOf, type Permission, permissions } from './records/access.js'
 
 /** The permissions of one client. A look-up takes one step for each part of the name, however many lines there are. */
 export class Grants {
@@ -51,6 +51,9 @@ export class Grants {
     if (lines.size > 0) this.#lines.set(permission, lines)
   }
 }
+
+/** The line that a process has by its own credential, without any in the file. */
+export const joinsAs = (name: string): AccessLine => ({ who: '*', may: ['join'], as: name })
 
 /** Caches the parsed network of each `ip:` line, because every ZooKeeper client is compared with it. */
 const networks = new WeakMap<AccessLine, string | undefined>()
