@@ -86,7 +86,7 @@ test.each([
     expect(hidden, command).not.toContain(QUOTE)
   }
   const page = async (token) => {
-    const url = `http://${site.cluster.member(0).ready.http}/v1/console/now`
+    const url = `http://${site.cluster.process(site.cluster.names[0]).ready.http}/v1/console/now`
     return (await fetch(url, { headers: { authorization: `Bearer ${token}` } })).text()
   }
   expect(await page('both')).toContain(QUOTE)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { Grants } from './grants.js'
-import type { AccessLine, Permission } from './records/access.js'
-import { fits } from './records/access.js'
+import { Grants } from '../../model/grants.js'
+import type { AccessLine, Permission } from '../../model/records/access.js'
+import { fits } from '../../model/records/access.js'
 import { nameOfKeys } from './rules.js'
 
 const lines: AccessLine[] = [
