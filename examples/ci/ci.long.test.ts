@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { type Clone, Origin } from '../../test/harness/git.js'
+import { until } from '../../test/harness/keeper-process.js'
 import { writeTree } from '../../test/harness/tree.js'
 import { World } from '../../test/sites/world.js'
 
@@ -132,6 +133,25 @@ test('a release that bj refuses goes back at staging too; its revert, the next r
   expect(await run('drift')).toMatchObject({ code: 0 })
   await world.site('sh').command('undo')
   expect(await run('drift')).toMatchObject({ code: 1, text: expect.stringContaining('push/room') })
+})
+
+test('the revert of a release on its way waits in no queue, and ends the job of that release', async () => {
+  for (const key of ['concurrency', 'needs']) expect(jobs.revert).not.toHaveProperty(key)
+  await run('apply')
+  await world.populate(1)
+  const values = () => world.sites.map(({ rooms }) => rooms[0].value.maxConnections)
+  const sites = join(author.folder, 'keeper-sites.yaml')
+  await writeFile(sites, stringify({ ...parse(await readFile(sites, 'utf8')), watch: '10m' }))
+  author.commit({}, 'Watch longer').commit(room(1313)).push()
+  expect([(await run('revert')).code, ...values()]).toEqual([0, 1000, 1000, 1000])
+  const release = run('apply')
+  await until('the release at staging', () => values()[0] === 1313)
+  author.git('revert', '--no-edit', 'HEAD')
+  author.push()
+  expect(await run('revert')).toMatchObject({ code: 0, text: expect.stringContaining('taken back at staging') })
+  expect([(await release).code, ...values()]).toEqual([5, 1000, 1000, 1000])
+  expect(await world.site('staging').command('status')).not.toContain('held')
+  expect(await run('apply')).toMatchObject({ code: 0 })
 })
 
 test('a value that a test does not allow, and types that are stale, end the pipeline', async () => {

@@ -10,6 +10,8 @@
 #   A checkout that lacks a published change is refused.
 # - A release that fails at one site goes back at all that have it, and the job fails. Push its revert or a correction:
 #   either ends the holds, and nobody has to run a command. A job that was cancelled continues when it is run again.
+# - The revert of a release that is still on its way takes it back at once. That needs a second runner, because the
+#   release's job occupies one.
 
 name: config
 
@@ -61,6 +63,23 @@ jobs:
       - name: The plan as a comment, also if it is refused
         if: always()
         run: gh pr comment "$PULL_REQUEST" --body-file plan.md
+
+  # In no queue: the revert of a release must not wait for that release's waves. Any other merge changes nothing here.
+  revert:
+    if: github.event_name == 'push'
+    runs-on: [self-hosted]
+    environment: production
+    env:
+      STAGING_TOKEN: ${{ secrets.STAGING_TOKEN }}
+      BJ_TOKEN: ${{ secrets.BJ_TOKEN }}
+      SH_TOKEN: ${{ secrets.SH_TOKEN }}
+      REASON: ${{ github.event.head_commit.message }}
+    steps:
+      - uses: actions/checkout@v4
+        with: { ref: main }
+      - run: npm ci
+      - name: Take back a release that is on its way, if the files revert it
+        run: npx keeper apply config --source config --site all --only-revert --reason "$REASON"
 
   apply:
     if: github.event_name == 'push'

@@ -132,6 +132,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
   const secrets = secretsFeature(platform, {
     ...(options.sealingKeys && { keys: options.sealingKeys }),
     rollOut: config.rollOutSecret,
+    reach: config.secretReach,
     requireOpenable: () => agreement.requireOpenable(),
   })
   const deploy = deployFeature(platform, {

@@ -96,6 +96,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   changeset: { whenFull: 'refuse', retention: 'A publish deletes those beyond `changeSetsMax`.' },
   source: { whenFull: 'refuse', retention: 'One for each source. Only users add sources, and the quota bounds them.' },
   hold: { whenFull: 'refuse', retention: 'At most one for each config; `keeper release` deletes it.' },
+  wave: { whenFull: 'allow', retention: [{ keptMax: limits.undoChangeSetsMax }] },
   pending: { whenFull: 'refuse', retention: 'At most `pendingMax`; it expires after `pendingAgeMs`.' },
   secret: { whenFull: 'refuse', retention: 'At most `secretsMax`.' },
   // The former values of a secret. Removing a secret writes this record, and must work on a full store.

@@ -19,6 +19,7 @@ import type {
   PendingRecord,
   PublisherLeaseRecord,
   SourceRecord,
+  WaveRecord,
 } from './records/config.js'
 import type {
   AnswerRecord,
@@ -126,6 +127,7 @@ export interface RecordTypes {
   /** The lease of the member that publishes a source's watched directory. */
   seat: PublisherLeaseRecord
   hold: HoldRecord
+  wave: WaveRecord
   pending: PendingRecord
   rollout: RolloutRecord
   event: EventRecord

@@ -58,7 +58,7 @@ export interface SourcesView {
 const interventions: ReadonlySet<string> = new Set(['undo', 'rollback', 'edit', SECRET_ACTION])
 
 /** True if a source published the revision from its files. */
-export const isFromFiles = ({ action }: HistoryRecord): boolean => !interventions.has(action)
+export const isFromFiles = ({ action }: Pick<HistoryRecord, 'action'>): boolean => !interventions.has(action)
 
 /** Splits the source of a history record, to which the history appends ` @ commit`. */
 export function sourceParts(text: string): { name: string; commit: string } {

@@ -88,6 +88,8 @@ import type { Difference as _keeper_v1_Difference, Difference__Output as _keeper
 import type { Discover as _keeper_v1_Discover, Discover__Output as _keeper_v1_Discover__Output } from './keeper/v1/Discover.js';
 import type { EditHeader as _keeper_v1_EditHeader, EditHeader__Output as _keeper_v1_EditHeader__Output } from './keeper/v1/EditHeader.js';
 import type { EditRequest as _keeper_v1_EditRequest, EditRequest__Output as _keeper_v1_EditRequest__Output } from './keeper/v1/EditRequest.js';
+import type { EndWaveRequest as _keeper_v1_EndWaveRequest, EndWaveRequest__Output as _keeper_v1_EndWaveRequest__Output } from './keeper/v1/EndWaveRequest.js';
+import type { EndWaveResponse as _keeper_v1_EndWaveResponse, EndWaveResponse__Output as _keeper_v1_EndWaveResponse__Output } from './keeper/v1/EndWaveResponse.js';
 import type { EventBatch as _keeper_v1_EventBatch, EventBatch__Output as _keeper_v1_EventBatch__Output } from './keeper/v1/EventBatch.js';
 import type { EventFilter as _keeper_v1_EventFilter, EventFilter__Output as _keeper_v1_EventFilter__Output } from './keeper/v1/EventFilter.js';
 import type { EventProblem as _keeper_v1_EventProblem, EventProblem__Output as _keeper_v1_EventProblem__Output } from './keeper/v1/EventProblem.js';
@@ -360,6 +362,8 @@ export interface ProtoGrpcType {
       Discover: MessageTypeDefinition<_keeper_v1_Discover, _keeper_v1_Discover__Output>
       EditHeader: MessageTypeDefinition<_keeper_v1_EditHeader, _keeper_v1_EditHeader__Output>
       EditRequest: MessageTypeDefinition<_keeper_v1_EditRequest, _keeper_v1_EditRequest__Output>
+      EndWaveRequest: MessageTypeDefinition<_keeper_v1_EndWaveRequest, _keeper_v1_EndWaveRequest__Output>
+      EndWaveResponse: MessageTypeDefinition<_keeper_v1_EndWaveResponse, _keeper_v1_EndWaveResponse__Output>
       EventBatch: MessageTypeDefinition<_keeper_v1_EventBatch, _keeper_v1_EventBatch__Output>
       EventFilter: MessageTypeDefinition<_keeper_v1_EventFilter, _keeper_v1_EventFilter__Output>
       EventProblem: MessageTypeDefinition<_keeper_v1_EventProblem, _keeper_v1_EventProblem__Output>

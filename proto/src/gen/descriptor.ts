@@ -4779,6 +4779,14 @@ export const descriptor: object = {
          "type": "Wave",
          "id": 45
         },
+        "onlyRevert": {
+         "type": "bool",
+         "id": 46
+        },
+        "revertedWave": {
+         "type": "string",
+         "id": 47
+        },
         "wholeDiffOf": {
          "type": "string",
          "id": 60
@@ -6675,6 +6683,10 @@ export const descriptor: object = {
          "responseType": "PublishResult",
          "responseStream": true
         },
+        "EndWave": {
+         "requestType": "EndWaveRequest",
+         "responseType": "EndWaveResponse"
+        },
         "Diff": {
          "requestType": "DiffRequest",
          "responseType": "PlannedConfig"
@@ -7566,6 +7578,21 @@ export const descriptor: object = {
         }
        }
       },
+      "EndWaveRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "changeSet": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "EndWaveResponse": {
+       "fields": {}
+      },
       "Control": {
        "methods": {
         "Pending": {
@@ -7821,6 +7848,14 @@ export const descriptor: object = {
         "undone": {
          "type": "bool",
          "id": 15
+        },
+        "waveEnded": {
+         "type": "bool",
+         "id": 16
+        },
+        "rolloutRestored": {
+         "type": "bool",
+         "id": 17
         }
        }
       },
@@ -8053,6 +8088,15 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 3
+        },
+        "touches": {
+         "type": "ProcessTouches",
+         "id": 4
+        },
+        "skippedSteps": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 5
         }
        }
       },

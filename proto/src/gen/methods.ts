@@ -56,6 +56,7 @@ export interface Methods {
     UndoPart: { kind: 'unary'; request: import('./keeper/v1/UndoPartRequest.js').UndoPartRequest; response: import('./keeper/v1/PublishResult.js').PublishResult__Output }
     GuardedRollback: { kind: 'unary'; request: import('./keeper/v1/GuardedRollbackRequest.js').GuardedRollbackRequest; response: import('./keeper/v1/PublishResult.js').PublishResult__Output }
     GuardedEdit: { kind: 'bidi'; request: import('./keeper/v1/EditRequest.js').EditRequest; response: import('./keeper/v1/PublishResult.js').PublishResult__Output }
+    EndWave: { kind: 'unary'; request: import('./keeper/v1/EndWaveRequest.js').EndWaveRequest; response: import('./keeper/v1/EndWaveResponse.js').EndWaveResponse__Output }
     Diff: { kind: 'unary'; request: import('./keeper/v1/DiffRequest.js').DiffRequest; response: import('./keeper/v1/PlannedConfig.js').PlannedConfig__Output }
     Files: { kind: 'serverStream'; request: import('./keeper/v1/FilesRequest.js').FilesRequest; response: import('./keeper/v1/LiveFile.js').LiveFile__Output }
     Edit: { kind: 'bidi'; request: import('./keeper/v1/EditRequest.js').EditRequest; response: import('./keeper/v1/PublishResult.js').PublishResult__Output }

@@ -15,7 +15,7 @@ export const siteLimits = {
   /** Attempts of a publish or a wait at a site whose keepers fail, but which answers in between. */
   waveAttemptsMax: 5,
   waveResumeMs: 86_400_000, // time beyond `watch` in which a second run still takes an unfinished change back
-  waveFinishedMs: 3_600_000, // the same for a change that all sites have
+  waveFinishedMs: 3_600_000, // the same for a change that all sites have, if none has recorded its end
   /** `keeper console` asks this often which keeper of a site should get its requests. */
   siteUpstreamMs: 10_000,
   /** Its first view waits this long for newer data, and then shows what it has. */

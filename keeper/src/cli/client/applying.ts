@@ -1,6 +1,7 @@
 /** Sends a config directory to Configs.Apply. */
 
 import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
+import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { originOf, sendAnswering } from '../git/checkout.js'
@@ -20,6 +21,7 @@ export interface ApplyOptions extends WaitOptions, GuardOptions {
   release: string[]
   releaseCorrected?: boolean
   acceptTypes?: boolean
+  onlyRevert?: boolean
 }
 
 /** The fields of the header that a saved plan does not have. Throws E_INVALID_ARGUMENT. */
@@ -58,10 +60,21 @@ export async function sendApply(
   header: ApplyHeader,
   tree: SourceTree,
 ): Promise<PublishResult__Output> {
+  if (header.onlyRevert) await requireWayBack(context)
   const open = (requestId: string) => context.client.stream('configs', 'Apply', requestId)
   // In JSON each diagnostic is a line of its own, and scripts parse the output of a clean apply as one value.
   const answers = await sendTree(context, open, { ...header, reportDrift: !context.output.json }, tree)
   const result = answers.findLast((answer) => answer.result)?.result
   if (!result) throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a result')
   return result
+}
+
+/** An older keeper would ignore `onlyRevert`, and publish all files. */
+async function requireWayBack({ client, namespace }: Context): Promise<void> {
+  const { clusterVersion } = await client.call('cluster', 'Status', { namespace })
+  if (clusterVersion < sinceVersion.wayBack)
+    throw new KeeperError(
+      'E_UNSUPPORTED',
+      'a keeper of 0.13.0 or older does not know a revert by its files: use `keeper undo`',
+    )
 }

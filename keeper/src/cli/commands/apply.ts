@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline/promises'
 import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { ExitCode, KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { type ApplyOptions, applyAnswering, directoryHeader, runHeader, sendApply } from '../client/applying.js'
 import { type Context, withContext } from '../client/context.js'
@@ -16,6 +16,7 @@ import { answered } from '../git/checkout.js'
 import { authorOf } from '../input/author.js'
 import { guardOption } from '../input/guarded.js'
 import { refuseWaveOptions, type WaveOptions, waveOptions } from '../input/waves.js'
+import { NOTHING_REVERTED } from '../output/files-state.js'
 import { printPublished } from '../output/published.js'
 
 type Options = ApplyOptions & WaveOptions
@@ -42,6 +43,7 @@ export function applyCommand(): Command {
       [],
     )
     .option('--release-corrected', 'end each hold whose files have been corrected, and publish them; for pipelines')
+    .option('--only-revert', 'publish only files that revert a change which is still on its way; for pipelines')
   return waveOptions(command)
     .addHelpText(
       'after',
@@ -53,10 +55,14 @@ export function applyCommand(): Command {
           refuseWaveOptions(options)
           const wait = parseWait(options, context.output)
           const { header, tree } = await readRequest(path, options, context)
-          const result = await publish(context, header, tree, path)
+          const result = await publish(context, { ...header, onlyRevert: options.onlyRevert ?? false }, tree, path)
+          if (options.onlyRevert && result.ok && result.deltas.length === 0 && !context.output.json) {
+            context.output.line(NOTHING_REVERTED)
+            return ExitCode.done
+          }
           const code = printPublished(context.output, result, header.asPlanned ? '' : path)
           if (!wait || options.dryRun) return code
-          if (!result.changed) return code || (await waitForUnchanged(context, tree, wait))
+          if (!result.changed) return options.onlyRevert ? code : code || (await waitForUnchanged(context, tree, wait))
           // A config on hold is left out of the change set. The other configs were published, so wait for them.
           return (await waitForPublished(context, result, wait)) || code
         },

@@ -10,6 +10,7 @@ import { refuseWaveOptions, type WaveOptions, waveOptions } from '../input/waves
 import { ago, type Output, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { printPublished } from '../output/published.js'
+import { atOnceNotes } from '../output/secret-change.js'
 import type { Several } from '../sites/several.js'
 
 /** `keeper secret`: manages the secrets that configs refer to as ${secret:NAME}. */
@@ -108,6 +109,7 @@ async function put(context: Context, name: string, options: PutOptions, mustExis
   else {
     const uses = done.usedBy.length > 0 ? `used by ${done.usedBy.join(', ')}` : 'no config uses it yet'
     output.line(`r${done.revision} ${name}  version ${done.version}  ${uses}`)
+    for (const note of atOnceNotes(name, done, output.siteOption)) output.error(note)
   }
   return wait ? waitForSecret(context, { names: done.usedBy, revision: done.revision }, wait) : 0
 }

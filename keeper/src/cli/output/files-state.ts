@@ -20,3 +20,5 @@ export const idleText = (report: FilesReport, isHeld: boolean): string =>
 export const releasedText = (released: readonly string[]): string => `the hold on ${briefList(released, NAMES_SHOWN)}`
 
 const NAMES_SHOWN = 10
+
+export const NOTHING_REVERTED = 'the files revert no change that is on its way'

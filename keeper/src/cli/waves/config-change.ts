@@ -13,6 +13,7 @@ import { printDiagnostics } from '../output/published.js'
 import { sourceSubject } from '../sites/history.js'
 import type { Several } from '../sites/several.js'
 import { type Change, keyOf } from './change.js'
+import type { Revertible } from './revert.js'
 import { runWaves } from './run.js'
 
 export async function applyInWaves(
@@ -40,8 +41,12 @@ export async function applyInWaves(
       waitForUnchanged: (waiting, wait) => waitForUnchanged(waiting, tree, wait),
     }
   }
+  const revert: Revertible['revert'] = async (context, revertedWave) => {
+    const header = { ...common, ...(await sourceHeader(context, dir, options)), onlyRevert: true, revertedWave }
+    return accepted((await applyAnswering(context, header, tree, dir)).reply).deltas.length > 0
+  }
   const key = keyOf([source, ...files.flatMap(({ path, bytes }) => [path, bytes])])
-  return runWaves(several, { subject: sourceSubject(source), key, author: common.author ?? '', check }, options)
+  return runWaves(several, { subject: sourceSubject(source), key, author: common.author ?? '', check, revert }, options)
 }
 
 /** Throws the refusal of a result. */

@@ -56,7 +56,40 @@ test.each([
     SECOND,
   ],
   ['but not while it is parked', [site([set(FIRST, 5 * limits.waveResumeMs)]), site([], parked(FIRST))], 'go', FIRST],
-  ['a finished one is over after an hour', [site([set(FIRST, WATCH + limits.waveFinishedMs + 1)])], 'go', SECOND],
+  [
+    'without a recorded end, a finished one is over after an hour',
+    [site([set(FIRST, WATCH + limits.waveFinishedMs + 1)])],
+    'go',
+    SECOND,
+  ],
+  [
+    'one that is done keeps its id for a new site',
+    [site([set(FIRST, 5 * limits.waveResumeMs, { waveEnded: true })]), site()],
+    'go',
+    FIRST,
+  ],
+  [
+    'and no failure takes it back, also at a site that was restored without its end',
+    [site([set(FIRST, 0, { waveEnded: true })]), site([set(FIRST)]), held(undone(FIRST, takeBack))],
+    'go',
+    SECOND,
+  ],
+  [
+    'another change is done, though a site lacks it',
+    [lacking([set(`${OTHER}-1`, 0, { waveEnded: true })]), site()],
+    'go',
+    FIRST,
+  ],
+  [
+    'another change rolls out of a snapshot',
+    [
+      lacking([set(`${OTHER}-1`, 0, { rolloutRestored: true })], {
+        rollouts: [{ changeSet: `${OTHER}-1`, state: 'running', stateMs: 0 }],
+      }),
+    ],
+    'go',
+    FIRST,
+  ],
   ['files that come back get a new id', [lacking([set('0123456789abcdef'), set(FIRST)])], 'go', SECOND],
   [
     'so does the revert of a failed change',

@@ -55,9 +55,11 @@ export function decide(
   )
   const last = waveId(key, attempt)
   const found = foundAt(all, last)
-  const isOpen = attempt > 0 && !isOver(found, rules) && found.every(hasOurContent)
+  const isDone = hasEnded(found)
+  // A change that is done keeps its id for the sites that still lack it.
+  const isOpen = attempt > 0 && (isDone || !isOver(found, rules)) && found.every(hasOurContent)
   const failed = found.find((one) => isKnownFailure(one, last))
-  if (isOpen && failed && !rules.keep && found.some(({ standing }) => canGoBack(standing)))
+  if (isOpen && !isDone && failed && !rules.keep && found.some(({ standing }) => canGoBack(standing)))
     return { to: 'take-back', id: last, site: failed.site, standing: failed.standing }
   const goesOn = isOpen && !found.some((one) => hasFailed(one.standing) || isFollowed(one, subject))
   const id = goesOn ? last : waveId(key, attempt + 1)
@@ -69,10 +71,33 @@ function isFollowed({ standing: { set }, history }: Found, subject: string): boo
   return set !== undefined && history.sets.find((one) => subjectOf(one) === subject) !== set
 }
 
-/** A change that has served for a while is not taken back, even if a site that was left out cannot take it. */
-function isOver(found: readonly Found[], { watchMs }: Rules): boolean {
+/** One site's record is enough, because another may have been silent at the end, or restored since. */
+export const hasEnded = (sites: readonly Pick<Found, 'standing'>[]): boolean =>
+  sites.some(({ standing }) => standing.set?.waveEnded)
+
+/** The id of the newest other change in waves that is not done. */
+export function openChange(
+  { key, subject }: Pick<Change, 'key' | 'subject'>,
+  all: readonly Seen[],
+  watchMs: number,
+): string | undefined {
+  return newestIds(subject, all).find((id) => {
+    const found = foundAt(all, id)
+    const isReplaced = found.some(({ standing }) => standing.stage === 'replaced')
+    return (
+      attemptOf(key, id) === 0 &&
+      !isReplaced &&
+      !hasEnded(found) &&
+      !isOver(found, { watchMs }) &&
+      found.some(({ standing }) => canGoBack(standing))
+    )
+  })
+}
+
+/** For a change without a recorded end: it was given up, or its sites or its command are of 0.13.0. */
+function isOver(found: readonly Found[], { watchMs }: Pick<Rules, 'watchMs'>): boolean {
   if (found.some(({ standing }) => standing.stage === 'parked' || standing.stage === 'rolling-out')) return false
-  const isEverywhere = found.every(({ standing, checked }) => checked?.isLive && !hasFailed(standing))
+  const isEverywhere = found.every(({ standing, checked }) => (standing.set || checked?.isLive) && !hasFailed(standing))
   const ageMs = Math.min(...found.map(({ nowMs, standing }) => nowMs - standing.movedMs))
   return ageMs > watchMs + (isEverywhere ? limits.waveFinishedMs : limits.waveResumeMs)
 }
@@ -97,21 +122,26 @@ function isKnownFailure({ standing: { stage, set, later }, holds }: Found, id: s
   return isAutomatic && (set.secret !== null || namesOf(later).some((name) => held.has(name)))
 }
 
-/** Finds another change in waves whose command may still run. */
-function otherOnItsWay(subject: string, own: string, all: readonly Seen[], { watchMs }: Rules): Decision | undefined {
+/** The changes in waves that are parked, or are the newest of the subject, at some site. */
+function newestIds(subject: string, all: readonly Seen[]): string[] {
   const newest = all.flatMap(({ history: { sets, parked } }) => [
     ...parked.filter((one) => subjectOf(one) === subject),
     ...sets.filter((one) => subjectOf(one) === subject).slice(0, 1),
   ])
-  for (const id of new Set(newest.map((one) => one.id).filter((one) => isWaveId(one) && one !== own))) {
+  return [...new Set(newest.map(({ id }) => id).filter(isWaveId))]
+}
+
+/** Finds another change in waves whose command may still run. */
+function otherOnItsWay(subject: string, own: string, all: readonly Seen[], { watchMs }: Rules): Decision | undefined {
+  for (const id of newestIds(subject, all).filter((one) => one !== own)) {
     const found = foundAt(all, id)
     const stages = found.map(({ standing }) => standing.stage)
     if (found.some(({ standing }) => hasFailed(standing) || standing.stage === 'replaced')) continue
     const busy = found.find(
-      ({ standing: { stage, movedMs }, nowMs }) =>
+      ({ standing: { stage, movedMs, set }, nowMs }) =>
         stage === 'parked' ||
-        stage === 'rolling-out' ||
-        (stage === 'live' && stages.includes('absent') && nowMs - movedMs < watchMs),
+        (stage === 'rolling-out' && !set?.rolloutRestored) ||
+        (stage === 'live' && !hasEnded(found) && stages.includes('absent') && nowMs - movedMs < watchMs),
     )
     if (busy) return { to: 'give-way', id, site: busy.site, standing: busy.standing }
   }

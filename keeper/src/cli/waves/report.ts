@@ -1,5 +1,6 @@
 /** Prints the waves: results to standard output, and progress to standard error. */
 
+import { NOTHING_REVERTED } from '../output/files-state.js'
 import type { Output } from '../output/output.js'
 import type { SiteStage } from '../sites/overview-types.js'
 import { stagesText } from '../sites/stages.js'
@@ -7,6 +8,15 @@ import type { WaveSite } from './site.js'
 
 /** `failed`: evidence speaks against the change. `stopped`: a second run may continue. `refused`: no wave began. */
 export type Result = 'done' | 'checked' | 'refused' | 'failed' | 'stopped'
+
+export function printReverted(output: Output, sites: readonly string[], isDryRun = false): void {
+  if (output.json) output.value({ reverted: sites })
+  else if (sites.length === 0) output.line(NOTHING_REVERTED)
+  else
+    output.line(
+      `the files revert a change on its way · ${isDryRun ? 'would be ' : ''}taken back at ${sites.join(', ')}`,
+    )
+}
 
 export class Report {
   readonly #output: Output

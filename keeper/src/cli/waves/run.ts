@@ -3,7 +3,7 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { briefList } from '../../base/brief-list.js'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { spokenDuration } from '../../base/times.js'
@@ -17,13 +17,15 @@ import { remediesOf } from '../sites/merging.js'
 import { exitCodeAtSite, type Several, worstOf } from '../sites/several.js'
 import type { Change, Checked } from './change.js'
 import { type Check, checkEverywhere } from './check.js'
-import { type Decision, decide } from './decision.js'
-import { Report } from './report.js'
+import { type Decision, decide, hasEnded } from './decision.js'
+import { printReverted, Report } from './report.js'
+import { type Revertible, revertEverywhere } from './revert.js'
 import { asStop, failureIn, Stop, WaveSite } from './site.js'
 import { takeBack } from './take-back.js'
 
 export interface RunOptions extends WaitOptions, WaveOptions {
   readonly dryRun?: boolean
+  readonly onlyRevert?: boolean
 }
 
 interface Plan {
@@ -52,17 +54,25 @@ function planOf({ choice, output }: Several, options: RunOptions): Plan {
 }
 
 /** Returns the exit code. */
-export async function runWaves(several: Several, change: Change, options: RunOptions): Promise<number> {
+export async function runWaves(several: Several, change: Revertible, options: RunOptions): Promise<number> {
   const plan = planOf(several, options)
   several.output.progress(`checking at ${counted(plan.waves.flat().length, 'site')}`)
-  const check = await checkEverywhere(several, plan.waves.flat(), change, !plan.keep)
+  const checkAll = (): Promise<Check> => checkEverywhere(several, plan.waves.flat(), change, !plan.keep)
+  const first = await checkAll()
+  const back = await revertEverywhere(several.output, change, first, plan.watchMs)
+  const isReverted = back.sites.length > 0
+  if (isReverted || options.onlyRevert) printReverted(several.output, back.sites, options.dryRun)
+  // A site that refuses the other files is no failure of the way back, but a silent one is.
+  if (options.onlyRevert)
+    return worstOf([back.code, first.seen.length < plan.waves.flat().length ? first.print() : ExitCode.done])
+  const check = back.isTried && !options.dryRun ? await checkAll() : first
   const decision = decide(change, check.seen, { ...plan, keep: plan.keep || options.dryRun === true })
   const run = new Run(several, change, plan, check, decision.id)
   if (decision.to === 'take-back') return run.endTakeBack(decision)
   const code = check.print()
   if (code !== ExitCode.done) return run.refuse(code)
-  if (decision.to === 'give-way') return run.giveWay(decision)
-  return run.go(options.dryRun ?? false)
+  if (decision.to === 'give-way' && !(isReverted && options.dryRun)) return run.giveWay(decision)
+  return run.go(options.dryRun ?? false, isReverted)
 }
 
 class Run {
@@ -74,6 +84,8 @@ class Run {
   readonly #report: Report
   /** In the order of the waves. */
   readonly #sites: readonly WaveSite[]
+  /** The sites that had the change when this run found it done. They keep it, whatever happens at the others. */
+  readonly #final: readonly WaveSite[]
 
   constructor(several: Several, change: Change, plan: Plan, check: Check, id: string) {
     this.#several = several
@@ -90,6 +102,7 @@ class Run {
       const output = { ...several.output, ...this.#report.outputOf(site, wave), siteOption: context.output.siteOption }
       return new WaveSite({ ...context, output }, wave, id, history)
     })
+    this.#final = hasEnded(this.#sites) ? this.#sites.filter(({ standing }) => standing.set) : []
   }
 
   get #undoCommand(): string {
@@ -124,7 +137,7 @@ class Run {
     return this.#stop(new Stop(failed, 'failure', ExitCode.rejected, failureIn(standing) ?? ''))
   }
 
-  async go(isDryRun: boolean): Promise<number> {
+  async go(isDryRun: boolean, isReverted: boolean): Promise<number> {
     const report = this.#report
     const names = [...new Set(this.#sites.flatMap((site) => this.#checked(site).names))]
     const skipped = this.#plan.skipped.length > 0 ? ` · skipped: ${this.#plan.skipped.join(', ')}` : ''
@@ -144,11 +157,24 @@ class Run {
       if (!(thrown instanceof Stop)) throw thrown
       return this.#stop(thrown)
     }
+    await Promise.all(this.#sites.map((site) => this.#recordEnd(site)))
     const isChanged = this.#sites.some(({ standing }) => standing.set)
     report.end('done', this.#id, this.#sites, [
-      isChanged ? `done · to take it back: ${this.#undoCommand}` : 'nothing to change',
+      isChanged ? `done · to take it back: ${this.#undoCommand}` : `nothing ${isReverted ? 'else ' : ''}to change`,
     ])
     return ExitCode.done
+  }
+
+  async #recordEnd(site: WaveSite): Promise<void> {
+    const { client, namespace, output } = site.context
+    if (!site.standing.set || site.standing.set.waveEnded) return
+    await site
+      .patiently(() => client.call('changes', 'EndWave', { namespace, changeSet: this.#id }))
+      .catch((thrown) => {
+        const { code, message } = asKeeperError(thrown)
+        if (code !== 'E_UNSUPPORTED')
+          output.error(`has not recorded that the change is done: ${message} · the same command does that`)
+      })
   }
 
   #showChecks(): number {
@@ -173,7 +199,8 @@ class Run {
     const lacks = (site: WaveSite): boolean => !this.#checked(site).isLive
     // An earlier run began a later wave only after this one was good.
     const isPassed =
-      later.some(({ standing }) => standing.stage !== 'absent') &&
+      (sites.every(({ standing }) => standing.set?.waveEnded) ||
+        later.some(({ standing }) => standing.stage !== 'absent')) &&
       sites.every((site) => !lacks(site) && site.standing.set)
     // Nobody has watched since an earlier run died, so its watch begins again. That of the last wave only ends.
     const watchMs = [...sites, ...later].some(lacks) ? this.#plan.watchMs : this.#restOfWatch(sites)
@@ -261,7 +288,9 @@ class Run {
 
   async #takeBack(why: string): Promise<number> {
     const by = { author: this.#change.author, reason: why.slice(0, limits.eventTextChars) }
-    const having = this.#sites.filter((site) => site.isBegun || site.standing.stage !== 'absent')
+    const having = this.#sites.filter(
+      (site) => !this.#final.includes(site) && (site.isBegun || site.standing.stage !== 'absent'),
+    )
     // Sites that have not answered the check may have the change too.
     const codes = [...this.#check.errors].flatMap(([name, error]) =>
       this.#sites.some((site) => site.name === name) ? [] : exitCodeAtSite(error),
@@ -277,6 +306,7 @@ class Run {
     const advice = [
       stragglers.length > 0 &&
         `but not every process has the values from before: keeper ledger --site ${stragglers.join()}`,
+      this.#final.length > 0 && `it was done before, and so stays at ${this.#final.map(({ name }) => name).join(', ')}`,
       codes.length > 0 && `the same command ends the take-back, and so does ${this.#undoCommand}`,
     ].filter((line) => line !== false)
     this.#report.end('failed', this.#id, this.#sites, advice)

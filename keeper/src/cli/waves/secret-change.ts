@@ -2,6 +2,7 @@
 
 import { asKeeperError, ExitCode } from '../../base/errors.js'
 import { authorOf } from '../input/author.js'
+import { atOnceNotes } from '../output/secret-change.js'
 import { secretSubject } from '../sites/history.js'
 import type { Several } from '../sites/several.js'
 import { type Change, keyOf } from './change.js'
@@ -20,7 +21,7 @@ export async function secretInWaves(
 ): Promise<number> {
   const { reason, rollout = false } = options
   const author = await authorOf()
-  const check: Change['check'] = async ({ client, namespace }) => {
+  const check: Change['check'] = async ({ client, namespace, site }) => {
     const plan = () => client.call('secrets', 'Plan', { ...secret, namespace, rollout })
     const { revision, isLive } = await plan()
     return {
@@ -31,7 +32,15 @@ export async function secretInWaves(
       async publish(wave) {
         if (isLive) return
         try {
-          await client.call('secrets', rollout ? 'RollOut' : 'Put', { ...secret, namespace, author, reason, wave })
+          const request = { ...secret, namespace, author, reason, wave }
+          if (rollout) await client.call('secrets', 'RollOut', request)
+          else
+            for (const note of atOnceNotes(
+              secret.name,
+              await client.call('secrets', 'Put', request),
+              ` --site ${several.nameOf()}`,
+            ))
+              several.output.error(`${site.name}  ${note}`)
         } catch (thrown) {
           // An earlier attempt may have stored the value, or another run.
           if (asKeeperError(thrown).code !== 'E_MOVED' || !(await plan()).isLive) throw thrown

@@ -161,6 +161,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Changes.Undo': { needs: ['undo'] },
   'Changes.GuardedUndo': { needs: ['undo', 'read'] },
   'Changes.UndoPart': { needs: ['undo', 'read'] },
+  'Changes.EndWave': { needs: ['publish', 'deploy', 'write'] },
   'Changes.PlanUndo': reader,
   'Changes.PlanRollback': on('read'),
   'Changes.GuardedRollback': {

@@ -33,9 +33,17 @@ import { changeMetrics } from './service/change-metrics.js'
 import { changesService } from './service/changes-service.js'
 import { configsService } from './service/configs-service.js'
 import { controlService } from './service/control-service.js'
-import { secretRollout } from './service/secret-rollout.js'
+import { secretReach, secretRollout } from './service/secret-rollout.js'
 import { configStatus } from './service/status.js'
-import type { ConfigStatus, Published, RollOutSecret, RolloutConfigs, SourceOutcome, SourceState } from './types.js'
+import type {
+  ConfigStatus,
+  Published,
+  RollOutSecret,
+  RolloutConfigs,
+  SecretReach,
+  SourceOutcome,
+  SourceState,
+} from './types.js'
 import { DirectorySource } from './watched-directory/directory-source.js'
 import { PublisherLease } from './watched-directory/publisher-lease.js'
 
@@ -67,6 +75,7 @@ export interface ConfigFeature extends Feature {
   readonly readerRows: ConfigPush['readerRows']
   readonly forRollouts: RolloutConfigs
   readonly rollOutSecret: RollOutSecret
+  readonly secretReach: SecretReach
   /** Fills the secrets into a string of a role file. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
   fillSecrets(text: string): string
   readonly masks: ProcessSecrets
@@ -163,6 +172,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
       undoState: undoCheck(platform.member.store),
     },
     rollOutSecret: secretRollout(publisher),
+    secretReach: secretReach(platform.member),
     forRollouts: {
       revert: (id, reason, guardedBy, role) => publisher.revert(id, reason, guardedBy, role),
       resume: (id, guardedBy) => publisher.resume(id, guardedBy),

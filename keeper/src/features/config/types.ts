@@ -1,6 +1,6 @@
 /** The publisher's request and result types. Other features may import this file. */
 
-import type { StatusResponse, PublishResult as WirePublishResult } from '@keeper/proto'
+import type { PutSecretResponse, StatusResponse, PublishResult as WirePublishResult } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
 import type { Sealed } from '../../base/sealing.js'
 import type { PendingDeletes } from '../../model/pending-deletes.js'
@@ -49,6 +49,8 @@ export interface PublishView extends StagingView, SecretsView {
   /** The revision at which the config was first published; 0 if it never was. */
   createRevision(name: string): number
   hold(name: string): Stored<HoldRecord> | undefined
+  /** True if the change in waves with this id is done. */
+  hasWaveEnded(id: string): boolean
   /** The names of the held configs. */
   heldNames(): readonly string[]
   /** The names of all configs, including removed ones. */
@@ -151,6 +153,16 @@ export interface PublishOptions {
   readonly beside?: boolean
   /** This undo takes back a change in waves that has failed. It counts as the revert of a rollout does. */
   readonly isTakeBack?: boolean
+  readonly onlyBack?: OnlyBack
+  /** True if a parked change set is planned again. It ends no other change. */
+  readonly wasParked?: boolean
+}
+
+/** Publishes only what ends one change that is on its way. See `plan/way-back.ts`. */
+export interface OnlyBack {
+  /** The id of a change in waves that is still on its way. Only a client that sees all sites knows that. */
+  readonly wave?: string
+  readonly alsoRestored?: boolean
 }
 
 /** A config as a plan showed it. The change set is refused if it would differ from the plan. */
@@ -196,6 +208,8 @@ export interface ChangeSetPlan {
   readonly heldDrafts?: readonly Draft[]
   /** The guards that park the change set. If there are none, it may be proposed. */
   readonly guards: readonly Guard[]
+  /** Set if other changes give way to this one. If it is not `isAll` that the plan does, the plan is only a preview. */
+  readonly wayBack?: { readonly texts: readonly string[]; readonly isAll: boolean }
   /** Set for a rollback, an undo or an edit. */
   readonly intervention?: ParkedIntervention
   /** The roles that get the change set through a rollout. */
@@ -243,6 +257,7 @@ export interface PublishRequest extends ChangeRequest {
   /** Fails the publish with E_TYPE_CHANGED if a value without a schema would change its type. */
   readonly refuseTypeChanges?: boolean
   readonly wave?: Wave
+  readonly onlyBack?: OnlyBack
   readonly gitCommit?: string
   /** The folder's location, `host:/path`. */
   readonly place?: string
@@ -282,6 +297,13 @@ export interface SecretRolloutRequest extends ChangeRequest {
 
 /** Publishes such a value. Rejects with E_SECRET_UNKNOWN, E_ROLLING_OUT or E_UNSUPPORTED. */
 export type RollOutSecret = (request: SecretRolloutRequest) => Promise<WirePublishResult>
+
+/** Says what a new value does to processes if it goes out at once, as far as the client may know. */
+export type SecretReach = (
+  namespace: string,
+  name: string,
+  rights: Rights,
+) => Pick<PutSecretResponse, 'touches' | 'skippedSteps'>
 
 export interface EditRequest extends ChangeRequest {
   readonly name: string

@@ -18,7 +18,7 @@ import {
 } from '../../model/records/placing.js'
 import type { FinalStateRecord, InstanceRecord, ProcessIdentity } from '../../model/records/process.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace, type RecordKind, type RecordTypes } from '../../model/records.js'
-import { deployedPaths, isProxied, roleDefaults, roleOfFile } from '../../model/role.js'
+import { deployedPaths, isProxied, roleDefaults, roleFileName, roleOfFile } from '../../model/role.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
 import type { HostRights, HostRule } from '../access/types.js'
@@ -60,6 +60,8 @@ export interface Fleet extends Moment {
   /** The access file's limits on a host. Default: none. */
   rightsOf?(host: string): HostRights
   readonly roles: ReadonlyMap<string, Role>
+  /** True if a take-back wrote the role's file. */
+  isTakenBack?(role: string): boolean
   /** By role: its wanted instances in order, then surplus instances that are still placed. */
   readonly instances: ReadonlyMap<string, readonly DeployedInstance[]>
   /** Set while so many hosts are silent that the scheduler replaces no processes. */
@@ -163,6 +165,7 @@ export class FleetCache {
       preflights: this.#preflights,
       agents: this.#agents,
       roles: this.#roles,
+      isTakenBack: (role) => readRecord(store, namespace, 'config', roleFileName(role))?.record.stopsRole === true,
       instances: new Map(Array.from(roles, (role) => [role, this.#instancesOf(role)])),
       brake: readBrake(store),
       isPaused: isControlPaused(store),

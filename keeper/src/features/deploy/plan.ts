@@ -1,8 +1,8 @@
 /** The scheduler's decisions: computes the next step of each instance from the current fleet. Pure. */
 
 import { endOf } from '../../model/job.js'
-import { instanceOf } from '../../model/process.js'
-import { isSilent, type PlacementRecord } from '../../model/records/deploy.js'
+import { instanceOf, roleOf } from '../../model/process.js'
+import { isFromBeforeRestore, isSilent, type PlacementRecord } from '../../model/records/deploy.js'
 import { roleDefaults } from '../../model/role.js'
 import { HostChecks } from './checks.js'
 import type { Plan } from './draft.js'
@@ -60,13 +60,27 @@ function evicted(instance: Placed, nowMs: number): PlacementRecord {
   }
 }
 
-/** A process whose role has lost `deploy` keeps running. Its placement is removed when it has exited. */
-function planAbandoned({ hosts, nowMs }: Fleet, instance: Placed, { steps, waits }: Plan): void {
+/** A process whose role has lost `deploy` keeps running, except after a take-back. Its placement goes when it has exited. */
+function planAbandoned(
+  { hosts, nowMs, storeEpoch = 1, isTakenBack }: Fleet,
+  instance: Placed,
+  { steps, waits }: Plan,
+): void {
   const { path, placement } = instance
   const host = hosts.get(placement.host)
   const isLost = !host || (isSilent(host) && nowMs - host.sinceWallMs >= roleDefaults.hostLostMs)
   if (isLost || hasEnded(instance)) {
     steps.set(path, undefined)
+    return
+  }
+  if (placement.leaving) {
+    waits.set(path, { why: placement.why })
+    return
+  }
+  // After a restore, the process may be of a later release than the snapshot's take-back.
+  if (isTakenBack?.(roleOf(path)) && !placement.stray && !isFromBeforeRestore(placement, storeEpoch)) {
+    const why = 'the change that started it was taken back'
+    steps.set(path, { ...placement, leaving: true, movesTo: undefined, why, cause: { kind: 'other' } })
     return
   }
   const cause = placement.stray ? 'the restored state does not deploy its role' : 'its role has no deploy'

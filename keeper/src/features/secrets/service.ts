@@ -4,11 +4,16 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { isOwnFile } from '../../model/sources.js'
 import { waveField } from '../../model/waves.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
-import type { RollOutSecret } from '../config/types.js'
+import type { RollOutSecret, SecretReach } from '../config/types.js'
 import type { Secrets, SecretView } from './secrets.js'
 
 /** keeper.v1.Secrets: accepts secret values, and never returns them. */
-export function secretsService(secrets: Secrets, rollOut: RollOutSecret, calls: Calls): SecretsHandlers {
+export function secretsService(
+  secrets: Secrets,
+  rollOut: RollOutSecret,
+  reach: SecretReach,
+  calls: Calls,
+): SecretsHandlers {
   const namespaceOf = (request: { namespace: string }) => request.namespace || DEFAULT_NAMESPACE
   const requesterOf = (of: { namespace: string }, { principal, request }: Caller) => ({
     namespace: namespaceOf(of),
@@ -20,7 +25,7 @@ export function secretsService(secrets: Secrets, rollOut: RollOutSecret, calls: 
       const { name, value, author, reason, mustExist } = request
       const by = { ...requesterOf(request, caller), author, reason, ...waveField(request.wave) }
       const { revision, version, usedBy } = await secrets.put(name, value, by, mustExist)
-      return { revision, version, usedBy: [...usedBy] }
+      return { revision, version, usedBy: [...usedBy], ...reach(by.namespace, name, caller.rights) }
     }),
     RollOut: calls.unary(async (request, caller) => {
       const { name, value, author, reason } = request

@@ -75,6 +75,8 @@ export interface ConfigRecord {
   readonly stagedFrom?: number
   /** Set if the role file was edited during a rollout. It names that rollout, while `changeSet` names the edit. */
   readonly stagedBy?: { readonly id: string; readonly revision: number }
+  /** Set on a role file that a take-back wrote. If it has no `deploy`, the role's processes stop. */
+  readonly stopsRole?: true
   readonly changeSet: string
 }
 
@@ -122,6 +124,12 @@ export interface ChangeSetRecord {
   /** Set if it changed a secret. `names` then has only the configs that a rollout wrote again. */
   readonly secret?: ChangedSecret
   readonly approved?: Verdict
+}
+
+/** `/<ns>/wave/<change set>`: a change in waves that is done. */
+export interface WaveRecord {
+  readonly v: 1
+  readonly endedWallMs: number
 }
 
 /** What a change set did to a secret. */

@@ -61,6 +61,8 @@ export interface RolloutRecord {
   readonly roles: readonly RoleRollout[]
   /** The configs that were undone by name while the rollout went on. */
   readonly undone?: readonly string[]
+  /** The store epoch in which it began. Absent up to 0.13.0. */
+  readonly storeEpoch?: number
   readonly ended?: RolloutEnd
 }
 

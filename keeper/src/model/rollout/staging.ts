@@ -9,7 +9,7 @@ import { DEPLOYED_LABEL } from '../records/deploy.js'
 import { labelsOf } from '../records/process.js'
 import type { RoleRollout } from '../records/rollout.js'
 import type { RoleSpec } from '../role.js'
-import { decodeRole, deployedPaths, isProxied, programOf, roleFileName } from '../role.js'
+import { decodeRole, deployedPaths, isProxied, programOf, roleFileName, roleOfFile } from '../role.js'
 import { labelsOfPath } from '../selector.js'
 import { type ConfigChange, concerns, type RoleSpecs, roleSpecsOf, type TouchView } from '../touches/subjects.js'
 import type { Touches } from '../touches.js'
@@ -28,6 +28,8 @@ export interface Draft extends ConfigChange {
 export interface StagingView extends TouchView {
   readonly revision: number
   readonly clusterVersion: number
+  /** It changes with each restore. Absent in a view that plans no publish. */
+  readonly storeEpoch?: number
   slotHolders(role: string): ReadonlySet<string>
 }
 
@@ -193,7 +195,19 @@ function sharedNames(rollout: Rollout, drafts: readonly Draft[]): string[] {
   return drafts.map(({ record }) => record.name).filter((name) => names.has(name))
 }
 
-const isBlocking = (rollout: Rollout, drafts: readonly Draft[]): boolean =>
+/** True if the rollout began before the restore that this cluster comes from. */
+export const isRestored = ({ storeEpoch, clusterVersion }: StagingView, { record }: Rollout): boolean =>
+  clusterVersion >= sinceVersion.wayBack && storeEpoch !== undefined && (record.storeEpoch ?? 1) !== storeEpoch
+
+/** Marks the drafts of a take-back, so that a role stops if they remove its `deploy`. */
+export const stoppingRoles = ({ clusterVersion }: StagingView, drafts: readonly Draft[]): readonly Draft[] =>
+  drafts.map((draft) =>
+    clusterVersion >= sinceVersion.wayBack && roleOfFile(draft.record.name) !== undefined
+      ? { ...draft, record: { ...draft.record, stopsRole: true } }
+      : draft,
+  )
+
+export const isBlocking = (rollout: Rollout, drafts: readonly Draft[]): boolean =>
   sharedNames(rollout, drafts).length > 0 || rollout.record.roles.some(({ role }) => drafts.some(concerns(role)))
 
 const titleOf = ({ revision, record }: Rollout): string =>
@@ -202,7 +216,7 @@ const titleOf = ({ revision, record }: Rollout): string =>
 const rolloutGuard = (rollout: Rollout): Guard => ({
   kind: 'rollout',
   behind: rollout.record.id,
-  message: `waits for the end of ${titleOf(rollout)}`,
+  message: `waits for the end of ${titleOf(rollout)}, which \`keeper undo r${rollout.revision}\` takes back`,
 })
 
 /** Parks a new program while a config that it needs is held. */
@@ -220,12 +234,12 @@ function holdGuards(changes: readonly RoleChange[], heldDrafts: readonly Draft[]
     )
 }
 
-function shrinkGuards({ role, before, after }: RoleChange): Guard[] {
+function shrinkGuards({ role, before, after, stopsRole }: RoleChange): Guard[] {
   const [from, to] = [countOf(before), countOf(after)]
   if (to >= from) return []
   const message = after.deploy
     ? `lowers the count of ${role} from ${from} to ${to}`
-    : `removes the deploy of ${role}: its processes run on, and no agent starts them again`
+    : `removes the deploy of ${role}: its processes ${stopsRole ? 'stop' : 'run on, and no agent starts them again'}`
   return [{ kind: 'removes', message }]
 }
 

@@ -39,6 +39,7 @@ export function writeBeginning(
     wallMs,
     names,
     roles,
+    ...(view.storeEpoch !== undefined && { storeEpoch: view.storeEpoch }),
     ...(isAtOnce && { ended: { as: 'done', author, reason, wallMs } }),
   })
   const ended = view.rollouts().filter(({ record }) => record.ended)

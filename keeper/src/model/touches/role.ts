@@ -96,7 +96,7 @@ export class RoleTouches {
     const after = this.#specs.after.deploy
     if (!before && !after) return undefined
     const placed = this.#placements().get(path)
-    if (!after) return placed && 'undeploy'
+    if (!after) return placed && (this.#specs.stopsRole ? 'stop' : 'undeploy')
     // An instance beyond the old count is leaving already.
     const stays = before ? this.#wantedBefore.has(path) : placed !== undefined
     if (!this.#wantedAfter.has(path)) return stays && placed ? 'stop' : undefined

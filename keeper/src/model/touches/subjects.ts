@@ -51,6 +51,8 @@ export interface RoleSpecs {
   readonly role: string
   readonly before: RoleSpec
   readonly after: RoleSpec
+  /** See `ConfigRecord.stopsRole`. */
+  readonly stopsRole?: true | undefined
 }
 
 /** A process with a session, a reader by HTTP, or an instance that a role file wants or an agent has. */
@@ -74,7 +76,7 @@ export function roleSpecsOf(view: TouchView, changes: readonly ConfigChange[], b
   return [...new Set([...view.roleFiles(), ...changed.keys()])].sort().map((name) => {
     const before = decodeRole(view.config(name)?.record, blob)
     const after = changed.has(name) ? decodeRole(changed.get(name), blob) : before
-    return { role: roleOfFile(name) ?? '', before, after }
+    return { role: roleOfFile(name) ?? '', before, after, stopsRole: changed.get(name)?.stopsRole }
   })
 }
 

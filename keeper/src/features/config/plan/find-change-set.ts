@@ -5,6 +5,7 @@ import { limits } from '../../../base/limits.js'
 import type { Stored } from '../../../model/read.js'
 import type { ChangeSetRecord } from '../../../model/records/config.js'
 import type { Rollout } from '../../../model/rollout/record.js'
+import { isFromFiles } from '../../../model/sources.js'
 import type { PublishView } from '../types.js'
 import { configsMeantBy } from './undo-part.js'
 
@@ -24,6 +25,9 @@ export interface FoundChangeSet extends KnownChangeSet {
 }
 
 export const namesOf = ({ names, removed }: ChangeSetRecord): string[] => [...names, ...removed]
+
+/** Files that revert a change undo it too, but are a change of their own. */
+export const isUndo = (record: ChangeSetRecord): boolean => record.undoes !== undefined && !isFromFiles(record)
 
 /**
  * Finds a change set by its id, a unique id prefix, or a revision such as `r12`. The name of a config, a role or a secret
@@ -111,11 +115,9 @@ function matcherOf(view: ChangeHistory, which: string): Matcher {
 }
 
 function newestNotUndone(known: readonly FoundChangeSet[], name: string, matches: Matcher): FoundChangeSet {
-  const found = known.find(
-    ({ record, open, isUndone }) => !isUndone && record.undoes === undefined && matches(record, open),
-  )
+  const found = known.find(({ record, open, isUndone }) => !isUndone && !isUndo(record) && matches(record, open))
   if (found) return found
-  const last = known.find(({ record }) => record.undoes !== undefined && matches(record, namesOf(record)))?.record.id
+  const last = known.find(({ record }) => isUndo(record) && matches(record, namesOf(record)))?.record.id
   const redo = last === undefined ? '' : `: all were; \`keeper undo ${last}\` takes the last undo back`
   throw new KeeperError('E_NOT_FOUND', `there is no change set${name === '' ? '' : ` of ${name}`} to take back${redo}`)
 }

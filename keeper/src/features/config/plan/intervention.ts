@@ -4,11 +4,12 @@
  */
 
 import type { ConfigRecord, ParkedIntervention, PendingRecord, Verdict } from '../../../model/records/config.js'
+import { KEEPER_AUTHOR } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
 import { markOperating } from '../../../model/rollout/operating.js'
 import type { Rollout } from '../../../model/rollout/record.js'
 import type { Draft } from '../../../model/rollout/staging.js'
-import { deployGuards, rolloutConflicts } from '../../../model/rollout/staging.js'
+import { deployGuards, isRestored, rolloutConflicts } from '../../../model/rollout/staging.js'
 import { writeGoingBack, writeLastStep } from '../../../model/rollout/writes.js'
 import { prefixOf } from '../../../model/sources.js'
 import { noTouches, touchesOf } from '../../../model/touches.js'
@@ -18,7 +19,6 @@ import { ownersOf, sourceFinder } from '../records/owners.js'
 import { writeDrafts, writeHolds } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
-import { removedRecord } from './drafts.js'
 import { exactIntegerProblems } from './exact-integers.js'
 import { guardsOf, noAffectedLimit } from './guards.js'
 import { carryRevisions } from './variants.js'
@@ -44,7 +44,10 @@ export function planIntervention(
   const drafts = undone ? wanted : markOperating(view, { drafts: wanted, blobs })
   const writes = new Writes()
   const wentBack = options.isTakeBack ? undoes : undone?.record.id
-  if (drafts.length > 0) writeIntervention(writes, view, drafts, intervention, options, wentBack)
+  // A hold would keep out the files that the operator publishes after the restore.
+  const isUnheld = undone !== undefined && options.author === KEEPER_AUTHOR && isRestored(view, undone)
+  const effects = isUnheld ? { ...intervention, holds: [] } : intervention
+  if (drafts.length > 0) writeIntervention(writes, view, drafts, effects, options, wentBack)
   if (undone) {
     writeGoingBack(writes, undone, isPart ? holds : undone.record.names, options)
     writeUnpublished(writes, view, undone, drafts)
@@ -111,7 +114,7 @@ export const parkedContent = (drafts: readonly Draft[]): ConfigRecord[] =>
 export const draftsOf = (view: PublishView, content: readonly ConfigRecord[], changeSet: string): Draft[] =>
   content.map((parked) => {
     const before = view.config(parked.name)
-    if (parked.removed) return { record: removedRecord(parked, changeSet), before }
+    if (parked.removed) return { record: { ...parked, changeSet }, before }
     return { record: { ...parked, variants: carryRevisions(parked, before), changeSet }, before }
   })
 

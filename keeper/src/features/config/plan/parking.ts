@@ -261,7 +261,19 @@ const optionsOf = (record: PendingRecord): PublishOptions => {
   const { releasesCorrected = false, checkout, changes } = record
   const folder = { gitCommit, place, ...(checkout && { checkout }) }
   const holds = { release, releasesCorrected, restorable: changes.map(({ name }) => name) }
-  return { source, author, reason, action, takeover, changeSet: id, wallMs, spreadMs, ...folder, ...holds }
+  return {
+    source,
+    author,
+    reason,
+    action,
+    takeover,
+    changeSet: id,
+    wallMs,
+    spreadMs,
+    wasParked: true,
+    ...folder,
+    ...holds,
+  }
 }
 
 const movedSince = (view: PublishView, record: PendingRecord, plan: ChangeSetPlan): string[] => [

@@ -1,9 +1,10 @@
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { Stored } from '../../../model/read.js'
-import type { SourceRecord } from '../../../model/records/config.js'
+import type { Guard, SourceRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
 import { markOperating } from '../../../model/rollout/operating.js'
+import type { Rollout } from '../../../model/rollout/record.js'
 import type { Change, Draft, Staging } from '../../../model/rollout/staging.js'
 import { planStaging } from '../../../model/rollout/staging.js'
 import { writeBeginning } from '../../../model/rollout/writes.js'
@@ -19,6 +20,7 @@ import { deltaOf } from './deltas.js'
 import { exactIntegerProblems } from './exact-integers.js'
 import { clusterFileGuards, guardsOf, noAffectedLimit } from './guards.js'
 import { type Proposal, propose } from './proposal.js'
+import { narrowed, type WayBack, wayBackText, waysBack, writeWayBack } from './way-back.js'
 
 /**
  * Plans the transaction for compiled files, without side effects. The plan is empty if nothing differs.
@@ -40,19 +42,67 @@ export function planChangeSet(
     ...exactIntegerProblems(view, proposal.drafts, output.blobs),
   ]
   if (problems.length > 0) return refused(...problems)
-  const drafts = markOperating(view, { drafts: proposal.drafts, blobs: output.blobs })
   const { blobs } = output
-  const change = { ...proposal, drafts, blobs, touches: touchesOf(view, { drafts, blobs }) }
-  const staging = planStaging(view, change, options)
+  const drafts = markOperating(view, { drafts: proposal.drafts, blobs })
+  const ways = waysBack(view, drafts, options)
+  const [first] = ways
+  if (!first) {
+    // Files that give the live values still revert a change in waves that is parked.
+    const revertsParked =
+      drafts.length === 0 && view.pending().some(({ record }) => record.id === options.onlyBack?.wave)
+    return options.onlyBack && !revertsParked
+      ? noChange
+      : planProposal(view, { ...proposal, drafts, blobs }, source, options)
+  }
+  if (options.onlyBack) {
+    const part = { ...narrowed(proposal, source?.record, first), blobs: first.blobs ?? blobs }
+    const plan = planProposal(view, part, source, { ...options, release: [] }, [first])
+    return { ...plan, blobs: part.blobs }
+  }
+  const back = new Map(
+    ways.flatMap(({ why, drafts }) => (why === 'reverted' ? drafts : [])).map((one) => [one.record.name, one]),
+  )
+  const all = drafts.map((draft) => back.get(draft.record.name) ?? draft)
+  return planProposal(view, { ...proposal, drafts: all, blobs }, source, options, ways)
+}
+
+function planProposal(
+  view: PublishView,
+  proposal: Proposal & Pick<Change, 'blobs'>,
+  source: Stored<SourceRecord> | undefined,
+  options: PublishOptions,
+  ways: readonly WayBack[] = [],
+): ChangeSetPlan {
+  const { drafts, blobs } = proposal
+  const change = { ...proposal, touches: touchesOf(view, { drafts, blobs }) }
+  // Steps and guards are for what goes forward, as if the changes that give way had ended.
+  const back = new Set(ways.flatMap((way) => way.drafts))
+  const rest = drafts.filter((draft) => !back.has(draft))
+  const forward =
+    back.size === 0 ? change : { ...change, drafts: rest, touches: touchesOf(view, { drafts: rest, blobs }) }
+  const rollouts = (): Rollout[] => view.rollouts().filter(({ record }) => !ways.some(({ id }) => id === record.id))
+  const staging = planStaging({ ...view, rollouts }, forward, options)
   if (staging.problems.length > 0) return refused(...staging.problems)
   const writes = new Writes()
-  if (drafts.length > 0) writeDrafts(writes, view, drafts, options, staging.roles.length > 0)
+  const [way] = ways
+  const undoing = way?.why === 'reverted' && { undoes: way.id }
+  if (drafts.length > 0) writeDrafts(writes, view, drafts, { ...options, ...undoing }, staging.roles.length > 0)
+  if (way) writeWayBack(writes, way, options)
   if (staging.roles.length > 0) writeBeginning(writes, view, drafts, staging, options)
   writeSources(writes, view, source, proposal, options)
   expectTargets(writes, view, drafts, proposal.published)
   writeReleases(writes, view, proposal, options)
   writeSuperseded(writes, view, options)
-  return checked(view, change, staging, writes, options)
+  const wayBack = { texts: ways.map(wayBackText), isAll: ways.length === 1 && rest.length === 0 }
+  return { ...checked(view, change, staging, writes, guardsFor(forward, staging, options)), ...(way && { wayBack }) }
+}
+
+function guardsFor({ drafts, touches }: Change, staging: Staging, options: PublishOptions): Guard[] {
+  const { approved, affected = noAffectedLimit } = options
+  const staged = new Set(staging.roles.map(({ role }) => role))
+  return approved
+    ? []
+    : [...guardsOf(drafts, touches, affected, staged), ...clusterFileGuards(drafts), ...staging.guards]
 }
 
 /** Adds conditions that the referenced configs are unchanged, because their values are compiled into the change set. */
@@ -71,7 +121,7 @@ function expectTargets(
   for (const name of targets) writes.expect(recordKey(view.namespace, 'config', name), view.config(name))
 }
 
-const refused = (...problems: KeeperError[]): ChangeSetPlan => ({
+const noChange: ChangeSetPlan = {
   puts: [],
   deletes: [],
   compares: [],
@@ -81,8 +131,10 @@ const refused = (...problems: KeeperError[]): ChangeSetPlan => ({
   held: [],
   guards: [],
   blobsNeeded: [],
-  problems,
-})
+  problems: [],
+}
+
+const refused = (...problems: KeeperError[]): ChangeSetPlan => ({ ...noChange, problems })
 
 export function invalid(output: CompileOutput): KeeperError {
   const errors = output.diagnostics.filter((diagnostic) => diagnostic.severity === 'error')
@@ -168,7 +220,7 @@ function checked(
   { drafts, held, heldDrafts, files, touches, blobs }: Proposal & Change,
   staging: Staging,
   writes: Writes,
-  { approved, affected = noAffectedLimit }: PublishOptions,
+  guards: readonly Guard[],
 ): ChangeSetPlan {
   // No source record may change meanwhile, or two sources could claim one name.
   writes.expectUnwritten(recordRange(view.namespace, 'source'), view.revision)
@@ -178,10 +230,6 @@ function checked(
     return refused(new KeeperError('E_TOO_LARGE', message, { limit: limits.changeSetOperationsMax }))
   }
   const values = { fresh: blobs, stored: view }
-  const staged = new Set(staging.roles.map(({ role }) => role))
-  const guards = approved
-    ? []
-    : [...guardsOf(drafts, touches, affected, staged), ...clusterFileGuards(drafts), ...staging.guards]
   // If the change set is parked until a rollout or hold ends (`behind`), keep its held configs for that later publish.
   const later = guards.some(({ behind }) => behind) ? heldDrafts : []
   const kept = [...drafts, ...later]

@@ -54,5 +54,9 @@ function notInHistory(view: PublishView, name: string, what: string): KeeperErro
   return new KeeperError('E_NOT_FOUND', `${name} has no ${what}; the newest are ${known.join(', ')}`, { name })
 }
 
-export const restored = (old: ConfigRecord, live: Stored<ConfigRecord>, changeSet: string): ConfigRecord =>
+export const restored = (
+  { stopsRole: _, ...old }: ConfigRecord,
+  live: Stored<ConfigRecord>,
+  changeSet: string,
+): ConfigRecord =>
   old.removed ? removedRecord(live.record, changeSet) : { ...old, variants: carryRevisions(old, live), changeSet }

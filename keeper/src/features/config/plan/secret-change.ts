@@ -82,6 +82,12 @@ export function planSecretUndo(
   return { ...planOf(writes, view, change, secret), drafts, guards }
 }
 
+/** The processes that a new value touches, and the roles to which a rollout would bring it in steps. */
+export function reachOfSecret(view: PublishView, name: string): { touches: Touches; roles: string[] } {
+  const change = changeOf(view, name)
+  return { touches: change.touches, roles: planStaging(view, change, {}).roles.map(({ role }) => role) }
+}
+
 /** The value that a change set replaced; undefined if it created the secret. Throws as `planSecretUndo`. */
 export function valueBefore(
   view: PublishView,

@@ -2,7 +2,7 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { Stored } from '../../../model/read.js'
 import type { ChangeSetRecord, ConfigRecord } from '../../../model/records/config.js'
-import type { Draft } from '../../../model/rollout/staging.js'
+import { type Draft, stoppingRoles } from '../../../model/rollout/staging.js'
 import { isWaveId } from '../../../model/waves.js'
 import type { Diagnostic } from '../compile/types.js'
 import { contentOf } from '../records/digest.js'
@@ -27,6 +27,10 @@ export function planUndo(
 ): { readonly plan: ChangeSetPlan; readonly warnings: readonly Diagnostic[] } {
   const target = findChangeSet(view, changeSet)
   const { id, secret } = target.record
+  if (takeBackId !== undefined && view.hasWaveEnded(id))
+    throw new KeeperError('E_MOVED', `${id} is done here, so waves do not take it back: \`keeper undo ${id}\` does`, {
+      names: [],
+    })
   if (secret) {
     if (only !== undefined) requireOwnSecret(view, secret.name, target.modRevision, only)
     return { plan: planSecretUndo(view, target, secret, options), warnings: [] }
@@ -38,12 +42,17 @@ export function planUndo(
   const holds = drafts.map(({ record }) => record.name)
   const taken = new Set(names)
   const intervention = { holds, undoes: id, ...(all.some((name) => !taken.has(name)) && { isPart: true as const }) }
-  // No guard parks a take-back, so only a recent change can have one.
-  const isTakeBack =
-    takeBackId !== undefined && isWaveId(id) && options.wallMs - target.record.wallMs < limits.waveResumeMs
-  const plan = planIntervention(view, drafts, intervention, { ...options, isTakeBack }, blobs)
+  const isOpen = isOpenWave(view, target.record, options.wallMs)
+  const isOnItsWay = isOpen || view.rollouts().some(({ record }) => record.id === id && !record.ended)
+  const wanted = isOnItsWay ? stoppingRoles(view, drafts) : drafts
+  const isTakeBack = takeBackId !== undefined && isOpen
+  const plan = planIntervention(view, wanted, intervention, { ...options, isTakeBack }, blobs)
   return { plan: { ...plan, blobs }, warnings }
 }
+
+/** True for a change in waves that may still be on its way. No guard parks its take-back, so it must be recent. */
+export const isOpenWave = (view: PublishView, { id, wallMs }: ChangeSetRecord, nowMs: number): boolean =>
+  isWaveId(id) && !view.hasWaveEnded(id) && nowMs - wallMs < limits.waveResumeMs
 
 /** The configs that the undo of a whole change set takes back. A running rollout leaves out those that apply at once. */
 export function undoableNames(view: PublishView, { record: { id }, open }: FoundChangeSet): readonly string[] {

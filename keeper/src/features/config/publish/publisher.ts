@@ -56,7 +56,7 @@ import { folderOptionsOf } from './folder-options.js'
 import { checkPublish, checkRelease, checkRollback, checkUndo, checkVerdict } from './request-checks.js'
 import { reviewed } from './reviewed.js'
 import { ChangeSetWriter, type WriteRequest } from './transaction.js'
-import { type KeyWarnings, warningsOf, withWarnings } from './warnings.js'
+import { type KeyWarnings, WAY_BACK_RULE, warningsOf, withWarnings } from './warnings.js'
 
 export interface PublisherOptions {
   readonly member: Member
@@ -134,13 +134,18 @@ export class Publisher {
     let compiled = request.output
     let stored = { output: compiled, release: options.release }
     let warnings = Promise.resolve(compiled.diagnostics)
+    let needsTwoSteps = false
     const plan = (view: PublishView) => {
       this.#requireAllowed()
       stored = asStored(view, { ...request, output: compiled })
       const { output, release } = stored
       const planned = planChangeSet(view, output, view.source(request.source), { ...options, release })
       warnings = warningsOf(view, planned, output, this.#keyWarnings, idleReleases(view, release))
-      return reviewed(view, planned, { ...request, output })
+      const checked = reviewed(view, planned, { ...request, output })
+      const { wayBack } = planned
+      needsTwoSteps = !!wayBack && !request.dryRun && !request.onlyBack && (!wayBack.isAll || !!request.wave)
+      // The writer still checks the permissions and the problems of the whole.
+      return needsTwoSteps ? { ...checked, puts: [], deletes: [], guards: [] } : checked
     }
     const result = await this.#writer.write({
       ...this.#writeRequest(request, options),
@@ -152,7 +157,24 @@ export class Publisher {
       },
       ...(guardedBy !== undefined && { guardedBy }),
     })
-    return withWarnings(result, await warnings)
+    return needsTwoSteps ? this.#backAndForward(request) : withWarnings(result, await warnings)
+  }
+
+  /**
+   * Ends a change that gives way to the files, and then publishes the rest as a change set of its own. So the way back
+   * does not wait with the rest, and an undo of the rest does not bring the bad change again.
+   */
+  async #backAndForward({ planned: _checked, request, wave, ...files }: PublishRequest): Promise<PublishResult> {
+    const back = await this.publish({ ...files, onlyBack: { alsoRestored: true } })
+    const rest = await this.publish({
+      ...files,
+      ...(request && { request }),
+      ...(wave && { wave: { ...wave, checkedRevision: back.revision } }),
+    })
+    return withWarnings(
+      rest,
+      back.diagnostics.filter(({ rule }) => rule === WAY_BACK_RULE),
+    )
   }
 
   /**
@@ -349,6 +371,7 @@ export class Publisher {
       takeover,
       release,
       ...folderOptionsOf(request),
+      ...(request.onlyBack && { onlyBack: request.onlyBack }),
       ...(seen !== undefined && { seen }),
     }
   }

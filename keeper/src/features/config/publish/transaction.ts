@@ -136,7 +136,12 @@ export class ChangeSetWriter {
 
   async #planAndWrite(write: WriteRequest, readers: Readers): Promise<PublishResult | undefined> {
     const { member, clock } = this.#options
-    const view = { ...viewOf(member.store, write.namespace, this.#labelsOf(write.namespace), clock.wall()), readers }
+    const { storeEpoch } = member.status().identity
+    const view = {
+      ...viewOf(member.store, write.namespace, this.#labelsOf(write.namespace), clock.wall()),
+      readers,
+      storeEpoch,
+    }
     const plan = await hidingSecrets(write, () => write.plan(view))
     const [problem] = plan.problems
     const blob = (hash: string): Uint8Array | undefined =>

@@ -7,16 +7,21 @@ import type { ChangeSetPlan, PublishResult, PublishView } from '../types.js'
 
 export type KeyWarnings = (view: PublishView, change: KeysChange) => Promise<Diagnostic[]>
 
+export const WAY_BACK_RULE = 'source/way-back'
+
 /** Await the result after the write, so that the members are asked for their processes' types meanwhile. */
 export function warningsOf(
   view: PublishView,
-  { drafts }: ChangeSetPlan,
+  { drafts, wayBack }: ChangeSetPlan,
   { diagnostics, blobs }: CompileOutput,
   keyWarnings: KeyWarnings | undefined,
   more: readonly Diagnostic[] = [],
 ): Promise<Diagnostic[]> {
   const records = drafts.map(({ record }) => record)
-  const known = [...diagnostics, ...more, ...lostAudiences(view, records)]
+  const notes = (wayBack?.texts ?? []).map(
+    (message): Diagnostic => ({ severity: 'note', rule: WAY_BACK_RULE, file: '', message }),
+  )
+  const known = [...diagnostics, ...notes, ...more, ...lostAudiences(view, records)]
   const ofKeys = keyWarnings?.(view, { drafts, blobs }) ?? Promise.resolve([])
   // A change set that is published must not fail for a warning.
   return ofKeys.catch(() => []).then((found) => [...known, ...found])

@@ -27,6 +27,7 @@ export function viewOf(
     config: (name) => readRecord(store, namespace, 'config', name),
     createRevision: (name) => store.get('system', recordKey(namespace, 'config', name))?.createRevision ?? 0,
     hold: (name) => readRecord(store, namespace, 'hold', name),
+    hasWaveEnded: (id) => readRecord(store, namespace, 'wave', id) !== undefined,
     heldNames: () => readPaths(store, namespace, 'hold'),
     configNames: () => readPaths(store, namespace, 'config'),
     secretNames: () => readPaths(store, namespace, 'secret'),

@@ -8,13 +8,14 @@ import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { checkedWaveId } from '../../../model/waves.js'
 import type { Caller, Calls } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
-import { findChangeSet } from '../plan/find-change-set.js'
+import { findChangeSet, isUndo } from '../plan/find-change-set.js'
 import { deliveredUsersOf } from '../plan/secret-change.js'
 import { viewOf } from '../records/view.js'
 import type { UndoRequest } from '../types.js'
 import { wireResult } from './apply.js'
 import { rollbackFromWire } from './configs-service.js'
 import { changeSetView } from './control-service.js'
+import { endWave } from './end-wave.js'
 import { explain } from './explain.js'
 import { followChange } from './follow.js'
 import { diff, edit, sendFiles } from './live-files.js'
@@ -56,7 +57,7 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       }
       const { secret } = found.record
       const secretUsers = secret ? deliveredUsersOf(view, secret.name).map(({ record }) => record.name) : []
-      const afterUndo = newest?.record.undoes !== undefined
+      const afterUndo = newest !== undefined && isUndo(newest.record)
       return { set, afterUndo, afterRevert: afterUndo && newest?.record.author === KEEPER_AUTHOR, secretUsers }
     }),
     PlanUndo: calls.unary((request, caller) => undo(context, request, caller, { dryRun: true })),
@@ -84,6 +85,7 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
         caller.rights,
       )
     }),
+    EndWave: calls.unary((request, caller) => endWave(context, request, caller).then(() => ({}))),
     Diff: calls.unary(async (request, caller) => {
       await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       return diff(context, request, caller)

@@ -9,6 +9,7 @@ import { limits } from '../../../base/limits.js'
 import { mapYielding } from '../../../base/map-yielding.js'
 import type { PendingRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { isRestored } from '../../../model/rollout/staging.js'
 import { touchGroupsOf } from '../../../model/touches.js'
 import type { Calls } from '../../../session/grpc/calls.js'
 import type { Rights } from '../../../session/rights.js'
@@ -46,16 +47,23 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
     ChangeSets: calls.unary(async (request, caller) => {
       const oldSinceMs = await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       const namespace = request.namespace || DEFAULT_NAMESPACE
-      const visible = visibleTo(caller.rights, viewOf(member.store, namespace))
+      const view = { ...viewOf(member.store, namespace), storeEpoch: member.status().identity.storeEpoch }
+      const visible = visibleTo(caller.rights, view)
+      const restored = view.rollouts().filter((rollout) => !rollout.record.ended && isRestored(view, rollout))
+      const wireSet = (set: KnownChangeSet): ChangeSetView => ({
+        ...changeSetView(set),
+        waveEnded: view.hasWaveEnded(set.record.id),
+        rolloutRestored: restored.some(({ revision }) => revision === set.modRevision),
+      })
       const sets = withUndos(visible.changeSets(Math.min(request.limit || 20, limits.rangeLimitDefault)))
-      if (!request.diff) return { sets: sets.map(changeSetView), oldSinceMs }
+      if (!request.diff) return { sets: sets.map(wireSet), oldSinceMs }
       const deltas = await mapYielding(
         sets,
         (set) => (set.record.secret ? [] : deltasOf(member.store, namespace, set)),
         caller.signal,
       )
       const wired = await wireDeltas(deltas.flat(), differFor(caller.rights, { signal: caller.signal }))
-      const views = sets.map((set, at) => ({ ...changeSetView(set), deltas: wired.splice(0, deltas[at]?.length ?? 0) }))
+      const views = sets.map((set, at) => ({ ...wireSet(set), deltas: wired.splice(0, deltas[at]?.length ?? 0) }))
       return { sets: views, oldSinceMs }
     }),
   }

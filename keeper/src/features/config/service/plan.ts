@@ -56,7 +56,7 @@ export async function plan(
     context.push.cluster.readers(),
   ])
   const wallMs = context.clock.wall()
-  const view = { ...viewOf(context.member.store, namespace, new ProcessLabels(), wallMs), readers }
+  const view = { ...viewOf(context.member.store, namespace, new ProcessLabels(), wallMs), readers, storeEpoch }
   const { output, release } = asStored(view, request)
   const options = {
     takeover: false,

@@ -3,7 +3,7 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { isOwnFile } from '../../../model/sources.js'
-import { waveField } from '../../../model/waves.js'
+import { checkedWaveId, waveField } from '../../../model/waves.js'
 import { type Caller, uint } from '../../../session/grpc/calls.js'
 import type { CompileOutput } from '../compile/types.js'
 import type { AffectedLimit, PlannedName, PublishRequest } from '../types.js'
@@ -41,6 +41,7 @@ export function publishRequest(header: ApplyHeader__Output, output: CompileOutpu
     refuseTypeChanges: header.refuseTypeChanges,
     affected: affectedLimit(header.maxAffected),
     ...waveField(header.wave, header.dryRun),
+    ...(header.onlyRevert && { onlyBack: { wave: header.revertedWave && checkedWaveId(header.revertedWave) } }),
     ...(header.place !== '' && { place: header.place }),
     ...(header.asPlanned && { planned: header.planned.map(plannedName) }),
   }

@@ -15,7 +15,7 @@ import { Publisher } from '../../../features/config/publish/publisher.js'
 import { changesService } from '../../../features/config/service/changes-service.js'
 import { configsService } from '../../../features/config/service/configs-service.js'
 import { controlService } from '../../../features/config/service/control-service.js'
-import { secretRollout } from '../../../features/config/service/secret-rollout.js'
+import { secretReach, secretRollout } from '../../../features/config/service/secret-rollout.js'
 import { configStatus } from '../../../features/config/service/status.js'
 import { controlFeature } from '../../../features/control/feature.js'
 import type { Platform } from '../../../features/feature.js'
@@ -137,7 +137,11 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
   }
   const served = [
     ...(kvFeature(platform).services ?? []),
-    ...(secretsFeature(platform, { rollOut: secretRollout(publisher), ...(keys && { keys }) }).services ?? []),
+    ...(secretsFeature(platform, {
+      rollOut: secretRollout(publisher),
+      reach: secretReach(platform.member),
+      ...(keys && { keys }),
+    }).services ?? []),
     ...(timelineFeature(platform).services ?? []),
     ...(control.services ?? []),
     ...(processesFeature(platform, sources).services ?? []),

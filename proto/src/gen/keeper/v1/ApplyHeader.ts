@@ -27,6 +27,8 @@ export interface ApplyHeader {
   'checkout'?: (_keeper_v1_Checkout | null);
   'releaseCorrected'?: (boolean);
   'wave'?: (_keeper_v1_Wave | null);
+  'onlyRevert'?: (boolean);
+  'revertedWave'?: (string);
   'wholeDiffOf'?: (string);
 }
 
@@ -53,5 +55,7 @@ export interface ApplyHeader__Output {
   'checkout': (_keeper_v1_Checkout__Output | null);
   'releaseCorrected': (boolean);
   'wave': (_keeper_v1_Wave__Output | null);
+  'onlyRevert': (boolean);
+  'revertedWave': (string);
   'wholeDiffOf': (string);
 }

@@ -20,6 +20,8 @@ export interface ChangeSetView {
   'secret'?: (_keeper_v1_SecretChange | null);
   'undoneBy'?: (string);
   'undone'?: (boolean);
+  'waveEnded'?: (boolean);
+  'rolloutRestored'?: (boolean);
 }
 
 export interface ChangeSetView__Output {
@@ -38,4 +40,6 @@ export interface ChangeSetView__Output {
   'secret': (_keeper_v1_SecretChange__Output | null);
   'undoneBy': (string);
   'undone': (boolean);
+  'waveEnded': (boolean);
+  'rolloutRestored': (boolean);
 }

@@ -5,6 +5,8 @@ import type { MethodDefinition } from '@grpc/proto-loader'
 import type { ApplyRequest as _keeper_v1_ApplyRequest, ApplyRequest__Output as _keeper_v1_ApplyRequest__Output } from '../../keeper/v1/ApplyRequest.js';
 import type { DiffRequest as _keeper_v1_DiffRequest, DiffRequest__Output as _keeper_v1_DiffRequest__Output } from '../../keeper/v1/DiffRequest.js';
 import type { EditRequest as _keeper_v1_EditRequest, EditRequest__Output as _keeper_v1_EditRequest__Output } from '../../keeper/v1/EditRequest.js';
+import type { EndWaveRequest as _keeper_v1_EndWaveRequest, EndWaveRequest__Output as _keeper_v1_EndWaveRequest__Output } from '../../keeper/v1/EndWaveRequest.js';
+import type { EndWaveResponse as _keeper_v1_EndWaveResponse, EndWaveResponse__Output as _keeper_v1_EndWaveResponse__Output } from '../../keeper/v1/EndWaveResponse.js';
 import type { ExplainRequest as _keeper_v1_ExplainRequest, ExplainRequest__Output as _keeper_v1_ExplainRequest__Output } from '../../keeper/v1/ExplainRequest.js';
 import type { ExplainResponse as _keeper_v1_ExplainResponse, ExplainResponse__Output as _keeper_v1_ExplainResponse__Output } from '../../keeper/v1/ExplainResponse.js';
 import type { FilesRequest as _keeper_v1_FilesRequest, FilesRequest__Output as _keeper_v1_FilesRequest__Output } from '../../keeper/v1/FilesRequest.js';
@@ -36,6 +38,15 @@ export interface ChangesClient extends grpc.Client {
   Edit(options?: grpc.CallOptions): grpc.ClientDuplexStream<_keeper_v1_EditRequest, _keeper_v1_PublishResult__Output>;
   edit(metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientDuplexStream<_keeper_v1_EditRequest, _keeper_v1_PublishResult__Output>;
   edit(options?: grpc.CallOptions): grpc.ClientDuplexStream<_keeper_v1_EditRequest, _keeper_v1_PublishResult__Output>;
+  
+  EndWave(argument: _keeper_v1_EndWaveRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_EndWaveResponse__Output>): grpc.ClientUnaryCall;
+  EndWave(argument: _keeper_v1_EndWaveRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_EndWaveResponse__Output>): grpc.ClientUnaryCall;
+  EndWave(argument: _keeper_v1_EndWaveRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_EndWaveResponse__Output>): grpc.ClientUnaryCall;
+  EndWave(argument: _keeper_v1_EndWaveRequest, callback: grpc.requestCallback<_keeper_v1_EndWaveResponse__Output>): grpc.ClientUnaryCall;
+  endWave(argument: _keeper_v1_EndWaveRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_EndWaveResponse__Output>): grpc.ClientUnaryCall;
+  endWave(argument: _keeper_v1_EndWaveRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_EndWaveResponse__Output>): grpc.ClientUnaryCall;
+  endWave(argument: _keeper_v1_EndWaveRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_EndWaveResponse__Output>): grpc.ClientUnaryCall;
+  endWave(argument: _keeper_v1_EndWaveRequest, callback: grpc.requestCallback<_keeper_v1_EndWaveResponse__Output>): grpc.ClientUnaryCall;
   
   Explain(argument: _keeper_v1_ExplainRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ExplainResponse__Output>): grpc.ClientUnaryCall;
   Explain(argument: _keeper_v1_ExplainRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ExplainResponse__Output>): grpc.ClientUnaryCall;
@@ -136,6 +147,8 @@ export interface ChangesHandlers extends grpc.UntypedServiceImplementation {
   
   Edit: grpc.handleBidiStreamingCall<_keeper_v1_EditRequest__Output, _keeper_v1_PublishResult>;
   
+  EndWave: grpc.handleUnaryCall<_keeper_v1_EndWaveRequest__Output, _keeper_v1_EndWaveResponse>;
+  
   Explain: grpc.handleUnaryCall<_keeper_v1_ExplainRequest__Output, _keeper_v1_ExplainResponse>;
   
   Files: grpc.handleServerStreamingCall<_keeper_v1_FilesRequest__Output, _keeper_v1_LiveFile>;
@@ -165,6 +178,7 @@ export interface ChangesHandlers extends grpc.UntypedServiceImplementation {
 export interface ChangesDefinition extends grpc.ServiceDefinition {
   Diff: MethodDefinition<_keeper_v1_DiffRequest, _keeper_v1_PlannedConfig, _keeper_v1_DiffRequest__Output, _keeper_v1_PlannedConfig__Output>
   Edit: MethodDefinition<_keeper_v1_EditRequest, _keeper_v1_PublishResult, _keeper_v1_EditRequest__Output, _keeper_v1_PublishResult__Output>
+  EndWave: MethodDefinition<_keeper_v1_EndWaveRequest, _keeper_v1_EndWaveResponse, _keeper_v1_EndWaveRequest__Output, _keeper_v1_EndWaveResponse__Output>
   Explain: MethodDefinition<_keeper_v1_ExplainRequest, _keeper_v1_ExplainResponse, _keeper_v1_ExplainRequest__Output, _keeper_v1_ExplainResponse__Output>
   Files: MethodDefinition<_keeper_v1_FilesRequest, _keeper_v1_LiveFile, _keeper_v1_FilesRequest__Output, _keeper_v1_LiveFile__Output>
   FindChangeSet: MethodDefinition<_keeper_v1_FindChangeSetRequest, _keeper_v1_FoundChangeSet, _keeper_v1_FindChangeSetRequest__Output, _keeper_v1_FoundChangeSet__Output>

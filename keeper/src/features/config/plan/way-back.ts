@@ -1,0 +1,115 @@
+/**
+ * Finds the changes on their way that give way to a folder, and so do not make it wait:
+ *
+ * - a rollout or a change in waves, if the files give the values from before it
+ * - a rollout of the same source that came out of a restored snapshot
+ */
+
+import { KeeperError } from '../../../base/errors.js'
+import type { ConfigRecord, SourceRecord } from '../../../model/records/config.js'
+import { isAtLastStep, type Rollout } from '../../../model/rollout/record.js'
+import { type Draft, isBlocking, isRestored, rolloutConflicts, stoppingRoles } from '../../../model/rollout/staging.js'
+import { writeEnd, writeOvertaken } from '../../../model/rollout/writes.js'
+import type { Writes } from '../../../model/writes.js'
+import { contentOf, digestOf, valuesOf } from '../records/digest.js'
+import type { PublishOptions, PublishView } from '../types.js'
+import { type FoundChangeSet, findChangeSet } from './find-change-set.js'
+import { clusterFileGuards } from './guards.js'
+import type { Proposal } from './proposal.js'
+import { isOpenWave, undoableNames, undoDrafts } from './undo.js'
+
+/** What takes one change back. */
+export interface WayBack {
+  readonly why: 'reverted' | 'restored'
+  /** The id of its change set. */
+  readonly id: string
+  readonly rollout: Rollout | undefined
+  /** They reach all processes at once, and no guard parks them. */
+  readonly drafts: readonly Draft[]
+  /** Their values that neither the store nor the folder has. */
+  readonly blobs?: ReadonlyMap<string, Uint8Array>
+}
+
+export function waysBack(view: PublishView, drafts: readonly Draft[], options: PublishOptions): WayBack[] {
+  const { wasParked, onlyBack, source } = options
+  if (wasParked || drafts.length === 0) return []
+  const staged = drafts.filter(({ operating }) => !operating)
+  const running = view.rollouts().filter(({ record }) => !record.ended)
+  const blocking = running.filter((rollout) => isBlocking(rollout, drafts)).map(({ record }) => record.id)
+  return [...new Set([...(onlyBack?.wave ? [onlyBack.wave] : []), ...blocking])].flatMap((id): WayBack[] => {
+    const rollout = running.find(({ record }) => record.id === id)
+    const target = ifUndoable(() => findChangeSet(view, id))
+    if (!target || target.record.secret || !(rollout || isOpenWave(view, target.record, options.wallMs))) return []
+    const back = ifUndoable(() => revertingDrafts(view, target, drafts, options)) ?? []
+    const others = running.filter((one) => one !== rollout)
+    if (back.length > 0 && rolloutConflicts(others, back).length === 0)
+      return [{ why: 'reverted', id, rollout, drafts: stoppingRoles(view, back) }]
+    if (rollout?.record.source !== source || !isRestored(view, rollout) || !isBlocking(rollout, staged)) return []
+    // What has reached all its processes stays. The rest goes by the steps of the new rollout.
+    const partway = new Set(rollout.record.roles.flatMap((part) => (isAtLastStep(part) ? [] : part.names)))
+    const undo = ifUndoable(() => undoDrafts(view, target, [...partway], options.changeSet))
+    return undo && (!onlyBack || onlyBack.alsoRestored) ? [{ why: 'restored', id, rollout, ...undo }] : []
+  })
+}
+
+/** Undefined if the history lacks the change or the values before it, or if its configs have changed since. */
+function ifUndoable<Result>(read: () => Result): Result | undefined {
+  try {
+    return read()
+  } catch (thrown) {
+    if (thrown instanceof KeeperError && (thrown.code === 'E_NOT_FOUND' || thrown.code === 'E_MOVED')) return undefined
+    throw thrown
+  }
+}
+
+/** The drafts that do what an undo of `target` would do. None if they revert only a part, which no process has tried. */
+function revertingDrafts(
+  view: PublishView,
+  target: FoundChangeSet,
+  drafts: readonly Draft[],
+  { changeSet }: PublishOptions,
+): Draft[] {
+  const byName = new Map(drafts.map((draft) => [draft.record.name, draft]))
+  const undo = undoDrafts(view, target, undoableNames(view, target), changeSet).drafts
+  const isReverted = ({ record, before: live }: Draft): boolean => {
+    // An undo keeps a `count` that was changed during the rollout. The files may revert that too.
+    const { stagedBy, stagedFrom = 0 }: Partial<ConfigRecord> = live?.record ?? {}
+    const earlier = stagedBy ? [record, view.historyAt(record.name, stagedFrom)?.config] : [record]
+    return earlier.map(valuesOf).includes(valuesOf((byName.get(record.name) ?? live)?.record))
+  }
+  // After a change of comments or schemas alone, any files give the values from before. Then the text must return.
+  const hasReturned = ({ record, before: live }: Draft): boolean =>
+    valuesOf(record) !== valuesOf(live?.record) || contentOf(record) === contentOf(byName.get(record.name)?.record)
+  if (!undo.every(isReverted) || !undo.some(hasReturned)) return []
+  return undo
+    .flatMap(({ record }) => byName.get(record.name) ?? [])
+    .filter((draft) => clusterFileGuards([draft]).length === 0)
+    .map(({ record, before }) => ({ record, before }))
+}
+
+/** The part of a proposal that takes one change back. For the source, its other files stay unpublished. */
+export function narrowed({ tree }: Proposal, source: SourceRecord | undefined, { drafts }: WayBack): Proposal {
+  const published = new Map(Object.entries(source?.published ?? {}))
+  for (const { record } of drafts) {
+    if (record.removed) published.delete(record.name)
+    else published.set(record.name, digestOf(record))
+  }
+  const files = { differing: [], released: [], restored: [] }
+  const nothingElse = { held: [], heldDrafts: [], otherOwners: [], stale: [], files }
+  return { ...nothingElse, tree, drafts, published: Object.fromEntries(published) }
+}
+
+const reasons: Readonly<Record<WayBack['why'], string>> = {
+  reverted: 'its files were reverted',
+  restored: 'it came out of a snapshot, and gave way to newer files',
+}
+
+export function writeWayBack(writes: Writes, { why, rollout, drafts }: WayBack, options: PublishOptions): void {
+  const by = { author: options.author, wallMs: options.wallMs, reason: reasons[why] }
+  if (rollout && drafts.length === 0) writeOvertaken(writes, rollout, by)
+  else if (rollout) writeEnd(writes, rollout, { ...by, as: 'reverted' })
+}
+
+/** For the output of a publish or a dry run. */
+export const wayBackText = ({ why, id, rollout }: WayBack): string =>
+  `${rollout ? `the rollout r${rollout.revision}` : id} ends at once, without a hold: ${reasons[why]}`
