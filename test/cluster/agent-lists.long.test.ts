@@ -353,4 +353,17 @@ test('nginx under keeper exec follows a role from no instance on', async () => {
   expect(await apply({ api: { ...apiRole('two'), away: 1 } })).toMatchObject({ code: 0 })
   expect(Object.keys(await finish()).sort()).toEqual(['one', 'two'])
   expect(read('srv/stops').match(/ false$/gm)).toHaveLength(2)
+
+  const { endpoints } = site.cluster
+  const bare = await Keeper.join({
+    cluster: 'shop',
+    role: 'api',
+    instance: 'bare',
+    endpoints,
+    logger: silentLogger,
+    stateDir: false,
+  })
+  ends.push(() => bare.leave())
+  bare.run()
+  await eventually(async () => (await site.keeper('status')).stdout).toContain('A rendered list leaves out bare')
 })
