@@ -15,7 +15,7 @@ beforeAll(async () => {
 function seedOf(fits: (scene: Scene) => boolean): number {
   for (let seed = 1; ; seed++) {
     const scene = sceneOf(seed)
-    if (scene.count === 3 && scene.watchMs === 10_000 && scene.steps && !scene.sick && fits(scene)) return seed
+    if (scene.count <= 3 && scene.watchMs <= 15_000 && scene.steps && !scene.sick && fits(scene)) return seed
   }
 }
 
@@ -31,8 +31,8 @@ test.each([
   ['good', 'right (small role) done'],
   ['bad-for-all', 'right (bad for all) back'],
 ])('a change that is %s gets its verdict, however its program runs', async (truth, verdict) => {
-  const isPlain = ({ incident, isRestarted, ailment, waves }: Scene): boolean =>
-    !incident && isRestarted && ailment.kind === 'crashes' && ailment.afterMs === 300 && waves.length === 2
+  const isPlain = ({ incident, isRestarted, ailment }: Scene): boolean =>
+    !incident && isRestarted && ailment.kind === 'crashes' && ailment.afterMs <= 2_000
   const seeds = Object.keys(ways).map((way) => seedOf((one) => one.way === way && one.truth === truth && isPlain(one)))
   expect(await linesOf(...seeds)).toEqual(seeds.map(() => expect.stringContaining(verdict)))
 })

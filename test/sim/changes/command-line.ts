@@ -15,7 +15,7 @@ export class CommandLine {
   constructor(computer: Computer, args: readonly string[], name = 'keeper') {
     const service = new Service(computer, name)
     const write = (text: string): boolean => {
-      for (const line of text.trimEnd().split('\n')) {
+      for (const line of text.split('\n').filter(Boolean)) {
         this.lines.push(line)
         service.note(`> ${line}`)
       }

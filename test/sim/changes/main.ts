@@ -44,6 +44,8 @@ if (seeds.length === 0) wrongUsage(name, `no scene of these seeds has ${values.o
 // Each call ends with an abort, whose stack costs much. A world that breaks shows its stack with --trace.
 if (!values.trace) Error.stackTraceLimit = 0
 
+/** A long run shows its table so far after so many changes. */
+const TABLE_EVERY = 100
 const SAID_CHARS = 240
 /** After the site and the time, a process or the world has brackets in its name. */
 const ofStory = /^\D+[\d.]+ [\w-]*\[/
@@ -58,7 +60,24 @@ function breaks(error: unknown): void {
 }
 process.on('unhandledRejection', breaks)
 
+function printTable(): void {
+  const { lines } = reachOf(results)
+  const { user, system } = process.cpuUsage()
+  const totals = [
+    `${results.length} changes`,
+    `${results.filter(({ scene }) => scene.sick).length} with sick processes`,
+    `${results.filter(({ hadIncident }) => hadIncident).length} with an incident`,
+    `${broken.size} worlds broke`,
+    `${Math.round(results.reduce((sum, { virtualMs }) => sum + virtualMs, 0) / 60_000)} virtual minutes`,
+    `${Math.round((user + system) / 1e6)} CPU s`,
+  ]
+  console.log(['', ...lines, '', totals.join(' · ')].join('\n'))
+}
+
 for (seed of seeds) {
+  if (results.length > 0 && results.length % TABLE_EVERY === 0) printTable()
+  // Node frees what weak references hold only in a new turn.
+  await new Promise((resolve) => setImmediate(resolve))
   if (values.trace) console.log(describe(sceneOf(seed)))
   const result = await new ChangeWorld(seed, values.trace ? print : undefined).run().catch(breaks)
   if (!result) continue
@@ -71,15 +90,5 @@ for (seed of seeds) {
     )
 }
 
-const { lines, isMet } = reachOf(results)
-const { user, system } = process.cpuUsage()
-const totals = [
-  `${results.length} changes`,
-  `${results.filter(({ scene }) => scene.sick).length} with sick processes`,
-  `${results.filter(({ hadIncident }) => hadIncident).length} with an incident`,
-  `${broken.size} worlds broke`,
-  `${Math.round(results.reduce((sum, { virtualMs }) => sum + virtualMs, 0) / 60_000)} virtual minutes`,
-  `${Math.round((user + system) / 1e6)} CPU s`,
-]
-if (seeds.length > 1) console.log(['', ...lines, '', totals.join(' · ')].join('\n'))
-process.exitCode = isMet && broken.size === 0 ? 0 : 1
+if (seeds.length > 1) printTable()
+process.exitCode = reachOf(results).isMet && broken.size === 0 ? 0 : 1
