@@ -148,12 +148,11 @@ const table = {
   scenarios: {
     about: 'policies, crowds and sick keepers in virtual time',
     onlyComputes: true,
-    files: long('test/sim/{ailing,crowd,fleet}/**/*'),
+    files: long('test/sim/{ailing,changes,crowd,fleet}/**/*'),
   },
   fleet: {
     about: 'random worlds with all features, in virtual time',
     onlyComputes: true,
-    files: long('test/sim/changes/*'),
     commands: [`${fleetWorlds} --from 1 --seeds 50`, `${fleetWorlds} --from 51 --seeds 50`],
     commandsWithNewSeeds: [`${fleetWorlds} --from $SEED --seeds 15`],
   },
