@@ -155,7 +155,7 @@ export class ProxySession {
       save({ keysFault, revision: saved.order.revision })
       this.#options.changed()
     }
-    const rules = rulesOf(host, next, running, this.#updatesOf(keeper).lists)
+    const rules = rulesOf(host, next, running, this.#updatesOf(keeper).lists, () => Boolean(this.#prober?.fault))
     const { signal } = keysCheck.over
     tryKeys({ keeper, files, rules, before, next, signal, refuse, isUp: () => running() !== undefined }, () => {
       keysCheck.hasEnded = true
@@ -336,7 +336,9 @@ export class ProxySession {
 
   #feed(keeper: Keeper, files: ConfigFiles): ReturnType<Keeper['program']['feed']> {
     const updates = this.#updatesOf(keeper)
-    const rules = rulesOf(this.#options.host, this.launch, this.#options.running, updates.lists)
+    const rules = rulesOf(this.#options.host, this.launch, this.#options.running, updates.lists, () =>
+      Boolean(this.#prober?.fault),
+    )
     const confirm: typeof rules.confirm = async (...args) => {
       this.#confirming++
       try {

@@ -56,6 +56,7 @@ export function rulesOf(
   launch: Launch,
   running: () => Running | undefined,
   lists: InstanceLists,
+  isUnhealthy: () => boolean,
 ): FileRules {
   const { onChange, check, verify, signal: given } = launch.order.program
   const name = `SIG${given?.replace(/^SIG/, '')}`
@@ -99,7 +100,8 @@ export function rulesOf(
       const program = running()
       // A signal such as SIGTERM is meant to end the program, so there is no health to confirm.
       if (endsProgram(name) || !program) return
-      const target = upTargetOf(launch)
+      // A probe that failed before the signal says nothing about the new file.
+      const target = isUnhealthy() ? undefined : upTargetOf(launch)
       const survives = sleep(limits.reloadMs, undefined, { signal }).then(() => target && confirmUp(target, signal))
       const reason = await Promise.race([survives, program.gone])
       if (program.exit) throw new Error(`the program ended after ${name}: ${program.exit.reason}`)

@@ -24,7 +24,7 @@ import { type MembersFeatureOptions, membersFeature } from './features/members/f
 import { problemsFeature } from './features/problems/feature.js'
 import { processesFeature } from './features/processes/feature.js'
 import { ProcessRows } from './features/processes/rows.js'
-import { rolloutFeature } from './features/rollout/feature.js'
+import { type RolloutFeature, rolloutFeature } from './features/rollout/feature.js'
 import { secretsFeature } from './features/secrets/feature.js'
 import { stacksFeature } from './features/stacks/feature.js'
 import { telemetryFeature } from './features/telemetry/feature.js'
@@ -126,6 +126,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
       return lines ? await zooKeeper.shutOutBy(lines) : []
     },
     unbridged: bridge.unbridged,
+    rollouts: (): ReturnType<RolloutFeature['progressAtLeader']> => rollout.progressAtLeader(),
     refusedHere: () => agreement.labelMismatch(),
     onRefused: (row, namespace) => timeline.refused(refusalOf(row, namespace)),
   })

@@ -25,6 +25,8 @@ export interface ProgramRole {
 export interface ProgramLink {
   /** Reports a health probe: `''` for success, a reason for failure, or undefined when probing has stopped. */
   probed(fault: string | undefined): void
+  /** Says how the program has ended, before `Keeper.leave`. */
+  exited?(code: number): void
   /**
    * Feeds configs to the program, replacing those of an earlier call. They count as applied when `reader.apply`
    * resolves. `trouble` is the error that keeps the program from getting them.
@@ -48,6 +50,9 @@ export function programLink(use: ClientUse): ProgramLink {
   const { control, applier, configs } = use.client
   return {
     probed: (fault) => control.probed(fault),
+    exited(code) {
+      use.client.session.exitCode = code
+    },
     feed(names, reader) {
       use.check()
       for (const name of names) checkName(name)

@@ -106,8 +106,6 @@ export const sinceVersion = {
   // Release 0.14.0
   /** The records and the problem `unlisted`. */
   unlisted: 14,
-  /** Every leader gives a verdict on a change. */
-  verdicts: 14,
   /** The records `wave`, `only_revert` of an apply, the store epoch of a rollout, and `stopsRole` of a role file. */
   wayBack: 14,
 } as const

@@ -63,6 +63,7 @@ export interface RoleSpec {
   readonly stopMs: number
   /** The restart budget: how many processes may be missing; at least 1. */
   readonly away: number
+  readonly isAwayStated: boolean
   /** Share of the processes that are profiled at a time. Undefined means one process, and 0 means `profile: off`. */
   readonly profileShare: number | undefined
   /** True if the file has `rollout`. Without it, only a new program is rolled out in steps. */
@@ -122,6 +123,7 @@ function specOf(file: RoleFile): RoleSpec {
     stated,
     startMs: stated.startMs || roleDefaults.startMs,
     stopMs: stated.stopMs || roleDefaults.stopMs,
+    isAwayStated: file.away !== undefined,
     away: Math.max(1, Math.floor(amountOf(away, deploy?.count ?? 0))),
     profileShare: profile === undefined ? undefined : profile === 'off' ? 0 : amountOf(profile, 1),
     hasRollout: rollout !== undefined,

@@ -1,6 +1,6 @@
 /**
  * The only module that parses sentences. Agents and keepers up to 0.12.0 sent and stored no causes, and `keeper exec`
- * ends its session with a sentence. All other code decides by the data that these functions return.
+ * up to 0.13.0 ends its session with a sentence. All other code decides by the data that these functions return.
  */
 
 import type { Explained, ProcessCause } from '@keeper/agent'

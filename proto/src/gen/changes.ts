@@ -53,6 +53,7 @@ import type { CallBatch as _keeper_v1_CallBatch, CallBatch__Output as _keeper_v1
 import type { ChangeSetView as _keeper_v1_ChangeSetView, ChangeSetView__Output as _keeper_v1_ChangeSetView__Output } from './keeper/v1/ChangeSetView.js';
 import type { ChangeSetsRequest as _keeper_v1_ChangeSetsRequest, ChangeSetsRequest__Output as _keeper_v1_ChangeSetsRequest__Output } from './keeper/v1/ChangeSetsRequest.js';
 import type { ChangeSetsResponse as _keeper_v1_ChangeSetsResponse, ChangeSetsResponse__Output as _keeper_v1_ChangeSetsResponse__Output } from './keeper/v1/ChangeSetsResponse.js';
+import type { ChangeVerdict as _keeper_v1_ChangeVerdict, ChangeVerdict__Output as _keeper_v1_ChangeVerdict__Output } from './keeper/v1/ChangeVerdict.js';
 import type { ChangesClient as _keeper_v1_ChangesClient, ChangesDefinition as _keeper_v1_ChangesDefinition } from './keeper/v1/Changes.js';
 import type { Checkout as _keeper_v1_Checkout, Checkout__Output as _keeper_v1_Checkout__Output } from './keeper/v1/Checkout.js';
 import type { ChosenInstance as _keeper_v1_ChosenInstance, ChosenInstance__Output as _keeper_v1_ChosenInstance__Output } from './keeper/v1/ChosenInstance.js';
@@ -327,6 +328,7 @@ export interface ProtoGrpcType {
       ChangeSetView: MessageTypeDefinition<_keeper_v1_ChangeSetView, _keeper_v1_ChangeSetView__Output>
       ChangeSetsRequest: MessageTypeDefinition<_keeper_v1_ChangeSetsRequest, _keeper_v1_ChangeSetsRequest__Output>
       ChangeSetsResponse: MessageTypeDefinition<_keeper_v1_ChangeSetsResponse, _keeper_v1_ChangeSetsResponse__Output>
+      ChangeVerdict: MessageTypeDefinition<_keeper_v1_ChangeVerdict, _keeper_v1_ChangeVerdict__Output>
       Changes: SubtypeConstructor<typeof grpc.Client, _keeper_v1_ChangesClient> & { service: _keeper_v1_ChangesDefinition }
       Checkout: MessageTypeDefinition<_keeper_v1_Checkout, _keeper_v1_Checkout__Output>
       ChosenInstance: MessageTypeDefinition<_keeper_v1_ChosenInstance, _keeper_v1_ChosenInstance__Output>

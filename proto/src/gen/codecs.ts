@@ -4067,6 +4067,10 @@ function readLeaseRevokeResponse(reader: WireReader, end: number): LeaseRevokeRe
 }
 
 function writeLeave(writer: WireWriter, message: Leave): void {
+  if (message.exitCode != null) {
+    writer.varint(message.exitCode >>> 0)
+    writer.byte(16)
+  }
   if (message.reason?.length) {
     writer.string(message.reason)
     writer.byte(10)
@@ -4075,15 +4079,18 @@ function writeLeave(writer: WireWriter, message: Leave): void {
 
 function readLeave(reader: WireReader, end: number): Leave__Output {
   let reason = ''
+  let exitCode: Leave__Output['exitCode'] | undefined = undefined
+  let _exitCode: Leave__Output['_exitCode'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
       case 10: reason = reader.string(); break
+      case 16: exitCode = reader.varint(); _exitCode = 'exitCode'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { reason } as Leave__Output
+  return { reason, exitCode, _exitCode } as Leave__Output
 }
 
 function writeLife(writer: WireWriter, message: Life): void {

@@ -53,6 +53,7 @@ import type { CallBatch as _keeper_v1_CallBatch, CallBatch__Output as _keeper_v1
 import type { ChangeSetView as _keeper_v1_ChangeSetView, ChangeSetView__Output as _keeper_v1_ChangeSetView__Output } from './keeper/v1/ChangeSetView.js';
 import type { ChangeSetsRequest as _keeper_v1_ChangeSetsRequest, ChangeSetsRequest__Output as _keeper_v1_ChangeSetsRequest__Output } from './keeper/v1/ChangeSetsRequest.js';
 import type { ChangeSetsResponse as _keeper_v1_ChangeSetsResponse, ChangeSetsResponse__Output as _keeper_v1_ChangeSetsResponse__Output } from './keeper/v1/ChangeSetsResponse.js';
+import type { ChangeVerdict as _keeper_v1_ChangeVerdict, ChangeVerdict__Output as _keeper_v1_ChangeVerdict__Output } from './keeper/v1/ChangeVerdict.js';
 import type { Checkout as _keeper_v1_Checkout, Checkout__Output as _keeper_v1_Checkout__Output } from './keeper/v1/Checkout.js';
 import type { ChosenInstance as _keeper_v1_ChosenInstance, ChosenInstance__Output as _keeper_v1_ChosenInstance__Output } from './keeper/v1/ChosenInstance.js';
 import type { ClientFrame as _keeper_v1_ClientFrame, ClientFrame__Output as _keeper_v1_ClientFrame__Output } from './keeper/v1/ClientFrame.js';
@@ -296,6 +297,7 @@ export interface ProtoGrpcType {
       ChangeSetView: MessageTypeDefinition<_keeper_v1_ChangeSetView, _keeper_v1_ChangeSetView__Output>
       ChangeSetsRequest: MessageTypeDefinition<_keeper_v1_ChangeSetsRequest, _keeper_v1_ChangeSetsRequest__Output>
       ChangeSetsResponse: MessageTypeDefinition<_keeper_v1_ChangeSetsResponse, _keeper_v1_ChangeSetsResponse__Output>
+      ChangeVerdict: MessageTypeDefinition<_keeper_v1_ChangeVerdict, _keeper_v1_ChangeVerdict__Output>
       Checkout: MessageTypeDefinition<_keeper_v1_Checkout, _keeper_v1_Checkout__Output>
       ChosenInstance: MessageTypeDefinition<_keeper_v1_ChosenInstance, _keeper_v1_ChosenInstance__Output>
       ClientFrame: MessageTypeDefinition<_keeper_v1_ClientFrame, _keeper_v1_ClientFrame__Output>

@@ -4012,10 +4012,24 @@ export const descriptor: object = {
        ]
       },
       "Leave": {
+       "oneofs": {
+        "_exitCode": {
+         "oneof": [
+          "exitCode"
+         ]
+        }
+       },
        "fields": {
         "reason": {
          "type": "string",
          "id": 1
+        },
+        "exitCode": {
+         "type": "uint32",
+         "id": 2,
+         "options": {
+          "proto3_optional": true
+         }
         }
        }
       },
@@ -6558,6 +6572,60 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "TroubledProcess",
          "id": 26
+        },
+        "verdict": {
+         "type": "ChangeVerdict",
+         "id": 27
+        }
+       }
+      },
+      "ChangeVerdict": {
+       "fields": {
+        "state": {
+         "type": "string",
+         "id": 1
+        },
+        "cause": {
+         "type": "string",
+         "id": 2
+        },
+        "reason": {
+         "type": "string",
+         "id": 3
+        },
+        "role": {
+         "type": "string",
+         "id": 4
+        },
+        "changed": {
+         "type": "uint32",
+         "id": 5
+        },
+        "changedWell": {
+         "type": "uint32",
+         "id": 6
+        },
+        "unchanged": {
+         "type": "uint32",
+         "id": 7
+        },
+        "unchangedWell": {
+         "type": "uint32",
+         "id": 8
+        },
+        "sickBefore": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 9
+        },
+        "sickBeforeCount": {
+         "type": "uint32",
+         "id": 10
+        },
+        "doubted": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 11
         }
        }
       },
@@ -7123,6 +7191,13 @@ export const descriptor: object = {
        }
       },
       "FollowRequest": {
+       "oneofs": {
+        "_watchMs": {
+         "oneof": [
+          "watchMs"
+         ]
+        }
+       },
        "fields": {
         "namespace": {
          "type": "string",
@@ -7157,6 +7232,13 @@ export const descriptor: object = {
         "settled": {
          "type": "bool",
          "id": 8
+        },
+        "watchMs": {
+         "type": "uint32",
+         "id": 9,
+         "options": {
+          "proto3_optional": true
+         }
         }
        }
       },
@@ -7240,6 +7322,10 @@ export const descriptor: object = {
         "needsRestart": {
          "type": "uint32",
          "id": 34
+        },
+        "verdict": {
+         "type": "ChangeVerdict",
+         "id": 35
         }
        }
       },
@@ -7325,6 +7411,10 @@ export const descriptor: object = {
         "reason": {
          "type": "string",
          "id": 4
+        },
+        "wasSick": {
+         "type": "bool",
+         "id": 5
         }
        }
       },

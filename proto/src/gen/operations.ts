@@ -60,6 +60,7 @@ import type { ChangeDataRequest as _keeper_v1_ChangeDataRequest, ChangeDataReque
 import type { ChangeDataResponse as _keeper_v1_ChangeDataResponse, ChangeDataResponse__Output as _keeper_v1_ChangeDataResponse__Output } from './keeper/v1/ChangeDataResponse.js';
 import type { ChangeHostRequest as _keeper_v1_ChangeHostRequest, ChangeHostRequest__Output as _keeper_v1_ChangeHostRequest__Output } from './keeper/v1/ChangeHostRequest.js';
 import type { ChangeHostResponse as _keeper_v1_ChangeHostResponse, ChangeHostResponse__Output as _keeper_v1_ChangeHostResponse__Output } from './keeper/v1/ChangeHostResponse.js';
+import type { ChangeVerdict as _keeper_v1_ChangeVerdict, ChangeVerdict__Output as _keeper_v1_ChangeVerdict__Output } from './keeper/v1/ChangeVerdict.js';
 import type { Checkout as _keeper_v1_Checkout, Checkout__Output as _keeper_v1_Checkout__Output } from './keeper/v1/Checkout.js';
 import type { ChosenInstance as _keeper_v1_ChosenInstance, ChosenInstance__Output as _keeper_v1_ChosenInstance__Output } from './keeper/v1/ChosenInstance.js';
 import type { ClientFrame as _keeper_v1_ClientFrame, ClientFrame__Output as _keeper_v1_ClientFrame__Output } from './keeper/v1/ClientFrame.js';
@@ -365,6 +366,7 @@ export interface ProtoGrpcType {
       ChangeDataResponse: MessageTypeDefinition<_keeper_v1_ChangeDataResponse, _keeper_v1_ChangeDataResponse__Output>
       ChangeHostRequest: MessageTypeDefinition<_keeper_v1_ChangeHostRequest, _keeper_v1_ChangeHostRequest__Output>
       ChangeHostResponse: MessageTypeDefinition<_keeper_v1_ChangeHostResponse, _keeper_v1_ChangeHostResponse__Output>
+      ChangeVerdict: MessageTypeDefinition<_keeper_v1_ChangeVerdict, _keeper_v1_ChangeVerdict__Output>
       Checkout: MessageTypeDefinition<_keeper_v1_Checkout, _keeper_v1_Checkout__Output>
       ChosenInstance: MessageTypeDefinition<_keeper_v1_ChosenInstance, _keeper_v1_ChosenInstance__Output>
       ClientFrame: MessageTypeDefinition<_keeper_v1_ClientFrame, _keeper_v1_ClientFrame__Output>

@@ -149,10 +149,13 @@ export class Session implements SessionLease {
     if (this.#phase === 'live') this.#onBroken(new KeeperClientError('E_STOPPED', why))
   }
 
+  /** The exit code of the program that this session stands for. `leave` sends it. */
+  exitCode: number | undefined
+
   /** Sends `leave` if there is a live stream. `onEnded` is called once, at the latest after `leaveTimeoutMs`. */
   leave(reason: string, onEnded: () => void): void {
     const wasLive = this.#phase === 'live'
-    this.send({ leave: { reason } })
+    this.send({ leave: { reason, ...(this.exitCode !== undefined && { exitCode: this.exitCode }) } })
     this.#stopTimers()
     this.#phase = 'over'
     if (!wasLive) {

@@ -17,4 +17,10 @@ export const rolloutLimits = {
    * backoff.
    */
   rolloutRecoveryMs: 75_000,
+  verdictSlowMs: 35_000, // time for which a process must stay slow before that counts against a change
+  verdictCrashedMs: 30_000, // time after a crash in which a process without an agent counts as sick
+  /** A failure waits this long at most for the probes and heartbeats of the processes without the change. */
+  verdictControlsMs: 30_000,
+  verdictsWatchedMax: 100, // changes in waves whose evidence one keeper keeps at a time
+  verdictKeptMs: 10_000, // time for which it keeps that evidence without a question
 } as const

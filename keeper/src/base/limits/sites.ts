@@ -13,6 +13,8 @@ export const siteLimits = {
   wavePollMs: 1_000, // time between two looks at a site that has the change
   waveSilentMs: 30_000, // silence of a site that stops the waves
   /** Attempts of a publish or a wait at a site whose keepers fail, but which answers in between. */
+  waveDoubtMs: 60_000, // time for which a verdict may be inconclusive before the waves stop, unless `--timeout` is given
+  waveFirstPollMs: 50,
   waveAttemptsMax: 5,
   waveResumeMs: 86_400_000, // time beyond `watch` in which a second run still takes an unfinished change back
   waveFinishedMs: 3_600_000, // the same for a change that all sites have, if none has recorded its end

@@ -5,6 +5,7 @@ import { asKeeperError, ExitCode } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import type { Context } from './context.js'
+import { olderFault } from './older-keepers.js'
 import { untilFinished } from './placements.js'
 import { listProcesses } from './processes.js'
 
@@ -71,9 +72,5 @@ async function exitCodeOfJobs(
 const isBack = ({ placed, health }: Restarting): boolean =>
   placed.state === 'scheduled' || (placed.up && (health?.state ?? 'healthy') === 'healthy')
 
-function faultOf({ placed: { state, reason, restarts, exits }, health }: Restarting): string | undefined {
-  if (health?.state === 'unhealthy') return health.reason
-  if (state === 'failed') return reason
-  // A single crash may pass. Two restarts count as a crash loop.
-  return restarts >= 2 ? exits.at(-1)?.reason : undefined
-}
+const faultOf = ({ placed, health }: Restarting): string | undefined =>
+  health ? (health.state === 'unhealthy' ? health.reason : undefined) : olderFault(placed)

@@ -7,24 +7,29 @@ import { nameOf, settingsPath } from '../../features/config/compile/source/namin
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { BRIDGE_CONFIG } from '../../model/bridge.js'
 import type { Context } from './context.js'
-import { type Changed, type Wait, waitForProcesses } from './waiting.js'
-import { waitForRollout } from './waiting-for-rollout.js'
+import type { Changed, Wait } from './waiting.js'
+import { waitForChange } from './waiting-for-rollout.js'
 
 /** Waits for the folder's running rollouts, then for its roles and configs. Returns the exit code. */
-export async function waitForUnchanged(context: Context, { files }: SourceTree, wait: Wait): Promise<number> {
+export async function waitForUnchanged(
+  context: Context,
+  { files }: SourceTree,
+  wait: Wait,
+  waiter = waitForChange,
+): Promise<number> {
   const roles = files.flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? [])
   const configs = configsOf(files)
   const hidden = await unreadableConfigs(context, configs)
   if (hidden.length > 0)
     context.output.error(`note · --wait needs the permission read to see a rollout of ${briefList(hidden)}`)
   for (const running of await runningRollouts(context, new Set([...roles, ...configs]))) {
-    const code = await waitForRollout(context, running, wait)
+    const code = await waiter(context, { ...running, hasRollout: true }, wait)
     if (code !== ExitCode.done) return code
   }
   const waitFor = async (names: readonly string[]): Promise<number> =>
     names.length === 0
       ? ExitCode.done
-      : await waitForProcesses(context, { names: [...new Set(names)], revision: 0, isResultPrinted: true }, wait)
+      : await waiter(context, { names: [...new Set(names)], revision: 0, isResultPrinted: true }, wait)
   // The ledger leaves out the hidden configs, but their publisher may follow them.
   const open = [...hidden, ...(await unappliedConfigs(context, configs))]
   try {

@@ -139,6 +139,7 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
   let reason = 'the command did not start'
   try {
     const code = await supervise(keeper, supervisor, targets, join)
+    keeper.program.exited?.(code)
     reason = usage?.ended(code) ?? `exit code ${code}`
     return code
   } catch (error) {

@@ -3,7 +3,7 @@ import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
 import { parseWait, type Wait, type WaitOptions, waitingOptions } from '../client/waiting.js'
-import { waitForRollout } from '../client/waiting-for-rollout.js'
+import { waitForChange } from '../client/waiting-for-rollout.js'
 import { authorOf } from '../input/author.js'
 import { isInProgress, printRollouts } from '../output/rollout-view.js'
 
@@ -26,7 +26,7 @@ export const rolloutCommand = (): Command =>
       ),
     )
     .addCommand(
-      switchCommand('resume', 'Resume a paused rollout, or continue a braked one without its silent processes'),
+      switchCommand('resume', 'Resume a paused rollout, or continue a halted one without the processes that halt it'),
     )
     .addCommand(promoteCommand())
     .action(
@@ -102,7 +102,8 @@ export async function reportPromotion(
   const revision = rollouts[0]?.revision ?? '0'
   if (!output.json)
     output.line(`${verb}: r${revision} goes to all now; \`keeper undo r${revision}${output.siteOption}\` takes it back`)
-  if (wait) return waitForRollout(context, { names: rollouts.flatMap(({ names }) => names), revision }, wait)
+  if (wait)
+    return waitForChange(context, { names: rollouts.flatMap(({ names }) => names), revision, hasRollout: true }, wait)
   if (output.json) printRollouts(output, rollouts)
   return ExitCode.done
 }

@@ -6,8 +6,8 @@ import { roleFileName } from '../../model/role.js'
 import { type Context, withContext } from '../client/context.js'
 import { fetchFiles, type LiveText } from '../client/live-files.js'
 import { sendEdit } from '../client/send-edit.js'
-import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions, waitForProcesses } from '../client/waiting.js'
-import { waitForPublished } from '../client/waiting-for-rollout.js'
+import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions } from '../client/waiting.js'
+import { waitForChange, waitForPublished } from '../client/waiting-for-rollout.js'
 import { authorOf } from '../input/author.js'
 import { printPublished } from '../output/published.js'
 
@@ -42,7 +42,7 @@ async function scale(context: Context, [role, given]: [string, string], options:
   if (text === undefined) {
     if (output.json) output.value({ changed: false })
     else output.line(`the count of ${role} is ${count} already: nothing was done`)
-    return wait ? waitForProcesses(context, { names: [name], revision: 0, isResultPrinted: true }, wait) : ExitCode.done
+    return wait ? waitForChange(context, { names: [name], revision: 0, isResultPrinted: true }, wait) : ExitCode.done
   }
   const reason = options.reason ?? `scale to ${count}`
   const header = { namespace, name, baseRevision: file.revision, author: await authorOf(), reason }

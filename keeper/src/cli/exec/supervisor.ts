@@ -211,9 +211,11 @@ export class Supervisor {
         const child = this.#child
         if (!child || !name) return
         const mayEnd = endsProgram(name)
+        // A probe that failed before the signal says nothing about the new file.
+        const wasUp = !this.#prober?.fault
         await this.#settled(child, revision, mayEnd)
         const reason =
-          up && !mayEnd && (await Promise.race([confirmUp(up, signal), child.ended.then(() => 'it ended')]))
+          up && wasUp && !mayEnd && (await Promise.race([confirmUp(up, signal), child.ended.then(() => 'it ended')]))
         if (reason && !this.#isLeaving) throw new Error(`the command is not up after ${name}: ${reason}`)
       },
     }

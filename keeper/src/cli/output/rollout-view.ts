@@ -1,6 +1,11 @@
 /** Prints the planned steps and the progress of rollouts. */
 
-import type { PlannedRollout__Output, RolloutView__Output, TroubledProcess__Output } from '@keeper/proto'
+import type {
+  ChangeVerdict__Output,
+  PlannedRollout__Output,
+  RolloutView__Output,
+  TroubledProcess__Output,
+} from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
 import { ago, type Output, paint, unbroken } from './output.js'
@@ -75,13 +80,57 @@ const healthOf = ({ exits, errors, errorsOfOthers, silent, braked }: RolloutView
 
 const advised = (output: Output, words: string): string => unbroken(output, `keeper ${words}${output.siteOption}`)
 
-/** A rollout's line, the commands to resume or undo it if it is paused, and the change sets queued behind it. */
+/** A verdict of a newer keeper is neither good nor bad for this client. */
+export const isHalted = (verdict: Pick<ChangeVerdict__Output, 'state'> | null): boolean =>
+  !!verdict && !['pending', 'good', 'bad'].includes(verdict.state)
+
+function waysOut(
+  output: Output,
+  { role, revision }: Pick<RolloutView__Output, 'role' | 'revision'>,
+  verdict: ChangeVerdict__Output | null,
+): string {
+  const back = `go back: ${advised(output, `undo r${revision}`)}`
+  const resume = advised(output, `rollout resume ${role}`)
+  if (!verdict) return `  go on: ${resume} · ${back}`
+  if (verdict.cause === 'blocked')
+    return `  ${verdict.state}, so it halts · go on: repair what it waits for, or raise \`away\` in the role file · ${back}`
+  const on =
+    verdict.doubted.length > 0
+      ? `go on without ${briefList(verdict.doubted)}: ${resume}`
+      : `send it to all: ${advised(output, `rollout promote r${revision}`)}`
+  return `  ${verdict.state}, so it halts · ${on} · ${back}`
+}
+
+/** `  well: 3 of 3 with the change, 26 of 27 without · sick before: room-7` */
+export function evidenceLines(verdict: ChangeVerdict__Output | null): string[] {
+  if (!verdict || verdict.changed + verdict.unchanged === 0) return []
+  const { changed, changedWell, unchanged, unchangedWell, sickBefore, sickBeforeCount } = verdict
+  const without = unchanged > 0 ? `, ${unchangedWell} of ${unchanged} without` : ''
+  const more = sickBeforeCount > sickBefore.length ? ` and ${sickBeforeCount - sickBefore.length} more` : ''
+  const sick = sickBefore.length > 0 ? ` · sick before: ${sickBefore.join(', ')}${more}` : ''
+  return [`  well: ${changedWell} of ${changed} with the change${without}${sick}`]
+}
+
+/** On a terminal, updates one line. A log gets a line for each step and each doubt. Both get the ways out of a halt. */
+export function showRollouts(
+  output: Output,
+  views: readonly RolloutView__Output[],
+  before: readonly RolloutView__Output[],
+): void {
+  const stageOf = (view?: RolloutView__Output): string =>
+    `${view?.step} ${view?.state} ${view?.braked} ${Boolean(view?.blockedMs)}`
+  for (const [at, view] of output.json ? [] : views.entries())
+    if (isHalted(view.verdict) && !isHalted(before[at]?.verdict ?? null))
+      output.error([...rolloutLines(output, view), ...evidenceLines(view.verdict)])
+    else if (!output.terminal && stageOf(view) !== stageOf(before[at])) output.error(rolloutLine(output, view))
+  if (output.terminal) output.progress(views.map((view) => rolloutLine(output, view)).join(' | '))
+}
+
+/** A rollout's line, the commands that go on or back if it is paused or halted, and the change sets queued behind it. */
 export const rolloutLines = (output: Output, view: RolloutView__Output): string[] => [
   rolloutLine(output, view),
-  ...(view.state === 'paused'
-    ? [
-        `  go on: ${advised(output, `rollout resume ${view.role}`)} · go back: ${advised(output, `undo r${view.revision}`)}`,
-      ]
+  ...(view.state === 'paused' || isHalted(view.verdict)
+    ? [waysOut(output, view, view.state === 'paused' ? null : view.verdict)]
     : []),
   ...(view.undone.length > 0 ? [`  ${paint(output, 'red', 'undone meanwhile')}: ${briefList(view.undone)}`] : []),
   ...view.waiting.map(({ id, names, author }) => `  waits behind it: ${id} ${briefList(names)}, by ${author}`),
@@ -94,6 +143,7 @@ export const troubledLine = ({ instance, role, condition, reason }: TroubledProc
 export function printRollouts(output: Output, views: readonly RolloutView__Output[]): void {
   for (const view of views) {
     if (output.json) output.value(plain(view))
-    else for (const line of [...rolloutLines(output, view), ...view.troubled.map(troubledLine)]) output.line(line)
+    else
+      output.line([...rolloutLines(output, view), ...evidenceLines(view.verdict), ...view.troubled.map(troubledLine)])
   }
 }

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { WAVE_KEY_CHARS, type Wave } from '../../model/waves.js'
 import type { Wait } from '../client/waiting.js'
+import type { waitForChange } from '../client/waiting-for-rollout.js'
 import type { SiteContext } from '../sites/several.js'
 
 /** What goes to the sites: a directory, or the value of a secret. */
@@ -27,7 +28,7 @@ export interface Checked {
   /** Publishes it. It is safe to repeat. */
   publish(wave: Wave): Promise<void>
   /** `--wait` at a site that has the change without a change set of this id. Returns the exit code. */
-  waitForUnchanged(context: SiteContext, wait: Wait): Promise<number>
+  waitForUnchanged(context: SiteContext, wait: Wait, waiter: typeof waitForChange): Promise<number>
 }
 
 /** A key for these parts. Each counts with its length, so that no two lists give the same text. */

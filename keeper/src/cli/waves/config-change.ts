@@ -38,7 +38,7 @@ export async function applyInWaves(
       guards: parked?.guards ?? [],
       publish: async (wave) =>
         void accepted((await applyAnswering(context, { ...tried.header, dryRun: false, wave }, tree, dir)).reply),
-      waitForUnchanged: (waiting, wait) => waitForUnchanged(waiting, tree, wait),
+      waitForUnchanged: (waiting, wait, waiter) => waitForUnchanged(waiting, tree, wait, waiter),
     }
   }
   const revert: Revertible['revert'] = async (context, revertedWave) => {

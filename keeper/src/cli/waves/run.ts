@@ -250,7 +250,7 @@ class Run {
     const watched: WaveSite[] = []
     const waitAndWatch = async (): Promise<void> => {
       await atEach(sites, async (site) => {
-        if (await site.wait(this.#checked(site), this.#plan.wait, signal)) watched.push(site)
+        if (await site.wait(this.#checked(site), this.#plan.wait, watchMs, signal)) watched.push(site)
       })
       if (watched.length === 0 || watchMs === 0) return
       const names = sites.flatMap((site) => (watched.includes(site) ? site.name : [])).join(', ')
@@ -259,8 +259,7 @@ class Run {
         `wave ${sites[0]?.wave}  watching ${names} for ${spokenDuration(watchMs)}, until ${until}`,
       )
       await sleep(watchMs, undefined, { signal })
-      // A problem takes some seconds to open, so the processes must pass once more.
-      await atEach(watched, (site) => site.wait(this.#checked(site), this.#plan.wait, signal))
+      await atEach(having, (site) => site.until('good', signal))
     }
     try {
       await Promise.race([waitAndWatch(), atEach(having, (site) => site.monitor(signal))])

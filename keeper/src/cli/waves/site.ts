@@ -5,16 +5,19 @@ import { asKeeperError, ExitCode, type KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
+import { awaitRollout, isRoleFile, viewNow } from '../client/following.js'
+import { olderVerdict, type Verdict } from '../client/older-keepers.js'
 import { isKeeperFailure, retryDelay } from '../client/retry.js'
 import { namesOf } from '../client/undoing.js'
-import { type Wait, waitForProcesses } from '../client/waiting.js'
-import { waitForRollout, waitForSecret } from '../client/waiting-for-rollout.js'
-import { type ChangeSet, type History, readHistory, type Standing, standingOf } from '../sites/history.js'
+import type { Changed, Wait } from '../client/waiting.js'
+import type { waitForChange } from '../client/waiting-for-rollout.js'
+import { evidenceLines, isHalted } from '../output/rollout-view.js'
+import { asideLines, awaitedText, lackLines, resultLines, summary } from '../output/wait-view.js'
+import { type History, readHistory, type Standing, standingOf } from '../sites/history.js'
 import { within } from '../sites/link.js'
 import { failureText } from '../sites/recording.js'
 import { exitCodeAtSite, type SiteContext } from '../sites/several.js'
 import type { Checked } from './change.js'
-import { crashAfter } from './crashes.js'
 
 /** Ends the waves. Only a `failure` is evidence against the change. */
 export class Stop extends Error {
@@ -41,6 +44,12 @@ export function failureIn({ stage, later, parked }: Standing): string | undefine
 /** The change sets that a look reads first. */
 const RECENT_SETS = 20
 
+interface Followed {
+  readonly changed: Changed
+  readonly wait: Wait
+  readonly watchMs: number
+}
+
 export class WaveSite {
   readonly context: SiteContext
   readonly name: string
@@ -56,8 +65,10 @@ export class WaveSite {
   isBegun = false
   /** True if the change is undone, and some process has not taken the values from before. */
   hasStragglers = false
-  /** What `--wait` has said at its end. */
-  readonly report: string[] = []
+  /** What the site has said last: the result, and then the details. */
+  report: string[] = []
+  #followed: Followed | undefined
+  #doubtAt: number | undefined
 
   constructor(context: SiteContext, wave: number, id: string, history: History) {
     this.context = context
@@ -113,12 +124,38 @@ export class WaveSite {
     if (stage === 'replaced') throw halt(`${later?.author} has published r${later?.revision} after it`)
     if (parked?.stale) throw halt('it is parked, and the configs have changed since')
     if (wasParked && stage === 'absent') throw halt('it was parked, and has expired or given way to another change')
-    if (!set) return
-    const { client, namespace } = this.context
-    const { problems } = await this.patiently(() => client.call('problems', 'List', { namespace }))
-    const problem = problems.find(({ suspects }) => suspects.some(({ revision }) => revision === set.revision))
-    if (problem)
-      throw new Stop(this, 'failure', ExitCode.rejected, oneLine(`is a suspect of: ${problem.title} ${problem.detail}`))
+    if (this.#followed && set) await this.#verdict(this.#followed, false)
+  }
+
+  /** Asks the site for its verdict. Rejects with a Stop if that is bad, or has been inconclusive for too long. */
+  async #verdict({ changed, wait, watchMs }: Followed, isFinal: boolean): Promise<Verdict> {
+    const { context } = this
+    const { set } = this.standing
+    const view = await this.patiently(() => viewNow(context, changed, wait, watchMs))
+    if (!view) throw context.signal.reason
+    const verdict = view.verdict ?? (await this.patiently(() => olderVerdict(context, set, view, wait, isFinal)))
+    const [result, ...advice] = resultLines(view)
+    const details = view.enough
+      ? advice
+      : [...evidenceLines(view.verdict), ...advice, ...lackLines(context.output, view)]
+    this.report = [
+      `${result}${verdict.cause === 'untried' ? ' · nothing tried it' : ''}`,
+      ...details,
+      ...asideLines(view),
+    ]
+    if (verdict.cause !== 'watching' && isFinal) context.output.progress(`${summary(view)}${awaitedText(view)}`)
+    if (isFinal || view.verdict) this.#doubtAt = isHalted(verdict) ? (this.#doubtAt ?? performance.now()) : undefined
+    const doubtMs = performance.now() - (this.#doubtAt ?? Number.POSITIVE_INFINITY)
+    const why = oneLine([verdict.role, verdict.reason].filter(Boolean).join(': '))
+    if (verdict.state === 'bad') {
+      // A site that had the files before says nothing about the change at the others.
+      const text = failureIn(await this.read()) ?? why
+      throw new Stop(this, set ? 'failure' : 'halt', ExitCode.rejected, text)
+    }
+    if (isFinal && verdict.cause === 'needs-restart') throw new Stop(this, 'halt', ExitCode.failed, why)
+    if (doubtMs > (wait.hasDefaultTimeout ? limits.waveDoubtMs : wait.timeoutMs))
+      throw new Stop(this, 'halt', ExitCode.timedOut, `${verdict.state}: ${why}`)
+    return verdict
   }
 
   /** Looks again and again, until `signal` aborts. */
@@ -162,37 +199,48 @@ export class WaveSite {
   }
 
   /**
-   * `--wait` at this site, which a `monitor` must accompany. Resolves with false if the change concerns no config
-   * here, and so needs no watch.
+   * Waits until the processes have the change, and their watch begins. A `monitor` must accompany it. Resolves with
+   * false if the change concerns no config here, and so needs no watch.
    */
-  async wait(checked: Checked, wait: Wait, signal: AbortSignal): Promise<boolean> {
+  async wait(checked: Checked, wait: Wait, watchMs: number, signal: AbortSignal): Promise<boolean> {
     await this.#untilApproved(wait, signal)
-    this.report.length = 0
     const { set, hasRollout } = this.standing
-    const { output } = this.context
-    const changed = set && { names: await this.changedNames(), revision: set.revision }
-    if (changed?.names.length === 0) return false
-    // The first line is the result. Errors after it give the reasons, and those before it the progress.
-    const line: typeof output.line = (text) => void this.report.push(...[text].flat())
-    const error: typeof output.error = (text) => (this.report.length > 0 ? line(text) : output.error(text))
-    const context = { ...this.context, signal, output: { ...output, json: false, line, error } }
-    const code = await this.#whileAnswering(async () => {
-      if (!changed) return checked.waitForUnchanged(context, wait)
-      const code = await this.waiterFor(set)(context, changed, wait)
-      if (code !== ExitCode.done || !hasRollout) return code
-      // The result of a good rollout is how many processes have the change.
-      this.report.length = 0
-      return waitForProcesses(context, changed, wait)
-    })
-    signal.throwIfAborted()
-    if (code === ExitCode.done) {
-      const crash = set && (await this.#whileAnswering(() => crashAfter(context, set)))
-      if (!crash) return set !== undefined
-      this.report.length = 0
-      throw new Stop(this, 'failure', ExitCode.rejected, oneLine(crash))
+    // Done is final, so nothing is judged again.
+    if (set?.waveEnded) {
+      this.report = ['has it already']
+      return false
     }
-    const text = failureIn(await this.read()) ?? this.report.shift() ?? 'its processes lack the change'
-    throw new Stop(this, code === ExitCode.rejected ? 'failure' : 'halt', code, text)
+    const context = { ...this.context, signal, output: { ...this.context.output, json: false } }
+    const waiter: typeof waitForChange = async (_, changed) => {
+      const beganAt = performance.now()
+      this.#followed = { changed, wait, watchMs: set ? Math.ceil(watchMs) : 0 }
+      if (changed.hasRollout) await this.#whileAnswering(() => awaitRollout(context, changed, wait))
+      await this.until(set && watchMs > 0 ? 'watching' : 'good', signal, beganAt)
+      return ExitCode.done
+    }
+    const names = await this.changedNames()
+    if (set && names.length > 0) await waiter(context, { names, revision: set.revision, hasRollout }, wait)
+    if (set) return names.length > 0
+    await checked.waitForUnchanged(context, wait, waiter)
+    this.#followed = undefined
+    this.report = []
+    return false
+  }
+
+  /** Asks until the verdict has come so far. */
+  async until(goal: 'watching' | 'good', signal: AbortSignal, beganAt = performance.now()): Promise<void> {
+    for (
+      let pauseMs: number = limits.waveFirstPollMs;
+      this.#followed;
+      pauseMs = Math.min(2 * pauseMs, limits.wavePollMs)
+    ) {
+      const { hasDefaultTimeout, timeoutMs } = this.#followed.wait
+      const { state, cause, reason } = await this.#verdict(this.#followed, true)
+      if (state === 'good' || cause === goal) return
+      if (!hasDefaultTimeout && cause !== 'watching' && performance.now() - beganAt > timeoutMs)
+        throw new Stop(this, 'halt', ExitCode.timedOut, oneLine(`the time is over: ${reason || state}`))
+      await sleep(pauseMs, undefined, { signal })
+    }
   }
 
   /** The configs by which the change reaches processes: its own, or those that name its secret. */
@@ -201,13 +249,7 @@ export class WaveSite {
     if (!set?.secret) return set ? namesOf(set) : []
     const { client, namespace } = this.context
     const found = await this.patiently(() => client.call('changes', 'FindChangeSet', { namespace, changeSet: this.id }))
-    return found.secretUsers
-  }
-
-  /** The kind of `--wait` for the change, or for its undo. */
-  waiterFor({ id, secret }: ChangeSet): typeof waitForProcesses {
-    if (this.history.rollouts.some(({ changeSet }) => changeSet === id)) return waitForRollout
-    return secret ? waitForSecret : waitForProcesses
+    return found.secretUsers.filter((name) => !isRoleFile(name))
   }
 
   async #untilApproved({ hasDefaultTimeout, timeoutMs }: Wait, signal: AbortSignal): Promise<void> {

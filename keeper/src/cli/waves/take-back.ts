@@ -1,7 +1,9 @@
-import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { waveId } from '../../model/waves.js'
+import { awaitChange } from '../client/following.js'
 import type { Wait } from '../client/waiting.js'
+import { lackLines, summary } from '../output/wait-view.js'
 import { type ChangeSet, canGoBack } from '../sites/history.js'
 import { within } from '../sites/link.js'
 import { takeBackKey } from './change.js'
@@ -45,13 +47,13 @@ async function waitForUndo(site: WaveSite, undone: ChangeSet): Promise<void> {
   const { output } = site.context
   const names = await site.changedNames()
   if (names.length === 0) return
-  const said: string[] = []
-  const keep: typeof output.line = (text) => void said.push(...[text].flat())
-  const quiet = { ...site.context, output: { ...output, json: false, line: keep, error: keep } }
-  const waiting = site.waiterFor(undone)(quiet, { names, revision: undone.revision }, allProcesses)
-  const code = await within(allProcesses.timeoutMs + limits.waveSilentMs, waiting)
-  site.hasStragglers = code !== ExitCode.done
-  if (site.hasStragglers) output.error(['it is undone, but not every process has the values from before', ...said])
+  const hasRollout = site.history.rollouts.some(({ changeSet }) => changeSet === undone.id)
+  const waiting = awaitChange(site.context, { names, revision: undone.revision, hasRollout }, allProcesses)
+  const { view } = await within(allProcesses.timeoutMs + limits.waveSilentMs, waiting)
+  site.hasStragglers = !view?.enough
+  const said = view ? [summary(view), ...lackLines(output, view)] : []
+  if (site.hasStragglers)
+    output.error(['it is undone, but not every process is well with the values from before', ...said])
 }
 
 /**

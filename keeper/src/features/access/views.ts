@@ -62,19 +62,23 @@ export function ledger(view: Wire.LedgerView, requester: Requester): Wire.Ledger
 }
 
 /** Hides each process's reason, which may quote its output, unless the client may read it or change its role file. */
-export function followed({ settling }: Wire.FollowView, requester: Requester): Wire.FollowView {
+export function followed({ settling, verdict }: Wire.FollowView, requester: Requester): Wire.FollowView {
   if (!settling) return {}
   const shown = <One extends Wire.UnsettledProcess | Wire.TroubledProcess>(all: readonly One[] = []): One[] =>
     all.map((one) => {
       const file = roleFileName(one.role ?? '')
       const mayKnow =
-        requester.may('read', `${one.role}/${one.instance}`) ||
+        !one.role ||
+        requester.may('read', one.instance ? `${one.role}/${one.instance}` : one.role) ||
         requester.may('publish', file) ||
         requester.may('undo', file)
       return mayKnow ? one : { ...one, reason: `the reason needs the permission read on ${one.role}` }
     })
   const [unsettled, skipped, troubled] = [shown(settling.unsettled), shown(settling.skipped), shown(settling.troubled)]
-  return { settling: { ...settling, unsettled, skipped, troubled } }
+  return {
+    settling: { ...settling, unsettled, skipped, troubled },
+    verdict: shown(verdict ? [verdict] : [])[0] ?? null,
+  }
 }
 
 export function status(view: Wire.StatusResponse, requester: Requester): Wire.StatusResponse {

@@ -58,6 +58,7 @@ export interface ConfigFeatureOptions extends WatchedOptions, Pick<SweeperOption
   /** Warnings about a change set that need an asynchronous check. */
   readonly collectChangeWarnings?: CollectChangeWarnings | undefined
   readonly unbridged?: ConfigContext['unbridged']
+  readonly rollouts?: ConfigContext['rollouts']
   readonly sealingKeys?: SealingKeys | undefined
   /** Labels that every process of this keeper cluster has, e.g. `env`. */
   readonly labels?: Readonly<Record<string, string>> | undefined
@@ -124,6 +125,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     checkChange,
     collectChangeWarnings,
     unbridged: options.unbridged,
+    rollouts: options.rollouts,
     sources: () => (source ? [source.state()] : []),
   }
   const http = new ConfigsHttp(context)

@@ -170,6 +170,17 @@ export interface Rollout extends Authored {
   readonly errorsOfOthers: number
   /** True if no step begins, because too many hosts or processes are silent. */
   readonly braked: boolean
+  /** As `ChangeVerdict` in rollout.proto. A keeper of 0.13.0 gives none. */
+  readonly verdict?: {
+    readonly state: string
+    readonly changed: number
+    readonly changedWell: number
+    readonly unchanged: number
+    readonly unchangedWell: number
+    readonly sickBefore: readonly string[]
+    readonly sickBeforeCount: number
+    readonly doubted: readonly string[]
+  } | null
   readonly names: readonly string[]
 }
 

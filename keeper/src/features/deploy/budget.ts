@@ -3,6 +3,7 @@
 import type { Health } from '../../model/health.js'
 import { currentRun, instanceOf, isUnmanaged } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
+import type { Wait } from '../../model/verdict/types.js'
 import { type DeployedInstance, isUp } from './fleet.js'
 import type { Role } from './roles.js'
 
@@ -12,16 +13,9 @@ export interface Disruption {
   readonly next: PlacementRecord
 }
 
-/** Why the next step of an instance cannot happen yet. */
-export interface Wait {
-  readonly why: string
-  /** `why` without the reason for the step itself. */
-  readonly cause?: string
-  /** True if time alone will not end the wait. */
-  readonly isBlocked?: boolean
-  /** Why no host can run the instance's new program. This reverts a rollout. */
-  readonly fault?: string
-}
+/** From this count on, a role without `away` restarts one process beside its chronic cases, up to this share of them. */
+const LARGE_COUNT_MIN = 10
+const CHRONIC_SHARE_MAX = 1 / 3
 
 const isServing = (instance: DeployedInstance): boolean => {
   const run = currentRun(instance)
@@ -33,7 +27,7 @@ const isServing = (instance: DeployedInstance): boolean => {
  * first, then moves. Standbys go before slot holders. `healths` has the role's wanted instances.
  */
 export function spendBudget(
-  { away, hasSlots }: Pick<Role, 'away' | 'hasSlots'>,
+  { away, isAwayStated, hasSlots }: Pick<Role, 'away' | 'isAwayStated' | 'hasSlots'>,
   healths: ReadonlyMap<DeployedInstance, Health>,
   disruptions: readonly Disruption[],
 ): [Disruption, Wait | undefined][] {
@@ -51,6 +45,15 @@ export function spendBudget(
   // The standbys that can still take over a slot, after each missing holder has been replaced.
   let spare = standbys.length - [...missing].filter(holdsSlot).length
 
+  // A restart has not cured these, and did not make them sick. They would otherwise block every change of the role.
+  const isChronic = (instance: DeployedInstance): boolean =>
+    is(instance, 'unhealthy') && instance.placement?.unhealthySinceMs !== undefined
+  const mayPassChronic = (): boolean =>
+    !isAwayStated &&
+    instances.length >= LARGE_COUNT_MIN &&
+    missing.size <= instances.length * CHRONIC_SHARE_MAX &&
+    [...missing].every((instance) => isChronic(instance) && !starting.has(instance))
+
   /** Describes a wait for the `awaited` instances. It names a stuck one first, because that is the root cause. */
   const waitFor = (awaited: ReadonlySet<DeployedInstance>, needed: number): Wait => {
     const stuck = [...awaited].filter((instance) => !starting.has(instance))
@@ -58,7 +61,10 @@ export function spendBudget(
     const others = awaited.size > 1 ? ` and ${awaited.size - 1} more` : ''
     const why = `waits for ${instanceOf(first?.path ?? '')}${others} to be up (away: ${away})`
     const health = stuck[0] && healths.get(stuck[0])
-    return { why: health ? `${why}; ${describe(stuck[0], health)}` : why, isBlocked: stuck.length >= needed }
+    return {
+      why: health ? `${why}; ${describe(stuck[0], health)}` : why,
+      isBlocked: stuck.length >= needed && starting.size === 0,
+    }
   }
 
   const waitOf = (instance: DeployedInstance): Wait | undefined => {
@@ -67,6 +73,7 @@ export function spendBudget(
       return undefined
     // An unhealthy process counts as missing already, but may still serve. So only the starting ones limit its restart.
     if (is(instance, 'unhealthy')) return starting.size < away ? undefined : waitFor(starting, away)
+    if (missing.size > 0 && mayPassChronic()) return undefined
     if (missing.size >= away) return waitFor(missing, away)
     // Without a spare standby, a slot holder stops only when no instance is missing.
     if (holdsSlot(instance) && spare <= 0 && missing.size > 0) return waitFor(missing, missing.size)

@@ -3,7 +3,8 @@
 import type { ProcessCause, Program } from '@keeper/agent'
 import type { Health } from '../../model/health.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
-import { type Disruption, spendBudget, type Wait } from './budget.js'
+import type { Wait } from '../../model/verdict/types.js'
+import { type Disruption, spendBudget } from './budget.js'
 import type { DeployedInstance, Fleet, Placed } from './fleet.js'
 import type { Role } from './roles.js'
 
@@ -83,6 +84,7 @@ export class Draft {
   nextGeneration(instance: Placed, why: string, cause: ProcessCause = { kind: 'other' }): PlacementRecord {
     const { placement } = instance
     const { nowMs } = this.fleet
+    const health = this.healths.get(instance)
     return {
       ...placement,
       generation: generationAfter(placement, nowMs),
@@ -92,7 +94,9 @@ export class Draft {
       restart: undefined,
       claimedWallMs: undefined,
       isRestartHeld: undefined,
-      wasCrashing: this.healths.get(instance)?.cause === 'crashing' || undefined,
+      wasCrashing: health?.cause === 'crashing' || undefined,
+      // A restart for ill health must not make the victim of a change look as if it had been sick before.
+      unhealthySinceMs: cause.kind === 'unhealthy' ? placement.unhealthySinceMs : health?.cause && health.sinceMs,
     }
   }
 }

@@ -23,7 +23,7 @@ export interface Release {
   readonly revision: number
 }
 
-export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'slots' | 'startMs' | 'stopMs'> {
+export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'isAwayStated' | 'slots' | 'startMs' | 'stopMs'> {
   /** `cluster/role` */
   readonly name: string
   readonly hasSlots: boolean
@@ -51,7 +51,7 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
   const files = readRoleFiles(store, name)
   const specOf = (file: Stored<ConfigRecord> | undefined): RoleSpec =>
     decodeRole(file?.record, (hash) => store.blob(hash))
-  const { deploy, away, slots, startMs, stopMs } = specOf(files.newest)
+  const { deploy, away, isAwayStated, slots, startMs, stopMs } = specOf(files.newest)
   if (!deploy || !files.newest) return undefined
   const newest = { program: deploy.program, revision: files.newest.modRevision }
   // `files.before` is the previous role file. It is set only during a rollout that restarts the role.
@@ -63,6 +63,7 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
     ...deploy,
     name,
     away,
+    isAwayStated,
     slots,
     hasSlots: slots !== undefined,
     startMs,

@@ -2,9 +2,9 @@
 
 import { isOutcomeFor } from '@keeper/agent/wanted'
 import type { HostsResponse, PlacementView } from '@keeper/proto'
-import { currentRun, instanceOf, isUnmanaged, keysCheckOf, restartReasonOf, roleOf } from '../../model/process.js'
+import { currentRun, instanceOf, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
-import { isKept, isSilent } from '../../model/records/deploy.js'
+import { isSilent } from '../../model/records/deploy.js'
 import type { AbilityRecord } from '../../model/records/placing.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { deployedPaths } from '../../model/role.js'
@@ -12,18 +12,8 @@ import { agentVersion } from '../../model/versions.js'
 import { causeOnWire } from '../../session/grpc/cause-on-wire.js'
 import { ALL_NAMES, type Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
-import type { DeployedProcess, Deployments } from '../rollout/types.js'
-import type { Wait } from './budget.js'
-import {
-  type DeployedInstance,
-  type Fleet,
-  type HealthContext,
-  healthIn,
-  isUp,
-  readBrake,
-  readHosts,
-  readInstance,
-} from './fleet.js'
+import type { Deployments } from '../rollout/types.js'
+import { type DeployedInstance, type Fleet, healthIn, isUp, readBrake, readHosts, readInstance } from './fleet.js'
 import { pinOf } from './pins.js'
 import { type Role, readDeployedRole } from './roles.js'
 
@@ -113,16 +103,11 @@ function stateOf({ placement, run, holder, stopped }: DeployedInstance, hosts: F
   return run?.state ?? 'placed'
 }
 
-export function deployments({ member, quorum }: Platform, waitOf: (path: string) => Wait | undefined): Deployments {
+export function deployments({ member }: Platform, waitOf: Deployments['waitOf']): Deployments {
   const instancesOf = (role: Role | undefined): DeployedInstance[] =>
     role ? deployedPaths(role.name, role.count).map((path) => readInstance(member.store, path, role)) : []
   return {
-    processes(roleName) {
-      const role = readDeployedRole(member.store, roleName)
-      if (!role || role.schedule) return []
-      const context = { ...quorum.moment(), hosts: readHosts(member.store), roles: new Map([[roleName, role]]) }
-      return instancesOf(role).map((instance) => deployed(instance, context, waitOf(instance.path)))
-    },
+    waitOf,
     fetching(roleName) {
       const role = readDeployedRole(member.store, roleName)
       const missing: string[] = []
@@ -139,26 +124,5 @@ export function deployments({ member, quorum }: Platform, waitOf: (path: string)
       return { missing }
     },
     brake: () => readBrake(member.store)?.reason,
-  }
-}
-
-function deployed(instance: DeployedInstance, context: HealthContext, wait: Wait | undefined): DeployedProcess {
-  const { path, placement } = instance
-  const [run, health] = [currentRun(instance), healthIn(context, instance)]
-  const lastExit = run?.restarts ? run.exits.at(-1)?.reason : undefined
-  const host = placement?.host ?? ''
-  return {
-    instance: instanceOf(path),
-    host,
-    reachable: context.hosts.get(host)?.state === 'up' && health.state !== 'stopped' && !isUnmanaged(instance),
-    // A program that was kept after a restore belongs to no revision of the role file, so it reports 0.
-    revision: placement && !isKept(placement) ? placement.revision : 0,
-    health,
-    up: isUp(instance, health),
-    exits: run?.restarts ?? 0,
-    awaitsRestart: restartReasonOf(instance) !== undefined,
-    keys: keysCheckOf(instance),
-    ...(lastExit && { lastExit }),
-    ...(wait && { wait }),
   }
 }

@@ -29,7 +29,7 @@ export function deliveryOf(revision: number, rows: readonly LedgerEntry[]): Deli
     // A push is refused as a whole, and the SDK's reason begins with the config that caused it.
     const isNamed = changed.some(({ name }) => refused.reason.includes(`${name}: `))
     const refusal = `${refused.state === 'failed' ? 'failed on' : 'refused'} ${isNamed ? '' : `${refused.name}: `}${refused.reason}`
-    return { state: 'refused', refusal: refusal.slice(0, limits.eventTextChars) }
+    return { state: 'refused', refusal: refusal.slice(0, limits.eventTextChars), hasFailed: refused.state === 'failed' }
   }
   // A program that reads by HTTP (`reader`) sends no acknowledgement, so it has the value once it was sent.
   const open = changed.find(
@@ -37,7 +37,7 @@ export function deliveryOf(revision: number, rows: readonly LedgerEntry[]): Deli
   )
   if (!open && changed.some(({ restartBy }) => restartBy)) return { state: 'restart' }
   if (!open) return { state: 'has', ...(changed.length === 0 && { isUnchanged: true }) }
-  return { state: open.dueUnixMs ? 'spread' : 'due' }
+  return { state: open.dueUnixMs ? 'spread' : 'due', isUnsent: !isSent(open) }
 }
 
 /** Whether the process was sent the wanted value. `lacking` is set while a push is outstanding. */

@@ -23,6 +23,8 @@ export interface RolloutFeature extends Feature {
   liftBrakes(author: string, reason: string): Promise<void>
   /** Returns the progress of running rollouts, keyed by `ROLLOUT_ID ROLE`. It is empty on a follower. */
   progress(): ReturnType<RolloutSteps['progress']>
+  /** The same from the leader; empty if it does not answer. */
+  progressAtLeader: ServiceContext['progress']
 }
 
 /** Rolls change sets out to a role step by step, and reverts them automatically when processes fail. */
@@ -30,13 +32,14 @@ export function rolloutFeature(platform: Platform, options: RolloutOptions): Rol
   const { member } = platform
   const reports = new Reports(member, options.rows)
   const parts = { ...platform, ...options, reports }
-  const steps = new Leading('rollouts', ['rollout', 'paused', 'instance'], (scope) => new RolloutSteps(parts, scope))
+  const steps = new Leading('rollouts', ['rollout', 'paused'], (scope) => new RolloutSteps(parts, scope))
   const progressCall = new MemberCall(member, 'rollout.progress', () => steps.current?.progress() ?? {})
   const progress: ServiceContext['progress'] = () =>
     progressCall.leader(undefined, limits.ledgerAskMs).catch(() => ({}))
   return {
     liftBrakes: (author, reason) => liftBrakes({ ...platform, progress }, author, reason),
     progress: () => steps.current?.progress() ?? {},
+    progressAtLeader: progress,
     services: [
       { definition: services.rollouts, handlers: (calls) => rolloutsService({ ...platform, progress }, calls) },
     ],

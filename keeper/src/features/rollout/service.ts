@@ -13,6 +13,7 @@ import type { RoleRollout } from '../../model/records/rollout.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type Rollout, readRollouts } from '../../model/rollout/record.js'
 import { writeRollout } from '../../model/rollout/writes.js'
+import { stepOver, verdictOnWire } from '../../model/verdict/trial.js'
 import type { Actor } from '../../runtime/transact.js'
 import { transact } from '../../runtime/transact.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
@@ -98,7 +99,11 @@ function viewOf(
     errorsOfOthers: UNKNOWN_RATE,
     ...(by && { stateBy: by.author, stateReason: by.reason, stateMs: by.wallMs }),
   }
-  if (ended) return ended.as === 'done' ? { ...view, have: Math.max(0, processes - silent), silent } : view
+  if (ended?.as === 'reverted') return { ...view, verdict: { state: 'bad', cause: 'went-back', role } }
+  if (ended) {
+    const verdict = { state: 'good', cause: part.tally?.changedWell ? 'proven' : 'untried', role, ...part.tally }
+    return { ...view, have: Math.max(0, processes - silent), silent, verdict }
+  }
   const waiting = readRecords(store, DEFAULT_NAMESPACE, 'pending')
     .map((pending) => pending.record)
     // `behind` names the rollout that a parked change set waits for.
@@ -113,7 +118,18 @@ function viewOf(
   const waitsFor = isHalted ? 'waits for `keeper control resume`' : (ofStep?.waitsFor ?? 'waits for reports')
   const goodMs = Math.min(ofStep?.goodMs ?? 0, watchMs)
   const blockedMs = isHalted || paused ? 0 : Math.min(ofStep?.blockedMs ?? 0, 2 ** 31)
-  return { ...view, ...progress, step, goodMs, waitsFor, blockedMs, waiting }
+  const { judged, ...figures } = progress ?? {}
+  const verdict = judged && verdictOnWire({ ...judged, role, reason: waitsFor, ...(judged.is === 'good' && stepOver) })
+  return { ...view, ...figures, step, goodMs, waitsFor, blockedMs, waiting, ...(verdict && { verdict }) }
+}
+
+/** The role's record once an operator lets it go on without the processes that halt it. */
+function goingOn(part: RoleRollout, { braked, silent, judged }: Progress): RoleRollout {
+  return {
+    ...part,
+    ...(braked && { passedOver: silent }),
+    excused: [...new Set([...(part.excused ?? []), ...(judged?.doubted ?? [])])],
+  }
 }
 
 /**
@@ -133,7 +149,7 @@ export async function liftBrakes(context: ServiceContext, author: string, reason
       for (const rollout of running) {
         const parts = rollout.record.roles.flatMap((part) => {
           const seen = progress[`${rollout.record.id} ${part.role}`]
-          return seen?.braked ? { ...part, passedOver: seen.silent } : []
+          return seen?.braked ? goingOn(part, seen) : []
         })
         if (parts.length > 0) writeRollout(tx, rollout, parts, 'passes over its silent processes', by)
       }
@@ -145,7 +161,7 @@ export async function liftBrakes(context: ServiceContext, author: string, reason
 }
 
 /**
- * Pauses or resumes a rollout. Resuming a braked rollout skips its silent processes. Rejects with E_NOT_FOUND or
+ * Pauses or resumes a rollout. Resuming a halted rollout skips the processes that halt it. Rejects with E_NOT_FOUND or
  * E_PERMISSION.
  */
 async function pause(context: ServiceContext, request: PauseRolloutRequest__Output, caller: Caller): Promise<void> {
@@ -164,8 +180,8 @@ async function pause(context: ServiceContext, request: PauseRolloutRequest__Outp
       if (!caller.rights.may('undo', part.role)) caller.rights.require('publish', part.role)
       if (paused) return { ...part, paused: before ?? by }
       const seen = progress[`${found.rollout.record.id} ${part.role}`]
-      // Resuming skips the silent processes only if the brake alone, and no operator's pause, halted the rollout.
-      return seen?.braked && !before ? { ...part, passedOver: seen.silent } : part
+      // Resuming skips processes only if they alone, and no operator's pause, halted the rollout.
+      return seen && !before ? goingOn(part, seen) : part
     })
     writeRollout(tx, found.rollout, parts, `is ${paused ? 'paused' : 'resumed'} by ${by.author}`, by)
     return true

@@ -126,14 +126,19 @@ export const clusterTexts = {
     ],
     command: ['keeper', 'rollout', subject],
   }),
-  'rollout-stuck': ({ subject, reason }) => ({
+  'rollout-stuck': ({ subject, reason, rollout }) => ({
     title: ['The rollout of {0} is stuck', subject],
     detail: [verbatim(reason)],
     advice: [
-      ['It goes on by itself when it has what it waits for. {0} skips the wait.', { name: 'keeper rollout promote' }],
-      ['These are its processes:'],
+      [
+        'It goes on by itself when evidence comes. {0} goes on without the doubtful processes, {1} sends it to all, and {2} takes it back.',
+        { name: `keeper rollout resume ${subject}` },
+        { name: `keeper rollout promote ${subject}` },
+        { name: `keeper undo r${rollout}` },
+      ],
+      ['This is the evidence:'],
     ],
-    command: ['keeper', 'ps', subject],
+    command: ['keeper', 'rollout', subject],
   }),
   'keeper-silent': ({ subject, count, keeper }) => ({
     title: ['Keeper {0} does not answer', subject],

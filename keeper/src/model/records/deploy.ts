@@ -75,6 +75,8 @@ export interface PlacementRecord {
   readonly job?: JobState | undefined
   /** Set if the previous generation ended in a crash loop. */
   readonly wasCrashing?: true | undefined
+  /** Since when the previous generation had been unhealthy at its end. */
+  readonly unhealthySinceMs?: number | undefined
   /** The store epoch in which this record was written. Default: 1. */
   readonly storeEpoch?: number
   /** After a restore: the `deployed` label of a process that runs another program than the snapshot has. */

@@ -48,7 +48,7 @@ export interface FinalStateRecord {
   readonly wasConnected?: true
   /** The reason that the process gave when it left. */
   readonly reason?: string
-  /** `reason` as data, if an agent reported the exit. Read it with `causeOf`. */
+  /** `reason` as data, if an agent or `keeper exec` reported the exit. Read it with `causeOf`. */
   readonly cause?: ProcessCause | undefined
   /** Set if its keeper ended its stream, because it had lost its permission to join. */
   readonly refusal?: Refusal | undefined

@@ -45,6 +45,22 @@ export interface RoleRollout {
   readonly paused?: Verdict
   /** How many silent processes an operator has excused, so that they do not keep the next step from beginning. */
   readonly passedOver?: number
+  /** The instances that made the verdict inconclusive, and without which an operator has let it go on. */
+  readonly excused?: readonly string[]
+  /** Set if an operator has skipped the remaining steps. */
+  readonly isPromoted?: true
+  /** The evidence at the end of the last step. */
+  readonly tally?: Tally
+}
+
+/** The counts of `ChangeVerdict` in rollout.proto. */
+export interface Tally {
+  readonly changed: number
+  readonly changedWell: number
+  readonly unchanged: number
+  readonly unchangedWell: number
+  readonly sickBefore: string[]
+  readonly sickBeforeCount: number
 }
 
 /** `/<ns>/rollout/<change set>`: written with its change set. The newest few stay after their end. */

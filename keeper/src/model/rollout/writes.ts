@@ -131,6 +131,7 @@ export function writeLastStep(writes: Writes, view: StagingView, id: string, by:
     step: part.turns.length,
     stepWallMs: by.wallMs,
     watchMs: 0,
+    isPromoted: true as const,
   }))
   writeRollout(writes, rollout, roles, `goes to all, approved by ${by.author}`, by)
   return rollout

@@ -20,13 +20,15 @@ export interface Troubled extends Pick<ProcessStatus, 'condition' | 'reason'> {
   readonly instance: string
 }
 
-/** Reads the status of processes at one moment. Create one for each round, because it caches the role files. */
+/** Reads the status of processes at one moment. Create one for each round, because it caches what it has read. */
 export class StatusReader {
   readonly #store: StoreReader
   readonly #moment: Moment
   readonly #rows: ReadonlyMap<string, readonly LiveRow[]>
   readonly #silent: readonly number[]
   readonly #roles = new Map<string, RoleSpec>()
+  readonly #ofRoles = new Map<string, Map<string, ProcessStatus>>()
+  readonly #processes = new Map<string, Process>()
   readonly #unlisted = new Map<string, ReadonlyMap<string, Fault>>()
 
   /** `rows` are those that the members have sent, and `silent` the members that did not answer. */
@@ -42,6 +44,12 @@ export class StatusReader {
     const role = this.#roles.get(name) ?? readRole(this.#store, name)
     this.#roles.set(name, role)
     return role
+  }
+
+  processAt(path: string): Process {
+    const process = this.#processes.get(path) ?? readProcess(this.#store, path)
+    this.#processes.set(path, process)
+    return process
   }
 
   #unlistedOf(role: string): ReadonlyMap<string, Fault> {
@@ -70,12 +78,18 @@ export class StatusReader {
 
   /** By path: the processes of a role that may not be fine, or of which metrics are expected. All others are fine. */
   ofRole(role: string): Map<string, ProcessStatus> {
+    const known = this.#ofRoles.get(role) ?? this.#readRole(role)
+    this.#ofRoles.set(role, known)
+    return known
+  }
+
+  #readRole(role: string): Map<string, ProcessStatus> {
     const paths = readPossiblyUnhealthy(this.#store, role, this.#moment)
     for (const path of this.#unlistedOf(role).keys()) if (hasRecord(this.#store, 'instance', path)) paths.add(path)
     const isNotable = (row: LiveRow): boolean =>
       !!row.expected?.length || faultsOfRow(row, this.#moment.nowMs).length > 0
     for (const [path, rows] of this.#rows) if (roleOf(path) === role && rows.some(isNotable)) paths.add(path)
-    return new Map(Array.from(paths, (path) => [path, this.of(readProcess(this.#store, path))]))
+    return new Map(Array.from(paths, (path) => [path, this.of(this.processAt(path))]))
   }
 }
 

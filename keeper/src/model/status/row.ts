@@ -37,6 +37,10 @@ export interface Delivery {
   readonly state: 'old' | 'spread' | 'due' | 'has' | 'refused' | 'restart'
   /** What the process refused, and why. */
   readonly refusal?: string
+  /** With `due`: true if the values have not left its keeper yet. */
+  readonly isUnsent?: boolean
+  /** True if it took the values, and then failed. */
+  readonly hasFailed?: boolean
   /** True if the process reads no value that the change set changes. */
   readonly isUnchanged?: true
 }

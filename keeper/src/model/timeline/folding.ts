@@ -55,13 +55,19 @@ const badKinds = ['problem', 'refused', 'process-rejected', 'process-failed', 'g
 /** The exit codes of a requested stop under `keeper exec`: success, SIGINT and SIGTERM. */
 const stopCodes = [0, 130, 143]
 
+/** True if a process that has closed its session did so for an exit that nobody requested. */
+export function isCrash(end: { readonly reason?: string | undefined; readonly cause?: Line['cause'] }): boolean {
+  const { exitCode } = end.cause ?? causeOf({ reason: end.reason ?? '' })
+  return exitCode !== undefined && !stopCodes.includes(exitCode)
+}
+
 /** True if the line reports a fault, such as an exit that nobody requested. */
 export function isBad(line: Line): boolean {
   const ending = endingOf(line)
   if (!ending) return badKinds.includes(line.kind)
   const { exitCode } = line.cause ?? causeOf({ reason: line.reason ?? '' })
   if (ending === 'reported') return exitCode !== 0
-  if (ending === 'left') return exitCode !== undefined && !stopCodes.includes(exitCode)
+  if (ending === 'left') return isCrash(line)
   return ending !== 'replaced'
 }
 

@@ -33,7 +33,8 @@ export class FrameHandlers {
       requests: (session, frame) =>
         session.stream && frame.requests && requests.take(session.stream, session, frame.requests),
       calls: (session, frame) => frame.calls && options.calls.take(session, frame.calls.calls),
-      leave: (session, { leave }) => session.stream && void table.leave(session, session.stream, leave?.reason ?? ''),
+      leave: (session, { leave }) =>
+        session.stream && void table.leave(session, session.stream, leave?.reason, leave?.exitCode),
     }
   }
 

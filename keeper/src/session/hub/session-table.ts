@@ -3,6 +3,7 @@
 import { KeeperError } from '../../base/errors.js'
 import type { FinalStateRecord, SessionRecord } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { causeOf } from '../../model/sentences.js'
 import type { ClientStream } from '../stream/client-stream.js'
 import type { LocalSessions, OutboundStream, Session } from '../stream/session.js'
 import { newerStream } from '../stream/session-records.js'
@@ -97,11 +98,13 @@ export class SessionTable implements LocalSessions {
   }
 
   /** Ends a session at the request of its process. */
-  async leave(session: Session, stream: OutboundStream, reason = ''): Promise<void> {
+  async leave(session: Session, stream: OutboundStream, reason = '', exitCode?: number): Promise<void> {
     session.leaving = true
     try {
       const short = reason.slice(0, this.#parts.limits.eventTextChars)
-      const finalState = { ...this.#finalState(session, 'left'), ...(short !== '' && { reason: short }) }
+      // Only the sentence has the age and the memory of the program.
+      const cause = exitCode === undefined ? undefined : { ...causeOf({ reason }), kind: 'exited' as const, exitCode }
+      const finalState = { ...this.#finalState(session, 'left'), ...(short !== '' && { reason: short }), cause }
       await this.#parts.log.leave(session, session.id, finalState)
     } catch (err) {
       // The lease expires anyway.

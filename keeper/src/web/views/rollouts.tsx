@@ -33,7 +33,8 @@ export function rolloutState({
 
 function activeRollout(rollout: Rollout): VNode {
   // `errors` and `errorsOfOthers` are the error rates with and without the change. A negative rate is unknown.
-  const { role, revision, have, processes, silent, errors, errorsOfOthers, reason } = rollout
+  const { role, revision, have, processes, silent, errors, errorsOfOthers, reason, verdict } = rollout
+  const isHalted = verdict?.state === 'inconclusive'
   return (
     <section class="rollout" key={`${revision} ${role}`}>
       <h1>
@@ -42,7 +43,23 @@ function activeRollout(rollout: Rollout): VNode {
           {t('started')} {when(rollout.wallMs)}
         </small>
       </h1>
-      <p class="lead">{rolloutState(rollout)}</p>
+      <p class="lead">
+        {isHalted && `${t('The verdict is inconclusive, so it halts.')} `}
+        {rolloutState(rollout)}
+      </p>
+      {verdict && (
+        <p class="gaps">
+          <span>{t('well with the change: {0} of {1}', verdict.changedWell, verdict.changed)}</span>
+          {verdict.unchanged > 0 && (
+            <span>{t('well without it: {0} of {1}', verdict.unchangedWell, verdict.unchanged)}</span>
+          )}
+          {verdict.sickBeforeCount > 0 && (
+            <span>
+              {t('sick before:')} {shortList(verdict.sickBefore, mono, verdict.sickBeforeCount)}
+            </span>
+          )}
+        </p>
+      )}
       {shareBar([
         ['change', have],
         ['todo', processes - have],
@@ -71,7 +88,10 @@ function activeRollout(rollout: Rollout): VNode {
         </span>
       </p>
       <div class="cmds row">
-        <Action name={rollout.state === 'paused' ? 'resume' : 'pause'} target={role} />
+        <Action
+          name={rollout.state === 'paused' || (isHalted && verdict.doubted[0]) ? 'resume' : 'pause'}
+          target={role}
+        />
         <Action name="undo" target={`r${revision}`} />
         <Action name="approve" target={`r${revision}`} />
       </div>

@@ -2287,6 +2287,7 @@ func (x *HeartbeatReply) GetTrouble() string {
 type Leave struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Reason        string                 `protobuf:"bytes,1,opt,name=reason,proto3" json:"reason,omitempty"`
+	ExitCode      *uint32                `protobuf:"varint,2,opt,name=exit_code,json=exitCode,proto3,oneof" json:"exit_code,omitempty"` // of the program that the client has run, if that has ended
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2326,6 +2327,13 @@ func (x *Leave) GetReason() string {
 		return x.Reason
 	}
 	return ""
+}
+
+func (x *Leave) GetExitCode() uint32 {
+	if x != nil && x.ExitCode != nil {
+		return *x.ExitCode
+	}
+	return 0
 }
 
 // The last frame of a stream, with the reason for its end.
@@ -4330,9 +4338,12 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x12reconnect_delay_ms\x18\x04 \x01(\rR\x10reconnectDelayMs\x12#\n" +
 	"\rleaderless_ms\x18\x05 \x01(\rR\fleaderlessMs\x12\x1c\n" +
 	"\tconfirmed\x18\a \x01(\x04R\tconfirmed\x12\x18\n" +
-	"\atrouble\x18\b \x01(\tR\atroubleJ\x04\b\x06\x10\a\"\x1f\n" +
+	"\atrouble\x18\b \x01(\tR\atroubleJ\x04\b\x06\x10\a\"O\n" +
 	"\x05Leave\x12\x16\n" +
-	"\x06reason\x18\x01 \x01(\tR\x06reason\"\x80\x01\n" +
+	"\x06reason\x18\x01 \x01(\tR\x06reason\x12 \n" +
+	"\texit_code\x18\x02 \x01(\rH\x00R\bexitCode\x88\x01\x01B\f\n" +
+	"\n" +
+	"_exit_code\"\x80\x01\n" +
 	"\aGoodbye\x12)\n" +
 	"\x06status\x18\x01 \x01(\v2\x11.keeper.v1.StatusR\x06status\x12,\n" +
 	"\x12reconnect_after_ms\x18\x02 \x01(\rR\x10reconnectAfterMs\x12\x1c\n" +
@@ -4720,6 +4731,7 @@ func file_keeper_v1_session_proto_init() {
 		(*ServerFrame_Results)(nil),
 		(*ServerFrame_Queued)(nil),
 	}
+	file_keeper_v1_session_proto_msgTypes[22].OneofWrappers = []any{}
 	file_keeper_v1_session_proto_msgTypes[26].OneofWrappers = []any{
 		(*Request_Txn)(nil),
 		(*Request_Range)(nil),

@@ -10,6 +10,7 @@ import { groupBy } from '../../../base/lists.js'
 import { oneLine } from '../../../base/one-line.js'
 import { commitIdOf, hasUncommittedEdits } from '../../../model/commits.js'
 import type { Checkout, ConfigRecord, PublishedTree } from '../../../model/records/config.js'
+import { quotesProcess } from '../../../model/revert-reasons.js'
 import { isFromFiles } from '../../../model/sources.js'
 import type { PublishView } from '../types.js'
 import type { Folder, JudgedEdit, Past } from './folder.js'
@@ -148,7 +149,8 @@ function describe(losses: readonly Loss[]): string {
   if (!first) return ''
   const { revision, entry } = first.past
   const files = briefList([...new Set(losses.flatMap(({ edits }) => edits.map(({ path }) => path)))])
-  const reason = entry.reason === '' ? '' : `"${oneLine(entry.reason).slice(0, REASON_CHARS)}", `
+  const reason =
+    entry.reason === '' || quotesProcess(entry) ? '' : `"${oneLine(entry.reason).slice(0, REASON_CHARS)}", `
   const adopter = isFromFiles(entry) ? '' : `${entry.action}, put into the files by ${first.tree.author}, `
   return `r${revision} of ${files} by ${entry.author} (${reason}${adopter}${originText(first.tree)})`
 }

@@ -12,6 +12,7 @@ import type { Stored } from '../../../model/read.js'
 import { isBy } from '../../../model/records/access.js'
 import type { ConfigRecord, Guard, PendingRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange } from '../../../model/records.js'
+import { quotesProcess } from '../../../model/revert-reasons.js'
 import { isWaveId } from '../../../model/waves.js'
 import { Writes } from '../../../model/writes.js'
 import type { Compare } from '../../../store/types.js'
@@ -106,7 +107,7 @@ export const parkedError = (id: string, guards: readonly Guard[]): KeeperError =
   })
 
 function declined({ id, rejected }: PendingRecord): KeeperError {
-  const why = rejected?.reason ? `: ${rejected.reason}` : ''
+  const why = rejected?.reason && !quotesProcess({ reason: rejected.reason }) ? `: ${rejected.reason}` : ''
   return new KeeperError('E_DECLINED', `${rejected?.author} rejected ${id}${why}`, {
     id,
     author: rejected?.author ?? '',

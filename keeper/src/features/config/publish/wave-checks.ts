@@ -4,6 +4,7 @@ import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
 import { oneLine } from '../../../base/one-line.js'
 import { needed } from '../../../model/needed-permission.js'
+import { quotesProcess } from '../../../model/revert-reasons.js'
 import { isOwnFile } from '../../../model/sources.js'
 import type { Wave } from '../../../model/waves.js'
 import type { Rights } from '../../../session/rights.js'
@@ -31,7 +32,7 @@ export function holdProblem(view: PublishView, { held, files }: ChangeSetPlan): 
   const names = [...new Set([...held.map(({ name }) => name), ...(files?.differing.filter(view.hold) ?? [])])]
   const hold = held[0] ?? view.hold(names[0] ?? '')?.record
   if (!hold) return undefined
-  const why = `${hold.action || 'rollback'} by ${hold.author}${hold.reason && `: ${oneLine(hold.reason)}`}`
+  const why = `${hold.action || 'rollback'} by ${hold.author}${hold.reason && !quotesProcess(hold) ? `: ${oneLine(hold.reason)}` : ''}`
   return new KeeperError('E_HELD', `a hold keeps ${briefList(names)} from changing (${why})`, {
     names: names.slice(0, 100),
   })

@@ -9,7 +9,11 @@ import { instanceOf, pathOf, roleOf } from '../../../model/process.js'
 import { readRecord, type Stored } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
-import { desiredConfig, readRollouts } from '../../../model/rollout/record.js'
+import { desiredConfig } from '../../../model/rollout/record.js'
+import type { Delivery } from '../../../model/status/row.js'
+import { idleMetricsOf } from '../../../model/verdict/outcome.js'
+import type { Settled } from '../../../model/verdict/settled.js'
+import { verdictOnWire } from '../../../model/verdict/trial.js'
 import { type Caller, type Sink, uint } from '../../../session/grpc/calls.js'
 import { type LedgerStatus, ledgerStatusOf, worse } from '../../../session/ledger-status.js'
 import type { LedgerEntry, Taken } from '../../../session/types.js'
@@ -17,20 +21,44 @@ import type { ConfigContext } from '../context.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { ledgerChanges, ledgerEntries, rowOf } from './ledger-view.js'
 import { changedSecretTest } from './secret-history.js'
-import { type AssessedProcess, isHealthyWith, type Readers, SettlingProcesses } from './settling.js'
+import {
+  type Circumstances,
+  type Followed,
+  type Reader,
+  type Readers,
+  readsNone,
+  rolloutAt,
+  SettlingProcesses,
+} from './settling.js'
 
 type Labels = Readonly<Record<string, string>>
 
 /** The processes to count, and how many must apply. */
-interface Goal {
+interface Goal extends Followed {
   readonly namespace: string
-  readonly names: readonly string[]
-  readonly revision: number
-  readonly selector: Labels
   /** The share of the processes that must apply the change, from 0 to 1. It counts only if `count` is 0. */
   readonly share: number
   /** The number of processes that must apply the change. */
   readonly count: number
+}
+
+/** The evidence on the changes that clients watch, from one of their calls to the next. */
+export type Watches = Map<string, { readonly settling: SettlingProcesses; keep(): void }>
+
+function settlingOf(context: ConfigContext, watches: Watches, wanted: Goal): SettlingProcesses {
+  if (wanted.watchMs === undefined) return new SettlingProcesses(context, wanted)
+  // A rollout has its own evidence. The watch begins at its end.
+  const key = JSON.stringify([wanted, rolloutAt(context.member.store, wanted.revision)?.record.ended?.as])
+  const known = watches.get(key)
+  if (!known && watches.size >= limits.verdictsWatchedMax)
+    throw new KeeperError(
+      'E_TOO_MANY',
+      `this keeper watches ${limits.verdictsWatchedMax} changes already: try again later`,
+    )
+  known?.keep()
+  const settling = known?.settling ?? new SettlingProcesses(context, wanted)
+  watches.set(key, { settling, keep: context.clock.setTimer(limits.verdictKeptMs, () => watches.delete(key)) })
+  return settling
 }
 
 export async function followChange(
@@ -38,32 +66,35 @@ export async function followChange(
   request: FollowRequest__Output,
   sink: Sink<FollowView>,
   { signal }: Pick<Caller, 'signal'>,
+  watches: Watches = new Map(),
 ): Promise<void> {
   const wanted = goalOf(request)
   const timeoutMs = Math.min(request.timeoutMs || limits.applyWaitDefaultMs, limits.applyWaitMaxMs)
   await awaitRevision(context, wanted.revision, signal)
+  // Only the default namespace has roles.
+  const settling =
+    request.settled && wanted.namespace === DEFAULT_NAMESPACE ? settlingOf(context, watches, wanted) : undefined
   const ended = new AbortController()
   const cancel = context.clock.setTimer(timeoutMs, () => ended.abort())
   signal.addEventListener('abort', () => ended.abort(), { once: true })
   const changes = ledgerChanges(context, wanted.names, ended.signal)
   const labels = new ProcessLabels()
-  // Only the default namespace has roles.
-  const checksHealth = request.settled && wanted.namespace === DEFAULT_NAMESPACE
-  const settling = checksHealth ? new SettlingProcesses(context, wanted) : undefined
-  const progressAt = (ledger: LedgerSummary, isFinal: boolean): Progress =>
-    progressOf(context, wanted, ledger, settling?.read(ledger.readers, isFinal))
+  const isOver = ({ enough, cannotSucceed }: Progress): boolean =>
+    ended.signal.aborted || enough || cannotSucceed || wanted.watchMs !== undefined
   try {
     for (;;) {
       const ledger = await readLedger(context, wanted, labels)
-      await settling?.readMetrics(ledger.readers)
-      const isOver = ({ enough, cannotSucceed }: Progress): boolean => ended.signal.aborted || enough || cannotSucceed
-      const first = progressAt(ledger, false)
-      const view = isOver(first) && settling?.isStale ? progressAt(ledger, true) : first
+      // A recent look at the processes may show progress, but only a fresh one ends the wait.
+      const recent = settling?.recent && progressOf(context, wanted, ledger, settling.recent.settled)
+      const hearing = recent && !isOver(recent) ? undefined : await settling?.hear(ledger.readers)
+      const view = recent && !hearing ? recent : progressOf(context, wanted, ledger, hearing?.settled)
       const over = isOver(view)
-      const troubled = over ? ((await settling?.troubled(ledger.worst.keys())) ?? []) : []
+      const verdict = over && hearing && (await settling?.verdict(hearing, circumstancesOf(wanted, view)))
+      const troubled = (over && hearing && (await settling?.troubled(hearing))) || []
       sink.send({
         ...wireView(context, view, over),
         ...(request.settled && { settling: { ...wireSettling(view, over), troubled } }),
+        ...(verdict && { verdict: verdictOnWire(verdict) }),
       })
       if (over) return
       await sink.writable()
@@ -80,6 +111,25 @@ export async function followChange(
   }
 }
 
+function circumstancesOf({ share, count }: Goal, progress: Progress): Circumstances {
+  const { enough, cannotSucceed, unbridged, joining, unsettled, missing, processes } = progress
+  const isPartial = count > 0 || share < 1
+  const lacking = new Set([...unsettled.map(([path]) => path), ...missing.map(({ entry }) => processKey(entry))])
+  const node = unbridged.find(({ failed }) => failed) ?? unbridged[0]
+  const lack = node
+    ? `ZooKeeper's clients lack ${node.name}`
+    : (joining > 0 && !enough && 'a crowd is joining') ||
+      (processes.length < count && `it has fewer than ${count} processes`)
+  const isUnsteady = !enough && unsettled.some(([, { is, witness }]) => is === 'coming' && witness.says === 'well')
+  const unsteady = isUnsteady ? ({ cause: 'arriving', reason: 'processes have only just got it' } as const) : undefined
+  return {
+    fault: lack && node?.failed ? { cause: 'refused', reason: lack } : undefined,
+    obstacle: lack ? { cause: 'blocked', reason: lack, isDoubt: true } : unsteady,
+    needsRollout: !(isPartial && enough),
+    isWaived: ({ path, says }) => isPartial && lacking.has(path) && (enough || (!cannotSucceed && says === 'against')),
+  }
+}
+
 function goalOf(request: FollowRequest__Output): Goal {
   const { share, count, names, selector } = request
   if (!(share >= 0 && share <= 1)) throw new KeeperError('E_INVALID_ARGUMENT', `share is between 0 and 1, not ${share}`)
@@ -91,6 +141,7 @@ function goalOf(request: FollowRequest__Output): Goal {
     selector,
     share,
     count,
+    watchMs: request.watchMs ?? undefined,
   }
 }
 
@@ -123,7 +174,7 @@ interface Progress extends Pick<LedgerSummary, 'missing' | 'unreachable' | 'join
   /** The state of each process that is not skipped. */
   readonly processes: readonly (LedgerStatus | 'unhealthy')[]
   /** The processes that are skipped, or that do not count as applied because of their health. */
-  readonly unsettled: readonly (readonly [path: string, AssessedProcess])[]
+  readonly unsettled: readonly (readonly [path: string, Settled])[]
   readonly unknownRoles: readonly string[]
   /** The number of processes that count as settled although their health was not checked. */
   readonly unchecked: number
@@ -146,7 +197,9 @@ async function readLedger(context: ConfigContext, wanted: Goal, known: ProcessLa
   const namesChangedSecret = changedSecretTest(context.member.store, wanted)
   const worst = new Map<string, LedgerStatus>()
   const weakest = new Map<string, Taken>()
-  const readers = new Map<string, number>()
+  const readers = new Map<string, Reader>()
+  /** By process: the worst of its rows that the change has touched. */
+  const touched = new Map<string, Row>()
   const missing: Row[] = []
   for (const entry of rows) {
     const key = processKey(entry)
@@ -162,11 +215,31 @@ async function readLedger(context: ConfigContext, wanted: Goal, known: ProcessLa
     worst.set(key, worse(awaited, worst.get(key) ?? awaited))
     if (entry.taken && weakest.get(key) !== 'written') weakest.set(key, entry.taken)
     if (status !== 'applied') missing.push({ entry, status })
-    const appliedAtMs = status === 'applied' ? entry.atUnixMs : Number.POSITIVE_INFINITY
+    const isTouched = entry.wantedRevision >= wanted.revision || (status !== 'applied' && !isRefusal(status))
+    if (isTouched && worse(status, touched.get(key)?.status ?? status) === status) touched.set(key, { entry, status })
     // `own` is undefined for a program that reads by HTTP, because it has no session.
-    if (own) readers.set(key, Math.max(appliedAtMs, readers.get(key) ?? 0))
+    const appliedMs = own && Math.max(entry.atUnixMs, readers.get(key)?.appliedMs ?? 0)
+    readers.set(key, { delivery: deliveryIn(touched.get(key)), appliedMs })
   }
   return { worst, weakest, readers, missing, unreachable, joining }
+}
+
+const deliveries: Partial<Record<LedgerStatus, Delivery['state']>> = {
+  applied: 'has',
+  waiting: 'spread',
+  'needs restart': 'restart',
+}
+
+function deliveryIn(row: Row | undefined): Delivery {
+  if (!row) return readsNone
+  const { status, entry } = row
+  if (!isRefusal(status)) return { state: deliveries[status] ?? 'due', isUnsent: entry.lacking || status === 'unknown' }
+  const hasFailed = status === 'failed'
+  return {
+    state: 'refused',
+    hasFailed,
+    refusal: `${hasFailed ? 'failed on' : 'refused'} ${entry.name}: ${entry.reason}`,
+  }
 }
 
 /** Combines the ledger with `assessed`, the health of the processes if the request asks for it. */
@@ -174,14 +247,14 @@ function progressOf(
   context: ConfigContext,
   wanted: Goal,
   ledger: LedgerSummary,
-  assessed: ReadonlyMap<string, AssessedProcess> = new Map(),
+  assessed: ReadonlyMap<string, Settled> = new Map(),
 ): Progress {
   const all = new Map<string, Progress['processes'][number]>(ledger.worst)
-  const unsettled: [string, AssessedProcess][] = []
+  const unsettled: [string, Settled][] = []
   for (const [path, one] of assessed) {
     const status = all.get(path) ?? 'applied'
     // A process that refused the change or needs a restart keeps that state, whatever its health, unless it is skipped.
-    if (isHealthyWith(one) || (one.is !== 'skipped' && (isRefusal(status) || status === 'needs restart'))) {
+    if (one.is === 'healthy' || (one.is !== 'skipped' && (isRefusal(status) || status === 'needs restart'))) {
       all.set(path, status)
       continue
     }
@@ -195,8 +268,9 @@ function progressOf(
   const missing = ledger.missing.filter(({ entry }) => (all.get(processKey(entry)) ?? 'unhealthy') !== 'unhealthy')
   const unknownRoles = rolesUnknown(unsettled, all)
   const taken = [...ledger.weakest].flatMap(([path, how]) => (all.get(path) === 'applied' ? [how] : []))
-  const unchecked = [...assessed.values()].filter((one) => isHealthyWith(one) && one.isUnchecked).length
-  const idleMetrics = [...new Set([...assessed.values()].flatMap(({ idle = [] }) => idle))]
+  const healthy = [...assessed.values()].flatMap(({ is, witness }) => (is === 'healthy' ? witness : []))
+  const unchecked = healthy.filter(({ health }) => health.isUnchecked).length
+  const idleMetrics = [...new Set(healthy.flatMap(idleMetricsOf))]
   const { unreachable, joining } = ledger
   const isForAll = Object.keys(wanted.selector).length === 0
   const unbridged = (isForAll && context.unbridged?.(wanted.namespace, wanted.names)) || []
@@ -213,11 +287,9 @@ function progressOf(
     unbridged,
   }
   // After a reverted rollout, every process has the live value, but not the change.
-  const rollout = readRollouts(context.member.store, wanted.namespace).find(
-    ({ revision }) => revision === wanted.revision,
-  )
+  const rollout = wanted.namespace === DEFAULT_NAMESPACE ? rolloutAt(context.member.store, wanted.revision) : undefined
   if (rollout?.record.ended?.as === 'reverted') return { ...seen, enough: false, cannotSucceed: true }
-  const { enough, cannotSucceed } = verdict(wanted, processes, joining)
+  const { enough, cannotSucceed } = reachOf(wanted, processes, joining)
   // With a role in an unknown state or a failed ZooKeeper node the wait fails, but only once the others finish.
   return unknownRoles.length > 0 || unbridged.some(({ failed }) => failed)
     ? { ...seen, enough: false, cannotSucceed: enough || cannotSucceed }
@@ -237,7 +309,7 @@ const isRefusal = (status: string): boolean => status === 'rejected' || status =
  * Decides whether the goal is reached or out of reach. A share is never reached during a burst of joins, because those
  * processes have no rows yet, and may run old values.
  */
-function verdict(
+function reachOf(
   { share, count }: Goal,
   processes: Progress['processes'],
   joining: number,
@@ -328,16 +400,28 @@ function wireView(
 }
 
 function wireSettling({ unsettled, unknownRoles, unchecked, idleMetrics }: Progress, ended: boolean): Settling {
-  const inState = (...states: AssessedProcess['is'][]): Progress['unsettled'] =>
+  const inState = (...states: Settled['is'][]): Progress['unsettled'] =>
     unsettled.filter(([, one]) => states.includes(one.is))
   const [broken, coming, skipped] = [inState('broken', 'refused'), inState('coming', 'unproven'), inState('skipped')]
   const wire = (some: Progress['unsettled'], max: number): UnsettledProcess[] =>
-    some
-      .slice(0, max)
-      .map(([path, { state, reason }]) => ({ role: roleOf(path), instance: instanceOf(path), state, reason }))
+    some.slice(0, max).map(([path, { state, reason, witness }]) => ({
+      role: roleOf(path),
+      instance: instanceOf(path),
+      state,
+      reason,
+      wasSick: witness.wasSick || (witness.hasMissedBefore && witness.says === 'well'),
+    }))
   return {
     unhealthy: inState('broken').length,
-    deploying: coming.filter(([, { is, isDeployed }]) => isDeployed || is === 'unproven').length,
+    deploying: coming.filter(
+      ([
+        ,
+        {
+          is,
+          witness: { process },
+        },
+      ]) => process.placement || !process.live || is === 'unproven',
+    ).length,
     unsettled: wire([...broken, ...coming], ended ? limits.followMissingMax : 1),
     skipped: wire(skipped, ended ? limits.followMissingMax : 0),
     skippedCount: skipped.length,

@@ -1,138 +1,225 @@
-/** The health of the processes that a change concerns, for `Changes.Follow`. */
+/** Puts the roles that a change concerns on trial, for `Changes.Follow`. */
 
 import { limits } from '../../../base/limits.js'
+import { groupBy } from '../../../base/lists.js'
 import { inAudience, matches } from '../../../model/audience.js'
-import { type Moment, readPossiblyUnhealthy, runsWantedProgram } from '../../../model/health.js'
+import { runsWantedProgram } from '../../../model/health.js'
 import { readPlaced } from '../../../model/placements.js'
-import { keysCheckOf, readProcess, restartReasonOf, roleOf } from '../../../model/process.js'
-import { readPaths, readRecord } from '../../../model/read.js'
+import { instanceOf, readProcess, roleOf } from '../../../model/process.js'
+import { everything, hasRecord, readPaths, readRecord } from '../../../model/read.js'
+import { AGENT_ROLE } from '../../../model/records/deploy.js'
 import { configsRead, labelsOf } from '../../../model/records/process.js'
-import { DEFAULT_NAMESPACE } from '../../../model/records.js'
-import { deployedPaths, type RoleSpec, readRole, readRoleNames, roleFileName, roleOfFile } from '../../../model/role.js'
-import { readRollouts } from '../../../model/rollout/record.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordPath, recordRange } from '../../../model/records.js'
+import { deployedPaths, readRole, readRoleNames, roleFileName } from '../../../model/role.js'
+import { type Rollout, readRollouts } from '../../../model/rollout/record.js'
 import { labelsOfPath } from '../../../model/selector.js'
 import { readPendingForSlots } from '../../../model/slot-count.js'
-import { type Outcome, outcomeOf } from '../../../model/status/outcome.js'
 import { StatusReader, type Troubled, troubledOf } from '../../../model/status/read.js'
-import type { LiveRow } from '../../../model/status/row.js'
+import type { Delivery } from '../../../model/status/row.js'
+import { OldProblems } from '../../../model/verdict/harm.js'
+import { type Settled, settledOf } from '../../../model/verdict/settled.js'
+import {
+  byPath,
+  type Judged,
+  leftOut,
+  type Scene,
+  stepOver,
+  type Terms,
+  Trial,
+  worseOf,
+} from '../../../model/verdict/trial.js'
+import type { Finding, Witness } from '../../../model/verdict/types.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
-
-type Labels = Readonly<Record<string, string>>
 
 export interface Followed {
   readonly names: readonly string[]
   /** The revision of the followed change set; 0 if nothing has changed. */
   readonly revision: number
-  readonly selector: Labels
+  readonly selector: Readonly<Record<string, string>>
+  readonly watchMs: number | undefined
 }
 
-export interface AssessedProcess extends Outcome {
-  /** True if an agent runs the process. */
-  readonly isDeployed: boolean
-  readonly isUnchecked?: boolean | undefined
+/** What the ledger says of a process. `appliedMs` is undefined for a reader by HTTP. */
+export interface Reader {
+  readonly delivery: Delivery
+  readonly appliedMs: number | undefined
+}
+export type Readers = ReadonlyMap<string, Reader>
+
+/** One look at the processes. */
+export interface Hearing {
+  readonly scene: Scene
+  readonly witnesses: ReadonlyMap<string, readonly Witness[]>
+  readonly settled: ReadonlyMap<string, Settled>
 }
 
-type Platform = Pick<ConfigContext, 'member' | 'clock' | 'quorum' | 'rows'>
+/** What the verdict needs beyond the processes. `isWaived` selects those that the client's goal does without. */
+export interface Circumstances {
+  readonly fault: Finding | undefined
+  readonly obstacle: Finding | undefined
+  readonly needsRollout: boolean
+  isWaived(witness: Witness): boolean
+}
 
-/** Maps each process with a session and a ledger row to the time when it applied the change, or to Infinity. */
-export type Readers = ReadonlyMap<string, number>
+export const rolloutAt = (store: StoreReader, revision: number): Rollout | undefined =>
+  readRollouts(store, DEFAULT_NAMESPACE).find((one) => one.revision === revision)
 
-/** Tracks the health of affected processes. It remembers them, because a process that exits loses its ledger rows. */
 export class SettlingProcesses {
-  readonly #platform: Platform
+  readonly #context: ConfigContext
   readonly #followed: Followed
-  /** The paths of all processes that the change has concerned so far. */
-  readonly #counted = new Set<string>()
-  /** The rows of the roles that have `expect`, and when they were asked for. */
-  #metrics: { readonly rows: readonly LiveRow[]; readonly at: number } | undefined
-  #last:
-    | { readonly assessed: ReadonlyMap<string, AssessedProcess>; readonly at: number; readonly revision: number }
-    | undefined
+  readonly #old: OldProblems
+  /** The processes so far, because one that exits loses its ledger rows. True for those that the ledger did not list. */
+  readonly #counted = new Map<string, boolean>()
+  readonly #trials = new Map<string, Trial>()
+  #last: Hearing | undefined
 
-  constructor(platform: Platform, followed: Followed) {
-    this.#platform = platform
+  constructor(context: ConfigContext, followed: Followed) {
+    const { store } = context.member
+    const set = readRecord(store, DEFAULT_NAMESPACE, 'changeset', revisionSuffix(followed.revision))?.record
+    this.#context = context
     this.#followed = followed
+    this.#old = new OldProblems(store, set?.wallMs ?? context.quorum.moment().nowMs)
+    for (const path of endedWith(store, followed)) this.#counted.set(path, true)
   }
 
-  /** The pause between two reads of the store. A read of 10,000 processes takes about 40 ms. */
+  /** The pause between two looks. */
   get pauseMs(): number {
     return Math.max(limits.waitHealthMs, this.#counted.size / 10)
   }
 
-  /** Has the store changed since the last reading? */
-  get isStale(): boolean {
-    return this.#last?.revision !== this.#platform.member.store.revision('system')
+  /** The last look, unless the next one is due. */
+  get recent(): Hearing | undefined {
+    return this.#last && this.#context.clock.monotonic() - this.#last.scene.now < this.pauseMs ? this.#last : undefined
   }
 
-  /** Asks the members for the metrics of the concerned roles that have `expect`, unless it did a moment ago. */
-  async readMetrics(readers: Readers): Promise<void> {
-    const { member, clock, rows } = this.#platform
-    const at = clock.monotonic()
-    if (this.#metrics && at - this.#metrics.at < limits.rolloutCheckMaxMs) return
-    const { names, revision } = this.#followed
-    const concerned = [...this.#counted, ...readers.keys(), ...names.flatMap((name) => roleOfFile(name) ?? [])]
-    const roles = [...new Set(concerned.map(roleOf))].filter((role) => readRole(member.store, role).expect.length > 0)
-    this.#metrics = {
-      at,
-      rows: roles.length > 0 ? (await rows.gather({ roles, change: { names, revision } })).rows : [],
-    }
-  }
-
-  /** The concerned processes that are not fine. `others` are the paths of those that only the ledger knows. */
-  async troubled(others: Iterable<string>): Promise<Troubled[]> {
-    const { member, quorum, rows } = this.#platform
-    const concerned = new Set([...this.#counted, ...others])
-    const roles = [...new Set(Array.from(concerned, roleOf))]
+  /** The concerned processes that are not fine. */
+  async troubled({ witnesses }: Hearing): Promise<Troubled[]> {
+    const { member, quorum, rows } = this.#context
+    const roles = [...witnesses.keys()]
     if (roles.length === 0) return []
+    const concerned = new Set([...witnesses.values()].flat().map(({ path }) => path))
     const faulty = await rows.gather({ roles, onlyFaulty: true })
     const statuses = new StatusReader(member.store, quorum.moment(), faulty.rows)
     return troubledOf(roles.flatMap((role) => [...statuses.ofRole(role)]).filter(([path]) => concerned.has(path)))
   }
 
-  /** Returns the outcome by path. Reuses a recent result, unless `isFinal` and the store has changed. */
-  read(readers: Readers, isFinal: boolean): ReadonlyMap<string, AssessedProcess> {
-    const { member, clock } = this.#platform
-    const at = clock.monotonic()
-    if (this.#last && at - this.#last.at < this.pauseMs && !(isFinal && this.isStale)) return this.#last.assessed
-    this.#last = { assessed: this.#assessAll(readers), at, revision: member.store.revision('system') }
-    return this.#last.assessed
+  async hear(readers: Readers): Promise<Hearing> {
+    const { member, clock, quorum } = this.#context
+    const { names, revision, watchMs } = this.#followed
+    const paths = groupBy([...new Set([...this.#count(readers), ...readers.keys()])], roleOf)
+    // A plain wait asks the members only for metrics.
+    const asked = [...paths.keys()].filter(
+      (role) => watchMs !== undefined || readRole(member.store, role).expect.length > 0,
+    )
+    const now = clock.monotonic()
+    const filter = { roles: [AGENT_ROLE, ...asked], change: { names, revision } }
+    const rows = asked.length > 0 ? (await this.#context.rows.gather(filter)).rows : []
+    const [{ store }, moment] = [member, quorum.moment()]
+    const statuses = new StatusReader(store, moment, rows)
+    const scene = { store, moment, now, statuses, rows: watchMs === undefined ? undefined : byPath(rows) }
+    const witnesses = new Map(Array.from(paths, ([role, some]) => [role, this.#hearRole(scene, role, some, readers)]))
+    const settled = new Map<string, Settled>()
+    for (const [role, all] of witnesses) {
+      const reslotting = new Map(names.includes(roleFileName(role)) ? readPendingForSlots(store, role) : [])
+      for (const one of all.filter(({ path, presence }) => this.#counted.has(path) && presence !== 'left')) {
+        const [appliedMs, reslots] = [readers.get(one.path)?.appliedMs ?? 0, reslotting.get(one.path)]
+        settled.set(one.path, settledOf(one, { nowMs: moment.nowMs, appliedMs, reslots, isChange: revision > 0 }))
+      }
+    }
+    this.#last = { scene, witnesses, settled }
+    return this.#last
   }
 
-  #assessAll(readers: Readers): Map<string, AssessedProcess> {
-    const { store } = this.#platform.member
-    const moment = this.#platform.quorum.moment()
-    const statuses = new StatusReader(store, moment, this.#metrics?.rows)
-    const assess = assessorOf(store, this.#followed, moment, statuses)
-    const assessed = new Map<string, AssessedProcess>()
-    for (const path of readers.keys()) this.#counted.add(path)
-    const roles = new Set(Array.from(this.#counted, roleOf))
-    for (const { path, isWanted } of instancesConcerned(store, this.#followed, roles)) {
-      // Also wait for an instance that a changed role file asks for (`isWanted`), or that is not healthy yet.
-      if (isWanted || (!this.#counted.has(path) && assess(path, 0)?.is !== 'settled')) this.#counted.add(path)
-    }
-    // The ledger cannot show the health of these processes, such as those that an agent runs.
-    const possiblyUnhealthy = new Set([...roles].flatMap((role) => [...readPossiblyUnhealthy(store, role, moment)]))
-    const changedRoles = this.#followed.names.flatMap((name) => roleOfFile(name) ?? [])
-    const pendingForSlots = new Map(changedRoles.flatMap((role) => readPendingForSlots(store, role)))
-    for (const path of this.#counted) {
-      const reason = pendingForSlots.get(path)
-      // The ledger alone decides about a healthy reader that no agent runs, and of which no metric is expected.
-      if (readers.has(path) && !possiblyUnhealthy.has(path) && !reason && statuses.roleAt(path).expect.length === 0)
-        continue
-      const one = assess(path, readers.get(path) ?? 0)
-      if (!one) continue
-      // A new slot count restarts the holders. Their health is `healthy` before that, and `stopped` while they drain.
-      const isRestarting = reason && (isHealthyWith(one) || one.state === 'stopped')
-      assessed.set(path, isRestarting ? { ...one, is: 'coming', state: 'not yet', reason } : one)
-    }
-    return assessed
+  async verdict({ scene, witnesses }: Hearing, { isWaived, needsRollout, ...given }: Circumstances): Promise<Judged> {
+    const { names, revision, watchMs = 0 } = this.#followed
+    const rollout = rolloutAt(scene.store, revision)
+    const { id, roles = [], ended } = rollout?.record ?? {}
+    const wentBack: Finding | undefined =
+      ended?.as === 'reverted' ? { cause: 'went-back', reason: 'it went back' } : undefined
+    const fault = wentBack ?? given.fault ?? this.#old.harmBy(scene.store, names)
+    const ofSite = this.#trialOf('').judge(scene, { ...given, fault, witnesses: [], watchMs: 0 })
+    const ofRoles = [...witnesses]
+      .filter(([role]) => ended || !rollout?.part(role))
+      .map(([role, all]) =>
+        this.#trialOf(role).judge(scene, {
+          watchMs,
+          witnesses: all.map((one) => (isWaived(one) ? leftOut(one) : one)),
+        }),
+      )
+    const running = ended || !needsRollout ? [] : roles
+    const progress = running.length > 0 ? await this.#context.rollouts?.() : undefined
+    // Only the end of a rollout says that it is good or bad.
+    const ofSteps = running.map(({ role }): Judged => {
+      const judged = progress?.[`${id} ${role}`]?.judged ?? ofSite
+      return judged.is === 'inconclusive' ? judged : { ...judged, ...stepOver }
+    })
+    return [...ofSteps, ...ofRoles].reduce(worseOf, ofSite)
+  }
+
+  #trialOf(role: string): Trial {
+    const trial = this.#trials.get(role) ?? new Trial(role, this.#old)
+    this.#trials.set(role, trial)
+    return trial
+  }
+
+  #count(readers: Readers): Iterable<string> {
+    const { member, quorum } = this.#context
+    const counted = this.#counted
+    for (const [path, { appliedMs }] of readers)
+      if (appliedMs !== undefined && !counted.has(path)) counted.set(path, false)
+    const statuses = new StatusReader(member.store, quorum.moment())
+    const isFine = (path: string): boolean => statuses.of(readProcess(member.store, path)).health.state === 'healthy'
+    // Also wait for an instance that a changed role file asks for (`isWanted`), or that is not healthy yet.
+    for (const { path, isWanted } of instancesConcerned(
+      member.store,
+      this.#followed,
+      new Set(Array.from(counted.keys(), roleOf)),
+    ))
+      if (isWanted || (!counted.has(path) && !isFine(path))) counted.set(path, true)
+    return counted.keys()
+  }
+
+  #hearRole(scene: Scene, role: string, paths: readonly string[], readers: Readers): Witness[] {
+    const { store } = scene
+    const { names, revision, watchMs = 0 } = this.#followed
+    const rollout = rolloutAt(store, revision)
+    const part = rollout?.part(role)
+    // Do not wait for a program that a later change set deploys.
+    const newest = readRecord(store, DEFAULT_NAMESPACE, 'config', roleFileName(role))?.modRevision ?? 0
+    const hasRoleFile = names.includes(roleFileName(role)) && (revision === 0 || newest <= revision)
+    const hasProgram: Terms['hasProgram'] = (process, spec) => !hasRoleFile || runsWantedProgram(process, spec)
+    // Only the leader knows why a restart waits. It is blocked if no other one is under way.
+    const isBlocked = !this.#last?.witnesses.get(role)?.some(({ health }) => health.state === 'starting')
+    const wait = { why: 'it waits for its restart; keeper ps says for what', isBlocked }
+    const sightings = paths.map((path) => ({
+      path,
+      wait,
+      delivery: readers.get(path)?.delivery ?? (hasRecord(store, 'instance', path) ? readsNone : undefined),
+      isReached: rollout?.hasReached(role, instanceOf(path)) ?? true,
+      reachedMs: (part && rollout?.record.ended?.wallMs) ?? this.#old.changeMs,
+      isConcerned: this.#counted.get(path) === true,
+    }))
+    const { startMs } = scene.statuses.roleAt(role)
+    return this.#trialOf(role).hear(scene, { ...part, watchMs, startMs, hasRoleFile, hasProgram }, sightings)
   }
 }
 
-/** True if nothing but the ledger stands between the process and the goal. */
-export const isHealthyWith = ({ is }: Outcome): boolean => is === 'settled' || is === 'unacknowledged'
+export const readsNone: Delivery = { state: 'has', isUnchanged: true }
+
+/** The processes that got the change, and had ended before anybody followed it. */
+function endedWith(store: StoreReader, { names, revision, selector }: Followed): string[] {
+  const { kvs } = store.range('system', { ...everything, ...recordRange(DEFAULT_NAMESPACE, 'lastword') })
+  return kvs.flatMap(({ key, value, modRevision }) => {
+    if (revision === 0 || modRevision <= revision) return []
+    const [{ path }, { applied, identity }] = [recordPath(key), decodeRecord('lastword', value)]
+    const gotIt = Object.entries(applied).some(
+      ([name, one]) => names.includes(name) && (one.revision >= revision || one.state !== 'applied'),
+    )
+    return (gotIt || names.includes(roleFileName(roleOf(path)))) && matches(selector, labelsOf(identity)) ? path : []
+  })
+}
 
 /**
  * Lists the instances of roles whose role file changed; these have `isWanted` set. Also lists the deployed instances of
@@ -171,72 +258,4 @@ function hasRead(store: StoreReader, path: string, names: readonly string[]): bo
   return configsRead(readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)?.record).some((name) =>
     names.includes(name),
   )
-}
-
-/** Returns a function that assesses a process. It gives undefined for one that left or is no longer wanted. */
-function assessorOf(
-  store: StoreReader,
-  { names, revision }: Followed,
-  moment: Moment,
-  statuses: StatusReader,
-): (path: string, appliedAtMs: number) => AssessedProcess | undefined {
-  const changedMs = availableAtMs(store, revision)
-  // Do not wait for a program that a later change set deploys.
-  const deployedNow = new Set(
-    names.flatMap((name) => {
-      const newest = readRecord(store, DEFAULT_NAMESPACE, 'config', name)?.modRevision ?? 0
-      return revision === 0 || newest <= revision ? (roleOfFile(name) ?? []) : []
-    }),
-  )
-  return (path, appliedAtMs) => {
-    const name = roleOf(path)
-    const role = statuses.roleAt(path)
-    const process = readProcess(store, path)
-    const { placement, live } = process
-    const isDeployed = placement !== undefined || (!live && isDeployedInstance(path, role))
-    if (!live && !isDeployed) return assessEnded(store, path)
-    const status = statuses.of(process)
-    const program = deployedNow.has(name) ? role.deploy?.program : undefined
-    const hasProgram = !deployedNow.has(name) || runsWantedProgram(process, role)
-    const delivered = Number.isFinite(appliedAtMs) ? 'applied' : 'due'
-    const outcome = outcomeOf(status, {
-      arrival: restartReasonOf(process) ? 'awaits-restart' : hasProgram ? delivered : 'old-program',
-      isJob: placement?.job !== undefined && !process.stopped,
-      keys: program && keysCheckOf(process, program),
-      evidence: {
-        kind: 'recorded',
-        ...moment,
-        process,
-        // A process that an agent has started got the change at its start.
-        reachedMs: placement && placement.wallMs >= changedMs ? changedMs : reachedAt(live, changedMs, appliedAtMs),
-        appliedMs: Number.isFinite(appliedAtMs) ? appliedAtMs : 0,
-        isHostDisconnected:
-          placement !== undefined &&
-          readRecord(store, DEFAULT_NAMESPACE, 'host', placement.host)?.record.state !== 'up',
-      },
-    })
-    return { ...outcome, isDeployed, isUnchecked: status.health.isUnchecked }
-  }
-}
-
-/** Returns when the change reached a process. One that joined after the change counts from the change itself. */
-const reachedAt = (live: { startedWallMs: number } | undefined, changedMs: number, appliedAtMs: number): number =>
-  live && live.startedWallMs >= changedMs ? changedMs : Math.max(changedMs, appliedAtMs)
-
-/** Deployed instances are numbered from 0, so one is wanted if the number that ends its name is below `count`. */
-const isDeployedInstance = (path: string, { deploy }: RoleSpec): boolean =>
-  Number(/-(\d+)$/.exec(path)?.[1]) < (deploy?.count ?? 0)
-
-/** Assesses a process that no agent runs and whose session ended during the wait. */
-function assessEnded(store: StoreReader, path: string): AssessedProcess | undefined {
-  // A process that left on purpose is not counted. Its `lastword` record says why the session ended.
-  if (readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)?.record.why === 'left') return undefined
-  return { is: 'skipped', state: 'unknown', reason: 'its session ran out', isDeployed: false }
-}
-
-/** When a change set became available to every process. For a rollout, that is the time at which the rollout ended. */
-function availableAtMs(store: StoreReader, revision: number): number {
-  const rollout = readRollouts(store, DEFAULT_NAMESPACE).find((one) => one.revision === revision)
-  if (rollout) return rollout.record.ended?.wallMs ?? Number.POSITIVE_INFINITY
-  return readRecord(store, DEFAULT_NAMESPACE, 'changeset', revisionSuffix(revision))?.record.wallMs ?? 0
 }

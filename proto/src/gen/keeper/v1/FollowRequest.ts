@@ -11,6 +11,8 @@ export interface FollowRequest {
   'selector'?: ({[key: string]: string});
   'timeoutMs'?: (number);
   'settled'?: (boolean);
+  'watchMs'?: (number);
+  '_watchMs'?: "watchMs";
 }
 
 export interface FollowRequest__Output {
@@ -22,4 +24,6 @@ export interface FollowRequest__Output {
   'selector': ({[key: string]: string});
   'timeoutMs': (number);
   'settled': (boolean);
+  'watchMs'?: (number);
+  '_watchMs'?: "watchMs";
 }

@@ -3,6 +3,7 @@
 import type { LedgerRow as _keeper_v1_LedgerRow, LedgerRow__Output as _keeper_v1_LedgerRow__Output } from '../../keeper/v1/LedgerRow.js';
 import type { Settling as _keeper_v1_Settling, Settling__Output as _keeper_v1_Settling__Output } from '../../keeper/v1/Settling.js';
 import type { UnbridgedNode as _keeper_v1_UnbridgedNode, UnbridgedNode__Output as _keeper_v1_UnbridgedNode__Output } from '../../keeper/v1/UnbridgedNode.js';
+import type { ChangeVerdict as _keeper_v1_ChangeVerdict, ChangeVerdict__Output as _keeper_v1_ChangeVerdict__Output } from '../../keeper/v1/ChangeVerdict.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface FollowView {
@@ -25,6 +26,7 @@ export interface FollowView {
   'joining'?: (number);
   'unbridged'?: (_keeper_v1_UnbridgedNode)[];
   'needsRestart'?: (number);
+  'verdict'?: (_keeper_v1_ChangeVerdict | null);
 }
 
 export interface FollowView__Output {
@@ -47,4 +49,5 @@ export interface FollowView__Output {
   'joining': (number);
   'unbridged': (_keeper_v1_UnbridgedNode__Output)[];
   'needsRestart': (number);
+  'verdict': (_keeper_v1_ChangeVerdict__Output | null);
 }

@@ -3,8 +3,12 @@
 
 export interface Leave {
   'reason'?: (string);
+  'exitCode'?: (number);
+  '_exitCode'?: "exitCode";
 }
 
 export interface Leave__Output {
   'reason': (string);
+  'exitCode'?: (number);
+  '_exitCode'?: "exitCode";
 }

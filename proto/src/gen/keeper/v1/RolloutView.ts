@@ -2,6 +2,7 @@
 
 import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from '../../keeper/v1/WaitingChangeSet.js';
 import type { TroubledProcess as _keeper_v1_TroubledProcess, TroubledProcess__Output as _keeper_v1_TroubledProcess__Output } from '../../keeper/v1/TroubledProcess.js';
+import type { ChangeVerdict as _keeper_v1_ChangeVerdict, ChangeVerdict__Output as _keeper_v1_ChangeVerdict__Output } from '../../keeper/v1/ChangeVerdict.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface RolloutView {
@@ -31,6 +32,7 @@ export interface RolloutView {
   'waiting'?: (_keeper_v1_WaitingChangeSet)[];
   'blockedMs'?: (number);
   'troubled'?: (_keeper_v1_TroubledProcess)[];
+  'verdict'?: (_keeper_v1_ChangeVerdict | null);
   'undone'?: (string)[];
 }
 
@@ -61,5 +63,6 @@ export interface RolloutView__Output {
   'waiting': (_keeper_v1_WaitingChangeSet__Output)[];
   'blockedMs': (number);
   'troubled': (_keeper_v1_TroubledProcess__Output)[];
+  'verdict': (_keeper_v1_ChangeVerdict__Output | null);
   'undone': (string)[];
 }

@@ -6,6 +6,7 @@ export interface UnsettledProcess {
   'instance'?: (string);
   'state'?: (string);
   'reason'?: (string);
+  'wasSick'?: (boolean);
 }
 
 export interface UnsettledProcess__Output {
@@ -13,4 +14,5 @@ export interface UnsettledProcess__Output {
   'instance': (string);
   'state': (string);
   'reason': (string);
+  'wasSick': (boolean);
 }

@@ -2,15 +2,11 @@ import { expect, test } from 'vitest'
 import { Baselines } from './baselines.js'
 
 const rowsOf = (values, changed = []) =>
-  new Map(
-    Object.entries(values).map(([instance, max]) => [
-      instance,
-      {
-        change: { state: changed.includes(instance) ? 'has' : 'old' },
-        expected: [{ metric: 'ms', below: 200, values: [{ min: max, max }] }],
-      },
-    ]),
-  )
+  Object.entries(values).map(([path, max]) => ({
+    path,
+    arrival: changed.includes(path) ? 'applied' : 'not-reached',
+    expected: [{ metric: 'ms', below: 200, values: [{ min: max, max }] }],
+  }))
 
 test.each([
   ['its own value, while the others are good', { a: 7_000, b: 3, c: 3 }, 3],

@@ -1,9 +1,9 @@
 /** Remembers the metrics of `expect` from before the change, so that a miss with another cause takes nothing back. */
 
 import { groupBy } from '../../base/lists.js'
-import type { Measure } from '../../model/samples.js'
-import { type Baseline, meets } from '../../model/status/expect.js'
-import type { LiveRow } from '../../model/status/row.js'
+import type { Measure } from '../samples.js'
+import { type Baseline, meets } from '../status/expect.js'
+import { type Facts, hasChange } from './types.js'
 
 interface Value {
   readonly metric: string
@@ -14,22 +14,22 @@ interface Value {
 const none: Baseline = new Map()
 
 export class Baselines {
-  /** By instance: its newest values without the change. */
+  /** By path: its newest values without the change. */
   readonly #own = new Map<string, readonly Value[]>()
   /** The metrics that most processes without the change miss, each with a typical value. */
   #common: Baseline = none
 
-  /** `rows` are by instance. */
-  learn(rows: ReadonlyMap<string, LiveRow>): void {
+  learn(all: readonly Pick<Facts, 'path' | 'arrival' | 'expected'>[]): void {
     const unchanged: Value[] = []
-    for (const [instance, { change, expected }] of rows) {
-      if (!expected?.length || change?.state !== 'old') continue
-      const values = expected.flatMap((one) => {
-        const measure = one.values.at(-1)
+    for (const process of all) {
+      const isChanged = hasChange(process)
+      if (process.expected.length === 0 || (isChanged && this.#own.has(process.path))) continue
+      const values = process.expected.flatMap((one) => {
+        const measure = one.values.findLast(({ isSinceChange }) => !isChanged || !isSinceChange)
         return measure ? { metric: one.metric, measure, isMet: meets(one, measure) } : []
       })
-      this.#own.set(instance, values)
-      unchanged.push(...values)
+      this.#own.set(process.path, values)
+      if (!isChanged) unchanged.push(...values)
     }
     this.#common = new Map(
       [...groupBy(unchanged, ({ metric }) => metric)].flatMap(([metric, all]) => {
@@ -41,8 +41,8 @@ export class Baselines {
   }
 
   /** The process's own values, except where it met an expectation that most of the others miss by now. */
-  of(instance: string): Baseline {
-    const own = this.#own.get(instance)
+  of(path: string): Baseline {
+    const own = this.#own.get(path)
     if (!own) return this.#common
     const entries = (isMet: boolean): [string, Measure][] =>
       own.flatMap((value) => (value.isMet === isMet ? [[value.metric, value.measure]] : []))

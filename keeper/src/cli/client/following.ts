@@ -1,0 +1,152 @@
+/** Waits for a change, shows progress, and returns what the keepers have said last. */
+
+import type { FollowRequest, FollowView__Output, RolloutView__Output } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import { showRollouts } from '../output/rollout-view.js'
+import { awaitedText, bar, processesText, summary } from '../output/wait-view.js'
+import type { Context } from './context.js'
+import { followStream } from './repeating.js'
+import type { Changed, Wait } from './waiting.js'
+
+type Rollouts = readonly RolloutView__Output[]
+
+export interface Waited {
+  readonly rollouts: Rollouts
+  /** True if a goal below all processes is reached while the rollout goes on. */
+  readonly isGoalReached?: boolean
+  /** Absent unless the rollout is done, or if the command was stopped. */
+  readonly view?: FollowView__Output | undefined
+  /** With a selector: how many processes get the change. */
+  readonly allProcesses?: number | undefined
+}
+
+export async function awaitChange(context: Context, changed: Changed, wait: Wait): Promise<Waited> {
+  const beganAt = performance.now()
+  const rolled = changed.hasRollout ? await awaitRollout(context, changed, wait) : { rollouts: [] }
+  if (rolled.rollouts.some((one) => one.state !== 'done' || one.undone.length > 0 || isUnreached(one))) return rolled
+  // Roles without steps, and processes that the rollout skipped, may not have applied the change yet.
+  const timeoutMs = wait.timeoutMs - (wait.hasDefaultTimeout ? 0 : performance.now() - beganAt)
+  return { ...rolled, ...(await awaitProcesses(context, changed, { ...wait, timeoutMs })) }
+}
+
+export const isUnreached = ({ have, silent }: RolloutView__Output): boolean => have === 0 && silent > 0
+
+/** `--wait 100%` waits for the end of a rollout. A smaller goal waits only until enough processes have the change. */
+export async function awaitRollout(context: Context, changed: Changed, wait: Wait): Promise<Waited> {
+  const deadline = wait.hasDefaultTimeout ? Number.POSITIVE_INFINITY : performance.now() + wait.timeoutMs
+  const request = () => ({ namespace: context.namespace, target: `r${changed.revision}` })
+  let before: Rollouts = []
+  for await (const { rollouts } of followStream(
+    context,
+    'rollouts',
+    'Watch',
+    request,
+    () => performance.now() < deadline,
+  )) {
+    const state = rollouts[0]?.state
+    if (state === undefined) throw new KeeperError('E_NOT_FOUND', `the rollout r${changed.revision} is no longer known`)
+    if (state === 'reverted' || state === 'done') return { rollouts }
+    const isGoalReached = await isPartialGoalReached(context, changed, wait, rollouts)
+    if (isGoalReached || performance.now() >= deadline) return { rollouts, isGoalReached }
+    showRollouts(context.output, rollouts, before)
+    before = rollouts
+  }
+  return { rollouts: [] }
+}
+
+export const isRoleFile = (name: string): boolean => name.startsWith('_keeper/')
+
+async function isPartialGoalReached(context: Context, changed: Changed, wait: Wait, views: Rollouts): Promise<boolean> {
+  const sum = (field: 'have' | 'processes'): number => views.reduce((all, view) => all + view[field], 0)
+  const isForAll = Object.keys(wait.selector).length === 0
+  // Without a selector the rollout's own counts can rule the goal out, which saves a call.
+  if (sum('have') === 0 || (isForAll && (wait.share === 1 || sum('have') < neededOf(sum('processes'), wait))))
+    return false
+  const view = await viewNow(context, changed, wait)
+  // An older keeper can filter by labels, but does not report whether programs run.
+  return view?.settling ? view.enough : isForAll || (!changed.names.some(isRoleFile) && view?.enough === true)
+}
+
+/** At each timeout it starts a new wait, for as long as `extendsTimeout` holds. */
+async function awaitProcesses(context: Context, changed: Changed, wait: Wait): Promise<Omit<Waited, 'rollouts'>> {
+  const { output } = context
+  // The selector limits only the waiting. All processes get the change.
+  const all =
+    Object.keys(wait.selector).length > 0 ? await viewNow(context, changed, { ...wait, selector: {} }) : undefined
+  let view: FollowView__Output | undefined
+  let shown = ''
+  const isExtended = (): boolean => view !== undefined && extendsTimeout(view, wait)
+  do {
+    const deadline = performance.now() + wait.timeoutMs
+    const request = () => requestOf(context, changed, wait, Math.max(1, Math.ceil(deadline - performance.now())))
+    for await (const next of followStream(
+      context,
+      'changes',
+      'Follow',
+      request,
+      () => isExtended() || performance.now() < deadline,
+    )) {
+      if (!view && all && !output.json)
+        output.line(`${processesText(all.processes)} get it · waiting for ${neededOf(next.processes, wait)} of them`)
+      view = next
+      output.progress(`${bar(view)} ${summary(view)}${awaitedText(view)}`)
+      if (view.ended) break
+    }
+    // Without a terminal, print a line whenever a deployment outlasts the default timeout.
+    if (view && isExtended() && !output.terminal && !output.json && awaitedText(view) !== shown) {
+      shown = awaitedText(view)
+      output.error(`${summary(view)}${shown}`)
+    }
+  } while (isExtended() && !context.signal.aborted)
+  return { view, allProcesses: all?.processes }
+}
+
+export const failuresIn = ({ rejected, failed, settling }: FollowView__Output): number =>
+  rejected + failed + (settling?.unhealthy ?? 0)
+
+/** True while agents are starting processes or metrics are awaited, and enough processes could still reach the goal. */
+function extendsTimeout(view: FollowView__Output, wait: Wait): boolean {
+  if (!wait.hasDefaultTimeout || view.enough || !view.settling?.deploying) return false
+  return view.processes - failuresIn(view) >= neededOf(view.processes, wait)
+}
+
+/** How many processes the goal needs. The 1e-9 keeps a floating-point error from rounding up to one more. */
+export const neededOf = (processes: number, { share, count }: Wait): number =>
+  count > 0 ? count : Math.ceil(processes * share - 1e-9)
+
+const requestOf = (
+  { namespace }: Context,
+  { names, revision }: Changed,
+  { share, count, selector }: Wait,
+  timeoutMs: number,
+): FollowRequest => ({
+  namespace,
+  revision,
+  share,
+  count,
+  timeoutMs,
+  names: [...names],
+  selector: { ...selector },
+  settled: true,
+})
+
+const VIEW_TIMEOUT_MS = 15_000
+
+/** One whole view. With `watchMs`, the keeper keeps its evidence for the next call. */
+export async function viewNow(
+  context: Context,
+  changed: Changed,
+  wait: Wait,
+  watchMs?: number,
+): Promise<FollowView__Output | undefined> {
+  const request = () => ({ ...requestOf(context, changed, wait, 1), ...(watchMs !== undefined && { watchMs }) })
+  for await (const view of followStream(
+    context,
+    'changes',
+    'Follow',
+    request,
+    (silentMs) => silentMs < VIEW_TIMEOUT_MS,
+  ))
+    if (view.ended) return view
+  return undefined
+}

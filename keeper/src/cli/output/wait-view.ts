@@ -1,0 +1,158 @@
+/** Prints the progress and the result of `--wait`. */
+
+import type { FollowView__Output, UnsettledProcess__Output } from '@keeper/proto'
+import { briefList } from '../../base/brief-list.js'
+import { oneLine } from '../../base/one-line.js'
+import { pathOf } from '../../model/process.js'
+import { deliveryAdvice, deliverySummary } from './delivery.js'
+import { type Output, paint } from './output.js'
+import { isUnconfirmed } from './published.js'
+import { troubledLine } from './rollout-view.js'
+
+export const processesText = (count: number): string => (count === 1 ? '1 process' : `${count} processes`)
+
+/** What the wait is for at the moment. */
+export function awaitedText({ settling }: FollowView__Output): string {
+  const first = settling?.unsettled[0]
+  return first ? ` · ${first.instance} ${first.state}: ${oneLine(first.reason)}` : ''
+}
+
+const BAR_CELLS = 24
+
+export function bar({ applied, processes, rejected, failed, settling }: FollowView__Output): string {
+  if (processes === 0) return ''
+  const wrong = rejected + failed + (settling?.unhealthy ?? 0)
+  const done = Math.floor((applied / processes) * BAR_CELLS)
+  const bad = wrong > 0 ? Math.max(1, Math.round((wrong / processes) * BAR_CELLS)) : 0
+  return `[${'█'.repeat(done)}${'×'.repeat(Math.min(bad, BAR_CELLS - done))}${'░'.repeat(Math.max(0, BAR_CELLS - done - bad))}]`
+}
+
+/** `187/200 applied, 1 rejected, 12 not yet`. */
+export function summary(view: Omit<FollowView__Output, 'missing' | 'unreachableMembers'>): string {
+  const notYet = view.pending - view.waiting - view.needsRestart
+  const rest = [
+    [view.rejected, 'rejected'],
+    [view.failed, 'failed'],
+    [view.settling?.unhealthy ?? 0, 'unhealthy'],
+    [view.away, 'away'],
+    [view.unknown, 'unknown'],
+    [view.waiting, 'waiting for their turn'],
+    [notYet, 'not yet'],
+    [view.needsRestart, view.needsRestart === 1 ? 'needs a restart' : 'need a restart'],
+    [view.settling?.skippedCount ?? 0, 'skipped'],
+  ] as const
+  const otherCounts = rest.filter(([count]) => count > 0).map(([count, what]) => `, ${count} ${what}`)
+  const nodes = view.unbridged.length > 0 ? `, ${view.unbridged.length} not bridged` : ''
+  const stillJoining = view.joining > 0 ? `, at least ${view.joining} still joining` : ''
+  return `${deliverySummary(view)}${otherCounts.join('')}${stillJoining}${nodes}`
+}
+
+const missingShown = 50
+
+export function resultLines(view: FollowView__Output): string[] {
+  const { unchecked, skippedCount } = view.settling ?? {}
+  const isEmpty = view.processes + view.joining + view.unbridged.length === 0 && !skippedCount
+  const advice = 'only known to run; use the SDK or deploy.up for a health check'
+  return [
+    isEmpty ? 'no process concerned' : summary(view),
+    ...deliveryAdvice(view),
+    ...(unchecked ? [`not checked: ${processesText(unchecked)}, ${advice}`] : []),
+  ]
+}
+
+export const asideLines = (view: FollowView__Output): string[] => [...skippedLines(view), ...troubledLines(view)]
+
+/** The reason of each process that lacks the change, or is not healthy. */
+export const lackLines = (output: Output, view: FollowView__Output): string[] =>
+  view.enough ? [] : [...unsettledLines(output, view), ...missingLines(output, view)]
+
+const isBroken = (state: string): boolean => ['unhealthy', 'unmet', 'no-metric'].includes(state)
+
+/** Says so if a wait has failed only for processes that were sick before. */
+export function blameLines({ settling, verdict, processes, enough }: FollowView__Output): string[] {
+  const broken = settling?.unsettled.filter(({ state }) => isBroken(state)) ?? []
+  if (enough || !verdict || verdict.state === 'bad' || !broken[0] || broken.some(({ wasSick }) => !wasSick)) return []
+  const sick = settling?.unsettled.filter(({ wasSick }) => wasSick).map(({ instance }) => instance) ?? []
+  const fitting = Math.floor(100 - (100 * sick.length) / processes)
+  const advice = ` · a share such as --wait 90% allows for that${fitting < 90 ? `; here, --wait ${fitting}%` : ''}`
+  return [
+    `  the change is not to blame: ${briefList(sick)} ${sick.length > 1 ? 'were' : 'was'} sick before${fitting > 0 ? advice : ''}`,
+  ]
+}
+
+/** One line for each process, up to a screenful. */
+function linesOf(
+  all: readonly UnsettledProcess__Output[],
+  count: number,
+  stateOf: (state: string) => string,
+): string[] {
+  const lines = all
+    .slice(0, missingShown)
+    .map(({ instance, role, state, reason }) => `  ${instance}  ${role}  ${stateOf(state)}: ${oneLine(reason)}`)
+  return count > lines.length ? [...lines, `  and ${count - lines.length} more: keeper ps`] : lines
+}
+
+const skippedLines = ({ settling }: FollowView__Output): string[] =>
+  settling ? linesOf(settling.skipped, settling.skippedCount, (state) => `skipped, ${state}`) : []
+
+/** The processes that are not fine and that no other line names, such as one that has the change and is slow. */
+function troubledLines({ settling, missing, enough }: FollowView__Output): string[] {
+  if (!settling) return []
+  const listed = [...settling.skipped, ...(enough ? [] : settling.unsettled)].map(
+    ({ role, instance }) => `${role}/${instance}`,
+  )
+  const named = new Set([...listed, ...(enough ? [] : missing.map(pathOf))])
+  const idle = settling.idleMetrics.map((metric) => `  ${metric} is not judged in every process: it had no observation`)
+  return [
+    ...settling.troubled.filter(({ role, instance }) => !named.has(`${role}/${instance}`)).map(troubledLine),
+    ...idle,
+  ]
+}
+
+function unsettledLines(output: Output, { settling }: FollowView__Output): string[] {
+  if (!settling) return []
+  const { unsettled, unknownRoles } = settling
+  const broken = unsettled.find(({ state }) => isBroken(state))
+  return [
+    ...linesOf(unsettled, unsettled.length, (state) => paint(output, isBroken(state) ? 'red' : 'yellow', state)),
+    ...(broken ? [`  keeper logs ${broken.instance} · keeper ps ${broken.role}`] : []),
+    ...unknownRoles.map((role) => `  no process of ${role} is known to have the change: keeper ps ${role}`),
+  ]
+}
+
+function missingLines(output: Output, { settling, unreachableMembers, ...view }: FollowView__Output): string[] {
+  const named = new Set(settling?.unsettled.map(({ role, instance }) => `${role}/${instance}`))
+  // `standing` is a process's status in the ledger. Skip a pending process that `unsettledLines` already lists.
+  const missing = view.missing.filter((row) => row.standing !== 'not yet' || !named.has(pathOf(row)))
+  const shown = missing.slice(0, missingShown)
+  const more = missing.length - shown.length
+  const unknownAt = (member: string): string =>
+    unreachableMembers.includes(member)
+      ? `${member} does not answer`
+      : `it has not reconnected to ${member}; if it is dead, its session will expire`
+  return [
+    ...shown.map((row) => {
+      const reason = row.reason || (isUnconfirmed(row) ? 'it has received a value, and has not confirmed it' : '')
+      const why = row.standing === 'unknown' ? unknownAt(row.member) : reason
+      const colour = row.standing === 'rejected' || row.standing === 'failed' ? 'red' : 'yellow'
+      const state = paint(output, colour, row.standing)
+      // Revision 0 means that the process has no value of this config. One that has failed may run either value.
+      const runs =
+        row.revision === '0' || row.standing === 'needs restart' || row.standing === 'failed'
+          ? ''
+          : ` · ${isUnconfirmed(row) ? 'last reported' : 'runs'} r${row.revision}`
+      return `  ${row.instance}  ${row.name}  ${state}${why ? `: ${why}` : ''}${runs}`
+    }),
+    ...(more > 0 ? [`  and ${more} more: keeper ledger NAME`] : []),
+    ...(view.needsRestart > 0
+      ? ['  the change is published; restart these processes, because no agent runs them']
+      : []),
+    ...view.unbridged.map(({ path, name, reason }) =>
+      oneLine(`ZooKeeper's clients lack ${name} at ${path}: ${reason}`),
+    ),
+    ...unreachableMembers.map((member) => `  keeper ${member} does not answer: what its processes run is unknown`),
+    ...(view.joining > 0
+      ? ['  a crowd is joining, and may run on old values: wait again, with a longer --timeout']
+      : []),
+  ]
+}

@@ -1,0 +1,41 @@
+/** Tells the problems that were open before a change from the harm that it does to processes which do not get it. */
+
+import type { StoreReader } from '../../store/types.js'
+import { instanceOf, roleOf } from '../process.js'
+import { readRecords } from '../read.js'
+import { ACCESS_CONFIG } from '../records/access.js'
+import type { ProblemKind, ProblemRecord } from '../records/problem.js'
+import { DEFAULT_NAMESPACE } from '../records.js'
+import type { Finding } from './types.js'
+
+const readOpen = (store: StoreReader, ...kind: ProblemKind[]): ProblemRecord[] =>
+  readRecords(store, DEFAULT_NAMESPACE, 'problem', ...kind).flatMap(({ record }) => (record.endedMs ? [] : record))
+
+export class OldProblems {
+  /** When the change was published. */
+  readonly changeMs: number
+  readonly #problems: readonly ProblemRecord[]
+
+  constructor(store: StoreReader, changeMs: number) {
+    this.changeMs = changeMs
+    this.#problems = readOpen(store).filter(({ sinceMs }) => sinceMs < changeMs)
+  }
+
+  /** A problem names only its first processes. One that has more counts for its whole role. */
+  kindsOf(path: string): ProblemKind[] {
+    return this.#problems.flatMap(({ kind, role, processes, count }) =>
+      processes.includes(path) || (role === roleOf(path) && count > processes.length) ? kind : [],
+    )
+  }
+
+  /** A client that the access file among `names` has shut out, or an instance that a list among them leaves out. */
+  harmBy(store: StoreReader, names: readonly string[]): Finding | undefined {
+    const refused = names.includes(ACCESS_CONFIG) ? readOpen(store, 'refused') : []
+    const unlisted = readOpen(store, 'unlisted').filter(({ subject }) => names.includes(subject))
+    for (const { kind, processes, reason } of [...refused, ...unlisted]) {
+      const path = processes.find((one) => !this.kindsOf(one).includes(kind))
+      if (path) return { cause: 'harm', role: roleOf(path), reason: `${instanceOf(path)} is ${kind}: ${reason}` }
+    }
+    return undefined
+  }
+}

@@ -1,0 +1,191 @@
+/** Remembers one process from look to look: how it was without the change, and what it has done since. */
+
+import { limits } from '../../base/limits.js'
+import { currentRun } from '../process.js'
+import type { ProblemKind } from '../records/problem.js'
+import type { FinalStateRecord } from '../records/process.js'
+import type { Fault } from '../status/fault.js'
+import type { LiveRow } from '../status/row.js'
+import { isCrash } from '../timeline/folding.js'
+import { isServing } from './outcome.js'
+import { type Facts, hasChange, type Sighting } from './types.js'
+
+/** One process at one look. */
+export interface Look
+  extends Sighting,
+    Pick<Facts, 'process' | 'health' | 'arrival' | 'isOutdated' | 'presence' | 'keys' | 'unjoinedMs'>,
+    Pick<Facts, 'provenAgoMs' | 'agentAgoMs' | 'expected' | 'baseline'> {
+  readonly row: LiveRow | undefined
+  /** Its faults that count against a change though it stays healthy. */
+  readonly harms: readonly Fault[]
+  /** For a process without an agent: how its last session ended. */
+  readonly final: FinalStateRecord | undefined
+}
+
+export class Memory {
+  /** The kinds of faults that it had without the change. */
+  readonly oldFaults: Set<ProblemKind>
+  isConcerned = false
+  #wasSick: boolean
+  readonly #isNewcomer: boolean
+  #last: Look | undefined
+  #wasSent = false
+  #hasRun = false
+  #exits = 0
+  #lapses = 0
+  #lastTrouble = ''
+  #provenMs = 0
+  #errorsBefore = 0
+  /** The incarnation whose end was counted last. */
+  #ended: string | undefined
+  // By the monotonic clock.
+  #exitedAt = Number.NEGATIVE_INFINITY
+  #changedAt: number | undefined
+  #troubledAt: number | undefined
+  #wellAt: number | undefined
+  #owingAt: number | undefined
+
+  constructor(before: { wasSick: boolean; isNewcomer: boolean; faults: readonly ProblemKind[] }) {
+    this.#wasSick = before.wasSick
+    this.#isNewcomer = before.isNewcomer
+    this.oldFaults = new Set(before.faults)
+  }
+
+  /** Forgets the failures so far, because they had another cause. */
+  forgive(): void {
+    this.#exits = 0
+    this.#lapses = 0
+  }
+
+  update(look: Look, now: number): Facts {
+    const { presence, row } = look
+    const last = this.#last
+    const isChanged = hasChange(look) && look.isConcerned
+    if (!last) this.#wasSick ||= wasSickByRecords(look)
+    if (isChanged && this.#changedAt === undefined) {
+      // Its last look without the change decides. Until then, `wasSick` means sick before the change began.
+      if (last) this.#wasSick = this.#troubledAt !== undefined || wasSickByRecords(look)
+      this.#changedAt = now
+    }
+    if (!isChanged) this.#errorsBefore = row?.errors ?? 0
+    const changedMs = now - (this.#changedAt ?? now)
+    const delivery = look.delivery ?? row?.change
+    const isSent = delivery ? !delivery.isUnsent : (!last || presence !== 'silent') && !hasEndedBefore(look)
+    this.#wasSent ||= isChanged && isSent
+    // One that falls silent without an ack may have been cut off. One that dies closes its connection.
+    const isUnheard =
+      !look.process.placement && look.arrival !== 'applied' && presence !== 'crashed' && row?.connected !== false
+    this.#hasRun ||= this.#wasSent && (!isUnheard || this.#exits > 0)
+    const hasExited = this.#countFailures(look, isChanged, now)
+    const harm = isChanged ? look.harms.find(({ kind }) => !this.oldFaults.has(kind)) : undefined
+    this.#time(look, harm, hasExited, now)
+    this.#last = look
+    return {
+      ...look,
+      harm,
+      changedMs,
+      wasSick: this.#wasSick,
+      isNewcomer: this.#isNewcomer,
+      wasSent: this.#wasSent,
+      hasRun: this.#hasRun,
+      exits: this.#exits,
+      lapses: this.#lapses,
+      lastTrouble: this.#lastTrouble,
+      provenMs: this.#provenMs,
+      troubledMs: this.#troubledAt === undefined ? undefined : now - this.#troubledAt,
+      wellMs: now - (this.#wellAt ?? now),
+      unappliedMs: now - (row?.silentMs ?? 0) - (this.#owingAt ?? now),
+      hasMissedBefore: this.oldFaults.has('unmet'),
+      errors: row?.errors,
+      errorsBefore: this.#errorsBefore,
+    }
+  }
+
+  #time(look: Look, harm: Fault | undefined, hasExited: boolean, now: number): void {
+    const { health, presence, process, row } = look
+    const isFailing =
+      presence === 'here'
+        ? health.state === 'unhealthy'
+        : !process.placement && presence !== 'left' && presence !== 'idle'
+    // A restart does not end the trouble. Only health does.
+    const isUnproven = this.#troubledAt !== undefined && presence === 'here' && health.state !== 'healthy'
+    const isTroubled = isFailing || harm || isUnproven || now - this.#exitedAt < limits.crashLoopRecoveredMs
+    this.#troubledAt = isTroubled ? (this.#troubledAt ?? now) : undefined
+    // A standby has not shown how it works with the change.
+    const hasTakenSlot = this.#last?.process.life?.state === 'standby' && process.life?.state !== 'standby'
+    if (hasTakenSlot) this.#provenMs = 0
+    if (
+      hasExited ||
+      hasTakenSlot ||
+      harm ||
+      presence !== 'here' ||
+      (health.state !== 'healthy' && health.state !== 'unknown')
+    )
+      this.#wellAt = undefined
+    else if (isServing(look)) {
+      this.#wellAt ??= now
+      this.#provenMs = Math.max(this.#provenMs, now - look.provenAgoMs - this.#wellAt)
+    }
+    // The time for an ack counts from the first sign of life, because a process that was cut off has not seen the change.
+    const isHeard = (row?.silentMs ?? Number.POSITIVE_INFINITY) <= 1.5 * limits.heartbeatIntervalMs
+    this.#owingAt = hasChange(look) && look.delivery?.state === 'due' && isHeard ? (this.#owingAt ?? now) : undefined
+  }
+
+  /** Returns true if the process has exited since the last look. */
+  #countFailures(look: Look, isChanged: boolean, now: number): boolean {
+    const { health, process, final } = look
+    const last = this.#last
+    const run = currentRun(process)
+    const exits = process.placement ? newExits(look, last) : this.#newEnds(look)
+    const exit = run?.exits.at(-1)
+    if (exits > 0) {
+      this.#lastTrouble = exit?.reason ?? (final && isCrash(final) ? (final.reason ?? '') : '')
+      if (run || final?.why !== 'left' || isCrash(final)) this.#exitedAt = now
+    }
+    // The attempt of a sick process may have begun without the change, and a restart for the change is no failure.
+    const isOldAttempt = this.#wasSick && run && run.sinceWallMs - (exit?.ageMs ?? 0) < look.reachedMs
+    if (isChanged && !isOldAttempt && (run || !last || hasChange(last))) this.#exits += exits
+    if (
+      (health.cause === 'probe' || health.cause === 'hung') &&
+      last &&
+      last.health.state !== 'unhealthy' &&
+      isChanged
+    ) {
+      this.#lapses++
+      this.#lastTrouble = health.reason
+    }
+    return exits > 0
+  }
+
+  /** A session that ran out is an exit only when another process follows. */
+  #newEnds({ final, process: { live }, reachedMs }: Look): number {
+    const incarnation = final?.identity.incarnation
+    if (!final || incarnation === this.#ended) return 0
+    if (live ? live.identity.incarnation === incarnation : !isCrash(final)) return 0
+    this.#ended = incarnation
+    return Number(final.endedWallMs >= reachedMs)
+  }
+}
+
+const hasEndedBefore = ({ process, final, reachedMs }: Look): boolean =>
+  !process.live && final !== undefined && final.endedWallMs < reachedMs
+
+/** The exits that an agent has reported since the last look. At the first, those of a failure since the change. */
+function newExits({ process, health, reachedMs }: Look, last: Look | undefined): number {
+  const run = currentRun(process)
+  if (!run) return 0
+  const sinceMs = run.failingSinceWallMs ?? 0
+  if (!last) return health.state !== 'healthy' && sinceMs >= reachedMs ? run.restarts : 0
+  const before = last.process.run
+  return Math.max(0, run.restarts - (before?.generation === run.generation ? before.restarts : 0))
+}
+
+function wasSickByRecords({ process: { placement }, health, final, reachedMs }: Look): boolean {
+  // Without an agent, only the last end shows a crash loop.
+  const endedAgoMs = final && (final.why !== 'left' || isCrash(final)) ? reachedMs - final.endedWallMs : -1
+  if (endedAgoMs > 0 && endedAgoMs < limits.verdictCrashedMs) return true
+  if (placement?.unhealthySinceMs !== undefined && (placement.wallMs >= reachedMs || health.state !== 'healthy'))
+    return placement.unhealthySinceMs < reachedMs
+  const isIll = health.state === 'unhealthy' || (health.state === 'unknown' && !placement)
+  return isIll && Math.max(health.sinceMs, placement?.wallMs ?? 0) < reachedMs
+}

@@ -1,0 +1,134 @@
+/** What came of a change for one process. Pure. */
+
+import { limits } from '../../base/limits.js'
+import { currentRun, instanceOf } from '../process.js'
+import { type Baseline, type MetricVerdict, metricText, metricVerdictSince } from '../status/expect.js'
+import { type Cause, type Facts, type Finding, hasChange, type Witness } from './types.js'
+
+export interface Times {
+  readonly watchMs: number
+  /** The role's time limit for a start. */
+  readonly startMs: number
+}
+
+/** One exit may be chance. The restart tries the change again, and a second exit decides. */
+const EXITS_MAX = 1
+
+export function witnessOf(facts: Facts, times: Times): Witness {
+  const { presence, wasSick, wait, isConcerned, isReached } = facts
+  const instance = instanceOf(facts.path)
+  const as = (says: Witness['says'], finding?: Finding): Witness => ({ ...facts, instance, says, finding })
+  const against = (cause: Cause, reason: string): Witness => as('against', { cause, reason })
+  if (!isReached || !isConcerned) return as('without')
+  const refusal = refusalOf(facts)
+  if (refusal !== undefined) return against('refused', refusal)
+  if (facts.harm && (facts.troubledMs ?? 0) >= harmMs(facts))
+    return against(isShutOut(facts) ? 'harm' : 'failed', facts.harm.text ?? facts.harm.reason)
+  const failure = wasSick ? undefined : failureOf(facts, times)
+  if (failure !== undefined) return against('failed', failure)
+  if (presence === 'crashed' && facts.hasRun) return as(wasSick ? 'sick' : 'due')
+  if (presence !== 'here') return as('nothing')
+  if (wait?.fault && !hasChange(facts)) return against('cannot-run', wait.fault)
+  if (wasSick && isUncured(facts, times)) return as('sick')
+  if (!isServing(facts) || facts.harm) return as('due', delayOf(facts))
+  const metrics = metricsOf(facts, facts.baseline)
+  if (metrics?.cause !== 'failed') return as('well', metrics)
+  // Without its values from before, an older miss can be neither blamed nor compared.
+  if (facts.hasMissedBefore && facts.baseline.size === 0) return as('well')
+  return wasSick ? as('sick') : as('against', metrics)
+}
+
+/** True if the process is healthy, and runs all of the change. */
+export const isServing = (facts: Pick<Facts, 'health' | 'arrival' | 'keys' | 'unjoinedMs'>): boolean =>
+  facts.health.state === 'healthy' &&
+  facts.arrival === 'applied' &&
+  !facts.keys?.isPending &&
+  facts.unjoinedMs === undefined
+
+/** A process that was sick fails every reload whose result is checked by its health. That is no refusal. */
+function refusalOf({ delivery, keys, wasSick, health }: Facts): string | undefined {
+  const isStillSick = wasSick && health.state !== 'healthy'
+  if (isStillSick) return delivery?.hasFailed ? undefined : delivery?.refusal
+  return delivery?.refusal ?? keys?.fault
+}
+
+const isShutOut = ({ harm }: Pick<Facts, 'harm'>): boolean => harm?.kind === 'unlisted' || harm?.kind === 'refused'
+
+/** One stall makes a process `slow` for several samples. */
+const harmMs = ({ harm }: Facts): number => (harm?.kind === 'slow' ? limits.verdictSlowMs : limits.rolloutAlikeMs)
+
+const timesText = (count: number): string => (count === 2 ? 'twice' : `${count} times`)
+
+/** How a process fails with the change, once that is certain. */
+export function failureOf(facts: Facts, { watchMs, startMs }: Times): string | undefined {
+  const { presence, exits, lapses, lastTrouble, troubledMs = 0 } = facts
+  if (!hasChange(facts) || presence === 'idle') return undefined
+  const because = lastTrouble && `: ${lastTrouble}`
+  if (facts.wellMs < Math.max(watchMs, limits.rolloutRecoveryMs)) {
+    if (exits > EXITS_MAX) return `exited ${timesText(exits)}${because}`
+    if (lapses > EXITS_MAX) return `became unhealthy ${timesText(lapses)}${because}`
+  }
+  if (presence === 'crashed' && facts.hasRun && troubledMs >= limits.rolloutAlikeMs)
+    return `has ended and is not back${because}`
+  if (presence !== 'here') return undefined
+  const within = `within ${startMs / 1_000} s`
+  if ((facts.unjoinedMs ?? 0) > startMs)
+    return `it has not joined ${within}, as the program before did. A program without the SDK needs deploy.up.`
+  return (
+    healthFailure(facts, startMs) ?? (facts.unappliedMs > startMs ? `did not apply the change ${within}` : undefined)
+  )
+}
+
+function healthFailure({ health, troubledMs = 0, agentAgoMs }: Facts, startMs: number): string | undefined {
+  const { cause, reason } = health
+  if (cause === undefined || cause === 'crashing') return undefined
+  if (cause === 'cannot-start' || cause === 'unplaced') return reason
+  // The SDK tries a failed `start` again.
+  if (cause === 'start-failed')
+    return troubledMs > Math.max(startMs, limits.launchMsMin)
+      ? `not up within ${startMs / 1_000} s: ${reason}`
+      : undefined
+  // The last report of an agent that died proves nothing.
+  return agentAgoMs <= troubledMs && (cause === 'late' || troubledMs >= limits.rolloutAlikeMs) ? reason : undefined
+}
+
+/** True if a process that was sick has had its chance with the change, and has not been well for a watch since. */
+export function isUncured(facts: Facts, { watchMs }: Pick<Times, 'watchMs'>): boolean {
+  const { health, process, exits, lapses, changedMs } = facts
+  if (!hasChange(facts)) return false
+  if (isServing(facts)) return exits + lapses > 0 && facts.wellMs < Math.max(watchMs, limits.crashLoopRecoveredMs)
+  if (exits + lapses > 0) return true
+  // An attempt that began with the change ends by an exit, by its start timeout, or healthy.
+  const isTrying = health.state === 'starting' || (health.cause === 'crashing' && currentRun(process)?.pid)
+  const hasRestarted = health.state === 'unhealthy' && (process.placement?.wallMs ?? 0) >= facts.reachedMs
+  return !isTrying && (hasRestarted || changedMs > limits.waitRecoveryMs)
+}
+
+/** Why a process that the change has reached is not well with it yet, if the reason is known. */
+function delayOf({ arrival, wait, process, health, harm }: Facts): Finding | undefined {
+  if (arrival === 'awaits-restart' && wait && process.placement)
+    return { cause: 'blocked', reason: wait.cause ?? wait.why, isDoubt: wait.isBlocked }
+  if (arrival === 'awaits-restart' && !process.placement && health.state === 'healthy')
+    return { cause: 'needs-restart', reason: 'it needs a restart, and no agent runs it', isDoubt: true }
+  if (harm) return { cause: isShutOut({ harm }) ? 'harm' : 'arriving', reason: harm.text ?? harm.reason }
+  const isIll = health.state === 'unhealthy' || health.state === 'unknown'
+  return isIll ? { cause: 'arriving', reason: `it is ${health.state}: ${health.reason}` } : undefined
+}
+
+/** What the metrics of `expect` say, unless they are met. Without `baseline`, a miss from before counts too. */
+export function metricsOf({ expected }: Pick<Facts, 'expected'>, baseline?: Baseline): Finding | undefined {
+  const having = (verdict: MetricVerdict): Facts['expected'] =>
+    expected.filter((metric) => metricVerdictSince(metric, baseline) === verdict)
+  const missing = having('missing')
+  // A metric that was missing before the change, too, proves nothing for it or against it.
+  const failed = [...having('unmet'), ...missing.filter(({ metric }) => !baseline || baseline.has(metric))]
+  if (failed.length > 0) return { cause: 'failed', reason: failed.map(metricText).join('; ') }
+  if (missing.length > 0) return { cause: 'no-evidence', reason: missing.map(metricText).join('; '), isDoubt: true }
+  const pending = having('pending').map(({ metric }) => metric)
+  if (pending.length === 0) return undefined
+  return { cause: 'watching', reason: `no sample of ${pending.join(', ')} with the change is good yet` }
+}
+
+/** The histograms of `expect` that have had no observation since the change. */
+export const idleMetricsOf = ({ expected }: Pick<Facts, 'expected'>): string[] =>
+  expected.flatMap((one) => (metricVerdictSince(one, undefined) === 'idle' ? one.metric : []))

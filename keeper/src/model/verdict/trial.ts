@@ -1,0 +1,240 @@
+/** Gathers the evidence on one change in one role, and asks `verdictOf`. It reads the store, and no clock. */
+
+import type { ChangeVerdict as WireVerdict } from '@keeper/proto'
+import { limits } from '../../base/limits.js'
+import type { StoreReader } from '../../store/types.js'
+import { type Health, hasQuorum, type Moment } from '../health.js'
+import { instanceOf, isUnmanaged, keysCheckOf, type Process, restartReasonOf } from '../process.js'
+import { hasRecord, readRecord } from '../read.js'
+import { AGENT_ROLE, isKept } from '../records/deploy.js'
+import type { ProblemKind } from '../records/problem.js'
+import type { FinalStateRecord } from '../records/process.js'
+import type { RoleRollout, Tally } from '../records/rollout.js'
+import { DEFAULT_NAMESPACE } from '../records.js'
+import { deployedPaths, type RoleSpec } from '../role.js'
+import type { StatusReader } from '../status/read.js'
+import type { LiveRow } from '../status/row.js'
+import type { ProcessStatus } from '../status/status.js'
+import { isCrash } from '../timeline/folding.js'
+import { Baselines } from './baselines.js'
+import type { OldProblems } from './harm.js'
+import { type Look, Memory } from './memory.js'
+import { type Times, witnessOf } from './outcome.js'
+import { type ChangeVerdict, type Facts, hasChange, type Sighting, type Witness } from './types.js'
+import { commonFailure, type Evidence, goodMsOf, higherErrors, saying, verdictOf } from './verdict.js'
+
+/** The fleet at one look. */
+export interface Scene {
+  readonly store: StoreReader
+  readonly moment: Moment
+  /** When the rows were asked for, by the monotonic clock. */
+  readonly now: number
+  /** By path, with those of the agents. Without them, no probe or heartbeat is awaited. */
+  readonly rows: ReadonlyMap<string, LiveRow> | undefined
+  readonly statuses: StatusReader
+}
+
+export interface Terms extends Times, Pick<RoleRollout, 'unhealthy' | 'excused' | 'mustJoin'> {
+  /** True if the change has the role's file. */
+  readonly hasRoleFile: boolean
+  hasProgram(process: Process, role: RoleSpec): boolean
+}
+
+export interface Judged extends ChangeVerdict {
+  readonly role: string
+  readonly goodMs: number
+  readonly doubtMs: number
+  readonly tally: Tally
+}
+
+const healthy: Health = { state: 'healthy', reason: '', sinceMs: 0 }
+const harmKinds: readonly ProblemKind[] = ['refused', 'unlisted', 'job-failed']
+/** These count only while no process lacks the change. Until then, the error rates are compared. */
+const loadKinds: readonly ProblemKind[] = ['errors', 'slow', 'memory']
+
+export class Trial {
+  readonly #role: string
+  readonly #old: OldProblems
+  readonly #memories = new Map<string, Memory>()
+  readonly #baselines = new Baselines()
+  #step: { readonly number: number | undefined; readonly at: number } | undefined
+  #worseAt: number | undefined
+  #doubtAt: number | undefined
+  #commonAt = Number.NEGATIVE_INFINITY
+
+  constructor(role: string, old: OldProblems) {
+    this.#role = role
+    this.#old = old
+  }
+
+  /** Looks at these processes, and returns what each says. */
+  hear(scene: Scene, terms: Terms, sightings: readonly Sighting[]): Witness[] {
+    const statuses = scene.statuses.ofRole(this.#role)
+    const wanted = new Set(deployedPaths(this.#role, scene.statuses.roleAt(this.#role).deploy?.count ?? 0))
+    const counted = sightings.every(({ isReached }) => isReached) ? [...harmKinds, ...loadKinds] : harmKinds
+    const [isNewcomer, excused] = [this.#memories.size > 0, new Set(terms.excused)]
+    const witnesses = sightings.map((sighting): Witness => {
+      const { path, delivery } = sighting
+      const wasSick = sighting.isReached && Object.hasOwn(terms.unhealthy ?? {}, instanceOf(path))
+      const memory =
+        this.#memories.get(path) ??
+        new Memory({ wasSick, isNewcomer: isNewcomer && !wanted.has(path), faults: this.#old.kindsOf(path) })
+      this.#memories.set(path, memory)
+      memory.isConcerned ||= sighting.isConcerned || (!!delivery && delivery.state !== 'old' && !delivery.isUnchanged)
+      const seen = lookAt(scene, terms, { ...sighting, isConcerned: memory.isConcerned }, statuses.get(path), wanted)
+      if (!hasChange(seen)) for (const { kind } of seen.harms) memory.oldFaults.add(kind)
+      const harms = seen.harms.filter(({ kind }) => counted.includes(kind))
+      const witness = witnessOf(memory.update({ ...seen, harms, baseline: this.#baselines.of(path) }, scene.now), terms)
+      return excused.has(witness.instance) && witness.says !== 'well' ? leftOut(witness) : witness
+    })
+    this.#baselines.learn(witnesses)
+    return witnesses
+  }
+
+  judge({ now, moment }: Scene, given: Omit<Evidence, 'stepMs' | 'isRecovering' | 'worseMs' | 'doubtMs'>): Judged {
+    const { witnesses, step } = given
+    if (!this.#step || this.#step.number !== step) this.#step = { number: step, at: now }
+    if (commonFailure(witnesses)) this.#commonAt = now
+    // A program may exit or be late because it could not get its configs.
+    const isAfterOutage =
+      moment.ledSinceMs > this.#old.changeMs &&
+      moment.nowMs - moment.ledSinceMs < limits.rolloutRecoveryMs &&
+      witnesses.some(({ process }) => process.placement)
+    const isRecovering = isAfterOutage || now - this.#commonAt < limits.rolloutRecoveryMs
+    if (isRecovering) for (const memory of this.#memories.values()) memory.forgive()
+    this.#worseAt = higherErrors(witnesses) ? (this.#worseAt ?? now) : undefined
+    const [worseMs, doubtMs] = [now - (this.#worseAt ?? now), Math.floor(now - (this.#doubtAt ?? now))]
+    const evidence = { ...given, stepMs: now - this.#step.at, isRecovering, worseMs, doubtMs }
+    const verdict = verdictOf(evidence)
+    this.#doubtAt = verdict.isDoubt ? (this.#doubtAt ?? now) : undefined
+    const goodMs = verdict.cause === 'watching' || verdict.is === 'good' ? Math.floor(goodMsOf(evidence)) : 0
+    return { role: this.#role, ...verdict, goodMs, doubtMs: verdict.isDoubt ? doubtMs : 0, tally: tallyOf(witnesses) }
+  }
+}
+
+/** A process that an operator has chosen to go on without. */
+export const leftOut = (one: Witness): Witness => ({ ...one, says: 'nothing', presence: 'idle', hasRun: false })
+
+function lookAt(
+  scene: Scene,
+  terms: Terms,
+  sighting: Sighting,
+  known: ProcessStatus | undefined,
+  wanted: ReadonlySet<string>,
+): Omit<Look, 'baseline'> {
+  const { store, statuses, rows, moment } = scene
+  const { path, delivery, isReached } = sighting
+  const [row, role] = [rows?.get(path), statuses.roleAt(path)]
+  // Most processes of a large role are fine, and need no further read.
+  const isPlain = !known && delivery && !wanted.has(path) && !role.slots && !hasRecord(store, 'lastword', path)
+  const process: Process = isPlain ? { path } : statuses.processAt(path)
+  const { placement, live } = process
+  const isGone = !delivery && !live && !placement && !wanted.has(path)
+  const status = known ?? (live || isGone || !wanted.has(path) ? undefined : statuses.of(process))
+  const final = isPlain || placement ? undefined : readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)?.record
+  const health = isGone ? goneHealth(final) : (status?.health ?? healthy)
+  const hasProgram = isPlain || isGone || health.cause === 'unplaced' || terms.hasProgram(process, role)
+  const isOutdated = !hasProgram || restartReasonOf(process) !== undefined
+  // A program that a restore has found keeps its configs.
+  const awaitsRestart = isOutdated || delivery?.state === 'restart' || (placement !== undefined && isKept(placement))
+  // A process without a session counts as applied only if its health is not checked at all.
+  const delivered = (delivery ? delivery.state === 'has' : health.isUnchecked) ? 'applied' : 'due'
+  const agentAgoMs = placement && rows ? provenAgoMsOf(rows.get(`${AGENT_ROLE}/${placement.host}`)) : 0
+  return {
+    path,
+    delivery,
+    isReached,
+    reachedMs: sighting.reachedMs,
+    isConcerned: sighting.isConcerned,
+    wait: sighting.wait,
+    process,
+    health,
+    final,
+    row,
+    agentAgoMs,
+    isOutdated,
+    arrival: !isReached || delivery?.state === 'spread' ? 'not-reached' : awaitsRestart ? 'awaits-restart' : delivered,
+    presence: isGone ? absenceOf(final, role) : presenceOf(scene, process, health, isOutdated, terms),
+    keys: terms.hasRoleFile && hasProgram && isReached ? keysCheckOf(process, role.deploy?.program) : undefined,
+    unjoinedMs: terms.mustJoin && health.isUnchecked ? moment.nowMs - health.sinceMs : undefined,
+    provenAgoMs: row ? provenAgoMsOf(row) : agentAgoMs,
+    harms: status?.faults.filter(({ weight }) => !weight) ?? [],
+    expected: status?.expected ?? [],
+  }
+}
+
+/** A reader by HTTP, and a process at an older member, have no age of proof. */
+const provenAgoMsOf = (row: LiveRow | undefined): number =>
+  row?.connected ? (row.provenAgoMs ?? 0) : Number.POSITIVE_INFINITY
+
+const goneHealth = (final: FinalStateRecord | undefined): Health => ({
+  state: 'unknown',
+  reason: final?.reason || 'its session ran out',
+  sinceMs: final?.endedWallMs ?? Number.POSITIVE_INFINITY,
+})
+
+/** In a role that agents run, only a smaller `count` makes an instance disappear. */
+function absenceOf(final: FinalStateRecord | undefined, { deploy }: RoleSpec): Facts['presence'] {
+  if (deploy) return 'left'
+  return final?.why !== 'left' ? 'silent' : isCrash(final) ? 'crashed' : 'left'
+}
+
+function presenceOf(
+  scene: Scene,
+  process: Process,
+  health: Health,
+  isOutdated: boolean,
+  terms: Terms,
+): Facts['presence'] {
+  const { store, moment } = scene
+  const { placement, live } = process
+  if (health.state === 'stopped' || placement?.job || (isOutdated && isUnmanaged(process))) return 'idle'
+  // Only a role file can be the reason why no host takes an instance.
+  if (placement?.host === '') return terms.hasRoleFile ? 'here' : 'silent'
+  if (!hasQuorum(moment)) return 'here'
+  const host = placement && readRecord(store, DEFAULT_NAMESPACE, 'host', placement.host)?.record
+  if (host && host.state !== 'up' && (isOutdated || !live)) return 'silent'
+  // By then it should have reconnected, or count as hung.
+  const unknownMs = health.sinceMs > 0 ? moment.nowMs - Math.max(health.sinceMs, moment.ledSinceMs) : 0
+  return health.state === 'unknown' && unknownMs > limits.sessionTtlMs + limits.hungAfterMs ? 'silent' : 'here'
+}
+
+function tallyOf(all: readonly Witness[]): Tally {
+  const counted = all.filter(
+    ({ presence, hasRun }) => presence === 'here' || (hasRun && presence !== 'left' && presence !== 'idle'),
+  )
+  const others = counted.filter((one) => !one.isConcerned || !hasChange(one))
+  const sick = counted.filter(({ wasSick }) => wasSick).map(({ instance }) => instance)
+  return {
+    changed: counted.length - others.length,
+    changedWell: saying(all, 'well').length,
+    unchanged: others.length,
+    unchangedWell: others.filter(({ health }) => health.state === 'healthy').length,
+    sickBefore: sick.slice(0, limits.problemProcessesMax),
+    sickBeforeCount: sick.length,
+  }
+}
+
+const ranks: readonly ChangeVerdict['is'][] = ['bad', 'inconclusive', 'pending', 'good']
+
+const rankOf = ({ is, cause }: Judged): number =>
+  2 * ranks.indexOf(is) + Number(cause === 'watching' || cause === 'untried')
+
+/** The verdict on a change is the worst of those in its roles. */
+export const worseOf = (a: Judged, b: Judged): Judged => (rankOf(b) < rankOf(a) ? b : a)
+
+/** A good step is not yet a good change. */
+export const stepOver = { is: 'pending', cause: 'arriving' } as const
+
+export const verdictOnWire = ({ is, cause, reason, role, tally, doubted = [] }: Judged): WireVerdict => ({
+  state: is,
+  cause,
+  reason,
+  role,
+  doubted: doubted.slice(0, limits.problemProcessesMax),
+  ...tally,
+})
+
+/** Indexes rows by path. The row of a session takes the place of one that the process has as an HTTP reader. */
+export const byPath = (rows: readonly LiveRow[]): Map<string, LiveRow> =>
+  new Map(rows.toSorted((a, b) => Number(!a.reader) - Number(!b.reader)).map((row) => [row.path, row]))

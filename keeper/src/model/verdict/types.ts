@@ -1,0 +1,112 @@
+import type { Health } from '../health.js'
+import type { Process } from '../process.js'
+import type { Baseline, ExpectedMetric } from '../status/expect.js'
+import type { Fault } from '../status/fault.js'
+import type { Delivery } from '../status/row.js'
+
+/** Why the scheduler delays the next step of an instance. */
+export interface Wait {
+  readonly why: string
+  /** `why` without the reason for the step itself. */
+  readonly cause?: string
+  /** True if time alone will not end the wait. */
+  readonly isBlocked?: boolean
+  /** Why no host can run the instance's new program. */
+  readonly fault?: string
+}
+
+/** How far a change has come at one process. A rollout knows that from its steps, and `--wait` from the ledger. */
+export interface Sighting {
+  readonly path: string
+  /** Undefined for a process without a connection. */
+  readonly delivery: Delivery | undefined
+  readonly isReached: boolean
+  /** Unix time from which the change could reach it. */
+  readonly reachedMs: number
+  /** True if the change concerns it, whichever values it is sent. */
+  readonly isConcerned: boolean
+  readonly wait?: Wait | undefined
+}
+
+/** What is known of one process, now and since the change. Durations are by the monotonic clock. */
+export interface Facts extends Sighting {
+  readonly process: Process
+  readonly health: Health
+  /** `due`: its configs are on their way, or are not acknowledged. */
+  readonly arrival: 'not-reached' | 'awaits-restart' | 'due' | 'applied'
+  /** True if an agent has yet to restart it for the change. */
+  readonly isOutdated: boolean
+  /** `idle`: it is stopped, or a job. `crashed`: it reported a bad exit, and no agent starts it again. */
+  readonly presence: 'here' | 'idle' | 'left' | 'crashed' | 'silent'
+  readonly wasSick: boolean
+  /** True once the change was sent to it, and once it has shown that it got it. */
+  readonly wasSent: boolean
+  readonly hasRun: boolean
+  /** True if it has joined after the change began. No step waits for its watch. */
+  readonly isNewcomer: boolean
+  /** How often it has exited with the change, how often it has stopped answering, and the last reason of either. */
+  readonly exits: number
+  readonly lapses: number
+  readonly lastTrouble: string
+  /** For how long it has had the change, been in trouble, and been well with the change. */
+  readonly changedMs: number
+  readonly troubledMs: number | undefined
+  readonly wellMs: number
+  /** Its longest time well with the change that a probe or heartbeat has confirmed, and the age of the last of those. */
+  readonly provenMs: number
+  readonly provenAgoMs: number
+  /** The age of its agent's last heartbeat; 0 without an agent. */
+  readonly agentAgoMs: number
+  /** For how long it has shown signs of life without applying the change. */
+  readonly unappliedMs: number
+  /** For how long it has run without the session that the program before it had. */
+  readonly unjoinedMs: number | undefined
+  /** The agent's test of changed settings that need no restart. */
+  readonly keys: { readonly isPending: boolean; readonly fault: string | undefined } | undefined
+  /** A fault that leaves it healthy, and that it did not have without the change. */
+  readonly harm: Fault | undefined
+  readonly expected: readonly ExpectedMetric[]
+  readonly baseline: Baseline
+  readonly hasMissedBefore: boolean
+  /** Its error rate, and the last one without the change. */
+  readonly errors: number | undefined
+  readonly errorsBefore: number
+}
+
+export const hasChange = ({ arrival }: Pick<Facts, 'arrival'>): boolean => arrival === 'due' || arrival === 'applied'
+
+/** Why a verdict is what it is. docs/reference/verdicts.md explains each. */
+export type Cause =
+  | ('proven' | 'untried')
+  | ('refused' | 'failed' | 'errors' | 'harm' | 'vanished' | 'cannot-run' | 'went-back')
+  | ('arriving' | 'watching' | 'next-canary')
+  | ('common-failure' | 'lone-failure' | 'no-evidence' | 'blocked' | 'needs-restart' | 'brake')
+
+export interface Finding {
+  readonly cause: Cause
+  /** For people. */
+  readonly reason: string
+  /** True if time alone may not end it. It makes the verdict `inconclusive` when it lasts. */
+  readonly isDoubt?: boolean | undefined
+  /** The role that it is about, if that is not the one on trial. */
+  readonly role?: string
+  /** The instances that cause the doubt, or the one that tries the change next. */
+  readonly doubted?: readonly string[]
+  readonly canary?: string
+}
+
+export interface ChangeVerdict extends Finding {
+  readonly is: 'pending' | 'good' | 'bad' | 'inconclusive'
+}
+
+/** What one process says about a change. */
+export interface Witness extends Facts {
+  readonly instance: string
+  /**
+   * `without`: it runs without the change. `due`: it may still speak. `well`: it is healthy with the change.
+   * `against`: it was healthy, and fails with it. `sick`: it was sick, and still is. `nothing`: it is not there.
+   */
+  readonly says: 'without' | 'due' | 'well' | 'against' | 'sick' | 'nothing'
+  /** Why it is against the change, or what it still lacks. */
+  readonly finding?: Finding | undefined
+}

@@ -1,0 +1,229 @@
+/** The one verdict on a change in one role. Pure. README.md has the reasons of its rules. */
+
+import { briefList } from '../../base/brief-list.js'
+import { limits } from '../../base/limits.js'
+import { idleMetricsOf } from './outcome.js'
+import { type ChangeVerdict, type Finding, hasChange, type Witness } from './types.js'
+
+export interface Evidence {
+  readonly witnesses: readonly Witness[]
+  readonly watchMs: number
+  /** The current step from 1, and its age. A change without steps has no `step`. */
+  readonly step?: number | undefined
+  readonly stepMs: number
+  /** What speaks against the change, and what holds it up, outside the role's processes. */
+  readonly fault?: Finding | undefined
+  readonly obstacle?: Finding | undefined
+  /** True shortly after an outage of the keepers or a common failure, while processes recover. */
+  readonly isRecovering: boolean
+  /** True if an operator has sent the change to all, so that only a failure counts. */
+  readonly isPromoted?: boolean | undefined
+  /** For how long the error rate has been worse with the change, and for how long there has been a doubt. */
+  readonly worseMs: number
+  readonly doubtMs: number
+}
+
+type Witnesses = readonly Witness[]
+
+/** The change is worse if its error rate exceeds the old one times `ERRORS_FACTOR`, plus `ERRORS_MARGIN`. */
+const ERRORS_FACTOR = 2
+const ERRORS_MARGIN = 0.005
+/** One failure beside this many well processes is doubtful, and so are several below `LONE_SHARE` of them. */
+const MANY = 4
+const LONE_SHARE = 1 / 20
+/** It is doubtful if this share of a role has vanished within its watch. */
+const VANISHED_SHARE = 1 / 10
+/** How many processes get a change, one by one, though none gives evidence. A healthy one may still follow. */
+const BLIND_CANARIES_MAX = 3
+
+export function verdictOf(evidence: Evidence): ChangeVerdict {
+  const { witnesses: all, obstacle, isPromoted } = evidence
+  const common = commonFailure(all)
+  const bad = evidence.fault ?? guiltOf(evidence, common !== undefined || evidence.isRecovering)
+  if (bad) return { is: 'bad', ...bad }
+  const doubt = isPromoted ? undefined : (common ?? doubtOf(evidence))
+  const open = obstacle ?? doubt ?? awaited(saying(all, 'due')) ?? (isPromoted ? undefined : lackOfProof(evidence))
+  if (open)
+    return { is: open.isDoubt && evidence.doubtMs > limits.problemStuckMs ? 'inconclusive' : 'pending', ...open }
+  return { is: 'good', cause: all.some(isFor) ? 'proven' : 'untried', reason: '' }
+}
+
+export const saying = (all: Witnesses, says: Witness['says']): Witness[] => all.filter((one) => one.says === says)
+const instancesOf = (some: Witnesses): string[] => some.map(({ instance }) => instance)
+const namesOf = (some: Witnesses): string => briefList(instancesOf(some))
+const isTroubled = ({ troubledMs }: Witness): boolean => troubledMs !== undefined
+const isStandby = ({ process }: Witness): boolean => process.life?.state === 'standby'
+const troubleOf = ({ health, lastTrouble }: Witness): string => health.reason || lastTrouble
+
+const beganTogether = (a: Witness, b: Witness | undefined): boolean =>
+  Math.abs((a.troubledMs ?? Number.NaN) - (b?.troubledMs ?? Number.NaN)) <= limits.rolloutAlikeMs
+
+/** A standby without the SDK runs no program, so its health proves nothing. */
+const isFor = (one: Witness): boolean =>
+  one.says === 'well' && !(isStandby(one) && one.process.live?.identity.sdk.includes(' +program'))
+
+/** The processes that lack the change and were healthy. They show what happens without it. */
+const controlsOf = (all: Witnesses): Witness[] =>
+  all.filter(
+    (one) => (!one.isConcerned || !hasChange(one)) && !one.wasSick && (one.presence === 'here' || isTroubled(one)),
+  )
+
+const quoted = ({ instance, finding, delivery }: Witness): Finding | undefined =>
+  finding && { ...finding, reason: `${instance}${finding.reason === delivery?.refusal ? '' : ':'} ${finding.reason}` }
+
+/** Set if the processes without the change fail about as often as those with it, as when their database is down. */
+export function commonFailure(all: Witnesses): Finding | undefined {
+  const working = all.filter((one) => !isStandby(one) || isTroubled(one))
+  const controls = controlsOf(working)
+  const changed = working.filter((one) => one.hasRun && !one.wasSick)
+  const failing = changed.filter((one) => one.says === 'against' || (one.says !== 'nothing' && isTroubled(one)))
+  const alike = controls.filter((one) => isTroubled(one) && (one.presence === 'here' || beganTogether(one, failing[0])))
+  const share = failing.length / changed.length
+  const isChance = alike.length === 1 && controls.length > 1
+  if (!alike[0] || isChance || !share || alike.length / controls.length <= share / 2) return undefined
+  const reason = `${namesOf(alike)} without the change ${alike.length > 1 ? 'fail' : 'fails'}, too: ${troubleOf(alike[0])}`
+  return { cause: 'common-failure', reason, isDoubt: true }
+}
+
+/** Why the change is bad. With `isExcused`, failures have another cause. */
+function guiltOf(evidence: Evidence, isExcused: boolean): Finding | undefined {
+  const { witnesses: all, step = 0, watchMs } = evidence
+  const against = saying(all, 'against')
+  const certain = against.find(
+    ({ finding, delivery }) => finding?.cause !== 'failed' && !(isExcused && delivery?.hasFailed),
+  )
+  if (certain) return quoted(certain)
+  if (evidence.worseMs >= limits.rolloutErrorsMs) return higherErrors(all)
+  if (isExcused) return undefined
+  const confirmed = against.find((one) => areControlsHeard(all, one))
+  if (confirmed && !isLone(evidence)) return quoted(confirmed)
+  // Canaries that vanish in turn, and a fault that most processes show once, are no chance either.
+  const gone = vanishedOf(evidence)
+  if (
+    step > 1 &&
+    gone.length > 1 &&
+    !all.some((one) => isFor(one) || one.says === 'due') &&
+    !evidence.obstacle?.isDoubt
+  )
+    return { cause: 'vanished', reason: `${namesOf(gone)} fell silent with the change, one after the other` }
+  const changed = all.filter((one) => one.hasRun && !one.wasSick)
+  const [first, ...others] = changed.filter(
+    (one) => one.lastTrouble && one.exits + one.lapses > 0 && one.provenMs < watchMs,
+  )
+  if (!first || others.length === 0 || others.length + 1 <= changed.length / 2 || !areControlsHeard(all, first))
+    return undefined
+  return { cause: 'failed', reason: `${namesOf([first, ...others])} failed with the change: ${first.lastTrouble}` }
+}
+
+/** Probes take longer to fail than a start does. So most controls must have passed one since this process failed. */
+function areControlsHeard(all: Witnesses, { troubledMs }: Witness): boolean {
+  if (troubledMs === undefined || troubledMs > limits.verdictControlsMs) return true
+  const controls = controlsOf(all)
+  return controls.filter((one) => !isTroubled(one) && one.provenAgoMs <= troubledMs).length >= controls.length / 2
+}
+
+function isLone({ witnesses: all, step }: Evidence): boolean {
+  const { length } = saying(all, 'against')
+  const others = all.filter(
+    (one) => one.hasRun && !isStandby(one) && (one.says === 'well' || one.says === 'due'),
+  ).length
+  return step !== 1 && others >= MANY && (length === 1 || length < others * LONE_SHARE)
+}
+
+/** The processes without an agent that fell silent within their watch, unless others did with them, as on a lost host. */
+function vanishedOf({ witnesses, watchMs }: Evidence): Witness[] {
+  const silent = witnesses.filter(({ presence, process }) => presence === 'silent' && !process.placement)
+  const isSuspect = (one: Witness): boolean => one.wasSent && !one.wasSick && one.provenMs <= watchMs
+  const others = silent.filter((one) => !isSuspect(one)).slice(0, limits.problemProcessesMax)
+  return silent.filter((one) => isSuspect(one) && !others.some((other) => beganTogether(one, other)))
+}
+
+function doubtOf(evidence: Evidence): Finding | undefined {
+  const all = evidence.witnesses
+  const against = saying(all, 'against')
+  if (against[0]) {
+    const reason = `${quoted(against[0])?.reason} · that may have another cause`
+    return { cause: 'lone-failure', reason, isDoubt: true, doubted: instancesOf(against) }
+  }
+  const gone = vanishedOf(evidence)
+  // In a small role, one process that never answered says nothing.
+  const goneMin = Math.floor(all.length * VANISHED_SHARE) || (gone[0]?.hasRun ? 1 : 2)
+  if (!all.some(isFor) || gone.length < goneMin) return undefined
+  const reason = `${namesOf(gone)} fell silent with the change · that may have another cause`
+  return { cause: 'vanished', reason, isDoubt: true, doubted: instancesOf(gone) }
+}
+
+function awaited(some: Witnesses): Finding | undefined {
+  const worst = some.find(({ finding }) => finding?.isDoubt) ?? some.find(({ finding }) => finding)
+  const why = worst && quoted(worst)
+  if (why?.isDoubt || some.length === 0) return why
+  return { cause: 'arriving', reason: `waits for ${namesOf(some)}${why ? ` · ${why.reason}` : ''}` }
+}
+
+/** For how long all processes with the change have been well. One that has passed a whole watch needs no second. */
+export function goodMsOf({ witnesses, watchMs, stepMs }: Evidence): number {
+  const well = witnesses.filter(isFor)
+  const counted = well.every(({ isNewcomer }) => isNewcomer) ? well.slice(0, 1) : well.filter((one) => !one.isNewcomer)
+  return counted.reduce(
+    (ms, one) => (one.provenMs < watchMs || one.wellMs >= watchMs ? Math.min(ms, one.wellMs) : ms),
+    stepMs,
+  )
+}
+
+function lackOfProof(evidence: Evidence): Finding | undefined {
+  const { witnesses: all, watchMs } = evidence
+  const well = all.filter(isFor)
+  const doubtful = higherErrors(all) ?? awaited(well.filter(({ finding }) => finding)) ?? unobserved(well)
+  const overMs = goodMsOf(evidence) - watchMs
+  if (doubtful || overMs < 0) return doubtful ?? { cause: 'watching', reason: '' }
+  const late = watchMs > 0 ? well.filter(({ provenAgoMs }) => provenAgoMs > overMs) : []
+  if (late.length > 0) return { cause: 'watching', reason: `waits for a probe or heartbeat of ${namesOf(late)}` }
+  return well.length > 0 ? undefined : withoutEvidence(all.filter(({ presence }) => presence !== 'left'))
+}
+
+/** One process without requests holds nothing up, but some process must have served one with the change. */
+function unobserved(well: Witnesses): Finding | undefined {
+  const measured = well.filter(({ expected }) => expected.length > 0).map(idleMetricsOf)
+  const idle = measured[0]?.find((metric) => measured.every((some) => some.includes(metric)))
+  if (idle === undefined) return undefined
+  return { cause: 'no-evidence', reason: `waits for an observation of ${idle} in ${namesOf(well)}`, isDoubt: true }
+}
+
+/** No process is well with the change. Names the next to try it, which is never the last that may serve. */
+function withoutEvidence(all: Witnesses): Finding | undefined {
+  const waiting = all.filter(({ isReached, presence }) => !isReached && presence === 'here')
+  const sick = saying(all, 'sick')
+  const mayServe = ({ health: { cause } }: Witness): boolean => !cause || cause === 'probe' || cause === 'hung'
+  const healthy = waiting.filter((one) => !isTroubled(one))
+  const spared = healthy[0] ?? waiting.findLast(mayServe)
+  const mayTrySick = sick.length < BLIND_CANARIES_MAX
+  const next =
+    healthy.length > 1 || !sick[0] ? (healthy[0] ?? waiting[0]) : waiting.find((one) => mayTrySick && one !== spared)
+  if (next) return { cause: 'next-canary', reason: `goes to ${next.instance} next`, canary: next.instance }
+  const mute = sick[0] ? sick : all.filter((one) => one.isConcerned && one.presence === 'silent')
+  if (!mute[0]) return undefined
+  const how = sick[0] ? `as unhealthy with the change as before: ${troubleOf(sick[0])}` : 'cannot be heard'
+  const rest = healthy[0] ? `${healthy[0].instance} is the last healthy process` : 'no process is well with it'
+  return {
+    cause: 'no-evidence',
+    reason: `${namesOf(mute)} ${how} · ${rest}`,
+    isDoubt: true,
+    doubted: instancesOf(mute),
+  }
+}
+
+/** The mean error rate of the processes; -1 if none reports one. */
+export function meanErrors(some: Witnesses, rate: 'errors' | 'errorsBefore' = 'errors'): number {
+  const rates = some.flatMap((one) => (one.wasSick ? [] : (one[rate] ?? [])))
+  return rates.length === 0 ? -1 : rates.reduce((sum, one) => sum + one, 0) / rates.length
+}
+
+const percent = (share: number): string => `${Number((share * 100).toFixed(2))} %`
+
+export function higherErrors(all: Witnesses): Finding | undefined {
+  const well = saying(all, 'well')
+  const [errors, others] = [meanErrors(well), meanErrors(all.filter(({ isReached }) => !isReached))]
+  if (others < 0 || errors <= ERRORS_FACTOR * Math.max(others, meanErrors(well, 'errorsBefore')) + ERRORS_MARGIN)
+    return undefined
+  return { cause: 'errors', reason: `errors are ${percent(errors)} with the change, ${percent(others)} without it` }
+}
