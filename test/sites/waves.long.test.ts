@@ -146,7 +146,7 @@ describe.skipIf(noCertificates())('a change in waves', () => {
     const failed = {
       code: 5,
       stdout: expect.stringMatching(
-        /push\/room\/edge has ended and is not back: .*139.*\ntaken back at staging · bj, sh, gz never/,
+        /push\/room: edge: has ended and is not back: .*139.*\ntaken back at staging · bj, sh, gz never/s,
       ),
     }
 
@@ -274,7 +274,7 @@ describe.skipIf(noCertificates())('a change in waves', () => {
     })
   })
 
-  test('fails if a problem names it during the watch, though --wait has passed', async () => {
+  test('fails if a process becomes unhealthy during the watch, though --wait has passed', async () => {
     await world.write({ max: 16 })
     const running = world.start(...world.applyAll, '--watch', '10m')
     await until('the watch', () => running.stderr.includes('watching staging'))
@@ -283,6 +283,6 @@ describe.skipIf(noCertificates())('a change in waves', () => {
       throw new Error('its pool is empty')
     })
     expect(await running.ended()).toBe(5)
-    expect(running.stdout).toMatch(/is a suspect of: .*taken back at staging · bj, sh, gz never had it/s)
+    expect(running.stdout).toMatch(/its pool is empty.*taken back at staging · bj, sh, gz never had it/s)
   })
 })

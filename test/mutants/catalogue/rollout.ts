@@ -6,7 +6,7 @@ export const rollout: readonly Mutant[] = [
     name: 'step-not-watched',
     bug: 'a step ends as soon as its processes have the change',
     patches: [
-      { file: 'keeper/src/features/rollout/role-watch.ts', find: 'goodMs >= part.watchMs', replace: 'goodMs >= 0' },
+      { file: 'keeper/src/model/verdict/verdict.ts', find: 'goodMsOf(evidence) - watchMs', replace: 'Infinity' },
     ],
     noticed: ['rollout'],
   },
@@ -39,8 +39,8 @@ export const rollout: readonly Mutant[] = [
     bug: 'a rollout waits for a process that has refused the change, and never goes back',
     patches: [
       {
-        file: 'keeper/src/features/rollout/role-watch.ts',
-        find: 'all.find(({ fault }) => fault)?.fault ??',
+        file: 'keeper/src/model/verdict/verdict.ts',
+        find: "if (bad) return { is: 'bad', ...bad }",
         replace: '',
       },
     ],
@@ -51,9 +51,9 @@ export const rollout: readonly Mutant[] = [
     bug: 'a step ends on evidence from before its watch, so a version that hangs goes on',
     patches: [
       {
-        file: 'keeper/src/features/rollout/role-watch.ts',
-        find: 'if (late.length === 0) return { goodMs }',
-        replace: 'if (late.length >= 0) return { goodMs }',
+        file: 'keeper/src/model/verdict/verdict.ts',
+        find: 'if (late.length > 0)',
+        replace: 'if (late.length < 0)',
       },
     ],
     noticed: ['rollout', 'done'],

@@ -159,6 +159,6 @@ export class Service {
   #fromHere(frame: ClientFrame): ClientFrame {
     if (!frame.hello) return frame
     const identity = { ...frame.hello.identity, host: this.computer.name, pid: this.pid }
-    return { hello: { ...frame.hello, identity, sdk: 'sim' } }
+    return { hello: { ...frame.hello, identity, sdk: frame.hello.sdk?.includes(' +program') ? 'sim +program' : 'sim' } }
   }
 }

@@ -103,6 +103,7 @@ function waysOut(
 
 /** `  well: 3 of 3 with the change, 26 of 27 without · sick before: room-7` */
 export function evidenceLines(verdict: ChangeVerdict__Output | null): string[] {
+  if (verdict?.cause === 'untried' && verdict.role) return ['  no process is known to be well with it']
   if (!verdict || verdict.changed + verdict.unchanged === 0) return []
   const { changed, changedWell, unchanged, unchangedWell, sickBefore, sickBeforeCount } = verdict
   const without = unchanged > 0 ? `, ${unchangedWell} of ${unchanged} without` : ''

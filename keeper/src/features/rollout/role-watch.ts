@@ -163,7 +163,7 @@ function afterStep(part: RoleRollout, all: readonly Witness[], progress: Require
 }
 
 /** Gives one of the `waiting` processes the next step alone. The last step stays for those that no step names. */
-export function withCanary({ turns, step }: RoleRollout, canary: string, waiting: number): RoleRollout['turns'] {
+function withCanary({ turns, step }: RoleRollout, canary: string, waiting: number): RoleRollout['turns'] {
   const later = turns.slice(step).map((names) => names.filter((name) => name !== canary))
   const kept = later.filter((names, at) => names.length > 0 || (at === later.length - 1 && waiting > 1))
   return [...turns.slice(0, step), [canary], ...kept]

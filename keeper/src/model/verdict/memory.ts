@@ -13,7 +13,7 @@ import { type Facts, hasChange, type Sighting } from './types.js'
 /** One process at one look. */
 export interface Look
   extends Sighting,
-    Pick<Facts, 'process' | 'health' | 'arrival' | 'isOutdated' | 'presence' | 'keys' | 'unjoinedMs'>,
+    Pick<Facts, 'process' | 'health' | 'arrival' | 'isOutdated' | 'isStandby' | 'presence' | 'keys' | 'unjoinedMs'>,
     Pick<Facts, 'provenAgoMs' | 'agentAgoMs' | 'expected' | 'baseline'> {
   readonly row: LiveRow | undefined
   /** Its faults that count against a change though it stays healthy. */
@@ -112,7 +112,7 @@ export class Memory {
     const isTroubled = isFailing || harm || isUnproven || now - this.#exitedAt < limits.crashLoopRecoveredMs
     this.#troubledAt = isTroubled ? (this.#troubledAt ?? now) : undefined
     // A standby has not shown how it works with the change.
-    const hasTakenSlot = this.#last?.process.life?.state === 'standby' && process.life?.state !== 'standby'
+    const hasTakenSlot = this.#last?.isStandby && !look.isStandby && process.live
     if (hasTakenSlot) this.#provenMs = 0
     if (
       hasExited ||

@@ -60,7 +60,7 @@ const harmMs = ({ harm }: Facts): number => (harm?.kind === 'slow' ? limits.verd
 const timesText = (count: number): string => (count === 2 ? 'twice' : `${count} times`)
 
 /** How a process fails with the change, once that is certain. */
-export function failureOf(facts: Facts, { watchMs, startMs }: Times): string | undefined {
+function failureOf(facts: Facts, { watchMs, startMs }: Times): string | undefined {
   const { presence, exits, lapses, lastTrouble, troubledMs = 0 } = facts
   if (!hasChange(facts) || presence === 'idle') return undefined
   const because = lastTrouble && `: ${lastTrouble}`
@@ -93,7 +93,7 @@ function healthFailure({ health, troubledMs = 0, agentAgoMs }: Facts, startMs: n
 }
 
 /** True if a process that was sick has had its chance with the change, and has not been well for a watch since. */
-export function isUncured(facts: Facts, { watchMs }: Pick<Times, 'watchMs'>): boolean {
+function isUncured(facts: Facts, { watchMs }: Pick<Times, 'watchMs'>): boolean {
   const { health, process, exits, lapses, changedMs } = facts
   if (!hasChange(facts)) return false
   if (isServing(facts)) return exits + lapses > 0 && facts.wellMs < Math.max(watchMs, limits.crashLoopRecoveredMs)

@@ -4,7 +4,7 @@ import type { ChangeVerdict as WireVerdict } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import type { StoreReader } from '../../store/types.js'
 import { type Health, hasQuorum, type Moment } from '../health.js'
-import { instanceOf, isUnmanaged, keysCheckOf, type Process, restartReasonOf } from '../process.js'
+import { heldSlotOf, instanceOf, isUnmanaged, keysCheckOf, type Process, restartReasonOf } from '../process.js'
 import { hasRecord, readRecord } from '../read.js'
 import { AGENT_ROLE, isKept } from '../records/deploy.js'
 import type { ProblemKind } from '../records/problem.js'
@@ -153,6 +153,7 @@ function lookAt(
     row,
     agentAgoMs,
     isOutdated,
+    isStandby: role.slots !== undefined && live !== undefined && !heldSlotOf(process),
     arrival: !isReached || delivery?.state === 'spread' ? 'not-reached' : awaitsRestart ? 'awaits-restart' : delivered,
     presence: isGone ? absenceOf(final, role) : presenceOf(scene, process, health, isOutdated, terms),
     keys: terms.hasRoleFile && hasProgram && isReached ? keysCheckOf(process, role.deploy?.program) : undefined,

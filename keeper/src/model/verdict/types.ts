@@ -38,6 +38,7 @@ export interface Facts extends Sighting {
   readonly isOutdated: boolean
   /** `idle`: it is stopped, or a job. `crashed`: it reported a bad exit, and no agent starts it again. */
   readonly presence: 'here' | 'idle' | 'left' | 'crashed' | 'silent'
+  readonly isStandby: boolean
   readonly wasSick: boolean
   /** True once the change was sent to it, and once it has shown that it got it. */
   readonly wasSent: boolean

@@ -52,15 +52,15 @@ export const saying = (all: Witnesses, says: Witness['says']): Witness[] => all.
 const instancesOf = (some: Witnesses): string[] => some.map(({ instance }) => instance)
 const namesOf = (some: Witnesses): string => briefList(instancesOf(some))
 const isTroubled = ({ troubledMs }: Witness): boolean => troubledMs !== undefined
-const isStandby = ({ process }: Witness): boolean => process.life?.state === 'standby'
 const troubleOf = ({ health, lastTrouble }: Witness): string => health.reason || lastTrouble
 
 const beganTogether = (a: Witness, b: Witness | undefined): boolean =>
   Math.abs((a.troubledMs ?? Number.NaN) - (b?.troubledMs ?? Number.NaN)) <= limits.rolloutAlikeMs
 
 /** A standby without the SDK runs no program, so its health proves nothing. */
-const isFor = (one: Witness): boolean =>
-  one.says === 'well' && !(isStandby(one) && one.process.live?.identity.sdk.includes(' +program'))
+const runsNothing = ({ isStandby, process }: Witness): boolean =>
+  isStandby && process.live?.identity.sdk.includes(' +program') === true
+const isFor = (one: Witness): boolean => one.says === 'well' && !runsNothing(one)
 
 /** The processes that lack the change and were healthy. They show what happens without it. */
 const controlsOf = (all: Witnesses): Witness[] =>
@@ -73,7 +73,7 @@ const quoted = ({ instance, finding, delivery }: Witness): Finding | undefined =
 
 /** Set if the processes without the change fail about as often as those with it, as when their database is down. */
 export function commonFailure(all: Witnesses): Finding | undefined {
-  const working = all.filter((one) => !isStandby(one) || isTroubled(one))
+  const working = all.filter((one) => !one.isStandby || isTroubled(one))
   const controls = controlsOf(working)
   const changed = working.filter((one) => one.hasRun && !one.wasSick)
   const failing = changed.filter((one) => one.says === 'against' || (one.says !== 'nothing' && isTroubled(one)))
@@ -124,9 +124,7 @@ function areControlsHeard(all: Witnesses, { troubledMs }: Witness): boolean {
 
 function isLone({ witnesses: all, step }: Evidence): boolean {
   const { length } = saying(all, 'against')
-  const others = all.filter(
-    (one) => one.hasRun && !isStandby(one) && (one.says === 'well' || one.says === 'due'),
-  ).length
+  const others = all.filter((one) => one.hasRun && !one.isStandby && (one.says === 'well' || one.says === 'due')).length
   return step !== 1 && others >= MANY && (length === 1 || length < others * LONE_SHARE)
 }
 
@@ -147,7 +145,7 @@ function doubtOf(evidence: Evidence): Finding | undefined {
   }
   const gone = vanishedOf(evidence)
   // In a small role, one process that never answered says nothing.
-  const goneMin = Math.floor(all.length * VANISHED_SHARE) || (gone[0]?.hasRun ? 1 : 2)
+  const goneMin = all.length <= MANY && !gone[0]?.hasRun ? 2 : Math.max(1, Math.floor(all.length * VANISHED_SHARE))
   if (!all.some(isFor) || gone.length < goneMin) return undefined
   const reason = `${namesOf(gone)} fell silent with the change · that may have another cause`
   return { cause: 'vanished', reason, isDoubt: true, doubted: instancesOf(gone) }
@@ -194,7 +192,7 @@ function withoutEvidence(all: Witnesses): Finding | undefined {
   const waiting = all.filter(({ isReached, presence }) => !isReached && presence === 'here')
   const sick = saying(all, 'sick')
   const mayServe = ({ health: { cause } }: Witness): boolean => !cause || cause === 'probe' || cause === 'hung'
-  const healthy = waiting.filter((one) => !isTroubled(one))
+  const healthy = waiting.filter((one) => !isTroubled(one) && !runsNothing(one))
   const spared = healthy[0] ?? waiting.findLast(mayServe)
   const mayTrySick = sick.length < BLIND_CANARIES_MAX
   const next =

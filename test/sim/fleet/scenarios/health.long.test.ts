@@ -67,23 +67,31 @@ describe('a rollout', () => {
     expect(reached(all, 'v2')).toEqual(['room-0'])
   })
 
-  test('of a version that hangs goes back, though its first process crashed before', async () => {
-    let isBroken = false
-    const onStart = (room) => isBroken && (room.program === 'v1' ? later(room, 300, crash) : later(room, 12_000, hang))
-    const { fleet, room } = await open(file('v1'), { onStart })
-    isBroken = true
-    crash(room(2).service)
-    await fleet.pass(20_000)
-    await release(fleet, file('v2'))
-    expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-2: pid/)
-  })
-
-  test('of a version that crashes goes back, though its first process hung before', async () => {
-    const { fleet, room } = await open(file('v1'))
+  test('halts at a process that was sick in another way, and goes back when a healthy one may try it', async () => {
+    const { fleet, all, room } = await open(file('v1'))
     hang(room(2).service)
     await fleet.pass(30_000)
     await release(fleet, file('v2-crashes'))
-    expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-2: exited twice/)
+    await fleet.pass(45_000)
+    expect((await rolloutOf(fleet)).verdict).toMatchObject({ state: 'inconclusive', cause: 'blocked' })
+    expect(reached(all, 'v2-crashes')).toEqual(['room-2'])
+    await release(fleet, `away: 2\n${file('v2-crashes')}`)
+    expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-0: exited twice/)
+  })
+
+  test.each([
+    ['passes a chronic case in a role of ten', '', 10],
+    ['keeps a stated away', 'away: 1\n', 1],
+  ])('%s', async (_, away, count) => {
+    let isBroken = false
+    const onStart = (room) => isBroken && room.name === 'room-2' && later(room, 300, crash)
+    const { fleet, all, room } = await open(away + file('v1', 10), { count: 10, onStart })
+    isBroken = true
+    crash(room(2).service)
+    await fleet.pass(20_000)
+    await release(fleet, away + file('v2', 10))
+    await fleet.pass(70_000)
+    expect(reached(all, 'v2')).toHaveLength(count)
   })
 
   test('of a bad version goes back, though one of two unchanged processes hangs by chance', async () => {
@@ -161,23 +169,32 @@ describe('a rollout', () => {
     await fleet.pass(20_000)
     await release(fleet, file('v2'))
     await fleet.pass(90_000)
-    const { state, waitsFor, blockedMs } = await rolloutOf(fleet)
+    const { state, waitsFor, blockedMs, verdict } = await rolloutOf(fleet)
     expect([state, reached(all, 'v2')]).toEqual(['running', ['room-2']])
-    expect(waitsFor).toMatch(/^room-0: waits for room-2 to be up \(away: 1\).* as unhealthy with the change as before/)
+    expect(waitsFor).toMatch(/^room-0: waits for room-2 to be up \(away: 1\)/)
+    expect(verdict).toMatchObject({
+      changed: 1,
+      changedWell: 0,
+      unchanged: 2,
+      unchangedWell: 2,
+      sickBefore: ['room-2'],
+    })
     expect(blockedMs).toBeGreaterThan(30_000)
     isBroken = false
     expect(await fleet.rolloutsEnded(200_000)).toBe('done')
   })
 
-  test('goes back if nothing runs with it or without, and so makes way for the next attempt', async () => {
+  test('halts if nothing runs with it or without, and goes on when evidence comes', async () => {
     let isBroken = false
-    const { fleet, all, room } = await open(file('v1'), { onStart: (one) => isBroken && later(one, 300, crash) })
+    const { fleet, room } = await open(file('v1'), { onStart: (one) => isBroken && later(one, 300, crash) })
     isBroken = true
     for (const at of [0, 1, 2]) crash(room(at).service)
     await fleet.pass(20_000)
     await release(fleet, file('v2'))
-    expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-0 is as unhealthy as before: exit code 1/)
-    expect(reached(all, 'v2')).toEqual(['room-0', 'room-1'])
+    await fleet.pass(60_000)
+    expect((await rolloutOf(fleet)).verdict).toMatchObject({ state: 'inconclusive', cause: 'no-evidence' })
+    isBroken = false
+    expect(await fleet.rolloutsEnded()).toBe('done')
   })
 
   test('waits while unchanged processes fail alike, and goes on when they are back', async () => {

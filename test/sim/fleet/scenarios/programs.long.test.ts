@@ -99,7 +99,7 @@ test('a program that is approved beside a rollout keeps its config from the old 
 test.each([
   [0, 1],
   [2, 3],
-  [7, 15],
+  [4, 15],
 ])('a program that dies late on the host of room-%i reaches %i of 30 rooms, and goes back', async (victim, reached) => {
   const file = (program: string) =>
     `rollout: { steps: [1, 10%, 50%], watch: 10s }\ndeploy: { count: 30, command: [room, ${program}] }`

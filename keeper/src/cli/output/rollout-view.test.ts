@@ -1,0 +1,10 @@
+import { expect, test } from 'vitest'
+import { rolloutLines } from './rollout-view.js'
+
+test('a verdict of a newer keeper halts, and names the ways out', () => {
+  const view = { role: 'push/room', revision: '7', state: 'running', waitsFor: 'why', undone: [], waiting: [] }
+  const verdict = { state: 'quarantined', cause: 'new', doubted: [] }
+  expect(rolloutLines({ siteOption: '' }, { ...view, verdict })[1]).toBe(
+    '  quarantined, so it halts · send it to all: keeper rollout promote r7 · go back: keeper undo r7',
+  )
+})

@@ -1,0 +1,118 @@
+import { expect, test } from 'vitest'
+import { limits } from '../../base/limits.js'
+import { metricsOf, witnessOf } from './outcome.js'
+import { settledOf } from './settled.js'
+import { verdictOf } from './verdict.js'
+
+const times = { watchMs: 10_000, startMs: 60_000 }
+const well = {
+  process: {},
+  health: { state: 'healthy', reason: '' },
+  arrival: 'applied',
+  presence: 'here',
+  isReached: true,
+  isConcerned: true,
+  wasSent: true,
+  hasRun: true,
+  exits: 0,
+  lapses: 0,
+  lastTrouble: '',
+  changedMs: 30_000,
+  wellMs: 30_000,
+  provenMs: 29_000,
+  provenAgoMs: 1_000,
+  agentAgoMs: 0,
+  expected: [],
+  baseline: new Map(),
+}
+const ill = {
+  health: { state: 'unhealthy', cause: 'probe', reason: 'ill' },
+  troubledMs: 20_000,
+  wellMs: 0,
+  provenMs: 0,
+}
+const old = { isReached: false, arrival: 'not-reached', wasSent: false, hasRun: false }
+const kinds = {
+  well: {},
+  young: { wellMs: 2_000, provenMs: 0 },
+  unheard: { provenAgoMs: 25_000, provenMs: 5_000 },
+  ill,
+  sick: { ...ill, wasSick: true },
+  'sick-reload': { ...ill, wasSick: true, delivery: { refusal: 'failed on it', hasFailed: true } },
+  refuses: { delivery: { refusal: 'refused it' } },
+  unlisted: { harm: { kind: 'unlisted', reason: 'no port' }, troubledMs: 20_000 },
+  stalled: { harm: { kind: 'slow', reason: '' }, troubledMs: 20_000 },
+  crashed: { ...ill, presence: 'crashed' },
+  once: { exits: 1, lastTrouble: 'exit code 1', wellMs: 2_000, provenMs: 0 },
+  silent: { ...ill, presence: 'silent' },
+  old,
+  'old-ill': { ...old, ...ill },
+  'old-unheard': { ...old, provenAgoMs: 25_000 },
+  'old-silent': { ...old, ...ill, presence: 'silent' },
+}
+
+test.each([
+  [1, 'well old', 'good proven'],
+  [1, 'well sick sick-reload old', 'good proven'],
+  [2, 'well young', 'pending watching'],
+  [1, 'unheard', 'pending watching'],
+  [2, 'well stalled', 'pending arriving'],
+  [1, 'ill well well well well old', 'bad failed'],
+  [2, 'ill well well well well old', 'inconclusive lone-failure'],
+  [2, 'ill ill well well well well', 'bad failed'],
+  [2, 'refuses well well well well', 'bad refused'],
+  [2, 'unlisted well well well well', 'bad harm'],
+  [1, 'crashed old', 'bad failed'],
+  [2, 'well once', 'pending watching'],
+  [2, 'well once once', 'bad failed'],
+  [1, 'ill old-ill old-ill', 'inconclusive common-failure'],
+  [1, 'ill old-ill old', 'bad failed'],
+  [1, 'ill old-unheard old-unheard', 'inconclusive lone-failure'],
+  [1, 'sick old old', 'pending next-canary'],
+  [1, 'sick old', 'inconclusive no-evidence'],
+  [1, 'silent old old', 'pending next-canary'],
+  [2, 'silent silent old', 'bad vanished'],
+  [2, 'silent well old', 'inconclusive vanished'],
+  [2, 'silent well old-silent', 'good proven'],
+])('in step %i, "%s" is %s', (step, processes, expected) => {
+  const witnesses = processes
+    .split(' ')
+    .map((kind, at) => witnessOf({ ...well, ...kinds[kind], path: `a/b/${at}` }, times))
+  const { is, cause } = verdictOf({ ...times, witnesses, step, stepMs: 60_000, worseMs: 0, doubtMs: 60_000 })
+  expect(`${is} ${cause}`).toBe(expected)
+})
+
+const latency = (values, more = {}) => ({
+  metric: 'latency_ms',
+  below: 200,
+  absentMs: 0,
+  values: values.map((max) => ({ min: Math.abs(max), max: Math.abs(max), isSinceChange: max > 0 })),
+  ...more,
+})
+const before = (max) => new Map([['latency_ms', { min: max, max }]])
+const gone = { absentMs: limits.metricMissingMs + 1 }
+
+// A negative value is from before the change.
+test.each([
+  ['good values from before the change prove nothing', latency([-3, -3]), before(3), 'watching'],
+  ['one good value since proves it', latency([-7_000, -7_000, 3]), before(7_000), undefined],
+  ['one bad value may be one slow request', latency([-3, 7_000]), before(3), 'watching'],
+  ['two bad values fail', latency([-3, 7_000, 7_000]), before(3), 'failed'],
+  ['a miss from before is not the fault of the change', latency([300, 320]), before(250), undefined],
+  ['unless it is more than twice as bad', latency([7_000, 7_000]), before(250), 'failed'],
+  ['a wait has no values from before, so every miss counts', latency([300, 320]), undefined, 'failed'],
+  ['a metric that the change ended fails', latency([], gone), before(3), 'failed'],
+  ['a metric that never came proves nothing', latency([], gone), new Map(), 'no-evidence'],
+])('with `expect`, %s', (_, metric, baseline, cause) => {
+  expect(metricsOf({ expected: [metric] }, baseline)?.cause).toBe(cause)
+})
+
+test.each([
+  ['running', 'coming'],
+  ['backoff', 'broken'],
+])('for a wait without a change, a process that has crashed and is %s is %s', (state, is) => {
+  const run = { state, restarts: 2, exits: [{ ageMs: 500 }], sinceWallMs: 104_000 }
+  const health = { state: 'unhealthy', cause: 'crashing', reason: 'exit code 3' }
+  const facts = { ...well, path: 'a/b/c', health, wasSick: true, changedMs: 0, process: { placement: {}, run } }
+  expect(settledOf(witnessOf(facts, times), { nowMs: 105_000, isChange: false }).is).toBe(is)
+})

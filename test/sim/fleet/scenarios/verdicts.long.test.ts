@@ -1,0 +1,106 @@
+import { expect, test } from 'vitest'
+import { version } from '../room.js'
+import { open as openDeployed } from './deployed.js'
+import { openScene } from './scene.js'
+
+const IN_STEPS = 'rollout: { steps: [1, 80%], watch: 10s }'
+
+/** Rooms without agents. `isIll` decides their health. */
+async function open(file, count, isIll = () => false) {
+  const fleet = await openScene(version(1, file))
+  const rooms = fleet.add(count)
+  for (const room of rooms) room.onJoin = (keeper) => keeper.health(() => (isIll(room) ? new Error('ill') : true))
+  await fleet.join(rooms)
+  await fleet.pass(20_000)
+  return {
+    fleet,
+    rooms,
+    having: () => rooms.filter(({ value }) => value?.own === 2).length,
+    verdict: async () => (await fleet.ask('rollouts', 'List', {}))[0].rollouts[0].verdict,
+  }
+}
+
+test('one failure among many halts a rollout, also over an election, until two operators resume it', async () => {
+  const { fleet, having, verdict } = await open(
+    IN_STEPS,
+    10,
+    ({ name, value }) => name === 'room-5' && value?.own === 2,
+  )
+  await fleet.apply(version(2, IN_STEPS))
+  await fleet.pass(60_000)
+  fleet.leader.crash('kill')
+  await fleet.pass(50_000)
+  expect(await verdict()).toMatchObject({
+    state: 'inconclusive',
+    cause: 'lone-failure',
+    doubted: ['room-5'],
+    changedWell: 7,
+    unchangedWell: 2,
+  })
+  const [{ problems }] = await fleet.ask('problems', 'List', {})
+  expect(problems.find(({ kind }) => kind === 'rollout-stuck').advice).toMatch(
+    /keeper rollout resume.*keeper undo r\d+/,
+  )
+  expect(having()).toBe(8)
+  const resume = () => fleet.operator.call('rollouts', 'Pause', { target: 'push/room', paused: false })
+  await fleet.awaited(Promise.all([resume(), resume()]))
+  expect([await fleet.rolloutsEnded(), having()]).toEqual(['done', 10])
+})
+
+test('a sick canary does not cost the last healthy process', async () => {
+  const { fleet, having, verdict } = await open(IN_STEPS, 2, ({ name }) => name === 'room-1')
+  await fleet.apply(version(2, IN_STEPS))
+  await fleet.pass(60_000)
+  expect(await verdict()).toMatchObject({ state: 'inconclusive', cause: 'no-evidence', sickBefore: ['room-1'] })
+  expect(having()).toBe(1)
+})
+
+test('a change goes back when its second canary vanishes', async () => {
+  const { fleet, rooms } = await open(IN_STEPS, 6)
+  let dead = 0
+  for (const room of rooms) room.onValue = (n) => n === 2 && ++dead && room.kill()
+  await fleet.apply(version(2, IN_STEPS))
+  expect([await fleet.rolloutsEnded(), dead]).toEqual([expect.stringMatching(/^reverted .*one after the other/), 2])
+})
+
+test('pods with new names get a canary of their own', async () => {
+  const { fleet, rooms } = await open(IN_STEPS, 2)
+  await fleet.ask('operations', 'SetPaused', { paused: true })
+  await fleet.apply(version(2, IN_STEPS))
+  for (const room of rooms) room.kill()
+  const pods = await fleet.join(fleet.add(3))
+  await fleet.pass(20_000)
+  await fleet.ask('operations', 'SetPaused', { paused: false })
+  await fleet.until('a canary', () => pods.some(({ value }) => value.own === 2))
+  await fleet.pass(5_000)
+  expect(pods.filter(({ value }) => value.own === 2)).toHaveLength(1)
+  expect(await fleet.rolloutsEnded()).toBe('done')
+})
+
+test.each([
+  ['an older sickness', ({ name }) => name === 'room-1', { state: 'good', sickBefore: ['room-1'] }],
+  ['a new one', ({ value }) => value?.own === 2, { state: 'bad', cause: 'failed', role: 'push/room' }],
+  ['nothing but sickness', () => true, { state: 'inconclusive', cause: 'no-evidence' }],
+])('a change without steps is judged beside %s', async (_, isIll, expected) => {
+  const { fleet } = await open('{}', 3, isIll)
+  const { revision } = await fleet.apply(version(2, '{}'))
+  const request = { names: ['push/room'], revision, share: 1, settled: true, watchMs: 10_000 }
+  let verdict = { state: 'pending' }
+  for (let seconds = 0; seconds < 60 && verdict.state === 'pending'; seconds++) {
+    await fleet.pass(1_000)
+    verdict = (await fleet.ask('changes', 'Follow', request))[0].verdict
+  }
+  expect(verdict).toMatchObject(expected)
+})
+
+test('a rollout whose role is scaled to 0 ends untried, and keeps its values', async () => {
+  const file = (count) => `${IN_STEPS}\ndeploy: { count: ${count}, command: [room, v1] }`
+  const { fleet, reach } = await openDeployed(file(3))
+  await fleet.apply(version(2, file(3)))
+  await reach('v1:2 v1:1 v1:1')
+  await fleet.ask('control', 'Approve', { id: (await fleet.apply(version(2, file(0)))).parked.id })
+  expect(await fleet.rolloutsEnded()).toBe('done')
+  expect((await fleet.ask('rollouts', 'List', {}))[0].rollouts[0].verdict.cause).toBe('untried')
+  await fleet.apply(version(2, file(3)))
+  await reach('v1:2 v1:2 v1:2')
+})
