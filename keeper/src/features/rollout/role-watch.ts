@@ -142,7 +142,7 @@ function brakeOf({ passedOver = 0 }: RoleRollout, witnesses: readonly Witness[])
   const all = isDeployed ? witnesses.filter((one) => one.presence === 'here' || isSilent(one)) : witnesses
   // A crash loop without an agent looks like silence, and must not hold up its cure.
   const silent = all
-    .filter((one) => isSilent(one) && !(one.wasSick && one.presence === 'here'))
+    .filter((one) => isSilent(one) && !(one.presence === 'here' && (one.wasSick || one.troubledMs !== undefined)))
     .map(({ instance }) => instance)
   const counted = silent.length - passedOver
   const areMany = !isDeployed && counted >= BRAKE_SILENT_MIN && counted > all.length * BRAKE_SHARE

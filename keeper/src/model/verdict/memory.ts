@@ -8,7 +8,7 @@ import type { Fault } from '../status/fault.js'
 import type { LiveRow } from '../status/row.js'
 import { isCrash } from '../timeline/folding.js'
 import { isServing } from './outcome.js'
-import { type Facts, hasChange, type Sighting } from './types.js'
+import { type Facts, hasChange, runsNothing, type Sighting } from './types.js'
 
 /** One process at one look. */
 export interface Look
@@ -34,7 +34,7 @@ export class Memory {
   #exits = 0
   #lapses = 0
   #lastTrouble = ''
-  #provenMs = 0
+  #provenMs: number
   #errorsBefore = 0
   /** The incarnation whose end was counted last. */
   #ended: string | undefined
@@ -45,8 +45,9 @@ export class Memory {
   #wellAt: number | undefined
   #owingAt: number | undefined
 
-  constructor(before: { wasSick: boolean; isNewcomer: boolean; faults: readonly ProblemKind[] }) {
+  constructor(before: { wasSick: boolean; isNewcomer: boolean; provenMs: number; faults: readonly ProblemKind[] }) {
     this.#wasSick = before.wasSick
+    this.#provenMs = before.provenMs
     this.#isNewcomer = before.isNewcomer
     this.oldFaults = new Set(before.faults)
   }
@@ -117,6 +118,7 @@ export class Memory {
     if (
       hasExited ||
       hasTakenSlot ||
+      runsNothing(look) ||
       harm ||
       presence !== 'here' ||
       (health.state !== 'healthy' && health.state !== 'unknown')

@@ -37,6 +37,8 @@ export interface Scene {
 export interface Terms extends Times, Pick<RoleRollout, 'unhealthy' | 'excused' | 'mustJoin'> {
   /** True if the change has the role's file. */
   readonly hasRoleFile: boolean
+  /** For how long a rollout that is done has watched each process. */
+  readonly watchedMs?: number | undefined
   hasProgram(process: Process, role: RoleSpec): boolean
 }
 
@@ -78,7 +80,12 @@ export class Trial {
       const wasSick = sighting.isReached && Object.hasOwn(terms.unhealthy ?? {}, instanceOf(path))
       const memory =
         this.#memories.get(path) ??
-        new Memory({ wasSick, isNewcomer: isNewcomer && !wanted.has(path), faults: this.#old.kindsOf(path) })
+        new Memory({
+          wasSick,
+          provenMs: terms.watchedMs ?? 0,
+          isNewcomer: isNewcomer && !wanted.has(path),
+          faults: this.#old.kindsOf(path),
+        })
       this.#memories.set(path, memory)
       memory.isConcerned ||= sighting.isConcerned || (!!delivery && delivery.state !== 'old' && !delivery.isUnchanged)
       const seen = lookAt(scene, terms, { ...sighting, isConcerned: memory.isConcerned }, statuses.get(path), wanted)

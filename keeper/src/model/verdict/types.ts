@@ -76,6 +76,10 @@ export interface Facts extends Sighting {
 
 export const hasChange = ({ arrival }: Pick<Facts, 'arrival'>): boolean => arrival === 'due' || arrival === 'applied'
 
+/** A standby without the SDK runs no program, so its health proves nothing. */
+export const runsNothing = ({ isStandby, process }: Pick<Facts, 'isStandby' | 'process'>): boolean =>
+  isStandby && process.live?.identity.sdk.includes(' +program') === true
+
 /** Why a verdict is what it is. docs/reference/verdicts.md explains each. */
 export type Cause =
   | ('proven' | 'untried')

@@ -3,7 +3,7 @@
 import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import { idleMetricsOf } from './outcome.js'
-import { type ChangeVerdict, type Finding, hasChange, type Witness } from './types.js'
+import { type ChangeVerdict, type Finding, hasChange, runsNothing, type Witness } from './types.js'
 
 export interface Evidence {
   readonly witnesses: readonly Witness[]
@@ -57,9 +57,6 @@ const troubleOf = ({ health, lastTrouble }: Witness): string => health.reason ||
 const beganTogether = (a: Witness, b: Witness | undefined): boolean =>
   Math.abs((a.troubledMs ?? Number.NaN) - (b?.troubledMs ?? Number.NaN)) <= limits.rolloutAlikeMs
 
-/** A standby without the SDK runs no program, so its health proves nothing. */
-const runsNothing = ({ isStandby, process }: Witness): boolean =>
-  isStandby && process.live?.identity.sdk.includes(' +program') === true
 const isFor = (one: Witness): boolean => one.says === 'well' && !runsNothing(one)
 
 /** The processes that lack the change and were healthy. They show what happens without it. */
@@ -131,14 +128,14 @@ function isLone({ witnesses: all, step }: Evidence): boolean {
 /** The processes without an agent that fell silent within their watch, unless others did with them, as on a lost host. */
 function vanishedOf({ witnesses, watchMs }: Evidence): Witness[] {
   const silent = witnesses.filter(({ presence, process }) => presence === 'silent' && !process.placement)
-  const isSuspect = (one: Witness): boolean => one.wasSent && !one.wasSick && one.provenMs <= watchMs
+  const isSuspect = (one: Witness): boolean => one.wasSent && !one.wasSick && one.provenMs < Math.max(1, watchMs)
   const others = silent.filter((one) => !isSuspect(one)).slice(0, limits.problemProcessesMax)
   return silent.filter((one) => isSuspect(one) && !others.some((other) => beganTogether(one, other)))
 }
 
 function doubtOf(evidence: Evidence): Finding | undefined {
   const all = evidence.witnesses
-  const against = saying(all, 'against')
+  const against = all.filter(({ says, finding }) => says === 'against' || finding?.cause === 'lone-failure')
   if (against[0]) {
     const reason = `${quoted(against[0])?.reason} · that may have another cause`
     return { cause: 'lone-failure', reason, isDoubt: true, doubted: instancesOf(against) }

@@ -57,10 +57,10 @@ test('a sick canary does not cost the last healthy process', async () => {
 
 test('a change goes back when its second canary vanishes', async () => {
   const { fleet, rooms } = await open(IN_STEPS, 6)
-  let dead = 0
-  for (const room of rooms) room.onValue = (n) => n === 2 && ++dead && room.kill()
+  const dead = new Set()
+  for (const room of rooms) room.onValue = (n) => n === 2 && dead.add(room) && room.kill()
   await fleet.apply(version(2, IN_STEPS))
-  expect([await fleet.rolloutsEnded(), dead]).toEqual([expect.stringMatching(/^reverted .*one after the other/), 2])
+  expect([await fleet.rolloutsEnded(), dead.size]).toEqual([expect.stringMatching(/^reverted .*one after the other/), 2])
 })
 
 test('pods with new names get a canary of their own', async () => {

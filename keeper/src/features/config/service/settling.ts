@@ -202,7 +202,8 @@ export class SettlingProcesses {
       isConcerned: this.#counted.get(path) === true,
     }))
     const { startMs } = scene.statuses.roleAt(role)
-    return this.#trialOf(role).hear(scene, { ...part, watchMs, startMs, hasRoleFile, hasProgram }, sightings)
+    const watchedMs = rollout?.record.ended && part?.watchMs
+    return this.#trialOf(role).hear(scene, { ...part, watchedMs, watchMs, startMs, hasRoleFile, hasProgram }, sightings)
   }
 }
 
