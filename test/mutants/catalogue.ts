@@ -14,6 +14,7 @@ import { replication } from './catalogue/replication.js'
 import { rollout } from './catalogue/rollout.js'
 import { sdk } from './catalogue/sdk.js'
 import { state } from './catalogue/state.js'
+import { verdict } from './catalogue/verdict.js'
 import { zookeeper } from './catalogue/zookeeper.js'
 import type { Mutant } from './mutant.js'
 
@@ -29,6 +30,7 @@ export const mutants: readonly Mutant[] = [
   ...[...control, ...deploy, ...rollout, ...problems, ...access, ...sdk, ...agent, ...zookeeper].map(
     (mutant): Mutant => ({ world: 'fleet', ...mutant }),
   ),
+  ...verdict.map((mutant): Mutant => ({ ...mutant, world: 'changes' })),
   ...crowd.map((mutant): Mutant => ({ ...mutant, world: 'crowd' })),
   ...ailing.map((mutant): Mutant => ({ ...mutant, world: 'ailing' })),
 ]

@@ -90,7 +90,7 @@ const table = {
   rollouts: {
     about: 'health, `--wait`, rollouts, scaling',
     needs: ['chromium', 'go'],
-    files: long('test/cluster/{existing-service,expect,health,rollout*,scale,touches,wait}'),
+    files: long('test/cluster/{existing-service,expect,health,rollout*,scale,touches,verdict,wait}'),
   },
   diagnosis: {
     about: 'problems, metrics, profiles, stacks, the console',

@@ -133,9 +133,13 @@ export function heldSlotOf({ life }: Process): { readonly number: number; readon
   return { number: life.slot ?? 0, epoch: life.epoch }
 }
 
+/** True if an agent or `keeper exec` keeps this session for a program. */
+export const isSupervisor = (identity: ProcessIdentity | undefined): boolean =>
+  identity?.sdk?.includes(' +program') === true
+
 /** True if an agent keeps this session on behalf of a program. Replacing such a session ends no process. */
-export const isAgentsSession = ({ sdk, labels }: ProcessIdentity): boolean =>
-  sdk?.includes(' +program') === true && labels[DEPLOYED_LABEL] !== undefined
+export const isAgentsSession = (identity: ProcessIdentity): boolean =>
+  isSupervisor(identity) && identity.labels[DEPLOYED_LABEL] !== undefined
 
 /** The pid of a process. A session that an agent keeps for a program without the SDK has the agent's pid in its place. */
 export function readProgramPid(store: StoreReader, identity: ProcessIdentity): number {

@@ -273,7 +273,12 @@ class Run {
 
   async #stop({ site, kind, exitCode, message, cause }: Stop): Promise<number> {
     const isFailure = kind === 'failure'
-    this.#report.row(site, isFailure ? 'failed' : 'stopped', message, site.report)
+    this.#report.row(
+      site,
+      isFailure ? 'failed' : 'stopped',
+      message,
+      site.report.map((line) => `  ${line.trimStart()}`),
+    )
     if (cause instanceof KeeperError) this.#several.output.error(remediesOf([cause]))
     const why = [message, ...site.report.slice(0, 1)].map(oneLine).join(' · ').replace(/ {2,}/g, ' ')
     if (isFailure && !this.#plan.keep) return this.#takeBack(`failed at ${site.name}: ${why}`)

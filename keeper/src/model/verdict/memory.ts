@@ -3,7 +3,6 @@
 import { limits } from '../../base/limits.js'
 import { currentRun } from '../process.js'
 import type { ProblemKind } from '../records/problem.js'
-import type { FinalStateRecord } from '../records/process.js'
 import type { Fault } from '../status/fault.js'
 import type { LiveRow } from '../status/row.js'
 import { isCrash } from '../timeline/folding.js'
@@ -14,12 +13,10 @@ import { type Facts, hasChange, runsNothing, type Sighting } from './types.js'
 export interface Look
   extends Sighting,
     Pick<Facts, 'process' | 'health' | 'arrival' | 'isOutdated' | 'isStandby' | 'presence' | 'keys' | 'unjoinedMs'>,
-    Pick<Facts, 'provenAgoMs' | 'agentAgoMs' | 'expected' | 'baseline'> {
+    Pick<Facts, 'final' | 'provenAgoMs' | 'agentAgoMs' | 'expected' | 'baseline'> {
   readonly row: LiveRow | undefined
   /** Its faults that count against a change though it stays healthy. */
   readonly harms: readonly Fault[]
-  /** For a process without an agent: how its last session ended. */
-  readonly final: FinalStateRecord | undefined
 }
 
 export class Memory {

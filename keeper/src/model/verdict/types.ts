@@ -1,5 +1,6 @@
 import type { Health } from '../health.js'
-import type { Process } from '../process.js'
+import { isSupervisor, type Process } from '../process.js'
+import type { FinalStateRecord } from '../records/process.js'
 import type { Baseline, ExpectedMetric } from '../status/expect.js'
 import type { Fault } from '../status/fault.js'
 import type { Delivery } from '../status/row.js'
@@ -32,6 +33,8 @@ export interface Sighting {
 export interface Facts extends Sighting {
   readonly process: Process
   readonly health: Health
+  /** For a process without an agent: how its last session ended. */
+  readonly final: FinalStateRecord | undefined
   /** `due`: its configs are on their way, or are not acknowledged. */
   readonly arrival: 'not-reached' | 'awaits-restart' | 'due' | 'applied'
   /** True if an agent has yet to restart it for the change. */
@@ -78,7 +81,7 @@ export const hasChange = ({ arrival }: Pick<Facts, 'arrival'>): boolean => arriv
 
 /** A standby without the SDK runs no program, so its health proves nothing. */
 export const runsNothing = ({ isStandby, process }: Pick<Facts, 'isStandby' | 'process'>): boolean =>
-  isStandby && process.live?.identity.sdk.includes(' +program') === true
+  isStandby && isSupervisor(process.live?.identity)
 
 /** Why a verdict is what it is. docs/reference/verdicts.md explains each. */
 export type Cause =

@@ -2,6 +2,7 @@
 
 import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
+import { isSupervisor } from '../process.js'
 import { idleMetricsOf } from './outcome.js'
 import { type ChangeVerdict, type Finding, hasChange, runsNothing, type Witness } from './types.js'
 
@@ -140,7 +141,8 @@ function doubtOf(evidence: Evidence): Finding | undefined {
     const reason = `${quoted(against[0])?.reason} · that may have another cause`
     return { cause: 'lone-failure', reason, isDoubt: true, doubted: instancesOf(against) }
   }
-  const gone = vanishedOf(evidence)
+  // `keeper exec` reports the failures of its program, so its silence is that of its host.
+  const gone = vanishedOf(evidence).filter(({ final }) => !isSupervisor(final?.identity))
   // In a small role, one process that never answered says nothing.
   const goneMin = all.length <= MANY && !gone[0]?.hasRun ? 2 : Math.max(1, Math.floor(all.length * VANISHED_SHARE))
   if (!all.some(isFor) || gone.length < goneMin) return undefined

@@ -1,0 +1,142 @@
+/** One real case for each way to run a program in `npm run sim:changes`: four processes, of which one is sick. */
+
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, test } from 'vitest'
+import { Deployment } from '../harness/deployment.js'
+import { PATIENCE_MS, until } from '../harness/keeper-process.js'
+import { writeTree } from '../harness/tree.js'
+
+/** It crashes with the word `bad`, and is unhealthy while a file has its name. */
+const program = `import { appendFileSync, existsSync, readFileSync } from 'node:fs'
+  import { createServer } from 'node:http'
+  const { KEEPER_INSTANCE: name, KEEPER_ROLE: role, KEEPER_PORT_HTTP: port } = process.env
+  const isWell = () => !existsSync(name + '.sick')
+  const take = ({ word }) => {
+    if (word !== 'bad' || !isWell()) return
+    appendFileSync(role + '.hit', name + ' ')
+    setTimeout(() => process.exit(1), 1500)
+  }
+  if (port) {
+    const read = () => take(JSON.parse(readFileSync(name + '.json')))
+    process.on('SIGHUP', read)
+    read()
+    createServer((_, answer) => answer.writeHead(isWell() ? 200 : 503).end()).listen(port, '127.0.0.1')
+  } else {
+    const keeper = await (await import('@keeper/sdk')).Keeper.join()
+    const config = await keeper.config(role + '/' + role)
+    keeper.health(isWell)
+    take(config.value)
+    config.onUpdate(() => take(config.value))
+  }`
+
+const FIRST_PORT = 21_700
+const command = [process.execPath, 'program.mjs']
+const rendering = (role, port) => ({
+  ports: { http: `${port}-${port + 9}` },
+  up: 'http/',
+  render: { [`${role}/${role}`]: '{instance}.json' },
+})
+const bin = join(import.meta.dirname, '../../keeper/bin/keeper.js')
+
+let site: Deployment
+
+beforeAll(async () => {
+  site = await Deployment.begin(1)
+  await writeTree(site.folder, { 'srv/program.mjs': program })
+  await site.startAgent('h1')
+})
+afterAll(() => site.end())
+
+function start(role, at) {
+  const [name, port] = [`${role}-${at}`, FIRST_PORT + 20 + at]
+  const exec = [
+    bin,
+    'exec',
+    '--render',
+    `exec/exec=${name}.json`,
+    '--signal',
+    'HUP',
+    '--up',
+    `${port}/`,
+    '--',
+    ...command,
+  ]
+  const own = {
+    KEEPER_CLUSTER: role,
+    KEEPER_ROLE: role,
+    KEEPER_INSTANCE: name,
+    KEEPER_STATE_DIR: join(site.folder, name),
+  }
+  const env = { ...process.env, ...site.env, ...own, ...(role === 'exec' && { KEEPER_PORT_HTTP: port }) }
+  const child = spawn(process.execPath, role === 'exec' ? exec : ['program.mjs'], {
+    cwd: join(site.folder, 'srv'),
+    env,
+    stdio: 'ignore',
+  })
+  const ended = once(child, 'exit')
+  return async () => {
+    child.kill()
+    await ended
+  }
+}
+
+test.concurrent.for([
+  ['joined', {}, 1],
+  ['signalled', { ...rendering('signalled', FIRST_PORT), signal: 'HUP' }, 1],
+  ['restarted', { ...rendering('restarted', FIRST_PORT + 10), onChange: 'restart' }, 1],
+  ['exec', undefined, 1],
+  ['sdk', undefined, 2],
+])(
+  'a good change is done, and a bad one goes back: %s',
+  { timeout: 300_000 },
+  async ([role, deploy, victims], { expect, onTestFinished }) => {
+    const target = `${role}/${role}`
+    const file = {
+      start: '15s',
+      away: 2,
+      rollout: { watch: '3s' },
+      ...(deploy && { deploy: { count: 4, command, ...deploy } }),
+    }
+    const apply = async (word, ...flags) => {
+      const files = {
+        [`_keeper/roles/${target}.json`]: JSON.stringify(file),
+        [`${target}.json`]: JSON.stringify({ word }),
+      }
+      return site.keeper('apply', await writeTree(join(site.folder, role), files), ...flags)
+    }
+    const have = (state, count) =>
+      until(
+        `${count} ${state}`,
+        async () => {
+          const { processes } = await site.client.call('operations', 'List', { target })
+          return (
+            processes.filter(({ health, configsCurrent }) => health.state === state && configsCurrent > 0).length ===
+            count
+          )
+        },
+        PATIENCE_MS,
+        500,
+      )
+    expect((await apply('first')).code).toBe(0)
+    if (!deploy) for (const at of [0, 1, 2, 3]) onTestFinished(start(role, at))
+    await have('healthy', 4)
+    await writeTree(site.folder, { [`srv/${role}-2.sick`]: '' })
+    await have('unhealthy', 1)
+
+    const good = await apply('good', '--wait')
+    expect(good.stdout).toMatch(new RegExp(`done .*\\n  well: 3 of 4 with the change · sick before: ${role}-2`))
+    expect([good.code, good.stderr]).toEqual([5, expect.stringMatching(/the change is not to blame.*--wait 90%/)])
+
+    expect(await apply('bad', '--wait')).toMatchObject({ code: 5, stdout: expect.stringContaining('went back') })
+    expect(
+      new Set(
+        readFileSync(join(site.folder, `srv/${role}.hit`), 'utf8')
+          .trim()
+          .split(' '),
+      ).size,
+    ).toBe(victims)
+  },
+)
