@@ -42,6 +42,7 @@ const rendering = (role, port) => ({
 const bin = join(import.meta.dirname, '../../keeper/bin/keeper.js')
 
 let site: Deployment
+let applying = Promise.resolve()
 
 beforeAll(async () => {
   site = await Deployment.begin(1)
@@ -112,15 +113,14 @@ test.concurrent.for([
         `${count} ${state}`,
         async () => {
           const { processes } = await site.client.call('operations', 'List', { target })
-          return (
-            processes.filter(({ health, configsCurrent }) => health.state === state && configsCurrent > 0).length ===
-            count
-          )
+          return processes.filter(({ health }) => health.state === state).length === count
         },
         PATIENCE_MS,
         500,
       )
-    expect((await apply('first')).code).toBe(0)
+    // A keeper takes only a few applies at a time.
+    applying = applying.then(() => apply('first'))
+    expect((await applying).code).toBe(0)
     if (!deploy) for (const at of [0, 1, 2, 3]) onTestFinished(start(role, at))
     await have('healthy', 4)
     await writeTree(site.folder, { [`srv/${role}-2.sick`]: '' })

@@ -84,6 +84,11 @@ const advised = (output: Output, words: string): string => unbroken(output, `kee
 export const isHalted = (verdict: Pick<ChangeVerdict__Output, 'state'> | null): boolean =>
   !!verdict && !['pending', 'good', 'bad'].includes(verdict.state)
 
+const repairs = new Map([
+  ['blocked', 'repair what it waits for, or raise `away` in the role file'],
+  ['needs-restart', 'restart the process'],
+])
+
 function waysOut(
   output: Output,
   { role, revision }: Pick<RolloutView__Output, 'role' | 'revision'>,
@@ -92,8 +97,8 @@ function waysOut(
   const back = `go back: ${advised(output, `undo r${revision}`)}`
   const resume = advised(output, `rollout resume ${role}`)
   if (!verdict) return `  go on: ${resume} · ${back}`
-  if (verdict.cause === 'blocked')
-    return `  ${verdict.state}, so it halts · go on: repair what it waits for, or raise \`away\` in the role file · ${back}`
+  const repair = repairs.get(verdict.cause)
+  if (repair) return `  ${verdict.state}, so it halts · go on: ${repair} · ${back}`
   const on =
     verdict.doubted.length > 0
       ? `go on without ${briefList(verdict.doubted)}: ${resume}`
@@ -106,6 +111,7 @@ export function evidenceLines(verdict: ChangeVerdict__Output | null): string[] {
   if (verdict?.cause === 'untried' && verdict.role) return ['  no process is known to be well with it']
   if (!verdict || verdict.changed + verdict.unchanged === 0) return []
   const { changed, changedWell, unchanged, unchangedWell, sickBefore, sickBeforeCount } = verdict
+  if (verdict.state === 'good' && changedWell === changed && sickBeforeCount === 0) return []
   const without = unchanged > 0 ? `, ${unchangedWell} of ${unchanged} without` : ''
   const more = sickBeforeCount > sickBefore.length ? ` and ${sickBeforeCount - sickBefore.length} more` : ''
   const sick = sickBefore.length > 0 ? ` · sick before: ${sickBefore.join(', ')}${more}` : ''

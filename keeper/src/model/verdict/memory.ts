@@ -15,9 +15,13 @@ export interface Look
     Pick<Facts, 'process' | 'health' | 'arrival' | 'isOutdated' | 'isStandby' | 'presence' | 'keys' | 'unjoinedMs'>,
     Pick<Facts, 'final' | 'provenAgoMs' | 'agentAgoMs' | 'expected' | 'baseline'> {
   readonly row: LiveRow | undefined
+  readonly reachedAgoMs: number
   /** Its faults that count against a change though it stays healthy. */
   readonly harms: readonly Fault[]
 }
+
+/** After this time a probe or heartbeat is missing. */
+const OVERDUE_MS = 1.5 * limits.heartbeatIntervalMs
 
 export class Memory {
   /** The kinds of faults that it had without the change. */
@@ -126,7 +130,7 @@ export class Memory {
       this.#provenMs = Math.max(this.#provenMs, now - look.provenAgoMs - this.#wellAt)
     }
     // The time for an ack counts from the first sign of life, because a process that was cut off has not seen the change.
-    const isHeard = (row?.silentMs ?? Number.POSITIVE_INFINITY) <= 1.5 * limits.heartbeatIntervalMs
+    const isHeard = (row?.silentMs ?? Number.POSITIVE_INFINITY) <= OVERDUE_MS
     this.#owingAt = hasChange(look) && look.delivery?.state === 'due' && isHeard ? (this.#owingAt ?? now) : undefined
   }
 
@@ -179,12 +183,25 @@ function newExits({ process, health, reachedMs }: Look, last: Look | undefined):
   return Math.max(0, run.restarts - (before?.generation === run.generation ? before.restarts : 0))
 }
 
-function wasSickByRecords({ process: { placement }, health, final, reachedMs }: Look): boolean {
+function wasSickByRecords({
+  process: { placement },
+  health,
+  presence,
+  final,
+  row,
+  reachedMs,
+  reachedAgoMs,
+}: Look): boolean {
+  // Health lags behind the first missed probe or heartbeat. The greatest age means that its keeper has yet to get one.
+  const { provenAgoMs = 0 } = row ?? {}
+  if (provenAgoMs > reachedAgoMs + OVERDUE_MS && provenAgoMs < Number.MAX_SAFE_INTEGER) return true
   // Without an agent, only the last end shows a crash loop.
   const endedAgoMs = final && (final.why !== 'left' || isCrash(final)) ? reachedMs - final.endedWallMs : -1
   if (endedAgoMs > 0 && endedAgoMs < limits.verdictCrashedMs) return true
   if (placement?.unhealthySinceMs !== undefined && (placement.wallMs >= reachedMs || health.state !== 'healthy'))
     return placement.unhealthySinceMs < reachedMs
-  const isIll = health.state === 'unhealthy' || (health.state === 'unknown' && !placement)
+  const isIll =
+    health.state === 'unhealthy' ||
+    (health.state === 'unknown' && health.sinceMs > 0 && (!placement || presence === 'here'))
   return isIll && Math.max(health.sinceMs, placement?.wallMs ?? 0) < reachedMs
 }

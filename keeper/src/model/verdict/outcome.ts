@@ -112,7 +112,7 @@ function delayOf({ arrival, wait, process, health, harm }: Facts): Finding | und
   if (arrival === 'awaits-restart' && wait && process.placement)
     return { cause: 'blocked', reason: wait.cause ?? wait.why, isDoubt: wait.isBlocked }
   if (arrival === 'awaits-restart' && !process.placement && health.state === 'healthy')
-    return { cause: 'needs-restart', reason: 'it needs a restart, and no agent runs it', isDoubt: true }
+    return { cause: 'needs-restart', reason: 'needs a restart, and no agent runs it', isDoubt: true }
   if (harm) return { cause: isShutOut({ harm }) ? 'harm' : 'arriving', reason: harm.text ?? harm.reason }
   const isIll = health.state === 'unhealthy' || health.state === 'unknown'
   return isIll ? { cause: 'arriving', reason: `it is ${health.state}: ${health.reason}` } : undefined

@@ -37,6 +37,8 @@ export interface Scene {
 export interface Terms extends Times, Pick<RoleRollout, 'unhealthy' | 'excused' | 'mustJoin'> {
   /** True if the change has the role's file. */
   readonly hasRoleFile: boolean
+  /** True if an instance that no host takes counts. A rollout stops no process before its next host is certain. */
+  readonly awaitsHosts?: boolean
   /** For how long a rollout that is done has watched each process. */
   readonly watchedMs?: number | undefined
   hasProgram(process: Process, role: RoleSpec): boolean
@@ -160,6 +162,7 @@ function lookAt(
     row,
     agentAgoMs,
     isOutdated,
+    reachedAgoMs: moment.nowMs - sighting.reachedMs,
     isStandby: role.slots !== undefined && live !== undefined && !heldSlotOf(process),
     arrival: !isReached || delivery?.state === 'spread' ? 'not-reached' : awaitsRestart ? 'awaits-restart' : delivered,
     presence: isGone ? absenceOf(final, role) : presenceOf(scene, process, health, isOutdated, terms),
@@ -197,8 +200,7 @@ function presenceOf(
   const { store, moment } = scene
   const { placement, live } = process
   if (health.state === 'stopped' || placement?.job || (isOutdated && isUnmanaged(process))) return 'idle'
-  // Only a role file can be the reason why no host takes an instance.
-  if (placement?.host === '') return terms.hasRoleFile ? 'here' : 'silent'
+  if (placement?.host === '') return terms.awaitsHosts ? 'here' : 'idle'
   if (!hasQuorum(moment)) return 'here'
   const host = placement && readRecord(store, DEFAULT_NAMESPACE, 'host', placement.host)?.record
   if (host && host.state !== 'up' && (isOutdated || !live)) return 'silent'

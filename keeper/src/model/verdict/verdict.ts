@@ -67,7 +67,10 @@ const controlsOf = (all: Witnesses): Witness[] =>
   )
 
 const quoted = ({ instance, finding, delivery }: Witness): Finding | undefined =>
-  finding && { ...finding, reason: `${instance}${finding.reason === delivery?.refusal ? '' : ':'} ${finding.reason}` }
+  finding && {
+    ...finding,
+    reason: `${instance}${delivery?.refusal || finding.cause === 'needs-restart' ? '' : ':'} ${finding.reason}`,
+  }
 
 /** Set if the processes without the change fail about as often as those with it, as when their database is down. */
 export function commonFailure(all: Witnesses): Finding | undefined {

@@ -203,7 +203,11 @@ export class SettlingProcesses {
     }))
     const { startMs } = scene.statuses.roleAt(role)
     const watchedMs = rollout?.record.ended && part?.watchMs
-    return this.#trialOf(role).hear(scene, { ...part, watchedMs, watchMs, startMs, hasRoleFile, hasProgram }, sightings)
+    return this.#trialOf(role).hear(
+      scene,
+      { ...part, watchedMs, watchMs, startMs, hasRoleFile, awaitsHosts: hasRoleFile, hasProgram },
+      sightings,
+    )
   }
 }
 
