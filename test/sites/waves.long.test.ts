@@ -126,15 +126,18 @@ describe.skipIf(noCertificates())('a change in waves', () => {
   })
 
   describe('during which a program crashes that is not started again, so that no problem opens', () => {
+    // Each has its own name, because an instance that has just crashed was sick before the next change.
+    let crashes = 0
+
     /** Runs the command while a reader of push/room at staging crashes. */
     async function withCrash(...command) {
       const [file, crash] = [join(world.folder, 'room.json'), join(world.folder, 'crash')]
       await rm(crash, { force: true })
       const script = `while [ ! -e '${crash}' ]; do sleep 0.1; done; exit 139`
-      const identity = ['--site', 'staging', '--as', 'cluster=push,role=room,instance=edge']
+      const identity = ['--site', 'staging', '--as', `cluster=push,role=room,instance=edge-${++crashes}`]
       const exec = world.start('exec', ...identity, '--render', `push/room=${file}`, '--', 'sh', '-c', script)
       await until('the program', async () =>
-        /edge .*(written|applied)/.test(await world.site('staging').command('ledger')),
+        /edge-\d .*(written|applied)/.test(await world.site('staging').command('ledger')),
       )
       const running = world.start(...command, '--watch', '5s')
       await until('the watch', () => running.stderr.includes('watching staging'))
@@ -146,7 +149,7 @@ describe.skipIf(noCertificates())('a change in waves', () => {
     const failed = {
       code: 5,
       stdout: expect.stringMatching(
-        /push\/room: edge: has ended and is not back: .*139.*\ntaken back at staging · bj, sh, gz never/s,
+        /push\/room: edge-\d: has ended and is not back: .*139.*\ntaken back at staging · bj, sh, gz never/s,
       ),
     }
 
