@@ -69,7 +69,9 @@ function rowOf(scene: Scene, sites: readonly Site[]): Row {
   if (isBad(scene))
     return sites.every((site) => site.harmed.size === 0 && hasArrived(site)) ? 'no harm' : 'bad for some'
   if (sites.some(({ hasFailedInLastStep }) => hasFailedInLastStep)) return 'last step'
-  if (scene.truth === 'cure') return 'cure'
+  // For the healthy rest of a small role, a cure is a good change like any other.
+  const onlyHealthyLack = scene.count < LARGE_ROLE && sites.every(({ isCured }) => isCured) && !sites.every(hasArrived)
+  if (scene.truth === 'cure' && !onlyHealthyLack) return 'cure'
   return scene.count < LARGE_ROLE ? 'small role' : 'good'
 }
 

@@ -19,6 +19,7 @@ export class Site implements Fate {
   /** They were well when the change was made. */
   readonly healthy = new Set<string>()
   /** They are sick with and without the change. */
+  #needy: readonly string[] = []
   readonly sick = new Set<string>()
   /** An incident has hit them, and not the others. */
   readonly struck = new Set<string>()
@@ -94,8 +95,16 @@ export class Site implements Fate {
     else if (truth === 'bad-for-a-zone') this.#isConcerned = ({ service }) => zoneOf(service.computer) === zone
     else if (truth !== 'good') this.#isConcerned = ({ name }) => names.includes(name)
     const concerned = this.running.filter(this.#isConcerned).map(({ name }) => name)
+    this.#needy = concerned
     this.note(`sick anyway: [${[...this.sick]}] · the change ${truth === 'cure' ? 'cures' : 'harms'}: [${concerned}]`)
     this.review()
+  }
+
+  /** True if every program that needed the cure is well with it. */
+  get isCured(): boolean {
+    return this.#needy.every(
+      (name) => this.struck.has(name) || this.running.some((one) => one.name === name && one.hasChange && one.isWell),
+    )
   }
 
   review(): void {

@@ -22,5 +22,5 @@ export const rolloutLimits = {
   /** A failure waits this long at most for the probes and heartbeats of the processes without the change. */
   verdictControlsMs: 30_000,
   verdictsWatchedMax: 100, // changes in waves whose evidence one keeper keeps at a time
-  verdictKeptMs: 10_000, // time for which it keeps that evidence without a question
+  verdictKeptMs: 30_000, // time for which it keeps that evidence without a question
 } as const

@@ -67,6 +67,8 @@ export class WaveSite {
   hasStragglers = false
   /** What the site has said last: the result, and then the details. */
   report: string[] = []
+  /** The share of its processes that were sick before the change. */
+  sickShare = 0
   #followed: Followed | undefined
   #doubtAt: number | undefined
 
@@ -134,6 +136,7 @@ export class WaveSite {
     const view = await this.patiently(() => viewNow(context, changed, wait, watchMs))
     if (!view) throw context.signal.reason
     const verdict = view.verdict ?? (await this.patiently(() => olderVerdict(context, set, view, wait, isFinal)))
+    this.sickShare = Math.max(this.sickShare, (view.verdict?.sickBeforeCount ?? 0) / (view.processes || 1))
     const [result, ...advice] = resultLines(view)
     const details = view.enough
       ? advice

@@ -48,7 +48,8 @@ async function waitForUndo(site: WaveSite, undone: ChangeSet): Promise<void> {
   const names = await site.changedNames()
   if (names.length === 0) return
   const hasRollout = site.history.rollouts.some(({ changeSet }) => changeSet === undone.id)
-  const waiting = awaitChange(site.context, { names, revision: undone.revision, hasRollout }, allProcesses)
+  const wait = { ...allProcesses, share: site.sickShare < 1 ? 1 - site.sickShare : 1 }
+  const waiting = awaitChange(site.context, { names, revision: undone.revision, hasRollout }, wait)
   const { view } = await within(allProcesses.timeoutMs + limits.waveSilentMs, waiting)
   site.hasStragglers = !view?.enough
   const said = view ? [summary(view), ...lackLines(output, view)] : []

@@ -19,7 +19,7 @@ import type { StoreReader } from '../../store/types.js'
 
 type ProblemScope = Pick<
   Problem,
-  'kind' | 'subject' | 'role' | 'sinceMs' | 'processes' | 'config' | 'rollout' | 'cause'
+  'kind' | 'subject' | 'role' | 'sinceMs' | 'processes' | 'config' | 'rollout' | 'cause' | 'isOfCredential'
 >
 
 interface Affected {
@@ -70,9 +70,9 @@ export class Suspects {
   }
 
   /** An access file applies at once, so only its last change can be the cause. */
-  #ofAccess({ role, sinceMs }: ProblemScope): Suspect[] {
+  #ofAccess({ role, sinceMs, isOfCredential }: ProblemScope): Suspect[] {
     // A refusal without a role is that of a token that has ended.
-    return role === '' ? [] : this.#changesOf(ACCESS_CONFIG, sinceMs).slice(0, 1)
+    return role === '' || isOfCredential ? [] : this.#changesOf(ACCESS_CONFIG, sinceMs).slice(0, 1)
   }
 
   /** The recent changes of a config that the problem's processes do not read themselves. */

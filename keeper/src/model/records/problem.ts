@@ -107,6 +107,8 @@ export interface ProblemFacts {
   readonly stallMs?: number
   /** The error rate of the worst process, 0 to 1. */
   readonly errors?: number
+  /** For `refused`: set if a token or certificate is the cause, and not the access file. */
+  readonly isOfCredential?: true
   /** For `crashing`: the cause of the last exit. */
   readonly cause?: ProcessCause | undefined
 }

@@ -72,6 +72,8 @@ export type Ending = (typeof endings)[number]
 export interface Refusal {
   readonly principal: string
   readonly reason: string
+  /** False if its token or certificate is no longer valid. Releases up to 0.13.0 do not say. */
+  readonly lacksPermission?: boolean
 }
 
 /** The names of the configs that an instance reads, by its final state. */

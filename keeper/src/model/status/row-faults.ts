@@ -8,7 +8,12 @@ import { type ExpectedMetric, metricText, metricVerdictOf } from './expect.js'
 import type { Fault } from './fault.js'
 import type { LiveRow, UnappliedConfig } from './row.js'
 
-export const refusedFault = ({ principal, reason }: Refusal): Fault => ({ kind: 'refused', reason, principal })
+export const refusedFault = ({ principal, reason, lacksPermission }: Refusal): Fault => ({
+  kind: 'refused',
+  reason,
+  principal,
+  ...(lacksPermission === false && { facts: { isOfCredential: true } }),
+})
 
 /** Lists the faults of one row. A member uses it to select the rows that it sends. */
 export function faultsOfRow(row: LiveRow, nowMs: number): Fault[] {

@@ -23,7 +23,7 @@ export function witnessOf(facts: Facts, times: Times): Witness {
   const refusal = refusalOf(facts)
   if (refusal !== undefined) return against('refused', refusal)
   if (facts.harm && (facts.troubledMs ?? 0) >= harmMs(facts))
-    return against(isShutOut(facts) ? 'harm' : 'failed', facts.harm.text ?? facts.harm.reason)
+    return against(facts.harm.kind === 'unlisted' ? 'harm' : 'failed', facts.harm.text ?? facts.harm.reason)
   const failure = wasSick ? undefined : failureOf(facts, times)
   if (failure !== undefined) return against('failed', failure)
   if (presence === 'crashed' && facts.hasRun) return as(wasSick ? 'sick' : 'due')
@@ -54,8 +54,6 @@ function refusalOf({ delivery, keys, wasSick, health }: Facts): string | undefin
   if (isStillSick) return delivery?.hasFailed ? undefined : delivery?.refusal
   return delivery?.refusal ?? keys?.fault
 }
-
-const isShutOut = ({ harm }: Pick<Facts, 'harm'>): boolean => harm?.kind === 'unlisted' || harm?.kind === 'refused'
 
 /** One stall makes a process `slow` for several samples. */
 const harmMs = ({ harm }: Facts): number => (harm?.kind === 'slow' ? limits.verdictSlowMs : limits.rolloutAlikeMs)
@@ -113,7 +111,7 @@ function delayOf({ arrival, wait, process, health, harm }: Facts): Finding | und
     return { cause: 'blocked', reason: wait.cause ?? wait.why, isDoubt: wait.isBlocked }
   if (arrival === 'awaits-restart' && !process.placement && health.state === 'healthy')
     return { cause: 'needs-restart', reason: 'needs a restart, and no agent runs it', isDoubt: true }
-  if (harm) return { cause: isShutOut({ harm }) ? 'harm' : 'arriving', reason: harm.text ?? harm.reason }
+  if (harm) return { cause: harm.kind === 'unlisted' ? 'harm' : 'arriving', reason: harm.text ?? harm.reason }
   const isIll = health.state === 'unhealthy' || health.state === 'unknown'
   return isIll ? { cause: 'arriving', reason: `it is ${health.state}: ${health.reason}` } : undefined
 }

@@ -52,7 +52,7 @@ export interface Judged extends ChangeVerdict {
 }
 
 const healthy: Health = { state: 'healthy', reason: '', sinceMs: 0 }
-const harmKinds: readonly ProblemKind[] = ['refused', 'unlisted', 'job-failed']
+const harmKinds: readonly ProblemKind[] = ['unlisted', 'job-failed']
 /** These count only while no process lacks the change. Until then, the error rates are compared. */
 const loadKinds: readonly ProblemKind[] = ['errors', 'slow', 'memory']
 
@@ -75,7 +75,12 @@ export class Trial {
   hear(scene: Scene, terms: Terms, sightings: readonly Sighting[]): Witness[] {
     const statuses = scene.statuses.ofRole(this.#role)
     const wanted = new Set(deployedPaths(this.#role, scene.statuses.roleAt(this.#role).deploy?.count ?? 0))
-    const counted = sightings.every(({ isReached }) => isReached) ? [...harmKinds, ...loadKinds] : harmKinds
+    const waiting = sightings.filter(({ isReached }) => !isReached)
+    // If most processes without the change are left out too, the list itself has changed.
+    const isListBroken =
+      waiting.filter(({ path }) => statuses.get(path)?.faults.some(({ kind }) => kind === 'unlisted')).length >
+      waiting.length / 2
+    const counted = waiting.length === 0 ? [...harmKinds, ...loadKinds] : harmKinds
     const [isNewcomer, excused] = [this.#memories.size > 0, new Set(terms.excused)]
     const witnesses = sightings.map((sighting): Witness => {
       const { path, delivery } = sighting
@@ -92,6 +97,7 @@ export class Trial {
       memory.isConcerned ||= sighting.isConcerned || (!!delivery && delivery.state !== 'old' && !delivery.isUnchanged)
       const seen = lookAt(scene, terms, { ...sighting, isConcerned: memory.isConcerned }, statuses.get(path), wanted)
       if (!hasChange(seen)) for (const { kind } of seen.harms) memory.oldFaults.add(kind)
+      if (isListBroken) memory.oldFaults.add('unlisted')
       const harms = seen.harms.filter(({ kind }) => counted.includes(kind))
       const witness = witnessOf(memory.update({ ...seen, harms, baseline: this.#baselines.of(path) }, scene.now), terms)
       return excused.has(witness.instance) && witness.says !== 'well' ? leftOut(witness) : witness

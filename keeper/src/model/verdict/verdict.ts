@@ -3,6 +3,7 @@
 import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import { isSupervisor } from '../process.js'
+import { DEPLOYED_LABEL } from '../records/deploy.js'
 import { idleMetricsOf } from './outcome.js'
 import { type ChangeVerdict, type Finding, hasChange, runsNothing, type Witness } from './types.js'
 
@@ -178,7 +179,7 @@ function lackOfProof(evidence: Evidence): Finding | undefined {
   if (doubtful || overMs < 0) return doubtful ?? { cause: 'watching', reason: '' }
   const late = watchMs > 0 ? well.filter(({ provenAgoMs }) => provenAgoMs > overMs) : []
   if (late.length > 0) return { cause: 'watching', reason: `waits for a probe or heartbeat of ${namesOf(late)}` }
-  return well.length > 0 ? undefined : withoutEvidence(all.filter(({ presence }) => presence !== 'left'))
+  return well.length > 0 ? undefined : withoutEvidence(all)
 }
 
 /** One process without requests holds nothing up, but some process must have served one with the change. */
@@ -199,6 +200,22 @@ function withoutEvidence(all: Witnesses): Finding | undefined {
   const mayTrySick = sick.length < BLIND_CANARIES_MAX
   const next =
     healthy.length > 1 || !sick[0] ? (healthy[0] ?? waiting[0]) : waiting.find((one) => mayTrySick && one !== spared)
+  // A program may end in order because of the change. A smaller `count` is another matter.
+  const left = all.filter(
+    (one) =>
+      one.presence === 'left' &&
+      one.wasSent &&
+      !one.isNewcomer &&
+      one.final &&
+      !one.final.identity.labels[DEPLOYED_LABEL],
+  )
+  if (left.length > (next ? 1 : 0))
+    return {
+      cause: 'no-evidence',
+      reason: `${namesOf(left)} left with the change, and no process is well with it`,
+      isDoubt: true,
+      doubted: instancesOf(left),
+    }
   if (next) return { cause: 'next-canary', reason: `goes to ${next.instance} next`, canary: next.instance }
   const mute = sick[0] ? sick : all.filter((one) => one.isConcerned && one.presence === 'silent')
   if (!mute[0]) return undefined

@@ -82,7 +82,9 @@ export class ClientStream implements OutboundStream {
   /** Throws unless the client may join as this process. The stream ends when the client loses that permission. */
   joinsAs(identity: ProcessIdentity): void {
     this.#stopPermissionChecks = askWhileOpen(this.rights, 'frame hello', identity, (refusal) => {
-      if (this.session) this.session.refusal = { principal: this.rights.principal, reason: refusal.message }
+      const lacksPermission = refusal.code === 'E_PERMISSION'
+      if (this.session)
+        this.session.refusal = { principal: this.rights.principal, reason: refusal.message, lacksPermission }
       // Its token file may have a new token. If it has not, the next hello gets the refusal itself.
       const mayResume = this.#dropsRefusedSession && refusal.code === 'E_UNAUTHENTICATED'
       this.goodbye(mayResume ? new KeeperError('E_UNAVAILABLE', refusal.message) : refusal)

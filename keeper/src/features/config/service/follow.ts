@@ -126,7 +126,8 @@ function circumstancesOf({ share, count }: Goal, progress: Progress): Circumstan
     fault: lack && node?.failed ? { cause: 'refused', reason: lack } : undefined,
     obstacle: lack ? { cause: 'blocked', reason: lack, isDoubt: true } : unsteady,
     needsRollout: !(isPartial && enough),
-    isWaived: ({ path, says }) => isPartial && lacking.has(path) && (enough || (!cannotSucceed && says === 'against')),
+    isWaived: ({ path, says }) =>
+      isPartial && (lacking.has(path) || says === 'nothing') && (enough || (!cannotSucceed && says === 'against')),
   }
 }
 

@@ -16,7 +16,7 @@ import { labelsOfPath } from '../../../model/selector.js'
 import { readPendingForSlots } from '../../../model/slot-count.js'
 import { StatusReader, type Troubled, troubledOf } from '../../../model/status/read.js'
 import type { Delivery } from '../../../model/status/row.js'
-import { OldProblems } from '../../../model/verdict/harm.js'
+import { awaitedClient, OldProblems } from '../../../model/verdict/harm.js'
 import { type Settled, settledOf } from '../../../model/verdict/settled.js'
 import {
   byPath,
@@ -139,7 +139,8 @@ export class SettlingProcesses {
     const wentBack: Finding | undefined =
       ended?.as === 'reverted' ? { cause: 'went-back', reason: 'it went back' } : undefined
     const fault = wentBack ?? given.fault ?? this.#old.harmBy(scene.store, names)
-    const ofSite = this.#trialOf('').judge(scene, { ...given, fault, witnesses: [], watchMs: 0 })
+    const obstacle = given.obstacle ?? awaitedClient(scene.store, names)
+    const ofSite = this.#trialOf('').judge(scene, { obstacle, fault, witnesses: [], watchMs: 0 })
     const ofRoles = [...witnesses]
       .filter(([role]) => ended || !rollout?.part(role))
       .map(([role, all]) =>
