@@ -9,12 +9,14 @@ import { Deployment } from '../harness/deployment.js'
 import { PATIENCE_MS, until } from '../harness/keeper-process.js'
 import { writeTree } from '../harness/tree.js'
 
-/** It crashes with the word `bad`, and is unhealthy while a file has its name. */
+/** It crashes with the word `bad`, and is unhealthy with `down` or while a file has its name. */
 const program = `import { appendFileSync, existsSync, readFileSync } from 'node:fs'
   import { createServer } from 'node:http'
   const { KEEPER_INSTANCE: name, KEEPER_ROLE: role, KEEPER_PORT_HTTP: port } = process.env
-  const isWell = () => !existsSync(name + '.sick')
+  let isDown = false
+  const isWell = () => !isDown && !existsSync(name + '.sick')
   const take = ({ word }) => {
+    isDown = word === 'down'
     if (word !== 'bad' || !isWell()) return
     appendFileSync(role + '.hit', name + ' ')
     setTimeout(() => process.exit(1), 1500)
@@ -50,6 +52,14 @@ beforeAll(async () => {
   await site.startAgent('h1')
 })
 afterAll(() => site.end())
+
+async function publish(role, file, word, ...flags) {
+  const files = {
+    [`_keeper/roles/${role}/${role}.json`]: JSON.stringify(file),
+    [`${role}/${role}.json`]: JSON.stringify({ word }),
+  }
+  return site.keeper('apply', await writeTree(join(site.folder, role), files), ...flags)
+}
 
 function start(role, at) {
   const [name, port] = [`${role}-${at}`, FIRST_PORT + 20 + at]
@@ -101,13 +111,7 @@ test.concurrent.for([
       rollout: { watch: '3s' },
       ...(deploy && { deploy: { count: 4, command, ...deploy } }),
     }
-    const apply = async (word, ...flags) => {
-      const files = {
-        [`_keeper/roles/${target}.json`]: JSON.stringify(file),
-        [`${target}.json`]: JSON.stringify({ word }),
-      }
-      return site.keeper('apply', await writeTree(join(site.folder, role), files), ...flags)
-    }
+    const apply = (word, ...flags) => publish(role, file, word, ...flags)
     const have = (state, count) =>
       until(
         `${count} ${state}`,
@@ -140,3 +144,18 @@ test.concurrent.for([
     ).toBe(victims)
   },
 )
+
+test.concurrent.for([
+  ['in its first start does not go back', 'first', 0, 1],
+  ['after a late start restarts it at once', 'later', 1, 0],
+])('the cure of a program %s', async ([, role, exitsBefore, exitsAfter], { expect }) => {
+  const deploy = { command, ...rendering(role, FIRST_PORT + 30 + 10 * exitsBefore), signal: 'HUP' }
+  const file = { start: '20s', rollout: { watch: '1s' }, deploy }
+  await publish(role, file, 'down')
+  await site.until(
+    `${role}-0`,
+    ({ reason, state, restarts }) => state === 'launching' && reason.includes('503') && restarts === exitsBefore,
+  )
+  expect(await publish(role, file, 'good', '--wait')).toMatchObject({ code: 0 })
+  expect(await site.placements(`${role}-0`)).toMatchObject([{ up: true, restarts: exitsAfter }])
+})

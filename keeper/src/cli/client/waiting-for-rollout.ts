@@ -6,7 +6,7 @@ import { roleOfFile } from '../../model/role.js'
 import type { Output } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { printRollouts } from '../output/rollout-view.js'
-import { asideLines, blameLines, lackLines, resultLines } from '../output/wait-view.js'
+import { asideLines, blameLines, lackLines, resultLines, shareAdvice } from '../output/wait-view.js'
 import type { Context } from './context.js'
 import { awaitChange, failuresIn, isRoleFile, isUnreached, type Waited } from './following.js'
 import type { Changed, Wait } from './waiting.js'
@@ -49,7 +49,7 @@ function print(
     output.error('note · this keeper is too old to report health: --wait does not see whether programs run')
   if (!output.json) output.error(asideLines(view))
   if (hasVanished(view))
-    output.error(`inconclusive: ${view.verdict?.reason} · a share such as --wait 90% allows for that`)
+    output.error(`inconclusive: ${view.verdict?.reason}${shareAdvice(view.applied, view.processes)}`)
   if (view.enough && (hasRollout ? names.every(isRoleFile) : isResultPrinted)) return
   if (output.json) output.value(plain({ ...view, missing: view.enough ? [] : view.missing, allProcesses }))
   else {

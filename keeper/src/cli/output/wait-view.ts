@@ -73,11 +73,17 @@ export function blameLines({ settling, verdict, processes, enough }: FollowView_
   const broken = settling?.unsettled.filter(({ state }) => isBroken(state)) ?? []
   if (enough || !verdict || verdict.state === 'bad' || !broken[0] || broken.some(({ wasSick }) => !wasSick)) return []
   const sick = settling?.unsettled.filter(({ wasSick }) => wasSick).map(({ instance }) => instance) ?? []
-  const fitting = Math.floor(100 - (100 * sick.length) / processes)
-  const advice = ` · a share such as --wait 90% allows for that${fitting < 90 ? `; here, --wait ${fitting}%` : ''}`
-  return [
-    `  the change is not to blame: ${briefList(sick)} ${sick.length > 1 ? 'were' : 'was'} sick before${fitting > 0 ? advice : ''}`,
-  ]
+  const advice = shareAdvice(processes - sick.length, processes)
+  return [`  the change is not to blame: ${briefList(sick)} ${sick.length > 1 ? 'were' : 'was'} sick before${advice}`]
+}
+
+const USUAL_PERCENT = 90
+
+/** Names the goal that the `well` processes reach by themselves. */
+export function shareAdvice(well: number, processes: number): string {
+  const percent = Math.floor((100 * well) / processes)
+  const fitting = percent < USUAL_PERCENT ? `; here, --wait ${percent}%` : ''
+  return percent > 0 ? ` · a share such as --wait ${USUAL_PERCENT}% allows for that${fitting}` : ''
 }
 
 /** One line for each process, up to a screenful. */

@@ -12,7 +12,7 @@ import { namesOf } from '../client/undoing.js'
 import type { Changed, Wait } from '../client/waiting.js'
 import type { waitForChange } from '../client/waiting-for-rollout.js'
 import { evidenceLines, isHalted } from '../output/rollout-view.js'
-import { asideLines, awaitedText, lackLines, resultLines, summary } from '../output/wait-view.js'
+import { asideLines, awaitedText, lackLines, resultLines, shareAdvice, summary } from '../output/wait-view.js'
 import { type History, readHistory, type Standing, standingOf } from '../sites/history.js'
 import { within } from '../sites/link.js'
 import { failureText } from '../sites/recording.js'
@@ -157,7 +157,12 @@ export class WaveSite {
     }
     if (isFinal && verdict.cause === 'needs-restart') throw new Stop(this, 'halt', ExitCode.failed, why)
     if (doubtMs > (wait.hasDefaultTimeout ? limits.waveDoubtMs : wait.timeoutMs))
-      throw new Stop(this, 'halt', ExitCode.timedOut, `${verdict.state}: ${why}`)
+      throw new Stop(
+        this,
+        'halt',
+        ExitCode.timedOut,
+        `${verdict.state}: ${why}${this.standing.stage === 'rolling-out' ? '' : shareAdvice(view.applied, view.processes)}`,
+      )
     return verdict
   }
 

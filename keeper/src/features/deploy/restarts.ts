@@ -55,12 +55,15 @@ export class Restarts {
     if (!health || !run || health.state === 'healthy' || health.state === 'stopped') return undefined
 
     // After a first exit the agent starts it again soon enough.
-    if (run.state === 'failed' || (run.state === 'backoff' && run.restarts > 1)) {
+    const isDown = run.state === 'failed' || (run.state === 'backoff' && run.restarts > 1)
+    // A program that does not come up takes no new file before its next start.
+    if (isDown || (run.state === 'launching' && health.cause === 'late')) {
       draft.watch()
       // A start just after a change may still have had the old values. So only a new generation counts as a try.
       const sinceMs = Math.max(instance.placement.wallMs, run.failingSinceWallMs ?? 0)
       const isChanged = role.isChangedSince(instanceOf(instance.path), sinceMs, fleet.nowMs)
-      return isChanged ? { reason: 'its configs have changed' } : undefined
+      if (isChanged) return { reason: 'its configs have changed' }
+      if (isDown) return undefined
     }
 
     if (restartAfterMs === undefined) return undefined

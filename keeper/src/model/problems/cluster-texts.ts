@@ -126,17 +126,16 @@ export const clusterTexts = {
     ],
     command: ['keeper', 'rollout', subject],
   }),
-  'rollout-stuck': ({ subject, reason, rollout }) => ({
+  'rollout-stuck': ({ subject, reason }) => ({
     title: ['The rollout of {0} is stuck', subject],
     detail: [verbatim(reason)],
     advice: [
       [
-        'It goes on by itself when evidence comes. {0} goes on without the doubtful processes, {1} sends it to all, and {2} takes it back.',
-        { name: `keeper rollout resume ${subject}` },
-        { name: `keeper rollout promote ${subject}` },
-        { name: `keeper undo r${rollout}` },
+        'It goes on by itself when evidence comes. {0} skips failing or silent processes, but not the restart budget. {1} takes it back.',
+        { name: 'keeper rollout resume' },
+        { name: 'keeper undo' },
       ],
-      ['This is the evidence:'],
+      ['This shows the evidence, and the commands that fit:'],
     ],
     command: ['keeper', 'rollout', subject],
   }),

@@ -39,6 +39,8 @@ export class Memory {
   #errorsBefore = 0
   /** The incarnation whose end was counted last. */
   #ended: string | undefined
+  /** The generation that was starting when the change came, until it is up. */
+  #oldStart: number | undefined
   // By the monotonic clock.
   #exitedAt = Number.NEGATIVE_INFINITY
   #changedAt: number | undefined
@@ -69,6 +71,11 @@ export class Memory {
       if (last) this.#wasSick = this.#troubledAt !== undefined || wasSickByRecords(look)
       this.#changedAt = now
     }
+    // A start that began without the change fails without it.
+    const run = currentRun(look.process)
+    if (look.health.state === 'healthy') this.#oldStart = undefined
+    else if (run?.state === 'launching' && run.sinceWallMs < look.reachedMs) this.#oldStart = run.generation
+    if (look.health.cause === 'late' && run && run.generation === this.#oldStart) this.#wasSick = true
     if (!isChanged) this.#errorsBefore = row?.errors ?? 0
     const changedMs = now - (this.#changedAt ?? now)
     const delivery = look.delivery ?? row?.change

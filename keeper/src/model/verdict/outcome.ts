@@ -9,6 +9,8 @@ export interface Times {
   readonly watchMs: number
   /** The role's time limit for a start. */
   readonly startMs: number
+  /** Set if the change is older than its trial: for how long a rollout has watched each process. */
+  readonly watchedMs?: number | undefined
 }
 
 /** One exit may be chance. The restart tries the change again, and a second exit decides. */
@@ -94,7 +96,7 @@ function healthFailure({ health, troubledMs = 0, agentAgoMs }: Facts, startMs: n
 }
 
 /** True if a process that was sick has had its chance with the change, and has not been well for a watch since. */
-function isUncured(facts: Facts, { watchMs }: Pick<Times, 'watchMs'>): boolean {
+function isUncured(facts: Facts, { watchMs, watchedMs }: Times): boolean {
   const { health, process, exits, lapses, changedMs } = facts
   if (!hasChange(facts)) return false
   if (isServing(facts)) return exits + lapses > 0 && facts.wellMs < Math.max(watchMs, limits.crashLoopRecoveredMs)
@@ -102,7 +104,7 @@ function isUncured(facts: Facts, { watchMs }: Pick<Times, 'watchMs'>): boolean {
   // An attempt that began with the change ends by an exit, by its start timeout, or healthy.
   const isTrying = health.state === 'starting' || (health.cause === 'crashing' && currentRun(process)?.pid)
   const hasRestarted = health.state === 'unhealthy' && (process.placement?.wallMs ?? 0) >= facts.reachedMs
-  return !isTrying && (hasRestarted || changedMs > limits.waitRecoveryMs)
+  return !isTrying && (hasRestarted || watchedMs !== undefined || changedMs > limits.waitRecoveryMs)
 }
 
 /** Why a process that the change has reached is not well with it yet, if the reason is known. */

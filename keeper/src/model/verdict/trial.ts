@@ -4,7 +4,15 @@ import type { ChangeVerdict as WireVerdict } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import type { StoreReader } from '../../store/types.js'
 import { type Health, hasQuorum, type Moment } from '../health.js'
-import { heldSlotOf, instanceOf, isUnmanaged, keysCheckOf, type Process, restartReasonOf } from '../process.js'
+import {
+  heldSlotOf,
+  instanceOf,
+  isSupervisor,
+  isUnmanaged,
+  keysCheckOf,
+  type Process,
+  restartReasonOf,
+} from '../process.js'
 import { hasRecord, readRecord } from '../read.js'
 import { AGENT_ROLE, isKept } from '../records/deploy.js'
 import type { ProblemKind } from '../records/problem.js'
@@ -39,8 +47,6 @@ export interface Terms extends Times, Pick<RoleRollout, 'unhealthy' | 'excused' 
   readonly hasRoleFile: boolean
   /** True if an instance that no host takes counts. A rollout stops no process before its next host is certain. */
   readonly awaitsHosts?: boolean
-  /** For how long a rollout that is done has watched each process. */
-  readonly watchedMs?: number | undefined
   hasProgram(process: Process, role: RoleSpec): boolean
 }
 
@@ -205,6 +211,8 @@ function presenceOf(
 ): Facts['presence'] {
   const { store, moment } = scene
   const { placement, live } = process
+  // `keeper exec` also drains after a crash. Only its end says how the program has fared.
+  if (health.state === 'stopped' && !placement && !process.stopped && isSupervisor(live?.identity)) return 'here'
   if (health.state === 'stopped' || placement?.job || (isOutdated && isUnmanaged(process))) return 'idle'
   if (placement?.host === '') return terms.awaitsHosts ? 'here' : 'idle'
   if (!hasQuorum(moment)) return 'here'

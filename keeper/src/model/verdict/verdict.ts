@@ -179,7 +179,7 @@ function lackOfProof(evidence: Evidence): Finding | undefined {
   if (doubtful || overMs < 0) return doubtful ?? { cause: 'watching', reason: '' }
   const late = watchMs > 0 ? well.filter(({ provenAgoMs }) => provenAgoMs > overMs) : []
   if (late.length > 0) return { cause: 'watching', reason: `waits for a probe or heartbeat of ${namesOf(late)}` }
-  return well.length > 0 ? undefined : withoutEvidence(all)
+  return well.length > 0 ? undefined : withoutEvidence(evidence)
 }
 
 /** One process without requests holds nothing up, but some process must have served one with the change. */
@@ -191,7 +191,7 @@ function unobserved(well: Witnesses): Finding | undefined {
 }
 
 /** No process is well with the change. Names the next to try it, which is never the last that may serve. */
-function withoutEvidence(all: Witnesses): Finding | undefined {
+function withoutEvidence({ witnesses: all, step }: Evidence): Finding | undefined {
   const waiting = all.filter(({ isReached, presence }) => !isReached && presence === 'here')
   const sick = saying(all, 'sick')
   const mayServe = ({ health: { cause } }: Witness): boolean => !cause || cause === 'probe' || cause === 'hung'
@@ -217,6 +217,8 @@ function withoutEvidence(all: Witnesses): Finding | undefined {
       doubted: instancesOf(left),
     }
   if (next) return { cause: 'next-canary', reason: `goes to ${next.instance} next`, canary: next.instance }
+  if (step && all.every(({ presence }) => presence === 'left'))
+    return { cause: 'no-evidence', reason: 'no process is left to try it', isDoubt: true, doubted: instancesOf(all) }
   const mute = sick[0] ? sick : all.filter((one) => one.isConcerned && one.presence === 'silent')
   if (!mute[0]) return undefined
   const how = sick[0] ? `as unhealthy with the change as before: ${troubleOf(sick[0])}` : 'cannot be heard'

@@ -38,9 +38,7 @@ test('one failure among many halts a rollout, also over an election, until two o
     unchangedWell: 2,
   })
   const [{ problems }] = await fleet.ask('problems', 'List', {})
-  expect(problems.find(({ kind }) => kind === 'rollout-stuck').advice).toMatch(
-    /keeper rollout resume.*keeper undo r\d+/,
-  )
+  expect(problems.find(({ kind }) => kind === 'rollout-stuck').advice).toMatch(/keeper rollout resume.*keeper undo/)
   expect(having()).toBe(8)
   const resume = () => fleet.operator.call('rollouts', 'Pause', { target: 'push/room', paused: false })
   await fleet.awaited(Promise.all([resume(), resume()]))
@@ -60,7 +58,10 @@ test('a change goes back when its second canary vanishes', async () => {
   const dead = new Set()
   for (const room of rooms) room.onValue = (n) => n === 2 && dead.add(room) && room.kill()
   await fleet.apply(version(2, IN_STEPS))
-  expect([await fleet.rolloutsEnded(), dead.size]).toEqual([expect.stringMatching(/^reverted .*one after the other/), 2])
+  expect([await fleet.rolloutsEnded(), dead.size]).toEqual([
+    expect.stringMatching(/^reverted .*one after the other/),
+    2,
+  ])
 })
 
 test('pods with new names get a canary of their own', async () => {
@@ -93,14 +94,16 @@ test.each([
   expect(verdict).toMatchObject(expected)
 })
 
-test('a rollout whose role is scaled to 0 ends untried, and keeps its values', async () => {
+test('a rollout whose role is scaled to 0 halts, and goes on by steps when the processes are back', async () => {
   const file = (count) => `${IN_STEPS}\ndeploy: { count: ${count}, command: [room, v1] }`
   const { fleet, reach } = await openDeployed(file(3))
   await fleet.apply(version(2, file(3)))
   await reach('v1:2 v1:1 v1:1')
   await fleet.ask('control', 'Approve', { id: (await fleet.apply(version(2, file(0)))).parked.id })
-  expect(await fleet.rolloutsEnded()).toBe('done')
-  expect((await fleet.ask('rollouts', 'List', {}))[0].rollouts[0].verdict.cause).toBe('untried')
+  await fleet.pass(40_000)
+  const [{ rollouts }] = await fleet.ask('rollouts', 'List', {})
+  expect(rollouts[0].verdict).toMatchObject({ state: 'inconclusive', reason: 'no process is left to try it' })
   await fleet.apply(version(2, file(3)))
-  await reach('v1:2 v1:2 v1:2')
+  await reach('v1:2 v1:1 v1:1')
+  expect(await fleet.rolloutsEnded()).toBe('done')
 })

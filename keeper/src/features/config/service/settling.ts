@@ -203,7 +203,7 @@ export class SettlingProcesses {
       isConcerned: this.#counted.get(path) === true,
     }))
     const { startMs } = scene.statuses.roleAt(role)
-    const watchedMs = rollout?.record.ended && part?.watchMs
+    const watchedMs = revision === 0 ? 0 : rollout?.record.ended && part?.watchMs
     return this.#trialOf(role).hear(
       scene,
       { ...part, watchedMs, watchMs, startMs, hasRoleFile, awaitsHosts: hasRoleFile, hasProgram },
