@@ -14,6 +14,7 @@ export const siteLimits = {
   waveSilentMs: 30_000, // silence of a site that stops the waves
   /** Attempts of a publish or a wait at a site whose keepers fail, but which answers in between. */
   waveDoubtMs: 60_000, // time for which a verdict may be inconclusive before the waves stop, unless `--timeout` is given
+  waveOutageMs: 180_000, // the same while processes without the change fail too
   waveFirstPollMs: 50,
   waveAttemptsMax: 5,
   waveResumeMs: 86_400_000, // time beyond `watch` in which a second run still takes an unfinished change back

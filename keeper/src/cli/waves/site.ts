@@ -156,7 +156,8 @@ export class WaveSite {
       throw new Stop(this, set ? 'failure' : 'halt', ExitCode.rejected, text)
     }
     if (isFinal && verdict.cause === 'needs-restart') throw new Stop(this, 'halt', ExitCode.failed, why)
-    if (doubtMs > (wait.hasDefaultTimeout ? limits.waveDoubtMs : wait.timeoutMs))
+    const patienceMs = verdict.cause === 'common-failure' ? limits.waveOutageMs : limits.waveDoubtMs
+    if (doubtMs > (wait.hasDefaultTimeout ? patienceMs : wait.timeoutMs))
       throw new Stop(
         this,
         'halt',

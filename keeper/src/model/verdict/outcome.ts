@@ -23,7 +23,7 @@ export function witnessOf(facts: Facts, times: Times): Witness {
   const against = (cause: Cause, reason: string): Witness => as('against', { cause, reason })
   if (!isReached || !isConcerned) return as('without')
   const refusal = refusalOf(facts)
-  if (refusal !== undefined) return against('refused', refusal)
+  if (refusal !== undefined) return against(facts.delivery?.hasFailed ? 'failed' : 'refused', refusal)
   if (facts.harm && (facts.troubledMs ?? 0) >= harmMs(facts))
     return against(facts.harm.kind === 'unlisted' ? 'harm' : 'failed', facts.harm.text ?? facts.harm.reason)
   const failure = wasSick ? undefined : failureOf(facts, times)
@@ -65,7 +65,8 @@ const timesText = (count: number): string => (count === 2 ? 'twice' : `${count} 
 /** How a process fails with the change, once that is certain. */
 function failureOf(facts: Facts, { watchMs, startMs }: Times): string | undefined {
   const { presence, exits, lapses, lastTrouble, troubledMs = 0 } = facts
-  if (!hasChange(facts) || presence === 'idle') return undefined
+  // A process that drains by itself, as before its next exit, is not excused.
+  if (!hasChange(facts) || (presence === 'idle' && (facts.process.stopped || facts.process.placement))) return undefined
   const because = lastTrouble && `: ${lastTrouble}`
   if (facts.wellMs < Math.max(watchMs, limits.rolloutRecoveryMs)) {
     if (exits > EXITS_MAX) return `exited ${timesText(exits)}${because}`
@@ -82,9 +83,12 @@ function failureOf(facts: Facts, { watchMs, startMs }: Times): string | undefine
   )
 }
 
-function healthFailure({ health, troubledMs = 0, agentAgoMs }: Facts, startMs: number): string | undefined {
+function healthFailure({ health, process, troubledMs = 0, agentAgoMs }: Facts, startMs: number): string | undefined {
   const { cause, reason } = health
-  if (cause === undefined || cause === 'crashing') return undefined
+  if (cause === undefined) return undefined
+  // Its exits were forgiven, and the next two are minutes away.
+  if (cause === 'crashing')
+    return troubledMs > limits.rolloutRecoveryMs && process.run?.state === 'backoff' ? reason : undefined
   if (cause === 'cannot-start' || cause === 'unplaced') return reason
   // The SDK tries a failed `start` again.
   if (cause === 'start-failed')

@@ -91,9 +91,7 @@ export function commonFailure(all: Witnesses): Finding | undefined {
 function guiltOf(evidence: Evidence, isExcused: boolean): Finding | undefined {
   const { witnesses: all, step = 0, watchMs } = evidence
   const against = saying(all, 'against')
-  const certain = against.find(
-    ({ finding, delivery }) => finding?.cause !== 'failed' && !(isExcused && delivery?.hasFailed),
-  )
+  const certain = against.find(({ finding }) => finding?.cause !== 'failed')
   if (certain) return quoted(certain)
   if (evidence.worseMs >= limits.rolloutErrorsMs) return higherErrors(all)
   if (isExcused) return undefined
@@ -126,7 +124,9 @@ function areControlsHeard(all: Witnesses, { troubledMs }: Witness): boolean {
 
 function isLone({ witnesses: all, step }: Evidence): boolean {
   const { length } = saying(all, 'against')
-  const others = all.filter((one) => one.hasRun && !one.isStandby && (one.says === 'well' || one.says === 'due')).length
+  const others = all.filter(
+    (one) => one.wasSent && !one.isStandby && (one.says === 'well' || one.says === 'due'),
+  ).length
   return step !== 1 && others >= MANY && (length === 1 || length < others * LONE_SHARE)
 }
 
@@ -143,7 +143,12 @@ function doubtOf(evidence: Evidence): Finding | undefined {
   const against = all.filter(({ says, finding }) => says === 'against' || finding?.cause === 'lone-failure')
   if (against[0]) {
     const reason = `${quoted(against[0])?.reason} · that may have another cause`
-    return { cause: 'lone-failure', reason, isDoubt: true, doubted: instancesOf(against) }
+    return {
+      cause: evidence.isRecovering ? 'common-failure' : 'lone-failure',
+      reason,
+      isDoubt: true,
+      doubted: instancesOf(against),
+    }
   }
   // `keeper exec` reports the failures of its program, so its silence is that of its host.
   const gone = vanishedOf(evidence).filter(({ final }) => !isSupervisor(final?.identity))
