@@ -37,6 +37,17 @@ test.each([
   expect(await linesOf(...seeds)).toEqual(seeds.map(() => expect.stringContaining(verdict)))
 })
 
+test.each([
+  ['a standby without a program is no canary', 226],
+  ['a holder that fails does not recover by standing by', 132],
+  ['a sick program that stands by is still sick', 100_227],
+  ['a crash loop without an agent does not brake its cure', 140],
+  ['a crashed program under `keeper exec` is not skipped while it drains', 810],
+  ['a chronic case stays one on its next host', 100_268],
+])('%s', async (_, seed) => {
+  expect(await linesOf(seed)).toEqual([expect.stringContaining(' right (')])
+})
+
 test('a seed gives the same trace each time, whatever ran before it', async () => {
   const all = Object.keys(ways)
   const seeds = incidentKinds.map((kind, at) =>

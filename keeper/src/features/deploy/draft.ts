@@ -96,7 +96,11 @@ export class Draft {
       isRestartHeld: undefined,
       wasCrashing: health?.cause === 'crashing' || undefined,
       // A restart for ill health must not make the victim of a change look as if it had been sick before.
-      unhealthySinceMs: cause.kind === 'unhealthy' ? placement.unhealthySinceMs : health?.cause && health.sinceMs,
+      // Nor does the loss of its host cure a process.
+      unhealthySinceMs:
+        cause.kind === 'unhealthy' || health?.state === 'unknown'
+          ? placement.unhealthySinceMs
+          : health?.cause && health.sinceMs,
     }
   }
 }

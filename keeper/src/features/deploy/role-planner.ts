@@ -107,6 +107,7 @@ export class RolePlanner {
       ...release,
       // A crash loop has not ended before the process has stayed up on its next host.
       wasCrashing: placement?.movesTo === undefined ? undefined : placement.wasCrashing,
+      unhealthySinceMs: placement?.unhealthySinceMs,
       failedOn: programOf(release.program) === programOf(placement?.program) ? placement?.failedOn : undefined,
       job,
       ...(storeEpoch > 1 && { storeEpoch }),

@@ -7,7 +7,7 @@ import { deployedPaths, roleFileName } from '../../model/role.js'
 import { isAtLastStep, type Rollout } from '../../model/rollout/record.js'
 import { type Troubled, troubledOf } from '../../model/status/read.js'
 import type { Judged, Scene, Terms, Trial } from '../../model/verdict/trial.js'
-import type { Finding, Sighting, Witness } from '../../model/verdict/types.js'
+import { type Finding, runsNothing, type Sighting, type Witness } from '../../model/verdict/types.js'
 import { meanErrors, saying } from '../../model/verdict/verdict.js'
 import type { Deployments } from './types.js'
 
@@ -86,7 +86,7 @@ export function evaluate(trial: Trial, part: RoleRollout, round: Round, outside:
     troubled: troubledOf(statuses.ofRole(role)),
   }
   if (part.paused) return { role, progress, over: undefined, swapped: undefined }
-  const sick = all.filter((one) => (one.isReached ? one.wasSick : one.troubledMs !== undefined))
+  const sick = all.filter((one) => (one.isReached || runsNothing(one) ? one.wasSick : one.troubledMs !== undefined))
   const next = {
     ...part,
     unhealthy: Object.fromEntries(sick.map((one) => [one.instance, one.health.cause ?? 'crashing'])),

@@ -65,10 +65,10 @@ export class Memory {
     const { presence, row } = look
     const last = this.#last
     const isChanged = hasChange(look) && look.isConcerned
-    if (!last) this.#wasSick ||= wasSickByRecords(look)
+    if (!last) this.#wasSick ||= wasSickByRecords(look) || (isBenched(look) && look.health.sinceMs < look.reachedMs)
     if (isChanged && this.#changedAt === undefined) {
       // Its last look without the change decides. Until then, `wasSick` means sick before the change began.
-      if (last) this.#wasSick = this.#troubledAt !== undefined || wasSickByRecords(look)
+      if (last) this.#wasSick = this.#troubledAt !== undefined || isBenched(last) || wasSickByRecords(look)
       this.#changedAt = now
     }
     // A start that began without the change fails without it.
@@ -175,6 +175,12 @@ export class Memory {
     this.#ended = incarnation
     return Number(final.endedWallMs >= reachedMs)
   }
+}
+
+/** A sick program loses its slot, and then looks healthy as a standby. */
+function isBenched(look: Look): boolean {
+  const { process, final } = look
+  return runsNothing(look) && Boolean(process.life?.epoch || currentRun(process)?.restarts || (final && isCrash(final)))
 }
 
 const hasEndedBefore = ({ process, final, reachedMs }: Look): boolean =>
