@@ -3,10 +3,11 @@ import type { Mutant } from '../mutant.js'
 /** Faults of release 0.13.0, which the measure of the verdict must show. */
 export const verdict: readonly Mutant[] = [
   {
-    name: 'crash-counts-as-leaving',
+    name: 'crashed-canary-is-skipped',
     bug: 'a canary that crashes under `keeper exec` is skipped, and the next one gets the change',
     patches: [
-      { file: 'keeper/src/model/verdict/trial.ts', find: "isCrash(final) ? 'crashed' : 'left'", replace: "'left'" },
+      { file: 'keeper/src/model/verdict/trial.ts', find: "isCrash(final) ? 'crashed' : 'left'", replace: "'idle'" },
+      { file: 'keeper/src/model/verdict/memory.ts', find: ': !isCrash(final)) return 0', replace: ': true) return 0' },
     ],
     noticed: ['bad for all', 'bad for some'],
   },
