@@ -73,15 +73,19 @@ export function blameLines({ settling, verdict, processes, enough }: FollowView_
   const broken = settling?.unsettled.filter(({ state }) => isBroken(state)) ?? []
   if (enough || !verdict || verdict.state === 'bad' || !broken[0] || broken.some(({ wasSick }) => !wasSick)) return []
   const sick = settling?.unsettled.filter(({ wasSick }) => wasSick).map(({ instance }) => instance) ?? []
-  const advice = shareAdvice(processes - sick.length, processes)
+  const advice = shareAdvice({ applied: processes - sick.length, processes, settling })
   return [`  the change is not to blame: ${briefList(sick)} ${sick.length > 1 ? 'were' : 'was'} sick before${advice}`]
 }
 
 const USUAL_PERCENT = 90
 
-/** Names the goal that the `well` processes reach by themselves. */
-export function shareAdvice(well: number, processes: number): string {
-  const percent = Math.floor((100 * well) / processes)
+/** Names the goal that the applied processes reach by themselves. */
+export function shareAdvice({
+  applied,
+  processes,
+  settling,
+}: Pick<FollowView__Output, 'applied' | 'processes' | 'settling'>): string {
+  const percent = Math.floor((100 * applied) / (processes + (settling?.skippedCount ?? 0)))
   const fitting = percent < USUAL_PERCENT ? `; here, --wait ${percent}%` : ''
   return percent > 0 ? ` · a share such as --wait ${USUAL_PERCENT}% allows for that${fitting}` : ''
 }

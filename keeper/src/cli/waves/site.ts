@@ -162,7 +162,7 @@ export class WaveSite {
         this,
         'halt',
         ExitCode.timedOut,
-        `${verdict.state}: ${why}${this.standing.stage === 'rolling-out' ? '' : shareAdvice(view.applied, view.processes)}`,
+        `${verdict.state}: ${why}${this.standing.stage === 'rolling-out' ? '' : shareAdvice(view)}`,
       )
     return verdict
   }

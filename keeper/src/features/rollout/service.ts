@@ -126,11 +126,9 @@ function viewOf(
 
 /** The role's record once an operator lets it go on without the processes that halt it. */
 function goingOn(part: RoleRollout, { braked, silent, judged }: Progress): RoleRollout {
-  return {
-    ...part,
-    ...(braked && { passedOver: silent }),
-    excused: [...new Set([...(part.excused ?? []), ...(judged?.doubted ?? [])])],
-  }
+  // A brake excuses only silence. What its processes do with the change when they are back still counts.
+  if (braked) return { ...part, passedOver: silent }
+  return { ...part, excused: [...new Set([...(part.excused ?? []), ...(judged?.doubted ?? [])])] }
 }
 
 /**

@@ -107,3 +107,27 @@ test('a rollout whose role is scaled to 0 halts, and goes on by steps when the p
   await reach('v1:2 v1:1 v1:1')
   expect(await fleet.rolloutsEnded()).toBe('done')
 })
+
+test.each([
+  [0.9, 'vanished'],
+  [0.5, 'proven'],
+])('a change that kills half of a role, with a wait for %d, is %s', async (share, cause) => {
+  const { fleet, rooms } = await open('{}', 10)
+  for (const room of rooms.slice(5)) room.onValue = (n) => n === 2 && room.kill()
+  const { revision } = await fleet.apply(version(2, '{}'))
+  const request = { names: ['push/room'], revision, share, settled: true, watchMs: 10_000 }
+  const verdict = async () => (await fleet.ask('changes', 'Follow', request))[0].verdict
+  for (let seconds = 0; seconds < 25; seconds++) await verdict().then(() => fleet.pass(1_000))
+  expect((await verdict()).cause).toBe(cause)
+})
+
+test('a process that a lifted brake has skipped still gives evidence when it is back', async () => {
+  const { fleet, rooms, having } = await open(IN_STEPS, 6)
+  for (const room of rooms.slice(3)) room.kill()
+  await fleet.apply(version(2, IN_STEPS, { refusedBy: ['room-4'] }))
+  await fleet.pass(3_000)
+  await fleet.ask('rollouts', 'Pause', { target: 'push/room', paused: false })
+  await fleet.until('the canary', () => having() === 1)
+  await fleet.join(rooms.slice(3))
+  expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-4 refused/)
+})

@@ -111,10 +111,16 @@ export async function followChange(
   }
 }
 
-function circumstancesOf({ share, count }: Goal, progress: Progress): Circumstances {
+function circumstancesOf(goal: Goal, progress: Progress): Circumstances {
+  const { share, count } = goal
   const { enough, cannotSucceed, unbridged, joining, unsettled, missing, processes } = progress
   const isPartial = count > 0 || share < 1
   const lacking = new Set([...unsettled.map(([path]) => path), ...missing.map(({ entry }) => processKey(entry))])
+  // `enough` skips the silent. The goal does without those that got the change only if it is reached with them counted.
+  const silent = unsettled.flatMap(([, { witness }]) =>
+    witness.presence === 'silent' && witness.wasSent ? 'unknown' : [],
+  )
+  const allowsSilent = enough && reachOf(goal, [...processes, ...silent], joining).enough
   const node = unbridged.find(({ failed }) => failed) ?? unbridged[0]
   const lack = node
     ? `ZooKeeper's clients lack ${node.name}`
@@ -127,7 +133,8 @@ function circumstancesOf({ share, count }: Goal, progress: Progress): Circumstan
     obstacle: lack ? { cause: 'blocked', reason: lack, isDoubt: true } : unsteady,
     needsRollout: !(isPartial && enough),
     isWaived: ({ path, says }) =>
-      isPartial && (lacking.has(path) || says === 'nothing') && (enough || (!cannotSucceed && says === 'against')),
+      isPartial &&
+      (says === 'nothing' ? allowsSilent : lacking.has(path) && (enough || (!cannotSucceed && says === 'against'))),
   }
 }
 
