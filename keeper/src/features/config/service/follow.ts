@@ -3,39 +3,23 @@
 import type { FollowRequest__Output, FollowView, LedgerRow, Settling, UnsettledProcess } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import { hashFor, inAudience, matches, variantFor } from '../../../model/audience.js'
 import type { Unbridged } from '../../../model/bridge.js'
-import { instanceOf, pathOf, roleOf } from '../../../model/process.js'
-import { readRecord, type Stored } from '../../../model/read.js'
-import type { ConfigRecord } from '../../../model/records/config.js'
+import { instanceOf, roleOf } from '../../../model/process.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
-import { desiredConfig } from '../../../model/rollout/record.js'
-import type { Delivery } from '../../../model/status/row.js'
 import { idleMetricsOf } from '../../../model/verdict/outcome.js'
 import type { Settled } from '../../../model/verdict/settled.js'
 import { verdictOnWire } from '../../../model/verdict/trial.js'
 import { type Caller, type Sink, uint } from '../../../session/grpc/calls.js'
-import { type LedgerStatus, ledgerStatusOf, worse } from '../../../session/ledger-status.js'
-import type { LedgerEntry, Taken } from '../../../session/types.js'
+import { type LedgerStatus, worse } from '../../../session/ledger-status.js'
+import type { Taken } from '../../../session/types.js'
 import type { ConfigContext } from '../context.js'
 import { ProcessLabels } from '../records/process-labels.js'
-import { ledgerChanges, ledgerEntries, rowOf } from './ledger-view.js'
-import { changedSecretTest } from './secret-history.js'
-import {
-  type Circumstances,
-  type Followed,
-  type Reader,
-  type Readers,
-  readsNone,
-  rolloutAt,
-  SettlingProcesses,
-} from './settling.js'
-
-type Labels = Readonly<Record<string, string>>
+import { isRefusal, type LedgerSummary, processKey, type Row, readLedger } from './followed-ledger.js'
+import { ledgerChanges, rowOf } from './ledger-view.js'
+import { type Circumstances, type Followed, rolloutAt, SettlingProcesses } from './settling.js'
 
 /** The processes to count, and how many must apply. */
 interface Goal extends Followed {
-  readonly namespace: string
   /** The share of the processes that must apply the change, from 0 to 1. It counts only if `count` is 0. */
   readonly share: number
   /** The number of processes that must apply the change. */
@@ -160,24 +144,6 @@ async function awaitRevision({ member }: ConfigContext, revision: number, signal
     throw new KeeperError('E_FUTURE_REVISION', `there is no r${revision} yet`)
 }
 
-interface Row {
-  readonly entry: LedgerEntry
-  readonly status: LedgerStatus
-}
-
-/** The ledger rows of the followed configs, summarized by process. */
-interface LedgerSummary {
-  /** By process path: its worst status (state, from `rejected` to `applied`) over the followed configs. */
-  readonly worst: ReadonlyMap<string, LedgerStatus>
-  /** By process path: its least confirmed delivery of a rendered file, `written` or `signalled`. */
-  readonly weakest: ReadonlyMap<string, Taken>
-  readonly readers: Readers
-  readonly missing: readonly Row[]
-  readonly unreachable: readonly number[]
-  /** The number of processes in a burst of joins. They have no ledger rows yet. */
-  readonly joining: number
-}
-
 interface Progress extends Pick<LedgerSummary, 'missing' | 'unreachable' | 'joining'> {
   /** The state of each process that is not skipped. */
   readonly processes: readonly (LedgerStatus | 'unhealthy')[]
@@ -195,59 +161,6 @@ interface Progress extends Pick<LedgerSummary, 'missing' | 'unreachable' | 'join
   readonly enough: boolean
   /** Too many processes refused the change for the goal to be reached. */
   readonly cannotSucceed: boolean
-}
-
-async function readLedger(context: ConfigContext, wanted: Goal, known: ProcessLabels): Promise<LedgerSummary> {
-  const { rows, unreachable, joining = 0 } = await ledgerEntries(context, wanted.namespace, wanted.names)
-  const silent = new Set(unreachable)
-  const labels = byProcess(known.read(context.member.store, wanted.namespace))
-  const records = new Map(wanted.names.map((name) => [name, awaitedRecord(context, wanted, name)]))
-  const namesChangedSecret = changedSecretTest(context.member.store, wanted)
-  const worst = new Map<string, LedgerStatus>()
-  const weakest = new Map<string, Taken>()
-  const readers = new Map<string, Reader>()
-  /** By process: the worst of its rows that the change has touched. */
-  const touched = new Map<string, Row>()
-  const missing: Row[] = []
-  for (const entry of rows) {
-    const key = processKey(entry)
-    const own = labels.get(key)
-    if (!matches(wanted.selector, own ?? ownLabels(entry))) continue
-    const record = records.get(entry.name)?.(own ?? ownLabels(entry))
-    // The member of the process may not know of the secret's change yet.
-    const lacksSecret =
-      own && entry.wantedRevision < wanted.revision && namesChangedSecret(hashFor(record?.record, own))
-    const status = lacksSecret ? lackingStatus(entry, silent) : currentStatus(entry, silent, record, own)
-    // The wait goes on for a process that its agent restarts.
-    const awaited = status === 'needs restart' && entry.restartBy === 'agent' ? 'not yet' : status
-    worst.set(key, worse(awaited, worst.get(key) ?? awaited))
-    if (entry.taken && weakest.get(key) !== 'written') weakest.set(key, entry.taken)
-    if (status !== 'applied') missing.push({ entry, status })
-    const isTouched = entry.wantedRevision >= wanted.revision || (status !== 'applied' && !isRefusal(status))
-    if (isTouched && worse(status, touched.get(key)?.status ?? status) === status) touched.set(key, { entry, status })
-    // `own` is undefined for a program that reads by HTTP, because it has no session.
-    const appliedMs = own && Math.max(entry.atUnixMs, readers.get(key)?.appliedMs ?? 0)
-    readers.set(key, { delivery: deliveryIn(touched.get(key)), appliedMs })
-  }
-  return { worst, weakest, readers, missing, unreachable, joining }
-}
-
-const deliveries: Partial<Record<LedgerStatus, Delivery['state']>> = {
-  applied: 'has',
-  waiting: 'spread',
-  'needs restart': 'restart',
-}
-
-function deliveryIn(row: Row | undefined): Delivery {
-  if (!row) return readsNone
-  const { status, entry } = row
-  if (!isRefusal(status)) return { state: deliveries[status] ?? 'due', isUnsent: entry.lacking || status === 'unknown' }
-  const hasFailed = status === 'failed'
-  return {
-    state: 'refused',
-    hasFailed,
-    refusal: `${hasFailed ? 'failed on' : 'refused'} ${entry.name}: ${entry.reason}`,
-  }
 }
 
 /** Combines the ledger with `assessed`, the health of the processes if the request asks for it. */
@@ -311,8 +224,6 @@ function rolesUnknown(unsettled: Progress['unsettled'], counted: ReadonlyMap<str
   return [...roles]
 }
 
-const isRefusal = (status: string): boolean => status === 'rejected' || status === 'failed'
-
 /**
  * Decides whether the goal is reached or out of reach. A share is never reached during a burst of joins, because those
  * processes have no rows yet, and may run old values.
@@ -333,50 +244,6 @@ function reachOf(
     cannotSucceed: (refused > 0 && processes.length - refused < needed) || (isLeftToOperator && applied < needed),
   }
 }
-
-/** The record that a process must have. A later rollout counts only for the processes that it has reached. */
-function awaitedRecord(
-  { member }: ConfigContext,
-  { namespace, revision }: Goal,
-  name: string,
-): (labels: Labels) => Stored<ConfigRecord> | undefined {
-  const newest = readRecord(member.store, namespace, 'config', name)
-  const desiredFor = desiredConfig(member.store, namespace, name)
-  return (labels) => (newest?.modRevision === revision ? newest : desiredFor(labels))
-}
-
-/**
- * Returns a process's state with one config. It compares with this member's store, because the process's own member may
- * lag. A process outside the audience, or of a removed config, counts as done.
- */
-function currentStatus(
-  entry: LedgerEntry,
-  silent: ReadonlySet<number>,
-  awaited: Stored<ConfigRecord> | undefined,
-  labels: Labels | undefined,
-): LedgerStatus {
-  if (!awaited || awaited.record.removed) return ledgerStatusOf(entry, silent, true)
-  const { record, modRevision } = awaited
-  if (labels && !inAudience(record.audience, labels)) return ledgerStatusOf(entry, silent, true)
-  // The labels of a program that reads by HTTP are not known here, so any variant may be its own.
-  const variants = labels ? [variantFor(record, labels) ?? []].flat() : record.variants
-  // A value with its secrets in place has another hash than its variant.
-  const isWanted = variants.some(
-    ({ hash, revision }) =>
-      hash === entry.wantedHash || (record.secrets && entry.wantedRevision >= (revision || modRevision)),
-  )
-  return isWanted ? ledgerStatusOf(entry, silent) : lackingStatus(entry, silent)
-}
-
-const lackingStatus = (entry: LedgerEntry, silent: ReadonlySet<number>): LedgerStatus =>
-  ledgerStatusOf({ ...entry, lacking: true }, silent, false)
-
-const processKey = ({ cluster = '', role = '', instance = '' }: Labels | LedgerEntry): string =>
-  pathOf({ cluster, role, instance })
-
-const byProcess = (all: readonly Labels[]): Map<string, Labels> => new Map(all.map((one) => [processKey(one), one]))
-
-const ownLabels = ({ cluster, role, instance }: LedgerEntry): Labels => ({ cluster, role, instance })
 
 function wireView(
   context: ConfigContext,
@@ -407,6 +274,9 @@ function wireView(
   }
 }
 
+const takesTime = ({ is, witness: { process } }: Settled): boolean =>
+  process.placement !== undefined || !process.live || is === 'unproven'
+
 function wireSettling({ unsettled, unknownRoles, unchecked, idleMetrics }: Progress, ended: boolean): Settling {
   const inState = (...states: Settled['is'][]): Progress['unsettled'] =>
     unsettled.filter(([, one]) => states.includes(one.is))
@@ -421,15 +291,7 @@ function wireSettling({ unsettled, unknownRoles, unchecked, idleMetrics }: Progr
     }))
   return {
     unhealthy: inState('broken').length,
-    deploying: coming.filter(
-      ([
-        ,
-        {
-          is,
-          witness: { process },
-        },
-      ]) => process.placement || !process.live || is === 'unproven',
-    ).length,
+    deploying: coming.filter(([, one]) => takesTime(one)).length,
     unsettled: wire([...broken, ...coming], ended ? limits.followMissingMax : 1),
     skipped: wire(skipped, ended ? limits.followMissingMax : 0),
     skippedCount: skipped.length,

@@ -34,6 +34,7 @@ import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
 
 export interface Followed {
+  readonly namespace: string
   readonly names: readonly string[]
   /** The revision of the followed change set; 0 if nothing has changed. */
   readonly revision: number

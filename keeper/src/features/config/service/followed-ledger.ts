@@ -1,0 +1,138 @@
+/** What the ledger says of each process about a followed change. */
+
+import { hashFor, inAudience, matches, variantFor } from '../../../model/audience.js'
+import { pathOf } from '../../../model/process.js'
+import { readRecord, type Stored } from '../../../model/read.js'
+import type { ConfigRecord } from '../../../model/records/config.js'
+import { desiredConfig } from '../../../model/rollout/record.js'
+import type { Delivery } from '../../../model/status/row.js'
+import { type LedgerStatus, ledgerStatusOf, worse } from '../../../session/ledger-status.js'
+import type { LedgerEntry, Taken } from '../../../session/types.js'
+import type { ConfigContext } from '../context.js'
+import type { ProcessLabels } from '../records/process-labels.js'
+import { ledgerEntries } from './ledger-view.js'
+import { changedSecretTest } from './secret-history.js'
+import { type Followed, type Reader, type Readers, readsNone } from './settling.js'
+
+type Labels = Readonly<Record<string, string>>
+
+export interface Row {
+  readonly entry: LedgerEntry
+  readonly status: LedgerStatus
+}
+
+/** The ledger rows of the followed configs, summarized by process. */
+export interface LedgerSummary {
+  /** By process path: its worst status (state, from `rejected` to `applied`) over the followed configs. */
+  readonly worst: ReadonlyMap<string, LedgerStatus>
+  /** By process path: its least confirmed delivery of a rendered file, `written` or `signalled`. */
+  readonly weakest: ReadonlyMap<string, Taken>
+  readonly readers: Readers
+  readonly missing: readonly Row[]
+  readonly unreachable: readonly number[]
+  /** The number of processes in a burst of joins. They have no ledger rows yet. */
+  readonly joining: number
+}
+
+export async function readLedger(
+  context: ConfigContext,
+  wanted: Followed,
+  known: ProcessLabels,
+): Promise<LedgerSummary> {
+  const { rows, unreachable, joining = 0 } = await ledgerEntries(context, wanted.namespace, wanted.names)
+  const silent = new Set(unreachable)
+  const labels = byProcess(known.read(context.member.store, wanted.namespace))
+  const records = new Map(wanted.names.map((name) => [name, awaitedRecord(context, wanted, name)]))
+  const namesChangedSecret = changedSecretTest(context.member.store, wanted)
+  const worst = new Map<string, LedgerStatus>()
+  const weakest = new Map<string, Taken>()
+  const readers = new Map<string, Reader>()
+  /** By process: the worst of its rows that the change has touched. */
+  const touched = new Map<string, Row>()
+  const missing: Row[] = []
+  for (const entry of rows) {
+    const key = processKey(entry)
+    const own = labels.get(key)
+    if (!matches(wanted.selector, own ?? ownLabels(entry))) continue
+    const record = records.get(entry.name)?.(own ?? ownLabels(entry))
+    // The member of the process may not know of the secret's change yet.
+    const lacksSecret =
+      own && entry.wantedRevision < wanted.revision && namesChangedSecret(hashFor(record?.record, own))
+    const status = lacksSecret ? lackingStatus(entry, silent) : currentStatus(entry, silent, record, own)
+    // The wait goes on for a process that its agent restarts.
+    const awaited = status === 'needs restart' && entry.restartBy === 'agent' ? 'not yet' : status
+    worst.set(key, worse(awaited, worst.get(key) ?? awaited))
+    if (entry.taken && weakest.get(key) !== 'written') weakest.set(key, entry.taken)
+    if (status !== 'applied') missing.push({ entry, status })
+    const isTouched = entry.wantedRevision >= wanted.revision || (status !== 'applied' && !isRefusal(status))
+    if (isTouched && worse(status, touched.get(key)?.status ?? status) === status) touched.set(key, { entry, status })
+    // `own` is undefined for a program that reads by HTTP, because it has no session.
+    const appliedMs = own && Math.max(entry.atUnixMs, readers.get(key)?.appliedMs ?? 0)
+    readers.set(key, { delivery: deliveryIn(touched.get(key)), appliedMs })
+  }
+  return { worst, weakest, readers, missing, unreachable, joining }
+}
+
+const deliveries: Partial<Record<LedgerStatus, Delivery['state']>> = {
+  applied: 'has',
+  waiting: 'spread',
+  'needs restart': 'restart',
+}
+
+function deliveryIn(row: Row | undefined): Delivery {
+  if (!row) return readsNone
+  const { status, entry } = row
+  if (!isRefusal(status)) return { state: deliveries[status] ?? 'due', isUnsent: entry.lacking || status === 'unknown' }
+  const hasFailed = status === 'failed'
+  return {
+    state: 'refused',
+    hasFailed,
+    refusal: `${hasFailed ? 'failed on' : 'refused'} ${entry.name}: ${entry.reason}`,
+  }
+}
+
+export const isRefusal = (status: string): boolean => status === 'rejected' || status === 'failed'
+
+/** The record that a process must have. A later rollout counts only for the processes that it has reached. */
+function awaitedRecord(
+  { member }: ConfigContext,
+  { namespace, revision }: Followed,
+  name: string,
+): (labels: Labels) => Stored<ConfigRecord> | undefined {
+  const newest = readRecord(member.store, namespace, 'config', name)
+  const desiredFor = desiredConfig(member.store, namespace, name)
+  return (labels) => (newest?.modRevision === revision ? newest : desiredFor(labels))
+}
+
+/**
+ * Returns a process's state with one config. It compares with this member's store, because the process's own member may
+ * lag. A process outside the audience, or of a removed config, counts as done.
+ */
+function currentStatus(
+  entry: LedgerEntry,
+  silent: ReadonlySet<number>,
+  awaited: Stored<ConfigRecord> | undefined,
+  labels: Labels | undefined,
+): LedgerStatus {
+  if (!awaited || awaited.record.removed) return ledgerStatusOf(entry, silent, true)
+  const { record, modRevision } = awaited
+  if (labels && !inAudience(record.audience, labels)) return ledgerStatusOf(entry, silent, true)
+  // The labels of a program that reads by HTTP are not known here, so any variant may be its own.
+  const variants = labels ? [variantFor(record, labels) ?? []].flat() : record.variants
+  // A value with its secrets in place has another hash than its variant.
+  const isWanted = variants.some(
+    ({ hash, revision }) =>
+      hash === entry.wantedHash || (record.secrets && entry.wantedRevision >= (revision || modRevision)),
+  )
+  return isWanted ? ledgerStatusOf(entry, silent) : lackingStatus(entry, silent)
+}
+
+const lackingStatus = (entry: LedgerEntry, silent: ReadonlySet<number>): LedgerStatus =>
+  ledgerStatusOf({ ...entry, lacking: true }, silent, false)
+
+export const processKey = ({ cluster = '', role = '', instance = '' }: Labels | LedgerEntry): string =>
+  pathOf({ cluster, role, instance })
+
+const byProcess = (all: readonly Labels[]): Map<string, Labels> => new Map(all.map((one) => [processKey(one), one]))
+
+const ownLabels = ({ cluster, role, instance }: LedgerEntry): Labels => ({ cluster, role, instance })
