@@ -174,6 +174,10 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
       { keptMax: limits.jobRunsMax },
     ],
   },
+  demoted: {
+    whenFull: 'allow',
+    retention: [{ unused: (store) => (_, path) => !hasRecord(store, 'instance', path), keptMs: limits.demotedKeptMs }],
+  },
   slot: {
     whenFull: 'allow',
     retention: [

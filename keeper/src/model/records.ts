@@ -24,6 +24,7 @@ import type {
 import type {
   AnswerRecord,
   CommandRecord,
+  DemotedRecord,
   HandlingRecord,
   LifeRecord,
   LockRecord,
@@ -158,6 +159,7 @@ export interface RecordTypes {
   restart: RestartRecord
   unlisted: UnlistedRecord
   slot: SlotRecord
+  demoted: DemotedRecord
   stopped: StoppedRecord
   command: CommandRecord
   lock: LockRecord

@@ -36,6 +36,7 @@ const timedKinds = [
   'run',
   'life',
   'lastword',
+  'demoted',
   'rollout',
   'trial',
   'task',

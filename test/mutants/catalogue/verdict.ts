@@ -15,7 +15,11 @@ export const verdict: readonly Mutant[] = [
     name: 'old-sickness-blames-the-change',
     bug: 'a process that was sick before takes a good change back',
     patches: [
-      { file: 'keeper/src/model/verdict/memory.ts', find: 'wasSick: this.#wasSick,', replace: 'wasSick: false,' },
+      {
+        file: 'keeper/src/model/verdict/memory.ts',
+        find: 'wasSick: this.#wasSick || this.#wasMute,',
+        replace: 'wasSick: false,',
+      },
     ],
     noticed: ['good', 'cure'],
   },

@@ -44,6 +44,14 @@ test.each([
   ['a crash loop without an agent does not brake its cure', 140],
   ['a crashed program under `keeper exec` is not skipped while it drains', 810],
   ['a chronic case stays one on its next host', 100_268],
+  ['a program that was killed after its handover is still sick', 200_080],
+  ['and so is one whose `keeper exec` has started again', 100_115],
+  ['handovers do not hide a common failure', 200_700],
+  ['a restore does not hold the restarts of a later step', 200_211],
+  ['a missed probe does not excuse a crash with the change', 300_307],
+  ['nor does a sickness that all processes have shared', 300_347],
+  ['exits count again once most processes have recovered', 300_105],
+  ['a failed reload waits for the probes of the others', 310_344],
 ])('%s', async (_, seed) => {
   expect(await linesOf(seed)).toEqual([expect.stringContaining(' right (')])
 })

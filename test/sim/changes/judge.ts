@@ -41,8 +41,14 @@ export function outcomeOf(scene: Scene, sites: readonly Site[], { exitCode }: Co
   return exitCode === ExitCode.rejected ? 'failed' : 'halted'
 }
 
-/** The most healthy processes in the first step that has one, however many of the others come before them. */
-function canariesMax({ scene, sick, struck }: Site): number {
+const canariesOf = ({ tried, healthy, struck }: Site): string[] =>
+  [...tried].filter((name) => healthy.has(name) && !struck.has(name))
+
+/** The healthy processes in the first step that had one, and no more than the role file allows for such a step. */
+function canariesMax(site: Site): number {
+  const { scene, sick, struck } = site
+  const steps = canariesOf(site).map((name) => site.steps.get(name))
+  const inFirst = steps.filter((step) => step === undefined || step === steps[0]).length
   const { count, way } = scene
   const totals = (stepsOf(scene) ?? []).map((step) =>
     typeof step === 'number' ? step : Math.ceil((count * Number.parseInt(step, 10)) / 100),
@@ -51,12 +57,11 @@ function canariesMax({ scene, sick, struck }: Site): number {
     { length: sick.size + struck.size + 1 },
     (_, before) => (totals.find((total) => total > before) ?? count) - before,
   )
-  return Math.max(...sizes) + (ways[way].hasAgent ? 0 : 1)
+  return Math.min(inFirst, Math.max(...sizes)) + (ways[way].hasAgent ? 0 : 1)
 }
 
 function spreadOf({ waves }: Scene, sites: readonly Site[]): string | undefined {
-  const canariesAt = ({ tried, healthy, struck }: Site): number =>
-    [...tried].filter((name) => healthy.has(name) && !struck.has(name)).length
+  const canariesAt = (site: Site): number => canariesOf(site).length
   const reached = sites.filter((site) => canariesAt(site) > 0)
   const wide = reached.find((site) => canariesAt(site) > canariesMax(site))
   if (wide) return `reached ${canariesAt(wide)} healthy processes at ${wide.name}, not at most ${canariesMax(wide)}`

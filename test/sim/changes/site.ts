@@ -33,6 +33,8 @@ export class Site implements Fate {
   hasFailedInLastStep = false
   /** As of the last look, oldest first. */
   rollouts: readonly RolloutView__Output[] = []
+  /** The step of a rollout that has brought each of the `tried` the change. */
+  readonly steps = new Map<string, number>()
   /** The newest process of each name. */
   readonly #programs = new Map<string, Program>()
   /** Does the change harm or cure it? */
@@ -118,6 +120,12 @@ export class Site implements Fate {
   }
 
   reached({ name }: Program): void {
+    const turns = this.fleet.rollouts.find(({ record }) => !record.ended)?.record.roles[0]?.turns
+    if (turns && !this.tried.has(name))
+      this.steps.set(
+        name,
+        turns.findIndex((names) => names.includes(name)),
+      )
     this.tried.add(name)
   }
 

@@ -25,6 +25,8 @@ export const deployLimits = {
   hungAfterMs: 6_000,
   /** A standby whose `start` failed is healthy again after this time without another failure. */
   failedStartMs: 45_000,
+  demotedMs: 60_000, // time in a slot after which a process that lost one by ill health counts as well again
+  demotedKeptMs: 3_600_000, // time for which that loss is remembered of an instance without a session
   /** How many of the newest change sets are searched for one that ends the backoff of a crashing process. */
   curingChangesMax: 20,
   /**

@@ -5,7 +5,7 @@ import { limits } from '../../base/limits.js'
 import { nextEpoch } from '../../model/epoch.js'
 import type { LiveProcess } from '../../model/process.js'
 import { instanceOf, probeFaultOf, readProcess, roleOf } from '../../model/process.js'
-import { isControlPaused, readRecords } from '../../model/read.js'
+import { hasRecord, isControlPaused, readPaths, readRecords } from '../../model/read.js'
 import type { LifeRecord, SlotRecord } from '../../model/records/control.js'
 import type { InstanceRecord } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -116,7 +116,7 @@ export const slotController = (actor: Actor, ends: SessionEnds): Controller => (
 })
 
 interface SlotPlan {
-  /** The time until the next holder's TTL expires. */
+  /** The time until the next holder's TTL or demotion ends. */
   readonly waitMs: number
   /** The sessions that have not taken up their slot, if a standby without a fault could. */
   readonly untaken: readonly string[]
@@ -182,15 +182,41 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): SlotPlan {
     const session = waitMs === 0 ? '' : (life?.session ?? record.session)
     const handOver = handingOver.has(number)
     const isCurrent = session === record.session && record.of !== undefined && !handOver
-    if (!given.has(number) && !isCurrent && tx.puts.length < limits.holdersPerTxnMax)
+    if (!given.has(number) && !isCurrent && tx.puts.length < limits.holdersPerTxnMax) {
       tx.set('slot', path, { ...record, session, of: record.of ?? slots, ...(handOver && { handOver }) })
+      if (handOver) demote(tx, `${role}/${record.instance}`)
+    }
   }
   const replaceable =
     store.clusterVersion() >= sinceVersion.withheldHeartbeats ? untaken.slice(0, Math.max(0, spare)) : []
   return {
-    waitMs: Math.min(...taken.map(({ waitMs }) => waitMs)),
+    waitMs: Math.min(...taken.map(({ waitMs }) => waitMs), endDemotions(tx, role, taken)),
     untaken: replaceable.map(({ record }) => record.session),
   }
+}
+
+/** A standby without a program looks healthy, so only this record says that it was sick. */
+function demote(tx: Tx, path: string): void {
+  if (tx.store.clusterVersion() < sinceVersion.demoted) return
+  tx.set('demoted', path, { v: 1, sinceWallMs: tx.get('demoted', path)?.sinceWallMs ?? tx.wallMs, wallMs: tx.wallMs })
+}
+
+/** Ends the demotion of the holders that have stayed well. Returns the time until the next one ends. */
+function endDemotions(tx: Tx, role: string, taken: readonly Slot[]): number {
+  const demoted = new Set(readPaths(tx.store, DEFAULT_NAMESPACE, 'demoted', role))
+  let waitMs = Number.POSITIVE_INFINITY
+  for (const { record, life, isUnhealthy } of taken) {
+    const path = `${role}/${record.instance}`
+    if (!demoted.has(path) || life?.state !== 'active' || isUnhealthy || record.handOver) continue
+    const leftMs = record.sinceWallMs + limits.demotedMs - tx.wallMs
+    if (leftMs > 0) waitMs = Math.min(waitMs, leftMs)
+    else {
+      // One at a time keeps the transaction small.
+      tx.set('demoted', path, undefined)
+      return 0
+    }
+  }
+  return waitMs
 }
 
 /** True if the holder still stands by, and has not reported the slot's epoch. */
@@ -201,11 +227,12 @@ type Standby = LiveProcess & { readonly life: LifeRecord }
 /** Whether a standby's last start or its health check has failed. */
 const hasFault = (standby: Standby): boolean => standby.life.reason !== undefined || probeFaultOf(standby) !== undefined
 
-/** The standby processes, oldest first. Those that have just handed a slot over follow, then those with a fault. */
+/** The standby processes, oldest first. The demoted follow, the newest of them last, and then those with a fault. */
 function candidatesOf(store: StoreReader, role: string, taken: readonly Slot[], all: readonly Slot[]): Standby[] {
   const holders = new Set(taken.map(({ record, life, heir }) => heir?.session ?? life?.session ?? record.session))
   const handedOver = new Set(all.flatMap(({ record }) => (record.handOver ? [`${role}/${record.instance}`] : [])))
-  const rankOf = (standby: Standby): number => (hasFault(standby) ? 2 : Number(handedOver.has(standby.path)))
+  const rankOf = (standby: Standby): number =>
+    hasFault(standby) ? 3 : handedOver.has(standby.path) ? 2 : Number(hasRecord(store, 'demoted', standby.path))
   // A standby reports a fault of its own only while a callback hangs, and would refuse the slot.
   return readRecords(store, DEFAULT_NAMESPACE, 'life', role)
     .filter(({ record }) => record.state === 'standby' && !record.away && !holders.has(record.session))

@@ -38,8 +38,6 @@ export class Updates {
     const release = role.releaseFor(instanceOf(path))
     const needsNewProgram = !this.hasWantedProgram(instance)
     const restartFor = restartReasonOf(instance)
-    const isJustClaimed =
-      placement.claimedWallMs !== undefined && fleet.nowMs - placement.claimedWallMs < limits.restoredFilesMs
 
     if (needsNewProgram && !role.isRolloutPaused) {
       const next = draft.nextGeneration(instance, `r${release.revision} has another program`)
@@ -49,8 +47,7 @@ export class Updates {
       this.#replace(instance, { ...next, ...release, job, keptRevision, stray: undefined, failedOn: undefined })
     } else if (!needsNewProgram && (release.revision !== placement.revision || isKept(placement))) {
       draft.step(instance, { ...placement, ...release, keptRevision: undefined, stray: undefined })
-    } else if (restartFor && isJustClaimed) {
-      // The changed files come from a restored snapshot, so the restart waits for an operator.
+    } else if (restartFor && this.#hasRestoredFiles(instance)) {
       draft.step(instance, { ...placement, claimedWallMs: undefined, isRestartHeld: true })
     } else if (restartFor && placement.isRestartHeld && fleet.restore && placement.restart === undefined) {
       const why = `${restartFor}: it keeps the files that the restore found: keeper control lift-brakes`
@@ -63,6 +60,15 @@ export class Updates {
       else if (restartFor) draft.wait(instance, `${restartFor}: the rollout is paused`)
       else this.#relocate(instance)
     }
+  }
+
+  /** True if its changed files may come from a restored snapshot. The restart then waits for an operator. */
+  #hasRestoredFiles({ path, live, placement: { claimedWallMs } }: Placed): boolean {
+    const { fleet, role } = this.#draft
+    if (claimedWallMs === undefined || fleet.nowMs - claimedWallMs >= limits.restoredFilesMs) return false
+    // A session has had the snapshot's files within its TTL. They needed no restart, so a later change is the cause.
+    const syncedMs = Math.max(claimedWallMs, live?.startedWallMs ?? fleet.nowMs) + limits.sessionTtlMs
+    return !role.isChangedSince(instanceOf(path), syncedMs, fleet.nowMs)
   }
 
   /** Schedules a restart with `next` if the host can run it, or else a move. If no host can, nothing stops. */

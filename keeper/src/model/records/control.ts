@@ -54,6 +54,14 @@ export interface SlotRecord {
   readonly handOver?: true
 }
 
+/** `/<ns>/demoted/<cluster>/<role>/<instance>`: it has lost a slot by ill health, and has not been well in one since. */
+export interface DemotedRecord {
+  readonly v: 1
+  /** Its first and its last handover. */
+  readonly sinceWallMs: number
+  readonly wallMs: number
+}
+
 /** `/<ns>/stopped/<cluster>/<role>` or `…/<instance>`: an operator stopped it, until it is started again. */
 export interface StoppedRecord {
   readonly v: 1

@@ -1,33 +1,38 @@
 /** Remembers one process from look to look: how it was without the change, and what it has done since. */
 
 import { limits } from '../../base/limits.js'
-import { currentRun } from '../process.js'
+import { currentRun, isSupervisor } from '../process.js'
+import type { DemotedRecord } from '../records/control.js'
 import type { ProblemKind } from '../records/problem.js'
 import type { Fault } from '../status/fault.js'
 import type { LiveRow } from '../status/row.js'
 import { isCrash } from '../timeline/folding.js'
 import { isServing } from './outcome.js'
-import { type Facts, hasChange, runsNothing, type Sighting } from './types.js'
+import { type Facts, hasChange, OVERDUE_MS, runsNothing, type Sighting } from './types.js'
 
 /** One process at one look. */
 export interface Look
   extends Sighting,
     Pick<Facts, 'process' | 'health' | 'arrival' | 'isOutdated' | 'isStandby' | 'presence' | 'keys' | 'unjoinedMs'>,
-    Pick<Facts, 'final' | 'provenAgoMs' | 'agentAgoMs' | 'expected' | 'baseline'> {
+    Pick<Facts, 'hostOf' | 'final' | 'provenAgoMs' | 'agentAgoMs' | 'expected' | 'baseline'> {
   readonly row: LiveRow | undefined
   readonly reachedAgoMs: number
+  readonly demoted: DemotedRecord | undefined
   /** Its faults that count against a change though it stays healthy. */
   readonly harms: readonly Fault[]
 }
-
-/** After this time a probe or heartbeat is missing. */
-const OVERDUE_MS = 1.5 * limits.heartbeatIntervalMs
 
 export class Memory {
   /** The kinds of faults that it had without the change. */
   readonly oldFaults: Set<ProblemKind>
   isConcerned = false
   #wasSick: boolean
+  /** True if it was sick at its first look already. */
+  #isChronic = false
+  /** The time of a handover that had another cause. */
+  #forgivenHandover: number | undefined
+  /** True if it had fallen silent without the change. That is a sickness until it answers, or its host is lost. */
+  #wasMute = false
   readonly #isNewcomer: boolean
   #last: Look | undefined
   #wasSent = false
@@ -61,21 +66,20 @@ export class Memory {
     this.#lapses = 0
   }
 
+  /** A sickness that it has shared with the others does not excuse its failure with the change. */
+  forgetSickness(): void {
+    if (this.#isChronic) return
+    this.#wasSick = false
+    this.#wasMute = false
+    this.#forgivenHandover = this.#last?.demoted?.wallMs
+  }
+
   update(look: Look, now: number): Facts {
     const { presence, row } = look
     const last = this.#last
     const isChanged = hasChange(look) && look.isConcerned
-    if (!last) this.#wasSick ||= wasSickByRecords(look) || (isBenched(look) && look.health.sinceMs < look.reachedMs)
-    if (isChanged && this.#changedAt === undefined) {
-      // Its last look without the change decides. Until then, `wasSick` means sick before the change began.
-      if (last) this.#wasSick = this.#troubledAt !== undefined || isBenched(last) || wasSickByRecords(look)
-      this.#changedAt = now
-    }
-    // A start that began without the change fails without it.
-    const run = currentRun(look.process)
-    if (look.health.state === 'healthy') this.#oldStart = undefined
-    else if (run?.state === 'launching' && run.sinceWallMs < look.reachedMs) this.#oldStart = run.generation
-    if (look.health.cause === 'late' && run && run.generation === this.#oldStart) this.#wasSick = true
+    this.#recallSickness(look, isChanged && this.#changedAt === undefined)
+    if (isChanged) this.#changedAt ??= now
     if (!isChanged) this.#errorsBefore = row?.errors ?? 0
     const changedMs = now - (this.#changedAt ?? now)
     const delivery = look.delivery ?? row?.change
@@ -93,7 +97,7 @@ export class Memory {
       ...look,
       harm,
       changedMs,
-      wasSick: this.#wasSick,
+      wasSick: this.#wasSick || this.#wasMute,
       isNewcomer: this.#isNewcomer,
       wasSent: this.#wasSent,
       hasRun: this.#hasRun,
@@ -110,14 +114,37 @@ export class Memory {
     }
   }
 
+  /** Its last look without the change decides. Until then, `wasSick` means sick before the change began. */
+  #recallSickness(look: Look, isArriving: boolean): void {
+    const { health, presence, process, demoted, reachedMs } = look
+    const last = this.#last
+    const wasDemoted = !!demoted && demoted.sinceWallMs < reachedMs && demoted.wallMs !== this.#forgivenHandover
+    if (!last) {
+      this.#wasSick ||= wasDemoted || wasSickByRecords(look) || (isBenched(look) && health.sinceMs < reachedMs)
+      this.#isChronic = this.#wasSick || wasMute(look)
+    } else if (isArriving)
+      this.#wasSick = wasDemoted || wasSickByRecords(look) || isBenched(last) || this.#troubledAt !== undefined
+    if (!last || isArriving) this.#wasMute = wasMute(look)
+    const hasAnswered = !this.#isChronic && health.state === 'healthy' && look.provenAgoMs <= OVERDUE_MS
+    if (hasAnswered || (presence === 'silent' && process.placement)) this.#wasMute = false
+    // A start that began without the change fails without it.
+    const run = currentRun(process)
+    if (health.state === 'healthy') this.#oldStart = undefined
+    else if (run?.state === 'launching' && run.sinceWallMs < reachedMs) this.#oldStart = run.generation
+    if (health.cause === 'late' && run && run.generation === this.#oldStart) this.#wasSick = true
+  }
+
   #time(look: Look, harm: Fault | undefined, hasExited: boolean, now: number): void {
     const { health, presence, process, row } = look
     const isFailing =
       presence === 'here'
-        ? health.state === 'unhealthy'
+        ? health.state === 'unhealthy' || (look.delivery?.hasFailed && isSupervisor(process.live?.identity))
         : !process.placement && presence !== 'left' && presence !== 'idle'
-    // A restart does not end the trouble. Only health does.
-    const isUnproven = this.#troubledAt !== undefined && presence === 'here' && health.state !== 'healthy'
+    // Neither a restart nor the loss of its host ends the trouble. Only health does.
+    const isUnproven =
+      this.#troubledAt !== undefined && (presence === 'here' || presence === 'silent') && health.state !== 'healthy'
+    // A handover ends a sick program, as an exit does.
+    if (this.#last && look.demoted && look.demoted.wallMs !== this.#last.demoted?.wallMs) this.#exitedAt = now
     const isTroubled = isFailing || harm || isUnproven || now - this.#exitedAt < limits.crashLoopRecoveredMs
     this.#troubledAt = isTroubled ? (this.#troubledAt ?? now) : undefined
     // A standby has not shown how it works with the change.
@@ -153,7 +180,8 @@ export class Memory {
       if (run || final?.why !== 'left' || isCrash(final)) this.#exitedAt = now
     }
     // The attempt of a sick process may have begun without the change, and a restart for the change is no failure.
-    const isOldAttempt = this.#wasSick && run && run.sinceWallMs - (exit?.ageMs ?? 0) < look.reachedMs
+    const isOldAttempt =
+      (this.#wasSick || this.#wasMute) && run && run.sinceWallMs - (exit?.ageMs ?? 0) < look.reachedMs
     if (isChanged && !isOldAttempt && (run || !last || hasChange(last))) this.#exits += exits
     if (
       (health.cause === 'probe' || health.cause === 'hung') &&
@@ -177,10 +205,10 @@ export class Memory {
   }
 }
 
-/** A sick program loses its slot, and then looks healthy as a standby. */
+/** A program that crashes loses its slot, and then looks healthy as a standby. */
 function isBenched(look: Look): boolean {
   const { process, final } = look
-  return runsNothing(look) && Boolean(process.life?.epoch || currentRun(process)?.restarts || (final && isCrash(final)))
+  return runsNothing(look) && Boolean(currentRun(process)?.restarts || (final && isCrash(final)))
 }
 
 const hasEndedBefore = ({ process, final, reachedMs }: Look): boolean =>
@@ -196,25 +224,19 @@ function newExits({ process, health, reachedMs }: Look, last: Look | undefined):
   return Math.max(0, run.restarts - (before?.generation === run.generation ? before.restarts : 0))
 }
 
-function wasSickByRecords({
-  process: { placement },
-  health,
-  presence,
-  final,
-  row,
-  reachedMs,
-  reachedAgoMs,
-}: Look): boolean {
+function wasMute({ health, row, reachedMs, reachedAgoMs, process }: Look): boolean {
   // Health lags behind the first missed probe or heartbeat. The greatest age means that its keeper has yet to get one.
   const { provenAgoMs = 0 } = row ?? {}
   if (provenAgoMs > reachedAgoMs + OVERDUE_MS && provenAgoMs < Number.MAX_SAFE_INTEGER) return true
+  const sinceMs = Math.max(health.sinceMs, process.placement?.wallMs ?? 0)
+  return health.state === 'unknown' && health.sinceMs > 0 && sinceMs < reachedMs
+}
+
+function wasSickByRecords({ process: { placement }, health, final, reachedMs }: Look): boolean {
   // Without an agent, only the last end shows a crash loop.
   const endedAgoMs = final && (final.why !== 'left' || isCrash(final)) ? reachedMs - final.endedWallMs : -1
   if (endedAgoMs > 0 && endedAgoMs < limits.verdictCrashedMs) return true
   if (placement?.unhealthySinceMs !== undefined && (placement.wallMs >= reachedMs || health.state !== 'healthy'))
     return placement.unhealthySinceMs < reachedMs
-  const isIll =
-    health.state === 'unhealthy' ||
-    (health.state === 'unknown' && health.sinceMs > 0 && (!placement || presence === 'here'))
-  return isIll && Math.max(health.sinceMs, placement?.wallMs ?? 0) < reachedMs
+  return health.state === 'unhealthy' && Math.max(health.sinceMs, placement?.wallMs ?? 0) < reachedMs
 }

@@ -28,8 +28,8 @@ import { Baselines } from './baselines.js'
 import type { OldProblems } from './harm.js'
 import { type Look, Memory } from './memory.js'
 import { type Times, witnessOf } from './outcome.js'
-import { type ChangeVerdict, type Facts, hasChange, type Sighting, type Witness } from './types.js'
-import { commonFailure, type Evidence, goodMsOf, higherErrors, saying, verdictOf } from './verdict.js'
+import { type ChangeVerdict, type Facts, hasChange, runsNothing, type Sighting, type Witness } from './types.js'
+import { areMostWell, commonFailure, type Evidence, goodMsOf, higherErrors, saying, verdictOf } from './verdict.js'
 
 /** The fleet at one look. */
 export interface Scene {
@@ -71,6 +71,8 @@ export class Trial {
   #worseAt: number | undefined
   #doubtAt: number | undefined
   #commonAt = Number.NEGATIVE_INFINITY
+  /** Until when most processes had not recovered. A later failure is a process's own. */
+  #unwellAt = Number.NEGATIVE_INFINITY
 
   constructor(role: string, old: OldProblems) {
     this.#role = role
@@ -122,7 +124,11 @@ export class Trial {
       moment.nowMs - moment.ledSinceMs < limits.rolloutRecoveryMs &&
       witnesses.some(({ process }) => process.placement)
     const isRecovering = isAfterOutage || now - this.#commonAt < limits.rolloutRecoveryMs
-    if (isRecovering) for (const memory of this.#memories.values()) memory.forgive()
+    if (isAfterOutage || this.#commonAt === now || (isRecovering && !areMostWell(witnesses))) this.#unwellAt = now
+    for (const memory of isRecovering ? this.#memories.values() : []) {
+      if (!isAfterOutage) memory.forgetSickness()
+      if (now - this.#unwellAt < limits.rolloutAlikeMs) memory.forgive()
+    }
     this.#worseAt = higherErrors(witnesses) ? (this.#worseAt ?? now) : undefined
     const [worseMs, doubtMs] = [now - (this.#worseAt ?? now), Math.floor(now - (this.#doubtAt ?? now))]
     const evidence = { ...given, stepMs: now - this.#step.at, isRecovering, worseMs, doubtMs }
@@ -170,7 +176,9 @@ function lookAt(
     wait: sighting.wait,
     process,
     health,
+    hostOf: () => (readRecord(store, DEFAULT_NAMESPACE, 'instance', path)?.record ?? final)?.identity.host ?? '',
     final,
+    demoted: role.slots ? readRecord(store, DEFAULT_NAMESPACE, 'demoted', path)?.record : undefined,
     row,
     agentAgoMs,
     isOutdated,
@@ -224,14 +232,15 @@ function presenceOf(
 }
 
 function tallyOf(all: readonly Witness[]): Tally {
-  const counted = all.filter(
+  const present = all.filter(
     ({ presence, hasRun }) => presence === 'here' || (hasRun && presence !== 'left' && presence !== 'idle'),
   )
+  const counted = present.filter((one) => !runsNothing(one))
   const others = counted.filter((one) => !one.isConcerned || !hasChange(one))
-  const sick = counted.filter(({ wasSick }) => wasSick).map(({ instance }) => instance)
+  const sick = present.filter(({ wasSick }) => wasSick).map(({ instance }) => instance)
   return {
     changed: counted.length - others.length,
-    changedWell: saying(all, 'well').length,
+    changedWell: saying(counted, 'well').length,
     unchanged: others.length,
     unchangedWell: others.filter(({ health }) => health.state === 'healthy').length,
     sickBefore: sick.slice(0, limits.problemProcessesMax),

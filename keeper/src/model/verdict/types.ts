@@ -1,3 +1,4 @@
+import { limits } from '../../base/limits.js'
 import type { Health } from '../health.js'
 import { isSupervisor, type Process } from '../process.js'
 import type { FinalStateRecord } from '../records/process.js'
@@ -33,6 +34,8 @@ export interface Sighting {
 export interface Facts extends Sighting {
   readonly process: Process
   readonly health: Health
+  /** Reads the name of its machine, which only silence asks for. */
+  hostOf(): string
   /** For a process without an agent: how its last session ended. */
   readonly final: FinalStateRecord | undefined
   /** `due`: its configs are on their way, or are not acknowledged. */
@@ -76,6 +79,9 @@ export interface Facts extends Sighting {
   readonly errors: number | undefined
   readonly errorsBefore: number
 }
+
+/** After this time a probe or heartbeat is missing. */
+export const OVERDUE_MS = 1.5 * limits.heartbeatIntervalMs
 
 export const hasChange = ({ arrival }: Pick<Facts, 'arrival'>): boolean => arrival === 'due' || arrival === 'applied'
 

@@ -7,6 +7,7 @@ import { verdictOf } from './verdict.js'
 const times = { watchMs: 10_000, startMs: 60_000 }
 const well = {
   process: {},
+  hostOf: () => 'h1',
   health: { state: 'healthy', reason: '' },
   arrival: 'applied',
   presence: 'here',
@@ -47,7 +48,10 @@ const kinds = {
   once: { exits: 1, lastTrouble: 'exit code 1', wellMs: 2_000, provenMs: 0 },
   silent: { ...ill, presence: 'silent' },
   left: { presence: 'left', final: { identity: { labels: {} } } },
+  far: { hostOf: () => 'h2' },
+  'far-silent': { ...ill, presence: 'silent', hostOf: () => 'h2' },
   old,
+  'old-sick': { ...old, ...ill, wasSick: true },
   'old-ill': { ...old, ...ill },
   'old-unheard': { ...old, provenAgoMs: 25_000 },
   'old-silent': { ...old, ...ill, presence: 'silent' },
@@ -56,6 +60,7 @@ const kinds = {
 test.each([
   [1, 'well old', 'good proven'],
   [1, 'well sick sick-reload old', 'good proven'],
+  [1, 'well old-unheard', 'pending watching'],
   [2, 'well young', 'pending watching'],
   [1, 'unheard', 'pending watching'],
   [2, 'well stalled', 'pending arriving'],
@@ -80,7 +85,11 @@ test.each([
   [2, 'left left well', 'good proven'],
   [2, 'silent silent old', 'bad vanished'],
   [2, 'silent well old', 'inconclusive vanished'],
-  [2, 'silent well old-silent', 'good proven'],
+  [2, 'silent far old-silent', 'good proven'],
+  [2, 'silent well old-silent', 'inconclusive vanished'],
+  [2, 'far-silent well old-silent', 'inconclusive vanished'],
+  [1, 'sick old-sick old-sick', 'pending next-canary'],
+  [1, 'sick old-ill old-ill', 'inconclusive no-evidence'],
 ])('in step %i, "%s" is %s', (step, processes, expected) => {
   const witnesses = processes
     .split(' ')

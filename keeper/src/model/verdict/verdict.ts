@@ -2,10 +2,11 @@
 
 import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
 import { isSupervisor } from '../process.js'
 import { DEPLOYED_LABEL } from '../records/deploy.js'
 import { idleMetricsOf } from './outcome.js'
-import { type ChangeVerdict, type Finding, hasChange, runsNothing, type Witness } from './types.js'
+import { type ChangeVerdict, type Finding, hasChange, OVERDUE_MS, runsNothing, type Witness } from './types.js'
 
 export interface Evidence {
   readonly witnesses: readonly Witness[]
@@ -83,8 +84,16 @@ export function commonFailure(all: Witnesses): Finding | undefined {
   const share = failing.length / changed.length
   const isChance = alike.length === 1 && controls.length > 1
   if (!alike[0] || isChance || !share || alike.length / controls.length <= share / 2) return undefined
-  const reason = `${namesOf(alike)} without the change ${alike.length > 1 ? 'fail' : 'fails'}, too: ${troubleOf(alike[0])}`
+  const reason = `${namesOf(alike)} without the change ${alike.length > 1 ? 'fail' : 'fails'}, too: ${troubleOf(alike[0]) || 'it has just started again'}`
   return { cause: 'common-failure', reason, isDoubt: true }
+}
+
+export function areMostWell(all: Witnesses): boolean {
+  const working = all.filter((one) => !runsNothing(one))
+  const well = working.filter(
+    (one) => one.health.state === 'healthy' && !isTroubled(one) && one.provenAgoMs <= OVERDUE_MS,
+  )
+  return well.length > working.length / 2
 }
 
 /** Why the change is bad. With `isExcused`, failures have another cause. */
@@ -130,12 +139,20 @@ function isLone({ witnesses: all, step }: Evidence): boolean {
   return step !== 1 && others >= MANY && (length === 1 || length < others * LONE_SHARE)
 }
 
-/** The processes without an agent that fell silent within their watch, unless others did with them, as on a lost host. */
+/**
+ * The processes without an agent that fell silent within their watch. Those of a lost host are left out: none of its
+ * processes is heard, and one of them fell silent with the others though it had no reason.
+ */
 function vanishedOf({ witnesses, watchMs }: Evidence): Witness[] {
-  const silent = witnesses.filter(({ presence, process }) => presence === 'silent' && !process.placement)
+  const isSilent = ({ presence, process }: Witness): boolean => presence === 'silent' && !process.placement
+  if (!witnesses.some(isSilent)) return []
   const isSuspect = (one: Witness): boolean => one.wasSent && !one.wasSick && one.provenMs < Math.max(1, watchMs)
-  const others = silent.filter((one) => !isSuspect(one)).slice(0, limits.problemProcessesMax)
-  return silent.filter((one) => isSuspect(one) && !others.some((other) => beganTogether(one, other)))
+  return [...groupBy(witnesses, (one) => one.hostOf()).values()].flatMap((some) => {
+    const isHeard = some.some(({ presence, health }) => presence === 'here' && health.state === 'healthy')
+    const silent = some.filter(isSilent)
+    const others = isHeard ? [] : silent.filter((one) => !isSuspect(one)).slice(0, limits.problemProcessesMax)
+    return silent.filter((one) => isSuspect(one) && !others.some((other) => beganTogether(one, other)))
+  })
 }
 
 function doubtOf(evidence: Evidence): Finding | undefined {
@@ -182,7 +199,13 @@ function lackOfProof(evidence: Evidence): Finding | undefined {
   const doubtful = higherErrors(all) ?? awaited(well.filter(({ finding }) => finding)) ?? unobserved(well)
   const overMs = goodMsOf(evidence) - watchMs
   if (doubtful || overMs < 0) return doubtful ?? { cause: 'watching', reason: '' }
-  const late = watchMs > 0 ? well.filter(({ provenAgoMs }) => provenAgoMs > overMs) : []
+  // The next step must know whether its processes were healthy, and one that has missed a probe will soon show it.
+  const isUnclear = ({ isReached, health, provenAgoMs }: Witness): boolean =>
+    !isReached &&
+    health.state === 'healthy' &&
+    provenAgoMs > OVERDUE_MS &&
+    Math.max(provenAgoMs, overMs) < limits.verdictControlsMs
+  const late = watchMs > 0 ? all.filter((one) => (isFor(one) ? one.provenAgoMs > overMs : isUnclear(one))) : []
   if (late.length > 0) return { cause: 'watching', reason: `waits for a probe or heartbeat of ${namesOf(late)}` }
   return well.length > 0 ? undefined : withoutEvidence(evidence)
 }
@@ -202,9 +225,10 @@ function withoutEvidence({ witnesses: all, step }: Evidence): Finding | undefine
   const mayServe = ({ health: { cause } }: Witness): boolean => !cause || cause === 'probe' || cause === 'hung'
   const healthy = waiting.filter((one) => !isTroubled(one) && !runsNothing(one))
   const spared = healthy[0] ?? waiting.findLast(mayServe)
-  const mayTrySick = sick.length < BLIND_CANARIES_MAX
-  const next =
-    healthy.length > 1 || !sick[0] ? (healthy[0] ?? waiting[0]) : waiting.find((one) => mayTrySick && one !== spared)
+  // The change is no cure for one that has fallen ill since, and its failure with the change would go unseen.
+  const mayTry = (one: Witness): boolean =>
+    sick.length < BLIND_CANARIES_MAX && one !== spared && (one.wasSick || !isTroubled(one))
+  const next = healthy.length > 1 || !sick[0] ? (healthy[0] ?? waiting[0]) : waiting.find(mayTry)
   // A program may end in order because of the change. A smaller `count` is another matter.
   const left = all.filter(
     (one) =>

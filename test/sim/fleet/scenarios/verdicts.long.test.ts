@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { limits } from '../../../../keeper/src/base/limits.js'
 import { version } from '../room.js'
 import { open as openDeployed } from './deployed.js'
 import { openScene } from './scene.js'
@@ -130,4 +131,47 @@ test('a process that a lifted brake has skipped still gives evidence when it is 
   await fleet.until('the canary', () => having() === 1)
   await fleet.join(rooms.slice(3))
   expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-4 refused/)
+})
+
+test('a process that lost its slot by ill health comes last for one, until it has been well in it', async () => {
+  const fleet = await openScene(version(1, 'slots: 1'))
+  const rooms = fleet.add(3)
+  let ill: string
+  for (const room of rooms) {
+    room.onJoin = (keeper) => {
+      keeper.health(() => room.name !== ill || new Error('ill'))
+      keeper.run({ start() {} })
+    }
+    await fleet.join([room])
+  }
+  const holds = (name) => fleet.until(name, () => fleet.record('slot', 'push/room/0')?.instance === name)
+  await holds('room-0')
+  ill = 'room-0'
+  await holds('room-1')
+  ill = ''
+  await fleet.pass(10_000)
+  rooms[1].kill()
+  await holds('room-2')
+  rooms[2].kill()
+  await holds('room-0')
+  expect(fleet.record('demoted', 'push/room/room-0')).toBeDefined()
+  await fleet.pass(limits.demotedMs + 1_000)
+  expect(fleet.record('demoted', 'push/room/room-0')).toBeUndefined()
+})
+
+test('a process whose host is lost was not sick, so its failure on the next host counts', async () => {
+  const file =
+    'rollout: { steps: [1], watch: 60s }\ndeploy: { count: 3, command: [room, v1], place: { hostLost: 10s } }'
+  const onStart = (room) => {
+    room.onValue = (n) => n === 2 && room.name === 'room-2' && room.service.exit(1)
+  }
+  const { fleet, hosts, hostOf, reach } = await openDeployed(file, { onStart })
+  await fleet.apply(version(2, file))
+  await reach('v1:2 v1:1 v1:1')
+  await fleet.pass(52_000)
+  const host = hosts.find(({ computer }) => computer === hostOf(2))
+  host.computer.isCutOff = true
+  host.losePower()
+  await fleet.pass(60_000)
+  expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-2/)
 })
