@@ -94,15 +94,16 @@ test.each([
   expect(await page('push')).not.toContain(QUOTE)
 })
 
-test('an access file names and counts whom it shuts out, and is the suspect of their refusal', async () => {
+test('an access file names whom it shuts out, passes the limit, and is the suspect of their refusal', async () => {
   const { site, run, access } = await scene('{}')
   await site.startAgent('h1', [], { KEEPER_TOKEN: 'h1' })
   expect(await run('admin', 'plan', await access(lines.toReversed()))).toContain('0 of 2 processes affected')
   const folder = await access(lines.slice(0, -2))
-  const plan = await run('admin', 'plan', folder, '--max-affected', '50%')
+  const plan = await run('admin', 'plan', folder, '--max-affected', '1%')
   expect(plan).toContain('2 of 3 processes affected')
-  expect(plan).toContain('reaches 2 of 3 live processes')
-  for (const output of [plan, await run('admin', 'apply', folder)]) {
+  for (const output of [plan, await run('admin', 'apply', folder, '--max-affected', '1%')]) {
+    expect(output).toMatch(/^0 /)
+    expect(output).not.toContain('parked')
     expect(output).toContain('shuts out 2: h1, billing-1')
     expect(output).toContain('shuts out the agent of h1, connected as token:h1')
   }

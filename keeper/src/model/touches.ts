@@ -37,7 +37,7 @@ export interface Touches {
   readonly byConfig: ReadonlyMap<string, readonly Subject[]>
   /** How many processes there are: sessions, readers by HTTP, and the instances that services should have. */
   readonly existing: number
-  /** `existing`, and the touched instances that are new or are jobs between runs. */
+  /** `existing`, the touched instances that are new or are jobs between runs, and the agents that are shut out. */
   readonly total: number
 }
 
@@ -100,9 +100,9 @@ export function touchesOf(
 
   const services = allSpecs.flatMap(({ role, before }) => (before.deploy?.schedule ? [] : wantedBy(role, before)))
   const down = new Set(services.filter((path) => !live.has(path)))
-  const existing = live.size + down.size + agents.length
+  const existing = live.size + down.size
   const others = [...touched.keys()].filter(({ path, hasSession, reads }) => !hasSession && !reads && !down.has(path))
-  return { touched: [...touched.values()], byConfig, existing, total: existing + others.length }
+  return { touched: [...touched.values()], byConfig, existing, total: existing + others.length + agents.length }
 }
 
 /** The sessions that a new access file ends. Only here do agents count as processes. */

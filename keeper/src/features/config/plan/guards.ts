@@ -75,7 +75,8 @@ const isEmpty = (record: ConfigRecord | undefined): boolean =>
 
 /** When a touch disturbs the work of a process: `never`, `always`, or unless a rollout brings it step by step. */
 const disturbs: Readonly<Record<Touch, 'never' | 'unless-staged' | 'always'>> = {
-  'shut-out': 'always',
+  // A revocation must not wait for an approval.
+  'shut-out': 'never',
   stop: 'always',
   start: 'never',
   move: 'always',
@@ -96,8 +97,8 @@ function tooManyAffected(
   { share, atLeast }: AffectedLimit,
   staged: ReadonlySet<string>,
 ): Guard[] {
-  const isDisturbed = ({ subject, how: strongest, byRoleFile, byValues }: Touched): boolean =>
-    [strongest, byRoleFile, byValues].some((how) => {
+  const isDisturbed = ({ subject, byRoleFile, byValues }: Touched): boolean =>
+    [byRoleFile, byValues].some((how) => {
       const when = how ? disturbs[how] : 'never'
       return when === 'always' || (when === 'unless-staged' && !staged.has(subject.role))
     })
