@@ -19,13 +19,15 @@ export interface Placed {
   /** The program that its agent was told to run. */
   readonly program: PlacementRecord['program']
   readonly isJob: boolean
+  /** The revision since which it has been placed, on any host and with any program. */
+  readonly sinceRevision: number
   /** Set while the instance still runs the program that it was running when the keepers were restored. */
   readonly kept?: Pick<PlacementRecord, 'program' | 'revision'>
 }
 
 /** The deployed instances of a role, or of all roles, running or not. */
 export const readPlaced = (store: StoreReader, ...role: [string] | []): Placed[] =>
-  readRecords(store, DEFAULT_NAMESPACE, 'placement', ...role).map(({ path, record }) => {
+  readRecords(store, DEFAULT_NAMESPACE, 'placement', ...role).map(({ path, record, kv }) => {
     const { host } = record
     const [cluster = '', role = '', instance = ''] = path.split('/')
     const ofHost = readRecord(store, DEFAULT_NAMESPACE, 'host', host)?.record.labels
@@ -36,6 +38,7 @@ export const readPlaced = (store: StoreReader, ...role: [string] | []): Placed[]
       hostLabels: { ...ofHost, host },
       program: record.program,
       isJob: record.job !== undefined,
+      sinceRevision: kv.createRevision,
       ...(isKept(record) && { kept: record }),
     }
   })

@@ -75,7 +75,7 @@ export interface ConfigRecord {
   readonly stagedFrom?: number
   /** Set if the role file was edited during a rollout. It names that rollout, while `changeSet` names the edit. */
   readonly stagedBy?: { readonly id: string; readonly revision: number }
-  /** Set on a role file that a take-back wrote. If it has no `deploy`, the role's processes stop. */
+  /** Set by a take-back on the file of a role that did not run before. If it has no `deploy`, the role's processes stop. */
   readonly stopsRole?: true
   readonly changeSet: string
 }

@@ -199,13 +199,17 @@ function sharedNames(rollout: Rollout, drafts: readonly Draft[]): string[] {
 export const isRestored = ({ storeEpoch, clusterVersion }: StagingView, { record }: Rollout): boolean =>
   clusterVersion >= sinceVersion.wayBack && storeEpoch !== undefined && (record.storeEpoch ?? 1) !== storeEpoch
 
-/** Marks the drafts of a take-back, so that a role stops if they remove its `deploy`. */
-export const stoppingRoles = ({ clusterVersion }: StagingView, drafts: readonly Draft[]): readonly Draft[] =>
-  drafts.map((draft) =>
-    clusterVersion >= sinceVersion.wayBack && roleOfFile(draft.record.name) !== undefined
-      ? { ...draft, record: { ...draft.record, stopsRole: true } }
-      : draft,
-  )
+/**
+ * Marks the drafts that take back the change at `revision`, so that a role stops if they remove its `deploy`. A role
+ * with an instance from before that change runs on.
+ */
+export const stoppingRoles = (view: StagingView, drafts: readonly Draft[], revision: number): readonly Draft[] =>
+  drafts.map((draft) => {
+    const role = roleOfFile(draft.record.name)
+    if (role === undefined || view.clusterVersion < sinceVersion.wayBack) return draft
+    const ranBefore = view.placed(role).some(({ sinceRevision }) => sinceRevision < revision)
+    return ranBefore ? draft : { ...draft, record: { ...draft.record, stopsRole: true } }
+  })
 
 export const isBlocking = (rollout: Rollout, drafts: readonly Draft[]): boolean =>
   sharedNames(rollout, drafts).length > 0 || rollout.record.roles.some(({ role }) => drafts.some(concerns(role)))

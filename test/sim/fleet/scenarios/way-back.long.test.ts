@@ -104,6 +104,33 @@ test.each(['an undo', 'a revert'])(
   },
 )
 
+describe.each(['an undo', 'a revert'])('%s leaves running what ran without `deploy` before a change', (how) => {
+  const DEPLOY = 'deploy: { command: [mailer, m1-sleeps] }'
+  const files = (n: number, mailer: string) => ({
+    ...version(n, deployed('v1')),
+    '_keeper/roles/push/mailer.yaml': mailer,
+  })
+
+  test.each([
+    ['adds it again', DEPLOY],
+    ['sets another key of the role', STEPS],
+  ])('that %s', async (_what, mailer) => {
+    const { fleet, all, reach } = await open(deployed('v1'))
+    await fleet.apply(files(1, DEPLOY))
+    const mailers = () => all.filter(({ name }) => name === 'mailer-0').map(({ service }) => service.isAlive)
+    await fleet.until('the mailer', () => mailers()[0])
+    await fleet.ask('control', 'Approve', { id: (await fleet.apply(files(1, '{}'))).parked.id })
+    const { changeSet } = await fleet.apply(files(2, mailer))
+    await reach('v1:2 v1:1 v1:1')
+    const [{ touches }] =
+      how === 'an undo' ? await fleet.ask('changes', 'Undo', { changeSet }) : [await fleet.apply(files(1, '{}'))]
+    await reach('v1:1 v1:1 v1:1')
+    await fleet.pass(10_000)
+    expect(mailers()).toEqual([true])
+    expect(touches.groups.map(({ how }) => how)).not.toContain('stop')
+  })
+})
+
 describe('a rollout out of a snapshot', () => {
   test('gives way to newer files, which bring its other values by steps too', async () => {
     const { fleet, rooms, reach } = await onCanary()

@@ -44,7 +44,7 @@ export function planUndo(
   const intervention = { holds, undoes: id, ...(all.some((name) => !taken.has(name)) && { isPart: true as const }) }
   const isOpen = isOpenWave(view, target.record, options.wallMs)
   const isOnItsWay = isOpen || view.rollouts().some(({ record }) => record.id === id && !record.ended)
-  const wanted = isOnItsWay ? stoppingRoles(view, drafts) : drafts
+  const wanted = isOnItsWay ? stoppingRoles(view, drafts, target.modRevision) : drafts
   const isTakeBack = takeBackId !== undefined && isOpen
   const plan = planIntervention(view, wanted, intervention, { ...options, isTakeBack }, blobs)
   return { plan: { ...plan, blobs }, warnings }

@@ -43,7 +43,7 @@ export function waysBack(view: PublishView, drafts: readonly Draft[], options: P
     const back = ifUndoable(() => revertingDrafts(view, target, drafts, options)) ?? []
     const others = running.filter((one) => one !== rollout)
     if (back.length > 0 && rolloutConflicts(others, back).length === 0)
-      return [{ why: 'reverted', id, rollout, drafts: stoppingRoles(view, back) }]
+      return [{ why: 'reverted', id, rollout, drafts: stoppingRoles(view, back, target.modRevision) }]
     if (rollout?.record.source !== source || !isRestored(view, rollout) || !isBlocking(rollout, staged)) return []
     // What has reached all its processes stays. The rest goes by the steps of the new rollout.
     const partway = new Set(rollout.record.roles.flatMap((part) => (isAtLastStep(part) ? [] : part.names)))
