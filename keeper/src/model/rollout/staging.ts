@@ -77,7 +77,7 @@ export function planStaging(
   // At once: keep only the roles whose program changes, each as one step that has already begun.
   const roles = isAtOnce ? planned.flatMap((part) => (part.restarts ? { ...part, turns: [[]], step: 1 } : [])) : planned
   const guards = [
-    ...blocking.map(rolloutGuard),
+    ...blocking.map((rollout) => rolloutGuard(view, rollout)),
     ...holdGuards(changes, change.heldDrafts),
     // `changes` omits the operating drafts. If there are any, recompute with them, because they may lower `count`.
     ...(drafts.length < change.drafts.length ? deployGuards(view, change) : changes.flatMap(shrinkGuards)),
@@ -217,10 +217,12 @@ export const isBlocking = (rollout: Rollout, drafts: readonly Draft[]): boolean 
 const titleOf = ({ revision, record }: Rollout): string =>
   `the rollout r${revision} of ${briefList(record.roles.map(({ role }) => role))}`
 
-const rolloutGuard = (rollout: Rollout): Guard => ({
+const RESTORED_ADVICE = ' (it came out of a snapshot: run `keeper control resume` if `keeper status` advises that)'
+
+const rolloutGuard = (view: StagingView, rollout: Rollout): Guard => ({
   kind: 'rollout',
   behind: rollout.record.id,
-  message: `waits for the end of ${titleOf(rollout)}, which \`keeper undo r${rollout.revision}\` takes back`,
+  message: `waits for the end of ${titleOf(rollout)}, which \`keeper undo r${rollout.revision}\` takes back${isRestored(view, rollout) ? RESTORED_ADVICE : ''}`,
 })
 
 /** Parks a new program while a config that it needs is held. */

@@ -153,3 +153,32 @@ describe('a rollout out of a snapshot', () => {
     expect(await fleet.apply(version(3, STEPS))).toMatchObject({ changed: true, held: [] })
   })
 })
+
+describe.each(['a secret', 'another source'])('files that wait for the restored rollout of %s', (what) => {
+  const files = (n: number) => version(n, 'rollout: { steps: [1], watch: 5s }', { password: `\${secret:db}` })
+  const secret = (value: string) => ({ name: 'db', value: Buffer.from(value) })
+  const other = (n: number) => ({
+    'shop/cart.json': JSON.stringify({ n }),
+    '_keeper/settings.yaml': 'audiences: { shop/cart: { cluster: push } }',
+  })
+
+  test.each(['its end', 'its undo'])('name the commands, and follow %s', async (how) => {
+    const fleet = await openScene(version(1, ''))
+    await fleet.ask('secrets', 'Put', secret('old'))
+    await fleet.apply(files(1))
+    await fleet.apply(other(1), { source: 'shop' })
+    const rooms = await fleet.join(fleet.add(3))
+    if (what === 'a secret') await fleet.ask('secrets', 'RollOut', secret('new'))
+    else await fleet.apply(other(2), { source: 'shop' })
+    await fleet.pass(1_000)
+    await fleet.ask('operations', 'SetPaused', { paused: true })
+    await (await backUp(fleet))()
+    const [advice] = (await fleet.apply(files(2))).parked.guards
+    if (how === 'its undo') await fleet.ask('changes', 'Undo', { changeSet: /`keeper undo (\w+)`/.exec(advice)[1] })
+    await fleet.ask('operations', 'SetPaused', { paused: false })
+    await fleet.until('the newer files', () => rooms.every(({ value }) => value.own === 2))
+    const password = what === 'a secret' && how === 'its end' ? 'new' : 'old'
+    expect(rooms).toMatchObject(rooms.map(() => ({ password })))
+    expect(advice).toContain('`keeper control resume`')
+  })
+})
