@@ -46,6 +46,20 @@ describe.skipIf(noCertificates())('the way back in waves', () => {
     await world.allHave(good + 1)
   })
 
+  test('a cure that keeps an undone line is told the line, and the option that publishes it', async () => {
+    await world.publish({ max: good + 1, pool: 'wrong' })
+    expect(await world.run('undo', '--site', 'all')).toMatchObject({ code: 0 })
+    await world.write({ max: good + 1, pool: 'right' })
+    const atOneSite = world.applyAll.map((word) => (word === 'all' ? 'bj' : word))
+    const advice = /undone: push\/room.yaml:2 \(if that is right, add `--release (\S+)` to this command/
+    const refused = await apply('--release-corrected')
+    for (const one of [refused, await world.run(...atOneSite, '--release-corrected')])
+      expect([one.code, one.stdout + one.stderr]).toEqual([4, expect.stringMatching(advice)])
+    const [, name] = advice.exec(refused.stdout)
+    expect(await apply('--release-corrected', '--release', name, '--watch', '0s')).toMatchObject({ code: 0 })
+    await world.allHave(good + 1)
+  })
+
   test('a revert takes halted waves back, and its other files go in waves', async ({ onTestFinished }) => {
     await (await watchedAtStaging()).kill()
     await world.write({ max: good }, { 'shop/cart.yaml': 'a: 1\n' })

@@ -52,8 +52,8 @@ function add(counts: Map<number, number>, hash: number): void {
   counts.set(hash, (counts.get(hash) ?? 0) + 1)
 }
 
-/** The pieces of a file; `undefined` stands for a missing file. */
-export function piecesOf(bytes: Uint8Array | undefined): Pieces {
+/** The pieces of a file; `undefined` stands for a missing file. `onPiece` gets each line and part, with its line number. */
+export function piecesOf(bytes: Uint8Array | undefined, onPiece?: (hash: number, line: number) => void): Pieces {
   const lines = new Map<number, number>()
   const parts = new Map<number, number>()
   const keys = new Map<number, number>()
@@ -61,7 +61,7 @@ export function piecesOf(bytes: Uint8Array | undefined): Pieces {
   const text = textOf(bytes)
   // The lines above that are indented less, outermost first. Equal lines of two sections are different pieces.
   const sections: { readonly indent: number; readonly hash: number }[] = []
-  for (const line of text.split('\n')) {
+  for (const [at, line] of text.split('\n').entries()) {
     const content = line.trim().replace(/,$/, '')
     if (content === '') continue
     const indent = line.length - line.trimStart().length
@@ -70,9 +70,12 @@ export function piecesOf(bytes: Uint8Array | undefined): Pieces {
     const hash = crc32(`${content}\n`, section)
     sections.push({ indent, hash })
     add(lines, hash)
+    onPiece?.(hash, at + 1)
     for (const part of content.split(SEPARATORS).map((one) => one.trim())) {
       if (part === '') continue
-      add(parts, part === content ? hash : crc32(`${part}\n`, section))
+      const partHash = part === content ? hash : crc32(`${part}\n`, section)
+      add(parts, partHash)
+      onPiece?.(partHash, at + 1)
       add(keys, crc32(part.split(KEY_END, 1)[0] ?? '', section))
     }
   }
@@ -116,6 +119,14 @@ export function fateOf({ lines, parts, keys = [] }: FileEdit, version: Pieces): 
   if (fate !== 'overwritten') return fate
   // The edit added more keys than it removed, and the version lacks them.
   return missingOf(keys, version.keys).length > keys.filter(isRemoval).length ? 'taken-back' : fate
+}
+
+/** The numbers of the lines in which a version brings back what the edit removed. */
+export function linesBroughtBack({ lines, parts }: FileEdit, bytes: Uint8Array | undefined): number[] {
+  const removed = new Set([...lines, ...parts].filter(isRemoval).map(({ hash }) => hash))
+  const found = new Set<number>()
+  piecesOf(bytes, (hash, line) => removed.has(hash) && found.add(line))
+  return [...found]
 }
 
 const isRemoval = ({ before, after }: CountedPiece): boolean => after < before

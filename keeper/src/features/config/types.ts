@@ -187,6 +187,8 @@ export interface FilesState {
   readonly released: readonly string[]
   /** The configs that are published although their files are unchanged, because their hold was released before. */
   readonly restored: readonly string[]
+  /** For people: the lines for which `releasesCorrected` keeps a hold, and how to publish them. */
+  readonly uncorrected?: string
 }
 
 /** The transaction of a change set. It must not be proposed if it has `problems`. */

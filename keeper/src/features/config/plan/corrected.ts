@@ -61,13 +61,19 @@ function sinceFiles(past: readonly Past[]): Past[] {
   return past.slice(Math.max(0, newest))
 }
 
-function verdictOf(folder: Folder, name: string, past: readonly Past[]): Verdict {
+/** The lines of a held config's files that an intervention has taken out, as `FILE:LINE`. */
+export const undoneLinesOf = (folder: Folder, name: string): string[] =>
+  editsOf(folder, name, sinceFiles(folder.pastOf(name)), 'judge').flatMap((edit) => folder.linesAgainst(name, edit))
+
+function editsOf(folder: Folder, name: string, past: readonly Past[], how: 'judge' | 'judgeValues'): JudgedEdit[] {
   const configs = past.map(({ entry }) => entry.config)
-  const editsBy = (how: 'judge' | 'judgeValues'): JudgedEdit[] =>
-    configs.slice(1).flatMap((after, at) => folder[how](name, configs[at], after, configs.at(-1)))
-  const ofFiles = editsBy('judge')
+  return configs.slice(1).flatMap((after, at) => folder[how](name, configs[at], after, configs.at(-1)))
+}
+
+function verdictOf(folder: Folder, name: string, past: readonly Past[]): Verdict {
+  const ofFiles = editsOf(folder, name, past, 'judge')
   // A config that went back only for a value that it refers to has no edit of its own files.
-  const edits = ofFiles.length > 0 ? ofFiles : editsBy('judgeValues')
+  const edits = ofFiles.length > 0 ? ofFiles : editsOf(folder, name, past, 'judgeValues')
   if (edits.length === 0) return 'unaffected'
   // Another value corrects a mistake. But it would replace the value of an edit, which its author may not know of.
   const isEdited = past.at(-1)?.entry.action === 'edit'

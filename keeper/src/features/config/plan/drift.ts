@@ -12,6 +12,7 @@ export function driftDiagnostics(
     ...differing.map((name) =>
       view.hold(name) ? heldWarning(name) : note(`${name} differs from its files: ${compare(name)}`),
     ),
+    ...(files?.uncorrected ? [warning(files.uncorrected)] : []),
     ...(files?.restored ?? []).map((name) =>
       note(`${name} differs from its files and is not held, so the files replace it`),
     ),
@@ -22,9 +23,9 @@ const compare = (name: string): string => `see \`keeper diff ${name} --live DIR\
 
 const note = (message: string): Diagnostic => ({ severity: 'note', rule: 'source/differs', file: '', message })
 
-const heldWarning = (name: string): Diagnostic => ({
-  ...note(
+const warning = (message: string): Diagnostic => ({ ...note(message), severity: 'warning' })
+
+const heldWarning = (name: string): Diagnostic =>
+  warning(
     `${name} is held, and its files are not live: ${compare(name)}; revert them, or publish them with \`keeper apply DIR --release ${name}\``,
-  ),
-  severity: 'warning',
-})
+  )

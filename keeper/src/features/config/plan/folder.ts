@@ -6,6 +6,7 @@ import {
   type Fate,
   type FileEdit,
   fateOf,
+  linesBroughtBack,
   onePieceOf,
   type Pieces,
   piecesOf,
@@ -83,6 +84,14 @@ export class Folder {
   /** As `judge`, for the compiled values. Each combination of overlays counts as a file. */
   judgeValues(name: string, before: WithValues, after: WithValues, newest: WithValues): JudgedEdit[] {
     return this.#judge(asFiles(before), asFiles(after), asFiles(newest), asFiles(this.configs.get(name)))
+  }
+
+  /** Where the files of a config bring back what an edit removed, as `FILE:LINE`. */
+  linesAgainst(name: string, edit: JudgedEdit): string[] {
+    const hash = hashAt(this.configs.get(name), edit.path)
+    // A file beyond the limit was not compared by lines.
+    if (edit.fate !== 'taken-back' || hash === undefined || !this.#pieces.has(hash)) return []
+    return linesBroughtBack(edit, this.#blobs.get(hash) ?? this.#view.blob(hash)).map((line) => `${edit.path}:${line}`)
   }
 
   #judge(before: WithFiles, after: WithFiles, newest: WithFiles, own: WithFiles): JudgedEdit[] {

@@ -89,6 +89,15 @@ describe('corrected files', () => {
     expect(held(shop)).toEqual(isCorrected ? [] : ['push/room'])
   })
 
+  test.each([
+    ['yaml', 3, (a: number, b: number) => `a: ${a}\n\nb: ${b}`],
+    ['json', 1, (a: number, b: number) => JSON.stringify({ a, b })],
+  ])('in %s that keep an undone line are told its number', async (format, line, text) => {
+    const files = (a: number, b: number) => ({ [`push/room.${format}`]: text(a, b) })
+    const shop = await undone(files(1, 1), files(2, 2))
+    expect((await shop.publish(files(3, 2), corrected)).files.uncorrected).toContain(`: push/room.${format}:${line} (`)
+  })
+
   test('must not bring back what a person undid during a rollout', async () => {
     const files = (limit: number, size: number) => ({
       ...room(limit, size),

@@ -1,8 +1,10 @@
 /** Decides which holds a folder ends, and which configs the remaining ones keep as they are. */
 
+import { briefList } from '../../../base/brief-list.js'
+import { limits } from '../../../base/limits.js'
 import { valuesOf } from '../records/digest.js'
 import type { HeldName, PublishOptions, PublishView } from '../types.js'
-import { correctedOf } from './corrected.js'
+import { correctedOf, undoneLinesOf } from './corrected.js'
 import { withDependents } from './dependents.js'
 import type { Folder } from './folder.js'
 import type { Loss, LostUpdates } from './lost-updates.js'
@@ -14,6 +16,8 @@ export interface Holds {
   readonly holdOf: ReadonlyMap<string, string>
   /** The undone publishes that the checkout has not seen. Their holds stay, although its files give the live values. */
   readonly doubts: readonly Loss[]
+  /** As `FilesState.uncorrected`. */
+  readonly uncorrected: string | undefined
 }
 
 export interface HeldSource {
@@ -47,7 +51,16 @@ export function holdsOf(
   for (const name of staying.filter((one) => view.hold(one)?.record.action !== 'undo'))
     for (const dependent of withDependents([name], [...folder.configs.values()]))
       if (!holdOf.has(dependent) && !release.includes(dependent) && isIntervened(dependent)) holdOf.set(dependent, name)
-  return { released: [...released], holdOf, doubts }
+  const uncorrected = releasesCorrected ? uncorrectedText(folder, staying.filter(mayPublish)) : undefined
+  return { released: [...released], holdOf, doubts, uncorrected }
+}
+
+function uncorrectedText(folder: Folder, held: readonly string[]): string | undefined {
+  const texts = held.slice(0, limits.uncorrectedNamesMax).flatMap((name) => {
+    const lines = [...new Set(undoneLinesOf(folder, name))]
+    return lines.length > 0 ? `${briefList(lines)} (if that is right, add \`--release ${name}\` to this command)` : []
+  })
+  return texts.length > 0 ? `the files keep what was undone: ${texts.join('; ')}` : undefined
 }
 
 /** Describes the hold on `heldConfig` as the reason why `name` stays. */

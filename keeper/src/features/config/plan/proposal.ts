@@ -56,7 +56,7 @@ export function propose(
   const liveDigestOf = liveDigests(view)
   const losses = checkout && !takeover ? new LostUpdates(view, folder, checkout, place) : undefined
   const isIntervened = (name: string): boolean => liveDigestOf(name) !== digestIn(before, name)
-  const { released, holdOf, doubts } = holdsOf(view, { folder, names, losses, isIntervened }, options)
+  const { released, holdOf, doubts, uncorrected } = holdsOf(view, { folder, names, losses, isIntervened }, options)
 
   // Releasing an edited config also publishes the configs that depend on it, because the edit changed them too.
   const freed = withDependents([...options.release, ...released], output.configs)
@@ -89,6 +89,7 @@ export function propose(
     files: {
       differing: compared.filter((name) => !written.has(name) && differs(name)),
       released,
+      ...(uncorrected && { uncorrected }),
       restored: claimed.filter((name) => written.has(name) && !isChanged(name) && !freed.has(name)),
     },
     published: Object.fromEntries([

@@ -33,7 +33,8 @@ export function holdProblem(view: PublishView, { held, files }: ChangeSetPlan): 
   const hold = held[0] ?? view.hold(names[0] ?? '')?.record
   if (!hold) return undefined
   const why = `${hold.action || 'rollback'} by ${hold.author}${hold.reason && !quotesProcess(hold) ? `: ${oneLine(hold.reason)}` : ''}`
-  return new KeeperError('E_HELD', `a hold keeps ${briefList(names)} from changing (${why})`, {
+  const advice = files?.uncorrected ? `; ${files.uncorrected}` : ''
+  return new KeeperError('E_HELD', `a hold keeps ${briefList(names)} from changing (${why})${advice}`, {
     names: names.slice(0, 100),
   })
 }
