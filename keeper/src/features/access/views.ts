@@ -64,20 +64,22 @@ export function ledger(view: Wire.LedgerView, requester: Requester): Wire.Ledger
 /** Hides each process's reason, which may quote its output, unless the client may read it or change its role file. */
 export function followed({ settling, verdict }: Wire.FollowView, requester: Requester): Wire.FollowView {
   if (!settling) return {}
+  const mayKnow = ({ role, instance }: Pick<Wire.TroubledProcess, 'role' | 'instance'>): boolean =>
+    !role ||
+    requester.may('read', instance ? `${role}/${instance}` : role) ||
+    requester.may('publish', roleFileName(role)) ||
+    requester.may('undo', roleFileName(role))
+  const hidden = <One extends Pick<Wire.TroubledProcess, 'role' | 'reason'>>(one: One): One => ({
+    ...one,
+    reason: `the reason needs the permission read on ${one.role}`,
+  })
   const shown = <One extends Wire.UnsettledProcess | Wire.TroubledProcess>(all: readonly One[] = []): One[] =>
-    all.map((one) => {
-      const file = roleFileName(one.role ?? '')
-      const mayKnow =
-        !one.role ||
-        requester.may('read', one.instance ? `${one.role}/${one.instance}` : one.role) ||
-        requester.may('publish', file) ||
-        requester.may('undo', file)
-      return mayKnow ? one : { ...one, reason: `the reason needs the permission read on ${one.role}` }
-    })
+    all.map((one) => (mayKnow(one) ? one : hidden(one)))
   const [unsettled, skipped, troubled] = [shown(settling.unsettled), shown(settling.skipped), shown(settling.troubled)]
   return {
     settling: { ...settling, unsettled, skipped, troubled },
-    verdict: shown(verdict ? [verdict] : [])[0] ?? null,
+    // The verdict may come from any role of the rollout, also from one that reads none of the followed configs.
+    ...(verdict && !mayKnow(verdict) && { verdict: { ...hidden(verdict), sickBefore: [], doubted: [] } }),
   }
 }
 

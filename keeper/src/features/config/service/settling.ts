@@ -155,7 +155,9 @@ export class SettlingProcesses {
     // Only the end of a rollout says that it is good or bad.
     const ofSteps = running.map(({ role }): Judged => {
       const judged = progress?.[`${id} ${role}`]?.judged ?? ofSite
-      return judged.is === 'inconclusive' ? judged : { ...judged, ...stepOver }
+      // A verdict goes to the readers of the role that decided, so it must not name the instances of this one.
+      const { tally } = judged.role === role ? judged : ofSite
+      return judged.is === 'inconclusive' ? judged : { ...judged, ...stepOver, tally }
     })
     return [...ofSteps, ...ofRoles].reduce(worseOf, ofSite)
   }
