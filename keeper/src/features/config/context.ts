@@ -7,7 +7,7 @@ import type { Rows } from '../processes/types.js'
 import type { TreeCompiler } from './compile/types.js'
 import type { Publisher } from './publish/publisher.js'
 import type { ConfigPush } from './push/config-push.js'
-import type { SourceState } from './types.js'
+import type { SourceState } from './watched-directory/types.js'
 
 /** The dependencies of the config services and HTTP routes. */
 export interface ConfigContext extends Platform {

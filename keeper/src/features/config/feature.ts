@@ -35,17 +35,10 @@ import { configsService } from './service/configs-service.js'
 import { controlService } from './service/control-service.js'
 import { secretReach, secretRollout } from './service/secret-rollout.js'
 import { configStatus } from './service/status.js'
-import type {
-  ConfigStatus,
-  Published,
-  RollOutSecret,
-  RolloutConfigs,
-  SecretReach,
-  SourceOutcome,
-  SourceState,
-} from './types.js'
+import type { ConfigStatus, Published, RollOutSecret, RolloutConfigs, SecretReach } from './types.js'
 import { DirectorySource } from './watched-directory/directory-source.js'
 import { PublisherLease } from './watched-directory/publisher-lease.js'
+import type { SourceOutcome, SourceState } from './watched-directory/types.js'
 
 export interface ConfigFeatureOptions extends WatchedOptions, Pick<SweeperOptions, 'surplusEvents'> {
   readonly hub: SessionHub

@@ -4,20 +4,18 @@ import type { Random } from '../../../base/random.js'
 import { answerOf } from '../../../model/answers.js'
 import { newChangeSetId } from '../../../model/history.js'
 import { KEEPER_AUTHOR, type PendingRecord } from '../../../model/records/config.js'
-import type { ClientRequest } from '../../../model/records/request.js'
 import { SECRET_ACTION } from '../../../model/records/secret.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { findRollout } from '../../../model/rollout/writes.js'
 import { Writes } from '../../../model/writes.js'
 import type { Member } from '../../../node/types.js'
 import { transact } from '../../../runtime/transact.js'
-import type { Rights } from '../../../session/rights.js'
 import type { Compare } from '../../../store/types.js'
 import type { CheckChange, CollectChangeWarnings } from '../../access/types.js'
 import type { Diagnostic } from '../compile/types.js'
 import { planEdit, requireBase } from '../plan/edit.js'
 import { compileEdit } from '../plan/edit-scope.js'
-import { parkedContent, planLastStep } from '../plan/intervention.js'
+import { planLastStep } from '../plan/intervention.js'
 import { asStored } from '../plan/own-files.js'
 import {
   findPending,
@@ -37,7 +35,6 @@ import { ownersOf } from '../records/owners.js'
 import { viewOf } from '../records/view.js'
 import { holdEntries } from '../records/writes.js'
 import type {
-  ChangeSetPlan,
   EditRequest,
   Owners,
   Published,
@@ -55,8 +52,9 @@ import { publishAnswerOf } from './answers.js'
 import { folderOptionsOf } from './folder-options.js'
 import { checkPublish, checkRelease, checkRollback, checkUndo, checkVerdict } from './request-checks.js'
 import { reviewed } from './reviewed.js'
-import { ChangeSetWriter, type WriteRequest } from './transaction.js'
+import { ChangeSetWriter } from './transaction.js'
 import { type KeyWarnings, WAY_BACK_RULE, warningsOf, withWarnings } from './warnings.js'
+import { interventionRequestOf, writeRequestOf } from './write-requests.js'
 
 export interface PublisherOptions {
   readonly member: Member
@@ -79,17 +77,7 @@ export interface PublisherOptions {
 type CommonFields = Pick<PublishRequest, 'author' | 'reason' | 'gitCommit' | 'spreadMs' | 'affected' | 'wave'> &
   Pick<UndoRequest, 'takeBackId'>
 
-interface Caller extends Pick<CommonFields, 'wave' | 'takeBackId'> {
-  readonly namespace?: string
-  readonly principal?: string
-  readonly rights?: Rights
-  readonly request?: ClientRequest
-  readonly dryRun?: boolean
-}
-
 const REASON_CHARS = 250
-
-const noBlobs = (): ReadonlyMap<string, Uint8Array> => new Map<string, Uint8Array>()
 
 /** Changes configs: publish, rollback, undo, edit, release, and decisions on parked change sets. */
 export class Publisher {
@@ -148,7 +136,7 @@ export class Publisher {
       return needsTwoSteps ? { ...checked, puts: [], deletes: [], guards: [] } : checked
     }
     const result = await this.#writer.write({
-      ...this.#writeRequest(request, options),
+      ...writeRequestOf(request, options),
       plan,
       blobs: () => compiled.blobs,
       park: (view, parked) => planParking(view, stored.output.configs, parked, { ...options, release: stored.release }),
@@ -200,7 +188,7 @@ export class Publisher {
       warnings = found.diagnostics
       return found.plan
     }
-    return withWarnings(await this.#writer.write({ ...this.#interventionRequest(request, options), plan }), warnings)
+    return withWarnings(await this.#writer.write({ ...interventionRequestOf(request, options), plan }), warnings)
   }
 
   /**
@@ -216,7 +204,7 @@ export class Publisher {
       warnings = found.warnings
       return found.plan
     }
-    return withWarnings(await this.#writer.write({ ...this.#interventionRequest(request, options), plan }), warnings)
+    return withWarnings(await this.#writer.write({ ...interventionRequestOf(request, options), plan }), warnings)
   }
 
   /** Gives a secret a new value, by the steps of each role. Rejects as `planSecretRollout` throws. */
@@ -224,7 +212,7 @@ export class Publisher {
     checkRollback(request)
     const options = this.#options(request, { source: SECRET_ACTION, action: SECRET_ACTION })
     const plan = (view: PublishView) => planSecretRollout(view, request, options)
-    return this.#writer.write({ ...this.#writeRequest(request, options), plan })
+    return this.#writer.write({ ...writeRequestOf(request, options), plan })
   }
 
   /**
@@ -245,7 +233,7 @@ export class Publisher {
       warnings = warningsOf(view, planned, output, this.#keyWarnings)
       return { ...planned, blobs: output.blobs }
     }
-    const result = await this.#writer.write({ ...this.#interventionRequest(request, options), plan })
+    const result = await this.#writer.write({ ...interventionRequestOf(request, options), plan })
     return withWarnings(result, await warnings)
   }
 
@@ -280,7 +268,7 @@ export class Publisher {
     const options = { ...this.#options({ author, reason }, { source, action }), changeSet: record.id }
     const by = { author: request.author, reason: request.reason, wallMs: this.#clock.wall() }
     const plan = (view: PublishView) => planApproval(view, record.id, by)
-    return this.#writer.write({ ...this.#writeRequest(request, options), permission: 'approve', plan })
+    return this.#writer.write({ ...writeRequestOf(request, options), permission: 'approve', plan })
   }
 
   /** Reverts a failing rollout. `reason` quotes a process of `role`. Rejects with E_NOT_FOUND if it has ended. */
@@ -290,7 +278,7 @@ export class Publisher {
       if (findRollout(view, id)?.record.ended) throw new KeeperError('E_NOT_FOUND', `the rollout ${id} has ended`)
       return planUndo(view, { changeSet: id }, { ...options, reasonOf: role }).plan
     }
-    return this.#writer.write({ ...this.#writeRequest({}, options), plan, guardedBy })
+    return this.#writer.write({ ...writeRequestOf({}, options), plan, guardedBy })
   }
 
   /**
@@ -303,7 +291,7 @@ export class Publisher {
     const options = resumedOptions(now, parked, this.#clock.wall())
     try {
       await this.#writer.write({
-        ...this.#writeRequest({}, options),
+        ...writeRequestOf({}, options),
         waitedFor: options.author,
         plan: (view) => planResumption(view, options),
         park: (view, plan) => planParking(view, parkedConfigs(view, parked.record), plan, options),
@@ -355,7 +343,7 @@ export class Publisher {
     const options = this.#options(request, { source: 'approve', action: 'approve' })
     const { author, reason, wallMs } = options
     const plan = (view: PublishView) => planLastStep(view, request.id, { author, reason, wallMs })
-    return this.#writer.write({ ...this.#writeRequest(request, options), permission: 'approve', plan })
+    return this.#writer.write({ ...writeRequestOf(request, options), permission: 'approve', plan })
   }
 
   #requireAllowed(): void {
@@ -382,31 +370,6 @@ export class Publisher {
     const wallMs = this.#clock.wall()
     const how = { gitCommit, spreadMs, ...(affected !== undefined && { affected }) }
     return { ...rest, ...how, author, reason, changeSet, wallMs, takeover: false, release: [] }
-  }
-
-  #writeRequest(
-    { namespace, principal, rights, request, wave, takeBackId, dryRun = false }: Caller,
-    by: PublishOptions,
-  ): Omit<WriteRequest, 'plan'> {
-    const { changeSet } = by
-    return {
-      namespace: namespace || DEFAULT_NAMESPACE,
-      principal: principal ?? 'system',
-      rights,
-      permission: by.action === 'undo' || by.action === 'rollback' ? 'undo' : 'publish',
-      changeSet,
-      by,
-      dryRun,
-      blobs: noBlobs,
-      wave,
-      isTakeBack: takeBackId !== undefined,
-      ...(request && !dryRun && { request }),
-    }
-  }
-
-  #interventionRequest(request: Caller, by: PublishOptions): Omit<WriteRequest, 'plan'> {
-    const park = (view: PublishView, plan: ChangeSetPlan) => planParking(view, parkedContent(plan.drafts), plan, by)
-    return { ...this.#writeRequest(request, by), park }
   }
 
   #view(namespace: string | undefined): PublishView {

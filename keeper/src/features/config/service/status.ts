@@ -4,7 +4,8 @@ import type { SourceRecord } from '../../../model/records/config.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
 import { digestOf } from '../records/digest.js'
-import type { ConfigStatus, SourceState } from '../types.js'
+import type { ConfigStatus } from '../types.js'
+import type { SourceState } from '../watched-directory/types.js'
 
 /** The config part of `keeper status`. */
 export function configStatus(context: Pick<ConfigContext, 'member' | 'sources'>): (namespace: string) => ConfigStatus {

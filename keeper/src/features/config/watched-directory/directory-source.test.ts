@@ -14,9 +14,9 @@ import { tree } from '../compile/testing/tree.js'
 import type { SourceTree } from '../compile/types.js'
 import { Publisher } from '../publish/publisher.js'
 import { makeShop, put, type Shop } from '../testing/shop.js'
-import type { SourceOutcome } from '../types.js'
 import { DirectorySource, type DirectorySourceOptions } from './directory-source.js'
 import type { LeaseCondition } from './publisher-lease.js'
+import type { SourceOutcome } from './types.js'
 
 const cleanups: (() => Promise<unknown>)[] = []
 afterEach(async () => {

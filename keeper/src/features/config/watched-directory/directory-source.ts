@@ -9,9 +9,10 @@ import type { TreeWatch, WatchOptions } from '../compile/source/watcher.js'
 import type { CompileOutput, SourceTree, TreeCompiler } from '../compile/types.js'
 import { parkedError } from '../plan/parking.js'
 import type { Publisher } from '../publish/publisher.js'
-import type { AffectedLimit, PublishRequest, SourceOutcome, SourceState } from '../types.js'
+import type { AffectedLimit, PublishRequest } from '../types.js'
 import type { LeaseCondition, PublisherLease } from './publisher-lease.js'
 import { SourceReport } from './source-report.js'
+import type { SourceOutcome, SourceState } from './types.js'
 
 /** The signature of `watchTree`. */
 export type WatchTree = (directory: string, options: WatchOptions) => Pick<TreeWatch, 'close' | 'flush'>

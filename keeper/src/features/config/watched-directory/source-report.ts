@@ -1,7 +1,8 @@
 import type { KeeperError } from '../../../base/errors.js'
 import type { Logger } from '../../../base/logger.js'
 import type { Diagnostic } from '../compile/types.js'
-import type { HeldName, SourceOutcome, SourceState } from '../types.js'
+import type { HeldName } from '../types.js'
+import type { SourceOutcome, SourceState } from './types.js'
 
 export interface SourceReportOptions {
   readonly source: string
