@@ -51,7 +51,7 @@ test.each([
   ['a missed probe does not excuse a crash with the change', 300_307],
   ['nor does a sickness that all processes have shared', 300_347],
   ['exits count again once most processes have recovered', 300_105],
-  ['a failed reload waits for the probes of the others', 310_344],
+  ['a first step under `keeper exec` has a holder', 310_344],
 ])('%s', async (_, seed) => {
   expect(await linesOf(seed)).toEqual([expect.stringContaining(' right (')])
 })

@@ -4,6 +4,7 @@ import type { Program } from '@keeper/agent'
 import { briefList } from '../../base/brief-list.js'
 import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
+import { isSupervisor } from '../process.js'
 import type { ConfigRecord, Guard, Verdict } from '../records/config.js'
 import { DEPLOYED_LABEL } from '../records/deploy.js'
 import { labelsOf } from '../records/process.js'
@@ -163,7 +164,9 @@ function rolloutOf(view: StagingView, change: RoleChange, touches: Touches): Rol
   const restored = [...new Set(processes.map((labels) => Number(labels[DEPLOYED_LABEL])))].filter(
     (one) => one > view.revision,
   )
-  const byStep = after.slots !== undefined && isProxied(after.deploy?.program) ? holdersByStep : instancesByStep
+  const lacksSdk = ({ instance }: Labels): boolean =>
+    after.deploy ? isProxied(after.deploy.program) : isSupervisor(view.process(`${role}/${instance}`).live?.identity)
+  const byStep = after.slots !== undefined && processes.some(lacksSdk) ? holdersByStep : instancesByStep
   return {
     role,
     names: drafts.map(({ record }) => record.name),

@@ -60,8 +60,9 @@ export class Memory {
     this.oldFaults = new Set(before.faults)
   }
 
-  /** Forgets the failures so far, because they had another cause. */
-  forgive(): void {
+  /** Forgets the failures so far, if it had the change when their other cause was last seen. */
+  forgive(causeAt: number): void {
+    if ((this.#changedAt ?? causeAt) > causeAt) return
     this.#exits = 0
     this.#lapses = 0
   }
@@ -88,7 +89,7 @@ export class Memory {
     // One that falls silent without an ack may have been cut off. One that dies closes its connection.
     const isUnheard =
       !look.process.placement && look.arrival !== 'applied' && presence !== 'crashed' && row?.connected !== false
-    this.#hasRun ||= this.#wasSent && (!isUnheard || this.#exits > 0)
+    this.#hasRun ||= this.#wasSent && (!isUnheard || this.#exits > 0 || !!delivery?.refusal)
     const hasExited = this.#countFailures(look, isChanged, now)
     const harm = isChanged ? look.harms.find(({ kind }) => !this.oldFaults.has(kind)) : undefined
     this.#time(look, harm, hasExited, now)

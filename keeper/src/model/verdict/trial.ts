@@ -114,21 +114,10 @@ export class Trial {
     return witnesses
   }
 
-  judge({ now, moment }: Scene, given: Omit<Evidence, 'stepMs' | 'isRecovering' | 'worseMs' | 'doubtMs'>): Judged {
-    const { witnesses, step } = given
+  judge(scene: Scene, given: Omit<Evidence, 'stepMs' | 'isRecovering' | 'worseMs' | 'doubtMs'>): Judged {
+    const [{ now }, { witnesses, step }] = [scene, given]
     if (!this.#step || this.#step.number !== step) this.#step = { number: step, at: now }
-    if (commonFailure(witnesses)) this.#commonAt = now
-    // A program may exit or be late because it could not get its configs.
-    const isAfterOutage =
-      moment.ledSinceMs > this.#old.changeMs &&
-      moment.nowMs - moment.ledSinceMs < limits.rolloutRecoveryMs &&
-      witnesses.some(({ process }) => process.placement)
-    const isRecovering = isAfterOutage || now - this.#commonAt < limits.rolloutRecoveryMs
-    if (isAfterOutage || this.#commonAt === now || (isRecovering && !areMostWell(witnesses))) this.#unwellAt = now
-    for (const memory of isRecovering ? this.#memories.values() : []) {
-      if (!isAfterOutage) memory.forgetSickness()
-      if (now - this.#unwellAt < limits.rolloutAlikeMs) memory.forgive()
-    }
+    const isRecovering = this.#recover(scene, witnesses)
     this.#worseAt = higherErrors(witnesses) ? (this.#worseAt ?? now) : undefined
     const [worseMs, doubtMs] = [now - (this.#worseAt ?? now), Math.floor(now - (this.#doubtAt ?? now))]
     const evidence = { ...given, stepMs: now - this.#step.at, isRecovering, worseMs, doubtMs }
@@ -136,6 +125,25 @@ export class Trial {
     this.#doubtAt = verdict.isDoubt ? (this.#doubtAt ?? now) : undefined
     const goodMs = verdict.cause === 'watching' || verdict.is === 'good' ? Math.floor(goodMsOf(evidence)) : 0
     return { role: this.#role, ...verdict, goodMs, doubtMs: verdict.isDoubt ? doubtMs : 0, tally: tallyOf(witnesses) }
+  }
+
+  /** Forgets what a common failure or an outage of the keepers has caused. Returns true while processes may recover. */
+  #recover({ now, moment }: Scene, witnesses: readonly Witness[]): boolean {
+    if (commonFailure(witnesses)) this.#commonAt = now
+    const isAfterCommon = now - this.#commonAt < limits.rolloutRecoveryMs
+    if (this.#commonAt === now || (isAfterCommon && !areMostWell(witnesses))) this.#unwellAt = now
+    // A program may exit or be late because it could not get its configs.
+    const ledMs = moment.nowMs - moment.ledSinceMs
+    const isAfterOutage =
+      moment.ledSinceMs > this.#old.changeMs &&
+      ledMs < limits.rolloutRecoveryMs &&
+      witnesses.some(({ process }) => process.placement)
+    for (const memory of this.#memories.values()) {
+      if (isAfterCommon) memory.forgetSickness()
+      if (now - this.#unwellAt < limits.rolloutAlikeMs) memory.forgive(this.#commonAt)
+      if (isAfterOutage) memory.forgive(now - ledMs + limits.sessionTtlMs)
+    }
+    return isAfterCommon || isAfterOutage
   }
 }
 

@@ -89,7 +89,9 @@ test.each([
   [2, 'silent well old-silent', 'inconclusive vanished'],
   [2, 'far-silent well old-silent', 'inconclusive vanished'],
   [1, 'sick old-sick old-sick', 'pending next-canary'],
-  [1, 'sick old-ill old-ill', 'inconclusive no-evidence'],
+  [1, 'sick old-ill old-ill', 'inconclusive common-failure'],
+  [1, 'left old-ill old-ill', 'inconclusive no-evidence'],
+  [1, 'silent old-ill old-ill', 'inconclusive common-failure'],
 ])('in step %i, "%s" is %s', (step, processes, expected) => {
   const witnesses = processes
     .split(' ')

@@ -55,7 +55,8 @@ export const saying = (all: Witnesses, says: Witness['says']): Witness[] => all.
 const instancesOf = (some: Witnesses): string[] => some.map(({ instance }) => instance)
 const namesOf = (some: Witnesses): string => briefList(instancesOf(some))
 const isTroubled = ({ troubledMs }: Witness): boolean => troubledMs !== undefined
-const troubleOf = ({ health, lastTrouble }: Witness): string => health.reason || lastTrouble
+const troubleOf = ({ health, lastTrouble }: Witness): string =>
+  health.reason || lastTrouble || 'it has just started again'
 
 const beganTogether = (a: Witness, b: Witness | undefined): boolean =>
   Math.abs((a.troubledMs ?? Number.NaN) - (b?.troubledMs ?? Number.NaN)) <= limits.rolloutAlikeMs
@@ -84,7 +85,7 @@ export function commonFailure(all: Witnesses): Finding | undefined {
   const share = failing.length / changed.length
   const isChance = alike.length === 1 && controls.length > 1
   if (!alike[0] || isChance || !share || alike.length / controls.length <= share / 2) return undefined
-  const reason = `${namesOf(alike)} without the change ${alike.length > 1 ? 'fail' : 'fails'}, too: ${troubleOf(alike[0]) || 'it has just started again'}`
+  const reason = `${namesOf(alike)} without the change ${alike.length > 1 ? 'fail' : 'fails'}, too: ${troubleOf(alike[0])}`
   return { cause: 'common-failure', reason, isDoubt: true }
 }
 
@@ -226,9 +227,9 @@ function withoutEvidence({ witnesses: all, step }: Evidence): Finding | undefine
   const healthy = waiting.filter((one) => !isTroubled(one) && !runsNothing(one))
   const spared = healthy[0] ?? waiting.findLast(mayServe)
   // The change is no cure for one that has fallen ill since, and its failure with the change would go unseen.
-  const mayTry = (one: Witness): boolean =>
-    sick.length < BLIND_CANARIES_MAX && one !== spared && (one.wasSick || !isTroubled(one))
-  const next = healthy.length > 1 || !sick[0] ? (healthy[0] ?? waiting[0]) : waiting.find(mayTry)
+  const fit = waiting.filter((one) => one.wasSick || !isTroubled(one))
+  const blind = sick.length < BLIND_CANARIES_MAX ? fit.find((one) => one !== spared) : undefined
+  const next = healthy.length > 1 || !sick[0] ? (healthy[0] ?? fit[0]) : blind
   // A program may end in order because of the change. A smaller `count` is another matter.
   const left = all.filter(
     (one) =>
@@ -246,6 +247,8 @@ function withoutEvidence({ witnesses: all, step }: Evidence): Finding | undefine
       doubted: instancesOf(left),
     }
   if (next) return { cause: 'next-canary', reason: `goes to ${next.instance} next`, canary: next.instance }
+  if (waiting[0] && !fit[0])
+    return { cause: 'common-failure', reason: `${namesOf(waiting)} fell ill without the change`, isDoubt: true }
   if (step && all.every(({ presence }) => presence === 'left'))
     return { cause: 'no-evidence', reason: 'no process is left to try it', isDoubt: true, doubted: instancesOf(all) }
   const mute = sick[0] ? sick : all.filter((one) => one.isConcerned && one.presence === 'silent')
