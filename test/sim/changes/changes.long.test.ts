@@ -52,6 +52,9 @@ test.each([
   ['nor does a sickness that all processes have shared', 300_347],
   ['exits count again once most processes have recovered', 300_105],
   ['a first step under `keeper exec` has a holder', 310_344],
+  ['a process that is about to recover takes no canary’s place', 321_365],
+  ['a stall before the change is no crash', 322_361],
+  ['a canary that has recovered from a common failure gives evidence', 300_561],
 ])('%s', async (_, seed) => {
   expect(await linesOf(seed)).toEqual([expect.stringContaining(' right (')])
 })

@@ -93,7 +93,7 @@ export function evaluate(trial: Trial, part: RoleRollout, round: Round, outside:
   }
   // Step 0 comes before any process gets the change, so it has no watch.
   const isOver = step === 0 ? !obstacle : judged.is === 'good' || judged.cause === 'next-canary'
-  const swapped = judged.cause === 'blocked' ? afterSwaps(next, all) : undefined
+  const swapped = judged.cause === 'blocked' ? afterSwaps(next, all, judged) : undefined
   return { role, progress, swapped, over: isOver ? afterStep(next, all, progress) : undefined }
 }
 
@@ -170,13 +170,15 @@ function withCanary({ turns, step }: RoleRollout, canary: string, waiting: numbe
 }
 
 /** Each unhealthy process that uses up the restart budget changes places with a process of the step that it blocks. */
-function afterSwaps(part: RoleRollout, all: readonly Witness[]): RoleRollout | undefined {
+function afterSwaps(part: RoleRollout, all: readonly Witness[], { is }: Judged): RoleRollout | undefined {
   const blocked = all.filter(
     ({ finding, health }) => finding?.isDoubt && finding.cause === 'blocked' && health.state === 'healthy',
   )
   const other = new Map<string, string>()
-  for (const { instance, isReached, health, process } of all) {
-    const out = !isReached && health.state === 'unhealthy' && process.placement && blocked.pop()
+  for (const { instance, isReached, health, process, wasSick } of all) {
+    // One that has only just fallen ill may recover, and then give evidence.
+    const isSick = health.state === 'unhealthy' && (wasSick || is === 'inconclusive')
+    const out = !isReached && isSick && process.placement && blocked.pop()
     if (out) other.set(instance, out.instance).set(out.instance, instance)
   }
   if (other.size === 0) return undefined

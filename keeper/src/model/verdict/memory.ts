@@ -233,11 +233,16 @@ function wasMute({ health, row, reachedMs, reachedAgoMs, process }: Look): boole
   return health.state === 'unknown' && health.sinceMs > 0 && sinceMs < reachedMs
 }
 
-function wasSickByRecords({ process: { placement }, health, final, reachedMs }: Look): boolean {
+function wasSickByRecords({ process: { placement, live }, health, presence, final, reachedMs }: Look): boolean {
   // Without an agent, only the last end shows a crash loop.
-  const endedAgoMs = final && (final.why !== 'left' || isCrash(final)) ? reachedMs - final.endedWallMs : -1
+  const isSameProcess = final?.identity.incarnation === live?.identity.incarnation
+  const endedAgoMs =
+    final && !isSameProcess && (final.why !== 'left' || isCrash(final)) ? reachedMs - final.endedWallMs : -1
   if (endedAgoMs > 0 && endedAgoMs < limits.verdictCrashedMs) return true
   if (placement?.unhealthySinceMs !== undefined && (placement.wallMs >= reachedMs || health.state !== 'healthy'))
     return placement.unhealthySinceMs < reachedMs
-  return health.state === 'unhealthy' && Math.max(health.sinceMs, placement?.wallMs ?? 0) < reachedMs
+  // An instance between two hosts is unhealthy, but its program is not.
+  return (
+    health.state === 'unhealthy' && presence === 'here' && Math.max(health.sinceMs, placement?.wallMs ?? 0) < reachedMs
+  )
 }

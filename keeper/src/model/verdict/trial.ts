@@ -122,6 +122,8 @@ export class Trial {
     const [worseMs, doubtMs] = [now - (this.#worseAt ?? now), Math.floor(now - (this.#doubtAt ?? now))]
     const evidence = { ...given, stepMs: now - this.#step.at, isRecovering, worseMs, doubtMs }
     const verdict = verdictOf(evidence)
+    // One that doubts single processes is only the aftermath.
+    if (verdict.cause === 'common-failure' && !verdict.doubted) this.#commonAt = now
     this.#doubtAt = verdict.isDoubt ? (this.#doubtAt ?? now) : undefined
     const goodMs = verdict.cause === 'watching' || verdict.is === 'good' ? Math.floor(goodMsOf(evidence)) : 0
     return { role: this.#role, ...verdict, goodMs, doubtMs: verdict.isDoubt ? doubtMs : 0, tally: tallyOf(witnesses) }
@@ -148,7 +150,15 @@ export class Trial {
 }
 
 /** A process that an operator has chosen to go on without. */
-export const leftOut = (one: Witness): Witness => ({ ...one, says: 'nothing', presence: 'idle', hasRun: false })
+export const leftOut = (one: Witness): Witness => ({
+  ...one,
+  says: 'nothing',
+  presence: 'idle',
+  hasRun: false,
+  isConcerned: false,
+  finding: undefined,
+  troubledMs: undefined,
+})
 
 function lookAt(
   scene: Scene,
@@ -243,7 +253,7 @@ function tallyOf(all: readonly Witness[]): Tally {
   const present = all.filter(
     ({ presence, hasRun }) => presence === 'here' || (hasRun && presence !== 'left' && presence !== 'idle'),
   )
-  const counted = present.filter((one) => !runsNothing(one))
+  const counted = present.filter((one) => !runsNothing(one) || one.exits + one.lapses > 0)
   const others = counted.filter((one) => !one.isConcerned || !hasChange(one))
   const sick = present.filter(({ wasSick }) => wasSick).map(({ instance }) => instance)
   return {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { limits } from '../../base/limits.js'
 import { metricsOf, witnessOf } from './outcome.js'
 import { settledOf } from './settled.js'
+import { leftOut } from './trial.js'
 import { verdictOf } from './verdict.js'
 
 const times = { watchMs: 10_000, startMs: 60_000 }
@@ -61,6 +62,7 @@ test.each([
   [1, 'well old', 'good proven'],
   [1, 'well sick sick-reload old', 'good proven'],
   [1, 'well old-unheard', 'pending watching'],
+  [undefined, 'silent silent sick', 'inconclusive vanished'],
   [2, 'well young', 'pending watching'],
   [1, 'unheard', 'pending watching'],
   [2, 'well stalled', 'pending arriving'],
@@ -92,12 +94,20 @@ test.each([
   [1, 'sick old-ill old-ill', 'inconclusive common-failure'],
   [1, 'left old-ill old-ill', 'inconclusive no-evidence'],
   [1, 'silent old-ill old-ill', 'inconclusive common-failure'],
-])('in step %i, "%s" is %s', (step, processes, expected) => {
+])('in step %s, "%s" is %s', (step, processes, expected) => {
   const witnesses = processes
     .split(' ')
     .map((kind, at) => witnessOf({ ...well, ...kinds[kind], path: `a/b/${at}` }, times))
   const { is, cause } = verdictOf({ ...times, witnesses, step, stepMs: 60_000, worseMs: 0, doubtMs: 60_000 })
   expect(`${is} ${cause}`).toBe(expected)
+})
+
+test('a standby that has failed halts a change, until an operator goes on without it', () => {
+  const process = { live: { identity: { sdk: 'node +program' } } }
+  const failed = witnessOf({ ...well, ...kinds.once, path: 'a/b/0', process, isStandby: true }, times)
+  const other = witnessOf({ ...well, path: 'a/b/1' }, times)
+  const causeWith = (one) => verdictOf({ ...times, witnesses: [one, other], step: 2, stepMs: 60_000 }).cause
+  expect([causeWith(failed), causeWith(leftOut(failed))]).toEqual(['lone-failure', 'proven'])
 })
 
 const latency = (values, more = {}) => ({

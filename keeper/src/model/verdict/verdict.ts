@@ -6,7 +6,15 @@ import { groupBy } from '../../base/lists.js'
 import { isSupervisor } from '../process.js'
 import { DEPLOYED_LABEL } from '../records/deploy.js'
 import { idleMetricsOf } from './outcome.js'
-import { type ChangeVerdict, type Finding, hasChange, OVERDUE_MS, runsNothing, type Witness } from './types.js'
+import {
+  type Cause,
+  type ChangeVerdict,
+  type Finding,
+  hasChange,
+  OVERDUE_MS,
+  runsNothing,
+  type Witness,
+} from './types.js'
 
 export interface Evidence {
   readonly witnesses: readonly Witness[]
@@ -157,24 +165,22 @@ function vanishedOf({ witnesses, watchMs }: Evidence): Witness[] {
 }
 
 function doubtOf(evidence: Evidence): Finding | undefined {
-  const all = evidence.witnesses
-  const against = all.filter(({ says, finding }) => says === 'against' || finding?.cause === 'lone-failure')
-  if (against[0]) {
-    const reason = `${quoted(against[0])?.reason} · that may have another cause`
-    return {
-      cause: evidence.isRecovering ? 'common-failure' : 'lone-failure',
-      reason,
-      isDoubt: true,
-      doubted: instancesOf(against),
-    }
-  }
+  const { witnesses: all, step, isRecovering } = evidence
+  const doubt = (cause: Cause, what: string | undefined, some: Witnesses): Finding => ({
+    cause,
+    reason: `${what} · that may have another cause`,
+    isDoubt: true,
+    doubted: instancesOf(some),
+  })
   // `keeper exec` reports the failures of its program, so its silence is that of its host.
   const gone = vanishedOf(evidence).filter(({ final }) => !isSupervisor(final?.identity))
   // In a small role, one process that never answered says nothing.
   const goneMin = all.length <= MANY && !gone[0]?.hasRun ? 2 : Math.max(1, Math.floor(all.length * VANISHED_SHARE))
-  if (!all.some(isFor) || gone.length < goneMin) return undefined
-  const reason = `${namesOf(gone)} fell silent with the change · that may have another cause`
-  return { cause: 'vanished', reason, isDoubt: true, doubted: instancesOf(gone) }
+  // A rollout without a well process asks its next canary.
+  if (gone.length >= goneMin && (step === undefined || all.some(isFor)))
+    return doubt('vanished', `${namesOf(gone)} fell silent with the change`, gone)
+  const against = all.filter(({ says, finding }) => says === 'against' || finding?.cause === 'lone-failure')
+  return against[0] && doubt(isRecovering ? 'common-failure' : 'lone-failure', quoted(against[0])?.reason, against)
 }
 
 function awaited(some: Witnesses): Finding | undefined {
@@ -250,7 +256,7 @@ function withoutEvidence({ witnesses: all, step }: Evidence): Finding | undefine
   if (waiting[0] && !fit[0])
     return { cause: 'common-failure', reason: `${namesOf(waiting)} fell ill without the change`, isDoubt: true }
   if (step && all.every(({ presence }) => presence === 'left'))
-    return { cause: 'no-evidence', reason: 'no process is left to try it', isDoubt: true, doubted: instancesOf(all) }
+    return { cause: 'no-evidence', reason: 'no process is left to try it', isDoubt: true }
   const mute = sick[0] ? sick : all.filter((one) => one.isConcerned && one.presence === 'silent')
   if (!mute[0]) return undefined
   const how = sick[0] ? `as unhealthy with the change as before: ${troubleOf(sick[0])}` : 'cannot be heard'

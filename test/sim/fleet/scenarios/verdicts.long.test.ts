@@ -103,7 +103,11 @@ test('a rollout whose role is scaled to 0 halts, and goes on by steps when the p
   await fleet.ask('control', 'Approve', { id: (await fleet.apply(version(2, file(0)))).parked.id })
   await fleet.pass(40_000)
   const [{ rollouts }] = await fleet.ask('rollouts', 'List', {})
-  expect(rollouts[0].verdict).toMatchObject({ state: 'inconclusive', reason: 'no process is left to try it' })
+  expect(rollouts[0].verdict).toMatchObject({
+    state: 'inconclusive',
+    reason: 'no process is left to try it',
+    doubted: [],
+  })
   await fleet.apply(version(2, file(3)))
   await reach('v1:2 v1:1 v1:1')
   expect(await fleet.rolloutsEnded()).toBe('done')
