@@ -122,10 +122,10 @@ export class Memory {
     const wasDemoted = !!demoted && demoted.sinceWallMs < reachedMs && demoted.wallMs !== this.#forgivenHandover
     if (!last) {
       this.#wasSick ||= wasDemoted || wasSickByRecords(look) || (isBenched(look) && health.sinceMs < reachedMs)
-      this.#isChronic = this.#wasSick || wasMute(look)
+      this.#isChronic = this.#wasSick || wasMute(look) || hasLostSession(look)
     } else if (isArriving)
       this.#wasSick = wasDemoted || wasSickByRecords(look) || isBenched(last) || this.#troubledAt !== undefined
-    if (!last || isArriving) this.#wasMute = wasMute(look)
+    if (!last || isArriving) this.#wasMute = wasMute(look) || hasLostSession(last ?? look)
     const hasAnswered = !this.#isChronic && health.state === 'healthy' && look.provenAgoMs <= OVERDUE_MS
     if (hasAnswered || (presence === 'silent' && process.placement)) this.#wasMute = false
     // A start that began without the change fails without it.
@@ -224,6 +224,10 @@ function newExits({ process, health, reachedMs }: Look, last: Look | undefined):
   const before = last.process.run
   return Math.max(0, run.restarts - (before?.generation === run.generation ? before.restarts : 0))
 }
+
+/** True for a deployed process without the change that will soon count as hung. */
+const hasLostSession = (look: Look): boolean =>
+  look.health.state === 'unknown' && look.presence === 'here' && !look.process.live && !hasChange(look)
 
 function wasMute({ health, row, reachedMs, reachedAgoMs, process }: Look): boolean {
   // Health lags behind the first missed probe or heartbeat. The greatest age means that its keeper has yet to get one.

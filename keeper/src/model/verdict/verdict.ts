@@ -165,7 +165,7 @@ function vanishedOf({ witnesses, watchMs }: Evidence): Witness[] {
 }
 
 function doubtOf(evidence: Evidence): Finding | undefined {
-  const { witnesses: all, step, isRecovering } = evidence
+  const { witnesses: all, step, watchMs, isRecovering } = evidence
   const doubt = (cause: Cause, what: string | undefined, some: Witnesses): Finding => ({
     cause,
     reason: `${what} · that may have another cause`,
@@ -174,8 +174,9 @@ function doubtOf(evidence: Evidence): Finding | undefined {
   })
   // `keeper exec` reports the failures of its program, so its silence is that of its host.
   const gone = vanishedOf(evidence).filter(({ final }) => !isSupervisor(final?.identity))
-  // In a small role, one process that never answered says nothing.
-  const goneMin = all.length <= MANY && !gone[0]?.hasRun ? 2 : Math.max(1, Math.floor(all.length * VANISHED_SHARE))
+  // A wait without a watch skips one process of a small role that never answered.
+  const goneMin =
+    watchMs === 0 && all.length <= MANY && !gone[0]?.hasRun ? 2 : Math.max(1, Math.floor(all.length * VANISHED_SHARE))
   // A rollout without a well process asks one more canary.
   if (gone.length >= goneMin && (step === undefined || all.some(isFor) || (isRecovering && gone.length > 1)))
     return doubt('vanished', `${namesOf(gone)} fell silent with the change`, gone)
@@ -226,14 +227,15 @@ function unobserved(well: Witnesses): Finding | undefined {
 }
 
 /** No process is well with the change. Names the next to try it, which is never the last that may serve. */
-function withoutEvidence({ witnesses: all, step }: Evidence): Finding | undefined {
+function withoutEvidence({ witnesses: all, step, stepMs, watchMs }: Evidence): Finding | undefined {
   const waiting = all.filter(({ isReached, presence }) => !isReached && presence === 'here')
   const sick = saying(all, 'sick')
   const mayServe = ({ health: { cause } }: Witness): boolean => !cause || cause === 'probe' || cause === 'hung'
   const healthy = waiting.filter((one) => !isTroubled(one) && !runsNothing(one))
   const spared = healthy[0] ?? waiting.findLast(mayServe)
-  // The change is no cure for one that has fallen ill since, and its failure with the change would go unseen.
-  const fit = waiting.filter((one) => one.wasSick || !isTroubled(one))
+  // If most have fallen ill since, they get time to recover, because their failure with the change would go unseen.
+  const steady = waiting.filter((one) => one.wasSick || !isTroubled(one))
+  const fit = steady.length >= waiting.length / 2 || stepMs > watchMs + limits.rolloutRecoveryMs ? waiting : steady
   const blind = sick.length < BLIND_CANARIES_MAX ? fit.find((one) => one !== spared) : undefined
   const next = healthy.length > 1 || !sick[0] ? (healthy[0] ?? fit[0]) : blind
   // A program may end in order because of the change. A smaller `count` is another matter.
