@@ -301,6 +301,7 @@ test('the list stays whole while keepers are away, and while agents restart', as
   await settled()
 
   expect(Object.keys(await finish())).toEqual(['one'])
+  clearInterval(timer)
   expect(fewest).toBeGreaterThan(0)
   await site.keeper('stop', 'shop/api/api-0')
   await eventually(listed).toEqual(['api-1', 'api-2'])
