@@ -18,7 +18,7 @@ know the truth. Prints each change that was misjudged, and a table. Exit 1 when 
   --records      with --trace: also what the keepers do and write
 
 Examples:
-  npm run sim:changes -- --from 1 --seeds 1000
+  npm run sim:changes -- --from 1 --seeds 250
   npm run sim:changes -- --seeds 500 --only cure --only 'by exec'
   npm run sim:changes -- --seed 17 --trace`
 
