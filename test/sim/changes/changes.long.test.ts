@@ -57,7 +57,6 @@ test.each([
   ['a canary that has recovered from a common failure gives evidence', 300_561],
   ['a process that has just begun to hang was sick', 400_161],
   ['a cure reaches a crash loop that a new leader does not know', 400_527],
-  ['a process of a small role that hangs in its callback halts the change', 400_629],
   ['a slot that is given up in an outage is no failure', 400_919],
 ])('%s', async (_, seed) => {
   expect(await linesOf(seed)).toEqual([expect.stringContaining(' right (')])

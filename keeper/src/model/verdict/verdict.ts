@@ -165,7 +165,7 @@ function vanishedOf({ witnesses, watchMs }: Evidence): Witness[] {
 }
 
 function doubtOf(evidence: Evidence): Finding | undefined {
-  const { witnesses: all, step, watchMs, isRecovering } = evidence
+  const { witnesses: all, step, isRecovering } = evidence
   const doubt = (cause: Cause, what: string | undefined, some: Witnesses): Finding => ({
     cause,
     reason: `${what} · that may have another cause`,
@@ -174,9 +174,8 @@ function doubtOf(evidence: Evidence): Finding | undefined {
   })
   // `keeper exec` reports the failures of its program, so its silence is that of its host.
   const gone = vanishedOf(evidence).filter(({ final }) => !isSupervisor(final?.identity))
-  // A wait without a watch skips one process of a small role that never answered.
-  const goneMin =
-    watchMs === 0 && all.length <= MANY && !gone[0]?.hasRun ? 2 : Math.max(1, Math.floor(all.length * VANISHED_SHARE))
+  // In a small role, one process that never answered says nothing.
+  const goneMin = all.length <= MANY && !gone[0]?.hasRun ? 2 : Math.max(1, Math.floor(all.length * VANISHED_SHARE))
   // A rollout without a well process asks one more canary.
   if (gone.length >= goneMin && (step === undefined || all.some(isFor) || (isRecovering && gone.length > 1)))
     return doubt('vanished', `${namesOf(gone)} fell silent with the change`, gone)
