@@ -14,7 +14,7 @@ import { type Facts, hasChange, OVERDUE_MS, runsNothing, type Sighting } from '.
 export interface Look
   extends Sighting,
     Pick<Facts, 'process' | 'health' | 'arrival' | 'isOutdated' | 'isStandby' | 'presence' | 'keys' | 'unjoinedMs'>,
-    Pick<Facts, 'hostOf' | 'final' | 'provenAgoMs' | 'agentAgoMs' | 'expected' | 'baseline'> {
+    Pick<Facts, 'final' | 'wasKilled' | 'provenAgoMs' | 'agentAgoMs' | 'expected' | 'baseline'> {
   readonly row: LiveRow | undefined
   readonly reachedAgoMs: number
   readonly demoted: DemotedRecord | undefined
@@ -26,13 +26,12 @@ export class Memory {
   /** The kinds of faults that it had without the change. */
   readonly oldFaults: Set<ProblemKind>
   isConcerned = false
-  #wasSick: boolean
+  /** How it was without the change. `mute` is a sickness until it answers, or its host is lost. */
+  #before: 'well' | 'mute' | 'sick'
   /** True if it was sick at its first look already. */
   #isChronic = false
   /** The time of a handover that had another cause. */
   #forgivenHandover: number | undefined
-  /** True if it had fallen silent without the change. That is a sickness until it answers, or its host is lost. */
-  #wasMute = false
   readonly #isNewcomer: boolean
   #last: Look | undefined
   #wasSent = false
@@ -54,7 +53,7 @@ export class Memory {
   #owingAt: number | undefined
 
   constructor(before: { wasSick: boolean; isNewcomer: boolean; provenMs: number; faults: readonly ProblemKind[] }) {
-    this.#wasSick = before.wasSick
+    this.#before = before.wasSick ? 'sick' : 'well'
     this.#provenMs = before.provenMs
     this.#isNewcomer = before.isNewcomer
     this.oldFaults = new Set(before.faults)
@@ -70,8 +69,7 @@ export class Memory {
   /** A sickness that it has shared with the others does not excuse its failure with the change. */
   forgetSickness(): void {
     if (this.#isChronic) return
-    this.#wasSick = false
-    this.#wasMute = false
+    this.#before = 'well'
     this.#forgivenHandover = this.#last?.demoted?.wallMs
   }
 
@@ -98,7 +96,7 @@ export class Memory {
       ...look,
       harm,
       changedMs,
-      wasSick: this.#wasSick || this.#wasMute,
+      wasSick: this.#before !== 'well',
       isNewcomer: this.#isNewcomer,
       wasSent: this.#wasSent,
       hasRun: this.#hasRun,
@@ -115,24 +113,26 @@ export class Memory {
     }
   }
 
-  /** Its last look without the change decides. Until then, `wasSick` means sick before the change began. */
+  /** Its last look without the change decides. Until then, `sick` means sick before the change began. */
   #recallSickness(look: Look, isArriving: boolean): void {
     const { health, presence, process, demoted, reachedMs } = look
     const last = this.#last
     const wasDemoted = !!demoted && demoted.sinceWallMs < reachedMs && demoted.wallMs !== this.#forgivenHandover
-    if (!last) {
-      this.#wasSick ||= wasDemoted || wasSickByRecords(look) || (isBenched(look) && health.sinceMs < reachedMs)
-      this.#isChronic = this.#wasSick || wasMute(look) || hasLostSession(look)
-    } else if (isArriving)
-      this.#wasSick = wasDemoted || wasSickByRecords(look) || isBenched(last) || this.#troubledAt !== undefined
-    if (!last || isArriving) this.#wasMute = wasMute(look) || hasLostSession(last ?? look)
+    if (!last || isArriving) {
+      const wasSeenSick = last
+        ? isBenched(last) || this.#troubledAt !== undefined
+        : this.#before === 'sick' || (isBenched(look) && health.sinceMs < reachedMs)
+      if (wasSeenSick || wasDemoted || wasSickByRecords(look)) this.#before = 'sick'
+      else this.#before = wasMute(look) || hasLostSession(last ?? look) ? 'mute' : 'well'
+    }
+    if (!last) this.#isChronic = this.#before !== 'well'
     const hasAnswered = !this.#isChronic && health.state === 'healthy' && look.provenAgoMs <= OVERDUE_MS
-    if (hasAnswered || (presence === 'silent' && process.placement)) this.#wasMute = false
+    if (this.#before === 'mute' && (hasAnswered || (presence === 'silent' && process.placement))) this.#before = 'well'
     // A start that began without the change fails without it.
     const run = currentRun(process)
     if (health.state === 'healthy') this.#oldStart = undefined
     else if (run?.state === 'launching' && run.sinceWallMs < reachedMs) this.#oldStart = run.generation
-    if (health.cause === 'late' && run && run.generation === this.#oldStart) this.#wasSick = true
+    if (health.cause === 'late' && run && run.generation === this.#oldStart) this.#before = 'sick'
   }
 
   #time(look: Look, harm: Fault | undefined, hasExited: boolean, now: number): void {
@@ -181,8 +181,7 @@ export class Memory {
       if (run || final?.why !== 'left' || isCrash(final)) this.#exitedAt = now
     }
     // The attempt of a sick process may have begun without the change, and a restart for the change is no failure.
-    const isOldAttempt =
-      (this.#wasSick || this.#wasMute) && run && run.sinceWallMs - (exit?.ageMs ?? 0) < look.reachedMs
+    const isOldAttempt = this.#before !== 'well' && run && run.sinceWallMs - (exit?.ageMs ?? 0) < look.reachedMs
     if (isChanged && !isOldAttempt && (run || !last || hasChange(last))) this.#exits += exits
     if (
       (health.cause === 'probe' || health.cause === 'hung') &&

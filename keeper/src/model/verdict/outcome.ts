@@ -33,8 +33,9 @@ export function witnessOf(facts: Facts, times: Times): Witness {
   if (wait?.fault && !hasChange(facts)) return against('cannot-run', wait.fault)
   if (wasSick && isUncured(facts, times)) return as('sick')
   // It has lost its slot by its failure, so no restart tries the change again.
-  if (runsNothing(facts) && facts.lastTrouble && facts.exits + facts.lapses > 0 && facts.provenMs < times.watchMs)
-    return as('due', { cause: 'lone-failure', reason: `it stands by after a failure: ${facts.lastTrouble}` })
+  const trouble = facts.lastTrouble || (facts.wasKilled && 'it ended without leaving')
+  if (runsNothing(facts) && trouble && facts.exits + facts.lapses > 0 && facts.provenMs < times.watchMs)
+    return as('due', { cause: 'lone-failure', reason: `it stands by after a failure: ${trouble}` })
   if (!isServing(facts) || facts.harm) return as('due', delayOf(facts))
   const metrics = metricsOf(facts, facts.baseline)
   if (metrics?.cause !== 'failed') return as('well', metrics)

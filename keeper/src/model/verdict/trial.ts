@@ -28,7 +28,15 @@ import { Baselines } from './baselines.js'
 import type { OldProblems } from './harm.js'
 import { type Look, Memory } from './memory.js'
 import { type Times, witnessOf } from './outcome.js'
-import { type ChangeVerdict, type Facts, hasChange, runsNothing, type Sighting, type Witness } from './types.js'
+import {
+  type ChangeVerdict,
+  type Facts,
+  hasChange,
+  hasVanished,
+  runsNothing,
+  type Sighting,
+  type Witness,
+} from './types.js'
 import { areMostWell, commonFailure, type Evidence, goodMsOf, higherErrors, saying, verdictOf } from './verdict.js'
 
 /** The fleet at one look. */
@@ -111,7 +119,7 @@ export class Trial {
       return excused.has(witness.instance) && witness.says !== 'well' ? leftOut(witness) : witness
     })
     this.#baselines.learn(witnesses)
-    return witnesses
+    return witnesses.some(hasVanished) ? witnesses.map((one) => withHost(scene.store, one)) : witnesses
   }
 
   judge(scene: Scene, given: Omit<Evidence, 'stepMs' | 'isRecovering' | 'worseMs' | 'doubtMs'>): Judged {
@@ -148,6 +156,11 @@ export class Trial {
     return isAfterCommon || isAfterOutage
   }
 }
+
+const withHost = (store: StoreReader, one: Witness): Witness => ({
+  ...one,
+  host: (readRecord(store, DEFAULT_NAMESPACE, 'instance', one.path)?.record ?? one.final)?.identity.host,
+})
 
 /** A process that an operator has chosen to go on without. */
 export const leftOut = (one: Witness): Witness => ({
@@ -194,8 +207,8 @@ function lookAt(
     wait: sighting.wait,
     process,
     health,
-    hostOf: () => (readRecord(store, DEFAULT_NAMESPACE, 'instance', path)?.record ?? final)?.identity.host ?? '',
     final,
+    wasKilled: final !== undefined && final.why !== 'left' && moment.ledSinceMs <= sighting.reachedMs,
     demoted: role.slots ? readRecord(store, DEFAULT_NAMESPACE, 'demoted', path)?.record : undefined,
     row,
     agentAgoMs,

@@ -34,10 +34,10 @@ export interface Sighting {
 export interface Facts extends Sighting {
   readonly process: Process
   readonly health: Health
-  /** Reads the name of its machine, which only silence asks for. */
-  hostOf(): string
   /** For a process without an agent: how its last session ended. */
   readonly final: FinalStateRecord | undefined
+  /** True if that session ended without a word, though the keepers were there to hear one. */
+  readonly wasKilled: boolean
   /** `due`: its configs are on their way, or are not acknowledged. */
   readonly arrival: 'not-reached' | 'awaits-restart' | 'due' | 'applied'
   /** True if an agent has yet to restart it for the change. */
@@ -85,6 +85,9 @@ export const OVERDUE_MS = 1.5 * limits.heartbeatIntervalMs
 
 export const hasChange = ({ arrival }: Pick<Facts, 'arrival'>): boolean => arrival === 'due' || arrival === 'applied'
 
+/** True for a process that has fallen silent, and has no agent to say why. */
+export const hasVanished = ({ presence, process }: Facts): boolean => presence === 'silent' && !process.placement
+
 /** A standby without the SDK runs no program, so its health proves nothing. */
 export const runsNothing = ({ isStandby, process }: Pick<Facts, 'isStandby' | 'process'>): boolean =>
   isStandby && isSupervisor(process.live?.identity)
@@ -116,6 +119,8 @@ export interface ChangeVerdict extends Finding {
 /** What one process says about a change. */
 export interface Witness extends Facts {
   readonly instance: string
+  /** Its machine. It is set only while some process of the role has vanished. */
+  readonly host?: string | undefined
   /**
    * `without`: it runs without the change. `due`: it may still speak. `well`: it is healthy with the change.
    * `against`: it was healthy, and fails with it. `sick`: it was sick, and still is. `nothing`: it is not there.

@@ -8,7 +8,7 @@ import { verdictOf } from './verdict.js'
 const times = { watchMs: 10_000, startMs: 60_000 }
 const well = {
   process: {},
-  hostOf: () => 'h1',
+  host: 'h1',
   health: { state: 'healthy', reason: '' },
   arrival: 'applied',
   presence: 'here',
@@ -49,8 +49,8 @@ const kinds = {
   once: { exits: 1, lastTrouble: 'exit code 1', wellMs: 2_000, provenMs: 0 },
   silent: { ...ill, presence: 'silent' },
   left: { presence: 'left', final: { identity: { labels: {} } } },
-  far: { hostOf: () => 'h2' },
-  'far-silent': { ...ill, presence: 'silent', hostOf: () => 'h2' },
+  far: { host: 'h2' },
+  'far-silent': { ...ill, presence: 'silent', host: 'h2' },
   old,
   'old-sick': { ...old, ...ill, wasSick: true },
   'old-ill': { ...old, ...ill },
@@ -102,9 +102,12 @@ test.each([
   expect(`${is} ${cause}`).toBe(expected)
 })
 
-test('a standby that has failed halts a change, until an operator goes on without it', () => {
+test.each([
+  ['has failed', kinds.once],
+  ['was killed with its keeper exec', { ...kinds.once, lastTrouble: '', wasKilled: true }],
+])('a standby that %s halts a change, until an operator goes on without it', (_, end) => {
   const process = { live: { identity: { sdk: 'node +program' } } }
-  const failed = witnessOf({ ...well, ...kinds.once, path: 'a/b/0', process, isStandby: true }, times)
+  const failed = witnessOf({ ...well, ...end, path: 'a/b/0', process, isStandby: true }, times)
   const other = witnessOf({ ...well, path: 'a/b/1' }, times)
   const causeWith = (one) => verdictOf({ ...times, witnesses: [one, other], step: 2, stepMs: 60_000 }).cause
   expect([causeWith(failed), causeWith(leftOut(failed))]).toEqual(['lone-failure', 'proven'])

@@ -11,6 +11,7 @@ import {
   type ChangeVerdict,
   type Finding,
   hasChange,
+  hasVanished,
   OVERDUE_MS,
   runsNothing,
   type Witness,
@@ -153,12 +154,11 @@ function isLone({ witnesses: all, step }: Evidence): boolean {
  * processes is heard, and one of them fell silent with the others though it had no reason.
  */
 function vanishedOf({ witnesses, watchMs }: Evidence): Witness[] {
-  const isSilent = ({ presence, process }: Witness): boolean => presence === 'silent' && !process.placement
-  if (!witnesses.some(isSilent)) return []
+  if (!witnesses.some(hasVanished)) return []
   const isSuspect = (one: Witness): boolean => one.wasSent && !one.wasSick && one.provenMs < Math.max(1, watchMs)
-  return [...groupBy(witnesses, (one) => one.hostOf()).values()].flatMap((some) => {
+  return [...groupBy(witnesses, (one) => one.host).values()].flatMap((some) => {
     const isHeard = some.some(({ presence, health }) => presence === 'here' && health.state === 'healthy')
-    const silent = some.filter(isSilent)
+    const silent = some.filter(hasVanished)
     const others = isHeard ? [] : silent.filter((one) => !isSuspect(one)).slice(0, limits.problemProcessesMax)
     return silent.filter((one) => isSuspect(one) && !others.some((other) => beganTogether(one, other)))
   })
