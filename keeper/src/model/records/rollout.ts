@@ -34,6 +34,7 @@ export interface RoleRollout {
   readonly startMs: number
   /** Set if the program changes. */
   readonly restarts?: {
+    /** Without the instances that run no program, such as stopped ones. */
     readonly count: number
     readonly atOnce: number
     readonly drainMs: number

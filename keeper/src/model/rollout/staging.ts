@@ -167,6 +167,7 @@ function rolloutOf(view: StagingView, change: RoleChange, touches: Touches): Rol
   const lacksSdk = ({ instance }: Labels): boolean =>
     after.deploy ? isProxied(after.deploy.program) : isSupervisor(view.process(`${role}/${instance}`).live?.identity)
   const byStep = after.slots !== undefined && processes.some(lacksSdk) ? holdersByStep : instancesByStep
+  const idle = touches.touched.filter(({ subject, byRoleFile }) => byRoleFile === 'next-run' && subject.role === role)
   return {
     role,
     names: drafts.map(({ record }) => record.name),
@@ -183,7 +184,7 @@ function rolloutOf(view: StagingView, change: RoleChange, touches: Touches): Rol
     startMs: after.startMs,
     ...(count > 0 && {
       restarts: {
-        count,
+        count: count - idle.length,
         atOnce: after.away,
         drainMs: after.stated.drainMs,
         sameAs: revisionsOfProgram(view, change),

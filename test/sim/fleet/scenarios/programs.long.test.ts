@@ -87,6 +87,14 @@ test('without `rollout` a program goes to one process for ten minutes, and fewer
   }
 })
 
+test('a plan counts no restart for an instance that runs no program', async () => {
+  const { fleet } = await open()
+  await fleet.ask('operations', 'SetStopped', { target: 'room-2', stopped: true })
+  await fleet.pass(20_000)
+  const { rollouts } = await fleet.apply(version(1, roleFile('v2')), { dryRun: true })
+  expect(rollouts).toMatchObject([{ restarts: 2 }])
+})
+
 test('a program that is approved beside a rollout keeps its config from the old one, too', async () => {
   const { fleet, reach, pairs } = await open()
   await fleet.apply({ ...version(1, roleFile('v1')), 'push/common.json': '{"n":2}' })
