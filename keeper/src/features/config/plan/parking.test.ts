@@ -166,6 +166,12 @@ describe('a parked change set', () => {
     expect(told(shop)).toEqual(['published', 'parked', 'rejected'])
   })
 
+  test('that waves have rejected does not quote the failed process to the next client', async () => {
+    const { shop, id } = await withRemoval()
+    await shop.publisher.reject({ id, author: 'ci', reason: 'failed at bj: api-1 refused' })
+    await expect(shop.publisher.approve({ id, ...lead })).rejects.toMatchObject({ message: `ci rejected ${id}` })
+  })
+
   test('keeps its values from the collector', async () => {
     const shop = makeShop()
     shop.enter('push', 'room', 'room-1')
