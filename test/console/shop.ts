@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import type { Browser } from 'playwright-core'
 import { keeperCommand } from '../harness/command-line.js'
 import { Deployment } from '../harness/deployment.js'
+import { exactFrames } from '../harness/node-flags.js'
 import { writeTree } from '../harness/tree.js'
 import { launchBrowser, type Visit, visit } from './browser.js'
 
@@ -34,7 +35,7 @@ export class Shop {
 
   /** The file of a role that runs shop.mjs. */
   role(name: string, deploy: object = {}, more: object = {}): Record<string, string> {
-    const command = [process.execPath, 'shop.mjs', name]
+    const command = [process.execPath, ...exactFrames, 'shop.mjs', name]
     return { [`_keeper/roles/shop/${name}.json`]: JSON.stringify({ deploy: { command, ...deploy }, ...more }) }
   }
 
