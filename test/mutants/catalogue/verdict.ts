@@ -17,7 +17,7 @@ export const verdict: readonly Mutant[] = [
     patches: [
       {
         file: 'keeper/src/model/verdict/memory.ts',
-        find: 'wasSick: this.#wasSick || this.#wasMute,',
+        find: "wasSick: this.#before !== 'well',",
         replace: 'wasSick: false,',
       },
     ],
