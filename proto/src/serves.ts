@@ -1,5 +1,5 @@
 /** The feature bits that a keeper announces in `Welcome.serves`. session.proto explains each. */
-export const Serves = { control: 1, telemetry: 2, receipts: 4, typed: 8, adverts: 16 } as const
+export const Serves = { control: 1, telemetry: 2, receipts: 4, typed: 8, adverts: 16, verdicts: 32 } as const
 
 /**
  * The error codes after which a client may send the same request again. Keepers set `Status.retryable` for them.

@@ -1,3 +1,4 @@
+import { Serves } from '@keeper/proto/wire'
 import { describe, expect, test } from 'vitest'
 import { limits } from './limits.js'
 import { changeOf, ScriptedKeeper } from './testing/scripted-keeper.js'
@@ -390,5 +391,33 @@ describe('asking for a config', () => {
     await keeper.runtime.settle()
     await keeper.push(4, Object.fromEntries(names.map((name) => [name, 1])))
     expect(await Promise.all(all)).toHaveLength(limits.subscriptionsMax)
+  })
+})
+
+describe('a keeper that gives verdicts', () => {
+  async function withTwoPushes(...then) {
+    const keeper = await new ScriptedKeeper().welcomed({ serves: Serves.verdicts })
+    const room = await keeper.config('push/room', 4, 4)
+    const seen = []
+    room.onUpdate((value) => void seen.push([value, keeper.acks.at(-1)]))
+    for (const revision of [5, 6])
+      keeper.now.peer.send({ push: { storeEpoch: 1, revision, changes: [changeOf('push/room', revision, revision)] } })
+    for (const frame of then) keeper.now.peer.send(frame)
+    await keeper.runtime.settle()
+    return { keeper, seen }
+  }
+
+  test('has the receipt of each change before its callback runs', async () => {
+    const { keeper, seen } = await withTwoPushes()
+    expect(seen).toEqual([
+      [5, 'r5 RECEIVED'],
+      [6, 'r6 RECEIVED'],
+    ])
+    expect(keeper.acks).toEqual(['r4 APPLIED', 'r5 RECEIVED', 'r5 APPLIED', 'r6 RECEIVED', 'r6 APPLIED'])
+  })
+
+  test('sends no frame that overtakes a push', async () => {
+    const { keeper, seen } = await withTwoPushes({ goodbye: {} })
+    expect([seen.map(([value]) => value), keeper.attempts[0].closed]).toEqual([[5, 6], true])
   })
 })

@@ -199,9 +199,8 @@ export class Control {
     this.#sampler.beat()
   }
 
-  /** Called when a keeper accepts the stream. `bits` is `Welcome.serves`: the features that the keeper supports. */
-  welcomed(bits: string): void {
-    const serves = Number(BigInt.asUintN(31, BigInt(bits)))
+  /** Called when a keeper accepts the stream. `serves` has the features that the keeper supports. */
+  welcomed(serves: number): void {
     this.#live = true
     this.#isTyped = (serves & Serves.typed) !== 0
     if (serves & Serves.telemetry) this.#sampler.start(this.#isTyped)

@@ -29,6 +29,8 @@ export class Applier {
   readonly #deps: FeedDeps
   #withheld: Map<string, ConfigChange__Output>[] = []
   #inProgress = 0
+  /** The revision of the last push that was acked before its callbacks. */
+  #announced: number | undefined
   #idleWaiters: (() => void)[] = []
   readonly #timers = new Set<CancelTimer>()
   /** Changes whose hash was already verified when their delta was expanded. */
@@ -37,6 +39,17 @@ export class Applier {
   constructor(deps: FeedDeps) {
     this.feed = new Feed(deps)
     this.#deps = deps
+  }
+
+  /** Acks a push as received, if it replaces a value that this process uses itself. Returns true if so. */
+  announce(push: Push__Output): boolean {
+    const position = { storeEpoch: toSafe(push.storeEpoch), revision: toSafe(push.revision) }
+    const inUse = push.changes.map((change) => this.#entryOf(change)).filter((entry) => entry?.held && !entry.onFed)
+    // The first ack must name the values from a greater epoch.
+    if (inUse.length === 0 || inUse.some((entry) => (entry?.held?.storeEpoch ?? 0) > position.storeEpoch)) return false
+    this.#report(position, 'received', '', [])
+    this.#announced = position.revision
+    return true
   }
 
   /** Applies or rejects a push as a whole. Throws RangeError for an unsafe integer. */
@@ -193,7 +206,7 @@ export class Applier {
       done()
     })
     this.#deps.configs.deliver({ revision: position.revision, changes }, () => progress.add())
-    if (progress.started()) return
+    if (progress.started() || position.revision === this.#announced) return
     cancelReceived = this.#deps.runtime.setTimer(limits.receivedAfterMs, () =>
       this.#report(position, 'received', '', []),
     )
@@ -247,7 +260,7 @@ export class Applier {
     if (worst) this.#report(position, worst.reported, worst.reason, named)
   }
 
-  #report(position: Position, reported: Reported, reason: string, entries: readonly Entry[]): void {
+  #report(position: Omit<Position, 'clusterId'>, reported: Reported, reason: string, entries: readonly Entry[]): void {
     this.#deps.ack({
       storeEpoch: position.storeEpoch,
       revision: position.revision,

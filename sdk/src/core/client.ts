@@ -1,7 +1,9 @@
 import {
   type Hello,
   type ProcessIdentity,
+  type Push__Output,
   type ServerFrame__Output,
+  Serves,
   toSafe,
   type Welcome__Output,
 } from '@keeper/proto/wire'
@@ -52,6 +54,8 @@ export class Client {
   /** The keeper that welcomed this process last, in this run or an earlier one. */
   #goodEndpoint: string | undefined
   #left: Promise<void> | undefined
+  /** Without an agent, only a receipt tells a process that a push has hung from one that is cut off. */
+  #owesReceipts = false
 
   constructor(deps: ClientDeps) {
     const scope = new HandlerScope()
@@ -227,6 +231,7 @@ export class Client {
       onDisconnect: (error) => this.#onDisconnected(error),
       onFailed: (error) => this.#connection.attemptFailed(error),
       onFenced: (error) => this.#fenced(error),
+      beforePush: (push) => this.#sendReceipt(push),
       onPush: (push, clusterId) => this.applier.receive(push, clusterId),
       onFrame: (frame) => this.#receive(frame),
       hasPendingRequest: () => this.requests.waiting || this.#calls.waiting,
@@ -238,6 +243,12 @@ export class Client {
       resumed: this.#deps.resumed,
       onBeat: () => this.control.beat(),
     })
+  }
+
+  #sendReceipt(push: Push__Output): boolean {
+    const isSent = this.#owesReceipts && this.applier.announce(push)
+    if (isSent) this.#outbox.flush()
+    return isSent
   }
 
   #hello(): Hello {
@@ -253,6 +264,8 @@ export class Client {
     // Unsent acks are dropped, because the hello has reported the state of each config.
     this.#outbox.dropAcks()
     this.#clusterId = welcome.clusterId
+    const serves = Number(BigInt.asUintN(31, BigInt(welcome.serves)))
+    this.#owesReceipts = (serves & Serves.verdicts) !== 0 && !this.identity.labels?.deployed
     if (this.identity.labels?.deployed) this.#restoredEpoch = toSafe(welcome.storeEpoch)
     const before = JSON.stringify(this.#origin.saved([]))
     if (this.#origin.welcomed(welcome)) this.#forgetMemory()
@@ -264,7 +277,7 @@ export class Client {
     this.configs.live()
     this.configs.answered(welcome)
     this.#connection.enter('live', undefined)
-    this.control.welcomed(welcome.serves)
+    this.control.welcomed(serves)
     this.#outbox.flushSoon()
   }
 

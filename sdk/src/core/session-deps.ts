@@ -21,6 +21,8 @@ export interface SessionDeps {
   onFailed(error: KeeperClientError): void
   /** A newer process took over: there will be no further attempt. */
   onFenced(error: KeeperClientError): void
+  /** Returns true if it has sent a receipt, which must leave the process before `onPush`. */
+  beforePush(push: Push__Output): boolean
   onPush(push: Push__Output, clusterId: string): void
   onFrame(frame: ServerFrame__Output): void
   /** Whether a request or call is pending. */

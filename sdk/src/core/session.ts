@@ -18,6 +18,7 @@ import { Backoff } from './backoff.js'
 import { ChunkAssembler } from './chunks.js'
 import { Dialer } from './dialer.js'
 import { Heartbeat } from './heartbeat.js'
+import { Inbox } from './inbox.js'
 import { aliveMs, heartbeatTimeoutMs, type LeaseState, nextHeartbeatMs, Silences } from './liveness.js'
 import type { Resumable, SessionDeps } from './session-deps.js'
 
@@ -34,6 +35,7 @@ export class Session implements SessionLease {
   readonly #heartbeat: Heartbeat
   readonly #chunks = new ChunkAssembler()
   readonly #dialer: Dialer
+  readonly #inbox: Inbox
   #phase: Phase = 'idle'
   #cancelTimer: CancelTimer = () => {}
   #liveSinceMs = 0
@@ -65,11 +67,12 @@ export class Session implements SessionLease {
       nextHeartbeatMs: (intervalMs) => nextHeartbeatMs(intervalMs, this.#leaseState),
       timeoutMs: (slowestMs) => this.#heartbeatTimeoutMs(slowestMs),
     })
+    this.#inbox = new Inbox(deps.runtime)
     this.#dialer = new Dialer({
       ...deps,
       hello: () => this.#hello(),
-      onFrame: (frame) => this.#receive(frame),
-      onClosed: (error) => this.#closed(error),
+      onFrame: (frame) => this.#inbox.take(() => this.#receive(() => this.#handle(frame))),
+      onClosed: (error) => this.#inbox.take(() => this.#closed(error)),
       onSlow: (error) => deps.onFailed(error),
       onTimeout: (error) => this.#onBroken(error),
     })
@@ -195,10 +198,10 @@ export class Session implements SessionLease {
   }
 
   /** Handles a frame. An error ends the stream, and never reaches the process. */
-  #receive(frame: ServerFrame__Output): void {
+  #receive(handle: () => void): void {
     if (this.#phase !== 'greeting' && this.#phase !== 'live') return
     try {
-      this.#handle(frame)
+      handle()
     } catch (cause) {
       const code = cause instanceof KeeperClientError ? cause.code : 'E_FRAME_GARBAGE'
       this.#onBroken(new KeeperClientError(code, `${this.endpoint}: ${messageOf(cause)}`, {}, { cause }))
@@ -224,7 +227,9 @@ export class Session implements SessionLease {
 
   #push(push: Push__Output): void {
     this.#seenRevision = Math.max(this.#seenRevision, toSafe(push.revision))
-    this.#deps.onPush(push, this.#clusterId)
+    const apply = (): void => this.#deps.onPush(push, this.#clusterId)
+    if (this.#deps.beforePush(push)) this.#inbox.afterSending(() => this.#receive(apply))
+    else apply()
   }
 
   #onHeartbeatReply(reply: HeartbeatReply__Output): void {
@@ -313,6 +318,7 @@ export class Session implements SessionLease {
     if (this.#phase === 'over') return
     const wasLive = this.#phase === 'live'
     this.#phase = 'waiting'
+    this.#inbox.clear()
     this.#stopTimers()
     this.#dialer.dropStream()
     // `by: 'attachment'` means that a newer stream of the same session replaced this one, so a retry is right.

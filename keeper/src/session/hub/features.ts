@@ -41,7 +41,10 @@ export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' |
     try {
       const parts = this.#all.map((feature) => feature.opened?.(session, hello) ?? {})
       // `serves` is a bit mask of what this keeper supports. Each feature contributes its own bits.
-      const serves = parts.reduce<number>((bits, part) => bits | Number(part.serves ?? 0), Serves.typed)
+      const serves = parts.reduce<number>(
+        (bits, part) => bits | Number(part.serves ?? 0),
+        Serves.typed | Serves.verdicts,
+      )
       return Object.assign({}, ...parts, { serves })
     } catch (thrown) {
       // The features before the one that threw may already hold state for the session.

@@ -1301,6 +1301,7 @@ type Welcome struct {
 	// 8: it accepts `Call.request`, `Sample.readings` and pprof, and sets `Command.profile`, the flags of `Status` and
 	// all time limits of `Assignment`. Keepers have bit 8 from version 0.12.0 on.
 	// 16: it accepts `Life.metadata` and `Life.weight`.
+	// 32: it takes a process that falls silent after ACK_STATE_RECEIVED as a reason to halt the change.
 	Serves        uint64             `protobuf:"varint,20,opt,name=serves,proto3" json:"serves,omitempty"`
 	Selectors     []*ConfigSelectors `protobuf:"bytes,21,rep,name=selectors,proto3" json:"selectors,omitempty"` // with feature bit 64: one for each subscription that was not refused
 	unknownFields protoimpl.UnknownFields
