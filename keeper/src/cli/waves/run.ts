@@ -202,11 +202,10 @@ class Run {
       (sites.every(({ standing }) => standing.set?.waveEnded) ||
         later.some(({ standing }) => standing.stage !== 'absent')) &&
       sites.every((site) => !lacks(site) && site.standing.set)
-    // Nobody has watched since an earlier run died, so its watch begins again. That of the last wave only ends.
-    const watchMs = [...sites, ...later].some(lacks) ? this.#plan.watchMs : this.#restOfWatch(sites)
     // A site that has the files gets them too, because they may end a hold there.
     await this.#publish(sites)
-    const watched = await this.#waitAndWatch(sites, isPassed ? 0 : watchMs)
+    // Nobody has watched since an earlier run died or halted, so its watch begins again.
+    const watched = await this.#waitAndWatch(sites, isPassed ? 0 : this.#plan.watchMs)
     const goodFor = isPassed
       ? 'in an earlier run'
       : this.#plan.watchMs > 0 && `for ${spokenDuration(this.#plan.watchMs)}`
@@ -215,14 +214,6 @@ class Run {
       const time = watched.includes(site) && goodFor ? ` · good ${goodFor}` : ''
       this.#report.row(site, 'good', `${result}${time}`, details)
     }
-  }
-
-  #restOfWatch(sites: readonly WaveSite[]): number {
-    const ageOf = ({ name, standing }: WaveSite): number =>
-      standing.stage === 'rolling-out'
-        ? 0
-        : (this.#check.seen.find(({ site }) => site === name)?.nowMs ?? 0) - standing.movedMs
-    return Math.max(0, this.#plan.watchMs - Math.min(...sites.map(ageOf)))
   }
 
   async #publish(sites: readonly WaveSite[]): Promise<void> {
