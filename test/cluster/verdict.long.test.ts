@@ -9,13 +9,14 @@ import { Deployment } from '../harness/deployment.js'
 import { PATIENCE_MS, until } from '../harness/keeper-process.js'
 import { writeTree } from '../harness/tree.js'
 
-/** It crashes with the word `bad`, and is unhealthy with `down` or while a file has its name. */
+/** It crashes with the word `bad`, hangs with its own name, and is unhealthy with `down` or while a file has its name. */
 const program = `import { appendFileSync, existsSync, readFileSync } from 'node:fs'
   import { createServer } from 'node:http'
   const { KEEPER_INSTANCE: name, KEEPER_ROLE: role, KEEPER_PORT_HTTP: port } = process.env
   let isDown = false
   const isWell = () => !isDown && !existsSync(name + '.sick')
   const take = ({ word }) => {
+    if (word === name) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)
     isDown = word === 'down'
     if (word !== 'bad' || !isWell()) return
     appendFileSync(role + '.hit', name + ' ')
@@ -89,7 +90,7 @@ function start(role, at) {
   })
   const ended = once(child, 'exit')
   return async () => {
-    child.kill()
+    child.kill(role === 'exec' ? 'SIGTERM' : 'SIGKILL')
     await ended
   }
 }
@@ -158,4 +159,26 @@ test.concurrent.for([
   )
   expect(await publish(role, file, 'good', '--wait')).toMatchObject({ code: 0 })
   expect(await site.placements(`${role}-0`)).toMatchObject([{ up: true, restarts: exitsAfter }])
+})
+
+test.concurrent('a change that hangs one of three in its callback fails, and so does its rerun', {
+  timeout: 300_000,
+}, async ({ expect, onTestFinished }) => {
+  const apply = async (word) =>
+    site.keeper(
+      'apply',
+      await writeTree(join(site.folder, 'hung'), { 'hung/hung.json': JSON.stringify({ word }) }),
+      '--wait',
+    )
+  applying = applying.then(() => apply('first'))
+  expect((await applying).code).toBe(0)
+  for (const at of [0, 1, 2]) onTestFinished(start('hung', at))
+  await until(
+    'three acks',
+    async () => (await site.client.call('configs', 'Ledger', { name: 'hung/hung' })).current === 3,
+  )
+  const halted = { code: 6, stderr: expect.stringContaining('hung-1 fell silent with the change') }
+  expect(await apply('hung-1')).toMatchObject(halted)
+  expect(await apply('hung-1')).toMatchObject(halted)
+  expect(await apply('first')).toMatchObject({ code: 0 })
 })

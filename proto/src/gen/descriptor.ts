@@ -5623,6 +5623,10 @@ export const descriptor: object = {
         "orOld": {
          "type": "bool",
          "id": 10
+        },
+        "withLost": {
+         "type": "bool",
+         "id": 11
         }
        }
       },
@@ -5675,6 +5679,11 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "KeyReport",
          "id": 13
+        },
+        "lostWith": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 14
         }
        }
       },

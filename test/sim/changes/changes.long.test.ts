@@ -20,9 +20,9 @@ function seedOf(fits: (scene: Scene) => boolean): number {
 }
 
 /** The line of each seed. */
-const linesOf = (...seeds: number[]): Promise<string[]> =>
+const linesOf = (seeds: number[], ...flags: string[]): Promise<string[]> =>
   new Promise((resolve) => {
-    execFile(process.execPath, [...thriftyFlags, bundle, '--seed', seeds.join()], (_error, stdout, stderr) =>
+    execFile(process.execPath, [...thriftyFlags, bundle, '--seed', seeds.join(), ...flags], (_error, stdout, stderr) =>
       resolve(`${stdout}${stderr}`.split('\n').slice(0, seeds.length)),
     )
   })
@@ -34,7 +34,7 @@ test.each([
   const isPlain = ({ incident, isRestarted, ailment }: Scene): boolean =>
     !incident && isRestarted && ailment.kind === 'crashes' && ailment.afterMs <= 2_000
   const seeds = Object.keys(ways).map((way) => seedOf((one) => one.way === way && one.truth === truth && isPlain(one)))
-  expect(await linesOf(...seeds)).toEqual(seeds.map(() => expect.stringContaining(verdict)))
+  expect(await linesOf(seeds)).toEqual(seeds.map(() => expect.stringContaining(verdict)))
 })
 
 test.each([
@@ -58,8 +58,20 @@ test.each([
   ['a process that has just begun to hang was sick', 400_161],
   ['a cure reaches a crash loop that a new leader does not know', 400_527],
   ['a slot that is given up in an outage is no failure', 400_919],
+  ['a process of a small role that hangs in its callback halts the change', 400_629],
+  ['a command that is repeated after a restore knows the victim of the first', 340_008],
 ])('%s', async (_, seed) => {
-  expect(await linesOf(seed)).toEqual([expect.stringContaining(' right (')])
+  expect(await linesOf([seed])).toEqual([expect.stringContaining(' right (')])
+})
+
+test.each([
+  ['a process hangs in its callback', 400_629],
+  ['a program has crashed under its agent, and stands by', 132],
+  ['it has crashed under `keeper exec`', 1145],
+  ['it has handed its slot over', 372],
+  ['it has failed in the last wave', 101],
+])('a halt outlasts a restart of all keepers and a rerun: %s', async (_, seed) => {
+  expect(await linesOf([seed], '--again')).toEqual([expect.stringContaining(' right (bad for some) halted')])
 })
 
 test('a seed gives the same trace each time, whatever ran before it', async () => {
@@ -67,7 +79,7 @@ test('a seed gives the same trace each time, whatever ran before it', async () =
   const seeds = incidentKinds.map((kind, at) =>
     seedOf(({ truth, way, incident }) => truth === 'good' && way === all[at % all.length] && incident?.kind === kind),
   )
-  const [lines, backwards] = await Promise.all([linesOf(...seeds), linesOf(...seeds.toReversed())])
+  const [lines, backwards] = await Promise.all([linesOf(seeds), linesOf(seeds.toReversed())])
   expect(lines).toEqual(seeds.map(() => expect.stringMatching(/ trace [\da-f-]+$/)))
   expect(backwards.toReversed()).toEqual(lines)
 })

@@ -14,6 +14,7 @@ know the truth. Prints each change that was misjudged, and a table. Exit 1 when 
   --from X       the first seed (1)
   --seed X,Y     only these seeds; prints each outcome, and the digest of its trace
   --only TEXT    only the seeds whose scene has this text; may be given several times
+  --again        after a halt or a failure, restart all keepers and repeat the command
   --trace        print what the programs do, the rollouts, and the output of the command line
   --records      with --trace: also what the keepers do and write
 
@@ -31,6 +32,7 @@ const { values } = toolOptions({
     from: { type: 'string', default: '1' },
     seed: { type: 'string' },
     only: { type: 'string', multiple: true, default: [] },
+    again: { type: 'boolean', default: false },
     trace: { type: 'boolean', default: false },
     records: { type: 'boolean', default: false },
   },
@@ -79,7 +81,7 @@ for (seed of seeds) {
   // Node frees what weak references hold only in a new turn.
   await new Promise((resolve) => setImmediate(resolve))
   if (values.trace) console.log(describe(sceneOf(seed)))
-  const result = await new ChangeWorld(seed, values.trace ? print : undefined).run().catch(breaks)
+  const result = await new ChangeWorld(seed, values.trace ? print : undefined, values).run().catch(breaks)
   if (!result) continue
   results.push(result)
   const { row, miss, outcome, scene, said, digest } = result

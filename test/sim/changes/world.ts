@@ -52,22 +52,24 @@ export class ChangeWorld {
   readonly #time = new VirtualTime()
   readonly #sites: readonly Site[]
   readonly #first: Site
+  readonly #triesAgain: boolean
   #desk!: Computer
   #command!: CommandLine
   #hadIncident = false
 
   /** `print` gets every line of the traces of all sites. */
-  constructor(seed: number, print: (line: string) => void = () => {}) {
+  constructor(seed: number, print: (line: string) => void = () => {}, { again = false } = {}) {
     const scene = sceneOf(seed)
     const { incident, waves } = scene
     this.#scene = scene
+    this.#triesAgain = again
     this.#sites = waves.flat().map((name, at) => {
       const losesKeepers = incident?.site === name && ['election', 'restore'].includes(incident.kind)
       const fleet = new Fleet({
         seed: -(seed * 4 + at),
         time: this.#time,
         clusterId: name,
-        ...(losesKeepers ? { plan } : alone),
+        ...(losesKeepers || again ? { plan } : alone),
         ttlMs: limits.sessionTtlMs,
         print: (line) => print(`${name}${line}`),
       })
@@ -84,6 +86,7 @@ export class ChangeWorld {
       this.#command = this.#makeChange()
       if (scene.incident) await this.#meet(scene.incident)
       await this.#follow(() => false)
+      if (this.#triesAgain) await this.#tryAgain()
       await this.#aftermath()
     })
     return {
@@ -156,6 +159,20 @@ export class ChangeWorld {
     if (exitCode === undefined || exitCode === ExitCode.rejected || (exitCode === ExitCode.done && isBad(this.#scene)))
       return
     this.#command = this.#makeChange()
+  }
+
+  /** After a halt or a failure, all keepers restart and lose their memory. The operator then repeats the command. */
+  async #tryAgain(): Promise<void> {
+    const outcome = outcomeOf(this.#scene, this.#sites, this.#command)
+    if (outcome === 'done' || outcome === 'back') return
+    this.#first.note('AGAIN, after a restart of all keepers')
+    this.#command.service.exit()
+    const keepers = this.#sites.flatMap(({ fleet }) => fleet.keepers.processes)
+    for (const one of keepers) one.crash('kill')
+    for (const one of keepers) one.start()
+    await this.#first.fleet.pass(STEADY_MS)
+    this.#command = this.#makeChange()
+    await this.#follow(() => false)
   }
 
   /** Lets time pass until `isDone`, or the change is over, or it has halted. */

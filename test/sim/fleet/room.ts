@@ -74,6 +74,8 @@ export class Room extends RoomConfigs {
   /** With it, the room sends samples. */
   usage: Service['takeUsage']
   token: string | undefined
+  /** It joins as `keeper exec` does. */
+  isSupervisor = false
   onJoin: (keeper: Keeper) => unknown = () => {}
   #service: Service | undefined
 
@@ -108,6 +110,7 @@ export class Room extends RoomConfigs {
       role: this.role,
       instance: this.name,
       labels: { zone: this.zone },
+      ...(this.isSupervisor && { program: { usage: () => undefined } }),
       ...(this.token && { token: this.token }),
     })
     if (this.errors) keeper.errors(this.errors)

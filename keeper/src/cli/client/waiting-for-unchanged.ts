@@ -77,13 +77,15 @@ async function runningRollouts({ client, namespace }: Context, own: ReadonlySet<
 
 /** The readable configs among these that some process may not have applied. */
 async function unappliedConfigs({ client, namespace }: Context, own: ReadonlySet<string>): Promise<string[]> {
-  const ledger = await client.call('configs', 'Ledger', { namespace }).catch(nothingSeen)
+  const ledger = await client.call('configs', 'Ledger', { namespace, withLost: true }).catch(nothingSeen)
   if (!ledger) return []
-  const { rows, joining, unbridged } = ledger
+  const { rows, joining, unbridged, lostWith } = ledger
   // `standing` is the process's status for this config in the ledger.
   const unapplied = rows.filter(({ current, standing }) => !current && standing !== 'fenced')
   // `unbridged` lists the configs that the bridge has not yet written to their ZooKeeper nodes.
   const ofBridge = unbridged.length > 0 ? [BRIDGE_CONFIG, ...unbridged] : []
   // Processes that are still joining have no rows yet, so any config may be unapplied.
-  return joining > 0 ? [...own] : [...unapplied.map(({ name }) => name), ...ofBridge].filter((name) => own.has(name))
+  return joining > 0
+    ? [...own]
+    : [...unapplied.map(({ name }) => name), ...ofBridge, ...lostWith].filter((name) => own.has(name))
 }

@@ -37,7 +37,11 @@ export function deliveryOf(revision: number, rows: readonly LedgerEntry[]): Deli
   )
   if (!open && changed.some(({ restartBy }) => restartBy)) return { state: 'restart' }
   if (!open) return { state: 'has', ...(changed.length === 0 && { isUnchanged: true }) }
-  return { state: open.dueUnixMs ? 'spread' : 'due', isUnsent: !isSent(open) }
+  return {
+    state: open.dueUnixMs ? 'spread' : 'due',
+    isUnsent: !isSent(open),
+    ...(isSent(open) && open.state === 'received' && { isApplying: true }),
+  }
 }
 
 /** Whether the process was sent the wanted value. `lacking` is set while a push is outstanding. */

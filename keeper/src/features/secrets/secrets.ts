@@ -25,6 +25,7 @@ import { runningRolloutOf, secretsViewOf, writeSecret } from '../../model/secret
 import { isWaveId, requireAsChecked, type Wave } from '../../model/waves.js'
 import type { Member } from '../../node/types.js'
 import { commit, type Tx, transact } from '../../runtime/transact.js'
+import { revisionSuffix } from '../../store/keys/key-range.js'
 import { resealRetired } from './retired.js'
 
 export interface SecretsOptions {
@@ -96,7 +97,15 @@ export class Secrets {
       // Only a new name counts against the limit. Above it, a reserve is left for clients that have few secrets.
       if (!before && !hasRoom(limits.secretsMax, countRecords(tx.store, by.namespace, 'secret'), own))
         throw new KeeperError('E_TOO_MANY', `there may be ${limits.secretsMax} secrets`)
-      return { version: this.#write(tx, name, this.#seal(keys, by.namespace, name, text), by) }
+      return {
+        version: this.#write(
+          tx,
+          name,
+          this.#seal(keys, by.namespace, name, text),
+          by,
+          this.#liveSince(tx, name, value),
+        ),
+      }
     })
     const usedBy = secretUses(this.#options.member.store, by.namespace).get(name) ?? []
     return { revision, version: answer.version, usedBy }
@@ -121,12 +130,13 @@ export class Secrets {
     const { store } = this.#options.member
     await this.#options.member.linearizableRead()
     const live = readRecord(store, namespace, 'secret', name)?.record
-    const opened = live && isWaveId(live.origin ?? '') && this.#keys().open(live.sealed, secretContext(namespace, name))
-    const stored = opened ? encodeText((JSON.parse(decodeText(opened)) as SecretPlain).text) : undefined
     return {
       revision: store.revision('system'),
       exists: live !== undefined,
-      isLive: stored?.length === value.length && timingSafeEqual(stored, value),
+      isLive:
+        live !== undefined &&
+        isWaveId(live.origin ?? '') &&
+        holds(this.#keys(), live, secretContext(namespace, name), value),
       usedBy: secretUses(store, namespace).get(name) ?? [],
     }
   }
@@ -177,8 +187,25 @@ export class Secrets {
     })
   }
 
+  /** The revision that brought this value, if it is the live one. */
+  #liveSince({ store, namespace }: Tx, name: string, value: Uint8Array): number | undefined {
+    const live = readRecord(store, namespace, 'secret', name)
+    const [keys, context] = [this.#keys(), secretContext(namespace, name)]
+    if (!live || !opens(keys, live.record, context) || !holds(keys, live.record, context, value)) return undefined
+    return (
+      readRecord(store, namespace, 'changeset', revisionSuffix(live.modRevision))?.record.secret?.repeats ??
+      live.modRevision
+    )
+  }
+
   /** Writes the change set that stores or removes a secret for all processes at once. Returns the new version. */
-  #write(tx: Tx, name: string, sealed: Sealed | undefined, { author, principal, reason, wave }: ChangeOrigin): number {
+  #write(
+    tx: Tx,
+    name: string,
+    sealed: Sealed | undefined,
+    { author, principal, reason, wave }: ChangeOrigin,
+    repeats?: number,
+  ): number {
     const { store, namespace, wallMs } = tx
     const view = secretsViewOf(store, namespace)
     const id = wave?.changeSet ?? newChangeSetId(this.#options.random)
@@ -186,7 +213,13 @@ export class Secrets {
     const rollout = runningRolloutOf(view, name)
     if (rollout) writeOvertaken(tx, rollout, { ...by, reason: `a newer value of ${name} went to all processes` })
     const secret = writeSecret(tx, view, { name, value: sealed && { sealed, origin: id } }, { ...by, changeSet: id })
-    const what = { source: SECRET_ACTION, action: SECRET_ACTION, names: [], removed: [], secret }
+    const what = {
+      source: SECRET_ACTION,
+      action: SECRET_ACTION,
+      names: [],
+      removed: [],
+      secret: { ...secret, repeats },
+    }
     writeChangeSet(tx, namespace, { v: 1, id, ...by, ...what }, surplusChangeSets(store, namespace))
     return secret.version
   }
@@ -214,6 +247,11 @@ function opens(keys: SealingKeys, { sealed }: SecretRecord, context: string): bo
   } catch {
     return false
   }
+}
+
+function holds(keys: SealingKeys, { sealed }: SecretRecord, context: string, value: Uint8Array): boolean {
+  const stored = encodeText((JSON.parse(decodeText(keys.open(sealed, context))) as SecretPlain).text)
+  return stored.length === value.length && timingSafeEqual(stored, value)
 }
 
 function checkName(name: string): void {

@@ -39,6 +39,8 @@ export interface Delivery {
   readonly refusal?: string
   /** With `due`: true if the values have not left its keeper yet. */
   readonly isUnsent?: boolean
+  /** With `due`: true if it has the values, and its callbacks have not returned. */
+  readonly isApplying?: true
   /** True if it took the values, and then failed. */
   readonly hasFailed?: boolean
   /** True if the process reads no value that the change set changes. */

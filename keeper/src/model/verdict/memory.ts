@@ -14,9 +14,11 @@ import { type Facts, hasChange, OVERDUE_MS, runsNothing, type Sighting } from '.
 export interface Look
   extends Sighting,
     Pick<Facts, 'process' | 'health' | 'arrival' | 'isOutdated' | 'isStandby' | 'presence' | 'keys' | 'unjoinedMs'>,
-    Pick<Facts, 'final' | 'wasKilled' | 'provenAgoMs' | 'agentAgoMs' | 'expected' | 'baseline'> {
+    Pick<Facts, 'final' | 'provenAgoMs' | 'agentAgoMs' | 'expected' | 'baseline'> {
   readonly row: LiveRow | undefined
   readonly reachedAgoMs: number
+  /** True if its last session ended without a word, though the keepers were there to hear one. */
+  readonly wasKilled: boolean
   readonly demoted: DemotedRecord | undefined
   /** Its faults that count against a change though it stays healthy. */
   readonly harms: readonly Fault[]
@@ -32,10 +34,13 @@ export class Memory {
   #isChronic = false
   /** The time of a handover that had another cause. */
   #forgivenHandover: number | undefined
+  /** The time of the last recorded failure that came before the change, or that the others have shared. */
+  #excusedUntilMs = 0
   readonly #isNewcomer: boolean
   #last: Look | undefined
   #wasSent = false
   #hasRun = false
+  #isApplying = false
   #exits = 0
   #lapses = 0
   #lastTrouble = ''
@@ -60,8 +65,9 @@ export class Memory {
   }
 
   /** Forgets the failures so far, if it had the change when their other cause was last seen. */
-  forgive(causeAt: number): void {
+  forgive(causeAt: number, cause: 'common-failure' | 'outage'): void {
     if ((this.#changedAt ?? causeAt) > causeAt) return
+    if (cause === 'common-failure' && this.#last) this.#excuseRecords(this.#last)
     this.#exits = 0
     this.#lapses = 0
   }
@@ -77,6 +83,7 @@ export class Memory {
     const { presence, row } = look
     const last = this.#last
     const isChanged = hasChange(look) && look.isConcerned
+    if (!look.isReached) this.#excuseRecords(look)
     this.#recallSickness(look, isChanged && this.#changedAt === undefined)
     if (isChanged) this.#changedAt ??= now
     if (!isChanged) this.#errorsBefore = row?.errors ?? 0
@@ -84,9 +91,16 @@ export class Memory {
     const delivery = look.delivery ?? row?.change
     const isSent = delivery ? !delivery.isUnsent : (!last || presence !== 'silent') && !hasEndedBefore(look)
     this.#wasSent ||= isChanged && isSent
+    const lastAcks = lastAcksOf(look)
+    if (delivery) this.#isApplying = !!delivery.isApplying || (this.#isApplying && delivery.state === 'due')
+    else this.#isApplying ||= !!lastAcks?.includes('received')
     // One that falls silent without an ack may have been cut off. One that dies closes its connection.
     const isUnheard =
-      !look.process.placement && look.arrival !== 'applied' && presence !== 'crashed' && row?.connected !== false
+      !look.process.placement &&
+      look.arrival !== 'applied' &&
+      presence !== 'crashed' &&
+      row?.connected !== false &&
+      (!lastAcks || lastAcks.includes('sent'))
     this.#hasRun ||= this.#wasSent && (!isUnheard || this.#exits > 0 || !!delivery?.refusal)
     const hasExited = this.#countFailures(look, isChanged, now)
     const harm = isChanged ? look.harms.find(({ kind }) => !this.oldFaults.has(kind)) : undefined
@@ -100,6 +114,8 @@ export class Memory {
       isNewcomer: this.#isNewcomer,
       wasSent: this.#wasSent,
       hasRun: this.#hasRun,
+      isApplying: this.#isApplying,
+      benchedBy: runsNothing(look) ? this.#failureWithChange(look) : undefined,
       exits: this.#exits,
       lapses: this.#lapses,
       lastTrouble: this.#lastTrouble,
@@ -113,6 +129,17 @@ export class Memory {
     }
   }
 
+  #excuseRecords(look: Look): void {
+    this.#excusedUntilMs = recordedFailures(look).at(-1)?.wallMs ?? 0
+  }
+
+  /** A standby does not fail again, so the records must say it after an election or an outage. */
+  #failureWithChange(look: Look): string | undefined {
+    if (this.#exits + this.#lapses > 0 && this.#lastTrouble) return this.#lastTrouble
+    const last = this.#before === 'well' && hasChange(look) ? recordedFailures(look).at(-1) : undefined
+    return last && last.wallMs >= look.reachedMs && last.wallMs > this.#excusedUntilMs ? last.reason : undefined
+  }
+
   /** Its last look without the change decides. Until then, `sick` means sick before the change began. */
   #recallSickness(look: Look, isArriving: boolean): void {
     const { health, presence, process, demoted, reachedMs } = look
@@ -121,7 +148,7 @@ export class Memory {
     if (!last || isArriving) {
       const wasSeenSick = last
         ? isBenched(last) || this.#troubledAt !== undefined
-        : this.#before === 'sick' || (isBenched(look) && health.sinceMs < reachedMs)
+        : this.#before === 'sick' || (isBenched(look) && (recordedFailures(look)[0]?.wallMs ?? 0) < reachedMs)
       if (wasSeenSick || wasDemoted || wasSickByRecords(look)) this.#before = 'sick'
       else this.#before = wasMute(look) || hasLostSession(last ?? look) ? 'mute' : 'well'
     }
@@ -211,8 +238,28 @@ function isBenched(look: Look): boolean {
   return runsNothing(look) && Boolean(currentRun(process)?.restarts || (final && isCrash(final)))
 }
 
+/** By the keepers' clock, the oldest first. */
+function recordedFailures({ process, final, wasKilled, demoted }: Look): { wallMs: number; reason: string }[] {
+  const run = currentRun(process)
+  const exits = run?.failingSinceWallMs
+    ? [{ wallMs: run.failingSinceWallMs, reason: run.exits.at(-1)?.reason ?? '' }]
+    : []
+  const ends =
+    final && (wasKilled || isCrash(final))
+      ? [{ wallMs: final.endedWallMs, reason: final.reason || 'it ended without leaving' }]
+      : []
+  const handovers = demoted ? [{ wallMs: demoted.wallMs, reason: 'it was unhealthy, and handed its slot over' }] : []
+  return [...exits, ...ends, ...handovers].sort((a, b) => a.wallMs - b.wallMs)
+}
+
 const hasEndedBefore = ({ process, final, reachedMs }: Look): boolean =>
   !process.live && final !== undefined && final.endedWallMs < reachedMs
+
+/** The states of the configs of a process that is gone since the change. They outlast an election. */
+const lastAcksOf = ({ presence, final, reachedMs }: Look): string[] | undefined =>
+  presence === 'silent' && final && final.endedWallMs >= reachedMs
+    ? Object.values(final.applied).map(({ state }) => state)
+    : undefined
 
 /** The exits that an agent has reported since the last look. At the first, those of a failure since the change. */
 function newExits({ process, health, reachedMs }: Look, last: Look | undefined): number {

@@ -3,7 +3,7 @@
 import { limits } from '../../base/limits.js'
 import { currentRun, instanceOf } from '../process.js'
 import { type Baseline, type MetricVerdict, metricText, metricVerdictSince } from '../status/expect.js'
-import { type Cause, type Facts, type Finding, hasChange, runsNothing, type Witness } from './types.js'
+import { type Cause, type Facts, type Finding, hasChange, type Witness } from './types.js'
 
 export interface Times {
   readonly watchMs: number
@@ -33,9 +33,8 @@ export function witnessOf(facts: Facts, times: Times): Witness {
   if (wait?.fault && !hasChange(facts)) return against('cannot-run', wait.fault)
   if (wasSick && isUncured(facts, times)) return as('sick')
   // It has lost its slot by its failure, so no restart tries the change again.
-  const trouble = facts.lastTrouble || (facts.wasKilled && 'it ended without leaving')
-  if (runsNothing(facts) && trouble && facts.exits + facts.lapses > 0 && facts.provenMs < times.watchMs)
-    return as('due', { cause: 'lone-failure', reason: `it stands by after a failure: ${trouble}` })
+  if (facts.benchedBy && facts.provenMs < times.watchMs)
+    return as('due', { cause: 'lone-failure', reason: `it stands by after a failure: ${facts.benchedBy}` })
   if (!isServing(facts) || facts.harm) return as('due', delayOf(facts))
   const metrics = metricsOf(facts, facts.baseline)
   if (metrics?.cause !== 'failed') return as('well', metrics)

@@ -150,8 +150,8 @@ export class Trial {
       witnesses.some(({ process }) => process.placement)
     for (const memory of this.#memories.values()) {
       if (isAfterCommon) memory.forgetSickness()
-      if (now - this.#unwellAt < limits.rolloutAlikeMs) memory.forgive(this.#commonAt)
-      if (isAfterOutage) memory.forgive(now - ledMs + limits.sessionTtlMs)
+      if (now - this.#unwellAt < limits.rolloutAlikeMs) memory.forgive(this.#commonAt, 'common-failure')
+      if (isAfterOutage) memory.forgive(now - ledMs + limits.sessionTtlMs, 'outage')
     }
     return isAfterCommon || isAfterOutage
   }
@@ -208,7 +208,7 @@ function lookAt(
     process,
     health,
     final,
-    wasKilled: final !== undefined && final.why !== 'left' && moment.ledSinceMs <= sighting.reachedMs,
+    wasKilled: final !== undefined && final.why !== 'left' && !hasEndedByOutage(final, sighting, moment),
     demoted: role.slots ? readRecord(store, DEFAULT_NAMESPACE, 'demoted', path)?.record : undefined,
     row,
     agentAgoMs,
@@ -224,6 +224,16 @@ function lookAt(
     expected: status?.expected ?? [],
   }
 }
+
+/** A process that left during an outage was not heard. Its session ends soon after that. */
+const hasEndedByOutage = (
+  { endedWallMs }: FinalStateRecord,
+  { reachedMs }: Sighting,
+  { ledSinceMs }: Moment,
+): boolean =>
+  reachedMs < ledSinceMs &&
+  ledSinceMs - limits.quorumCheckMs <= endedWallMs &&
+  endedWallMs <= ledSinceMs + limits.sessionTtlMs + limits.hungAfterMs
 
 /** A reader by HTTP, and a process at an older member, have no age of proof. */
 const provenAgoMsOf = (row: LiveRow | undefined): number =>

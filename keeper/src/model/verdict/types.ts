@@ -36,8 +36,8 @@ export interface Facts extends Sighting {
   readonly health: Health
   /** For a process without an agent: how its last session ended. */
   readonly final: FinalStateRecord | undefined
-  /** True if that session ended without a word, though the keepers were there to hear one. */
-  readonly wasKilled: boolean
+  /** For a standby without a program: the failure with the change that cost it its slot. */
+  readonly benchedBy: string | undefined
   /** `due`: its configs are on their way, or are not acknowledged. */
   readonly arrival: 'not-reached' | 'awaits-restart' | 'due' | 'applied'
   /** True if an agent has yet to restart it for the change. */
@@ -49,6 +49,8 @@ export interface Facts extends Sighting {
   /** True once the change was sent to it, and once it has shown that it got it. */
   readonly wasSent: boolean
   readonly hasRun: boolean
+  /** True if its last word is that it has begun to apply the change. */
+  readonly isApplying: boolean
   /** True if it has joined after the change began. No step waits for its watch. */
   readonly isNewcomer: boolean
   /** How often it has exited with the change, how often it has stopped answering, and the last reason of either. */

@@ -102,12 +102,12 @@ test.each([
   expect(`${is} ${cause}`).toBe(expected)
 })
 
-test.each([
-  ['has failed', kinds.once],
-  ['was killed with its keeper exec', { ...kinds.once, lastTrouble: '', wasKilled: true }],
-])('a standby that %s halts a change, until an operator goes on without it', (_, end) => {
+test('a standby that has failed halts a change, until an operator goes on without it', () => {
   const process = { live: { identity: { sdk: 'node +program' } } }
-  const failed = witnessOf({ ...well, ...end, path: 'a/b/0', process, isStandby: true }, times)
+  const failed = witnessOf(
+    { ...well, ...kinds.once, benchedBy: 'exit code 1', path: 'a/b/0', process, isStandby: true },
+    times,
+  )
   const other = witnessOf({ ...well, path: 'a/b/1' }, times)
   const causeWith = (one) => verdictOf({ ...times, witnesses: [one, other], step: 2, stepMs: 60_000 }).cause
   expect([causeWith(failed), causeWith(leftOut(failed))]).toEqual(['lone-failure', 'proven'])

@@ -176,8 +176,9 @@ function doubtOf(evidence: Evidence): Finding | undefined {
   const gone = vanishedOf(evidence).filter(({ final }) => !isSupervisor(final?.identity))
   // In a small role, one process that never answered says nothing.
   const goneMin = all.length <= MANY && !gone[0]?.hasRun ? 2 : Math.max(1, Math.floor(all.length * VANISHED_SHARE))
+  const isSuspicious = gone.length >= goneMin || gone.some(({ isApplying }) => isApplying)
   // A rollout without a well process asks one more canary.
-  if (gone.length >= goneMin && (step === undefined || all.some(isFor) || (isRecovering && gone.length > 1)))
+  if (isSuspicious && (step === undefined || all.some(isFor) || (isRecovering && gone.length > 1)))
     return doubt('vanished', `${namesOf(gone)} fell silent with the change`, gone)
   const against = all.filter(({ says, finding }) => says === 'against' || finding?.cause === 'lone-failure')
   return against[0] && doubt(isRecovering ? 'common-failure' : 'lone-failure', quoted(against[0])?.reason, against)

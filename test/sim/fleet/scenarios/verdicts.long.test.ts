@@ -179,3 +179,47 @@ test('a process whose host is lost was not sick, so its failure on the next host
   await fleet.pass(60_000)
   expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-2/)
 })
+
+async function restartKeepers(fleet) {
+  for (const keeper of fleet.keepers.processes) keeper.crash('kill')
+  for (const keeper of fleet.keepers.processes) keeper.start()
+  await fleet.pass(90_000)
+}
+
+test.each([
+  [
+    'one of 30 dies in its callback',
+    30,
+    (room, fleet) => new Promise(() => fleet.keepers.time.after(50, () => room.kill())),
+  ],
+  ['one of 4 dies after its ack', 4, (room, fleet) => void fleet.keepers.time.after(1_000, () => room.kill())],
+])('a rollout halts if %s, also over an outage', async (_, count, die) => {
+  const { fleet, rooms, verdict } = await open(IN_STEPS, count)
+  rooms[2].onValue = () => die(rooms[2], fleet)
+  await fleet.apply(version(2, IN_STEPS))
+  await fleet.pass(70_000)
+  await restartKeepers(fleet)
+  expect(await verdict()).toMatchObject({ state: 'inconclusive', cause: 'vanished', doubted: ['room-2'] })
+})
+
+test('a holder that is killed with its `keeper exec`, and stands by, halts a rollout over an outage', async () => {
+  const file = `slots: 3\n${IN_STEPS}`
+  const fleet = await openScene(version(1, file))
+  const rooms = fleet.add(4)
+  const holders = []
+  for (const room of rooms) {
+    room.isSupervisor = true
+    room.onJoin = (keeper) => void keeper.run({ start: () => void holders.push(room), stop() {} })
+  }
+  await fleet.join(rooms)
+  await fleet.pass(20_000)
+  await fleet.apply(version(2, file))
+  await fleet.until('the second step', () => holders.every(({ value }) => value.own === 2))
+  const victim = holders.toSorted((a, b) => a.name.localeCompare(b.name))[2]
+  await fleet.pass(1_000)
+  victim.start()
+  await fleet.pass(60_000)
+  await restartKeepers(fleet)
+  const [{ rollouts }] = await fleet.ask('rollouts', 'List', {})
+  expect(rollouts[0].verdict).toMatchObject({ state: 'inconclusive', cause: 'lone-failure', doubted: [victim.name] })
+})

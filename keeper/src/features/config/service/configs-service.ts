@@ -6,6 +6,7 @@ import type {
   HistoryEntry,
   HistoryRequest__Output,
   HistoryResponse,
+  LedgerRow,
   RollbackRequest__Output,
 } from '@keeper/proto'
 import { Changes } from '../../../base/change-flag.js'
@@ -16,10 +17,11 @@ import { Shares } from '../../../base/shares.js'
 import { audienceLabels } from '../../../model/audience.js'
 import { BRIDGE_CONFIG } from '../../../model/bridge.js'
 import { historyAt, historyRevisions } from '../../../model/history.js'
-import { readConfigs, readRecord } from '../../../model/read.js'
+import { readConfigs, readPaths, readRecord } from '../../../model/read.js'
 import type { HistoryRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { isOwnFile } from '../../../model/sources.js'
+import { earlierVictims } from '../../../model/verdict/victims.js'
 import { fencedRows } from '../../../session/fenced.js'
 import { type Caller, type Calls, type Sink, uint } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
@@ -68,7 +70,12 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
       const oldSinceMs = await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       const nodes = context.unbridged?.(request.namespace || DEFAULT_NAMESPACE, [request.name || BRIDGE_CONFIG]) ?? []
       const unbridged = nodes.map(({ name }) => name).filter((name) => caller.rights.may('read', name))
-      return { ...(await ledger(context, request)), oldSinceMs, unbridged }
+      const view = await ledger(context, request)
+      const lost =
+        request.withLost && (request.namespace || DEFAULT_NAMESPACE) === DEFAULT_NAMESPACE
+          ? configsLostWith(context, view.rows)
+          : []
+      return { ...view, oldSinceMs, unbridged, lostWith: lost.filter((name) => caller.rights.may('read', name)) }
     }),
     WatchLedger: calls.serverStream(async (request, sink, caller) => {
       await watchLedger(context, request, sink, caller)
@@ -185,6 +192,13 @@ async function ledger(context: ConfigContext, request: { name: string; namespace
     throw new KeeperError('E_NOT_FOUND', `no config ${name}, and no process asks for it`, { name })
   const view = ledgerView(context, entries)
   return { ...view, keys, rows: [...(view.rows ?? []), ...fencedRows(context, namespace, name)] }
+}
+
+function configsLostWith({ member: { store }, quorum }: ConfigContext, rows: readonly LedgerRow[]): string[] {
+  const read = new Set(rows.map(({ cluster, role, name }) => `${cluster}/${role} ${name}`))
+  const reads = (role: string, name: string): boolean => read.has(`${role} ${name}`)
+  const change = { names: readPaths(store, DEFAULT_NAMESPACE, 'config'), revision: 0, reads }
+  return [...new Set(earlierVictims(store, change, quorum.moment().nowMs).flatMap(({ unapplied }) => unapplied))]
 }
 
 async function watchLedger(

@@ -82,6 +82,7 @@ const deliveries: Partial<Record<LedgerStatus, Delivery['state']>> = {
 function deliveryIn(row: Row | undefined): Delivery {
   if (!row) return readsNone
   const { status, entry } = row
+  if (status === 'not yet' && entry.state === 'received' && !entry.lacking) return { state: 'due', isApplying: true }
   if (!isRefusal(status)) return { state: deliveries[status] ?? 'due', isUnsent: entry.lacking || status === 'unknown' }
   const hasFailed = status === 'failed'
   return {

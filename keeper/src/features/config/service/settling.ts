@@ -6,10 +6,10 @@ import { inAudience, matches } from '../../../model/audience.js'
 import { runsWantedProgram } from '../../../model/health.js'
 import { readPlaced } from '../../../model/placements.js'
 import { instanceOf, readProcess, roleOf } from '../../../model/process.js'
-import { everything, hasRecord, readPaths, readRecord } from '../../../model/read.js'
+import { hasRecord, readPaths, readRecord } from '../../../model/read.js'
 import { AGENT_ROLE } from '../../../model/records/deploy.js'
 import { configsRead, labelsOf } from '../../../model/records/process.js'
-import { DEFAULT_NAMESPACE, decodeRecord, recordPath, recordRange } from '../../../model/records.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { deployedPaths, readRole, readRoleNames, roleFileName } from '../../../model/role.js'
 import { type Rollout, readRollouts } from '../../../model/rollout/record.js'
 import { labelsOfPath } from '../../../model/selector.js'
@@ -29,7 +29,7 @@ import {
   worseOf,
 } from '../../../model/verdict/trial.js'
 import type { Finding, Witness } from '../../../model/verdict/types.js'
-import { revisionSuffix } from '../../../store/keys/key-range.js'
+import { changeSetAt, earlierVictims, endedWith } from '../../../model/verdict/victims.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
 
@@ -73,16 +73,17 @@ export class SettlingProcesses {
   readonly #old: OldProblems
   /** The processes so far, because one that exits loses its ledger rows. True for those that the ledger did not list. */
   readonly #counted = new Map<string, boolean>()
+  /** By path: when the values that this change repeats reached a process that was lost with them. */
+  readonly #reachedEarlier = new Map<string, number>()
   readonly #trials = new Map<string, Trial>()
   #last: Hearing | undefined
 
   constructor(context: ConfigContext, followed: Followed) {
     const { store } = context.member
-    const set = readRecord(store, DEFAULT_NAMESPACE, 'changeset', revisionSuffix(followed.revision))?.record
+    const set = changeSetAt(store, followed.revision)
     this.#context = context
     this.#followed = followed
     this.#old = new OldProblems(store, set?.wallMs ?? context.quorum.moment().nowMs)
-    for (const path of endedWith(store, followed)) this.#counted.set(path, true)
   }
 
   /** The pause between two looks. */
@@ -168,9 +169,20 @@ export class SettlingProcesses {
     return trial
   }
 
+  #countEnded(readers: Readers): void {
+    const { member, quorum } = this.#context
+    const roles = new Set(Array.from(readers.keys(), roleOf))
+    const change = { ...this.#followed, reads: (role: string): boolean => roles.has(role) }
+    const victims = earlierVictims(member.store, change, quorum.moment().nowMs)
+    for (const { path, changeMs } of victims) this.#reachedEarlier.set(path, changeMs)
+    for (const { path, final } of [...endedWith(member.store, change), ...victims])
+      if (matches(change.selector, labelsOf(final.identity))) this.#counted.set(path, true)
+  }
+
   #count(readers: Readers): Iterable<string> {
     const { member, quorum } = this.#context
     const counted = this.#counted
+    if (!this.#last) this.#countEnded(readers)
     for (const [path, { appliedMs }] of readers)
       if (appliedMs !== undefined && !counted.has(path)) counted.set(path, false)
     const statuses = new StatusReader(member.store, quorum.moment())
@@ -202,7 +214,7 @@ export class SettlingProcesses {
       wait,
       delivery: readers.get(path)?.delivery ?? (hasRecord(store, 'instance', path) ? readsNone : undefined),
       isReached: rollout?.hasReached(role, instanceOf(path)) ?? true,
-      reachedMs: (part && rollout?.record.ended?.wallMs) ?? this.#old.changeMs,
+      reachedMs: this.#reachedEarlier.get(path) ?? (part && rollout?.record.ended?.wallMs) ?? this.#old.changeMs,
       isConcerned: this.#counted.get(path) === true,
     }))
     const { startMs } = scene.statuses.roleAt(role)
@@ -216,19 +228,6 @@ export class SettlingProcesses {
 }
 
 export const readsNone: Delivery = { state: 'has', isUnchanged: true }
-
-/** The processes that got the change, and had ended before anybody followed it. */
-function endedWith(store: StoreReader, { names, revision, selector }: Followed): string[] {
-  const { kvs } = store.range('system', { ...everything, ...recordRange(DEFAULT_NAMESPACE, 'lastword') })
-  return kvs.flatMap(({ key, value, modRevision }) => {
-    if (revision === 0 || modRevision <= revision) return []
-    const [{ path }, { applied, identity }] = [recordPath(key), decodeRecord('lastword', value)]
-    const gotIt = Object.entries(applied).some(
-      ([name, one]) => names.includes(name) && (one.revision >= revision || one.state !== 'applied'),
-    )
-    return (gotIt || names.includes(roleFileName(roleOf(path)))) && matches(selector, labelsOf(identity)) ? path : []
-  })
-}
 
 /**
  * Lists the instances of roles whose role file changed; these have `isWanted` set. Also lists the deployed instances of

@@ -5,10 +5,12 @@ export interface LedgerRequest {
   'name'?: (string);
   'namespace'?: (string);
   'orOld'?: (boolean);
+  'withLost'?: (boolean);
 }
 
 export interface LedgerRequest__Output {
   'name': (string);
   'namespace': (string);
   'orOld': (boolean);
+  'withLost': (boolean);
 }

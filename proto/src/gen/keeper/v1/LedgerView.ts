@@ -16,6 +16,7 @@ export interface LedgerView {
   'joining'?: (number);
   'unbridged'?: (string)[];
   'keys'?: (_keeper_v1_KeyReport)[];
+  'lostWith'?: (string)[];
 }
 
 export interface LedgerView__Output {
@@ -30,4 +31,5 @@ export interface LedgerView__Output {
   'joining': (number);
   'unbridged': (string)[];
   'keys': (_keeper_v1_KeyReport__Output)[];
+  'lostWith': (string)[];
 }
