@@ -122,6 +122,15 @@ test('a running rollout is taken back by an undo, and overtaken by a value that 
   expect(await keeper('rollout')).not.toMatch(/urgent\/room.*step/)
 })
 
+test('an undo takes a rotation back together with its reruns', async () => {
+  const { secret, values, rotate } = await cluster('rerun', '1h')
+  for (const value of ['second', 'third', 'third', 'third']) await rotate(`${value}-value`)
+  for (const value of ['second', 'first']) {
+    expect(await keeper('undo', secret, '--wait')).toMatch(/^0 /)
+    expect(values()).toBe(Array(4).fill(value).join(' '))
+  }
+})
+
 test('an undo brings a removed secret back, and removes a new one unless a config names it', async () => {
   await counter.secret('put', 'spare', 'first-value')
   await keeper('secret', 'remove', 'spare')

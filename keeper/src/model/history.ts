@@ -4,7 +4,7 @@ import { limits } from '../base/limits.js'
 import type { Random } from '../base/random.js'
 import { revisionSuffix } from '../store/keys/key-range.js'
 import type { StoreReader } from '../store/types.js'
-import { everything, type Stored } from './read.js'
+import { everything, readRecord, type Stored } from './read.js'
 import type { ChangeSetRecord, HistoryRecord } from './records/config.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordPath, recordRange } from './records.js'
 import type { Writes } from './writes.js'
@@ -41,6 +41,12 @@ export function newestChangeSets(store: StoreReader, namespace: string, limit: n
   const { kvs } = store.range('system', { ...everything, ...range, sortTarget: 'key', sortOrder: 'descend', limit })
   return kvs.map((kv) => ({ record: decodeRecord('changeset', kv.value), modRevision: kv.modRevision }))
 }
+
+export const changeSetAt = (
+  store: StoreReader,
+  revision: number,
+  namespace = DEFAULT_NAMESPACE,
+): ChangeSetRecord | undefined => readRecord(store, namespace, 'changeset', revisionSuffix(revision))?.record
 
 /** The revision of the newest change set that wrote a config; 0 before the first. */
 export function lastPublishRevision(store: StoreReader): number {

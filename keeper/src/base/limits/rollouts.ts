@@ -23,4 +23,5 @@ export const rolloutLimits = {
   verdictControlsMs: 30_000,
   verdictsWatchedMax: 100, // changes in waves whose evidence one keeper keeps at a time
   verdictKeptMs: 30_000, // time for which it keeps that evidence without a question
+  verdictRerunMs: 900_000, // time after a change in which the same files or secret count as its rerun
 } as const

@@ -7,7 +7,7 @@ import { limits } from '../../base/limits.js'
 import type { Random } from '../../base/random.js'
 import type { Sealed, SealingKeys } from '../../base/sealing.js'
 import { hasRoom } from '../../base/shares.js'
-import { newChangeSetId, surplusChangeSets, writeChangeSet } from '../../model/history.js'
+import { changeSetAt, newChangeSetId, surplusChangeSets, writeChangeSet } from '../../model/history.js'
 import { countRecords, readRecord, readRecords } from '../../model/read.js'
 import { isBy } from '../../model/records/access.js'
 import type { ClientRequest } from '../../model/records/request.js'
@@ -25,7 +25,6 @@ import { runningRolloutOf, secretsViewOf, writeSecret } from '../../model/secret
 import { isWaveId, requireAsChecked, type Wave } from '../../model/waves.js'
 import type { Member } from '../../node/types.js'
 import { commit, type Tx, transact } from '../../runtime/transact.js'
-import { revisionSuffix } from '../../store/keys/key-range.js'
 import { resealRetired } from './retired.js'
 
 export interface SecretsOptions {
@@ -103,7 +102,7 @@ export class Secrets {
           name,
           this.#seal(keys, by.namespace, name, text),
           by,
-          this.#liveSince(tx, name, value),
+          by.wave ? undefined : this.#repeated(tx, name, value),
         ),
       }
     })
@@ -187,15 +186,15 @@ export class Secrets {
     })
   }
 
-  /** The revision that brought this value, if it is the live one. */
-  #liveSince({ store, namespace }: Tx, name: string, value: Uint8Array): number | undefined {
+  /** The revision of a recent rotation to this value, if that is live. */
+  #repeated({ store, namespace, wallMs }: Tx, name: string, value: Uint8Array): number | undefined {
     const live = readRecord(store, namespace, 'secret', name)
+    if (!live) return undefined
+    const revision = changeSetAt(store, live.modRevision, namespace)?.secret?.repeats ?? live.modRevision
+    const first = changeSetAt(store, revision, namespace)
+    if (!first || first.undoes || first.secret?.isNew || wallMs - first.wallMs > limits.verdictRerunMs) return undefined
     const [keys, context] = [this.#keys(), secretContext(namespace, name)]
-    if (!live || !opens(keys, live.record, context) || !holds(keys, live.record, context, value)) return undefined
-    return (
-      readRecord(store, namespace, 'changeset', revisionSuffix(live.modRevision))?.record.secret?.repeats ??
-      live.modRevision
-    )
+    return opens(keys, live.record, context) && holds(keys, live.record, context, value) ? revision : undefined
   }
 
   /** Writes the change set that stores or removes a secret for all processes at once. Returns the new version. */
@@ -212,7 +211,8 @@ export class Secrets {
     const by = { author: author || principal, reason, wallMs }
     const rollout = runningRolloutOf(view, name)
     if (rollout) writeOvertaken(tx, rollout, { ...by, reason: `a newer value of ${name} went to all processes` })
-    const secret = writeSecret(tx, view, { name, value: sealed && { sealed, origin: id } }, { ...by, changeSet: id })
+    const origin = (repeats && view.secret(name)?.record.origin) || id
+    const secret = writeSecret(tx, view, { name, value: sealed && { sealed, origin } }, { ...by, changeSet: id })
     const what = {
       source: SECRET_ACTION,
       action: SECRET_ACTION,

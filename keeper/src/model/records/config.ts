@@ -139,7 +139,7 @@ export interface ChangedSecret {
   readonly version: number
   /** As `SecretRecord.origin`, after the change. */
   readonly origin?: string
-  /** Set if the value was live already: the revision of the change set that brought it. */
+  /** Set for a rerun: the revision of the change set that has just brought the same value. */
   readonly repeats?: number | undefined
   /** Set if the secret did not exist before. */
   readonly isNew?: true

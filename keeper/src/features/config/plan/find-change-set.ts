@@ -115,7 +115,10 @@ function matcherOf(view: ChangeHistory, which: string): Matcher {
 }
 
 function newestNotUndone(known: readonly FoundChangeSet[], name: string, matches: Matcher): FoundChangeSet {
-  const found = known.find(({ record, open, isUndone }) => !isUndone && !isUndo(record) && matches(record, open))
+  const byRevision = new Map(known.map((one) => [one.modRevision, one]))
+  // The undo of a rerun alone would keep the secret's value.
+  const firsts = known.map((one) => byRevision.get(one.record.secret?.repeats ?? one.modRevision) ?? one)
+  const found = firsts.find(({ record, open, isUndone }) => !isUndone && !isUndo(record) && matches(record, open))
   if (found) return found
   const last = known.find(({ record }) => isUndo(record) && matches(record, namesOf(record)))?.record.id
   const redo = last === undefined ? '' : `: all were; \`keeper undo ${last}\` takes the last undo back`
