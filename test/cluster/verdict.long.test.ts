@@ -180,5 +180,12 @@ test.concurrent('a change that hangs one of three in its callback fails, and so 
   const halted = { code: 6, stderr: expect.stringContaining('hung-1 fell silent with the change') }
   expect(await apply('hung-1')).toMatchObject(halted)
   expect(await apply('hung-1')).toMatchObject(halted)
+  onTestFinished(start('hung', 1))
+  await until(
+    'its next process',
+    async () => (await site.client.call('configs', 'Ledger', { name: 'hung/hung' })).rows.length === 3,
+  )
+  expect(await apply('hung-1')).toMatchObject(halted)
+  expect(await apply('hung-1')).toMatchObject(halted)
   expect(await apply('first')).toMatchObject({ code: 0 })
 })

@@ -60,6 +60,7 @@ test.each([
   ['a slot that is given up in an outage is no failure', 400_919],
   ['a process of a small role that hangs in its callback halts the change', 400_629],
   ['a command that is repeated after a restore knows the victim of the first', 340_008],
+  ['a standby after one chance crash was not sick', 600_097],
 ])('%s', async (_, seed) => {
   expect(await linesOf([seed])).toEqual([expect.stringContaining(' right (')])
 })

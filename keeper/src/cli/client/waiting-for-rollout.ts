@@ -48,7 +48,7 @@ function print(
   if (!view.settling && names.some(roleOfFile))
     output.error('note · this keeper is too old to report health: --wait does not see whether programs run')
   if (!output.json) output.error(asideLines(view))
-  if (hasVanished(view)) output.error(`inconclusive: ${view.verdict?.reason}${shareAdvice(view)}`)
+  if (view.verdict?.cause === 'vanished') output.error(`inconclusive: ${view.verdict.reason}${shareAdvice(view)}`)
   if (view.enough && (hasRollout ? names.every(isRoleFile) : isResultPrinted)) return
   if (output.json) output.value(plain({ ...view, missing: view.enough ? [] : view.missing, allProcesses }))
   else {

@@ -71,7 +71,8 @@ const isBroken = (state: string): boolean => ['unhealthy', 'unmet', 'no-metric']
 /** Says so if a wait has failed only for processes that were sick before. */
 export function blameLines({ settling, verdict, processes, enough }: FollowView__Output): string[] {
   const broken = settling?.unsettled.filter(({ state }) => isBroken(state)) ?? []
-  if (enough || !verdict || verdict.state === 'bad' || !broken[0] || broken.some(({ wasSick }) => !wasSick)) return []
+  const isBlamed = verdict?.state === 'bad' || verdict?.cause === 'vanished'
+  if (enough || !verdict || isBlamed || !broken[0] || broken.some(({ wasSick }) => !wasSick)) return []
   const sick = settling?.unsettled.filter(({ wasSick }) => wasSick).map(({ instance }) => instance) ?? []
   const advice = shareAdvice({ applied: processes - sick.length, processes, settling })
   return [`  the change is not to blame: ${briefList(sick)} ${sick.length > 1 ? 'were' : 'was'} sick before${advice}`]

@@ -44,6 +44,8 @@ export interface FinalStateRecord {
   readonly identity: ProcessIdentity
   readonly endedWallMs: number
   readonly why: 'left' | 'expired' | 'replaced'
+  /** When the process before it crashed or fell silent, if it did. */
+  readonly lostBeforeWallMs?: number
   /** Set if the process was replaced while it was connected, so it probably still runs. */
   readonly wasConnected?: true
   /** The reason that the process gave when it left. */

@@ -3,7 +3,7 @@
 import type { ProcessCause } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../process.js'
-import type { Ending } from '../records/process.js'
+import type { Ending, FinalStateRecord } from '../records/process.js'
 import { causeOf, endingOf, roleOfLine } from '../sentences.js'
 
 /** What a line says of a process, for each ending. */
@@ -60,6 +60,9 @@ export function isCrash(end: { readonly reason?: string | undefined; readonly ca
   const { exitCode } = end.cause ?? causeOf({ reason: end.reason ?? '' })
   return exitCode !== undefined && !stopCodes.includes(exitCode)
 }
+
+/** True for a process that crashed, or ended without a word. */
+export const isLoss = (final: FinalStateRecord): boolean => final.why !== 'left' || isCrash(final)
 
 /** True if the line reports a fault, such as an exit that nobody requested. */
 export function isBad(line: Line): boolean {

@@ -6,7 +6,7 @@ import type { DemotedRecord } from '../records/control.js'
 import type { ProblemKind } from '../records/problem.js'
 import type { Fault } from '../status/fault.js'
 import type { LiveRow } from '../status/row.js'
-import { isCrash } from '../timeline/folding.js'
+import { isCrash, isLoss } from '../timeline/folding.js'
 import { isServing } from './outcome.js'
 import { type Facts, hasChange, OVERDUE_MS, runsNothing, type Sighting } from './types.js'
 
@@ -147,7 +147,7 @@ export class Memory {
     const wasDemoted = !!demoted && demoted.sinceWallMs < reachedMs && demoted.wallMs !== this.#forgivenHandover
     if (!last || isArriving) {
       const wasSeenSick = last
-        ? isBenched(last) || this.#troubledAt !== undefined
+        ? (this.#isChronic && isBenched(last)) || this.#troubledAt !== undefined
         : this.#before === 'sick' || (isBenched(look) && (recordedFailures(look)[0]?.wallMs ?? 0) < reachedMs)
       if (wasSeenSick || wasDemoted || wasSickByRecords(look)) this.#before = 'sick'
       else this.#before = wasMute(look) || hasLostSession(last ?? look) ? 'mute' : 'well'
@@ -286,8 +286,7 @@ function wasMute({ health, row, reachedMs, reachedAgoMs, process }: Look): boole
 function wasSickByRecords({ process: { placement, live }, health, presence, final, reachedMs }: Look): boolean {
   // Without an agent, only the last end shows a crash loop.
   const isSameProcess = final?.identity.incarnation === live?.identity.incarnation
-  const endedAgoMs =
-    final && !isSameProcess && (final.why !== 'left' || isCrash(final)) ? reachedMs - final.endedWallMs : -1
+  const endedAgoMs = final && !isSameProcess && isLoss(final) ? reachedMs - final.endedWallMs : -1
   if (endedAgoMs > 0 && endedAgoMs < limits.verdictCrashedMs) return true
   if (placement?.unhealthySinceMs !== undefined && (placement.wallMs >= reachedMs || health.state !== 'healthy'))
     return placement.unhealthySinceMs < reachedMs

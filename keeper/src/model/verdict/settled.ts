@@ -4,7 +4,7 @@ import { limits } from '../../base/limits.js'
 import { currentRun } from '../process.js'
 import { metricVerdictSince } from '../status/expect.js'
 import { metricsOf } from './outcome.js'
-import { hasChange, type Witness } from './types.js'
+import { hasChange, hasVanished, type Witness } from './types.js'
 
 export interface Settled {
   /** `healthy`: only the ledger stands between it and the goal. `unproven`: its metrics are awaited. */
@@ -35,7 +35,9 @@ export function settledOf(witness: Witness, { nowMs, appliedMs, reslots, isChang
   if (process.placement?.job && !process.stopped) return as('skipped', 'scheduled', 'it is a job')
   if (reslots && (health.state === 'healthy' || health.state === 'stopped')) return as('coming', 'not yet', reslots)
   if (finding?.cause === 'harm') return as(says === 'against' ? 'broken' : 'coming', 'unhealthy', finding.reason)
-  if (presence === 'crashed' && says === 'against') return as('broken', 'unhealthy', finding?.reason)
+  if (finding?.cause === 'lone-failure') return as('coming', 'not yet', finding.reason)
+  if ((presence === 'crashed' || hasVanished(witness)) && says === 'against')
+    return as('broken', 'unhealthy', finding?.reason)
   if (presence !== 'here' && says !== 'due' && process.placement?.host !== '')
     return as('skipped', presence === 'idle' ? health.state : 'unknown')
   const run = currentRun(process)

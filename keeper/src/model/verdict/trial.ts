@@ -276,7 +276,7 @@ function tallyOf(all: readonly Witness[]): Tally {
   const present = all.filter(
     ({ presence, hasRun }) => presence === 'here' || (hasRun && presence !== 'left' && presence !== 'idle'),
   )
-  const counted = present.filter((one) => !runsNothing(one) || one.exits + one.lapses > 0)
+  const counted = present.filter((one) => !runsNothing(one) || one.benchedBy || one.exits + one.lapses > 0)
   const others = counted.filter((one) => !one.isConcerned || !hasChange(one))
   const sick = present.filter(({ wasSick }) => wasSick).map(({ instance }) => instance)
   return {

@@ -164,6 +164,10 @@ function vanishedOf({ witnesses, watchMs }: Evidence): Witness[] {
   })
 }
 
+/** It has vanished in its callback, or for the second time with the change. */
+const isNoChance = ({ isApplying, exits, final, reachedMs }: Witness): boolean =>
+  isApplying || exits > 0 || (final?.lostBeforeWallMs ?? 0) > reachedMs
+
 function doubtOf(evidence: Evidence): Finding | undefined {
   const { witnesses: all, step, isRecovering } = evidence
   const doubt = (cause: Cause, what: string | undefined, some: Witnesses): Finding => ({
@@ -176,7 +180,7 @@ function doubtOf(evidence: Evidence): Finding | undefined {
   const gone = vanishedOf(evidence).filter(({ final }) => !isSupervisor(final?.identity))
   // In a small role, one process that never answered says nothing.
   const goneMin = all.length <= MANY && !gone[0]?.hasRun ? 2 : Math.max(1, Math.floor(all.length * VANISHED_SHARE))
-  const isSuspicious = gone.length >= goneMin || gone.some(({ isApplying }) => isApplying)
+  const isSuspicious = gone.length >= goneMin || gone.some(isNoChance)
   // A rollout without a well process asks one more canary.
   if (isSuspicious && (step === undefined || all.some(isFor) || (isRecovering && gone.length > 1)))
     return doubt('vanished', `${namesOf(gone)} fell silent with the change`, gone)
@@ -227,7 +231,8 @@ function unobserved(well: Witnesses): Finding | undefined {
 }
 
 /** No process is well with the change. Names the next to try it, which is never the last that may serve. */
-function withoutEvidence({ witnesses: all, step, stepMs, watchMs }: Evidence): Finding | undefined {
+function withoutEvidence(evidence: Evidence): Finding | undefined {
+  const { witnesses: all, step, stepMs, watchMs } = evidence
   const waiting = all.filter(({ isReached, presence }) => !isReached && presence === 'here')
   const sick = saying(all, 'sick')
   const mayServe = ({ health: { cause } }: Witness): boolean => !cause || cause === 'probe' || cause === 'hung'
@@ -263,11 +268,12 @@ function withoutEvidence({ witnesses: all, step, stepMs, watchMs }: Evidence): F
   if (!mute[0]) return undefined
   const how = sick[0] ? `as unhealthy with the change as before: ${troubleOf(sick[0])}` : 'cannot be heard'
   const rest = healthy[0] ? `${healthy[0].instance} is the last healthy process` : 'no process is well with it'
+  const gone = sick[0] ? vanishedOf(evidence) : []
   return {
     cause: 'no-evidence',
-    reason: `${namesOf(mute)} ${how} · ${rest}`,
+    reason: `${gone[0] ? `${namesOf(gone)} fell silent with the change · ` : ''}${namesOf(mute)} ${how} · ${rest}`,
     isDoubt: true,
-    doubted: instancesOf(mute),
+    doubted: instancesOf([...gone, ...mute]),
   }
 }
 

@@ -2,17 +2,16 @@
 
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
-import { revisionSuffix } from '../../store/keys/key-range.js'
 import type { StoreReader } from '../../store/types.js'
+import { changeSetAt } from '../history.js'
 import { roleOf } from '../process.js'
 import { everything, hasRecord, readRecord } from '../read.js'
-import type { ChangeSetRecord } from '../records/config.js'
 import { DEPLOYED_LABEL } from '../records/deploy.js'
 import type { FinalStateRecord } from '../records/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordPath, recordRange } from '../records.js'
 import { roleFileName } from '../role.js'
 import { readRollouts } from '../rollout/record.js'
-import { isCrash } from '../timeline/folding.js'
+import { isLoss } from '../timeline/folding.js'
 
 export interface Change {
   readonly names: readonly string[]
@@ -25,49 +24,43 @@ export interface Change {
 export interface Ended {
   readonly path: string
   readonly final: FinalStateRecord
-  /** The configs of the change that it is not known to have applied. */
-  readonly unapplied: readonly string[]
+  /** The configs of the change that it is not known to have applied, or with which its instance was lost twice. */
+  readonly suspects: readonly string[]
 }
-
-export const changeSetAt = (store: StoreReader, revision: number): ChangeSetRecord | undefined =>
-  readRecord(store, DEFAULT_NAMESPACE, 'changeset', revisionSuffix(revision))?.record
 
 /** The processes that got the change, and have ended since. */
 export function endedWith(store: StoreReader, { names, revision, reads }: Change): Ended[] {
   if (revision === 0) return []
   const { kvs } = store.range('system', { ...everything, ...recordRange(DEFAULT_NAMESPACE, 'lastword') })
   const named = new Set(names)
+  const changeMs = changeSetAt(store, revision)?.wallMs ?? Number.POSITIVE_INFINITY
   return kvs.flatMap(({ key, value, modRevision }) => {
     if (modRevision <= revision) return []
     const [{ path }, final] = [recordPath(key), decodeRecord('lastword', value)]
     const role = roleOf(path)
     const own = Object.entries(final.applied).filter(([name]) => named.has(name))
-    const isUnseen = final.configsBefore && isLost(store, path, final)
-    const unapplied = isUnseen
+    const isUnseen = final.configsBefore && isLostAlone(final) && !hasRecord(store, 'instance', path)
+    const isLostAgain = (final.lostBeforeWallMs ?? 0) > changeMs
+    const suspects = isUnseen
       ? names.filter((name) => name === role || reads(role, name))
-      : own.flatMap(([name, { state }]) => (state === 'applied' ? [] : name))
-    const gotIt = unapplied.length > 0 || own.some(([, one]) => one.revision >= revision)
-    return gotIt || named.has(roleFileName(role)) ? { path, final, unapplied } : []
+      : own.flatMap(([name, { state }]) => (state === 'applied' && !isLostAgain ? [] : name))
+    const gotIt = suspects.length > 0 || own.some(([, one]) => one.revision >= revision)
+    return gotIt || named.has(roleFileName(role)) ? { path, final, suspects } : []
   })
 }
 
-/** It has not ended in order, is not back, and no agent brings it back. */
-const isLost = (store: StoreReader, path: string, final: FinalStateRecord): boolean =>
-  (final.why !== 'left' || isCrash(final)) &&
-  !final.identity.labels[DEPLOYED_LABEL] &&
-  !hasRecord(store, 'instance', path)
+/** No agent reports on it. */
+const isLostAlone = (final: FinalStateRecord): boolean => isLoss(final) && !final.identity.labels[DEPLOYED_LABEL]
 
-/** For a change that only repeats the live values: the processes that were lately lost while they took those. */
+/** For a change that only repeats the live values: the processes that were lately lost with those. */
 export function earlierVictims(store: StoreReader, change: Change, nowMs: number): (Ended & { changeMs: number })[] {
   return [...repeatedBy(store, change)].flatMap(([revision, names]) => {
     const set = changeSetAt(store, revision)
     // Waves and rollouts have had their own verdict, and done is final.
-    if (!set || nowMs - set.wallMs > limits.problemLostMs || hasRecord(store, 'wave', set.id)) return []
+    if (!set || nowMs - set.wallMs > limits.verdictRerunMs || hasRecord(store, 'wave', set.id)) return []
     const rollout = readRollouts(store, DEFAULT_NAMESPACE).find((one) => one.revision === revision)
     return endedWith(store, { ...change, names, revision })
-      .filter(
-        ({ path, final, unapplied }) => unapplied[0] && isLost(store, path, final) && !rollout?.part(roleOf(path)),
-      )
+      .filter(({ path, final, suspects }) => suspects[0] && isLostAlone(final) && !rollout?.part(roleOf(path)))
       .map((one) => ({ ...one, changeMs: set.wallMs }))
   })
 }

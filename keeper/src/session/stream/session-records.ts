@@ -18,6 +18,7 @@ import {
   unknownConfigs,
 } from '../../model/records/process.js'
 import { decodeRecord, encodeRecord, recordKey } from '../../model/records.js'
+import { isLoss } from '../../model/timeline/folding.js'
 import { putOf, unchanged } from '../../model/writes.js'
 import type { Member } from '../../node/types.js'
 import type { Command, CommandResult, Compare, KeyValue, Operation } from '../../store/types.js'
@@ -110,7 +111,7 @@ export class SessionLog {
       principal: joining.principal,
       body: txnBody(
         [unchanged(kv.key, kv)],
-        [putFinalState(joining.namespace, finalState), { kind: 'leaseRevoke', id }],
+        [this.#putFinalState(joining.namespace, finalState), { kind: 'leaseRevoke', id }],
       ),
     })
     return result.ok && result.succeeded
@@ -131,7 +132,7 @@ export class SessionLog {
     const finalState: FinalStateRecord = { v: 1, identity, endedWallMs, why, ...unknownConfigs(stored) }
     await this.#member.propose({
       principal: 'system',
-      body: txnBody([unchanged(key, kv)], [putFinalState(namespace, finalState)]),
+      body: txnBody([unchanged(key, kv)], [this.#putFinalState(namespace, finalState)]),
     })
   }
 
@@ -147,7 +148,20 @@ export class SessionLog {
       stored?.reason && stored.identity.incarnation === incarnation
         ? { ...stored, applied: finalState.applied, discovers: finalState.discovers }
         : finalState
-    await this.#member.propose({ principal: 'system', body: txnBody([], [putFinalState(namespace, state)]) })
+    await this.#member.propose({ principal: 'system', body: txnBody([], [this.#putFinalState(namespace, state)]) })
+  }
+
+  #putFinalState(namespace: string, finalState: FinalStateRecord): Operation {
+    const { cluster, role, instance, incarnation } = finalState.identity
+    const key = recordKey(namespace, 'lastword', cluster, role, instance)
+    const kv = this.#get(key)
+    const before = kv && decodeRecord('lastword', kv.value)
+    const lostBeforeWallMs =
+      before?.identity.incarnation === incarnation
+        ? before.lostBeforeWallMs
+        : before && isLoss(before) && before.endedWallMs
+    // Lease 0 means no lease, so the final state outlives the session.
+    return putOf(key, encodeRecord('lastword', { ...finalState, ...(lostBeforeWallMs && { lostBeforeWallMs }) }), 0n)
   }
 
   #planOpen(joining: JoiningSession, ttlSeconds: number, secret: Uint8Array, secretHash: string): Attempt<Opened> {
@@ -326,12 +340,6 @@ export const sessionKey = (namespace: string, id: bigint): Uint8Array => recordK
 
 const instanceKey = (namespace: string, { cluster, role, instance }: ProcessIdentity): Uint8Array =>
   recordKey(namespace, 'instance', cluster, role, instance)
-
-function putFinalState(namespace: string, finalState: FinalStateRecord): Operation {
-  const { cluster, role, instance } = finalState.identity
-  // Lease 0 means no lease, so the final state outlives the session.
-  return putOf(recordKey(namespace, 'lastword', cluster, role, instance), encodeRecord('lastword', finalState), 0n)
-}
 
 const txnBody = (compares: readonly Compare[], success: readonly Operation[]) =>
   ({ kind: 'txn', keyspace: 'system', txn: { compares, success, failure: [] } }) as const

@@ -202,8 +202,8 @@ test.each([
   expect(await verdict()).toMatchObject({ state: 'inconclusive', cause: 'vanished', doubted: ['room-2'] })
 })
 
-test('a holder that is killed with its `keeper exec`, and stands by, halts a rollout over an outage', async () => {
-  const file = `slots: 3\n${IN_STEPS}`
+/** Kills a holder with its `keeper exec` soon after a change has reached it. It comes back as a standby. */
+async function benchHolder(file) {
   const fleet = await openScene(version(1, file))
   const rooms = fleet.add(4)
   const holders = []
@@ -213,13 +213,37 @@ test('a holder that is killed with its `keeper exec`, and stands by, halts a rol
   }
   await fleet.join(rooms)
   await fleet.pass(20_000)
-  await fleet.apply(version(2, file))
-  await fleet.until('the second step', () => holders.every(({ value }) => value.own === 2))
+  const { revision } = await fleet.apply(version(2, file))
+  await fleet.until('all holders', () => holders.every(({ value }) => value.own === 2))
   const victim = holders.toSorted((a, b) => a.name.localeCompare(b.name))[2]
   await fleet.pass(1_000)
   victim.start()
   await fleet.pass(60_000)
+  return { fleet, victim, revision }
+}
+
+test('a killed holder that stands by halts a rollout over an outage', async () => {
+  const { fleet, victim } = await benchHolder(`slots: 3\n${IN_STEPS}`)
   await restartKeepers(fleet)
   const [{ rollouts }] = await fleet.ask('rollouts', 'List', {})
   expect(rollouts[0].verdict).toMatchObject({ state: 'inconclusive', cause: 'lone-failure', doubted: [victim.name] })
+})
+
+test.each([
+  [1, 'lone-failure'],
+  [0.75, 'proven'],
+])('waves with the share %d and such a standby: %s', async (share, cause) => {
+  const { fleet, revision } = await benchHolder('slots: 3')
+  const request = { names: ['push/room'], revision, share, settled: true, watchMs: 10_000 }
+  const verdict = async () => (await fleet.ask('changes', 'Follow', request))[0].verdict
+  for (let seconds = 0; seconds < 25; seconds++) await verdict().then(() => fleet.pass(1_000))
+  expect((await verdict()).cause).toBe(cause)
+})
+
+test('a halt beside a sick canary names the process that has vanished', async () => {
+  const { fleet, rooms, verdict } = await open(IN_STEPS, 3, ({ name }) => name === 'room-0')
+  rooms[1].onValue = () => rooms[1].kill()
+  await fleet.apply(version(2, IN_STEPS))
+  await fleet.pass(90_000)
+  expect(await verdict()).toMatchObject({ state: 'inconclusive', doubted: ['room-1', 'room-0'] })
 })

@@ -198,7 +198,7 @@ function configsLostWith({ member: { store }, quorum }: ConfigContext, rows: rea
   const read = new Set(rows.map(({ cluster, role, name }) => `${cluster}/${role} ${name}`))
   const reads = (role: string, name: string): boolean => read.has(`${role} ${name}`)
   const change = { names: readPaths(store, DEFAULT_NAMESPACE, 'config'), revision: 0, reads }
-  return [...new Set(earlierVictims(store, change, quorum.moment().nowMs).flatMap(({ unapplied }) => unapplied))]
+  return [...new Set(earlierVictims(store, change, quorum.moment().nowMs).flatMap(({ suspects }) => suspects))]
 }
 
 async function watchLedger(

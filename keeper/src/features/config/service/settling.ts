@@ -4,6 +4,7 @@ import { limits } from '../../../base/limits.js'
 import { groupBy } from '../../../base/lists.js'
 import { inAudience, matches } from '../../../model/audience.js'
 import { runsWantedProgram } from '../../../model/health.js'
+import { changeSetAt } from '../../../model/history.js'
 import { readPlaced } from '../../../model/placements.js'
 import { instanceOf, readProcess, roleOf } from '../../../model/process.js'
 import { hasRecord, readPaths, readRecord } from '../../../model/read.js'
@@ -29,7 +30,7 @@ import {
   worseOf,
 } from '../../../model/verdict/trial.js'
 import type { Finding, Witness } from '../../../model/verdict/types.js'
-import { changeSetAt, earlierVictims, endedWith } from '../../../model/verdict/victims.js'
+import { earlierVictims, endedWith } from '../../../model/verdict/victims.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
 
