@@ -61,6 +61,7 @@ test.each([
   ['a process of a small role that hangs in its callback halts the change', 400_629],
   ['a command that is repeated after a restore knows the victim of the first', 340_008],
   ['a standby after one chance crash was not sick', 600_097],
+  ['nor was the victim of a change that has just gone back', 700_006],
 ])('%s', async (_, seed) => {
   expect(await linesOf([seed])).toEqual([expect.stringContaining(' right (')])
 })
@@ -71,6 +72,7 @@ test.each([
   ['it has crashed under `keeper exec`', 1145],
   ['it has handed its slot over', 372],
   ['it has failed in the last wave', 101],
+  ['its crash loop began with a common failure', 710_183],
 ])('a halt outlasts a restart of all keepers and a rerun: %s', async (_, seed) => {
   expect(await linesOf([seed], '--again')).toEqual([expect.stringContaining(' right (bad for some) halted')])
 })

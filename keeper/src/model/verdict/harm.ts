@@ -6,7 +6,9 @@ import { instanceOf, roleOf } from '../process.js'
 import { readRecord, readRecords } from '../read.js'
 import { ACCESS_CONFIG } from '../records/access.js'
 import type { ProblemKind, ProblemRecord } from '../records/problem.js'
+import type { FinalStateRecord } from '../records/process.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
+import { readRollouts } from '../rollout/record.js'
 import { readShutOut } from '../shut-out.js'
 import type { Finding } from './types.js'
 
@@ -26,10 +28,19 @@ export class OldProblems {
   /** When the change was published. */
   readonly changeMs: number
   readonly #problems: readonly ProblemRecord[]
+  /** The revisions of the rollouts that have gone back. */
+  readonly #takenBack: ReadonlySet<number>
 
   constructor(store: StoreReader, changeMs: number) {
     this.changeMs = changeMs
     this.#problems = readOpen(store).filter(({ sinceMs }) => sinceMs < changeMs)
+    const reverted = readRollouts(store, DEFAULT_NAMESPACE).filter(({ record }) => record.ended?.as === 'reverted')
+    this.#takenBack = new Set(reverted.map(({ revision }) => revision))
+  }
+
+  /** True if a process has ended with values that are taken back. That is no sickness of its successor. */
+  isCured(final: FinalStateRecord | undefined): boolean {
+    return Object.values(final?.applied ?? {}).some(({ revision }) => this.#takenBack.has(revision))
   }
 
   /** A problem names only its first processes. One that has more counts for its whole role. */

@@ -7,6 +7,7 @@ import type { ProblemKind } from '../records/problem.js'
 import type { Fault } from '../status/fault.js'
 import type { LiveRow } from '../status/row.js'
 import { isCrash, isLoss } from '../timeline/folding.js'
+import type { OldProblems } from './harm.js'
 import { isServing } from './outcome.js'
 import { type Facts, hasChange, OVERDUE_MS, runsNothing, type Sighting } from './types.js'
 
@@ -17,6 +18,7 @@ export interface Look
     Pick<Facts, 'final' | 'provenAgoMs' | 'agentAgoMs' | 'expected' | 'baseline'> {
   readonly row: LiveRow | undefined
   readonly reachedAgoMs: number
+  readonly old: OldProblems
   /** True if its last session ended without a word, though the keepers were there to hear one. */
   readonly wasKilled: boolean
   readonly demoted: DemotedRecord | undefined
@@ -149,7 +151,9 @@ export class Memory {
       const wasSeenSick = last
         ? (this.#isChronic && isBenched(last)) || this.#troubledAt !== undefined
         : this.#before === 'sick' || (isBenched(look) && (recordedFailures(look)[0]?.wallMs ?? 0) < reachedMs)
-      if (wasSeenSick || wasDemoted || wasSickByRecords(look)) this.#before = 'sick'
+      // A crash loop may date from a common failure since the publish. The rollout names those that were sick at their step.
+      const recorded = !last && process.placement ? { ...look, reachedMs: look.old.changeMs } : look
+      if (wasSeenSick || wasDemoted || wasSickByRecords(recorded)) this.#before = 'sick'
       else this.#before = wasMute(look) || hasLostSession(last ?? look) ? 'mute' : 'well'
     }
     if (!last) this.#isChronic = this.#before !== 'well'
@@ -283,11 +287,11 @@ function wasMute({ health, row, reachedMs, reachedAgoMs, process }: Look): boole
   return health.state === 'unknown' && health.sinceMs > 0 && sinceMs < reachedMs
 }
 
-function wasSickByRecords({ process: { placement, live }, health, presence, final, reachedMs }: Look): boolean {
+function wasSickByRecords({ process: { placement, live }, health, presence, final, reachedMs, old }: Look): boolean {
   // Without an agent, only the last end shows a crash loop.
   const isSameProcess = final?.identity.incarnation === live?.identity.incarnation
   const endedAgoMs = final && !isSameProcess && isLoss(final) ? reachedMs - final.endedWallMs : -1
-  if (endedAgoMs > 0 && endedAgoMs < limits.verdictCrashedMs) return true
+  if (endedAgoMs > 0 && endedAgoMs < limits.verdictCrashedMs && !old.isCured(final)) return true
   if (placement?.unhealthySinceMs !== undefined && (placement.wallMs >= reachedMs || health.state !== 'healthy'))
     return placement.unhealthySinceMs < reachedMs
   // An instance between two hosts is unhealthy, but its program is not.

@@ -115,7 +115,8 @@ export class Trial {
       if (!hasChange(seen)) for (const { kind } of seen.harms) memory.oldFaults.add(kind)
       if (isListBroken) memory.oldFaults.add('unlisted')
       const harms = seen.harms.filter(({ kind }) => counted.includes(kind))
-      const witness = witnessOf(memory.update({ ...seen, harms, baseline: this.#baselines.of(path) }, scene.now), terms)
+      const look = { ...seen, harms, baseline: this.#baselines.of(path), old: this.#old }
+      const witness = witnessOf(memory.update(look, scene.now), terms)
       return excused.has(witness.instance) && witness.says !== 'well' ? leftOut(witness) : witness
     })
     this.#baselines.learn(witnesses)
@@ -179,7 +180,7 @@ function lookAt(
   sighting: Sighting,
   known: ProcessStatus | undefined,
   wanted: ReadonlySet<string>,
-): Omit<Look, 'baseline'> {
+): Omit<Look, 'baseline' | 'old'> {
   const { store, statuses, rows, moment } = scene
   const { path, delivery, isReached } = sighting
   const [row, role] = [rows?.get(path), statuses.roleAt(path)]
