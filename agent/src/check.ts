@@ -2,7 +2,6 @@
 
 import { type ChildProcess, spawn } from 'node:child_process'
 import { closeSync } from 'node:fs'
-import type { FedConfigs } from '@keeper/sdk'
 import { codeOf, reasonOf } from './errors.js'
 import { limits } from './limits.js'
 import { openPipe } from './pipe.js'
@@ -86,49 +85,4 @@ export async function runCheck(check: Check, file: string, signal: AbortSignal):
   const { head, tail, chars } = printed
   const output = chars > head.length + tail.length ? [head, tail] : [head + tail]
   return how === undefined ? undefined : { how: `${command} ${how}`, output }
-}
-
-const textsIn = (value: unknown): string[] =>
-  typeof value === 'string' ? [value] : Object.values(value instanceof Object ? value : {}).flatMap(textsIn)
-
-/**
- * Formats a failed check for people. Only the keepers know which part of a value is secret, and a check may quote any
- * part of a file. So this masks every piece of the output that occurs in a string of a config with secrets, whether
- * plain or encoded as JSON, URL or base64.
- */
-export function reasonFor({ how, output }: Refusal, configs: FedConfigs): string {
-  const texts = Object.values(configs)
-    .flatMap(({ value, isSecret }) => (isSecret ? textsIn(value) : []))
-    .flatMap((text) => [text, JSON.stringify(text).slice(1, -1), urlForm(text), Buffer.from(text).toString('base64')])
-  const [head = '', tail] = output.map((part) => masked(part, texts))
-  // Truncation may leave a piece of a secret that is too short to be found, so a margin is dropped.
-  const margin = limits.secretPieceChars - 1
-  const shown = tail === undefined ? head : `${head.slice(0, -margin)} … ${tail.slice(margin)}`
-  return [how, shown.replace(/[\s\p{Cc}]+/gu, ' ').trim()].filter(Boolean).join(': ')
-}
-
-/** URL-encodes text. It goes through UTF-8 first, because `encodeURIComponent` throws on a lone surrogate. */
-const urlForm = (text: string): string => encodeURIComponent(Buffer.from(text).toString())
-
-/** Replaces with `***` each run of `output` that also occurs in one of `texts` (see `limits.secretPieceChars`). */
-function masked(output: string, texts: readonly string[]): string {
-  const size = limits.secretPieceChars
-  const hidden = new Array<boolean>(output.length).fill(false)
-  const offsets = new Map<string, number[]>()
-  for (let at = 0; at + size <= output.length; at++) {
-    const piece = output.slice(at, at + size)
-    offsets.set(piece, [...(offsets.get(piece) ?? []), at])
-  }
-  for (const text of texts) {
-    for (let from = 0; from + size <= text.length; from++) {
-      const piece = text.slice(from, from + size)
-      for (const at of offsets.get(piece) ?? []) hidden.fill(true, at, at + size)
-      offsets.delete(piece)
-    }
-    // A text shorter than one piece is masked only where it is a whole word.
-    if (text === '' || text.length >= size) continue
-    for (let at = output.indexOf(text); at >= 0; at = output.indexOf(text, at + 1))
-      if (!/\w/.test(output.charAt(at - 1) + output.charAt(at + text.length))) hidden.fill(true, at, at + text.length)
-  }
-  return hidden.map((isHidden, at) => (isHidden ? (hidden[at - 1] ? '' : '***') : output[at])).join('')
 }

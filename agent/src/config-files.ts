@@ -4,7 +4,8 @@ import { createHash } from 'node:crypto'
 import { EventEmitter, once } from 'node:events'
 import { basename } from 'node:path'
 import type { ConfigReader, FedConfigs, Taken } from '@keeper/sdk'
-import { type Check, reasonFor, runCheck } from './check.js'
+import { type Check, runCheck } from './check.js'
+import { CheckReasons } from './check-reasons.js'
 import { limits } from './limits.js'
 import type { OnChange } from './protocol.js'
 import { type ReloadWatch, Workers } from './reload.js'
@@ -75,6 +76,7 @@ const differing = (hashes: Hashes, from: Hashes): string[] =>
 export class ConfigFiles {
   readonly #options: ConfigFilesOptions
   readonly #events = new EventEmitter()
+  readonly #reasons = new CheckReasons()
   #running: ProgramFiles | undefined
   #isUp = false
   #workers = new Workers()
@@ -163,7 +165,7 @@ export class ConfigFiles {
     if (!this.#running || onChange === 'restart') return 'applied'
     if (onChange === 'signal' && differing(hashes, this.#running.told).length > 0)
       await this.#signal(rules, hashes, configs === this.#taken, signal)
-    await this.#seekEvidence(rules, configs, hashes, context)
+    await this.#seekEvidence(rules, hashes, context)
     this.#taken = configs
     if (this.#isConfirmed(hashes)) return 'applied'
     return onChange === 'signal' ? 'signalled' : 'written'
@@ -181,12 +183,12 @@ export class ConfigFiles {
   }
 
   /** Marks the files as confirmed if `verify` or a new worker shows that the program runs them. Rejects if it does not. */
-  async #seekEvidence(rules: FileRules, configs: FedConfigs, hashes: Hashes, context: ApplyContext): Promise<void> {
+  async #seekEvidence(rules: FileRules, hashes: Hashes, context: ApplyContext): Promise<void> {
     const { revision, signal } = context
     const [reload, { verify }] = [this.#reload, rules]
     if (!reload && (!verify || this.#isConfirmed(hashes))) return
     if (reload) await rules.confirm(revision, signal)
-    const unverified = verify && (await whyUnverified(verify, Object.keys(hashes), configs, signal))
+    const unverified = verify && (await whyUnverified(verify, Object.keys(hashes), this.#reasons, signal))
     const needsWorker = reload && !unverified && (!verify || reload.expectsWorkers)
     const outcome = needsWorker ? await reload.outcome(signal) : undefined
     signal.throwIfAborted()
@@ -232,6 +234,8 @@ export class ConfigFiles {
 
   async #check(rules: FileRules, files: readonly Rendering[], configs: FedConfigs, signal: AbortSignal): Promise<void> {
     const { check } = rules
+    // All configs pass here before they are written, so `verify` finds their secrets known, too.
+    this.#reasons.learn(configs)
     if (!check) return
     for (const one of files) {
       const refusal = await rules.withDraft(one, async (draft) => {
@@ -239,7 +243,7 @@ export class ConfigFiles {
         return found && { ...found, output: found.output.map((part) => part.split(draft).join(one.file)) }
       })
       if (refusal) {
-        const reason = `check of ${basename(one.file)}: ${reasonFor(refusal, configs)}`
+        const reason = `check of ${basename(one.file)}: ${this.#reasons.of(refusal)}`
         throw Object.assign(new Error(reason), { code: 'E_REJECTED' })
       }
       this.#passed = { ...this.#passed, [one.file]: hashOf(one.text) }

@@ -3,6 +3,12 @@
 import { limits } from './limits.js'
 import { Mask } from './mask.js'
 
+/** The `given` values, after the newest of those `before` that they replace. */
+export function withFormer(before: readonly string[], given: readonly string[]): string[] {
+  const current = new Set(given)
+  return [...before.filter((value) => !current.has(value)).slice(-limits.formerSecretsMax), ...current]
+}
+
 export class Secrets {
   readonly #known = new Map<string, { readonly values: readonly string[]; readonly mask: Mask }>()
 
@@ -10,8 +16,7 @@ export class Secrets {
   add(path: string, given: readonly string[]): void {
     const before = this.#known.get(path)?.values ?? []
     if (given.every((value) => before.includes(value))) return
-    const former = before.filter((value) => !given.includes(value)).slice(-limits.formerSecretsMax)
-    const values = [...former, ...given]
+    const values = withFormer(before, given)
     this.#known.set(path, { values, mask: new Mask(values) })
   }
 

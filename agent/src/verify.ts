@@ -1,8 +1,8 @@
 /** Runs the command that verifies a reload. Agents and `keeper exec` share it. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { FedConfigs } from '@keeper/sdk'
-import { type Check, type Refusal, reasonFor, runCheck } from './check.js'
+import { type Check, type Refusal, runCheck } from './check.js'
+import type { CheckReasons } from './check-reasons.js'
 import { limits } from './limits.js'
 
 /**
@@ -12,7 +12,7 @@ import { limits } from './limits.js'
 export async function whyUnverified(
   verify: Check,
   files: readonly string[],
-  configs: FedConfigs,
+  reasons: CheckReasons,
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const endMs = performance.now() + limits.checkMs
@@ -20,7 +20,7 @@ export async function whyUnverified(
     let refusal: Refusal | undefined = await runCheck(verify, file, signal)
     while (refusal) {
       if (performance.now() > endMs)
-        return `the reload is not verified within ${limits.checkMs / 1_000} s: ${reasonFor(refusal, configs)}`
+        return `the reload is not verified within ${limits.checkMs / 1_000} s: ${reasons.of(refusal)}`
       await sleep(limits.retryMs, undefined, { signal })
       refusal = await runCheck(verify, file, signal)
     }
