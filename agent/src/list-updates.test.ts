@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { limits } from './limits.js'
 import { ListUpdates } from './list-updates.js'
+import { NotUp } from './probe.js'
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }))
 afterEach(() => void vi.useRealTimers())
@@ -34,6 +35,7 @@ function scene() {
         config === 'plain' ? [] : (await updates.lists.render((lists) => lists.of('shop/api'))).map(({ name }) => name)
       await new Promise((resolve) => setTimeout(resolve, RELOAD_MS))
       if (config === 'bad' || world.isBroken) throw new Error('refused')
+      if (world.failure) throw world.failure
       world.files.push([config, ...names.sort()].join(' '))
       return 'applied'
     },
@@ -102,4 +104,21 @@ test('an instance that joins anew stays for a while, unless it has drained', asy
   expect(world.files.at(-1)).toBe('one a')
   await vi.advanceTimersByTimeAsync(2 * RELOAD_MS)
   expect(world.files.at(-1)).toBe('one')
+})
+
+test.each([
+  ['counts for the new config', 'plain', { files: ['plain', 'plain'], reports: ['applied'] }],
+  [
+    'does not count if its lists have brought the old config back',
+    'two',
+    { files: ['one a b', 'one a b'], reports: [] },
+  ],
+])('the recovery of a program after a failed reload %s', async (_, config, expected) => {
+  const { world, publish } = scene()
+  await publish(config === 'plain' ? config : 'one')
+  world.failure = Object.assign(new NotUp('not up'), { recovery: () => new Promise((end) => setTimeout(end, 5_000)) })
+  expect(await publish(config)).toBe('Error: not up')
+  world.failure = undefined
+  await vi.advanceTimersByTimeAsync(60_000)
+  expect(world).toMatchObject(expected)
 })

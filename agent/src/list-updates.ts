@@ -1,9 +1,13 @@
-/** Renders a program's files again when the instances that they list change. Agents and `keeper exec` share it. */
+/**
+ * Delivers a program's files again when the instances that they list change, or when it recovers from a failed reload.
+ * Agents and `keeper exec` share it.
+ */
 
 import type { ConfigReader, FedConfigs, Taken } from '@keeper/sdk'
 import { reasonOf } from './errors.js'
 import { InstanceLists, type ListsOptions } from './instance-lists.js'
 import { limits } from './limits.js'
+import { NotUp } from './probe.js'
 
 interface Delivery {
   readonly reader: ConfigReader
@@ -42,9 +46,7 @@ export class ListUpdates {
     const apply: ConfigReader['apply'] = async (configs, { revision, signal }) => {
       const delivery = { reader, configs, revision }
       if (!this.#base?.isTaken) this.#base = { ...delivery, isTaken: false }
-      const taken = await this.#deliver(delivery, limits.listBatchMs, signal)
-      this.#reported = taken
-      return taken
+      return await this.#deliverConfigs(delivery, signal)
     }
     return { ...reader, apply }
   }
@@ -54,6 +56,24 @@ export class ListUpdates {
     this.lists.close()
     this.#running?.abort()
     clearTimeout(this.#timer)
+  }
+
+  /** If the program is not up with the new files but recovers, the keepers learn that it has taken them after all. */
+  async #deliverConfigs(delivery: Delivery, signal: AbortSignal): Promise<Taken> {
+    try {
+      const taken = await this.#deliver(delivery, limits.listBatchMs, signal)
+      this.#reported = taken
+      return taken
+    } catch (error) {
+      // A program with lists gets the files from before again, so its recovery says nothing about the new ones.
+      if (error instanceof NotUp && !this.lists.isFollowing)
+        void error
+          .recovery(signal)
+          .then(async () => this.#options.link.fared(delivery.configs, await this.#deliverConfigs(delivery, signal)))
+          // The first failure stands.
+          .catch(() => {})
+      throw error
+    }
   }
 
   /** After a failure, the next update follows in `retryMs`. */

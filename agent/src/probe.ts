@@ -93,6 +93,23 @@ export async function confirmUp(target: ProbeTarget, signal: AbortSignal): Promi
   }
 }
 
+/** The program fails its probe after a reload. The cause may be a stall or an outage, and so pass. */
+export class NotUp extends Error {
+  readonly #target: ProbeTarget
+
+  constructor(message: string, target: ProbeTarget) {
+    super(message)
+    this.#target = target
+  }
+
+  /** Resolves when the program passes a probe again. Rejects if `signal` aborts first. */
+  async recovery(signal: AbortSignal): Promise<void> {
+    do await sleep(limits.retryMs, undefined, { signal })
+    while (await probe(this.#target))
+    signal.throwIfAborted()
+  }
+}
+
 /** Whether the signal normally terminates a program. */
 export const endsProgram = (signal: string): boolean => ['SIGTERM', 'SIGINT', 'SIGQUIT'].includes(signal)
 

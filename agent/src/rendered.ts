@@ -17,7 +17,7 @@ import type { InstanceLists } from './instance-lists.js'
 import { environmentOf, expand, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { workFolderOf } from './own-files.js'
-import { confirmUp, endsProgram } from './probe.js'
+import { confirmUp, endsProgram, NotUp } from './probe.js'
 import type { Lists, ProcessValues } from './protocol.js'
 import type { Running } from './running.js'
 import type { Launch, Started } from './saved-state.js'
@@ -105,7 +105,7 @@ export function rulesOf(
       const survives = sleep(limits.reloadMs, undefined, { signal }).then(() => target && confirmUp(target, signal))
       const reason = await Promise.race([survives, program.gone])
       if (program.exit) throw new Error(`the program ended after ${name}: ${program.exit.reason}`)
-      if (reason) throw new Error(`the program is not up after ${name}: ${reason}`)
+      if (reason && target) throw new NotUp(`the program is not up after ${name}: ${reason}`, target)
     },
   }
 }

@@ -9,12 +9,12 @@ import { Deployment } from '../harness/deployment.js'
 import { PATIENCE_MS, until } from '../harness/keeper-process.js'
 import { writeTree } from '../harness/tree.js'
 
-/** It crashes with the word `bad`, hangs with its own name, and is unhealthy with `down` or while a file has its name. */
+/** It crashes with the word `bad`, hangs with its own name, and is unhealthy with `down` or while a file says so. */
 const program = `import { appendFileSync, existsSync, readFileSync } from 'node:fs'
   import { createServer } from 'node:http'
   const { KEEPER_INSTANCE: name, KEEPER_ROLE: role, KEEPER_PORT_HTTP: port } = process.env
   let isDown = false
-  const isWell = () => !isDown && !existsSync(name + '.sick')
+  const isWell = () => (!isDown || existsSync(name + '.well')) && !existsSync(name + '.sick')
   const take = ({ word }) => {
     if (word === name) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)
     isDown = word === 'down'
@@ -159,6 +159,16 @@ test.concurrent.for([
   )
   expect(await publish(role, file, 'good', '--wait')).toMatchObject({ code: 0 })
   expect(await site.placements(`${role}-0`)).toMatchObject([{ up: true, restarts: exitsAfter }])
+})
+
+test.concurrent('a program that recovers from a failed reload has taken the change', async ({ expect }) => {
+  const file = { deploy: { command, ...rendering('late', FIRST_PORT + 50), signal: 'HUP' } }
+  applying = applying.then(() => publish('late', file, 'first', '--wait'))
+  expect((await applying).code).toBe(0)
+  const failed = await publish('late', file, 'down', '--wait')
+  expect([failed.code, failed.stderr]).toEqual([5, expect.stringContaining('not up after SIGHUP')])
+  await writeTree(site.folder, { 'srv/late-0.well': '' })
+  await until('its ack', async () => (await site.client.call('configs', 'Ledger', { name: 'late/late' })).current === 1)
 })
 
 test.concurrent('a change that hangs one of three in its callback fails, and so does its rerun', {

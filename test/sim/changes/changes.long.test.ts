@@ -62,6 +62,7 @@ test.each([
   ['a command that is repeated after a restore knows the victim of the first', 340_008],
   ['a standby after one chance crash was not sick', 600_097],
   ['nor was the victim of a change that has just gone back', 700_006],
+  ['a cure goes on when its canary recovers from a stall in its reload', 700_123],
 ])('%s', async (_, seed) => {
   expect(await linesOf([seed])).toEqual([expect.stringContaining(' right (')])
 })

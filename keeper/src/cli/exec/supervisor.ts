@@ -6,6 +6,7 @@ import {
   endsProgram,
   type FileRules,
   ListUpdates,
+  NotUp,
   Prober,
   type ProbeTarget,
 } from '@keeper/agent/programs'
@@ -214,9 +215,9 @@ export class Supervisor {
         // A probe that failed before the signal says nothing about the new file.
         const wasUp = !this.#prober?.fault
         await this.#settled(child, revision, mayEnd)
-        const reason =
-          up && wasUp && !mayEnd && (await Promise.race([confirmUp(up, signal), child.ended.then(() => 'it ended')]))
-        if (reason && !this.#isLeaving) throw new Error(`the command is not up after ${name}: ${reason}`)
+        if (!up || !wasUp || mayEnd) return
+        const reason = await Promise.race([confirmUp(up, signal), child.ended.then(() => 'it ended')])
+        if (reason && !this.#isLeaving) throw new NotUp(`the command is not up after ${name}: ${reason}`, up)
       },
     }
   }
