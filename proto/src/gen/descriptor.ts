@@ -6635,6 +6635,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 11
+        },
+        "idleStandbys": {
+         "type": "uint32",
+         "id": 12
         }
        }
       },

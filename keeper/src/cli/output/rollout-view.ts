@@ -8,6 +8,7 @@ import type {
 } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
+import { counted } from './counted.js'
 import { ago, type Output, paint, unbroken } from './output.js'
 import { plain } from './plain.js'
 
@@ -110,12 +111,13 @@ function waysOut(
 export function evidenceLines(verdict: ChangeVerdict__Output | null): string[] {
   if (verdict?.cause === 'untried' && verdict.role) return ['  no process is known to be well with it']
   if (!verdict || verdict.changed + verdict.unchanged === 0) return []
-  const { changed, changedWell, unchanged, unchangedWell, sickBefore, sickBeforeCount } = verdict
-  if (verdict.state === 'good' && changedWell === changed && sickBeforeCount === 0) return []
+  const { changed, changedWell, unchanged, unchangedWell, sickBefore, sickBeforeCount, idleStandbys } = verdict
+  if (verdict.state === 'good' && changedWell === changed && sickBeforeCount + idleStandbys === 0) return []
   const without = unchanged > 0 ? `, ${unchangedWell} of ${unchanged} without` : ''
   const more = sickBeforeCount > sickBefore.length ? ` and ${sickBeforeCount - sickBefore.length} more` : ''
   const sick = sickBefore.length > 0 ? ` · sick before: ${sickBefore.join(', ')}${more}` : ''
-  return [`  well: ${changedWell} of ${changed} with the change${without}${sick}`]
+  const idle = idleStandbys > 0 ? ` · unproven: ${counted(idleStandbys, 'standby')} without a program` : ''
+  return [`  well: ${changedWell} of ${changed} with the change${without}${idle}${sick}`]
 }
 
 /** On a terminal, updates one line. A log gets a line for each step and each doubt. Both get the ways out of a halt. */

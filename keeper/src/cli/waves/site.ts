@@ -138,12 +138,11 @@ export class WaveSite {
     const verdict = view.verdict ?? (await this.patiently(() => olderVerdict(context, set, view, wait, isFinal)))
     this.sickShare = Math.max(this.sickShare, (view.verdict?.sickBeforeCount ?? 0) / (view.processes || 1))
     const [result, ...advice] = resultLines(view)
-    const details = view.enough
-      ? advice
-      : [...evidenceLines(view.verdict), ...advice, ...lackLines(context.output, view)]
     this.report = [
       `${result}${verdict.cause === 'untried' ? ' · nothing tried it' : ''}`,
-      ...details,
+      ...evidenceLines(view.verdict),
+      ...advice,
+      ...lackLines(context.output, view),
       ...asideLines(view),
     ]
     if (verdict.cause !== 'watching' && isFinal) context.output.progress(`${summary(view)}${awaitedText(view)}`)

@@ -179,6 +179,7 @@ export interface Rollout extends Authored {
     readonly unchangedWell: number
     readonly sickBefore: readonly string[]
     readonly sickBeforeCount: number
+    readonly idleStandbys: number
     readonly doubted: readonly string[]
   } | null
   readonly names: readonly string[]

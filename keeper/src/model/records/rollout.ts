@@ -62,6 +62,7 @@ export interface Tally {
   readonly unchangedWell: number
   readonly sickBefore: string[]
   readonly sickBeforeCount: number
+  readonly idleStandbys: number
 }
 
 /** `/<ns>/rollout/<change set>`: written with its change set. The newest few stay after their end. */

@@ -22,10 +22,13 @@ interface Circumstances {
   /** Why a new number of slots restarts it. Its health is `healthy` before that, and `stopped` while it drains. */
   readonly reslots: string | undefined
   readonly isChange: boolean
+  /** False for a plain `--wait`. */
+  readonly isWatched: boolean
 }
 
-export function settledOf(witness: Witness, { nowMs, appliedMs, reslots, isChange }: Circumstances): Settled {
-  const { health, process, presence, keys, says, finding } = witness
+export function settledOf(witness: Witness, circumstances: Circumstances): Settled {
+  const { nowMs, appliedMs, reslots, isChange, isWatched } = circumstances
+  const { health, process, presence, keys, says, finding, benchedBy } = witness
   const as = (is: Settled['is'], state: string = health.state, reason = health.reason): Settled => ({
     is,
     state,
@@ -36,6 +39,9 @@ export function settledOf(witness: Witness, { nowMs, appliedMs, reslots, isChang
   if (reslots && (health.state === 'healthy' || health.state === 'stopped')) return as('coming', 'not yet', reslots)
   if (finding?.cause === 'harm') return as(says === 'against' ? 'broken' : 'coming', 'unhealthy', finding.reason)
   if (finding?.cause === 'lone-failure') return as('coming', 'not yet', finding.reason)
+  // Its health is that of a standby, and no restart will show that it is well with the change.
+  if (benchedBy && !isWatched && !witness.wasSick)
+    return as('broken', 'unhealthy', `it stands by after a failure: ${benchedBy}`)
   if ((presence === 'crashed' || hasVanished(witness)) && says === 'against')
     return as('broken', 'unhealthy', finding?.reason)
   if (presence !== 'here' && says !== 'due' && process.placement?.host !== '')

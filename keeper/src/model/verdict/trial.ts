@@ -287,6 +287,7 @@ function tallyOf(all: readonly Witness[]): Tally {
     unchangedWell: others.filter(({ health }) => health.state === 'healthy').length,
     sickBefore: sick.slice(0, limits.problemProcessesMax),
     sickBeforeCount: sick.length,
+    idleStandbys: present.length - counted.length,
   }
 }
 

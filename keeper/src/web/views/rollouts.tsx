@@ -53,6 +53,14 @@ function activeRollout(rollout: Rollout): VNode {
           {verdict.unchanged > 0 && (
             <span>{t('well without it: {0} of {1}', verdict.unchangedWell, verdict.unchanged)}</span>
           )}
+          {verdict.idleStandbys > 0 && (
+            <span>
+              {t(
+                'unproven: {0} standby without a program|unproven: {0} standbys without a program',
+                verdict.idleStandbys,
+              )}
+            </span>
+          )}
           {verdict.sickBeforeCount > 0 && (
             <span>
               {t('sick before:')} {shortList(verdict.sickBefore, mono, verdict.sickBeforeCount)}

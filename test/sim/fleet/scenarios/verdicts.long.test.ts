@@ -203,9 +203,9 @@ test.each([
 })
 
 /** Kills a holder with its `keeper exec` soon after a change has reached it. It comes back as a standby. */
-async function benchHolder(file) {
+async function benchHolder(file, count = 4) {
   const fleet = await openScene(version(1, file))
-  const rooms = fleet.add(4)
+  const rooms = fleet.add(count)
   const holders = []
   for (const room of rooms) {
     room.isSupervisor = true
@@ -238,6 +238,18 @@ test.each([
   const verdict = async () => (await fleet.ask('changes', 'Follow', request))[0].verdict
   for (let seconds = 0; seconds < 25; seconds++) await verdict().then(() => fleet.pass(1_000))
   expect((await verdict()).cause).toBe(cause)
+})
+
+test('a plain wait fails for such a standby, and counts the idle ones apart', async () => {
+  const { fleet, victim, revision } = await benchHolder('slots: 3', 5)
+  const request = { names: ['push/room'], revision, share: 1, settled: true }
+  expect((await fleet.ask('changes', 'Follow', request)).at(-1)).toMatchObject({
+    enough: false,
+    settling: {
+      unsettled: [{ instance: victim.name, state: 'unhealthy', reason: expect.stringContaining('stands by') }],
+    },
+    verdict: { changed: 4, idleStandbys: 1 },
+  })
 })
 
 test('a halt beside a sick canary names the process that has vanished', async () => {

@@ -124,11 +124,12 @@ export class SettlingProcesses {
     const scene = { store, moment, now, statuses, rows: watchMs === undefined ? undefined : byPath(rows) }
     const witnesses = new Map(Array.from(paths, ([role, some]) => [role, this.#hearRole(scene, role, some, readers)]))
     const settled = new Map<string, Settled>()
+    const wait = { nowMs: moment.nowMs, isChange: revision > 0, isWatched: watchMs !== undefined }
     for (const [role, all] of witnesses) {
       const reslotting = new Map(names.includes(roleFileName(role)) ? readPendingForSlots(store, role) : [])
       for (const one of all.filter(({ path, presence }) => this.#counted.has(path) && presence !== 'left')) {
         const [appliedMs, reslots] = [readers.get(one.path)?.appliedMs ?? 0, reslotting.get(one.path)]
-        settled.set(one.path, settledOf(one, { nowMs: moment.nowMs, appliedMs, reslots, isChange: revision > 0 }))
+        settled.set(one.path, settledOf(one, { ...wait, appliedMs, reslots }))
       }
     }
     this.#last = { scene, witnesses, settled }

@@ -13,6 +13,7 @@ export interface ChangeVerdict {
   'sickBefore'?: (string)[];
   'sickBeforeCount'?: (number);
   'doubted'?: (string)[];
+  'idleStandbys'?: (number);
 }
 
 export interface ChangeVerdict__Output {
@@ -27,4 +28,5 @@ export interface ChangeVerdict__Output {
   'sickBefore': (string)[];
   'sickBeforeCount': (number);
   'doubted': (string)[];
+  'idleStandbys': (number);
 }
