@@ -122,9 +122,20 @@ test('a running rollout is taken back by an undo, and overtaken by a value that 
   expect(await keeper('rollout')).not.toMatch(/urgent\/room.*step/)
 })
 
-test('an undo takes a rotation back together with its reruns', async () => {
-  const { secret, values, rotate } = await cluster('rerun', '1h')
-  for (const value of ['second', 'third', 'third', 'third']) await rotate(`${value}-value`)
+test('an undo by name says so if the keepers have taken the newest change back already', async () => {
+  const { secret, rotate } = await cluster('twice', '100ms')
+  await rotate('second-value')
+  expect(await rotate(REFUSED, '--rollout', '--wait')).toMatch(/^5 /)
+  await counter.secret('put', 'unrelated', 'first-value')
+  expect(await keeper('undo', secret)).toMatch(/^0 .*taken the newest change back already. Taking back r\d+, too/s)
+})
+
+test.each([
+  ['rerun', []],
+  ['stepped', ['--rollout', '--wait']],
+])('an undo takes a rotation back together with its reruns: %s', async (name, flags) => {
+  const { secret, values, rotate } = await cluster(name, '0s')
+  for (const value of ['second', 'third', 'third']) await rotate(`${value}-value`, ...flags)
   for (const value of ['second', 'first']) {
     expect(await keeper('undo', secret, '--wait')).toMatch(/^0 /)
     expect(values()).toBe(Array(4).fill(value).join(' '))

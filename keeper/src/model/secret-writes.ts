@@ -41,7 +41,7 @@ export interface SealedValue extends Pick<SecretRecord, 'origin'> {
 export function writeSecret(
   writes: Writes,
   view: SecretsView,
-  { name, value }: { readonly name: string; readonly value: SealedValue | undefined },
+  { name, value, repeats }: Pick<ChangedSecret, 'name' | 'repeats'> & { readonly value: SealedValue | undefined },
   { author, reason, wallMs, changeSet }: Verdict & { readonly changeSet: string },
 ): ChangedSecret {
   const before = view.secret(name)
@@ -59,9 +59,11 @@ export function writeSecret(
     return { name, version: 0 }
   }
   const version = (before?.record.version ?? 0) + 1
-  const origin = value.origin === undefined ? {} : { origin: value.origin }
+  // A rerun keeps the origin, so that the undo of the first change still fits.
+  const from = (repeats && before?.record.origin) || value.origin
+  const origin = from === undefined ? {} : { origin: from }
   writes.put(key, 'secret', { v: 1, author, reason, wallMs, sealed: value.sealed, version, changeSet, ...origin })
-  return { name, version, ...origin, ...(!before && { isNew: true }) }
+  return { name, version, ...origin, ...(!before && { isNew: true }), ...(repeats && { repeats }) }
 }
 
 /** The rollout that is bringing a secret's newest value to the processes. */

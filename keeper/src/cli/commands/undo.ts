@@ -47,8 +47,8 @@ async function resolveTarget(
   const { set, afterUndo, afterRevert } = await findChangeSet(client, { namespace, changeSet: what })
   if (!set) return { changeSet: what }
   const target = targetOf(set, what)
-  // Only a bare `keeper undo` that directly follows another undo needs a confirmation.
-  if (what !== '' || !afterUndo) return target
+  // The user may mean a change that has gone back already. A second undo of a name is deliberate.
+  if (what === '' ? !afterUndo : !(afterRevert && target.only)) return target
   const change = `r${set.revision}, too: ${changeText(set)}`
   const newest = afterRevert
     ? 'The keepers have taken the newest change back already.'
@@ -56,7 +56,8 @@ async function resolveTarget(
   if (process.stdin.isTTY && !yes && !dryRun)
     return (await confirmed(`${newest} Take back ${change}?`, yes)) ? target : undefined
   // A script that undoes after a failed `--wait` means the change that has gone back, and not the one before it.
-  if (afterRevert && !yes && !dryRun) {
+  // Releases go on for a name, and scripts rely on that.
+  if (what === '' && afterRevert && !yes && !dryRun) {
     output.error(`${newest} Nothing was changed. --yes takes back ${change}`)
     return undefined
   }

@@ -295,6 +295,8 @@ export interface SecretRolloutRequest extends ChangeRequest {
   readonly sealed: Sealed
   readonly rights: Rights
   readonly wave?: Wave
+  /** The revision of a recent change to the same value, if that is live. */
+  readonly repeats?: (wallMs: number) => number | undefined
 }
 
 /** Publishes such a value. Rejects with E_SECRET_UNKNOWN, E_ROLLING_OUT or E_UNSUPPORTED. */

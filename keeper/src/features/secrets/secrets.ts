@@ -97,7 +97,7 @@ export class Secrets {
       if (!before && !hasRoom(limits.secretsMax, countRecords(tx.store, by.namespace, 'secret'), own))
         throw new KeeperError('E_TOO_MANY', `there may be ${limits.secretsMax} secrets`)
       // Waves find their own reruns, by `plan`.
-      const repeats = by.wave ? undefined : this.#repeated(tx, name, value)
+      const repeats = by.wave ? undefined : this.repeated(by.namespace, name, value, tx.wallMs)
       return { version: this.#write(tx, name, this.#seal(keys, by.namespace, name, text), by, repeats) }
     })
     const usedBy = secretUses(this.#options.member.store, by.namespace).get(name) ?? []
@@ -181,7 +181,8 @@ export class Secrets {
   }
 
   /** The revision of a recent rotation to this value, if that is live. */
-  #repeated({ store, namespace, wallMs }: Tx, name: string, value: Uint8Array): number | undefined {
+  repeated(namespace: string, name: string, value: Uint8Array, wallMs: number): number | undefined {
+    const { store } = this.#options.member
     const live = readRecord(store, namespace, 'secret', name)
     if (!live) return undefined
     const revision = changeSetAt(store, live.modRevision, namespace)?.secret?.repeats ?? live.modRevision
@@ -205,15 +206,13 @@ export class Secrets {
     const by = { author: author || principal, reason, wallMs }
     const rollout = runningRolloutOf(view, name)
     if (rollout) writeOvertaken(tx, rollout, { ...by, reason: `a newer value of ${name} went to all processes` })
-    const origin = (repeats && view.secret(name)?.record.origin) || id
-    const secret = writeSecret(tx, view, { name, value: sealed && { sealed, origin } }, { ...by, changeSet: id })
-    const what = {
-      source: SECRET_ACTION,
-      action: SECRET_ACTION,
-      names: [],
-      removed: [],
-      secret: { ...secret, repeats },
-    }
+    const secret = writeSecret(
+      tx,
+      view,
+      { name, value: sealed && { sealed, origin: id }, repeats },
+      { ...by, changeSet: id },
+    )
+    const what = { source: SECRET_ACTION, action: SECRET_ACTION, names: [], removed: [], secret }
     writeChangeSet(tx, namespace, { v: 1, id, ...by, ...what }, surplusChangeSets(store, namespace))
     return secret.version
   }

@@ -21,7 +21,7 @@ import { type Touches, touchesOf } from '../../../model/touches.js'
 import { Writes } from '../../../model/writes.js'
 import { sha256 } from '../compile/text/canonical.js'
 import { writeDrafts } from '../records/writes.js'
-import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
+import type { ChangeSetPlan, PublishOptions, PublishView, SecretRolloutRequest } from '../types.js'
 import { secretDelta } from './deltas.js'
 import { guardsOf, noAffectedLimit } from './guards.js'
 import { carryRevisions } from './variants.js'
@@ -29,7 +29,7 @@ import { carryRevisions } from './variants.js'
 /** Plans a new value that reaches each role by its steps. Throws E_SECRET_UNKNOWN, E_UNSUPPORTED, E_ROLLING_OUT. */
 export function planSecretRollout(
   view: PublishView,
-  { name, sealed }: { readonly name: string } & Pick<SealedValue, 'sealed'>,
+  { name, sealed, repeats }: Pick<SecretRolloutRequest, 'name' | 'sealed' | 'repeats'>,
   options: PublishOptions,
 ): ChangeSetPlan {
   if (!view.secret(name)) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
@@ -46,7 +46,8 @@ export function planSecretRollout(
   const staged = new Set(staging.roles.flatMap(({ names }) => names))
   const drafts = [...staged].flatMap((config) => rewritten(view, config, options))
   const writes = new Writes()
-  const secret = writeSecret(writes, view, { name, value: { sealed, origin: options.changeSet } }, options)
+  const value = { sealed, origin: options.changeSet }
+  const secret = writeSecret(writes, view, { name, value, repeats: repeats?.(options.wallMs) }, options)
   writeDrafts(writes, view, drafts, { ...options, secret }, true)
   if (drafts.length > 0) writeBeginning(writes, view, drafts, staging, options)
   return { ...planOf(writes, view, change, secret), drafts, rollouts: staging.roles, problems: staging.problems }

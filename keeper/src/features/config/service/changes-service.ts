@@ -8,7 +8,7 @@ import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { checkedWaveId } from '../../../model/waves.js'
 import type { Caller, Calls } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
-import { findChangeSet, isUndo } from '../plan/find-change-set.js'
+import { findChangeSet, isUndo, newestOfName } from '../plan/find-change-set.js'
 import { deliveredUsersOf } from '../plan/secret-change.js'
 import { viewOf } from '../records/view.js'
 import type { UndoRequest } from '../types.js'
@@ -57,7 +57,8 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       const { secret } = found.record
       const secretUsers = secret ? deliveredUsersOf(view, secret.name).map(({ record }) => record.name) : []
       const afterUndo = newest !== undefined && isUndo(newest.record)
-      return { set, afterUndo, afterRevert: afterUndo && newest?.record.author === KEEPER_AUTHOR, secretUsers }
+      const last = found.isByName ? newestOfName(visible, id) : newest?.record
+      return { set, afterUndo, afterRevert: !!last && isUndo(last) && last.author === KEEPER_AUTHOR, secretUsers }
     }),
     PlanUndo: calls.unary((request, caller) => undo(context, request, caller, { dryRun: true })),
     PlanRollback: calls.unary(async (request, caller) => {
