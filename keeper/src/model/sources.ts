@@ -87,3 +87,6 @@ export function sourceOf(view: SourcesView, name: string): string | undefined {
   // A removed own file stays with its last publisher. It does not pass to the next owner of `_shared/`.
   return lastPublisherOf(view, name) ?? owner
 }
+
+/** The rule of the note that says that files take back a change on its way. */
+export const WAY_BACK_RULE = 'source/way-back'

@@ -16,8 +16,8 @@ import { answered } from '../git/checkout.js'
 import { authorOf } from '../input/author.js'
 import { guardOption } from '../input/guarded.js'
 import { refuseWaveOptions, type WaveOptions, waveOptions } from '../input/waves.js'
-import { NOTHING_REVERTED } from '../output/files-state.js'
-import { printPublished } from '../output/published.js'
+import { hasReverted, NOTHING_REVERTED } from '../output/files-state.js'
+import { printDiagnostics, printPublished } from '../output/published.js'
 
 type Options = ApplyOptions & WaveOptions
 
@@ -57,7 +57,8 @@ export function applyCommand(): Command {
           const { header, tree } = await readRequest(path, options, context)
           const result = await publish(context, { ...header, onlyRevert: options.onlyRevert ?? false }, tree, path)
           if (options.onlyRevert && result.ok && result.deltas.length === 0 && !context.output.json) {
-            context.output.line(NOTHING_REVERTED)
+            if (hasReverted(result)) printDiagnostics(context.output, result.diagnostics, path)
+            else context.output.line(NOTHING_REVERTED)
             return ExitCode.done
           }
           const code = printPublished(context.output, result, header.asPlanned ? '' : path)

@@ -9,6 +9,7 @@ import { waitForUnchanged } from '../client/waiting-for-unchanged.js'
 import { isPlanFile } from '../files/plan-file.js'
 import { readDirectory } from '../files/read-directory.js'
 import type { WaveOptions } from '../input/waves.js'
+import { hasReverted } from '../output/files-state.js'
 import { printDiagnostics } from '../output/published.js'
 import { sourceSubject } from '../sites/history.js'
 import type { Several } from '../sites/several.js'
@@ -43,7 +44,8 @@ export async function applyInWaves(
   }
   const revert: Revertible['revert'] = async (context, revertedWave) => {
     const header = { ...common, ...(await sourceHeader(context, dir, options)), onlyRevert: true, revertedWave }
-    return accepted((await applyAnswering(context, header, tree, dir)).reply).deltas.length > 0
+    const result = accepted((await applyAnswering(context, header, tree, dir)).reply)
+    return result.deltas.length > 0 || hasReverted(result)
   }
   const key = keyOf([source, ...files.flatMap(({ path, bytes }) => [path, bytes])])
   return runWaves(several, { subject: sourceSubject(source), key, author: common.author ?? '', check, revert }, options)

@@ -20,7 +20,7 @@ import { deltaOf } from './deltas.js'
 import { exactIntegerProblems } from './exact-integers.js'
 import { clusterFileGuards, guardsOf, noAffectedLimit } from './guards.js'
 import { type Proposal, propose } from './proposal.js'
-import { narrowed, type WayBack, wayBackText, waysBack, writeWayBack } from './way-back.js'
+import { narrowed, revertedParking, type WayBack, wayBackText, waysBack, writeWayBack } from './way-back.js'
 
 /**
  * Plans the transaction for compiled files, without side effects. The plan is empty if nothing differs.
@@ -46,13 +46,13 @@ export function planChangeSet(
   const drafts = markOperating(view, { drafts: proposal.drafts, blobs })
   const ways = waysBack(view, drafts, options)
   const [first] = ways
+  if (!first && !options.onlyBack) return planProposal(view, { ...proposal, drafts, blobs }, source, options)
   if (!first) {
-    // Files that give the live values still revert a change in waves that is parked.
-    const revertsParked =
-      drafts.length === 0 && view.pending().some(({ record }) => record.id === options.onlyBack?.wave)
-    return options.onlyBack && !revertsParked
-      ? noChange
-      : planProposal(view, { ...proposal, drafts, blobs }, source, options)
+    const parked = revertedParking(view, proposal, options)
+    if (!parked) return noChange
+    const nothing = { ...narrowed(proposal, source?.record, { drafts: [] }), blobs }
+    const wayBack = { texts: [`${parked.id} was parked, and is dropped: its files were reverted`], isAll: true }
+    return { ...planProposal(view, nothing, source, { ...options, release: [] }), wayBack }
   }
   if (options.onlyBack) {
     const part = { ...narrowed(proposal, source?.record, first), blobs: first.blobs ?? blobs }

@@ -2,11 +2,13 @@
  * Finds the changes on their way that give way to a folder, and so do not make it wait:
  *
  * - a rollout or a change in waves, if the files give the values from before it
+ * - a parked change set of the same source, if the files lack it
  * - a rollout of the same source that came out of a restored snapshot
  */
 
 import { KeeperError } from '../../../base/errors.js'
-import type { ConfigRecord, SourceRecord } from '../../../model/records/config.js'
+import { commitIdOf } from '../../../model/commits.js'
+import type { ConfigRecord, PendingRecord, SourceRecord } from '../../../model/records/config.js'
 import { isAtLastStep, type Rollout } from '../../../model/rollout/record.js'
 import { type Draft, isBlocking, isRestored, rolloutConflicts, stoppingRoles } from '../../../model/rollout/staging.js'
 import { writeEnd, writeOvertaken } from '../../../model/rollout/writes.js'
@@ -87,8 +89,27 @@ function revertingDrafts(
     .map(({ record, before }) => ({ record, before }))
 }
 
+/**
+ * The change set that the source has parked, if the files take some of it back. Files with other changes must come from a
+ * checkout that has its commit, because another operator may just not know of it.
+ */
+export function revertedParking(
+  view: PublishView,
+  { drafts, heldDrafts, files }: Proposal,
+  { source, checkout }: PublishOptions,
+): PendingRecord | undefined {
+  const changed = new Set([...[...drafts, ...heldDrafts].map(({ record }) => record.name), ...files.differing])
+  const parked = view.pending().find(({ record }) => record.source === source && !record.intervention)?.record
+  if (!parked || parked.rejected || parked.changes.every(({ name }) => changed.has(name))) return undefined
+  return drafts.length === 0 || checkout?.commits.includes(commitIdOf(parked.gitCommit)) ? parked : undefined
+}
+
 /** The part of a proposal that takes one change back. For the source, its other files stay unpublished. */
-export function narrowed({ tree }: Proposal, source: SourceRecord | undefined, { drafts }: WayBack): Proposal {
+export function narrowed(
+  { tree }: Proposal,
+  source: SourceRecord | undefined,
+  { drafts }: Pick<WayBack, 'drafts'>,
+): Proposal {
   const published = new Map(Object.entries(source?.published ?? {}))
   for (const { record } of drafts) {
     if (record.removed) published.delete(record.name)

@@ -7,6 +7,7 @@ import { KEEPER_AUTHOR, type PendingRecord } from '../../../model/records/config
 import { SECRET_ACTION } from '../../../model/records/secret.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { findRollout } from '../../../model/rollout/writes.js'
+import { WAY_BACK_RULE } from '../../../model/sources.js'
 import { Writes } from '../../../model/writes.js'
 import type { Member } from '../../../node/types.js'
 import { transact } from '../../../runtime/transact.js'
@@ -53,7 +54,7 @@ import { folderOptionsOf } from './folder-options.js'
 import { checkPublish, checkRelease, checkRollback, checkUndo, checkVerdict } from './request-checks.js'
 import { reviewed } from './reviewed.js'
 import { ChangeSetWriter } from './transaction.js'
-import { type KeyWarnings, WAY_BACK_RULE, warningsOf, withWarnings } from './warnings.js'
+import { type KeyWarnings, warningsOf, withWarnings } from './warnings.js'
 import { interventionRequestOf, writeRequestOf } from './write-requests.js'
 
 export interface PublisherOptions {

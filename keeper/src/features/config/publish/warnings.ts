@@ -1,13 +1,12 @@
 /** The warnings that come with the result of a publish or an edit. */
 
+import { WAY_BACK_RULE } from '../../../model/sources.js'
 import type { CompileOutput, Diagnostic } from '../compile/types.js'
 import type { KeysChange } from '../keys/key-warnings.js'
 import { lostAudiences } from '../plan/lost-audiences.js'
 import type { ChangeSetPlan, PublishResult, PublishView } from '../types.js'
 
 export type KeyWarnings = (view: PublishView, change: KeysChange) => Promise<Diagnostic[]>
-
-export const WAY_BACK_RULE = 'source/way-back'
 
 /** Await the result after the write, so that the members are asked for their processes' types meanwhile. */
 export function warningsOf(
