@@ -81,6 +81,31 @@ test('a config that a room refuses goes back and is held; the corrected one goes
   expect((await keeper('rollout', '--all')).text).toMatch(/done.*\n.*went back/)
 })
 
+test('a wait for most processes lasts until the verdict, and a smaller one says that the rollout goes on', async () => {
+  const { write, rooms, values } = await role('most', 3, '{ steps: [100%], watch: 1h }')
+  const waited = keeper('apply', await write('n: 2'), '--wait', '60%')
+  await expect.poll(async () => (await keeper('rollout', 'most/room')).text).toContain('3/3  good for')
+  expect(await keeper('apply', await write('n: 2'), '--wait', '2')).toMatchObject({
+    code: 0,
+    text: expect.stringContaining('may still go back'),
+  })
+  expect(await keeper('apply', await write('n: 2'), '--wait', '60%', '--timeout', '1s')).toMatchObject({ code: 0 })
+  for (const { room, config } of rooms) room.health(() => config.value.n === 1)
+  expect(await waited).toMatchObject({ code: 5, text: expect.stringContaining('went back') })
+  await expect.poll(values).toBe('111')
+})
+
+test('--only-revert drops a parked change that the files lack, and keeps one that they have', async () => {
+  const { write } = await role('queue', 2, '{ watch: 1h }')
+  await keeper('apply', await write('n: 2'))
+  expect(await keeper('apply', await write('n: 3'))).toMatchObject({ code: 4 })
+  const revert = async (text) => (await keeper('apply', await write(text), '--only-revert')).text
+  expect(await revert('n: 3')).toContain('revert no change')
+  expect((await keeper('pending')).text).toContain('queue/room')
+  expect(await revert('n: 2')).toContain('was parked, and is dropped')
+  expect((await keeper('pending')).text).not.toContain('queue/room')
+})
+
 test('get, explain, the ledger and HTTP say what each process is meant to have', async () => {
   const { write, values } = await role('shop', 2, '{ watch: 1h }')
   const url = `http://${cluster.process('n1').ready.http}/v1/configs/shop/room?as=cluster=shop,role=room,instance=web`

@@ -82,6 +82,18 @@ describe.skipIf(noCertificates())('the way back in waves', () => {
     await world.allHave(good)
   })
 
+  test('waves for most processes wait for the rollout, and those for a few say that it goes on', async () => {
+    const file = (steps) => ({ '_keeper/roles/push/room.yaml': `rollout: { steps: [${steps}], watch: 1h }\n` })
+    await world.write({ max: good + 1 }, file('100%'))
+    const most = await apply('--wait', '60%', '--watch', '0s', '--timeout', '3s')
+    expect([most.code, await world.live()]).toEqual([6, [good + 1, good]])
+    const few = await apply('--wait', '1', '--watch', '0s')
+    expect(few).toMatchObject({ code: 0, stdout: expect.not.stringContaining('nothing tried it') })
+    expect(few.stdout + few.stderr).toContain('may still go back: keeper rollout --site bj')
+    expect(await world.run('undo', '--site', 'all')).toMatchObject({ code: 0 })
+    await rm(join(world.dir, '_keeper/roles'), { recursive: true })
+  })
+
   test('the revert of a change that is done is an ordinary change', async () => {
     await world.publish({ max: good + 1 })
     await world.write({ max: good })

@@ -2,7 +2,8 @@
 
 import type { FollowRequest, FollowView__Output, RolloutView__Output } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
-import { showRollouts } from '../output/rollout-view.js'
+import { isMajority } from '../../model/verdict/goal.js'
+import { isHalted, showRollouts } from '../output/rollout-view.js'
 import { awaitedText, bar, processesText, summary } from '../output/wait-view.js'
 import type { Context } from './context.js'
 import { followStream } from './repeating.js'
@@ -31,7 +32,7 @@ export async function awaitChange(context: Context, changed: Changed, wait: Wait
 
 export const isUnreached = ({ have, silent }: RolloutView__Output): boolean => have === 0 && silent > 0
 
-/** `--wait 100%` waits for the end of a rollout. A smaller goal waits only until enough processes have the change. */
+/** A majority waits for the end of a rollout, for as long as that moves. Any other goal ends when it is reached. */
 export async function awaitRollout(context: Context, changed: Changed, wait: Wait): Promise<Waited> {
   const deadline = wait.hasDefaultTimeout ? Number.POSITIVE_INFINITY : performance.now() + wait.timeoutMs
   const request = () => ({ namespace: context.namespace, target: `r${changed.revision}` })
@@ -46,13 +47,19 @@ export async function awaitRollout(context: Context, changed: Changed, wait: Wai
     const state = rollouts[0]?.state
     if (state === undefined) throw new KeeperError('E_NOT_FOUND', `the rollout r${changed.revision} is no longer known`)
     if (state === 'reverted' || state === 'done') return { rollouts }
-    const isGoalReached = await isPartialGoalReached(context, changed, wait, rollouts)
-    if (isGoalReached || performance.now() >= deadline) return { rollouts, isGoalReached }
+    const isLate = performance.now() >= deadline
+    const mayEnd = isLate || !isMajority(wait) || rollouts.some(isStill)
+    const isGoalReached = mayEnd && (await isPartialGoalReached(context, changed, wait, rollouts))
+    if (isGoalReached || isLate) return { rollouts, isGoalReached }
     showRollouts(context.output, rollouts, before)
     before = rollouts
   }
   return { rollouts: [] }
 }
+
+/** A keeper of 0.13.0 has no verdict, and says only that a rollout is braked or blocked. */
+const isStill = ({ state, verdict, braked, blockedMs }: RolloutView__Output): boolean =>
+  state === 'paused' || (verdict ? isHalted(verdict) : braked || blockedMs > 0)
 
 export const isRoleFile = (name: string): boolean => name.startsWith('_keeper/')
 

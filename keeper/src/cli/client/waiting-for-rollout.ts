@@ -5,7 +5,7 @@ import { ExitCode } from '../../base/errors.js'
 import { roleOfFile } from '../../model/role.js'
 import type { Output } from '../output/output.js'
 import { plain } from '../output/plain.js'
-import { printRollouts } from '../output/rollout-view.js'
+import { printRollouts, rolloutGoesOn } from '../output/rollout-view.js'
 import { asideLines, blameLines, lackLines, resultLines, shareAdvice } from '../output/wait-view.js'
 import type { Context } from './context.js'
 import { awaitChange, failuresIn, isRoleFile, isUnreached, type Waited } from './following.js'
@@ -39,9 +39,10 @@ export async function waitForChange(context: Context, changed: Changed, wait: Wa
 function print(
   output: Output,
   { names, revision, hasRollout, isResultPrinted }: Changed,
-  { rollouts, view, allProcesses }: Waited,
+  { rollouts, view, allProcesses, isGoalReached }: Waited,
 ): void {
   printRollouts(output, rollouts)
+  if (isGoalReached) output.error(`note · the goal is reached, but ${rolloutGoesOn(output)}`)
   const unreached = rollouts.find((one) => one.state === 'done' && isUnreached(one))
   if (unreached) output.error(`no process of ${unreached.role} is known to have the change: all were skipped`)
   if (!view) return

@@ -81,6 +81,9 @@ const healthOf = ({ exits, errors, errorsOfOthers, silent, braked }: RolloutView
 
 const advised = (output: Output, words: string): string => unbroken(output, `keeper ${words}${output.siteOption}`)
 
+export const rolloutGoesOn = (output: Output): string =>
+  `the rollout has not ended, and may still go back: ${advised(output, 'rollout')}`
+
 /** A verdict of a newer keeper is neither good nor bad for this client. */
 export const isHalted = (verdict: Pick<ChangeVerdict__Output, 'state'> | null): boolean =>
   !!verdict && !['pending', 'good', 'bad'].includes(verdict.state)

@@ -123,11 +123,14 @@ function troubledLines({ settling, missing, enough }: FollowView__Output): strin
 function unsettledLines(output: Output, { settling }: FollowView__Output): string[] {
   if (!settling) return []
   const { unsettled, unknownRoles } = settling
+  const { siteOption } = output
   const broken = unsettled.find(({ state }) => isBroken(state))
   return [
     ...linesOf(unsettled, unsettled.length, (state) => paint(output, isBroken(state) ? 'red' : 'yellow', state)),
-    ...(broken ? [`  keeper logs ${broken.instance} · keeper ps ${broken.role}`] : []),
-    ...unknownRoles.map((role) => `  no process of ${role} is known to have the change: keeper ps ${role}`),
+    ...(broken ? [`  keeper logs ${broken.instance}${siteOption} · keeper ps ${broken.role}${siteOption}`] : []),
+    ...unknownRoles.map(
+      (role) => `  no process of ${role} is known to have the change: keeper ps ${role}${siteOption}`,
+    ),
   ]
 }
 

@@ -5,13 +5,14 @@ import { asKeeperError, ExitCode, type KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
+import { isMajority } from '../../model/verdict/goal.js'
 import { awaitRollout, isRoleFile, viewNow } from '../client/following.js'
 import { olderVerdict, type Verdict } from '../client/older-keepers.js'
 import { isKeeperFailure, retryDelay } from '../client/retry.js'
 import { namesOf } from '../client/undoing.js'
 import type { Changed, Wait } from '../client/waiting.js'
 import type { waitForChange } from '../client/waiting-for-rollout.js'
-import { evidenceLines, isHalted } from '../output/rollout-view.js'
+import { evidenceLines, isHalted, rolloutGoesOn } from '../output/rollout-view.js'
 import { asideLines, awaitedText, lackLines, resultLines, shareAdvice, summary } from '../output/wait-view.js'
 import { type History, readHistory, type Standing, standingOf } from '../sites/history.js'
 import { within } from '../sites/link.js'
@@ -138,8 +139,10 @@ export class WaveSite {
     const verdict = view.verdict ?? (await this.patiently(() => olderVerdict(context, set, view, wait, isFinal)))
     this.sickShare = Math.max(this.sickShare, (view.verdict?.sickBeforeCount ?? 0) / (view.processes || 1))
     const [result, ...advice] = resultLines(view)
+    const isEarly = verdict.state === 'good' && !isMajority(wait) && this.standing.stage === 'rolling-out'
     this.report = [
       `${result}${verdict.cause === 'untried' ? ' · nothing tried it' : ''}`,
+      ...(isEarly ? [`  ${rolloutGoesOn(context.output)}`] : []),
       ...evidenceLines(view.verdict),
       ...advice,
       ...lackLines(context.output, view),

@@ -6,6 +6,7 @@ import { limits } from '../../../base/limits.js'
 import type { Unbridged } from '../../../model/bridge.js'
 import { instanceOf, roleOf } from '../../../model/process.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { isMajority } from '../../../model/verdict/goal.js'
 import { idleMetricsOf } from '../../../model/verdict/outcome.js'
 import type { Settled } from '../../../model/verdict/settled.js'
 import { verdictOnWire } from '../../../model/verdict/trial.js'
@@ -115,7 +116,7 @@ function circumstancesOf(goal: Goal, progress: Progress): Circumstances {
   return {
     fault: lack && node?.failed ? { cause: 'refused', reason: lack } : undefined,
     obstacle: lack ? { cause: 'blocked', reason: lack, isDoubt: true } : unsteady,
-    needsRollout: !(isPartial && enough),
+    needsRollout: isMajority(goal) || !(isPartial && enough),
     isWaived: ({ path, says }) =>
       isPartial &&
       (says === 'nothing' ? allowsSilent : lacking.has(path) && (enough || (!cannotSucceed && says === 'against'))),

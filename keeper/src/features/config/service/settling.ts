@@ -153,10 +153,11 @@ export class SettlingProcesses {
           witnesses: all.map((one) => (isWaived(one) ? leftOut(one) : one)),
         }),
       )
-    const running = ended || !needsRollout ? [] : roles
-    const progress = running.length > 0 ? await this.#context.rollouts?.() : undefined
+    const running = ended ? [] : roles
+    const progress = needsRollout && running.length > 0 ? await this.#context.rollouts?.() : undefined
     // Only the end of a rollout says that it is good or bad.
     const ofSteps = running.map(({ role }): Judged => {
+      if (!needsRollout) return { ...ofSite, cause: ofSite.is === 'good' ? 'proven' : ofSite.cause }
       const judged = progress?.[`${id} ${role}`]?.judged ?? ofSite
       // A verdict goes to the readers of the role that decided, so it must not name the instances of this one.
       const { tally } = judged.role === role ? judged : ofSite
