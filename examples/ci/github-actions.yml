@@ -75,8 +75,9 @@ jobs:
       SH_TOKEN: ${{ secrets.SH_TOKEN }}
       REASON: ${{ github.event.head_commit.message }}
     steps:
+      # With history, to show that it has the commit of a parked change.
       - uses: actions/checkout@v4
-        with: { ref: main }
+        with: { ref: main, fetch-depth: 100 }
       - run: npm ci
       - name: Take back a release that is on its way, if the files revert it
         run: npx keeper apply config --source config --site all --only-revert --reason "$REASON"

@@ -43,6 +43,14 @@ async function team(files: FileChanges = {}) {
   return { namespace, origin, ann, bob: origin.clone('bob'), runner, keeper, apply, live }
 }
 
+test('--only-revert drops a parked change only from a checkout that has its commit', async () => {
+  const { ann, bob, runner, apply } = await team()
+  expect(await apply(ann.commit({ [GATE]: '{}' }))).toMatch(/^4 .*keeper approve/s)
+  expect(await apply(bob, '--only-revert')).toContain('revert no change')
+  ann.commit({ ...gate(1), ...room(2) }).push()
+  expect(await apply(runner(), '--only-revert')).toContain('was parked, and is dropped')
+})
+
 const REFUSED = /^4 .*never seen.*git pull/s
 
 describe('a checkout that lacks a published change', () => {

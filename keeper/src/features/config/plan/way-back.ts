@@ -7,7 +7,7 @@
  */
 
 import { KeeperError } from '../../../base/errors.js'
-import { commitIdOf } from '../../../model/commits.js'
+import { commitIdOf, hasUncommittedEdits } from '../../../model/commits.js'
 import type { ConfigRecord, PendingRecord, SourceRecord } from '../../../model/records/config.js'
 import { isAtLastStep, type Rollout } from '../../../model/rollout/record.js'
 import { type Draft, isBlocking, isRestored, rolloutConflicts, stoppingRoles } from '../../../model/rollout/staging.js'
@@ -90,18 +90,21 @@ function revertingDrafts(
 }
 
 /**
- * The change set that the source has parked, if the files take some of it back. Files with other changes must come from a
- * checkout that has its commit, because another operator may just not know of it.
+ * The change set that the source has parked, if the files take some of it back. A checkout must have its commit, because
+ * a colleague may just not know of it. Without git, the files must give the live values.
  */
 export function revertedParking(
   view: PublishView,
   { drafts, heldDrafts, files }: Proposal,
-  { source, checkout }: PublishOptions,
+  { source, checkout, place }: PublishOptions,
 ): PendingRecord | undefined {
   const changed = new Set([...[...drafts, ...heldDrafts].map(({ record }) => record.name), ...files.differing])
   const parked = view.pending().find(({ record }) => record.source === source && !record.intervention)?.record
   if (!parked || parked.rejected || parked.changes.every(({ name }) => changed.has(name))) return undefined
-  return drafts.length === 0 || checkout?.commits.includes(commitIdOf(parked.gitCommit)) ? parked : undefined
+  const { gitCommit } = parked
+  if (!checkout || gitCommit === '') return drafts.length === 0 ? parked : undefined
+  const hasSeenEdits = !hasUncommittedEdits(gitCommit) || place === parked.place
+  return hasSeenEdits && checkout.commits.includes(commitIdOf(gitCommit)) ? parked : undefined
 }
 
 /** The part of a proposal that takes one change back. For the source, its other files stay unpublished. */
