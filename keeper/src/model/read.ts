@@ -56,6 +56,10 @@ export const readPaths = (store: StoreReader, namespace: string, kind: RecordKin
 export const hasRecord = (store: StoreReader, kind: RecordKind, path: string): boolean =>
   store.get('system', recordKey(DEFAULT_NAMESPACE, kind, path)) !== undefined
 
+/** The id of the session that runs as this instance. It decodes no record. */
+export const readSessionId = (store: StoreReader, path: string): bigint | undefined =>
+  store.get('system', recordKey(DEFAULT_NAMESPACE, 'instance', path))?.lease
+
 export const countRecords = (store: StoreReader, namespace: string, kind: RecordKind, ...path: string[]): number =>
   store.range('system', { ...everything, ...recordRange(namespace, kind, ...path), countOnly: true }).count
 

@@ -120,11 +120,13 @@ function troubledLines({ settling, missing, enough }: FollowView__Output): strin
   ]
 }
 
-function unsettledLines(output: Output, { settling }: FollowView__Output): string[] {
+function unsettledLines(output: Output, { settling, verdict }: FollowView__Output): string[] {
   if (!settling) return []
   const { unsettled, unknownRoles } = settling
   const { siteOption } = output
-  const broken = unsettled.find(({ state }) => isBroken(state))
+  const all = unsettled.filter(({ state }) => isBroken(state))
+  // The log of a process that was sick before does not explain a bad change.
+  const broken = all.find(({ wasSick }) => !wasSick) ?? (verdict?.state === 'bad' ? undefined : all[0])
   return [
     ...linesOf(unsettled, unsettled.length, (state) => paint(output, isBroken(state) ? 'red' : 'yellow', state)),
     ...(broken ? [`  keeper logs ${broken.instance}${siteOption} · keeper ps ${broken.role}${siteOption}`] : []),

@@ -17,8 +17,10 @@ export interface Look
     Pick<Facts, 'process' | 'health' | 'arrival' | 'isOutdated' | 'isStandby' | 'presence' | 'keys' | 'unjoinedMs'>,
     Pick<Facts, 'final' | 'provenAgoMs' | 'agentAgoMs' | 'expected' | 'baseline'> {
   readonly row: LiveRow | undefined
+  readonly session: bigint | undefined
   readonly reachedAgoMs: number
   readonly old: OldProblems
+  readonly isAfterRollout: boolean
   /** True if its last session ended without a word, though the keepers were there to hear one. */
   readonly wasKilled: boolean
   readonly demoted: DemotedRecord | undefined
@@ -151,8 +153,9 @@ export class Memory {
       const wasSeenSick = last
         ? (this.#isChronic && isBenched(last)) || this.#troubledAt !== undefined
         : this.#before === 'sick' || (isBenched(look) && (recordedFailures(look)[0]?.wallMs ?? 0) < reachedMs)
-      // A crash loop may date from a common failure since the publish. The rollout names those that were sick at their step.
-      const recorded = !last && process.placement ? { ...look, reachedMs: look.old.changeMs } : look
+      // A failure since the publish may come from the change, or a common cause. The rollout names those that were sick at their step.
+      const isNamed = !last && (process.placement || look.isAfterRollout)
+      const recorded = isNamed ? { ...look, reachedMs: look.old.changeMs } : look
       if (wasSeenSick || wasDemoted || wasSickByRecords(recorded)) this.#before = 'sick'
       else this.#before = wasMute(look) || hasLostSession(last ?? look) ? 'mute' : 'well'
     }
@@ -182,8 +185,12 @@ export class Memory {
     // A standby has not shown how it works with the change.
     const hasTakenSlot = this.#last?.isStandby && !look.isStandby && process.live
     if (hasTakenSlot) this.#provenMs = 0
+    // The end of a replaced session is recorded only after its successor has joined.
+    const isSuccessor =
+      this.#last?.session !== undefined && look.session !== undefined && look.session !== this.#last.session
     if (
       hasExited ||
+      isSuccessor ||
       hasTakenSlot ||
       runsNothing(look) ||
       harm ||

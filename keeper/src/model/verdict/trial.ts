@@ -13,7 +13,7 @@ import {
   type Process,
   restartReasonOf,
 } from '../process.js'
-import { hasRecord, readRecord } from '../read.js'
+import { hasRecord, readRecord, readSessionId } from '../read.js'
 import { AGENT_ROLE, isKept } from '../records/deploy.js'
 import type { ProblemKind } from '../records/problem.js'
 import type { FinalStateRecord } from '../records/process.js'
@@ -55,6 +55,8 @@ export interface Terms extends Times, Pick<RoleRollout, 'unhealthy' | 'excused' 
   readonly hasRoleFile: boolean
   /** True if an instance that no host takes counts. A rollout stops no process before its next host is certain. */
   readonly awaitsHosts?: boolean
+  /** True if the trial begins at the end of the role's rollout. */
+  readonly isAfterRollout?: boolean
   hasProgram(process: Process, role: RoleSpec): boolean
 }
 
@@ -212,8 +214,10 @@ function lookAt(
     wasKilled: final !== undefined && final.why !== 'left' && !hasEndedByOutage(final, sighting, moment),
     demoted: role.slots ? readRecord(store, DEFAULT_NAMESPACE, 'demoted', path)?.record : undefined,
     row,
+    session: readSessionId(store, path),
     agentAgoMs,
     isOutdated,
+    isAfterRollout: terms.isAfterRollout === true,
     reachedAgoMs: moment.nowMs - sighting.reachedMs,
     isStandby: role.slots !== undefined && live !== undefined && !heldSlotOf(process),
     arrival: !isReached || delivery?.state === 'spread' ? 'not-reached' : awaitsRestart ? 'awaits-restart' : delivered,

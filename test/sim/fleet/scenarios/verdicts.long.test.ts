@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { limits } from '../../../../keeper/src/base/limits.js'
+import { SessionLog } from '../../../../keeper/src/session/stream/session-records.js'
 import { version } from '../room.js'
 import { open as openDeployed } from './deployed.js'
 import { openScene } from './scene.js'
@@ -258,4 +259,43 @@ test('a halt beside a sick canary names the process that has vanished', async ()
   await fleet.apply(version(2, IN_STEPS))
   await fleet.pass(90_000)
   expect(await verdict()).toMatchObject({ state: 'inconclusive', doubted: ['room-1', 'room-0'] })
+})
+
+/** The last room crashes so long after each start with version 2, and an init system starts it again in 2 s. */
+async function crashing(afterMs) {
+  const file = 'rollout: { steps: [1], watch: 6s }'
+  const scene = await open(file, 3)
+  const { fleet, rooms } = scene
+  const { time } = fleet.keepers
+  let isDoomed = false
+  rooms[2].onValue = (n) => {
+    if (n !== 2 || isDoomed) return
+    isDoomed = true
+    time.after(afterMs, () => rooms[2].kill())
+    time.after(afterMs + 2_000, () => {
+      isDoomed = false
+      rooms[2].start()
+    })
+  }
+  return { ...scene, ...(await fleet.apply(version(2, file))) }
+}
+
+test('the watch of a restarted process begins again before the end of its last session is stored', async () => {
+  const { fleet } = await crashing(4_500)
+  const { writeFinalState } = SessionLog.prototype
+  onTestFinished(() => Object.assign(SessionLog.prototype, { writeFinalState }))
+  SessionLog.prototype.writeFinalState = async function (...args) {
+    await new Promise((resolve) => fleet.keepers.time.after(500, resolve))
+    return writeFinalState.apply(this, args)
+  }
+  expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-2/)
+})
+
+test('a crash with the change during its rollout is no older sickness for the wave', async () => {
+  const { fleet, revision, rooms } = await crashing(60_000)
+  await fleet.until('the last step', () => rooms[2].value.own === 2)
+  rooms[2].start()
+  expect(await fleet.rolloutsEnded()).toBe('done')
+  const request = { names: ['push/room'], revision, share: 1, settled: true, watchMs: 25_000 }
+  expect((await fleet.ask('changes', 'Follow', request))[0].verdict.sickBefore).toEqual([])
 })

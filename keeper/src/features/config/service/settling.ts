@@ -221,10 +221,11 @@ export class SettlingProcesses {
       isConcerned: this.#counted.get(path) === true,
     }))
     const { startMs } = scene.statuses.roleAt(role)
-    const watchedMs = revision === 0 ? 0 : rollout?.record.ended && part?.watchMs
+    const isAfterRollout = Boolean(part && rollout?.record.ended)
+    const watchedMs = revision === 0 ? 0 : isAfterRollout ? part?.watchMs : undefined
     return this.#trialOf(role).hear(
       scene,
-      { ...part, watchedMs, watchMs, startMs, hasRoleFile, awaitsHosts: hasRoleFile, hasProgram },
+      { ...part, isAfterRollout, watchedMs, watchMs, startMs, hasRoleFile, awaitsHosts: hasRoleFile, hasProgram },
       sightings,
     )
   }
