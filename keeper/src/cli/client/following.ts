@@ -13,8 +13,8 @@ type Rollouts = readonly RolloutView__Output[]
 
 export interface Waited {
   readonly rollouts: Rollouts
-  /** True if a goal below all processes is reached while the rollout goes on. */
-  readonly isGoalReached?: boolean
+  /** Set if a goal below all processes is reached before the rollout ends. `in-doubt` is no success. */
+  readonly goal?: 'reached' | 'in-doubt'
   /** Absent unless the rollout is done, or if the command was stopped. */
   readonly view?: FollowView__Output | undefined
   /** With a selector: how many processes get the change. */
@@ -49,8 +49,9 @@ export async function awaitRollout(context: Context, changed: Changed, wait: Wai
     if (state === 'reverted' || state === 'done') return { rollouts }
     const isLate = performance.now() >= deadline
     const mayEnd = isLate || !isMajority(wait) || rollouts.some(isStill)
-    const isGoalReached = mayEnd && (await isPartialGoalReached(context, changed, wait, rollouts))
-    if (isGoalReached || isLate) return { rollouts, isGoalReached }
+    if (mayEnd && (await isPartialGoalReached(context, changed, wait, rollouts)))
+      return { rollouts, goal: isMajority(wait) && rollouts.some(isInDoubt) ? 'in-doubt' : 'reached' }
+    if (isLate) return { rollouts }
     showRollouts(context.output, rollouts, before)
     before = rollouts
   }
@@ -60,6 +61,10 @@ export async function awaitRollout(context: Context, changed: Changed, wait: Wai
 /** A keeper of 0.13.0 has no verdict, and says only that a rollout is braked or blocked. */
 const isStill = ({ state, verdict, braked, blockedMs }: RolloutView__Output): boolean =>
   state === 'paused' || (verdict ? isHalted(verdict) : braked || blockedMs > 0)
+
+/** `blockedMs` is the age of a doubt, also before it halts. A bad rollout stays while control is paused. */
+const isInDoubt = (view: RolloutView__Output): boolean =>
+  isStill(view) || view.braked || view.blockedMs > 0 || view.verdict?.state === 'bad'
 
 export const isRoleFile = (name: string): boolean => name.startsWith('_keeper/')
 

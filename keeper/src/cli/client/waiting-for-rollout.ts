@@ -39,10 +39,11 @@ export async function waitForChange(context: Context, changed: Changed, wait: Wa
 function print(
   output: Output,
   { names, revision, hasRollout, isResultPrinted }: Changed,
-  { rollouts, view, allProcesses, isGoalReached }: Waited,
+  { rollouts, view, allProcesses, goal }: Waited,
 ): void {
   printRollouts(output, rollouts)
-  if (isGoalReached) output.error(`note · the goal is reached, but ${rolloutGoesOn(output)}`)
+  if (goal)
+    output.error(`${goal === 'reached' ? 'note' : 'inconclusive'} · the goal is reached, but ${rolloutGoesOn(output)}`)
   const unreached = rollouts.find((one) => one.state === 'done' && isUnreached(one))
   if (unreached) output.error(`no process of ${unreached.role} is known to have the change: all were skipped`)
   if (!view) return
@@ -61,10 +62,10 @@ function print(
 /** The goal skips processes that are gone, but the change may have ended them. */
 const hasVanished = (view: Waited['view']): boolean => view?.enough === true && view.verdict?.cause === 'vanished'
 
-function exitCodeOf({ rollouts, view, isGoalReached }: Waited): number {
+function exitCodeOf({ rollouts, view, goal }: Waited): number {
   if (rollouts.some(({ state, undone }) => state === 'reverted' || undone.length > 0)) return ExitCode.rejected
   if (hasVanished(view)) return ExitCode.timedOut
-  if (isGoalReached || view?.enough) return ExitCode.done
+  if (goal === 'reached' || view?.enough) return ExitCode.done
   if (!view) return rollouts.length > 0 ? ExitCode.timedOut : ExitCode.failed
   if (failuresIn(view) > 0 || view.unbridged.some(({ failed }) => failed)) return ExitCode.rejected
   return view.needsRestart > 0 && view.applied + view.needsRestart === view.processes
