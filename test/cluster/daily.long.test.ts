@@ -323,3 +323,17 @@ test('after an undo, plan and apply say that the unchanged files are not live', 
   expect(await run('apply', dir, '--release', 'undone/room')).toMatchObject({ code: 0, stderr: '' })
   expect((await run('get', 'undone/room')).stdout).toBe('{"max":2}\n')
 })
+
+test.each([
+  ['undo', []],
+  ['rollback', ['--to', '~1']],
+])('after %s, --wait fails for a rerun of that change, and passes for another', async (action, flags) => {
+  const name = `rerun-${action}`
+  const apply = async (file, text) => run('apply', await directory(name, { [`${name}/${file}.yaml`]: text }), '--wait')
+  await apply('room', 'max: 1\n')
+  await apply('room', 'max: 2\n')
+  await run(action, `${name}/room`, ...flags)
+  expect(await apply('room', 'max: 2\n')).toMatchObject({ code: 4, stderr: expect.stringContaining('was taken back') })
+  expect(await apply('gate', 'max: 1\n')).toMatchObject({ code: 0 })
+  expect(await apply('gate', 'max: 1\n')).toMatchObject({ code: 0 })
+})

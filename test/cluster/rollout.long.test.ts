@@ -24,8 +24,11 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-async function keeper(...args: string[]) {
-  const { code, stdout, stderr } = await keeperCommand(args, { KEEPER_ENDPOINTS: cluster.endpoints.join(',') })
+const keeper = (...args: string[]) => keeperAs('ops', ...args)
+
+async function keeperAs(author: string, ...args: string[]) {
+  const env = { KEEPER_ENDPOINTS: cluster.endpoints.join(','), KEEPER_AUTHOR: author }
+  const { code, stdout, stderr } = await keeperCommand(args, env)
   return { code, stdout, text: stdout + stderr }
 }
 
@@ -93,6 +96,48 @@ test('a wait for most processes lasts until the verdict, and a smaller one says 
   for (const { room, config } of rooms) room.health(() => config.value.n === 1)
   expect(await waited).toMatchObject({ code: 5, text: expect.stringContaining('went back') })
   await expect.poll(values).toBe('111')
+})
+
+test('a wait for most processes fails at its goal while the rollout is paused or halts', async () => {
+  const { write, rooms } = await role('doubt', 6, '{ steps: [100%], watch: 1h }')
+  const wait = async (...more) => keeper('apply', await write('n: 2'), '--wait', '60%', ...more)
+  const inconclusive = { code: 6, text: expect.stringContaining('inconclusive · the goal is reached') }
+  await keeper('apply', await write('n: 2'), '--wait', '6')
+  await keeper('rollout', 'pause', 'doubt/room')
+  expect(await wait()).toMatchObject(inconclusive)
+  await keeper('rollout', 'resume', 'doubt/room')
+  await keeper('rollout', 'promote', 'doubt/room')
+  expect(await wait()).toMatchObject({ code: 0 })
+  await writeTree(join(folder, 'doubt'), { '_keeper/roles/doubt/room.yaml': 'rollout: { steps: [1], watch: 3s }' })
+  rooms[5].room.health(() => rooms[5].config.value.n < 3)
+  expect(await keeper('apply', await write('n: 3'), '--wait', '60%')).toMatchObject(inconclusive)
+})
+
+test.each([
+  ['files', async (write) => keeper('apply', await write('n: 2')), 'bring it to all processes at once'],
+  ['colleague', () => keeperAs('colleague', 'undo', 'colleague/room'), 'take an older change back'],
+])('an undo after the %s took a rollout back changes nothing', async (name, takeBack, effect) => {
+  const { write, values } = await role(name, 2, '{ watch: 1h }')
+  await keeper('apply', await write('n: 2'))
+  await keeper('rollout', 'promote', `${name}/room`)
+  await keeper('apply', await write('n: 2'), '--wait')
+  await keeper('apply', await write('n: 3'), '--wait', '1')
+  expect(await takeBack(write)).toMatchObject({ code: 0 })
+  for (const what of [[], [`${name}/room`]])
+    expect(await keeper('undo', ...what)).toMatchObject({ code: 1, text: expect.stringContaining(effect) })
+  await expect.poll(values).toBe('22')
+})
+
+test('an author who undid a rollout goes further back with a second undo', async () => {
+  const { write, values } = await role('further', 2, '{ watch: 1h }')
+  await keeper('apply', await write('n: 2'))
+  await keeper('rollout', 'promote', 'further/room')
+  await keeper('apply', await write('n: 2'), '--wait')
+  await keeper('apply', await write('n: 3'), '--wait', '1')
+  for (const expected of ['22', '11']) {
+    expect(await keeper('undo', 'further/room', '--wait')).toMatchObject({ code: 0 })
+    expect(values()).toBe(expected)
+  }
 })
 
 test('--only-revert drops a parked change that the files lack, and keeps one that they have', async () => {

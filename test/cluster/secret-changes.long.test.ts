@@ -122,12 +122,15 @@ test('a running rollout is taken back by an undo, and overtaken by a value that 
   expect(await keeper('rollout')).not.toMatch(/urgent\/room.*step/)
 })
 
-test('an undo by name says so if the keepers have taken the newest change back already', async () => {
-  const { secret, rotate } = await cluster('twice', '100ms')
+test('an undo by name needs --yes if the keepers have taken the newest change back already', async () => {
+  const { secret, values, rotate } = await cluster('twice', '100ms')
   await rotate('second-value')
   expect(await rotate(REFUSED, '--rollout', '--wait')).toMatch(/^5 /)
   await counter.secret('put', 'unrelated', 'first-value')
-  expect(await keeper('undo', secret)).toMatch(/^0 .*taken the newest change back already. Taking back r\d+, too/s)
+  expect(await keeper('undo', secret, '--wait')).toMatch(/^1 .*has gone back already.*Nothing was changed/s)
+  await expect.poll(values).toBe('second second second second')
+  expect(await keeper('undo', secret, '--wait', '--yes')).toMatch(/^0 /)
+  expect(values()).toBe('first first first first')
 })
 
 test.each([

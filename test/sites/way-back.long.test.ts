@@ -60,6 +60,22 @@ describe.skipIf(noCertificates())('the way back in waves', () => {
     await world.allHave(good + 1)
   })
 
+  test('after a take-back, a wait at one site fails, and an undo leaves the change before it', async () => {
+    await world.write({ max: good + 1, refusedAt: 'staging' })
+    expect(await apply()).toMatchObject({ code: 5 })
+    const atStaging = world.applyAll.map((word) => (word === 'all' ? 'staging' : word))
+    for (const format of [[], ['--output', 'json']]) {
+      const { code, stdout, stderr } = await world.run(...atStaging, '--wait', ...format)
+      expect([code, stdout + stderr]).toEqual([4, expect.stringContaining('push/room was taken back')])
+    }
+    const refused = { code: 1, stderr: expect.stringContaining('has gone back already') }
+    expect(await world.run('undo', '--site', 'staging')).toMatchObject(refused)
+    await world.site('staging').command('secret', 'put', 'unrelated', '--from-file', world.file)
+    for (const site of ['staging', 'all'])
+      expect(await world.run('undo', 'push/room', '--site', site)).toMatchObject(refused)
+    await world.allHave(good)
+  })
+
   test('a revert takes halted waves back, and its other files go in waves', async ({ onTestFinished }) => {
     await (await watchedAtStaging()).kill()
     await world.write({ max: good }, { 'shop/cart.yaml': 'a: 1\n' })

@@ -57,3 +57,10 @@ test('the writer of a secret rolls it out, and learns of no config', async () =>
   expect(result).toMatchObject({ changed: true, deltas: [] })
   expect(JSON.stringify(result)).not.toContain('main')
 })
+
+test('a team learns only of its own configs in a change that waves took back', async () => {
+  const { changeSet } = await teams.apply('admin', files(3), { release: ['chat/main', 'push/main'] })
+  await teams.call('admin', 'changes', 'Undo', { changeSet, takeBackId: '0123456789ab-1' })
+  const { wentBack } = await teams.call('chat', 'changes', 'FindChangeSet', { changeSet: 'chat/main' })
+  expect(wentBack).toMatchObject({ id: changeSet, names: ['chat/main'] })
+})

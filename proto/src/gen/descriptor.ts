@@ -5047,6 +5047,11 @@ export const descriptor: object = {
         "secret": {
          "type": "SecretChange",
          "id": 54
+        },
+        "undone": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 55
         }
        }
       },
@@ -7468,6 +7473,10 @@ export const descriptor: object = {
         "changeSet": {
          "type": "string",
          "id": 2
+        },
+        "author": {
+         "type": "string",
+         "id": 3
         }
        }
       },
@@ -7489,6 +7498,10 @@ export const descriptor: object = {
         "afterRevert": {
          "type": "bool",
          "id": 4
+        },
+        "wentBack": {
+         "type": "ChangeSetView",
+         "id": 5
         }
        }
       },

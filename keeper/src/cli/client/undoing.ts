@@ -11,7 +11,9 @@ import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { roleFileName } from '../../model/role.js'
 import { authorOf } from '../input/author.js'
+import { confirmed } from '../input/confirm.js'
 import { type GuardOptions, maxAffectedOf } from '../input/guarded.js'
+import type { Output } from '../output/output.js'
 import { printPublished } from '../output/published.js'
 import type { Context } from './types.js'
 import { parseSpread, type Wait, type WaitOptions } from './waiting.js'
@@ -43,6 +45,38 @@ export function targetOf(set: ChangeSetView__Output, what: string): Target {
 export function changeText(set: ChangeSetView__Output): string {
   const names = set.secret ? [set.secret.name] : namesOf(set)
   return `${set.action} of ${briefList(names, 3)} by ${set.author}${set.reason && ` (${oneLine(set.reason)})`}`
+}
+
+/** Why the user may mean another change than the one that an undo would take back. */
+export interface UndoDoubt {
+  readonly text: string
+  /** Without a terminal, the undo then needs `--yes`. Otherwise it goes on with a note. */
+  readonly stopsScripts: boolean
+}
+
+export const AFTER_UNDO = 'The newest change is an undo already.'
+
+/** For an undo that would take `instead` back. */
+export function wentBackDoubt(change: ChangeSetView__Output, instead: ChangeSetView__Output): UndoDoubt {
+  const effect = change.undoneBy === instead.id ? 'bring it to all processes at once' : 'take an older change back'
+  return { text: `The ${changeText(change)} has gone back already, so this would ${effect}.`, stopsScripts: true }
+}
+
+/** Names the change, and asks if there is a doubt. Resolves with false if the undo must not happen. */
+export async function confirmUndo(
+  output: Output,
+  change: string,
+  doubt: UndoDoubt | undefined,
+  { yes, dryRun }: UndoOptions,
+): Promise<boolean> {
+  const needsAnswer = doubt && !yes && !dryRun
+  if (needsAnswer && process.stdin.isTTY) return await confirmed(`${doubt.text} Take back ${change}?`, false)
+  if (needsAnswer && doubt.stopsScripts) {
+    output.error(`${doubt.text} Nothing was changed. --yes takes back ${change}`)
+    return false
+  }
+  output.error(`${doubt ? `${doubt.text} ` : ''}${dryRun ? 'This would take' : 'Taking'} back ${change}`)
+  return true
 }
 
 /** Returns the exit code. */
@@ -94,7 +128,7 @@ export async function findChangeSet(
   request: FindChangeSetRequest,
 ): Promise<Partial<FoundChangeSet__Output>> {
   try {
-    return await client.call('changes', 'FindChangeSet', request)
+    return await client.call('changes', 'FindChangeSet', { ...request, author: await authorOf() })
   } catch (error) {
     if (isUnsupported(error)) return {}
     throw error

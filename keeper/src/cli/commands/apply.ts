@@ -1,6 +1,7 @@
 import { createInterface } from 'node:readline/promises'
 import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
+import { briefList } from '../../base/brief-list.js'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { type ApplyOptions, applyAnswering, directoryHeader, runHeader, sendApply } from '../client/applying.js'
@@ -63,7 +64,11 @@ export function applyCommand(): Command {
           }
           const code = printPublished(context.output, result, header.asPlanned ? '' : path)
           if (!wait || options.dryRun) return code
-          if (!result.changed) return options.onlyRevert ? code : code || (await waitForUnchanged(context, tree, wait))
+          if (!result.changed) {
+            if (options.onlyRevert || code !== ExitCode.done) return code
+            requireNotUndone(result)
+            return waitForUnchanged(context, tree, wait)
+          }
           // A config on hold is left out of the change set. The other configs were published, so wait for them.
           return (await waitForPublished(context, result, wait)) || code
         },
@@ -73,6 +78,12 @@ export function applyCommand(): Command {
         },
       ),
     )
+}
+
+/** Throws E_HELD for the rerun of a change that went back. Its processes are well, but with the values from before. */
+function requireNotUndone({ undone }: PublishResult__Output): void {
+  if (undone.length > 0)
+    throw new KeeperError('E_HELD', `these files are not live: their change of ${briefList(undone)} was taken back`)
 }
 
 interface ApplyInput {

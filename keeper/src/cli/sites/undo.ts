@@ -6,10 +6,20 @@ import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { isWaveId } from '../../model/waves.js'
 import { storedName } from '../client/stored-name.js'
-import { changeText, findChangeSet, isRevision, targetOf, type UndoOptions, undoTarget } from '../client/undoing.js'
+import {
+  AFTER_UNDO,
+  changeText,
+  confirmUndo,
+  findChangeSet,
+  isRevision,
+  targetOf,
+  type UndoDoubt,
+  type UndoOptions,
+  undoTarget,
+  wentBackDoubt,
+} from '../client/undoing.js'
 import { parseWait } from '../client/waiting.js'
 import { authorOf } from '../input/author.js'
-import { confirmed } from '../input/confirm.js'
 import type { Site } from './file.js'
 import { type ChangeSet, isSameChange } from './history.js'
 import { within } from './link.js'
@@ -118,7 +128,7 @@ async function newestChange(
   { output }: Several,
   what: string,
   searches: ReadonlyMap<Site, Promise<Found>>,
-  { yes = false, dryRun = false }: UndoOptions,
+  options: UndoOptions,
 ): Promise<ChangeSet | 'declined' | undefined> {
   const answers = await Promise.all(
     [...searches.values()].map((search) => within(limits.siteAnswerMs, search).catch(() => undefined)),
@@ -128,21 +138,26 @@ async function newestChange(
   if (!newest) return undefined
   const change = `${newest.id}: ${changeText(newest)}`
   const isById = what !== '' && newest.id.startsWith(what)
-  const isAfterUndo = answers.some((found) => found?.afterUndo && found.set && isSameChange(found.set, newest))
   const silent = [...searches.keys()].filter((_, at) => !answers[at]).map(({ name }) => name)
-  const doubt = isAfterUndo
-    ? 'The newest change is an undo already.'
-    : silent.length > 0 && `The newest change of ${silent.join(', ')} is not known.`
-  const needsYes = doubt && !isById && !yes && !dryRun
-  if (needsYes && process.stdin.isTTY)
-    return (await confirmed(`${doubt} Take back ${change}?`, false)) ? newest : 'declined'
-  // A script that undoes a second time, or after a take-back, means the change that has gone back.
-  if (needsYes && isAfterUndo) {
-    output.error(`${doubt} Nothing was changed. --yes takes back ${change}`)
-    return 'declined'
-  }
-  output.error(`${doubt && !isById ? `${doubt} ` : ''}${dryRun ? 'This would take' : 'Taking'} back ${change}`)
-  return newest
+  const doubt = isById
+    ? undefined
+    : doubtOf(
+        newest,
+        answers.flatMap((found) => found ?? []),
+        silent,
+      )
+  return (await confirmUndo(output, change, doubt, options)) ? newest : 'declined'
+}
+
+/** A script that undoes a second time, or after a take-back, means the change that has gone back. */
+function doubtOf(newest: ChangeSet, answers: readonly Found[], silent: readonly string[]): UndoDoubt | undefined {
+  const hasNewest = ({ set }: Found): boolean => !!set && isSameChange(set, newest)
+  const isLater = (set: ChangeSet): boolean => Number(set.wallMs) > Number(newest.wallMs) && !isSameChange(set, newest)
+  if (answers.some((found) => found.afterUndo && hasNewest(found))) return { text: AFTER_UNDO, stopsScripts: true }
+  const skipping = answers.find((found) => found.wentBack && (hasNewest(found) || isLater(found.wentBack)))
+  if (skipping?.wentBack) return wentBackDoubt(skipping.wentBack, skipping.set ?? newest)
+  if (silent.length === 0) return undefined
+  return { text: `The newest change of ${silent.join(', ')} is not known.`, stopsScripts: false }
 }
 
 /** Rejects the change if it waits for approval at this site, because an approval would bring it there. */

@@ -135,13 +135,22 @@ export const changeSets = ({ sets = [] }: Wire.ChangeSetsResponse, requester: Re
 })
 
 /** A client that may undo a config sees its name, too. */
-export function foundChangeSet({ set, secretUsers }: Wire.FoundChangeSet, requester: Requester): Wire.FoundChangeSet {
+export function foundChangeSet(
+  { set, wentBack, secretUsers }: Wire.FoundChangeSet,
+  requester: Requester,
+): Wire.FoundChangeSet {
   const known = (names: readonly string[] = []): string[] =>
     names.filter((name) => requester.may('read', name) || requester.may('undo', name))
-  const shown = set && {
-    set: { ...withOwnReasons(set, requester), names: known(set.names), removed: known(set.removed) },
+  const shown = (one: Wire.ChangeSetView): Wire.ChangeSetView => ({
+    ...withOwnReasons(one, requester),
+    names: known(one.names),
+    removed: known(one.removed),
+  })
+  return {
+    ...(set && { set: shown(set) }),
+    ...(wentBack && { wentBack: shown(wentBack) }),
+    secretUsers: known(secretUsers),
   }
-  return { ...shown, secretUsers: known(secretUsers) }
 }
 
 export const pending = ({ sets = [] }: Wire.PendingResponse, requester: Requester): Wire.PendingResponse => ({

@@ -69,7 +69,7 @@ export function newestOfName(view: ChangeHistory, name: string): ChangeSetRecord
 }
 
 /** The change sets that an undo searches, newest first. */
-function knownChangeSets(view: ChangeHistory): FoundChangeSet[] {
+export function knownChangeSets(view: ChangeHistory): FoundChangeSet[] {
   const newest = view.changeSets(limits.undoChangeSetsMax)
   // A running rollout can always be undone, however many change sets came after it.
   const older = view

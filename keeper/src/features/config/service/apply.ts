@@ -21,6 +21,7 @@ import type { Rights } from '../../../session/rights.js'
 import type { CompileOutput, Diagnostic, SourceTree } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
 import { driftDiagnostics } from '../plan/drift.js'
+import { undoneOfLastPublish } from '../plan/went-back.js'
 import { viewOf } from '../records/view.js'
 import type { ConfigDelta, Owners, PathDelta, PublishResult } from '../types.js'
 import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
@@ -109,9 +110,11 @@ async function publish(
   try {
     checkCluster(header, context.member.status().identity.clusterId)
     const result = await context.publisher.publish({ ...request, ...(seen && { seen }) })
-    if (!header.reportDrift) return await wireResult(result, caller.rights)
-    const drift = driftDiagnostics(viewOf(context.member.store, header.namespace || DEFAULT_NAMESPACE), result)
-    return await wireResult({ ...result, diagnostics: [...result.diagnostics, ...drift] }, caller.rights)
+    const view = viewOf(context.member.store, header.namespace || DEFAULT_NAMESPACE)
+    const diagnostics = [...result.diagnostics, ...(header.reportDrift ? driftDiagnostics(view, result) : [])]
+    const undone =
+      result.deltas.length > 0 ? [] : undoneOfLastPublish(view, request.source, result.files?.differing ?? [])
+    return { ...(await wireResult({ ...result, diagnostics }, caller.rights)), undone }
   } catch (error) {
     if (!(error instanceof KeeperError) || !refusals.has(error.code)) throw error
     const unseen = wireUnseen([error])

@@ -10,6 +10,7 @@ import type { Caller, Calls } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
 import { findChangeSet, isUndo, newestOfName } from '../plan/find-change-set.js'
 import { deliveredUsersOf } from '../plan/secret-change.js'
+import { wentBackBy } from '../plan/went-back.js'
 import { viewOf } from '../records/view.js'
 import type { UndoRequest } from '../types.js'
 import { wireResult } from './apply.js'
@@ -57,8 +58,10 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       const { secret } = found.record
       const secretUsers = secret ? deliveredUsersOf(view, secret.name).map(({ record }) => record.name) : []
       const afterUndo = newest !== undefined && isUndo(newest.record)
-      const last = found.isByName ? newestOfName(visible, id) : newest?.record
-      return { set, afterUndo, afterRevert: !!last && isUndo(last) && last.author === KEEPER_AUTHOR, secretUsers }
+      const afterRevert = afterUndo && newest.record.author === KEEPER_AUTHOR
+      const last = found.isByName ? newestOfName(visible, id) : request.changeSet === '' && newest?.record
+      const back = last && wentBackBy(view, last, request.author || caller.principal)
+      return { set, afterUndo, afterRevert, secretUsers, ...(back && { wentBack: changeSetView(back) }) }
     }),
     PlanUndo: calls.unary((request, caller) => undo(context, request, caller, { dryRun: true })),
     PlanRollback: calls.unary(async (request, caller) => {

@@ -4,9 +4,11 @@
 export interface FindChangeSetRequest {
   'namespace'?: (string);
   'changeSet'?: (string);
+  'author'?: (string);
 }
 
 export interface FindChangeSetRequest__Output {
   'namespace': (string);
   'changeSet': (string);
+  'author': (string);
 }

@@ -7,6 +7,7 @@ export interface FoundChangeSet {
   'afterUndo'?: (boolean);
   'secretUsers'?: (string)[];
   'afterRevert'?: (boolean);
+  'wentBack'?: (_keeper_v1_ChangeSetView | null);
 }
 
 export interface FoundChangeSet__Output {
@@ -14,4 +15,5 @@ export interface FoundChangeSet__Output {
   'afterUndo': (boolean);
   'secretUsers': (string)[];
   'afterRevert': (boolean);
+  'wentBack': (_keeper_v1_ChangeSetView__Output | null);
 }

@@ -27,6 +27,7 @@ export interface PublishResult {
   'differing'?: (string)[];
   'released'?: (string)[];
   'secret'?: (_keeper_v1_SecretChange | null);
+  'undone'?: (string)[];
 }
 
 export interface PublishResult__Output {
@@ -45,4 +46,5 @@ export interface PublishResult__Output {
   'differing': (string)[];
   'released': (string)[];
   'secret': (_keeper_v1_SecretChange__Output | null);
+  'undone': (string)[];
 }
