@@ -76,6 +76,17 @@ describe.skipIf(noCertificates())('the way back in waves', () => {
     await world.allHave(good)
   })
 
+  test('waves say that a site has the bad files from an apply of its own', async () => {
+    await world.write({ max: good + 1, refusedAt: 'staging' })
+    await world.site('staging').command('apply', world.dir, '--source', 'config')
+    expect(await apply()).toMatchObject({
+      code: 5,
+      stdout: expect.stringMatching(
+        /live at staging by an earlier change · bj never had it\n.*keeper status --site staging/,
+      ),
+    })
+  })
+
   test('a revert takes halted waves back, and its other files go in waves', async ({ onTestFinished }) => {
     await (await watchedAtStaging()).kill()
     await world.write({ max: good }, { 'shop/cart.yaml': 'a: 1\n' })

@@ -3,7 +3,7 @@
 import { NOTHING_REVERTED } from '../output/files-state.js'
 import type { Output } from '../output/output.js'
 import type { SiteStage } from '../sites/overview-types.js'
-import { stagesText } from '../sites/stages.js'
+import { type ShownStage, stagesText } from '../sites/stages.js'
 import type { WaveSite } from './site.js'
 
 /** `failed`: evidence speaks against the change. `stopped`: a second run may continue. `refused`: no wave began. */
@@ -65,13 +65,14 @@ export class Report {
 
   /** Says what each site has. One without an entry in `sites` is unknown. */
   end(result: Result, changeSet: string, sites: readonly WaveSite[], advice: readonly string[] = []): void {
-    const stages = this.#names.map((name): Pick<SiteStage, 'site' | 'stage' | 'revision'> => {
+    const stages = this.#names.map((name): ShownStage & Pick<SiteStage, 'revision'> => {
       const site = sites.find((one) => one.name === name)
       const stage = site && !site.isSilent ? site.standing.stage : 'unknown'
       return {
         site: name,
         stage,
         revision: Number(site?.standing.set?.revision ?? 0),
+        ...(site?.hadIt && { hadIt: true }),
         ...(site?.hasStragglers && { stragglers: true }),
       }
     })

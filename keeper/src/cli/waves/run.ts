@@ -97,10 +97,10 @@ class Run {
       several.output,
       plan.waves.flat().map(({ name }) => name),
     )
-    this.#sites = check.seen.map(({ site, context, history }) => {
+    this.#sites = check.seen.map(({ site, context, history, checked }) => {
       const wave = 1 + plan.waves.findIndex((some) => some.includes(context.site))
       const output = { ...several.output, ...this.#report.outputOf(site, wave), siteOption: context.output.siteOption }
-      return new WaveSite({ ...context, output }, wave, id, history)
+      return new WaveSite({ ...context, output }, wave, id, history, checked?.isLive === true)
     })
     this.#final = hasEnded(this.#sites) ? this.#sites.filter(({ standing }) => standing.set) : []
   }
@@ -276,7 +276,8 @@ class Run {
     const stays = this.#sites.some(({ standing, isSilent }) => isSilent || canGoBack(standing))
     // After another operator's change, the files need an update first.
     const again = isFailure || exitCode === ExitCode.conflict ? [] : ['the same command continues']
-    const advice = [...again, ...(stays ? [`to take it back: ${this.#undoCommand}`] : [])].join(' · ')
+    const earlier = site.hadIt ? [`to find that change and its undo: keeper status --site ${site.name}`] : []
+    const advice = [...earlier, ...again, ...(stays ? [`to take it back: ${this.#undoCommand}`] : [])].join(' · ')
     this.#report.end(isFailure ? 'failed' : 'stopped', this.#id, this.#sites, advice ? [advice] : [])
     return exitCode
   }

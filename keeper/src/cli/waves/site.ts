@@ -64,6 +64,8 @@ export class WaveSite {
   isSilent = false
   /** True once this run has sent the change there. */
   isBegun = false
+  /** True if it had the files, or the secret's value, before this run, by another change set. */
+  readonly hadIt: boolean
   /** True if the change is undone, and some process has not taken the values from before. */
   hasStragglers = false
   /** What the site has said last: the result, and then the details. */
@@ -73,13 +75,14 @@ export class WaveSite {
   #followed: Followed | undefined
   #doubtAt: number | undefined
 
-  constructor(context: SiteContext, wave: number, id: string, history: History) {
+  constructor(context: SiteContext, wave: number, id: string, history: History, isLive: boolean) {
     this.context = context
     this.name = context.site.name
     this.wave = wave
     this.id = id
     this.history = history
     this.standing = standingOf(history, id)
+    this.hadIt = isLive && this.standing.stage === 'absent'
   }
 
   /** Repeats a step through a failover. Rejects with E_TIMEOUT when the site has been silent for too long. */
