@@ -17,6 +17,7 @@ export const problemLimits = {
   suspectAgeMs: 3_600_000, // longest time from a change to a problem of which it is a suspect
   suspectAddedAgeMs: 180_000, // the same for a change that only added configs
   suspectFailureAgeMs: 60_000, // the same for the failure of a role that the processes discover
+  suspectSpreadAgeMs: 60_000, // the same from a change to the growth of an older problem
   suspectChangeSetsMax: 200, // newest change sets that are searched for suspects
   problemProfilesMax: 3, // profiles that the cluster takes for problems at a time
   problemProfileRestMs: 30_000, // time between two such profiles of one role

@@ -9,9 +9,10 @@ import { limits } from '../../base/limits.js'
 import { batchesOf, groupBy } from '../../base/lists.js'
 import { isFuture } from '../../model/clocks.js'
 import { kindsByCause, problemOf, problemPath } from '../../model/problems/list.js'
+import { withSpread } from '../../model/problems/spread.js'
 import { readSession } from '../../model/process.js'
 import { readMemberName, readNamespaces, readRecords } from '../../model/read.js'
-import { FAILURE, type ProblemRecord, type Suspect } from '../../model/records/problem.js'
+import { FAILURE, type ProblemRecord } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
@@ -26,6 +27,7 @@ import type { Report } from './member-reports.js'
 import { Members, type MembersOptions } from './members.js'
 import { isRecoveryUnproven, ProcessSymptoms, processWatches } from './process-symptoms.js'
 import { ProblemProfiles, profileKindOf } from './profiles.js'
+import { afterRepair, sinceOf } from './recurrence.js'
 import { outageOf, withReports } from './reported.js'
 import { Suspects } from './suspects.js'
 import type { ProblemSources } from './types.js'
@@ -159,7 +161,7 @@ class Problems implements Reconciler {
     return record?.storeEpoch === this.#storeEpoch ? record : undefined
   }
 
-  /** Returns the writes for problems that open, recur, or concern another rollout than their record says. */
+  /** Returns the writes for problems that open, recur, spread after a change, or concern another rollout than their record says. */
   async #openings(found: ReadonlyMap<string, Finding>): Promise<Write[]> {
     const { platform } = this.#options
     const opening = [...found].flatMap(([key, { namespace, problem, hasLasted }]) => {
@@ -172,7 +174,8 @@ class Problems implements Reconciler {
         isOtherCrash ||
         before.rollout !== problem.rollout ||
         (!!before.endedMs && before.config?.wanted !== problem.config?.wanted)
-      return hasLasted && (isNew || before.endedMs) ? { key, namespace, problem, before, isNew, isOtherCrash } : []
+      const isDue = isNew || before.endedMs || this.#mayHaveSpread(namespace, before, problem)
+      return hasLasted && isDue ? { key, namespace, problem, before, isNew, isOtherCrash } : []
     })
     const processes = opening.flatMap(({ problem }) => (problem.role ? problem.processes : []))
     const uses = await this.#members.usesOf(processes)
@@ -186,12 +189,12 @@ class Problems implements Reconciler {
     for (const [namespace, some] of groupBy(opening, (one) => one.namespace)) {
       const finder = new Suspects(platform.member.store, namespace, configsOf)
       for (const { key, problem, before, isNew, isOtherCrash } of some) {
-        const fresh = before && !isNew && this.#afterRepair(finder, before, problem)
+        const fresh = before && !isNew && afterRepair(finder, before, problem, platform.clock.wall())
         if (fresh) {
           writes.push({ namespace, before, after: this.#withProfile(namespace, withFailures(fresh), undefined) })
           continue
         }
-        const earlier = before?.suspects ?? []
+        const earlier = before ? [...finder.ofSpread(before, problem, platform.clock.wall()), ...before.suspects] : []
         const added = isNew ? finder.of(isOtherCrash ? { ...problem, sinceMs: platform.clock.wall() } : problem) : []
         const others = earlier.filter(({ revision }) => !added.some((one) => one.revision === revision))
         const suspects = [...added, ...others].slice(0, limits.suspectsMax)
@@ -201,30 +204,15 @@ class Problems implements Reconciler {
           withFailures({ v: 1, storeEpoch: this.#storeEpoch, ...problem, sinceMs, suspects }),
           before,
         )
-        writes.push({ namespace, before: this.#records().get(key)?.record, after })
+        writes.push({
+          namespace,
+          before: this.#records().get(key)?.record,
+          after: withSpread(before, after, platform.clock.wall()),
+        })
         if (added.length > 0) await delay(platform.clock, 0, this.#scope.signal)
       }
     }
     return writes
-  }
-
-  /**
-   * Returns a fresh record if a recurring problem is really new: its suspect's config was fixed before the problem
-   * ended, and there has been another change since. Otherwise it returns undefined.
-   */
-  #afterRepair(finder: Suspects, before: ProblemRecord, problem: Finding['problem']): ProblemRecord | undefined {
-    const {
-      endedMs = 0,
-      suspects: [first],
-    } = before
-    const suspects = finder.of({ ...problem, sinceMs: this.#options.platform.clock.wall() })
-    const [newest] = suspects
-    const wasRepaired = suspects.some(
-      ({ name, revision, wallMs }) => name === first?.name && revision > first.revision && wallMs <= endedMs,
-    )
-    if (!wasRepaired || !newest || newest.wallMs <= endedMs) return undefined
-    const sinceMs = Math.max(problem.sinceMs, newest.reachedMs)
-    return { v: 1, storeEpoch: this.#storeEpoch, ...problem, sinceMs, suspects }
   }
 
   /** Puts the failures of the roles that the problem's processes discover before its other suspects. */
@@ -242,6 +230,12 @@ class Problems implements Reconciler {
     return failures.length > 0
       ? { ...record, suspects: [...failures, ...suspects].slice(0, limits.suspectsMax) }
       : record
+  }
+
+  /** It asks no member which configs the processes read, so it may say yes too often. */
+  #mayHaveSpread(namespace: string, before: ProblemRecord, problem: Finding['problem']): boolean {
+    const { member, clock } = this.#options.platform
+    return new Suspects(member.store, namespace, () => []).ofSpread(before, problem, clock.wall()).length > 0
   }
 
   /** True if the exits switched to or from out-of-memory kills, and the earlier suspect cannot be undone. */
@@ -301,7 +295,8 @@ class Problems implements Reconciler {
       const isDue = writtenAgoMs >= limits.problemRewriteMs || after.count !== before.count
       // Another rollout or another kind of crash has other suspects, which `#openings` finds once it has lasted.
       if (!isDue || after.rollout !== before.rollout || this.#isOtherCrash(namespace, before, after)) return []
-      return isDeepStrictEqual(after, before) ? [] : write(after)
+      const next = withSpread(before, after, now.wallMs)
+      return isDeepStrictEqual(next, before) ? [] : write(next)
     })
   }
 
@@ -380,15 +375,4 @@ class Problems implements Reconciler {
     }
     this.#stored = stored
   }
-}
-
-/** When a problem began. One that came back began after its end, and none began before one of its new suspects. */
-function sinceOf(
-  before: ProblemRecord | undefined,
-  problem: Finding['problem'],
-  added: readonly Suspect[],
-  nowMs: number,
-): number {
-  const ownMs = before && !before.endedMs ? before.sinceMs : Math.max(problem.sinceMs, before?.endedMs ?? 0)
-  return Math.min(nowMs, Math.max(ownMs, ...added.map(({ reachedMs }) => reachedMs)))
 }

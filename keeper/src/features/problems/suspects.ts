@@ -7,7 +7,7 @@ import { instanceOf, readProcess } from '../../model/process.js'
 import { everything, readConfigs, readPaths, readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import { type ChangeSetRecord, type ConfigRecord, KEEPER_AUTHOR } from '../../model/records/config.js'
-import type { Problem, Suspect } from '../../model/records/problem.js'
+import { FAILURE, type Problem, type Suspect } from '../../model/records/problem.js'
 import { configsRead, labelsOf } from '../../model/records/process.js'
 import { SECRET_ACTION } from '../../model/records/secret.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../../model/records.js'
@@ -62,6 +62,22 @@ export class Suspects {
       .filter(({ revision }, at, all) => all.findIndex((other) => other.revision === revision) === at)
       .sort((a, b) => b.reachedMs - a.reachedMs || b.revision - a.revision)
       .slice(0, limits.suspectsMax)
+  }
+
+  /**
+   * The new suspects of a known problem that has grown: the changes that have just reached its added processes. Without
+   * them, one process that is sick for long would hide the cause of its role's outage.
+   */
+  ofSpread(before: Problem, problem: ProblemScope & Pick<Problem, 'count'>, nowMs: number): Suspect[] {
+    if (problem.count <= before.count || before.suspects[0]?.action === FAILURE) return []
+    const processes = problem.processes.filter((path) => !before.processes.includes(path))
+    return this.of({ ...problem, processes, sinceMs: nowMs }).filter(
+      ({ revision, action, wallMs, reachedMs }) =>
+        action !== 'undo' &&
+        wallMs > before.sinceMs &&
+        nowMs - reachedMs <= limits.suspectSpreadAgeMs &&
+        before.suspects.every((known) => known.revision < revision),
+    )
   }
 
   /** The changes of the config whose list leaves the processes out. */

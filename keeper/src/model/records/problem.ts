@@ -165,5 +165,7 @@ export interface ProblemRecord extends Problem {
   readonly member?: string | undefined
   /** The roles that its processes discover. Their failure may be seen only after the problem has opened. */
   readonly discovers?: readonly string[] | undefined
+  /** When it spread to each process that it did not begin with. Read it with `concernedSince`. */
+  readonly spreadMs?: Readonly<Record<string, number>>
   readonly endedMs?: number | undefined
 }

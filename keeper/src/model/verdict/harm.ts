@@ -2,6 +2,7 @@
 
 import type { StoreReader } from '../../store/types.js'
 import { linesOf } from '../grants.js'
+import { concernedSince } from '../problems/spread.js'
 import { instanceOf, roleOf } from '../process.js'
 import { readRecord, readRecords } from '../read.js'
 import { ACCESS_CONFIG } from '../records/access.js'
@@ -43,11 +44,10 @@ export class OldProblems {
     return Object.values(final?.applied ?? {}).some(({ revision }) => this.#takenBack.has(revision))
   }
 
-  /** A problem names only its first processes. One that has more counts for its whole role. */
   kindsOf(path: string): ProblemKind[] {
-    return this.#problems.flatMap(({ kind, role, processes, count }) =>
-      processes.includes(path) || (role === roleOf(path) && count > processes.length) ? kind : [],
-    )
+    return this.#problems
+      .filter((problem) => (concernedSince(problem, path) ?? this.changeMs) < this.changeMs)
+      .map(({ kind }) => kind)
   }
 
   /** A client that the access file among `names` has shut out, or an instance that a list among them leaves out. */

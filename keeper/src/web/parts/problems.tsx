@@ -51,7 +51,9 @@ function suspectCell(
     <>
       <p>
         {suspectLink(suspect)}
-        {config?.wanted === revision ? t(' itself') : sinceMs > 0 && t(', {0} earlier', duration(sinceMs - reachedMs))}
+        {config?.wanted === revision
+          ? t(' itself')
+          : sinceMs >= reachedMs && t(', {0} earlier', duration(sinceMs - reachedMs))}
       </p>
       {!isRepeated && action !== 'secret' && !isFailure(suspect) && (
         <p>

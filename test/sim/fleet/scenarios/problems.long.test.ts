@@ -15,11 +15,11 @@ const told = (fleet) =>
     .flatMap(({ record }) => record.entries)
     .flatMap(({ kind, code }) => (kind === 'problem' || kind === 'resolved' ? `${kind} ${code}` : []))
 
-/** Three rooms without agents. Those in `failing` report errors. room-0 is in the zone bj. */
-async function withRooms(files = version(1, '{}')) {
+/** Rooms without agents. Those in `failing` report errors. room-0 is in the zone bj. */
+async function withRooms(files = version(1, '{}'), count = 3) {
   const fleet = await openScene(files)
   const failing = new Set()
-  const rooms = fleet.add(3)
+  const rooms = fleet.add(count)
   for (const room of rooms) room.errors = () => (failing.has(room.name) ? 1 : 0)
   await fleet.join(rooms)
   await fleet.pass(15_000)
@@ -56,6 +56,50 @@ describe('a problem', () => {
       ['problem', 'resolved', 'problem', 'resolved'].map((kind) => `${kind} errors`),
     )
   })
+
+  test.each(['open', 'just ended'])(
+    'of one process that is %s suspects the change after which it spreads',
+    async (state) => {
+      const { fleet, failing } = await withRooms()
+      failing.add('room-1')
+      await fleet.pass(25_000)
+      if (state !== 'open') failing.clear()
+      await fleet.pass(20_000)
+      const files = version(2, '{}')
+      const { revision } = await fleet.apply(files)
+      await fleet.apply({ ...files, 'push/common/unread.json': '[1]' })
+      for (const name of ['room-0', 'room-1', 'room-2']) failing.add(name)
+      await fleet.pass(25_000)
+      expect(await listOf(fleet)).toMatchObject([{ kind: 'errors', count: 3, undo: `r${revision}` }])
+    },
+  )
+
+  test.each([
+    [3, ['room-0', 'room-2'], 'bad'],
+    [3, [], 'good'],
+    [
+      limits.problemProcessesMax + 2,
+      Array.from({ length: limits.problemProcessesMax + 2 }, (_, at) => `room-${at}`),
+      'bad',
+    ],
+  ])(
+    'of one of %i processes excuses no other, also for a watch that begins late (%#)',
+    async (count, victims, state) => {
+      const { fleet, failing } = await withRooms(version(1, '{}'), count)
+      failing.add('room-1')
+      await fleet.pass(25_000)
+      const { revision } = await fleet.apply(version(2, '{}'))
+      for (const name of victims) failing.add(name)
+      await fleet.pass(25_000)
+      const request = { names: ['push/room'], revision, share: 1, settled: true, watchMs: 20_000, timeoutMs: 1 }
+      let verdict = { state: 'pending' }
+      for (let looks = 0; looks < 60 && verdict.state === 'pending'; looks++) {
+        await fleet.pass(1_000)
+        verdict = (await fleet.ask('changes', 'Follow', request)).at(-1).verdict
+      }
+      expect(verdict).toMatchObject({ state })
+    },
+  )
 
   test('suspects only what reached its processes', async () => {
     const files = { ...version(1, '{}'), 'push/gate.json': '[1]', 'push/common/unread.json': '[1]' }

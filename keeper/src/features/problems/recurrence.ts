@@ -1,0 +1,40 @@
+/** The beginning and the suspects of a problem that comes back. */
+
+import type { ProblemRecord, Suspect } from '../../model/records/problem.js'
+import type { Finding } from './findings.js'
+import type { Suspects } from './suspects.js'
+
+/**
+ * Returns a fresh record if a recurring problem is really new: its suspect's config was fixed before the problem
+ * ended, and there has been another change since. Otherwise it returns undefined.
+ */
+export function afterRepair(
+  finder: Suspects,
+  before: ProblemRecord,
+  problem: Finding['problem'],
+  nowMs: number,
+): ProblemRecord | undefined {
+  const {
+    endedMs = 0,
+    suspects: [first],
+  } = before
+  const suspects = finder.of({ ...problem, sinceMs: nowMs })
+  const [newest] = suspects
+  const wasRepaired = suspects.some(
+    ({ name, revision, wallMs }) => name === first?.name && revision > first.revision && wallMs <= endedMs,
+  )
+  if (!wasRepaired || !newest || newest.wallMs <= endedMs) return undefined
+  const sinceMs = Math.max(problem.sinceMs, newest.reachedMs)
+  return { v: 1, storeEpoch: before.storeEpoch, ...problem, sinceMs, suspects }
+}
+
+/** When a problem began. One that came back began after its end, and none began before one of its new suspects. */
+export function sinceOf(
+  before: ProblemRecord | undefined,
+  problem: Finding['problem'],
+  added: readonly Suspect[],
+  nowMs: number,
+): number {
+  const ownMs = before && !before.endedMs ? before.sinceMs : Math.max(problem.sinceMs, before?.endedMs ?? 0)
+  return Math.min(nowMs, Math.max(ownMs, ...added.map(({ reachedMs }) => reachedMs)))
+}
