@@ -334,6 +334,8 @@ test.each([
   await apply('room', 'max: 2\n')
   await run(action, `${name}/room`, ...flags)
   expect(await apply('room', 'max: 2\n')).toMatchObject({ code: 4, stderr: expect.stringContaining('was taken back') })
+  if (action === 'undo')
+    expect(await run('undo', `${name}/room`)).toMatchObject({ code: 1, stderr: expect.stringContaining('--yes') })
   expect(await apply('gate', 'max: 1\n')).toMatchObject({ code: 0 })
   expect(await apply('gate', 'max: 1\n')).toMatchObject({ code: 0 })
 })

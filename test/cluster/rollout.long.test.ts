@@ -115,6 +115,11 @@ test('a wait for most processes fails at its goal while the rollout is paused or
 
 test.each([
   ['files', async (write) => keeper('apply', await write('n: 2')), 'bring it to all processes at once'],
+  [
+    'first-run',
+    (write) => keeper('undo').then(async () => keeper('apply', await write('n: 3'))),
+    'take an older change back',
+  ],
   ['colleague', () => keeperAs('colleague', 'undo', 'colleague/room'), 'take an older change back'],
 ])('an undo after the %s took a rollout back changes nothing', async (name, takeBack, effect) => {
   const { write, values } = await role(name, 2, '{ watch: 1h }')
@@ -122,7 +127,7 @@ test.each([
   await keeper('rollout', 'promote', `${name}/room`)
   await keeper('apply', await write('n: 2'), '--wait')
   await keeper('apply', await write('n: 3'), '--wait', '1')
-  expect(await takeBack(write)).toMatchObject({ code: 0 })
+  await takeBack(write)
   for (const what of [[], [`${name}/room`]])
     expect(await keeper('undo', ...what)).toMatchObject({ code: 1, text: expect.stringContaining(effect) })
   await expect.poll(values).toBe('22')

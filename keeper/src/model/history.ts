@@ -6,7 +6,7 @@ import { revisionSuffix } from '../store/keys/key-range.js'
 import type { StoreReader } from '../store/types.js'
 import { everything, readRecord, type Stored } from './read.js'
 import type { ChangeSetRecord, HistoryRecord } from './records/config.js'
-import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordPath, recordRange } from './records.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordPath, recordRange, type TimelineEntry } from './records.js'
 import type { Writes } from './writes.js'
 
 /** The key of a config's history record at a revision. */
@@ -40,6 +40,13 @@ export function newestChangeSets(store: StoreReader, namespace: string, limit: n
   const range = recordRange(namespace, 'changeset')
   const { kvs } = store.range('system', { ...everything, ...range, sortTarget: 'key', sortOrder: 'descend', limit })
   return kvs.map((kv) => ({ record: decodeRecord('changeset', kv.value), modRevision: kv.modRevision }))
+}
+
+/** The entries of the newest records of the timeline that came after a revision. */
+export function newestEntries(store: StoreReader, namespace: string, after: number, limit: number): TimelineEntry[] {
+  const range = { ...recordRange(namespace, 'event'), key: recordKey(namespace, 'event', revisionSuffix(after + 1)) }
+  const { kvs } = store.range('system', { ...everything, ...range, sortTarget: 'key', sortOrder: 'descend', limit })
+  return kvs.flatMap(({ value }) => decodeRecord('event', value).entries)
 }
 
 export const changeSetAt = (

@@ -4801,6 +4801,10 @@ export const descriptor: object = {
          "type": "string",
          "id": 47
         },
+        "refuseUndone": {
+         "type": "bool",
+         "id": 48
+        },
         "wholeDiffOf": {
          "type": "string",
          "id": 60
@@ -5047,11 +5051,6 @@ export const descriptor: object = {
         "secret": {
          "type": "SecretChange",
          "id": 54
-        },
-        "undone": {
-         "rule": "repeated",
-         "type": "string",
-         "id": 55
         }
        }
       },

@@ -183,6 +183,8 @@ export const clientLimits = {
   deltaPathsMax: 100,
   deltaValueChars: 1_024,
   undoChangeSetsMax: 1_000, // newest change sets that `undo` searches
+  undoRaceMs: 900_000, // time after another author's undo in which a further one needs a confirmation
+  undoEventsMax: 500, // newest records of the timeline that `undo` searches for its author's rerun
   explainValuesMax: 1_000, // values that one `explain` returns
   /** Distinct pairs of old and new value that a plan lists for one config. */
   planOutcomesMax: 64,

@@ -1,7 +1,6 @@
 import { createInterface } from 'node:readline/promises'
 import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
-import { briefList } from '../../base/brief-list.js'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { type ApplyOptions, applyAnswering, directoryHeader, runHeader, sendApply } from '../client/applying.js'
@@ -56,7 +55,8 @@ export function applyCommand(): Command {
           refuseWaveOptions(options)
           const wait = parseWait(options, context.output)
           const { header, tree } = await readRequest(path, options, context)
-          const result = await publish(context, { ...header, onlyRevert: options.onlyRevert ?? false }, tree, path)
+          const how = { onlyRevert: options.onlyRevert ?? false, refuseUndone: wait !== undefined && !options.dryRun }
+          const result = await publish(context, { ...header, ...how }, tree, path)
           if (options.onlyRevert && result.ok && result.deltas.length === 0 && !context.output.json) {
             if (hasReverted(result)) printDiagnostics(context.output, result.diagnostics, path)
             else context.output.line(NOTHING_REVERTED)
@@ -64,11 +64,7 @@ export function applyCommand(): Command {
           }
           const code = printPublished(context.output, result, header.asPlanned ? '' : path)
           if (!wait || options.dryRun) return code
-          if (!result.changed) {
-            if (options.onlyRevert || code !== ExitCode.done) return code
-            requireNotUndone(result)
-            return waitForUnchanged(context, tree, wait)
-          }
+          if (!result.changed) return options.onlyRevert ? code : code || (await waitForUnchanged(context, tree, wait))
           // A config on hold is left out of the change set. The other configs were published, so wait for them.
           return (await waitForPublished(context, result, wait)) || code
         },
@@ -78,12 +74,6 @@ export function applyCommand(): Command {
         },
       ),
     )
-}
-
-/** Throws E_HELD for the rerun of a change that went back. Its processes are well, but with the values from before. */
-function requireNotUndone({ undone }: PublishResult__Output): void {
-  if (undone.length > 0)
-    throw new KeeperError('E_HELD', `these files are not live: their change of ${briefList(undone)} was taken back`)
 }
 
 interface ApplyInput {

@@ -63,9 +63,9 @@ export function findChangeSet(view: ChangeHistory, which: string): FoundChangeSe
 }
 
 /** The newest change set of a config, role or secret, also if it is an undo. */
-export function newestOfName(view: ChangeHistory, name: string): ChangeSetRecord | undefined {
+export function newestOfName(view: ChangeHistory, name: string): Stored<ChangeSetRecord> | undefined {
   const matches = matcherOf(view, name)
-  return view.changeSets(limits.undoChangeSetsMax).find(({ record }) => matches(record, namesOf(record)))?.record
+  return view.changeSets(limits.undoChangeSetsMax).find(({ record }) => matches(record, namesOf(record)))
 }
 
 /** The change sets that an undo searches, newest first. */

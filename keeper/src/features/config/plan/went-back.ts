@@ -1,35 +1,57 @@
 /** Finds a change that has gone back, so that a repeated `undo` or `apply` does not overlook that. */
 
+import { briefList } from '../../../base/brief-list.js'
+import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { type ChangeSetRecord, KEEPER_AUTHOR } from '../../../model/records/config.js'
+import type { TimelineEntry } from '../../../model/records.js'
 import { isFromFiles, sourceParts } from '../../../model/sources.js'
 import { isWaveId } from '../../../model/waves.js'
-import type { PublishView } from '../types.js'
+import type { PublishResult, PublishView } from '../types.js'
 import { type KnownChangeSet, knownChangeSets, namesOf } from './find-change-set.js'
-import { isOpenWave } from './undo.js'
 
-/**
- * The change that `last` took back on its way. Its `--wait` fails then, and an undo that follows would hit another
- * change. An author's own undo does not count, because a second one is meant to go further back.
- */
-export function wentBackBy(view: PublishView, last: ChangeSetRecord, author: string): KnownChangeSet | undefined {
-  if (last.undoes === undefined) return undefined
-  const change = knownChangeSets(view).find(({ record }) => record.id === last.undoes)
-  // Only the take-back of waves is an undo with such an id.
-  if (last.author === KEEPER_AUTHOR || isWaveId(last.id) || isFromFiles(last)) return change
-  if (!change || last.author === author) return undefined
-  const rollout = view.rollouts().find(({ record }) => record.id === last.undoes)?.record
-  const wasRollingOut = rollout?.ended?.as === 'reverted' || rollout?.undone !== undefined
-  return wasRollingOut || isOpenWave(view, change.record, last.wallMs) ? change : undefined
+interface Undoer {
+  readonly author: string
+  readonly nowMs: number
+  /** The timeline since the last change set. */
+  readonly since: readonly TimelineEntry[]
 }
 
-/** Those of the `differing` configs that the source's last publish changed, and that an undo or a rollback holds. */
-export function undoneOfLastPublish(view: PublishView, source: string, differing: readonly string[]): string[] {
-  const undone = differing.filter((name) => view.hold(name) && view.hold(name)?.record.action !== 'edit')
-  if (undone.length === 0) return []
+/**
+ * The change that `last` took back, if an undo may still mean it, as one after a failed `--wait` does. An author's
+ * second undo is meant to go further back, unless a rerun of the change came between the two.
+ */
+export function wentBackBy(
+  view: PublishView,
+  last: ChangeSetRecord,
+  { author, nowMs, since }: Undoer,
+): KnownChangeSet | undefined {
+  // Only the take-back of waves is an undo with such an id.
+  const isAutomatic = last.author === KEEPER_AUTHOR || isWaveId(last.id) || isFromFiles(last)
+  const isRace = last.author !== author && nowMs - last.wallMs < limits.undoRaceMs
+  const isRerun = since.some((entry) => entry.code === 'E_HELD' && entry.author === author)
+  if (!isAutomatic && !isRace && !isRerun) return undefined
+  return knownChangeSets(view).find(({ record }) => record.id === last.undoes)
+}
+
+/** E_HELD for a publish that changed nothing, because an undo or a rollback holds the source's last change. */
+export function rerunRefusal(
+  view: PublishView,
+  source: string,
+  { deltas, files }: PublishResult,
+): KeeperError | undefined {
+  if (deltas.length > 0 || !files) return undefined
+  const held = files.differing.filter((name) => view.hold(name) && view.hold(name)?.record.action !== 'edit')
+  if (held.length === 0) return undefined
   const last = view
     .changeSets(limits.undoChangeSetsMax)
     .find(({ record }) => isFromFiles(record) && sourceParts(record.source).name === source)
   const published = new Set(last && namesOf(last.record))
-  return undone.filter((name) => published.has(name))
+  const names = held.filter((name) => published.has(name))
+  if (names.length === 0) return undefined
+  const advice = files.uncorrected ? `; ${files.uncorrected}` : ''
+  return new KeeperError(
+    'E_HELD',
+    `the files are not live: their change of ${briefList(names)} was taken back${advice}`,
+  )
 }

@@ -325,7 +325,9 @@ export class Publisher {
 
   /** Writes a refusal into the timeline. Ignores errors. */
   async noteRefusal(
-    request: Pick<PublishRequest, 'namespace' | 'source' | 'author' | 'reason' | 'request'>,
+    request: Pick<PublishRequest, 'namespace' | 'source' | 'author' | 'reason'> & {
+      request?: PublishRequest['request']
+    },
     { code, message, details }: KeeperError,
   ): Promise<void> {
     this.refusals++

@@ -21,7 +21,7 @@ import type { Rights } from '../../../session/rights.js'
 import type { CompileOutput, Diagnostic, SourceTree } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
 import { driftDiagnostics } from '../plan/drift.js'
-import { undoneOfLastPublish } from '../plan/went-back.js'
+import { rerunRefusal } from '../plan/went-back.js'
 import { viewOf } from '../records/view.js'
 import type { ConfigDelta, Owners, PathDelta, PublishResult } from '../types.js'
 import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
@@ -111,10 +111,13 @@ async function publish(
     checkCluster(header, context.member.status().identity.clusterId)
     const result = await context.publisher.publish({ ...request, ...(seen && { seen }) })
     const view = viewOf(context.member.store, header.namespace || DEFAULT_NAMESPACE)
-    const diagnostics = [...result.diagnostics, ...(header.reportDrift ? driftDiagnostics(view, result) : [])]
-    const undone =
-      result.deltas.length > 0 ? [] : undoneOfLastPublish(view, request.source, result.files?.differing ?? [])
-    return { ...(await wireResult({ ...result, diagnostics }, caller.rights)), undone }
+    const undone = header.dryRun ? undefined : rerunRefusal(view, request.source, result)
+    // Changed files of a held config are no refusal on the wire, because released clients read them from `held`.
+    if (undone && result.held?.length) await context.publisher.noteRefusal({ ...request, request: undefined }, undone)
+    else if (undone && header.refuseUndone) throw undone
+    if (!header.reportDrift) return await wireResult(result, caller.rights)
+    const drift = driftDiagnostics(view, result)
+    return await wireResult({ ...result, diagnostics: [...result.diagnostics, ...drift] }, caller.rights)
   } catch (error) {
     if (!(error instanceof KeeperError) || !refusals.has(error.code)) throw error
     const unseen = wireUnseen([error])

@@ -3,6 +3,7 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { Shares } from '../../../base/shares.js'
 import { answerOf } from '../../../model/answers.js'
+import { newestEntries } from '../../../model/history.js'
 import { KEEPER_AUTHOR } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { checkedWaveId } from '../../../model/waves.js'
@@ -59,9 +60,15 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       const secretUsers = secret ? deliveredUsersOf(view, secret.name).map(({ record }) => record.name) : []
       const afterUndo = newest !== undefined && isUndo(newest.record)
       const afterRevert = afterUndo && newest.record.author === KEEPER_AUTHOR
-      const last = found.isByName ? newestOfName(visible, id) : request.changeSet === '' && newest?.record
-      const back = last && wentBackBy(view, last, request.author || caller.principal)
-      return { set, afterUndo, afterRevert, secretUsers, ...(back && { wentBack: changeSetView(back) }) }
+      const result = { set, afterUndo, afterRevert, secretUsers }
+      const last = found.isByName ? newestOfName(visible, id) : request.changeSet === '' && newest
+      if (!last || last.record.undoes === undefined) return result
+      const back = wentBackBy(view, last.record, {
+        author: request.author || caller.principal,
+        nowMs: context.clock.wall(),
+        since: newestEntries(context.member.store, namespace, last.modRevision, limits.undoEventsMax),
+      })
+      return { ...result, ...(back && { wentBack: changeSetView(back) }) }
     }),
     PlanUndo: calls.unary((request, caller) => undo(context, request, caller, { dryRun: true })),
     PlanRollback: calls.unary(async (request, caller) => {

@@ -29,6 +29,7 @@ export interface ApplyHeader {
   'wave'?: (_keeper_v1_Wave | null);
   'onlyRevert'?: (boolean);
   'revertedWave'?: (string);
+  'refuseUndone'?: (boolean);
   'wholeDiffOf'?: (string);
 }
 
@@ -57,5 +58,6 @@ export interface ApplyHeader__Output {
   'wave': (_keeper_v1_Wave__Output | null);
   'onlyRevert': (boolean);
   'revertedWave': (string);
+  'refuseUndone': (boolean);
   'wholeDiffOf': (string);
 }

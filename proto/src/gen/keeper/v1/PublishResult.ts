@@ -27,7 +27,6 @@ export interface PublishResult {
   'differing'?: (string)[];
   'released'?: (string)[];
   'secret'?: (_keeper_v1_SecretChange | null);
-  'undone'?: (string)[];
 }
 
 export interface PublishResult__Output {
@@ -46,5 +45,4 @@ export interface PublishResult__Output {
   'differing': (string)[];
   'released': (string)[];
   'secret': (_keeper_v1_SecretChange__Output | null);
-  'undone': (string)[];
 }
