@@ -73,11 +73,17 @@ async function surviveKill(site: Site, java: Argv, ...extraSettings: string[]): 
 
   const topics = ['orders']
   const messages: string[] = []
+  let leaderless: string | undefined
   const makeTopic = async (): Promise<void> => {
     const topic = `topic-${topics.length}`
-    await admin.ask(`create ${topic}`)
+    const answer = await admin.ask(`create ${topic}`)
     topics.push(topic)
-    assert.equal(await admin.ask(`send ${topic} first`), '0')
+    if (answer !== 'timeout') return assert.equal(await admin.ask(`send ${topic} first`), '0')
+    // The kill may lose the reply to one create. Kafka's controller repeats it, fails at its own node, and leaves that
+    // partition without a leader until its restart.
+    assert.equal(leaderless, undefined, 'a second topic has no leader')
+    assert.match(broker.log, new RegExp(`partition ${topic}-0 from NewPartition to OnlinePartition\\n.*NodeExists`))
+    leaderless = topic
   }
   const send = async (): Promise<void> => {
     const message = `message-${messages.length}`
@@ -96,6 +102,7 @@ async function surviveKill(site: Site, java: Argv, ...extraSettings: string[]): 
   await startBroker()
   assert.deepEqual((await producer.ask('read orders')).split(' '), messages)
   assert.deepEqual((await admin.ask('topics')).split(' '), topics.sort())
+  if (leaderless) assert.equal(await admin.ask(`send ${leaderless} first`), '0')
   assert.equal(await admin.ask('create afterwards'), 'ok')
   await producer.ask('send afterwards hello')
   assert.equal(await producer.ask('read afterwards'), 'hello')

@@ -11,6 +11,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -58,6 +59,7 @@ public class KafkaClient {
     } catch (ExecutionException error) {
       // The broker repeats a create after a connection loss, and then may find its own node.
       if (error.getCause() instanceof TopicExistsException) return "exists";
+      if (error.getCause() instanceof TimeoutException) return "timeout";
       throw error;
     }
   }
