@@ -133,6 +133,30 @@ test.each([
   await expect.poll(values).toBe('22')
 })
 
+test('an undo that goes further back stops at files that reverted a change', async () => {
+  const { write, values } = await role('buried', 2, '{ watch: 1h }')
+  await keeper('apply', await write('n: 2'), '--wait', '1')
+  await keeper('apply', await write('n: 1'))
+  await keeper('apply', await write('n: 3'), '--wait', '1')
+  expect(await keeper('undo', 'buried/room')).toMatchObject({ code: 0 })
+  for (const author of ['ops', 'colleague'])
+    expect(await keeperAs(author, 'undo', 'buried/room')).toMatchObject({
+      code: 1,
+      text: expect.stringContaining('to all processes at once'),
+    })
+  await expect.poll(values).toBe('11')
+})
+
+test('the second undo of one change is not told to take the first one back', async () => {
+  const { write } = await role('race', 2, '{ watch: 1h }')
+  const { changeSet } = JSON.parse((await keeper('apply', await write('n: 2'), '--output', 'json')).stdout)
+  await keeper('undo', changeSet)
+  expect(await keeper('undo', changeSet)).toMatchObject({
+    code: 4,
+    text: expect.stringContaining('is taken back already'),
+  })
+})
+
 test('an author who undid a rollout goes further back with a second undo', async () => {
   const { write, values } = await role('further', 2, '{ watch: 1h }')
   await keeper('apply', await write('n: 2'))

@@ -7971,6 +7971,10 @@ export const descriptor: object = {
         "rolloutRestored": {
          "type": "bool",
          "id": 17
+        },
+        "isRevert": {
+         "type": "bool",
+         "id": 18
         }
        }
       },

@@ -56,9 +56,13 @@ export interface UndoDoubt {
 
 export const AFTER_UNDO = 'The newest change is an undo already.'
 
+const REVERTED_AGAIN = 'bring a reverted change to all processes at once'
+export const revertDoubt: UndoDoubt = { text: `This would ${REVERTED_AGAIN}.`, stopsScripts: true }
+
 /** For an undo that would take `instead` back. */
 export function wentBackDoubt(change: ChangeSetView__Output, instead: ChangeSetView__Output): UndoDoubt {
-  const effect = change.undoneBy === instead.id ? 'bring it to all processes at once' : 'take an older change back'
+  const further = instead.isRevert ? REVERTED_AGAIN : 'take an older change back'
+  const effect = change.undoneBy === instead.id ? 'bring it to all processes at once' : further
   return { text: `The ${changeText(change)} has gone back already, so this would ${effect}.`, stopsScripts: true }
 }
 

@@ -8,6 +8,7 @@ import {
   changeText,
   confirmUndo,
   findChangeSet,
+  revertDoubt,
   type Target,
   targetOf,
   type UndoDoubt,
@@ -71,5 +72,6 @@ function doubtOf(
   if (what === '' && afterRevert)
     return { text: 'The keepers have taken the newest change back already.', stopsScripts: true }
   if (set && wentBack) return wentBackDoubt(wentBack, set)
+  if (set?.isRevert && (what === '' || targetOf(set, what).only)) return revertDoubt
   return what === '' && afterUndo ? { text: AFTER_UNDO, stopsScripts: false } : undefined
 }

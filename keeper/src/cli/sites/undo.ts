@@ -12,6 +12,7 @@ import {
   confirmUndo,
   findChangeSet,
   isRevision,
+  revertDoubt,
   targetOf,
   type UndoDoubt,
   type UndoOptions,
@@ -153,6 +154,7 @@ async function newestChange(
 function doubtOf(newest: ChangeSet, answers: readonly Found[], silent: readonly string[]): UndoDoubt | undefined {
   const hasNewest = ({ set }: Found): boolean => !!set && isSameChange(set, newest)
   const isLater = (set: ChangeSet): boolean => Number(set.wallMs) > Number(newest.wallMs) && !isSameChange(set, newest)
+  if (newest.isRevert) return revertDoubt
   if (answers.some((found) => found.afterUndo && hasNewest(found))) return { text: AFTER_UNDO, stopsScripts: true }
   const skipping = answers.find((found) => found.wentBack && (hasNewest(found) || isLater(found.wentBack)))
   if (skipping?.wentBack) return wentBackDoubt(skipping.wentBack, skipping.set ?? newest)

@@ -32,6 +32,7 @@ export function planUndo(
       names: [],
     })
   if (secret) {
+    if (target.isUndone) throw new KeeperError('E_MOVED', takenBackText(target), { names: [] })
     if (only !== undefined) requireOwnSecret(view, secret.name, target.modRevision, only)
     return { plan: planSecretUndo(view, target, secret, options), warnings: [] }
   }
@@ -62,7 +63,7 @@ export function undoableNames(view: PublishView, { record: { id }, open }: Found
 /** Returns the configs and new blobs that the undo `undoId` would write. Throws the same errors as `planUndo`. */
 export function undoDrafts(
   view: PublishView,
-  target: Stored<ChangeSetRecord>,
+  target: FoundChangeSet,
   names: readonly string[],
   undoId: string,
 ): { drafts: Draft[]; blobs: ReadonlyMap<string, Uint8Array> } {
@@ -85,11 +86,16 @@ function changedConfigs(
   })
 }
 
-function requireUnmoved(view: PublishView, target: Stored<ChangeSetRecord>, names: readonly string[]): void {
+const takenBackText = ({ modRevision }: FoundChangeSet): string => `r${modRevision} is taken back already`
+
+function requireUnmoved(view: PublishView, target: FoundChangeSet, names: readonly string[]): void {
   const moved = names.filter((name) => !isUnchangedSince(view, target.modRevision, name))
   if (moved.length === 0) return
   const described = moved.slice(0, 5).map((name) => `${name} (r${view.config(name)?.modRevision ?? 0})`)
-  const message = `changed since r${target.modRevision}: ${described.join(', ')}; take those changes back first, or roll single names back with \`keeper rollback NAME --to N\``
+  const advice = target.isUndone
+    ? takenBackText(target)
+    : 'take those changes back first, or roll single names back with `keeper rollback NAME --to N`'
+  const message = `changed since r${target.modRevision}: ${described.join(', ')}; ${advice}`
   throw new KeeperError('E_MOVED', message, { names: moved.slice(0, 100) })
 }
 

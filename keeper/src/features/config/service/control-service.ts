@@ -10,6 +10,7 @@ import { mapYielding } from '../../../base/map-yielding.js'
 import type { PendingRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { isRestored } from '../../../model/rollout/staging.js'
+import { isFromFiles } from '../../../model/sources.js'
 import { touchGroupsOf } from '../../../model/touches.js'
 import type { Calls } from '../../../session/grpc/calls.js'
 import type { Rights } from '../../../session/rights.js'
@@ -133,6 +134,7 @@ export function changeSetView(set: KnownChangeSet): ChangeSetView {
     approvedReason: approved?.reason ?? '',
     undoneBy: set.undoneBy,
     undone: set.isUndone,
+    isRevert: set.record.undoes !== undefined && isFromFiles(set.record),
     ...(secret && { secret: wireSecretChange(set, secret) }),
   }
 }

@@ -22,6 +22,7 @@ export interface ChangeSetView {
   'undone'?: (boolean);
   'waveEnded'?: (boolean);
   'rolloutRestored'?: (boolean);
+  'isRevert'?: (boolean);
 }
 
 export interface ChangeSetView__Output {
@@ -42,4 +43,5 @@ export interface ChangeSetView__Output {
   'undone': (boolean);
   'waveEnded': (boolean);
   'rolloutRestored': (boolean);
+  'isRevert': (boolean);
 }
