@@ -69,6 +69,12 @@ test.each([
     FIRST,
   ],
   [
+    'but not for the revert of a later change, at a site that had its files by hand',
+    [site([set('revert'), set('by-hand', 2 * WATCH)]), site([set(FIRST, WATCH, { waveEnded: true })])],
+    'go',
+    SECOND,
+  ],
+  [
     'and no failure takes it back, also at a site that was restored without its end',
     [site([set(FIRST, 0, { waveEnded: true })]), site([set(FIRST)]), held(undone(FIRST, takeBack))],
     'go',

@@ -61,14 +61,18 @@ export function decide(
   const failed = found.find((one) => isKnownFailure(one, last))
   if (isOpen && !isDone && failed && !rules.keep && found.some(({ standing }) => canGoBack(standing)))
     return { to: 'take-back', id: last, site: failed.site, standing: failed.standing }
-  const goesOn = isOpen && !found.some((one) => hasFailed(one.standing) || isFollowed(one, subject))
+  const goesOn = isOpen && !found.some(({ standing }) => hasFailed(standing)) && !isFollowed(found, subject)
   const id = goesOn ? last : waveId(key, attempt + 1)
   return otherOnItsWay(subject, id, all, rules) ?? { to: 'go', id }
 }
 
 /** True if a later publish has come, even one that is undone. The files of a revert are then a change of their own. */
-function isFollowed({ standing: { set }, history }: Found, subject: string): boolean {
-  return set !== undefined && history.sets.find((one) => subjectOf(one) === subject) !== set
+function isFollowed(found: readonly Found[], subject: string): boolean {
+  const doneMs = hasEnded(found) ? Math.max(...found.map(({ standing }) => standing.movedMs)) : Number.POSITIVE_INFINITY
+  return found.some(({ standing: { set }, history, checked }) => {
+    const newest = history.sets.find((one) => subjectOf(one) === subject)
+    return set ? newest !== set : checked?.isLive && Number(newest?.wallMs) > doneMs
+  })
 }
 
 /** One site's record is enough, because another may have been silent at the end, or restored since. */
