@@ -27,6 +27,7 @@ const access = `
 - { who: 'token:pipeline', may: [read, publish, deploy, undo] }
 - { who: 'token:review', may: [read] }
 - { who: 'token:room', may: [join], as: push/room }
+- { who: 'token:room', may: [join], as: push/gate }
 `
 
 /** One keeper cluster with TLS and an access file. The command line reaches it through proxies. */
@@ -70,11 +71,10 @@ export class TestSite {
     return lines.map((line) => JSON.parse(line)).filter(({ source }) => !source.startsWith('access'))
   }
 
-  /** Joins a process of push/room. By default it refuses a value whose `refusedAt` names this site. */
-  async join(instance: string, refuses = (value: Room): boolean => value.refusedAt === this.name): Promise<Keeper> {
+  async joinAs(role: 'room' | 'gate', instance: string): Promise<Keeper> {
     const joined = await joinCalmly({
       cluster: 'push',
-      role: 'room',
+      role,
       instance,
       endpoints: [...this.cluster.endpoints],
       tls: { ca: this.env.KEEPER_CACERT as string },
@@ -82,6 +82,12 @@ export class TestSite {
       logger: silentLogger,
     })
     this.processes.push(joined)
+    return joined
+  }
+
+  /** Joins a process of push/room. By default it refuses a value whose `refusedAt` names this site. */
+  async join(instance: string, refuses = (value: Room): boolean => value.refusedAt === this.name): Promise<Keeper> {
+    const joined = await this.joinAs('room', instance)
     const validate = (value: Room): void => {
       if (refuses(value)) throw new Error('not enough memory')
     }

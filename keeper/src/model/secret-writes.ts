@@ -8,6 +8,7 @@ import type { ChangedSecret, Verdict } from './records/config.js'
 import { type RetiredRecord, type SecretRecord, withRetired } from './records/secret.js'
 import { recordKey } from './records.js'
 import { type Rollout, readRollouts } from './rollout/record.js'
+import { isWaveId } from './waves.js'
 import type { Writes } from './writes.js'
 
 /** The part of the store that a change of a secret reads. */
@@ -59,11 +60,12 @@ export function writeSecret(
     return { name, version: 0 }
   }
   const version = (before?.record.version ?? 0) + 1
+  const earlier = isWaveId(changeSet) && repeats ? { adopts: repeats } : { repeats }
   // A rerun keeps the origin, so that the undo of the first change still fits.
-  const from = (repeats && before?.record.origin) || value.origin
+  const from = (earlier.repeats && before?.record.origin) || value.origin
   const origin = from === undefined ? {} : { origin: from }
   writes.put(key, 'secret', { v: 1, author, reason, wallMs, sealed: value.sealed, version, changeSet, ...origin })
-  return { name, version, ...origin, ...(!before && { isNew: true }), ...(repeats && { repeats }) }
+  return { name, version, ...origin, ...(!before && { isNew: true }), ...(repeats && earlier) }
 }
 
 /** The rollout that is bringing a secret's newest value to the processes. */

@@ -18,6 +18,7 @@ import { exitCodeAtSite, type Several, worstOf } from '../sites/several.js'
 import type { Change, Checked } from './change.js'
 import { type Check, checkEverywhere } from './check.js'
 import { type Decision, decide, hasEnded } from './decision.js'
+import { forerunnerAt } from './forerunner.js'
 import { printReverted, Report } from './report.js'
 import { type Revertible, revertEverywhere } from './revert.js'
 import { asStop, failureIn, Stop, WaveSite } from './site.js'
@@ -187,9 +188,13 @@ class Run {
     return ExitCode.done
   }
 
+  #seen({ name }: WaveSite): Check['seen'][number] {
+    return this.#check.seen.find(({ site }) => site === name) as Check['seen'][number]
+  }
+
   /** A run goes only if every site has passed the check. */
-  #checked({ name }: WaveSite): Checked {
-    return this.#check.seen.find(({ site }) => site === name)?.checked as Checked
+  #checked(site: WaveSite): Checked {
+    return this.#seen(site).checked as Checked
   }
 
   /** Rejects with a Stop. */
@@ -204,15 +209,25 @@ class Run {
       sites.every((site) => !lacks(site) && site.standing.set)
     // A site that has the files gets them too, because they may end a hold there.
     await this.#publish(sites)
+    const passage = {
+      id: this.#id,
+      subject: this.#change.subject,
+      watchMs: this.#plan.watchMs,
+      later: later.map((site) => ({ history: site.history, names: this.#checked(site).names })),
+    }
+    for (const site of isPassed ? [] : sites)
+      site.forerunner = forerunnerAt(this.#seen(site), this.#checked(site).names, passage)
     // Nobody has watched since an earlier run died or halted, so its watch begins again.
     const watched = await this.#waitAndWatch(sites, isPassed ? 0 : this.#plan.watchMs)
+    // A site's own change set comes first, because it may be the cure.
+    await atEach(sites, (site) => site.judgeForerunner(this.#plan.wait))
     const goodFor = isPassed
       ? 'in an earlier run'
       : this.#plan.watchMs > 0 && `for ${spokenDuration(this.#plan.watchMs)}`
     for (const site of sites) {
-      const [result = site.standing.set ? 'no config uses it' : 'has it already', ...details] = site.report
-      const time = watched.includes(site) && goodFor ? ` · good ${goodFor}` : ''
-      this.#report.row(site, 'good', `${result}${time}`, details)
+      const [result = 'no config uses it', ...details] = site.report
+      const time = watched.has(site) && goodFor ? ` · good ${goodFor}` : ''
+      this.#report.row(site, 'good', site.standing.set ? `${result}${time}` : 'has it already', details)
     }
   }
 
@@ -230,21 +245,25 @@ class Run {
   }
 
   /**
-   * Returns the watched sites. Meanwhile it looks at every site that has the change, because an earlier wave may turn
-   * bad late.
+   * Returns the watched sites, each with the length of its watch. Meanwhile it looks at every site that has the
+   * change, because an earlier wave may turn bad late.
    */
-  async #waitAndWatch(sites: readonly WaveSite[], watchMs: number): Promise<WaveSite[]> {
+  async #waitAndWatch(sites: readonly WaveSite[], waveWatchMs: number): Promise<Map<WaveSite, number>> {
     const ended = new AbortController()
     const signal = AbortSignal.any([ended.signal, this.#several.signal])
     setMaxListeners(0, signal)
-    const having = this.#sites.filter((site) => sites.includes(site) || site.standing.stage !== 'absent')
-    const watched: WaveSite[] = []
+    const having = this.#sites.filter(
+      (site) => sites.includes(site) || site.forerunner || site.standing.stage !== 'absent',
+    )
+    const watched = new Map<WaveSite, number>()
     const waitAndWatch = async (): Promise<void> => {
       await atEach(sites, async (site) => {
-        if (await site.wait(this.#checked(site), this.#plan.wait, watchMs, signal)) watched.push(site)
+        const forMs = await site.wait(this.#checked(site), this.#plan.wait, waveWatchMs, signal)
+        if (forMs !== undefined) watched.set(site, forMs)
       })
-      if (watched.length === 0 || watchMs === 0) return
-      const names = sites.flatMap((site) => (watched.includes(site) ? site.name : [])).join(', ')
+      const watchMs = Math.max(0, ...watched.values())
+      if (watchMs === 0) return
+      const names = sites.flatMap((site) => (watched.has(site) ? site.name : [])).join(', ')
       const until = new Date(Date.now() + watchMs).toISOString()
       this.#several.output.error(
         `wave ${sites[0]?.wave}  watching ${names} for ${spokenDuration(watchMs)}, until ${until}`,
@@ -276,7 +295,8 @@ class Run {
     const stays = this.#sites.some(({ standing, isSilent }) => isSilent || canGoBack(standing))
     // After another operator's change, the files need an update first.
     const again = isFailure || exitCode === ExitCode.conflict ? [] : ['the same command continues']
-    const earlier = site.hadIt ? [`to find that change and its undo: keeper status --site ${site.name}`] : []
+    const earlier =
+      site.hadIt || site.forerunner ? [`to find that change and its undo: keeper status --site ${site.name}`] : []
     const advice = [...earlier, ...again, ...(stays ? [`to take it back: ${this.#undoCommand}`] : [])].join(' · ')
     this.#report.end(isFailure ? 'failed' : 'stopped', this.#id, this.#sites, advice ? [advice] : [])
     return exitCode

@@ -11,14 +11,14 @@ import { olderVerdict, type Verdict } from '../client/older-keepers.js'
 import { isKeeperFailure, retryDelay } from '../client/retry.js'
 import { namesOf } from '../client/undoing.js'
 import type { Changed, Wait } from '../client/waiting.js'
-import type { waitForChange } from '../client/waiting-for-rollout.js'
-import { evidenceLines, isHalted, rolloutGoesOn } from '../output/rollout-view.js'
+import { evidenceLines, isHalted, isInProgress, rolloutGoesOn } from '../output/rollout-view.js'
 import { asideLines, awaitedText, lackLines, resultLines, shareAdvice, summary } from '../output/wait-view.js'
 import { type History, readHistory, type Standing, standingOf } from '../sites/history.js'
 import { within } from '../sites/link.js'
 import { failureText } from '../sites/recording.js'
 import { exitCodeAtSite, type SiteContext } from '../sites/several.js'
 import type { Checked } from './change.js'
+import type { Forerunner } from './forerunner.js'
 
 /** Ends the waves. Only a `failure` is evidence against the change. */
 export class Stop extends Error {
@@ -46,6 +46,7 @@ export function failureIn({ stage, later, parked }: Standing): string | undefine
 const RECENT_SETS = 20
 
 interface Followed {
+  readonly set: Standing['set']
   readonly changed: Changed
   readonly wait: Wait
   readonly watchMs: number
@@ -72,6 +73,7 @@ export class WaveSite {
   report: string[] = []
   /** The share of its processes that were sick before the change. */
   sickShare = 0
+  forerunner: Forerunner | undefined
   #followed: Followed | undefined
   #doubtAt: number | undefined
 
@@ -123,20 +125,23 @@ export class WaveSite {
   async look(): Promise<void> {
     const wasParked = this.standing.stage === 'parked'
     const standing = await this.read()
-    const { stage, set, parked, later } = standing
+    const { stage, parked, later } = standing
     const failure = failureIn(standing)
     if (failure) throw new Stop(this, 'failure', ExitCode.rejected, failure)
     const halt = (text: string): Stop => new Stop(this, 'halt', ExitCode.conflict, text)
     if (stage === 'replaced') throw halt(`${later?.author} has published r${later?.revision} after it`)
     if (parked?.stale) throw halt('it is parked, and the configs have changed since')
     if (wasParked && stage === 'absent') throw halt('it was parked, and has expired or given way to another change')
-    if (this.#followed && set) await this.#verdict(this.#followed, false)
+    for (const { id, revision } of this.forerunner?.all ?? []) {
+      const gone = failureIn(standingOf(this.history, id))
+      if (gone) throw new Stop(this, 'halt', ExitCode.rejected, `r${revision}  ${gone}`)
+    }
+    if (this.#followed?.set) await this.#verdict(this.#followed, false)
   }
 
   /** Asks the site for its verdict. Rejects with a Stop if that is bad, or has been inconclusive for too long. */
-  async #verdict({ changed, wait, watchMs }: Followed, isFinal: boolean): Promise<Verdict> {
+  async #verdict({ set, changed, wait, watchMs }: Followed, isFinal: boolean): Promise<Verdict> {
     const { context } = this
-    const { set } = this.standing
     const view = await this.patiently(() => viewNow(context, changed, wait, watchMs))
     if (!view) throw context.signal.reason
     const verdict = view.verdict ?? (await this.patiently(() => olderVerdict(context, set, view, wait, isFinal)))
@@ -154,11 +159,12 @@ export class WaveSite {
     if (verdict.cause !== 'watching' && isFinal) context.output.progress(`${summary(view)}${awaitedText(view)}`)
     if (isFinal || view.verdict) this.#doubtAt = isHalted(verdict) ? (this.#doubtAt ?? performance.now()) : undefined
     const doubtMs = performance.now() - (this.#doubtAt ?? Number.POSITIVE_INFINITY)
-    const why = oneLine([verdict.role, verdict.reason].filter(Boolean).join(': '))
+    const earlier = set && set.id !== this.id && `the earlier r${set.revision}`
+    const why = oneLine([earlier, verdict.role, verdict.reason].filter(Boolean).join(': '))
     if (verdict.state === 'bad') {
       // A site that had the files before says nothing about the change at the others.
       const text = failureIn(await this.read()) ?? why
-      throw new Stop(this, set ? 'failure' : 'halt', ExitCode.rejected, text)
+      throw new Stop(this, set?.id === this.id ? 'failure' : 'halt', ExitCode.rejected, text)
     }
     if (isFinal && verdict.cause === 'needs-restart') throw new Stop(this, 'halt', ExitCode.failed, why)
     const patienceMs = verdict.cause === 'common-failure' ? limits.waveOutageMs : limits.waveDoubtMs
@@ -214,31 +220,63 @@ export class WaveSite {
 
   /**
    * Waits until the processes have the change, and their watch begins. A `monitor` must accompany it. Resolves with
-   * false if the change concerns no config here, and so needs no watch.
+   * the length of that watch; undefined if the change concerns no config here.
    */
-  async wait(checked: Checked, wait: Wait, watchMs: number, signal: AbortSignal): Promise<boolean> {
+  async wait(checked: Checked, wait: Wait, watchMs: number, signal: AbortSignal): Promise<number | undefined> {
     await this.#untilApproved(wait, signal)
     const { set, hasRollout } = this.standing
     // Done is final, so nothing is judged again.
     if (set?.waveEnded) {
       this.report = ['has it already']
-      return false
+      return undefined
     }
-    const context = { ...this.context, signal, output: { ...this.context.output, json: false } }
-    const waiter: typeof waitForChange = async (_, changed) => {
-      const beganAt = performance.now()
-      this.#followed = { changed, wait, watchMs: set ? Math.ceil(watchMs) : 0 }
-      if (changed.hasRollout) await this.#whileAnswering(() => awaitRollout(context, changed, wait))
-      await this.until(set && watchMs > 0 ? 'watching' : 'good', signal, beganAt)
+    if (set) {
+      const names = await this.changedNames()
+      if (names.length === 0) return undefined
+      await this.#follow({ set, changed: { names, revision: set.revision, hasRollout }, wait, watchMs }, signal)
+      return watchMs
+    }
+    if (this.forerunner) {
+      await this.#followForerunner(this.forerunner, wait, signal)
+      return this.forerunner.watchMs
+    }
+    await checked.waitForUnchanged(this.#waiting(signal), wait, async (_, changed) => {
+      await this.#follow({ set, changed, wait, watchMs: 0 }, signal)
       return ExitCode.done
-    }
-    const names = await this.changedNames()
-    if (set && names.length > 0) await waiter(context, { names, revision: set.revision, hasRollout }, wait)
-    if (set) return names.length > 0
-    await checked.waitForUnchanged(context, wait, waiter)
+    })
     this.#followed = undefined
     this.report = []
-    return false
+    return undefined
+  }
+
+  /** For a site whose own change set has passed its watch. */
+  async judgeForerunner(wait: Wait): Promise<void> {
+    if (!this.forerunner || !this.standing.set) return
+    const [followed, report] = [this.#followed, this.report]
+    await this.#followForerunner({ ...this.forerunner, watchMs: 0 }, wait, this.context.signal)
+    this.#followed = followed
+    this.report = report
+  }
+
+  /** Each publish may have a rollout to wait for. The oldest comes last, and is watched. */
+  async #followForerunner({ all, set: oldest, watchMs }: Forerunner, wait: Wait, signal: AbortSignal): Promise<void> {
+    for (const set of [...all.slice(0, -1), oldest]) {
+      const hasRollout = this.history.rollouts.some((one) => one.changeSet === set.id && isInProgress(one))
+      const changed = { names: set.names, revision: set.revision, hasRollout }
+      await this.#follow({ set, changed, wait, watchMs: set === oldest ? watchMs : 0 }, signal)
+    }
+  }
+
+  async #follow(followed: Followed, signal: AbortSignal): Promise<void> {
+    const { changed, wait, watchMs } = followed
+    const beganAt = performance.now()
+    this.#followed = { ...followed, watchMs: Math.ceil(watchMs) }
+    if (changed.hasRollout) await this.#whileAnswering(() => awaitRollout(this.#waiting(signal), changed, wait))
+    await this.until(watchMs > 0 ? 'watching' : 'good', signal, beganAt)
+  }
+
+  #waiting(signal: AbortSignal): SiteContext {
+    return { ...this.context, signal, output: { ...this.context.output, json: false } }
   }
 
   /** Asks until the verdict has come so far. */

@@ -96,8 +96,7 @@ export class Secrets {
       // Only a new name counts against the limit. Above it, a reserve is left for clients that have few secrets.
       if (!before && !hasRoom(limits.secretsMax, countRecords(tx.store, by.namespace, 'secret'), own))
         throw new KeeperError('E_TOO_MANY', `there may be ${limits.secretsMax} secrets`)
-      // Waves find their own reruns, by `plan`.
-      const repeats = by.wave ? undefined : this.repeated(by.namespace, name, value, tx.wallMs)
+      const repeats = this.repeated(by.namespace, name, value, tx.wallMs)
       return { version: this.#write(tx, name, this.#seal(keys, by.namespace, name, text), by, repeats) }
     })
     const usedBy = secretUses(this.#options.member.store, by.namespace).get(name) ?? []

@@ -34,7 +34,7 @@ export function secretsService(
         ...by,
         name,
         sealed: secrets.sealed(by.namespace, name, value),
-        ...(!request.wave && { repeats: (wallMs) => secrets.repeated(by.namespace, name, value, wallMs) }),
+        repeats: (wallMs) => secrets.repeated(by.namespace, name, value, wallMs),
         ...waveField(request.wave),
       })
     }),

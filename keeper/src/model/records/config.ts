@@ -141,6 +141,8 @@ export interface ChangedSecret {
   readonly origin?: string
   /** Set for a rerun: the revision of the change set that has just brought the same value. */
   readonly repeats?: number | undefined
+  /** The same for a change in waves. It stands for that change set in its verdict and its undo. */
+  readonly adopts?: number
   /** Set if the secret did not exist before. */
   readonly isNew?: true
 }

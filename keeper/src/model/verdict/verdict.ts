@@ -106,6 +106,14 @@ export function areMostWell(all: Witnesses): boolean {
   return well.length > working.length / 2
 }
 
+/** True if several healthy processes have failed with the change, and none is well with it. */
+export function isRoleLost(all: Witnesses): boolean {
+  const failing = all.filter(
+    (one) => one.says === 'against' || (one.hasRun && !one.wasSick && one.says === 'due' && isTroubled(one)),
+  )
+  return failing.length > 1 && !all.some(isFor)
+}
+
 /** Why the change is bad. With `isExcused`, failures have another cause. */
 function guiltOf(evidence: Evidence, isExcused: boolean): Finding | undefined {
   const { witnesses: all, step = 0, watchMs } = evidence

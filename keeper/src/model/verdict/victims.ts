@@ -69,6 +69,7 @@ export function earlierVictims(store: StoreReader, change: Change, nowMs: number
 function repeatedBy(store: StoreReader, { names, revision }: Change): ReadonlyMap<number, readonly string[]> {
   if (revision === 0)
     return groupBy(names, (name) => readRecord(store, DEFAULT_NAMESPACE, 'config', name)?.modRevision ?? 0)
-  const first = changeSetAt(store, revision)?.secret?.repeats
+  const secret = changeSetAt(store, revision)?.secret
+  const first = secret?.repeats ?? secret?.adopts
   return new Map(first ? [[first, names]] : [])
 }

@@ -81,14 +81,16 @@ export function knownChangeSets(view: ChangeHistory): FoundChangeSet[] {
 
 /** Says of each change set what later ones have taken back. The newest must come first. */
 export function withUndos(changeSets: readonly Stored<ChangeSetRecord>[]): KnownChangeSet[] {
-  const undone = new Set<string>()
+  /** Ids, and the revisions that undone change sets have adopted. */
+  const undone = new Set<string | number>()
   const undoers = new Map<string, string>()
   const undoneNames = new Map<string, Set<string>>()
   return changeSets.map((changeSet) => {
-    const { id, undoes, isPart } = changeSet.record
+    const { id, undoes, isPart, secret } = changeSet.record
     const names = namesOf(changeSet.record)
     const open = names.filter((name) => !undoneNames.get(id)?.has(name))
-    const isUndone = undone.has(id) || (names.length > 0 && open.length === 0)
+    const isUndone = undone.has(id) || undone.has(changeSet.modRevision) || (names.length > 0 && open.length === 0)
+    if (isUndone && secret?.adopts) undone.add(secret.adopts)
     // An undo that was itself undone does not count, so its target counts again.
     if (undoes !== undefined && !isUndone) {
       if (!undoers.has(undoes)) undoers.set(undoes, id)

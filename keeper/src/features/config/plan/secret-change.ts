@@ -93,7 +93,7 @@ export function reachOfSecret(view: PublishView, name: string): { touches: Touch
 export function valueBefore(
   view: PublishView,
   { record, modRevision }: Stored<ChangeSetRecord>,
-  { name, version, origin, isNew }: ChangedSecret,
+  { name, version, origin, isNew, adopts }: ChangedSecret,
 ): SealedValue | undefined {
   const live = view.secret(name)
   const isAsLeft = version === 0 ? !live : live !== undefined && live.record.origin === origin
@@ -105,7 +105,8 @@ export function valueBefore(
     if (usersOf(view, name).length === 0) return undefined
     throw new KeeperError('E_SECRET_IN_USE', `r${modRevision} created the secret ${name}, and a config names it`)
   }
-  const former = view.retired(name)?.record.values.findLast(({ endedBy }) => endedBy === record.id)
+  const first = adopts ? view.changeSetAt(adopts)?.record : record
+  const former = view.retired(name)?.record.values.findLast(({ endedBy }) => first && endedBy === first.id)
   if (former) return former
   const message = `the value of ${name} before r${modRevision} is gone: put it again with \`keeper secret put ${name}\``
   throw new KeeperError('E_NOT_FOUND', message)

@@ -117,6 +117,7 @@ function circumstancesOf(goal: Goal, progress: Progress): Circumstances {
     fault: lack && node?.failed ? { cause: 'refused', reason: lack } : undefined,
     obstacle: lack ? { cause: 'blocked', reason: lack, isDoubt: true } : unsteady,
     needsRollout: isMajority(goal) || !(isPartial && enough),
+    needsEachRole: isMajority(goal),
     isWaived: ({ path, says }) =>
       isPartial &&
       (says === 'nothing' ? allowsSilent : lacking.has(path) && (enough || (!cannotSucceed && says === 'against'))),

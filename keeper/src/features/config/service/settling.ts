@@ -30,6 +30,7 @@ import {
   worseOf,
 } from '../../../model/verdict/trial.js'
 import type { Finding, Witness } from '../../../model/verdict/types.js'
+import { isRoleLost } from '../../../model/verdict/verdict.js'
 import { earlierVictims, endedWith } from '../../../model/verdict/victims.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
@@ -62,6 +63,8 @@ export interface Circumstances {
   readonly fault: Finding | undefined
   readonly obstacle: Finding | undefined
   readonly needsRollout: boolean
+  /** True if the goal allows for some processes of a role, and never for the loss of all. */
+  readonly needsEachRole: boolean
   isWaived(witness: Witness): boolean
 }
 
@@ -72,6 +75,8 @@ export class SettlingProcesses {
   readonly #context: ConfigContext
   readonly #followed: Followed
   readonly #old: OldProblems
+  /** The revision at which the processes got the change, if that was before its own change set and rollout. */
+  readonly #adopted: number | undefined
   /** The processes so far, because one that exits loses its ledger rows. True for those that the ledger did not list. */
   readonly #counted = new Map<string, boolean>()
   /** By path: when the values that this change repeats reached a process that was lost with them. */
@@ -81,7 +86,8 @@ export class SettlingProcesses {
 
   constructor(context: ConfigContext, followed: Followed) {
     const { store } = context.member
-    const set = changeSetAt(store, followed.revision)
+    this.#adopted = changeSetAt(store, followed.revision)?.secret?.adopts
+    const set = changeSetAt(store, this.#adopted ?? followed.revision)
     this.#context = context
     this.#followed = followed
     this.#old = new OldProblems(store, set?.wallMs ?? context.quorum.moment().nowMs)
@@ -150,7 +156,8 @@ export class SettlingProcesses {
       .map(([role, all]) =>
         this.#trialOf(role).judge(scene, {
           watchMs,
-          witnesses: all.map((one) => (isWaived(one) ? leftOut(one) : one)),
+          witnesses:
+            given.needsEachRole && isRoleLost(all) ? all : all.map((one) => (isWaived(one) ? leftOut(one) : one)),
         }),
       )
     const running = ended ? [] : roles
@@ -204,7 +211,7 @@ export class SettlingProcesses {
     const { store } = scene
     const { names, revision, watchMs = 0 } = this.#followed
     const rollout = rolloutAt(store, revision)
-    const part = rollout?.part(role)
+    const part = this.#adopted && rollout?.record.ended ? undefined : rollout?.part(role)
     // Do not wait for a program that a later change set deploys.
     const newest = readRecord(store, DEFAULT_NAMESPACE, 'config', roleFileName(role))?.modRevision ?? 0
     const hasRoleFile = names.includes(roleFileName(role)) && (revision === 0 || newest <= revision)

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest'
+import { limits } from '../../base/limits.js'
+import { forerunnerAt } from './forerunner.js'
+
+const [NOW, WATCH] = [86_400_000, 600_000]
+const set = (id, agoMs, names, more = {}) => ({
+  id,
+  names,
+  removed: [],
+  action: 'apply',
+  source: 'config',
+  undoneBy: '',
+  wallMs: String(NOW - agoMs),
+  ...more,
+})
+const [OWN, HALTED] = ['aaaaaaaaaaaa-1', 'bbbbbbbbbbbb-1']
+const later = [{ history: { sets: [] }, names: ['a', 'b'] }]
+const found = (...sets) =>
+  forerunnerAt({ history: { sets }, nowMs: NOW }, [], { id: OWN, subject: 'source config', watchMs: WATCH, later })
+
+test('halted waves are judged with the next edit of their config', () => {
+  expect(found(set(OWN, 0, ['a']), set(HALTED, 2 * limits.waveFinishedMs, ['a']))).toMatchObject({
+    all: [{ id: HALTED }],
+  })
+})
+
+test('several publishes are judged from the first, and watched from the last', () => {
+  const sets = [set('unrelated', 0, ['c']), set('last', 1000, ['a']), set('first', 2000, ['a', 'b', 'c'])]
+  expect(found(...sets)).toMatchObject({ set: { id: 'first', names: ['a', 'b'] }, watchMs: WATCH - 1000 })
+})
+
+test('a publish whose watch has passed is only judged', () => {
+  expect(found(set('first', WATCH + 1, ['a']))).toMatchObject({ watchMs: 0 })
+})
+
+test.each([
+  ['an old publish', set('newest', WATCH + limits.waveFinishedMs + 1, ['a'])],
+  ['one that is done', set('newest', 0, ['a'], { waveEnded: true })],
+  ['the change itself', set(OWN, 0, ['a'])],
+  ['a revert', set('newest', 0, ['a'], { isRevert: true })],
+  ['an undo', set('newest', 0, ['a'], { action: 'undo' })],
+])('%s is not judged, nor what it has replaced', (_, newest) => {
+  expect(found(newest, set('before', 0, ['a']))).toBeUndefined()
+})

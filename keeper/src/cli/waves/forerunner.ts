@@ -1,0 +1,54 @@
+/** Finds the earlier publishes at a site that its wave passes on to other sites, because they need a verdict too. No I/O. */
+
+import { limits } from '../../base/limits.js'
+import { isWaveId } from '../../model/waves.js'
+import { namesOf } from '../client/undoing.js'
+import { type ChangeSet, subjectOf } from '../sites/history.js'
+import type { Seen } from './decision.js'
+
+export interface Forerunner {
+  /** The publishes, newest first. */
+  readonly all: readonly ChangeSet[]
+  /** The oldest of them, with the names of all. */
+  readonly set: ChangeSet
+  /** The part of the watch that has not passed since the last of them. */
+  readonly watchMs: number
+}
+
+interface Passage {
+  readonly id: string
+  readonly subject: string
+  readonly watchMs: number
+  /** The sites of the later waves, each with the configs that would change there. */
+  readonly later: readonly (Pick<Seen, 'history'> & { readonly names: readonly string[] })[]
+}
+
+/** An old publish is not judged again, nor one from before waves that are done. */
+export function forerunnerAt(
+  { history, nowMs }: Pick<Seen, 'history' | 'nowMs'>,
+  changing: readonly string[],
+  { id, subject, watchMs, later }: Passage,
+): Forerunner | undefined {
+  const lacking = new Set(later.flatMap(({ names }) => names))
+  const replaced = new Set(changing)
+  const ageOf = ({ wallMs }: ChangeSet): number => nowMs - Number(wallMs)
+  const sets: ChangeSet[] = []
+  for (const set of history.sets) {
+    const isOurs = subjectOf(set) === subject
+    if (isOurs && set.waveEnded) break
+    // A later edit of the same config carries halted waves on. Of other publishes, only the newest is known to go on.
+    const isHalted = isWaveId(set.id) && later.some((site) => site.history.sets.every((one) => one.id !== set.id))
+    const names = namesOf(set).filter((name) => lacking.has(name) && (isHalted || !replaced.has(name)))
+    for (const name of names) replaced.add(name)
+    const isRecent = ageOf(set) <= watchMs + (isHalted ? limits.waveResumeMs : limits.waveFinishedMs)
+    if (isOurs && isRecent && names[0] && set.id !== id && set.undoneBy === '' && !set.isRevert)
+      sets.push({ ...set, names, removed: [] })
+  }
+  const [first, last] = [sets.at(-1), sets[0]]
+  if (!first || !last) return undefined
+  return {
+    all: sets,
+    set: { ...first, names: [...new Set(sets.flatMap(namesOf))] },
+    watchMs: Math.max(0, watchMs - ageOf(last)),
+  }
+}

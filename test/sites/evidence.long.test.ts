@@ -1,0 +1,117 @@
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { noCertificates } from '../harness/certificates.js'
+import { until } from '../harness/keeper-process.js'
+import { World } from './world.js'
+
+describe.skipIf(noCertificates())('the evidence of a wave', () => {
+  let world: World
+  const staging = () => world.site('staging')
+  const applyByHand = () => staging().command('apply', world.dir, '--source', 'config', '--wait')
+  const harm = (some) => {
+    for (const one of some)
+      one.health(() => staging().rooms[0].value.max !== 2 && staging().rooms[0].value.password !== 'bad-value')
+  }
+  async function harmMost() {
+    harm(staging().processes.slice(1))
+    await until('the victims', async () => (await staging().command('ps')).match(/room-\d.*unhealthy/g)?.length >= 2)
+  }
+  async function failsInTheWatch(args, victims) {
+    const running = world.start(...args, '--watch', '10m')
+    await until('the watch', () => running.stderr.includes('watching'))
+    expect(running.stderr).toContain('watching staging')
+    harm(victims)
+    expect(await running.ended()).toBe(5)
+  }
+
+  beforeEach(async () => {
+    world = await World.begin({ staging: {}, bj: {} }, { waves: ['staging', 'bj'] })
+    await world.publish({ max: 1 })
+    await world.populate(3)
+  })
+  afterEach(() => world?.end())
+
+  test('a site that has just got the files by hand is watched', async () => {
+    await world.write({ max: 2 })
+    await applyByHand()
+    await failsInTheWatch(world.applyAll, staging().processes)
+    expect(await world.live()).toEqual([2, 1])
+  })
+
+  test('the victims of those files do not count as sick before', async () => {
+    await world.write({ max: 2 })
+    await applyByHand()
+    await harmMost()
+    const { code, stdout } = await world.run(...world.applyAll)
+    expect(stdout).not.toContain('sick before')
+    expect([code, await world.live()]).toEqual([5, [2, 1]])
+  })
+
+  test('the next commits do not carry interrupted waves past their victims, until one is the cure', async () => {
+    await world.write({ max: 2 })
+    const running = world.start(...world.applyAll, '--watch', '10m')
+    await until('the watch', () => running.stderr.includes('watching'))
+    await running.kill()
+    await harmMost()
+    for (const room of [{ max: 2 }, { max: 2, pool: 1 }]) {
+      await world.write(room, { 'push/other.yaml': 'a: 1\n' })
+      expect(await world.run(...world.applyAll)).toMatchObject({
+        code: 5,
+        stdout: expect.stringContaining('the earlier r'),
+      })
+      expect(await world.live()).toEqual([2, 1])
+    }
+    await world.publish({ max: 3 })
+    await world.allHave(3)
+  })
+
+  test('a good change passes that site, and a rerun does not watch it again', async () => {
+    await world.write({ max: 2 })
+    await applyByHand()
+    expect(await world.publish({ max: 2 }, '--watch', '2s')).toMatch(/staging +has it already/)
+    expect(await world.run(...world.applyAll, '--watch', '10m')).toMatchObject({ code: 0 })
+    await world.allHave(2)
+  })
+
+  test.each([[[]], [['--rollout']]])('waves %j judge a secret that a site has just got by hand', async (flags) => {
+    const file = join(world.folder, 'password')
+    async function secret(action, value, ...more) {
+      await writeFile(file, value)
+      return world.run('secret', action, 'push/password', '--from-file', file, ...more)
+    }
+    const passwords = () => [...new Set(world.sites.flatMap(({ rooms }) => rooms.map(({ value }) => value.password)))]
+    await secret('put', 'first-value', '--site', 'all')
+    await world.publish({ max: 1, password: `\${secret:push/password}` })
+    await world.write({}, { '_keeper/roles/push/room.yaml': 'rollout: { steps: [100%], watch: 1s }' })
+    await world.publish({ max: 1, password: `\${secret:push/password}` })
+    await secret('rotate', 'good-value', '--site', 'all')
+    await secret('rotate', 'bad-value', '--site', 'staging', '--wait')
+    await harmMost()
+    expect(await secret('rotate', 'bad-value', '--site', 'all', ...flags)).toMatchObject({ code: 5 })
+    await expect.poll(passwords).toEqual(['good-value'])
+    expect(await world.run('undo', 'push/password', '--site', 'all', '--yes')).toMatchObject({ code: 0 })
+    await expect.poll(passwords).toEqual(['first-value'])
+  })
+
+  test('an undo by hand at that site stops the waves', async () => {
+    await world.write({ max: 2 })
+    await applyByHand()
+    const running = world.start(...world.applyAll, '--watch', '10m')
+    await until('the watch', () => running.stderr.includes('watching'))
+    await staging().command('undo')
+    expect(await running.ended()).toBe(5)
+    await world.allHave(1)
+  })
+
+  test('a share does not allow for a whole role that the change breaks', async () => {
+    const write = (max) => world.write({ max }, { 'push/gate.yaml': `max: ${max}\n` })
+    await write(1)
+    await world.run(...world.applyAll)
+    const gates = await Promise.all(['gate-0', 'gate-1'].map((name) => staging().joinAs('gate', name)))
+    for (const gate of gates) await gate.config('push/gate')
+    await write(2)
+    await failsInTheWatch([...world.applyAll, '--wait', '60%'], gates)
+    expect(await world.live()).toEqual([1, 1])
+  })
+})
