@@ -23,6 +23,7 @@ describe.skipIf(noCertificates())('the evidence of a wave', () => {
     expect(running.stderr).toContain('watching staging')
     harm(victims)
     expect(await running.ended()).toBe(5)
+    return running.stdout
   }
 
   beforeEach(async () => {
@@ -58,7 +59,7 @@ describe.skipIf(noCertificates())('the evidence of a wave', () => {
       await world.write(room, { 'push/other.yaml': 'a: 1\n' })
       expect(await world.run(...world.applyAll)).toMatchObject({
         code: 5,
-        stdout: expect.stringContaining('the earlier r'),
+        stdout: expect.stringMatching(/the earlier (r\d+).*keeper undo \1 --site staging\n$/s),
       })
       expect(await world.live()).toEqual([2, 1])
     }
@@ -101,6 +102,7 @@ describe.skipIf(noCertificates())('the evidence of a wave', () => {
     await until('the watch', () => running.stderr.includes('watching'))
     await staging().command('undo')
     expect(await running.ended()).toBe(5)
+    expect(running.stdout).toMatch(/taken back at staging · bj never had it\n$/)
     await world.allHave(1)
   })
 
@@ -110,8 +112,12 @@ describe.skipIf(noCertificates())('the evidence of a wave', () => {
     await world.run(...world.applyAll)
     const gates = await Promise.all(['gate-0', 'gate-1'].map((name) => staging().joinAs('gate', name)))
     for (const gate of gates) await gate.config('push/gate')
+    await staging().join('room-3')
+    const sick = await staging().join('sick')
+    sick.health(() => false)
+    await until('the sickness', async () => /sick.*unhealthy/.test(await staging().command('ps')))
     await write(2)
-    await failsInTheWatch([...world.applyAll, '--wait', '60%'], gates)
+    expect(await failsInTheWatch([...world.applyAll, '--wait', '51%'], gates)).not.toContain('not every process')
     expect(await world.live()).toEqual([1, 1])
   })
 })

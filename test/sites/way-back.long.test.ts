@@ -82,7 +82,7 @@ describe.skipIf(noCertificates())('the way back in waves', () => {
     expect(await apply()).toMatchObject({
       code: 5,
       stdout: expect.stringMatching(
-        /live at staging by an earlier change · bj never had it\n.*keeper status --site staging/,
+        /live at staging by an earlier change · bj never had it\n.*keeper undo r\d+ --site staging/,
       ),
     })
   })

@@ -8,3 +8,9 @@ test('a verdict of a newer keeper halts, and names the ways out', () => {
     '  quarantined, so it halts · send it to all: keeper rollout promote r7 · go back: keeper undo r7',
   )
 })
+
+test('a watch of only sick processes is not called good', () => {
+  const view = { role: 'push/room', state: 'running', goodMs: 2000, watchMs: 9000, undone: [], waiting: [] }
+  const verdict = { state: 'pending', cause: 'watching', changed: 1, changedWell: 0, sickBefore: [] }
+  expect(rolloutLines({}, { ...view, verdict })[0]).toContain('none is well with it after 2 of 9 s')
+})

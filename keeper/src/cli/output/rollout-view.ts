@@ -63,9 +63,10 @@ export function rolloutLine(output: Output, view: RolloutView__Output): string {
 }
 
 /** What the rollout waits for. `braked` means that no step begins: too many hosts or processes are silent. */
-function waitOf(output: Output, { braked, waitsFor, goodMs, watchMs }: RolloutView__Output): string {
+function waitOf(output: Output, { braked, waitsFor, goodMs, watchMs, verdict }: RolloutView__Output): string {
   if (braked) return paint(output, 'yellow', `brake: ${waitsFor}`)
-  return waitsFor || `good for ${Math.floor(goodMs / unitOf(watchMs)[0])} of ${duration(watchMs)}`
+  const state = verdict?.changed && !verdict.changedWell ? 'none is well with it after' : 'good for'
+  return waitsFor || `${state} ${Math.floor(goodMs / unitOf(watchMs)[0])} of ${duration(watchMs)}`
 }
 
 const percent = (share: number): string => `${Number((share * 100).toFixed(2))} %`

@@ -67,7 +67,8 @@ export class Report {
   end(result: Result, changeSet: string, sites: readonly WaveSite[], advice: readonly string[] = []): void {
     const stages = this.#names.map((name): ShownStage & Pick<SiteStage, 'revision'> => {
       const site = sites.find((one) => one.name === name)
-      const stage = site && !site.isSilent ? site.standing.stage : 'unknown'
+      const standing = (site?.hadIt && site.withdrawn) || site?.standing
+      const stage = standing && !site?.isSilent ? standing.stage : 'unknown'
       return {
         site: name,
         stage,

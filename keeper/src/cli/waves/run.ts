@@ -7,6 +7,7 @@ import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { spokenDuration } from '../../base/times.js'
+import { namesOf } from '../client/undoing.js'
 import { parseWait, type Wait, type WaitOptions } from '../client/waiting.js'
 import type { WaveOptions } from '../input/waves.js'
 import { counted } from '../output/counted.js'
@@ -292,14 +293,29 @@ class Run {
     if (cause instanceof KeeperError) this.#several.output.error(remediesOf([cause]))
     const why = [message, ...site.report.slice(0, 1)].map(oneLine).join(' · ').replace(/ {2,}/g, ' ')
     if (isFailure && !this.#plan.keep) return this.#takeBack(`failed at ${site.name}: ${why}`)
-    const stays = this.#sites.some(({ standing, isSilent }) => isSilent || canGoBack(standing))
-    // After another operator's change, the files need an update first.
-    const again = isFailure || exitCode === ExitCode.conflict ? [] : ['the same command continues']
-    const earlier =
-      site.hadIt || site.forerunner ? [`to find that change and its undo: keeper status --site ${site.name}`] : []
-    const advice = [...earlier, ...again, ...(stays ? [`to take it back: ${this.#undoCommand}`] : [])].join(' · ')
+    // After a failure or another operator's change, the files need an update first.
+    const again = exitCode === ExitCode.rejected || exitCode === ExitCode.conflict ? [] : ['the same command continues']
+    const advice = [...again, ...this.#waysBack(site)].join(' · ')
     this.#report.end(isFailure ? 'failed' : 'stopped', this.#id, this.#sites, advice ? [advice] : [])
     return exitCode
+  }
+
+  #waysBack(site: WaveSite): string[] {
+    const earlier = site.withdrawn || site.isSilent ? [] : site.earlierOnTrial
+    if (earlier.length > 0) {
+      const names = new Set(earlier.flatMap(namesOf))
+      const own = site.standing.set
+      // A config's changes go back newest first.
+      const sets = own && namesOf(own).some((name) => names.has(name)) ? [own, ...earlier] : earlier
+      return [
+        `to take that back: ${sets.map(({ revision }) => `keeper undo r${revision} --site ${site.name}`).join(' && ')}`,
+      ]
+    }
+    const stays = this.#sites.some(({ standing, isSilent }) => isSilent || canGoBack(standing))
+    return [
+      ...(site.hadIt && !site.withdrawn ? [`to find that change and its undo: keeper status --site ${site.name}`] : []),
+      ...(stays ? [`to take it back: ${this.#undoCommand}`] : []),
+    ]
   }
 
   async #takeBack(why: string): Promise<number> {

@@ -13,7 +13,7 @@ import { namesOf } from '../client/undoing.js'
 import type { Changed, Wait } from '../client/waiting.js'
 import { evidenceLines, isHalted, isInProgress, rolloutGoesOn } from '../output/rollout-view.js'
 import { asideLines, awaitedText, lackLines, resultLines, shareAdvice, summary } from '../output/wait-view.js'
-import { type History, readHistory, type Standing, standingOf } from '../sites/history.js'
+import { type ChangeSet, type History, hasFailed, readHistory, type Standing, standingOf } from '../sites/history.js'
 import { within } from '../sites/link.js'
 import { failureText } from '../sites/recording.js'
 import { exitCodeAtSite, type SiteContext } from '../sites/several.js'
@@ -87,6 +87,17 @@ export class WaveSite {
     this.hadIt = isLive && this.standing.stage === 'absent'
   }
 
+  /** The earlier publishes that it is judging; none while it judges its own change set. */
+  get earlierOnTrial(): readonly ChangeSet[] {
+    const all = this.forerunner?.all ?? []
+    return all.some(({ id }) => id === this.#followed?.set?.id) ? all : []
+  }
+
+  /** An earlier publish that has gone back since the check. */
+  get withdrawn(): Standing | undefined {
+    return this.forerunner?.all.map(({ id }) => standingOf(this.history, id)).find(hasFailed)
+  }
+
   /** Repeats a step through a failover. Rejects with E_TIMEOUT when the site has been silent for too long. */
   async patiently<Result>(step: () => Promise<Result>): Promise<Result> {
     const endMs = performance.now() + limits.waveSilentMs
@@ -132,10 +143,14 @@ export class WaveSite {
     if (stage === 'replaced') throw halt(`${later?.author} has published r${later?.revision} after it`)
     if (parked?.stale) throw halt('it is parked, and the configs have changed since')
     if (wasParked && stage === 'absent') throw halt('it was parked, and has expired or given way to another change')
-    for (const { id, revision } of this.forerunner?.all ?? []) {
-      const gone = failureIn(standingOf(this.history, id))
-      if (gone) throw new Stop(this, 'halt', ExitCode.rejected, `r${revision}  ${gone}`)
-    }
+    const { withdrawn } = this
+    if (withdrawn)
+      throw new Stop(
+        this,
+        'halt',
+        ExitCode.rejected,
+        `the earlier r${withdrawn.set?.revision}: ${failureIn(withdrawn)}`,
+      )
     if (this.#followed?.set) await this.#verdict(this.#followed, false)
   }
 
@@ -145,7 +160,12 @@ export class WaveSite {
     const view = await this.patiently(() => viewNow(context, changed, wait, watchMs))
     if (!view) throw context.signal.reason
     const verdict = view.verdict ?? (await this.patiently(() => olderVerdict(context, set, view, wait, isFinal)))
-    this.sickShare = Math.max(this.sickShare, (view.verdict?.sickBeforeCount ?? 0) / (view.processes || 1))
+    // The verdict counts only the role that decided.
+    const sick = Math.max(
+      view.verdict?.sickBeforeCount ?? 0,
+      view.settling?.unsettled.filter(({ wasSick }) => wasSick).length ?? 0,
+    )
+    this.sickShare = Math.max(this.sickShare, sick / (view.processes || 1))
     const [result, ...advice] = resultLines(view)
     const isEarly = verdict.state === 'good' && !isMajority(wait) && this.standing.stage === 'rolling-out'
     this.report = [
