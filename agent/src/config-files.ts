@@ -31,12 +31,15 @@ export interface ProgramFiles {
   readonly confirmed?: Hashes
 }
 
+/** The program never gets the files of a `dry-run`. */
+export type Purpose = 'delivery' | 'dry-run'
+
 /** How configs are rendered into files, and how the program picks up a change. */
 export interface FileRules {
   readonly onChange: OnChange | undefined
   readonly check: Check | undefined
   readonly verify: Check | undefined
-  render(configs: FedConfigs): Promise<Rendering[]>
+  render(configs: FedConfigs, purpose: Purpose): Promise<Rendering[]>
   write(files: readonly Rendering[]): Promise<void>
   /** Writes the text beside its file, and removes it after `use`. */
   withDraft<Result>(file: Rendering, use: (draft: string) => Promise<Result>): Promise<Result>
@@ -98,14 +101,16 @@ export class ConfigFiles {
 
   readerFor(rules: FileRules): ConfigReader {
     const check = (configs: FedConfigs, signal: AbortSignal): Promise<void> =>
-      this.#serialized(async () => this.#check(rules, this.#unchecked(await rules.render(configs)), configs, signal))
+      this.#serialized(async () =>
+        this.#check(rules, this.#unchecked(await rules.render(configs, 'dry-run')), configs, signal),
+      )
     return { ...(rules.check && { check }), apply: (configs, context) => this.#apply(rules, configs, context) }
   }
 
   /** A dry run of new rules: rejects if they cannot render, write or check these configs. It changes no file. */
   tryOut(rules: FileRules, configs: FedConfigs, signal: AbortSignal): Promise<void> {
     return this.#serialized(async () => {
-      const files = await rules.render(configs)
+      const files = await rules.render(configs, 'dry-run')
       for (const file of files) await rules.withDraft(file, async () => {})
       await this.#check(rules, files, configs, signal)
     })
@@ -210,7 +215,7 @@ export class ConfigFiles {
   /** Renders, checks and writes the files. With `onChange: restart` the old files stay until the restart. */
   async #writeFiles(rules: FileRules, configs: FedConfigs, signal: AbortSignal): Promise<Hashes> {
     signal.throwIfAborted()
-    const files = await rules.render(configs)
+    const files = await rules.render(configs, 'delivery')
     const hashes = hashesOf(files)
     await this.#check(rules, this.#unchecked(files), configs, signal)
     signal.throwIfAborted()

@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import type { Instance, Omission, ProgramLink, ProgramRole } from '@keeper/sdk'
+import type { Purpose } from './config-files.js'
 import { limits } from './limits.js'
 import { Omissions } from './omissions.js'
 import type { FilledList, Lists } from './protocol.js'
@@ -26,7 +27,7 @@ export class InstanceLists {
   readonly #roles = new Map<string, ListedRole>()
   /** The sentences about instances that are left out, of the last files and of those being rendered. */
   #told = { before: new Set<string>(), now: new Set<string>() }
-  /** The lists of the last rendering. */
+  /** The lists of the last delivery. */
   #filled: readonly FilledList[] = []
   #configs: Configs = 'new'
 
@@ -43,10 +44,10 @@ export class InstanceLists {
    * Renders all files of the program by `work`. Rejects with E_REJECTED if a running program would lose the instances of
    * one role for a new role that has none, because a misspelled name would be an outage.
    */
-  async render<Result>(work: (lists: Lists) => Promise<Result>): Promise<Result> {
+  async render<Result>(purpose: Purpose, work: (lists: Lists) => Promise<Result>): Promise<Result> {
     const asked = new Set<string>()
     const filled: FilledList[] = []
-    this.#filled = filled
+    if (purpose === 'delivery') this.#filled = filled
     const result = await work({
       of: (name) => this.#take(name, asked),
       leftOut: (list) => {

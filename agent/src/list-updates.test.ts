@@ -15,6 +15,7 @@ function scene() {
     used: [],
     files: [],
     reports: [],
+    omitted: [],
     isBroken: false,
     isRunning: true,
   }
@@ -26,13 +27,16 @@ function scene() {
     pickable: () => all().filter(({ state }) => state === 'active'),
     onChange: (listener) => (notify = listener),
     use: (names) => (world.used = names),
+    omit: (omissions) => (world.omitted = omissions),
   }
   const link = { follow: async () => role, fared: (_, outcome) => world.reports.push(outcome.message ?? outcome) }
   const updates = new ListUpdates({ link, tell() {}, isRunning: () => world.isRunning })
   const reader = updates.around({
     async apply({ config }) {
       const names =
-        config === 'plain' ? [] : (await updates.lists.render((lists) => lists.of('shop/api'))).map(({ name }) => name)
+        config === 'plain'
+          ? []
+          : (await updates.lists.render('delivery', (lists) => lists.of('shop/api'))).map(({ name }) => name)
       await new Promise((resolve) => setTimeout(resolve, RELOAD_MS))
       if (config === 'bad' || world.isBroken) throw new Error('refused')
       if (world.failure) throw world.failure
@@ -50,7 +54,7 @@ function scene() {
     notify()
     await vi.advanceTimersByTimeAsync(thenMs)
   }
-  return { world, publish, change }
+  return { world, publish, change, lists: updates.lists }
 }
 
 test('an instance is in use until the reload without it has ended, and changes meanwhile share the next one', async () => {
@@ -121,4 +125,19 @@ test.each([
   world.failure = undefined
   await vi.advanceTimersByTimeAsync(60_000)
   expect(world).toMatchObject(expected)
+})
+
+test('the check of a new config reports no instance as left out', async () => {
+  const { world, publish, change, lists } = scene()
+  const leaveOut = async ({ of, leftOut }) => {
+    await of('shop/api')
+    const unfit = new Map([['a', 'a has no addresses.web']])
+    leftOut({ role: 'shop/api', selector: '', listed: ['b'], unfit, missed: new Map(), warnings: [] })
+  }
+  await publish('one')
+  await change({ c: 'active' })
+  await lists.render('dry-run', leaveOut)
+  expect(world.omitted).toEqual([])
+  await lists.render('delivery', leaveOut)
+  expect(world.omitted).toMatchObject([{ instance: 'a' }])
 })

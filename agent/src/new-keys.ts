@@ -82,7 +82,7 @@ async function checkOnce(attempt: KeysCheck, values: Readonly<Record<string, unk
       { value, bytes: keeper.program.bytesOf?.(name), isSecret: keeper.program.holdsSecrets(name) },
     ]),
   )
-  await (lacksOwnFolder(before, next) ? rules.render(configs) : files.tryOut(rules, configs, signal))
+  await (lacksOwnFolder(before, next) ? rules.render(configs, 'dry-run') : files.tryOut(rules, configs, signal))
   // Called only to throw if `deploy.pprof` is invalid.
   pprofUrl(next)
   const target = upTargetOf(next)

@@ -78,7 +78,7 @@ export function rulesOf(
     onChange: onChange ?? (given ? 'signal' : undefined),
     check: check && commandOf(check, checkMarkerOf(launch.marker)),
     verify: verify && commandOf(verify, verifyMarkerOf(launch.marker)),
-    render: (configs) => lists.render((from) => renderAll(configs, withoutRestartLoop(launch, from))),
+    render: (configs, purpose) => lists.render(purpose, (from) => renderAll(configs, withoutRestartLoop(launch, from))),
     write: (files) =>
       withDrafts(host, launch, files, async (drafts) => {
         try {

@@ -190,8 +190,8 @@ export class Supervisor {
       onChange,
       check: commandOf(check),
       verify: commandOf(verify),
-      render: (configs) =>
-        lists.render((from) =>
+      render: (configs, purpose) =>
+        lists.render(purpose, (from) =>
           Promise.all(
             targets.map(async (target) => ({
               file: target.file,
