@@ -269,6 +269,32 @@ test('an instance that the list leaves out is a problem, by its own change or by
   await eventually(unlisted).toEqual([])
 })
 
+test.each([
+  ['`--wait` and its rerun', {}, /bad: shop\/api: bare is unlisted/, 5],
+  ['a rollout with a short watch', { rollout: { watch: '100ms' } }, /went back/, 4],
+])('a list that leaves an instance out fails %s', async (_, steps, words, rerunCode) => {
+  const { site, port, lbRole, write, apply } = await scene(1, 0)
+  const { endpoints } = site.cluster
+  for (const [instance, labels] of Object.entries({ bare: {}, full: { rack: 'a' } })) {
+    const own = { instance, labels, addresses: { http: '127.0.0.1:1' } }
+    const one = await Keeper.join({
+      cluster: 'shop',
+      role: 'api',
+      endpoints,
+      logger: silentLogger,
+      stateDir: false,
+      ...own,
+    })
+    ends.push(() => one.leave())
+    one.run()
+  }
+  await write(haproxyConf(port))
+  expect(await apply({ lb: { ...lbRole(), ...steps } })).toMatchObject({ code: 0 })
+  await write(haproxyConf(port, '', '{{name}} {{addresses.http}} # {{labels.rack}}'))
+  expect(await apply({})).toMatchObject({ code: 5, text: expect.stringMatching(words) })
+  expect(await apply({})).toMatchObject({ code: rerunCode })
+})
+
 test('the list stays whole while keepers are away, and while agents restart', async () => {
   const { eventually, site, port, read, apiRole, lbRole, write, apply, listed, log, ledger } = await scene(1, 3)
   await write(haproxyConf(port))

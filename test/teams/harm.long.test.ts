@@ -52,7 +52,7 @@ async function scene(roleFile) {
   }
   const access = (some) => writeTree(join(site.folder, 'access'), { '_keeper/access.json': JSON.stringify(some) })
   const configs = (account) => writeTree(join(site.folder, 'config'), filesOf(account, roleFile))
-  expect(await run('admin', 'apply', await access(lines))).toMatch(/^0 /)
+  expect(await run('admin', 'apply', await access(lines), '--source', 'access')).toMatch(/^0 /)
   expect(await run('admin', 'apply', await configs('good'), '--source', 'git')).toMatch(/^0 /)
   const { endpoints } = site.cluster
   const start = async (cluster: string, number = 1) => {
@@ -182,11 +182,14 @@ test('the verdict of a running rollout names no instance of another role', async
 test('an access file names whom it shuts out, passes the limit, and is the suspect of their refusal', async () => {
   const { site, run, access } = await scene('{}')
   await site.startAgent('h1', [], { KEEPER_TOKEN: 'h1' })
-  expect(await run('admin', 'plan', await access(lines.toReversed()))).toContain('0 of 2 processes affected')
+  expect(await run('admin', 'plan', await access(lines.toReversed()), '--source', 'access')).toContain(
+    '0 of 2 processes affected',
+  )
   const folder = await access(lines.slice(0, -2))
-  const plan = await run('admin', 'plan', folder, '--max-affected', '1%')
+  const options = ['--source', 'access', '--max-affected', '1%']
+  const plan = await run('admin', 'plan', folder, ...options)
   expect(plan).toContain('2 of 3 processes affected')
-  for (const output of [plan, await run('admin', 'apply', folder, '--max-affected', '1%')]) {
+  for (const output of [plan, await run('admin', 'apply', folder, ...options)]) {
     expect(output).toMatch(/^0 /)
     expect(output).not.toContain('parked')
     expect(output).toContain('shuts out 2: h1, billing-1')
@@ -197,4 +200,18 @@ test('an access file names whom it shuts out, passes the limit, and is the suspe
       .problems.filter(({ kind }) => kind === 'refused')
       .map(({ suspects: [first] }) => first?.name)
   await expect.poll(suspects).toEqual(['_keeper/access', '_keeper/access'])
+})
+
+test.each([
+  ['at one site', () => ['--wait']],
+  ['in waves', ({ inWaves }) => inWaves],
+])('%s, an access file is bad if it loses a client, and good if it bans one', async (where, optionsOf) => {
+  const world = await scene('{}')
+  const { run, access } = world
+  const apply = async (some) => run('admin', 'apply', await access(some), '--source', 'access', ...optionsOf(world))
+  await world.site.startAgent('h1', [], { KEEPER_TOKEN: 'h1' })
+  expect(await apply([...lines, { who: 'token:h1', may: [] }])).toMatch(/^0 /)
+  const forgetful = [...lines.slice(0, -2), { who: 'token:h1', may: [] }]
+  expect(await apply(forgetful)).toMatch(/^5 .*billing-1 is refused.*on purpose/s)
+  if (where === 'at one site') expect(await apply(forgetful)).toMatch(/^5 .*billing-1 is refused/s)
 })

@@ -1,12 +1,12 @@
 /** `--wait`: prints what came of a change, and chooses the exit code. */
 
-import type { PublishResult__Output } from '@keeper/proto'
+import type { FollowView__Output, PublishResult__Output } from '@keeper/proto'
 import { ExitCode } from '../../base/errors.js'
 import { roleOfFile } from '../../model/role.js'
 import type { Output } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { printRollouts, rolloutGoesOn } from '../output/rollout-view.js'
-import { asideLines, blameLines, lackLines, resultLines, shareAdvice } from '../output/wait-view.js'
+import { asideLines, blameLines, lackLines, objectionLine, resultLines, shareAdvice } from '../output/wait-view.js'
 import type { Context } from './context.js'
 import { awaitChange, failuresIn, isRoleFile, isUnreached, type Waited } from './following.js'
 import type { Changed, Wait } from './waiting.js'
@@ -51,7 +51,8 @@ function print(
     output.error('note · this keeper is too old to report health: --wait does not see whether programs run')
   if (!output.json) output.error(asideLines(view))
   if (view.verdict?.cause === 'vanished') output.error(`inconclusive: ${view.verdict.reason}${shareAdvice(view)}`)
-  if (view.enough && (hasRollout ? names.every(isRoleFile) : isResultPrinted)) return
+  else if (objectionTo(view)) output.error(objectionLine(output, view, revision))
+  if (view.enough && !objectionTo(view) && (hasRollout ? names.every(isRoleFile) : isResultPrinted)) return
   if (output.json) output.value(plain({ ...view, missing: view.enough ? [] : view.missing, allProcesses }))
   else {
     output.line(resultLines(view))
@@ -59,12 +60,17 @@ function print(
   }
 }
 
-/** The goal skips processes that are gone, but the change may have ended them. */
-const hasVanished = (view: Waited['view']): boolean => view?.enough === true && view.verdict?.cause === 'vanished'
+/** The exit code of a verdict that stands against a reached goal. The goal misses bystanders, and skips the silent. */
+function objectionTo({ enough, verdict }: FollowView__Output): number | undefined {
+  if (!enough || !verdict) return undefined
+  if (verdict.state === 'bad') return ExitCode.rejected
+  return verdict.cause === 'vanished' || verdict.cause === 'harm' ? ExitCode.timedOut : undefined
+}
 
 function exitCodeOf({ rollouts, view, goal }: Waited): number {
   if (rollouts.some(({ state, undone }) => state === 'reverted' || undone.length > 0)) return ExitCode.rejected
-  if (hasVanished(view)) return ExitCode.timedOut
+  const objection = view && objectionTo(view)
+  if (objection) return objection
   if (goal === 'reached' || view?.enough) return ExitCode.done
   if (!view) return rollouts.length > 0 ? ExitCode.timedOut : ExitCode.failed
   if (failuresIn(view) > 0 || view.unbridged.some(({ failed }) => failed)) return ExitCode.rejected

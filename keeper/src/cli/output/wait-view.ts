@@ -78,6 +78,17 @@ export function blameLines({ settling, verdict, processes, enough }: FollowView_
   return [`  the change is not to blame: ${briefList(sick)} ${sick.length > 1 ? 'were' : 'was'} sick before${advice}`]
 }
 
+/** For a verdict that stands against a reached goal. `revision` is 0 if the command has changed nothing. */
+export function objectionLine(
+  { siteOption }: Output,
+  { verdict }: FollowView__Output,
+  revision: string | number,
+): string {
+  const why = [verdict?.state === 'bad' ? 'bad' : 'inconclusive', verdict?.role, verdict?.reason].filter(Boolean)
+  const back = Number(revision) > 0 ? `go back: keeper undo r${revision}` : 'to find its undo: keeper status'
+  return `${oneLine(why.join(': '))} · ${back}${siteOption}`
+}
+
 const USUAL_PERCENT = 90
 
 /** Names the goal that the applied processes reach by themselves. */

@@ -7,7 +7,7 @@ import { isAtLastStep, type Rollout, readRollout, readRollouts } from '../../mod
 import { writeEnd, writeRollout } from '../../model/rollout/writes.js'
 import { StatusReader } from '../../model/status/read.js'
 import type { LiveRow } from '../../model/status/row.js'
-import { OldProblems } from '../../model/verdict/harm.js'
+import { harmOf, OldProblems } from '../../model/verdict/harm.js'
 import { byPath, Trial, worseOf } from '../../model/verdict/trial.js'
 import type { Finding } from '../../model/verdict/types.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
@@ -79,7 +79,8 @@ export class RolloutSteps implements Reconciler {
     }
     this.#watched.set(id, watched)
     const { old, trials } = watched
-    const outside = old.harmBy(store, names) ?? refusalOutside(rollout, rows, old)
+    const harm = harmOf(old.bystandersOf(store, names, moment.nowMs))
+    const outside = { ...harm, fault: harm.fault ?? refusalOutside(rollout, rows, old) }
     watched.evaluated = roles.map((part) => {
       const trial = trials.get(part.role) ?? new Trial(part.role, old)
       trials.set(part.role, trial)

@@ -6,6 +6,7 @@ import type { RoleRollout } from '../../model/records/rollout.js'
 import { deployedPaths, roleFileName } from '../../model/role.js'
 import { isAtLastStep, type Rollout } from '../../model/rollout/record.js'
 import { type Troubled, troubledOf } from '../../model/status/read.js'
+import type { Harm } from '../../model/verdict/harm.js'
 import type { Judged, Scene, Terms, Trial } from '../../model/verdict/trial.js'
 import { type Finding, runsNothing, type Sighting, type Witness } from '../../model/verdict/types.js'
 import { meanErrors, saying } from '../../model/verdict/verdict.js'
@@ -50,7 +51,7 @@ const BRAKE_SHARE = 1 / 5
 const BRAKE_SILENT_MIN = 3
 
 /** `outside` is what speaks against the change in other roles. */
-export function evaluate(trial: Trial, part: RoleRollout, round: Round, outside: Finding | undefined): Evaluation {
+export function evaluate(trial: Trial, part: RoleRollout, round: Round, outside: Harm): Evaluation {
   const { rollout, deployments, statuses } = round
   const { role, step, watchMs } = part
   const hasProgram: Terms['hasProgram'] = ({ placement }) =>
@@ -64,9 +65,9 @@ export function evaluate(trial: Trial, part: RoleRollout, round: Round, outside:
     witnesses: all,
     step,
     watchMs,
-    obstacle,
+    obstacle: obstacle ?? outside.obstacle,
     isPromoted: part.isPromoted,
-    fault: fault === undefined ? outside : { cause: 'cannot-run', reason: fault },
+    fault: fault === undefined ? outside.fault : { cause: 'cannot-run', reason: fault },
   })
   // The instances that the steps name come first.
   const named = all.slice(0, part.processes)

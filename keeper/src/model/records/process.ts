@@ -73,6 +73,8 @@ export type Ending = (typeof endings)[number]
 /** A lost permission to join: whose it was, and what the keeper answered. */
 export interface Refusal {
   readonly principal: string
+  /** Set if its certificate has several names. */
+  readonly principals?: readonly string[] | undefined
   readonly reason: string
   /** False if its token or certificate is no longer valid. Releases up to 0.13.0 do not say. */
   readonly lacksPermission?: boolean

@@ -24,10 +24,12 @@ interface Circumstances {
   readonly isChange: boolean
   /** False for a plain `--wait`. */
   readonly isWatched: boolean
+  /** True if the change has lists of instances. A program reports those that it leaves out apart from its ack. */
+  readonly hasLists: boolean
 }
 
 export function settledOf(witness: Witness, circumstances: Circumstances): Settled {
-  const { nowMs, appliedMs, reslots, isChange, isWatched } = circumstances
+  const { nowMs, appliedMs, reslots, isChange, isWatched, hasLists } = circumstances
   const { health, process, presence, keys, says, finding, benchedBy } = witness
   const as = (is: Settled['is'], state: string = health.state, reason = health.reason): Settled => ({
     is,
@@ -61,7 +63,7 @@ export function settledOf(witness: Witness, circumstances: Circumstances): Settl
   // A program with the SDK is healthy as soon as it joins, but may still exit on its first config.
   if (ageMs < limits.waitSteadyMs) return as('coming', 'starting', 'it has just come up')
   if (witness.arrival !== 'applied') return as('healthy')
-  if (process.placement && nowMs - appliedMs < limits.waitSteadyMs)
+  if ((process.placement || hasLists) && nowMs - appliedMs < limits.waitSteadyMs)
     return as('coming', 'not yet', 'it has just applied the change')
   const metrics = metricsOf(witness)
   if (metrics?.cause !== 'failed') return metrics ? as('unproven', 'not yet', metrics.reason) : as('healthy')

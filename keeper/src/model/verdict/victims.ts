@@ -12,6 +12,7 @@ import { DEFAULT_NAMESPACE, decodeRecord, recordPath, recordRange } from '../rec
 import { roleFileName } from '../role.js'
 import { readRollouts } from '../rollout/record.js'
 import { isLoss } from '../timeline/folding.js'
+import { type Bystander, OldProblems } from './harm.js'
 
 export interface Change {
   readonly names: readonly string[]
@@ -52,21 +53,37 @@ export function endedWith(store: StoreReader, { names, revision, reads }: Change
 /** No agent reports on it. */
 const isLostAlone = (final: FinalStateRecord): boolean => isLoss(final) && !final.identity.labels[DEPLOYED_LABEL]
 
-/** For a change that only repeats the live values: the processes that were lately lost with those. */
-export function earlierVictims(store: StoreReader, change: Change, nowMs: number): (Ended & { changeMs: number })[] {
+/** A publish that a change repeats. */
+export interface Repeated extends Pick<Change, 'names' | 'revision'> {
+  readonly changeMs: number
+}
+
+/** For a change that only repeats the live values: the recent publishes that brought those. */
+export function recentlyRepeated(store: StoreReader, change: Omit<Change, 'reads'>, nowMs: number): Repeated[] {
   return [...repeatedBy(store, change)].flatMap(([revision, names]) => {
     const set = changeSetAt(store, revision)
-    // Waves and rollouts have had their own verdict, and done is final.
+    // Waves have had their own verdict, and done is final.
     if (!set || nowMs - set.wallMs > limits.verdictRerunMs || hasRecord(store, 'wave', set.id)) return []
-    const rollout = readRollouts(store, DEFAULT_NAMESPACE).find((one) => one.revision === revision)
-    return endedWith(store, { ...change, names, revision })
-      .filter(({ path, final, suspects }) => suspects[0] && isLostAlone(final) && !rollout?.part(roleOf(path)))
-      .map((one) => ({ ...one, changeMs: set.wallMs }))
+    return { names, revision, changeMs: set.wallMs }
   })
 }
 
+/** The processes that were lost with such a publish, outside the roles that its rollout has judged. */
+export function earlierVictims(store: StoreReader, change: Change, nowMs: number): (Ended & { changeMs: number })[] {
+  return recentlyRepeated(store, change, nowMs).flatMap(({ names, revision, changeMs }) => {
+    const rollout = readRollouts(store, DEFAULT_NAMESPACE).find((one) => one.revision === revision)
+    return endedWith(store, { ...change, names, revision })
+      .filter(({ path, final, suspects }) => suspects[0] && isLostAlone(final) && !rollout?.part(roleOf(path)))
+      .map((one) => ({ ...one, changeMs }))
+  })
+}
+
+/** The processes that these publishes harm, though they do not get them. */
+export const bystandersOf = (store: StoreReader, publishes: readonly Repeated[], nowMs: number): Bystander[] =>
+  publishes.flatMap(({ names, changeMs }) => new OldProblems(store, changeMs).bystandersOf(store, names, nowMs))
+
 /** The configs whose values the change repeats, by the revision that brought them. */
-function repeatedBy(store: StoreReader, { names, revision }: Change): ReadonlyMap<number, readonly string[]> {
+function repeatedBy(store: StoreReader, { names, revision }: Omit<Change, 'reads'>): Map<number, readonly string[]> {
   if (revision === 0)
     return groupBy(names, (name) => readRecord(store, DEFAULT_NAMESPACE, 'config', name)?.modRevision ?? 0)
   const secret = changeSetAt(store, revision)?.secret

@@ -83,8 +83,9 @@ export class ClientStream implements OutboundStream {
   joinsAs(identity: ProcessIdentity): void {
     this.#stopPermissionChecks = askWhileOpen(this.rights, 'frame hello', identity, (refusal) => {
       const lacksPermission = refusal.code === 'E_PERMISSION'
-      if (this.session)
-        this.session.refusal = { principal: this.rights.principal, reason: refusal.message, lacksPermission }
+      const { principal, principals } = this.rights
+      const others = principals.length > 1 && { principals }
+      if (this.session) this.session.refusal = { principal, ...others, reason: refusal.message, lacksPermission }
       // Its token file may have a new token. If it has not, the next hello gets the refusal itself.
       const mayResume = this.#dropsRefusedSession && refusal.code === 'E_UNAUTHENTICATED'
       this.goodbye(mayResume ? new KeeperError('E_UNAVAILABLE', refusal.message) : refusal)

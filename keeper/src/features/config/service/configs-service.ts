@@ -21,7 +21,7 @@ import { readConfigs, readPaths, readRecord } from '../../../model/read.js'
 import type { HistoryRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { isOwnFile } from '../../../model/sources.js'
-import { earlierVictims } from '../../../model/verdict/victims.js'
+import { bystandersOf, earlierVictims, recentlyRepeated } from '../../../model/verdict/victims.js'
 import { fencedRows } from '../../../session/fenced.js'
 import { type Caller, type Calls, type Sink, uint } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
@@ -198,7 +198,9 @@ function configsLostWith({ member: { store }, quorum }: ConfigContext, rows: rea
   const read = new Set(rows.map(({ cluster, role, name }) => `${cluster}/${role} ${name}`))
   const reads = (role: string, name: string): boolean => read.has(`${role} ${name}`)
   const change = { names: readPaths(store, DEFAULT_NAMESPACE, 'config'), revision: 0, reads }
-  return [...new Set(earlierVictims(store, change, quorum.moment().nowMs).flatMap(({ suspects }) => suspects))]
+  const { nowMs } = quorum.moment()
+  const harmful = bystandersOf(store, recentlyRepeated(store, change, nowMs), nowMs).map(({ config }) => config)
+  return [...new Set([...earlierVictims(store, change, nowMs).flatMap(({ suspects }) => suspects), ...harmful])]
 }
 
 async function watchLedger(

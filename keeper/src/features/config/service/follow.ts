@@ -17,7 +17,7 @@ import type { ConfigContext } from '../context.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { isRefusal, type LedgerSummary, processKey, type Row, readLedger } from './followed-ledger.js'
 import { ledgerChanges, rowOf } from './ledger-view.js'
-import { type Circumstances, type Followed, rolloutAt, SettlingProcesses } from './settling.js'
+import { type Circumstances, type Followed, type Hearing, rolloutAt, SettlingProcesses } from './settling.js'
 
 /** The processes to count, and how many must apply. */
 interface Goal extends Followed {
@@ -64,16 +64,18 @@ export async function followChange(
   signal.addEventListener('abort', () => ended.abort(), { once: true })
   const changes = ledgerChanges(context, wanted.names, ended.signal)
   const labels = new ProcessLabels()
-  const isOver = ({ enough, cannotSucceed }: Progress): boolean =>
-    ended.signal.aborted || enough || cannotSucceed || wanted.watchMs !== undefined
+  // The goal counts only the processes that get the change. The verdict must also know what it does to the others.
+  const isOver = ({ enough, cannotSucceed }: Progress, hearing: Hearing | undefined): boolean =>
+    ended.signal.aborted || (enough && !hearing?.harm.obstacle) || cannotSucceed || wanted.watchMs !== undefined
   try {
     for (;;) {
       const ledger = await readLedger(context, wanted, labels)
       // A recent look at the processes may show progress, but only a fresh one ends the wait.
-      const recent = settling?.recent && progressOf(context, wanted, ledger, settling.recent.settled)
-      const hearing = recent && !isOver(recent) ? undefined : await settling?.hear(ledger.readers)
+      const last = settling?.recent
+      const recent = last && progressOf(context, wanted, ledger, last.settled)
+      const hearing = recent && !isOver(recent, last) ? undefined : await settling?.hear(ledger.readers)
       const view = recent && !hearing ? recent : progressOf(context, wanted, ledger, hearing?.settled)
-      const over = isOver(view)
+      const over = isOver(view, hearing ?? last)
       const verdict = over && hearing && (await settling?.verdict(hearing, circumstancesOf(wanted, view)))
       const troubled = (over && hearing && (await settling?.troubled(hearing))) || []
       sink.send({

@@ -8,7 +8,7 @@ import { changeSetAt } from '../../../model/history.js'
 import { readPlaced } from '../../../model/placements.js'
 import { instanceOf, readProcess, roleOf } from '../../../model/process.js'
 import { hasRecord, readPaths, readRecord } from '../../../model/read.js'
-import { AGENT_ROLE } from '../../../model/records/deploy.js'
+import { AGENT_ROLE, hasListMark } from '../../../model/records/deploy.js'
 import { configsRead, labelsOf } from '../../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { deployedPaths, readRole, readRoleNames, roleFileName } from '../../../model/role.js'
@@ -17,7 +17,7 @@ import { labelsOfPath } from '../../../model/selector.js'
 import { readPendingForSlots } from '../../../model/slot-count.js'
 import { StatusReader, type Troubled, troubledOf } from '../../../model/status/read.js'
 import type { Delivery } from '../../../model/status/row.js'
-import { awaitedClient, OldProblems } from '../../../model/verdict/harm.js'
+import { type Harm, harmOf, OldProblems } from '../../../model/verdict/harm.js'
 import { type Settled, settledOf } from '../../../model/verdict/settled.js'
 import {
   byPath,
@@ -31,7 +31,13 @@ import {
 } from '../../../model/verdict/trial.js'
 import type { Finding, Witness } from '../../../model/verdict/types.js'
 import { isRoleLost } from '../../../model/verdict/verdict.js'
-import { earlierVictims, endedWith } from '../../../model/verdict/victims.js'
+import {
+  bystandersOf,
+  earlierVictims,
+  endedWith,
+  type Repeated,
+  recentlyRepeated,
+} from '../../../model/verdict/victims.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
 
@@ -56,6 +62,7 @@ export interface Hearing {
   readonly scene: Scene
   readonly witnesses: ReadonlyMap<string, readonly Witness[]>
   readonly settled: ReadonlyMap<string, Settled>
+  readonly harm: Harm
 }
 
 /** What the verdict needs beyond the processes. `isWaived` selects those that the client's goal does without. */
@@ -77,6 +84,8 @@ export class SettlingProcesses {
   readonly #old: OldProblems
   /** The revision at which the processes got the change, if that was before its own change set and rollout. */
   readonly #adopted: number | undefined
+  readonly #repeated: readonly Repeated[]
+  readonly #hasLists: boolean
   /** The processes so far, because one that exits loses its ledger rows. True for those that the ledger did not list. */
   readonly #counted = new Map<string, boolean>()
   /** By path: when the values that this change repeats reached a process that was lost with them. */
@@ -90,7 +99,10 @@ export class SettlingProcesses {
     const set = changeSetAt(store, this.#adopted ?? followed.revision)
     this.#context = context
     this.#followed = followed
-    this.#old = new OldProblems(store, set?.wallMs ?? context.quorum.moment().nowMs)
+    const { nowMs } = context.quorum.moment()
+    this.#old = new OldProblems(store, set?.wallMs ?? nowMs)
+    this.#repeated = recentlyRepeated(store, followed, nowMs)
+    this.#hasLists = followed.names.some((name) => hasLists(store, name))
   }
 
   /** The pause between two looks. */
@@ -130,7 +142,12 @@ export class SettlingProcesses {
     const scene = { store, moment, now, statuses, rows: watchMs === undefined ? undefined : byPath(rows) }
     const witnesses = new Map(Array.from(paths, ([role, some]) => [role, this.#hearRole(scene, role, some, readers)]))
     const settled = new Map<string, Settled>()
-    const wait = { nowMs: moment.nowMs, isChange: revision > 0, isWatched: watchMs !== undefined }
+    const wait = {
+      nowMs: moment.nowMs,
+      isChange: revision > 0,
+      isWatched: watchMs !== undefined,
+      hasLists: this.#hasLists,
+    }
     for (const [role, all] of witnesses) {
       const reslotting = new Map(names.includes(roleFileName(role)) ? readPendingForSlots(store, role) : [])
       for (const one of all.filter(({ path, presence }) => this.#counted.has(path) && presence !== 'left')) {
@@ -138,18 +155,23 @@ export class SettlingProcesses {
         settled.set(one.path, settledOf(one, { ...wait, appliedMs, reslots }))
       }
     }
-    this.#last = { scene, witnesses, settled }
+    const earlier = bystandersOf(store, this.#repeated, moment.nowMs)
+    const harm = harmOf([...this.#old.bystandersOf(store, names, moment.nowMs), ...earlier])
+    this.#last = { scene, witnesses, settled, harm }
     return this.#last
   }
 
-  async verdict({ scene, witnesses }: Hearing, { isWaived, needsRollout, ...given }: Circumstances): Promise<Judged> {
-    const { names, revision, watchMs = 0 } = this.#followed
+  async verdict(
+    { scene, witnesses, harm }: Hearing,
+    { isWaived, needsRollout, ...given }: Circumstances,
+  ): Promise<Judged> {
+    const { revision, watchMs = 0 } = this.#followed
     const rollout = rolloutAt(scene.store, revision)
     const { id, roles = [], ended } = rollout?.record ?? {}
     const wentBack: Finding | undefined =
       ended?.as === 'reverted' ? { cause: 'went-back', reason: 'it went back' } : undefined
-    const fault = wentBack ?? given.fault ?? this.#old.harmBy(scene.store, names)
-    const obstacle = given.obstacle ?? awaitedClient(scene.store, names)
+    const fault = wentBack ?? given.fault ?? harm.fault
+    const obstacle = given.obstacle ?? harm.obstacle
     const ofSite = this.#trialOf('').judge(scene, { obstacle, fault, witnesses: [], watchMs: 0 })
     const ofRoles = [...witnesses]
       .filter(([role]) => ended || !rollout?.part(role))
@@ -237,6 +259,11 @@ export class SettlingProcesses {
     )
   }
 }
+
+const hasLists = (store: StoreReader, name: string): boolean =>
+  !!readRecord(store, DEFAULT_NAMESPACE, 'config', name)?.record.variants.some(({ hash }) =>
+    hasListMark(store.blob(hash)),
+  )
 
 export const readsNone: Delivery = { state: 'has', isUnchanged: true }
 
