@@ -56,7 +56,7 @@ export function rolloutLine(output: Output, view: RolloutView__Output): string {
   const by = `${when}${stateBy === 'keeper' ? '' : ` by ${stateBy}`}${stateReason && `: ${oneLine(stateReason)}`}`
   const place = step === 0 ? `before step 1 of ${steps}` : `step ${step} of ${steps}`
   if (state === 'done')
-    return `${head}  ${paint(output, 'green', 'done')} ${when}${view.silent > 0 ? ` · ${view.silent} silent, passed over` : ''}`
+    return `${head}  ${paint(output, 'green', 'done')} ${stateReason ? by : when}${view.silent > 0 ? ` · ${view.silent} silent, passed over` : ''}`
   if (state === 'reverted') return `${head}  ${place}  ${paint(output, 'red', 'went back')} ${by}`
   const stateText = state === 'paused' ? paint(output, 'yellow', `paused ${by}`) : waitOf(output, view)
   return `${head}  ${place}  ${have}/${processes}  ${[stateText, ...healthOf(view)].join(' · ')}`
