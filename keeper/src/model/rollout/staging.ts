@@ -23,6 +23,8 @@ type Labels = Readonly<Record<string, string>>
 export interface Draft extends ConfigChange {
   /** Set if only keys of a role file change that need no rollout, such as `count`. They take effect at once. */
   readonly operating?: Pick<ConfigRecord, 'stagedFrom' | 'stagedBy'>
+  /** Set if the files revert a held config: what they give. The draft is then that of an undo, which keeps the edit. */
+  readonly inPlaceOf?: ConfigRecord
 }
 
 /** The part of the store that staging reads. */

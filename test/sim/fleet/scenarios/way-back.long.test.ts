@@ -80,6 +80,15 @@ describe('files that revert a running rollout', () => {
     await reach('v1:1 v1:1 v1:1')
     await fleet.until('three rooms', () => !room(3))
   })
+
+  test('say so if their restarts wait for the end of a pause', async () => {
+    const { fleet, reach } = await open(deployed('v1'))
+    await fleet.apply(version(2, deployed('v2')))
+    await reach('v2:2 v1:1 v1:1')
+    await fleet.ask('operations', 'SetPaused', { paused: true })
+    const { diagnostics } = await fleet.apply(version(1, deployed('v1')))
+    expect(diagnostics.map(({ rule }) => rule)).toContain('control/paused')
+  })
 })
 
 test.each(['an undo', 'a revert'])(

@@ -1,4 +1,5 @@
-import { expect, test, vi } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
+import { CLUSTER_VERSION } from '../../../base/cluster-versions.js'
 import { limits } from '../../../base/limits.js'
 import { historyRevisions } from '../../../model/history.js'
 import { scopeOf } from '../../../runtime/testing/scope.js'
@@ -67,4 +68,37 @@ test('the history keeps the revisions that a rollout needs, however old they are
 test('a count waits for the rollout while an older keeper is a member', async () => {
   const { shop } = await rollingOut(yaml('a', 3), yaml('b', 3), 8)
   expect((await shop.publish(yaml('b', 5))).parked.guards).toMatchObject([{ kind: 'rollout' }])
+})
+
+describe('files that revert a rollout whose role was scaled by hand', () => {
+  const yaml = (program, count) => ({ [`${NAME}.yaml`]: `deploy:\n  command: [${program}]\n  count: ${count}\n` })
+
+  async function scaled() {
+    const { shop } = await rollingOut(yaml('a', 3), yaml('b', 3), CLUSTER_VERSION)
+    const files = Object.entries(yaml('b', 5)).map(([path, text]) => ({ path, bytes: Buffer.from(text) }))
+    const baseRevision = viewOf(shop.member.store, 'default').config(NAME).modRevision
+    const compile = async () => compiled(yaml('b', 5))
+    await shop.publisher.edit({ name: NAME, files, baseRevision, compile, author: 'ops', reason: '' })
+    return shop
+  }
+
+  test.each([
+    ['alone', {}, {}],
+    ['beside another change', { 'push/other.yaml': 'a: 1\n' }, {}],
+    ['with --only-revert', {}, { onlyBack: {} }],
+  ])('take it back %s, and keep the count', async (_, more, options) => {
+    const shop = await scaled()
+    expect(await shop.publish({ ...yaml('a', 3), ...more }, options)).toMatchObject({ changed: true, held: [] })
+    expect(shop.value(NAME).deploy).toMatchObject({ command: ['a'], count: 5 })
+    expect(viewOf(shop.member.store, 'default').rollouts()[0].record.ended.as).toBe('reverted')
+    expect(await shop.publish({ ...yaml('a', 3), ...more })).toMatchObject({ changed: false, held: [] })
+  })
+
+  test('leave the hold until the files have the count', async () => {
+    const shop = await scaled()
+    await shop.publish(yaml('a', 3))
+    const publish = (count) => shop.publish(yaml('c', count), { releasesCorrected: true })
+    expect(await publish(3)).toMatchObject({ changed: false, held: [{ name: NAME }] })
+    expect(await publish(5)).toMatchObject({ changed: true, held: [] })
+  })
 })

@@ -20,7 +20,15 @@ import { deltaOf } from './deltas.js'
 import { exactIntegerProblems } from './exact-integers.js'
 import { clusterFileGuards, guardsOf, noAffectedLimit } from './guards.js'
 import { type Proposal, propose } from './proposal.js'
-import { narrowed, revertedParking, type WayBack, wayBackText, waysBack, writeWayBack } from './way-back.js'
+import {
+  narrowed,
+  revertedParking,
+  type WayBack,
+  wayBackText,
+  waysBack,
+  withReverts,
+  writeWayBack,
+} from './way-back.js'
 
 /**
  * Plans the transaction for compiled files, without side effects. The plan is empty if nothing differs.
@@ -42,28 +50,21 @@ export function planChangeSet(
     ...exactIntegerProblems(view, proposal.drafts, output.blobs),
   ]
   if (problems.length > 0) return refused(...problems)
-  const { blobs } = output
-  const drafts = markOperating(view, { drafts: proposal.drafts, blobs })
-  const ways = waysBack(view, drafts, options)
+  const drafts = markOperating(view, { drafts: proposal.drafts, blobs: output.blobs })
+  const ways = waysBack(view, { ...proposal, drafts }, options)
+  const blobs = ways[0] ? new Map([output, ...ways].flatMap((one) => [...one.blobs])) : output.blobs
   const [first] = ways
-  if (!first && !options.onlyBack) return planProposal(view, { ...proposal, drafts, blobs }, source, options)
-  if (!first) {
-    const parked = revertedParking(view, proposal, options)
-    if (!parked) return noChange
-    const nothing = { ...narrowed(proposal, source?.record, { drafts: [] }), blobs }
-    const wayBack = { texts: [`${parked.id} was parked, and is dropped: its files were reverted`], isAll: true }
-    return { ...planProposal(view, nothing, source, { ...options, release: [] }), wayBack }
+  if (!options.onlyBack) {
+    const reverting = ways.flatMap((way) => (way.why === 'reverted' ? way.drafts : []))
+    const whole = { ...withReverts({ ...proposal, drafts }, reverting), blobs }
+    return { ...planProposal(view, whole, source, options, ways), blobs }
   }
-  if (options.onlyBack) {
-    const part = { ...narrowed(proposal, source?.record, first), blobs: first.blobs ?? blobs }
-    const plan = planProposal(view, part, source, { ...options, release: [] }, [first])
-    return { ...plan, blobs: part.blobs }
-  }
-  const back = new Map(
-    ways.flatMap(({ why, drafts }) => (why === 'reverted' ? drafts : [])).map((one) => [one.record.name, one]),
-  )
-  const all = drafts.map((draft) => back.get(draft.record.name) ?? draft)
-  return planProposal(view, { ...proposal, drafts: all, blobs }, source, options, ways)
+  const part = { ...narrowed(proposal, source?.record, first?.drafts ?? []), blobs }
+  if (first) return { ...planProposal(view, part, source, { ...options, release: [] }, [first]), blobs }
+  const parked = revertedParking(view, proposal, options)
+  if (!parked) return noChange
+  const wayBack = { texts: [`${parked.id} was parked, and is dropped: its files were reverted`], isAll: true }
+  return { ...planProposal(view, part, source, { ...options, release: [] }), wayBack }
 }
 
 function planProposal(

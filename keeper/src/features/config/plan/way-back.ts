@@ -29,23 +29,26 @@ export interface WayBack {
   /** They reach all processes at once, and no guard parks them. */
   readonly drafts: readonly Draft[]
   /** Their values that neither the store nor the folder has. */
-  readonly blobs?: ReadonlyMap<string, Uint8Array>
+  readonly blobs: ReadonlyMap<string, Uint8Array>
 }
 
-export function waysBack(view: PublishView, drafts: readonly Draft[], options: PublishOptions): WayBack[] {
+type Files = Pick<Proposal, 'drafts' | 'heldDrafts'>
+
+export function waysBack(view: PublishView, files: Files, options: PublishOptions): WayBack[] {
   const { wasParked, onlyBack, source } = options
+  const drafts = [...files.drafts, ...files.heldDrafts]
   if (wasParked || drafts.length === 0) return []
-  const staged = drafts.filter(({ operating }) => !operating)
+  const staged = files.drafts.filter(({ operating }) => !operating)
   const running = view.rollouts().filter(({ record }) => !record.ended)
   const blocking = running.filter((rollout) => isBlocking(rollout, drafts)).map(({ record }) => record.id)
   return [...new Set([...(onlyBack?.wave ? [onlyBack.wave] : []), ...blocking])].flatMap((id): WayBack[] => {
     const rollout = running.find(({ record }) => record.id === id)
     const target = ifUndoable(() => findChangeSet(view, id))
     if (!target || target.record.secret || !(rollout || isOpenWave(view, target.record, options.wallMs))) return []
-    const back = ifUndoable(() => revertingDrafts(view, target, drafts, options)) ?? []
+    const back = ifUndoable(() => revertOf(view, target, files, options))
     const others = running.filter((one) => one !== rollout)
-    if (back.length > 0 && rolloutConflicts(others, back).length === 0)
-      return [{ why: 'reverted', id, rollout, drafts: stoppingRoles(view, back, target.modRevision) }]
+    if (back?.drafts[0] && rolloutConflicts(others, back.drafts).length === 0)
+      return [{ ...back, why: 'reverted', id, rollout, drafts: stoppingRoles(view, back.drafts, target.modRevision) }]
     if (rollout?.record.source !== source || !isRestored(view, rollout) || !isBlocking(rollout, staged)) return []
     // What has reached all its processes stays. The rest goes by the steps of the new rollout.
     const partway = new Set(rollout.record.roles.flatMap((part) => (isAtLastStep(part) ? [] : part.names)))
@@ -64,15 +67,15 @@ function ifUndoable<Result>(read: () => Result): Result | undefined {
   }
 }
 
-/** The drafts that do what an undo of `target` would do. None if they revert only a part, which no process has tried. */
-function revertingDrafts(
+/** The drafts that do what an undo of `target` would do. Undefined if they revert only a part, which no process has tried. */
+function revertOf(
   view: PublishView,
   target: FoundChangeSet,
-  drafts: readonly Draft[],
+  { drafts, heldDrafts }: Files,
   { changeSet }: PublishOptions,
-): Draft[] {
-  const byName = new Map(drafts.map((draft) => [draft.record.name, draft]))
-  const undo = undoDrafts(view, target, undoableNames(view, target), changeSet).drafts
+): Pick<WayBack, 'drafts' | 'blobs'> | undefined {
+  const byName = new Map([...drafts, ...heldDrafts].map((draft) => [draft.record.name, draft]))
+  const { drafts: undo, blobs } = undoDrafts(view, target, undoableNames(view, target), changeSet)
   const isReverted = ({ record, before: live }: Draft): boolean => {
     // An undo keeps a `count` that was changed during the rollout. The files may revert that too.
     const { stagedBy, stagedFrom = 0 }: Partial<ConfigRecord> = live?.record ?? {}
@@ -82,11 +85,15 @@ function revertingDrafts(
   // After a change of comments or schemas alone, any files give the values from before. Then the text must return.
   const hasReturned = ({ record, before: live }: Draft): boolean =>
     valuesOf(record) !== valuesOf(live?.record) || contentOf(record) === contentOf(byName.get(record.name)?.record)
-  if (!undo.every(isReverted) || !undo.some(hasReturned)) return []
-  return undo
-    .flatMap(({ record }) => byName.get(record.name) ?? [])
-    .filter((draft) => clusterFileGuards([draft]).length === 0)
-    .map(({ record, before }) => ({ record, before }))
+  if (!undo.every(isReverted) || !undo.some(hasReturned)) return undefined
+  const held = new Set(heldDrafts)
+  const reverting = undo.flatMap((undone): Draft[] => {
+    const own = byName.get(undone.record.name)
+    if (!own || clusterFileGuards([own]).length > 0) return []
+    // A hold does not block the way back, but it keeps its edit, such as the `count` of a `keeper scale`.
+    return [held.has(own) ? { ...undone, inPlaceOf: own.record } : { record: own.record, before: own.before }]
+  })
+  return { drafts: reverting, blobs }
 }
 
 /**
@@ -108,19 +115,32 @@ export function revertedParking(
 }
 
 /** The part of a proposal that takes one change back. For the source, its other files stay unpublished. */
-export function narrowed(
-  { tree }: Proposal,
-  source: SourceRecord | undefined,
-  { drafts }: Pick<WayBack, 'drafts'>,
-): Proposal {
-  const published = new Map(Object.entries(source?.published ?? {}))
-  for (const { record } of drafts) {
+export function narrowed({ tree }: Proposal, source: SourceRecord | undefined, drafts: readonly Draft[]): Proposal {
+  const files = { differing: [], released: [], restored: [] }
+  const nothingElse = { held: [], heldDrafts: [], otherOwners: [], stale: [], files }
+  return { ...nothingElse, tree, drafts, published: publishedWith(source?.published ?? {}, drafts) }
+}
+
+/** The whole proposal, with the drafts that revert a change in place of those of the same configs. */
+export function withReverts(proposal: Proposal, reverting: readonly Draft[]): Proposal {
+  const back = new Map(reverting.map((draft) => [draft.record.name, draft]))
+  const ofHeld = reverting.filter(({ inPlaceOf }) => inPlaceOf)
+  return {
+    ...proposal,
+    drafts: [...proposal.drafts.map((draft) => back.get(draft.record.name) ?? draft), ...ofHeld],
+    heldDrafts: proposal.heldDrafts.filter(({ record }) => !back.has(record.name)),
+    held: proposal.held.filter(({ name }) => !back.has(name)),
+    published: publishedWith(proposal.published, ofHeld),
+  }
+}
+
+function publishedWith(before: Proposal['published'], drafts: readonly Draft[]): Proposal['published'] {
+  const published = new Map(Object.entries(before))
+  for (const record of drafts.map((draft) => draft.inPlaceOf ?? draft.record)) {
     if (record.removed) published.delete(record.name)
     else published.set(record.name, digestOf(record))
   }
-  const files = { differing: [], released: [], restored: [] }
-  const nothingElse = { held: [], heldDrafts: [], otherOwners: [], stale: [], files }
-  return { ...nothingElse, tree, drafts, published: Object.fromEntries(published) }
+  return Object.fromEntries(published)
 }
 
 const reasons: Readonly<Record<WayBack['why'], string>> = {

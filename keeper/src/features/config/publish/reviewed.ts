@@ -8,7 +8,8 @@ export function reviewed(view: PublishView, plan: ChangeSetPlan, request: Publis
   const { planned, wave, refuseTypeChanges = false, output } = request
   const stale = planned && staleness(view, planned, plan.drafts)
   const held = wave && holdProblem(view, plan)
-  const types = refuseTypeChanges && !plan.wayBack?.isAll ? changedTypes(view, plan.drafts, output.blobs) : undefined
+  const { blobs = output.blobs } = plan
+  const types = refuseTypeChanges && !plan.wayBack?.isAll ? changedTypes(view, plan.drafts, blobs) : undefined
   const problems = [...plan.problems, ...[stale, held, types].flatMap((problem) => problem ?? [])]
   return problems.length > plan.problems.length ? { ...plan, puts: [], deletes: [], problems } : plan
 }

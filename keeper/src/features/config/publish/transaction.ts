@@ -22,6 +22,7 @@ import { viewOf } from '../records/view.js'
 import type { ChangeSetPlan, Published, PublishOptions, PublishResult, PublishView } from '../types.js'
 import { publishAnswerOf, stepsOf, storedResultOf } from './answers.js'
 import { hidingSecrets } from './unknown-secrets.js'
+import { pauseWarnings } from './warnings.js'
 import { requireWaveRights } from './wave-checks.js'
 
 type Readers = PublishView['readers']
@@ -169,9 +170,8 @@ export class ChangeSetWriter {
     this.#checkChosenId(write, plan)
     const memberWarnings = await this.#options.collectChangeWarnings?.({ records, blob })
     const result = await this.#execute(write, view, plan)
-    return (
-      result && { ...result, diagnostics: [...accessWarnings(warnings), ...accessWarnings(memberWarnings), ...resized] }
-    )
+    const ofAccess = [...accessWarnings(warnings), ...accessWarnings(memberWarnings)]
+    return result && { ...result, diagnostics: [...ofAccess, ...resized, ...pauseWarnings(member.store, plan)] }
   }
 
   /** Throws E_MOVED if a change set with the client's id must not be written. */

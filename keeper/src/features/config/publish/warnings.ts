@@ -1,6 +1,9 @@
 /** The warnings that come with the result of a publish or an edit. */
 
+import { isControlPaused } from '../../../model/read.js'
 import { WAY_BACK_RULE } from '../../../model/sources.js'
+import type { Touch } from '../../../model/touches/kinds.js'
+import type { StoreReader } from '../../../store/types.js'
 import type { CompileOutput, Diagnostic } from '../compile/types.js'
 import type { KeysChange } from '../keys/key-warnings.js'
 import { lostAudiences } from '../plan/lost-audiences.js'
@@ -11,19 +14,29 @@ export type KeyWarnings = (view: PublishView, change: KeysChange) => Promise<Dia
 /** Await the result after the write, so that the members are asked for their processes' types meanwhile. */
 export function warningsOf(
   view: PublishView,
-  { drafts, wayBack }: ChangeSetPlan,
-  { diagnostics, blobs }: CompileOutput,
+  plan: ChangeSetPlan,
+  output: CompileOutput,
   keyWarnings: KeyWarnings | undefined,
   more: readonly Diagnostic[] = [],
 ): Promise<Diagnostic[]> {
+  const { drafts, wayBack, blobs = output.blobs } = plan
   const records = drafts.map(({ record }) => record)
   const notes = (wayBack?.texts ?? []).map(
     (message): Diagnostic => ({ severity: 'note', rule: WAY_BACK_RULE, file: '', message }),
   )
-  const known = [...diagnostics, ...notes, ...more, ...lostAudiences(view, records)]
+  const known = [...output.diagnostics, ...notes, ...more, ...lostAudiences(view, records)]
   const ofKeys = keyWarnings?.(view, { drafts, blobs }) ?? Promise.resolve([])
   // A change set that is published must not fail for a warning.
   return ofKeys.catch(() => []).then((found) => [...known, ...found])
+}
+
+const scheduled: ReadonlySet<Touch> = new Set(['start', 'stop', 'move', 'restart'])
+
+/** A pause also holds the way back, which on-call does not expect after an undo. */
+export function pauseWarnings(store: StoreReader, { touches, rollouts = [] }: ChangeSetPlan): Diagnostic[] {
+  if (!isControlPaused(store) || !(rollouts[0] || touches.touched.some(({ how }) => scheduled.has(how)))) return []
+  const message = 'control is paused, so starts, stops, restarts and steps wait for `keeper control resume`'
+  return [{ severity: 'warning', rule: 'control/paused', file: '', message }]
 }
 
 export const withWarnings = (result: PublishResult, warnings: readonly Diagnostic[]): PublishResult => ({

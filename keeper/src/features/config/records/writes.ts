@@ -94,8 +94,10 @@ function compareSecrets(writes: Writes, view: PublishView, drafts: readonly Draf
 }
 
 function writeDraft(writes: Writes, view: PublishView, draft: Draft, options: PublishOptions, isBulk: boolean): void {
-  const { author, reason, wallMs, action } = options
-  const { record, before } = draft
+  const { author, reason, wallMs } = options
+  const { record, before, inPlaceOf } = draft
+  // No file has this content, so the hold must go on comparing the files with its edit.
+  const action = inPlaceOf ? 'undo' : options.action
   const source = sourceText(options)
   const key = recordKey(view.namespace, 'config', record.name)
   if (!isBulk) writes.expect(key, before)
@@ -107,13 +109,14 @@ function writeDraft(writes: Writes, view: PublishView, draft: Draft, options: Pu
 }
 
 /** Replaces the delivery fields, which a restored old revision may carry, with those of this change set. */
-function withDelivery({ record, before, operating }: Draft, { spreadMs = 0 }: PublishOptions, staged: boolean): Draft {
+function withDelivery(draft: Draft, { spreadMs = 0 }: PublishOptions, staged: boolean): Draft {
+  const { record, before, operating } = draft
   // `stagedFrom` is the revision that processes keep until the rollout reaches them; 0 for a new config.
   // `operating` is set for a change of a role file that needs no rollout, such as a new `count`.
   const { spreadMs: _spread, stagedFrom: _staged, stagedBy: _by, startOnlyBefore: _marks, ...content } = record
   const staging = operating ?? (staged && { stagedFrom: before?.modRevision ?? 0 })
   const delivery = { ...(spreadMs > 0 && { spreadMs }), ...staging, ...earlierMarks(record, before?.record) }
-  return { record: { ...content, ...delivery }, before }
+  return { ...draft, record: { ...content, ...delivery } }
 }
 
 const approvedBy = ({ approved }: PublishOptions) => (approved ? { approved } : {})

@@ -40,8 +40,10 @@ export function reviewPublish(
   const view = { ...stored, processes: () => processes.map(({ labels }) => labels) }
   const { plan, refusals } = againstLive ? planAgainstLive(view, output, options) : planAnyway(view, output, options)
   const stale = planned && staleness(view, planned, plan.drafts)
+  const { blobs = output.blobs } = plan
   return {
-    ...reviewDrafts(view, plan, output, processes, nameOf, wholeOf),
+    ...reviewDrafts(view, plan, { blobs }, processes, nameOf, wholeOf),
+    blobs,
     refusals: stale ? [...refusals, stale] : refusals,
     operations: againstLive ? [] : [...plan.puts, ...plan.deletes],
     holds: plan.held,
@@ -78,7 +80,7 @@ function reviewDrafts(
   processes: readonly LiveProcess[],
   nameOf: (labels: LiveProcess['labels']) => string,
   wholeOf: string | undefined,
-): Omit<Review, 'refusals' | 'operations' | 'holds' | 'files' | 'guards' | 'rollouts'> {
+): Omit<Review, 'blobs' | 'refusals' | 'operations' | 'holds' | 'files' | 'guards' | 'rollouts'> {
   const { touches } = plan
   const sessions = processes.filter(({ labels }) => `${labels.cluster}/${labels.role}` !== AGENT_ROLE)
   const index = new ProcessIndex(sessions)

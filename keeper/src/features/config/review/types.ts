@@ -68,6 +68,8 @@ export interface Review {
   readonly configs: readonly ReviewedConfig[]
   /** The same configs, as they would be stored. */
   readonly records: readonly ConfigRecord[]
+  /** Their values that the store may lack. */
+  readonly blobs: ReadonlyMap<string, Uint8Array>
   /** What an apply would write. */
   readonly operations: readonly Operation[]
   /** Errors with which the publish would be refused. */

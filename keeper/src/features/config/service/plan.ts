@@ -78,8 +78,8 @@ export async function plan(
     }),
   )
 
-  const blob = (hash: string) => output.blobs.get(hash) ?? view.blob(hash)
-  const { records, operations } = review
+  const { records, operations, blobs } = review
+  const blob = (hash: string) => blobs.get(hash) ?? view.blob(hash)
   const permission = header.againstLive ? 'read' : 'publish'
   const warnings = context.checkChange?.({ rights, namespace, permission, isPlan: true, records, operations, blob })
   const refusals = [context.publisher.refusedHere() ?? [], review.refusals].flat()
@@ -96,7 +96,7 @@ export async function plan(
       ({ severity }) => header.reportDrift || severity === 'note',
     ),
     ...(await keyOrderNotes(view, output)),
-    ...(await keyWarnings(context.push.keys, view, { drafts, blobs: output.blobs })),
+    ...(await keyWarnings(context.push.keys, view, { drafts, blobs })),
   ]
   const summary = summaryOf({ ...output, diagnostics }, { ...review, refusals })
   const touches = wireTouches(review.touches, rights)
@@ -105,7 +105,7 @@ export async function plan(
   const differ = differFor(rights, { size: wholeDiffOf === '' ? 'plan' : 'whole', signal })
   for (const [at, config] of review.configs.entries()) {
     const draft = wholeDiffOf === '' || wholeDiffOf === config.name ? drafts[at] : undefined
-    const sides = draft && new RecordSides(draft.before?.record, draft.record, { fresh: output.blobs, stored: view })
+    const sides = draft && new RecordSides(draft.before?.record, draft.record, { fresh: blobs, stored: view })
     const diffs = sides && (await differ.ofReviewed(config, sides))
     if (!sink.send({ config: wireConfig(config, diffs) })) await sink.writable()
   }
