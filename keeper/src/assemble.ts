@@ -190,6 +190,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     mayUndoSecret: access.mayUndoSecret,
     profiles: telemetry.forProblems,
     rollouts: rollout.progress,
+    blockedWaysBack: deploy.blockedWaysBack,
     bridgeFaults: bridge.faults,
     accessWarnings: access.fileWarnings,
     vacantSlots: (role) => vacantSlotsOf(member.store, role),

@@ -29,6 +29,8 @@ export const deployLimits = {
   demotedKeptMs: 3_600_000, // time for which that loss is remembered of an instance without a session
   /** How many of the newest change sets are searched for one that ends the backoff of a crashing process. */
   curingChangesMax: 20,
+  /** How many of the newest change sets are searched for one that takes a change of a role back. */
+  wayBackChangesMax: 200,
   /**
    * After a restore, a host may claim an instance that it runs although the snapshot places it elsewhere. The
    * snapshot's host waits this long for such a claim before it starts the instance.

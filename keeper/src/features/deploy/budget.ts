@@ -11,6 +11,8 @@ import type { Role } from './roles.js'
 export interface Disruption {
   readonly instance: DeployedInstance
   readonly next: PlacementRecord
+  /** Set if the process runs a change that was taken back: when that was. */
+  readonly wentBackMs?: number | undefined
 }
 
 /** From this count on, a role without `away` restarts one process beside its chronic cases, up to this share of them. */
@@ -48,11 +50,18 @@ export function spendBudget(
   // A restart has not cured these, and did not make them sick. They would otherwise block every change of the role.
   const isChronic = (instance: DeployedInstance): boolean =>
     is(instance, 'unhealthy') && instance.placement?.unhealthySinceMs !== undefined
-  const mayPassChronic = (): boolean =>
-    !isAwayStated &&
+  const isBesideChronic = (): boolean =>
     instances.length >= LARGE_COUNT_MIN &&
     missing.size <= instances.length * CHRONIC_SHARE_MAX &&
-    [...missing].every((instance) => isChronic(instance) && !starting.has(instance))
+    [...missing].every(isChronic)
+  const isOut = (instance: DeployedInstance): boolean =>
+    is(instance, 'unhealthy') || is(instance, 'unknown') || instance.stopped !== undefined
+  // The way back also passes those that it has not restarted. It stops at one that it has made sick.
+  const isBesideOthers = (wentBackMs: number): boolean =>
+    missing.size + 1 < instances.length / 2 &&
+    [...missing].every((one) => isChronic(one) || (isOut(one) && (one.placement?.wallMs ?? 0) < wentBackMs))
+  const mayPassMissing = ({ wentBackMs }: Disruption): boolean =>
+    !isAwayStated && starting.size === 0 && (wentBackMs === undefined ? isBesideChronic() : isBesideOthers(wentBackMs))
 
   /** Describes a wait for the `awaited` instances. It names a stuck one first, because that is the root cause. */
   const waitFor = (awaited: ReadonlySet<DeployedInstance>, needed: number): Wait => {
@@ -67,13 +76,14 @@ export function spendBudget(
     }
   }
 
-  const waitOf = (instance: DeployedInstance): Wait | undefined => {
+  const waitOf = (disruption: Disruption): Wait | undefined => {
+    const { instance } = disruption
     // No wait is needed for an unmanaged or non-serving process, or for one that is already missing within the budget.
     if (isUnmanaged(instance) || !isServing(instance) || (missing.has(instance) && missing.size <= away))
       return undefined
     // An unhealthy process counts as missing already, but may still serve. So only the starting ones limit its restart.
     if (is(instance, 'unhealthy')) return starting.size < away ? undefined : waitFor(starting, away)
-    if (missing.size > 0 && mayPassChronic()) return undefined
+    if (missing.size > 0 && mayPassMissing(disruption)) return undefined
     if (missing.size >= away) return waitFor(missing, away)
     // Without a spare standby, a slot holder stops only when no instance is missing.
     if (holdsSlot(instance) && spare <= 0 && missing.size > 0) return waitFor(missing, missing.size)
@@ -81,15 +91,16 @@ export function spendBudget(
     return undefined
   }
 
-  /** Caches the wait that all healthy processes share, because a role may have thousands of them. */
-  let sharedWait: Wait | undefined
+  /** Caches the wait that all healthy processes share, because a role may have thousands of them. By `wentBackMs`. */
+  const sharedWaits = new Map<number | undefined, Wait | undefined>()
   return disruptions
     .toSorted((a, b) => rank(a) - rank(b))
     .map((disruption) => {
-      const { instance } = disruption
+      const { instance, wentBackMs } = disruption
       const sharesWait = missing.size >= away && !missing.has(instance) && !isUnmanaged(instance)
-      const wait = (sharesWait && sharedWait) || waitOf(instance)
-      if (sharesWait || !wait) sharedWait = wait
+      const wait = (sharesWait && sharedWaits.get(wentBackMs)) || waitOf(disruption)
+      if (!wait) sharedWaits.clear()
+      else if (sharesWait) sharedWaits.set(wentBackMs, wait)
       if (!wait) for (const set of [missing, starting]) set.add(instance)
       return [disruption, wait]
     })

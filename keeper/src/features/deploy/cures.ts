@@ -1,4 +1,4 @@
-/** Finds the changes that may cure a crashing process, and so end its backoff. */
+/** Finds the changes that the scheduler hurries: those that may cure a crashing process, and those that go back. */
 
 import { limits } from '../../base/limits.js'
 import { within } from '../../model/audience.js'
@@ -36,6 +36,16 @@ export function changesReaching(
         modRevision !== running?.rollout.revision && isSince(record.wallMs) && known.get(modRevision),
     )
   }
+}
+
+/** When the newest undo, rollback or revert of the role's file, configs or secrets was published; 0 if there is none. */
+export function wentBackWallMs(store: StoreReader, role: string): number {
+  const found = newestChangeSets(store, DEFAULT_NAMESPACE, limits.wayBackChangesMax).find(
+    ({ record }) =>
+      (record.undoes !== undefined || record.action === 'rollback') &&
+      (record.names.includes(roleFileName(role)) || concerns(store, role, record)),
+  )
+  return found?.record.wallMs ?? 0
 }
 
 /** When the rollout reached the instance; 0 if it has not. For an earlier step only the rollout's start is known. */

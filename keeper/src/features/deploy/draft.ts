@@ -62,9 +62,9 @@ export class Draft {
     this.#plan.lost.add(host)
   }
 
-  /** Proposes a restart with `next`, within the restart budget. */
-  restart(instance: Placed, next: PlacementRecord): void {
-    this.#disruptions.push({ instance, next })
+  /** Proposes a restart, within the restart budget. */
+  restart(disruption: Disruption): void {
+    this.#disruptions.push(disruption)
   }
 
   /** Proposes that the process stops in order to leave its host, within the restart budget. */
@@ -74,8 +74,10 @@ export class Draft {
 
   /** Turns each proposed restart and move into a step or a wait. Call it last. */
   finish(): void {
-    for (const [{ instance, next }, wait] of spendBudget(this.role, this.healths, this.#disruptions)) {
-      if (wait) this.#plan.waits.set(instance.path, { ...wait, cause: wait.why, why: `${next.why}: ${wait.why}` })
+    for (const [{ instance, next, wentBackMs }, wait] of spendBudget(this.role, this.healths, this.#disruptions)) {
+      const isWayBack = wentBackMs !== undefined && { isWayBack: true }
+      if (wait)
+        this.#plan.waits.set(instance.path, { ...wait, ...isWayBack, cause: wait.why, why: `${next.why}: ${wait.why}` })
       else this.step(instance, next)
     }
   }

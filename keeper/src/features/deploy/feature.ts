@@ -4,6 +4,7 @@ import { services } from '@keeper/proto'
 import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { instanceOf, roleOf } from '../../model/process.js'
 import { AGENT_ROLE, isSilent } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { Leading } from '../../runtime/controller.js'
@@ -29,6 +30,8 @@ import { hostWarnings } from './warnings.js'
 export interface DeployFeature extends Feature {
   readonly deployments: Deployments
   readonly agents: Agents
+  /** On the leader: by role, why processes that run a change which was taken back cannot restart. */
+  blockedWaysBack(): ReadonlyMap<string, string>
   /** The resource usage of a host's processes, by path. Rejects like `agents.ask`. */
   usageAt(host: string): Promise<Record<string, Used>>
   /** Starts the instances that were stopped on their hosts. Rejects with E_CONFLICT if one stays stopped. */
@@ -56,6 +59,12 @@ export function deployFeature(base: Platform, options: DeployOptions): DeployFea
   }
   return {
     deployments: deployments(platform, (path) => scheduler.current?.waits.get(path)),
+    blockedWaysBack: () =>
+      new Map(
+        [...(scheduler.current?.waits ?? [])].flatMap(([path, { isWayBack, isBlocked, why, cause = why }]) =>
+          isWayBack && isBlocked ? [[roleOf(path), `${instanceOf(path)} ${cause}`]] : [],
+        ),
+      ),
     agents: {
       agentOf,
       ask: (host, question) => questions.ask(host, question),

@@ -10,7 +10,7 @@ import type { DeploySpec, RoleSpec } from '../../model/role.js'
 import { decodeRole, readRoleNames } from '../../model/role.js'
 import { readRoleFiles, readRunningRollout } from '../../model/rollout/record.js'
 import type { StoreReader } from '../../store/types.js'
-import { changesReaching } from './cures.js'
+import { changesReaching, wentBackWallMs } from './cures.js'
 
 const marks = { 'process-values': hasProcessMark, templates: hasListMark } as const
 
@@ -42,6 +42,8 @@ export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'isAwayStated'
   readonly mustJoin: boolean
   /** Has a change of the role's configs, its secrets or the access file reached an instance after this time? */
   isChangedSince(instance: string, wallMs: number, nowMs: number): boolean
+  /** When a change of the role was last taken back; 0 if none was lately. It reads many records. */
+  wentBackWallMs?(): number
   /** Does a config that the program renders need this feature of an agent? */
   rendersWith?(program: Program, feature: RenderFeature): boolean
 }
@@ -80,6 +82,7 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
     isReachedByRollout: (instance) => running?.rollout.hasReached(name, instance) === true,
     mustJoin: running?.part.mustJoin === true,
     isChangedSince: changesReaching(store, name, running),
+    wentBackWallMs: () => wentBackWallMs(store, name),
   }
 }
 

@@ -13,6 +13,7 @@ export class Updates {
   readonly #draft: Draft
   readonly #moves: Moves
   readonly #restarts: Restarts
+  #wentBackMs: number | undefined
 
   constructor(draft: Draft, moves: Moves) {
     this.#draft = draft
@@ -44,7 +45,8 @@ export class Updates {
       const job = jobFor(fleet, role)
       // The old process keeps its configs until it exits.
       const keptRevision = placement.keptRevision === release.revision ? undefined : placement.keptRevision
-      this.#replace(instance, { ...next, ...release, job, keptRevision, stray: undefined, failedOn: undefined })
+      const replaced = { ...next, ...release, job, keptRevision, stray: undefined, failedOn: undefined }
+      this.#replace(instance, replaced, this.#wayBackOf(instance))
     } else if (!needsNewProgram && (release.revision !== placement.revision || isKept(placement))) {
       draft.step(instance, { ...placement, ...release, keptRevision: undefined, stray: undefined })
     } else if (restartFor && this.#hasRestoredFiles(instance)) {
@@ -55,11 +57,20 @@ export class Updates {
     } else {
       const asked = placement.restart ?? (role.isRolloutPaused ? undefined : restartFor)
       const why = asked === undefined ? this.#restarts.reasonFor(instance) : { reason: asked }
-      if (why) this.#replace(instance, draft.nextGeneration(instance, why.reason, why.cause))
+      const wentBackMs = restartFor === undefined ? undefined : this.#wayBackOf(instance)
+      if (why) this.#replace(instance, draft.nextGeneration(instance, why.reason, why.cause), wentBackMs)
       else if (needsNewProgram) draft.wait(instance, 'the rollout of its new program is paused')
       else if (restartFor) draft.wait(instance, `${restartFor}: the rollout is paused`)
       else this.#relocate(instance)
     }
+  }
+
+  /** As `Disruption.wentBackMs`, for an instance that needs a restart for a change. */
+  #wayBackOf({ path, placement }: Placed): number | undefined {
+    const { role } = this.#draft
+    if (role.isReachedByRollout(instanceOf(path))) return undefined
+    this.#wentBackMs ??= role.wentBackWallMs?.() ?? 0
+    return placement.wallMs < this.#wentBackMs ? this.#wentBackMs : undefined
   }
 
   /** True if its changed files may come from a restored snapshot. The restart then waits for an operator. */
@@ -72,11 +83,11 @@ export class Updates {
   }
 
   /** Schedules a restart with `next` if the host can run it, or else a move. If no host can, nothing stops. */
-  #replace(instance: Placed, next: PlacementRecord): void {
+  #replace(instance: Placed, next: PlacementRecord, wentBackMs: number | undefined): void {
     const draft = this.#draft
     const { host } = instance.placement
     const verdict = this.#moves.check(instance, next)
-    if (verdict.state === 'able') draft.restart(instance, next)
+    if (verdict.state === 'able') draft.restart({ instance, next, wentBackMs })
     else if (verdict.state === 'pending') draft.wait(instance, `${next.why}: waits for ${host} to check it`)
     else {
       const fault = `${host} cannot run r${next.revision}: ${verdict.why}`

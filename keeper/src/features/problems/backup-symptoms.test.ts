@@ -20,7 +20,13 @@ function cluster(clusterVersion = sinceVersion.backups) {
   const time = { isSet: true, machines: () => [] }
   const none = () => []
   const rows = { gather: async () => ({ rows: [], silent: [] }) }
-  const sources = { profiles: { refusal: () => 'off' }, rollouts: () => ({}), accessWarnings: none, bridgeFaults: none }
+  const sources = {
+    profiles: { refusal: () => 'off' },
+    rollouts: () => ({}),
+    blockedWaysBack: () => new Map(),
+    accessWarnings: none,
+    bridgeFaults: none,
+  }
   const lead = (backupMaxAgeMs = limits.backupMaxAgeMs) => {
     reconciler = problemsController({
       platform: { member, memberName: 'n1', clock, quorum },

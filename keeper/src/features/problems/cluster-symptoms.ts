@@ -15,7 +15,7 @@ import { AGENT_ROLE, type HostRecord } from '../../model/records/deploy.js'
 import type { ProblemKind } from '../../model/records/problem.js'
 import { closureText } from '../../model/records/tree-move.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
-import { readRollouts } from '../../model/rollout/record.js'
+import { readRollouts, readRunningRollout } from '../../model/rollout/record.js'
 import { refusedFault } from '../../model/status/row-faults.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Actor } from '../../runtime/transact.js'
@@ -32,17 +32,21 @@ const kindsByPause: Readonly<Record<string, ProblemKind>> = { control: 'paused',
 
 const ofAccessFile = { kind: 'warning', subject: ACCESS_CONFIG, role: '' } as const
 
+type Sources = Pick<ProblemSources, 'rollouts' | 'blockedWaysBack' | 'accessWarnings' | 'bridgeFaults'>
+
 export class ClusterSymptoms {
   readonly #actor: Actor
-  readonly #sources: Pick<ProblemSources, 'rollouts' | 'accessWarnings' | 'bridgeFaults'>
+  readonly #sources: Sources
   /** The hosts that are not up. */
   readonly #hosts = new Map<string, HostRecord>()
   /** The handler tasks that failed or that no process can handle. */
   readonly #tasks = new Map<string, TaskRecord>()
   /** Caches the symptoms of reverted rollouts; undefined after a change. */
   #reverted: Symptom[] | undefined
+  /** By role: since when its way back has been blocked, by the monotonic clock. */
+  #blockedAt = new Map<string, number>()
 
-  constructor(actor: Actor, sources: Pick<ProblemSources, 'rollouts' | 'accessWarnings' | 'bridgeFaults'>) {
+  constructor(actor: Actor, sources: Sources) {
     this.#actor = actor
     this.#sources = sources
     for (const kind of ['host', 'task'] as const)
@@ -72,6 +76,7 @@ export class ClusterSymptoms {
       ...this.#ofRefusedAgents(),
       ...this.#ofTasks(),
       ...this.#ofStuck(),
+      ...this.#ofWaysBack(),
       ...this.#reverted,
       ...this.#ofBridge(),
       ...this.#ofImports(),
@@ -176,6 +181,26 @@ export class ClusterSymptoms {
       if (!rollout || rollout.part(role)?.paused) return []
       const [sinceMs, facts] = [Math.round(clock.wall() - blockedMs), { rollout: rollout.revision }]
       return { kind: 'rollout-stuck', subject: role, role, reason: waitsFor, sinceMs, facts, count: 0 }
+    })
+  }
+
+  /** A running rollout reports the same budget itself. */
+  #ofWaysBack(): Symptom[] {
+    const { member, clock } = this.#actor
+    const blocked = this.#sources.blockedWaysBack()
+    const now = clock.monotonic()
+    this.#blockedAt = new Map(Array.from(blocked.keys(), (role) => [role, this.#blockedAt.get(role) ?? now]))
+    return [...blocked].flatMap(([role, reason]) => {
+      const blockedMs = now - (this.#blockedAt.get(role) ?? now)
+      if (blockedMs <= limits.problemStuckMs || readRunningRollout(member.store, role)) return []
+      return {
+        kind: 'rollout-stuck',
+        subject: role,
+        role,
+        reason,
+        sinceMs: Math.round(clock.wall() - blockedMs),
+        count: 0,
+      }
     })
   }
 

@@ -23,6 +23,7 @@ function lead(shop = makeShop(), symptoms = [], startMs = 1e12) {
       profiles: { refusal: () => 'off' },
       vacantSlots: () => [],
       rollouts: () => ({}),
+      blockedWaysBack: () => new Map(),
       accessWarnings: () => [],
       bridgeFaults: () => [],
       undoState: () => 'useless',

@@ -54,6 +54,8 @@ export class Suspects {
   of(problem: ProblemScope): Suspect[] {
     if (problem.kind === 'refused') return this.#ofAccess(problem)
     if (problem.role === '' || problem.kind === 'token') return []
+    // The newest change of a way back is the undo, which must stay.
+    if (problem.kind === 'rollout-stuck' && !problem.rollout) return []
     // A process that is behind may hang on an earlier revision than the wanted one.
     const own = problem.kind === 'behind' ? undefined : this.#own(problem)
     if (own) return [own]

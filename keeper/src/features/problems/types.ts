@@ -54,6 +54,8 @@ export interface ProblemSources extends MemberSources {
   vacantSlots(role: string): readonly number[]
   /** On the leader: by `id role`, what each rollout waits for, and how long it has been blocked. */
   rollouts(): Readonly<Record<string, { readonly waitsFor: string; readonly blockedMs?: number } | undefined>>
+  /** On the leader: by role, why processes that run a change which was taken back cannot restart. */
+  blockedWaysBack(): ReadonlyMap<string, string>
   undoState(namespace: string, revision: number): UndoState
 }
 

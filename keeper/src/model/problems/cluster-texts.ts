@@ -126,19 +126,32 @@ export const clusterTexts = {
     ],
     command: ['keeper', 'rollout', subject],
   }),
-  'rollout-stuck': ({ subject, reason }) => ({
-    title: ['The rollout of {0} is stuck', subject],
-    detail: [verbatim(reason)],
-    advice: [
-      [
-        'It goes on by itself when evidence comes. {0} skips failing or silent processes, but not the restart budget. {1} takes it back.',
-        { name: 'keeper rollout resume' },
-        { name: 'keeper undo' },
-      ],
-      ['This shows the evidence, and the commands that fit:'],
-    ],
-    command: ['keeper', 'rollout', subject],
-  }),
+  'rollout-stuck': ({ subject, reason, rollout }) =>
+    rollout
+      ? {
+          title: ['The rollout of {0} is stuck', subject],
+          detail: [verbatim(reason)],
+          advice: [
+            [
+              'It goes on by itself when evidence comes. {0} skips failing or silent processes, but not the restart budget. {1} takes it back.',
+              { name: 'keeper rollout resume' },
+              { name: 'keeper undo' },
+            ],
+            ['This shows the evidence, and the commands that fit:'],
+          ],
+          command: ['keeper', 'rollout', subject],
+        }
+      : {
+          title: ['Processes of {0} still run a change that was taken back', subject],
+          detail: [verbatim(reason)],
+          advice: [
+            [
+              'The restart budget is used up. Repair what they wait for, or raise {0} in the role file:',
+              { name: 'away' },
+            ],
+          ],
+          command: ['keeper', 'ps', subject],
+        },
   'keeper-silent': ({ subject, count, keeper }) => ({
     title: ['Keeper {0} does not answer', subject],
     detail: [

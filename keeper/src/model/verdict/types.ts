@@ -13,6 +13,8 @@ export interface Wait {
   readonly cause?: string
   /** True if time alone will not end the wait. */
   readonly isBlocked?: boolean
+  /** True if the process still runs a change that was taken back. */
+  readonly isWayBack?: boolean
   /** Why no host can run the instance's new program. */
   readonly fault?: string
 }

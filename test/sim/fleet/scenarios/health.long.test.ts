@@ -323,3 +323,43 @@ describe('a restore', () => {
     expect(state()).toBe('v1:1 v1:1 v1:1')
   })
 })
+
+describe('the way back beside a process that fell sick meanwhile', () => {
+  /** Version 2 runs on two rooms, and the last room has hung since. */
+  async function goBack(count, { away = '', onStart = (_room) => {} } = {}) {
+    const scene = await open(away + file('v1', count), { count, onStart })
+    const { fleet, room } = scene
+    const { changeSet } = await release(fleet, away + file('v2', count, { watch: '10m', steps: '[2]' }))
+    await fleet.until('the canaries', () => [0, 1].every((at) => room(at)?.program === 'v2'))
+    hang(room(count - 1).service)
+    await fleet.pass(30_000)
+    await fleet.ask('changes', 'Undo', { changeSet })
+    await fleet.pass(60_000)
+    const [{ problems }] = await fleet.ask('problems', 'List', {})
+    const canaries = [0, 1].map((at) => room(at)?.program)
+    return { canaries, stuck: problems.filter(({ kind }) => kind === 'rollout-stuck') }
+  }
+
+  test.each([5, 12])('restarts the canaries of a role of %i', async (count) => {
+    expect(await goBack(count)).toEqual({ canaries: ['v1', 'v1'], stuck: [] })
+  })
+
+  test.each([
+    ['half of the role would be missing', 4, ''],
+    ['the role states its budget', 5, 'away: 1\n'],
+  ])('is a problem if %s', async (_, count, away) => {
+    expect(await goBack(count, { away })).toMatchObject({
+      canaries: ['v2', 'v2'],
+      stuck: [{ title: expect.stringContaining('still run a change that was taken back'), suspects: [] }],
+    })
+  })
+
+  test('stops at a process that fails with the old version', async () => {
+    let hasRunNew = false
+    const onStart = (room) => {
+      hasRunNew ||= room.program === 'v2'
+      if (hasRunNew && room.program === 'v1') later(room, 0, crash)
+    }
+    expect((await goBack(12, { onStart })).canaries).toEqual([undefined, 'v2'])
+  })
+})
