@@ -165,7 +165,7 @@ export class ConfigFiles {
       await rules.settle?.(revision)
       if (!rules.verify) return 'written'
     }
-    if (this.#running) await this.#until(() => this.#isUp, signal)
+    await this.#awaitUp(signal)
     // Either the program has the current files, or it is not running and will read them when it starts.
     if (!this.#running || onChange === 'restart') return 'applied'
     if (onChange === 'signal' && differing(hashes, this.#running.told).length > 0)
@@ -263,6 +263,15 @@ export class ConfigFiles {
     }
     const timer = this.#options.mayStandBy ? setTimeout(standBy, limits.standbyMs) : undefined
     await this.#until(() => this.#running !== undefined || this.#hasStoodBy, signal).finally(() => clearTimeout(timer))
+  }
+
+  /** A program that ends before it is up may lose its slot, and a standby never comes up. */
+  async #awaitUp(signal: AbortSignal): Promise<void> {
+    while (this.#running && !this.#isUp) {
+      await this.#until(() => this.#isUp || !this.#running, signal)
+      if (!this.#running) this.#hasStoodBy = false
+      await this.#awaitStart(signal)
+    }
   }
 
   #markNotified(told: Hashes): void {

@@ -63,6 +63,7 @@ test.each([
   ['a standby after one chance crash was not sick', 600_097],
   ['nor was the victim of a change that has just gone back', 700_006],
   ['a cure goes on when its canary recovers from a stall in its reload', 700_123],
+  ['a standby confirms the cure that came during its failed start', 1_200_084],
 ])('%s', async (_, seed) => {
   expect(await linesOf([seed])).toEqual([expect.stringContaining(' right (')])
 })
