@@ -189,6 +189,7 @@ test('an access file names whom it shuts out, passes the limit, and is the suspe
   const options = ['--source', 'access', '--max-affected', '1%']
   const plan = await run('admin', 'plan', folder, ...options)
   expect(plan).toContain('2 of 3 processes affected')
+  expect(plan).not.toContain('no change for')
   for (const output of [plan, await run('admin', 'apply', folder, ...options)]) {
     expect(output).toMatch(/^0 /)
     expect(output).not.toContain('parked')

@@ -85,7 +85,9 @@ function sourceState(source: string, reading: Reading, all: readonly Reading[]):
   const [set] = publishesOf(source, reading)
   const isRollingOut = set && reading.history && standingOf(reading.history, set.id).stage === 'rolling-out'
   const others = reading.history ? all.filter((other) => other !== reading) : []
-  const lacking = others.map((other) => laterPublishes(source, reading, record, other))
+  const lacking = others.map((other) =>
+    laterPublishes(source, reading, record, other).filter((one) => !isNeedlessRevert(reading, other, one)),
+  )
   const mostOf = (counts: (set: ChangeSet) => boolean): number =>
     Math.max(0, ...lacking.map((sets) => sets.filter(counts).length))
   return {
@@ -97,6 +99,12 @@ function sourceState(source: string, reading: Reading, all: readonly Reading[]):
     behind: mostOf((one) => !hasUndone(reading, one)),
     undone: mostOf((one) => hasUndone(reading, one)),
   }
+}
+
+/** True if `set` of the other site only reverts a change that is not live at this one. */
+function isNeedlessRevert({ history }: Reading, other: Reading, set: ChangeSet): boolean {
+  const reverted = set.isRevert ? other.history?.sets.find(({ undoneBy }) => undoneBy === set.id) : undefined
+  return reverted !== undefined && !history?.sets.some((own) => !own.undone && isSameChange(own, reverted))
 }
 
 /** A further attempt with the same commit is another change in waves, so there only the id counts. */

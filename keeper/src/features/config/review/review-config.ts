@@ -1,6 +1,7 @@
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { inAudience, variantFor } from '../../../model/audience.js'
+import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { ConfigRecord, ConfigVariant } from '../../../model/records/config.js'
 import { roleOfFile } from '../../../model/role.js'
 import type { Draft } from '../../../model/rollout/staging.js'
@@ -26,11 +27,11 @@ export function reviewConfig(
 ): ReviewedConfig {
   const live = before && !before.record.removed ? before.record : undefined
   const next = record.removed ? undefined : record
-  // No process reads a role file. The processes that it touches are listed under its base value, which comes first.
-  const isRoleFile = roleOfFile(record.name) !== undefined
+  // No process reads a role file or the access file. The processes that it touches are listed under its base value, which comes first.
+  const isUnread = roleOfFile(record.name) !== undefined || record.name === ACCESS_CONFIG
   const concerned = [...touched, ...unchanged].sort((a, b) => (a.instance < b.instance ? -1 : 1))
-  const transitions = transitionsOf(live, next, isRoleFile ? [] : concerned)
-  if (isRoleFile) for (const process of concerned) transitions[0]?.processes.push(process)
+  const transitions = transitionsOf(live, next, isUnread ? [] : concerned)
+  if (isUnread) for (const process of concerned) transitions[0]?.processes.push(process)
   const outcomes = transitions.slice(0, isWhole ? undefined : limits.planOutcomesMax).map((transition) => ({
     ...outcomeOf(transition, comparison),
     // Processes that lose the config get no new value.
