@@ -40,6 +40,12 @@ describe.skipIf(noCertificates())('the evidence of a wave', () => {
     expect(await world.live()).toEqual([2, 1])
   })
 
+  test('a share does not allow for the only process that gets the change', async () => {
+    await world.write({ max: 1 }, { 'push/room@instance=room-0.yaml': 'refusedAt: bj\n' })
+    const { code, stdout } = await world.run(...world.applyAll, '--wait', '50%')
+    expect([code, stdout]).toEqual([5, expect.stringContaining('taken back at staging, bj')])
+  })
+
   test('the victims of those files do not count as sick before', async () => {
     await world.write({ max: 2 })
     await applyByHand()

@@ -36,6 +36,7 @@ export class Memory {
   #before: 'well' | 'mute' | 'sick'
   /** True if it was sick at its first look already. */
   #isChronic = false
+  #isUnrecovered = false
   /** The time of a handover that had another cause. */
   #forgivenHandover: number | undefined
   /** The time of the last recorded failure that came before the change, or that the others have shared. */
@@ -76,9 +77,10 @@ export class Memory {
     this.#lapses = 0
   }
 
-  /** A sickness that it has shared with the others does not excuse its failure with the change. */
+  /** A sickness that it has shared with the others does not excuse its failure with the change, and does not prove it. */
   forgetSickness(): void {
     if (this.#isChronic) return
+    this.#isUnrecovered ||= this.#before !== 'well'
     this.#before = 'well'
     this.#forgivenHandover = this.#last?.demoted?.wallMs
   }
@@ -109,12 +111,14 @@ export class Memory {
     const hasExited = this.#countFailures(look, isChanged, now)
     const harm = isChanged ? look.harms.find(({ kind }) => !this.oldFaults.has(kind)) : undefined
     this.#time(look, harm, hasExited, now)
+    this.#isUnrecovered &&= this.#troubledAt !== undefined
     this.#last = look
     return {
       ...look,
       harm,
       changedMs,
       wasSick: this.#before !== 'well',
+      isUnrecovered: this.#isUnrecovered,
       isNewcomer: this.#isNewcomer,
       wasSent: this.#wasSent,
       hasRun: this.#hasRun,

@@ -48,6 +48,8 @@ export interface Facts extends Sighting {
   readonly presence: 'here' | 'idle' | 'left' | 'crashed' | 'silent'
   readonly isStandby: boolean
   readonly wasSick: boolean
+  /** True if it fell ill with the others, without the change, and has not been well since. Its failure is only a doubt. */
+  readonly isUnrecovered: boolean
   /** True once the change was sent to it, and once it has shown that it got it. */
   readonly wasSent: boolean
   readonly hasRun: boolean

@@ -114,6 +114,13 @@ export function isRoleLost(all: Witnesses): boolean {
   return failing.length > 1 && !all.some(isFor)
 }
 
+/** While no process is well with the change, a goal must not do without the healthy ones: first those that may still speak. */
+export function neededWithoutProof(all: Witnesses): (one: Witness) => boolean {
+  if (all.some(isFor)) return () => false
+  const maySpeak = (one: Witness): boolean => one.says === 'due' && !one.wasSick
+  return all.some(maySpeak) ? maySpeak : ({ says }) => says === 'against'
+}
+
 /** Why the change is bad. With `isExcused`, failures have another cause. */
 function guiltOf(evidence: Evidence, isExcused: boolean): Finding | undefined {
   const { witnesses: all, step = 0, watchMs } = evidence
@@ -122,7 +129,7 @@ function guiltOf(evidence: Evidence, isExcused: boolean): Finding | undefined {
   if (certain) return quoted(certain)
   if (evidence.worseMs >= limits.rolloutErrorsMs) return higherErrors(all)
   if (isExcused) return undefined
-  const confirmed = against.find((one) => areControlsHeard(all, one))
+  const confirmed = against.find((one) => !one.isUnrecovered && areControlsHeard(all, one))
   if (confirmed && !isLone(evidence)) return quoted(confirmed)
   // Canaries that vanish in turn, and a fault that most processes show once, are no chance either.
   const gone = vanishedOf(evidence)
@@ -274,7 +281,9 @@ function withoutEvidence(evidence: Evidence): Finding | undefined {
     return { cause: 'no-evidence', reason: 'no process is left to try it', isDoubt: true }
   const mute = sick[0] ? sick : all.filter((one) => one.isConcerned && one.presence === 'silent')
   if (!mute[0]) return undefined
-  const how = sick[0] ? `as unhealthy with the change as before: ${troubleOf(sick[0])}` : 'cannot be heard'
+  const how = sick[0]
+    ? `${sick[1] ? 'are' : 'is'} as unhealthy with the change as before: ${troubleOf(sick[0])}`
+    : 'cannot be heard'
   const rest = healthy[0] ? `${healthy[0].instance} is the last healthy process` : 'no process is well with it'
   const gone = sick[0] ? vanishedOf(evidence) : []
   return {

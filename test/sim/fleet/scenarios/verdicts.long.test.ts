@@ -299,3 +299,15 @@ test('a crash with the change during its rollout is no older sickness for the wa
   const request = { names: ['push/room'], revision, share: 1, settled: true, watchMs: 25_000 }
   expect((await fleet.ask('changes', 'Follow', request))[0].verdict.sickBefore).toEqual([])
 })
+
+test('a process that does not recover from a common failure halts a change, and takes none back', async () => {
+  const ill = new Set()
+  const { fleet, rooms, having, verdict } = await open(IN_STEPS, 3, (room) => ill.has(room))
+  await fleet.apply(version(2, IN_STEPS))
+  await fleet.until('the canary', () => having() === 1)
+  for (const room of rooms) ill.add(room)
+  await fleet.pass(40_000)
+  for (const room of rooms.slice(0, 2)) ill.delete(room)
+  await fleet.pass(200_000)
+  expect([having(), await verdict()]).toMatchObject([3, { state: 'inconclusive', doubted: ['room-2'] }])
+})

@@ -30,7 +30,7 @@ import {
   worseOf,
 } from '../../../model/verdict/trial.js'
 import type { Finding, Witness } from '../../../model/verdict/types.js'
-import { isRoleLost } from '../../../model/verdict/verdict.js'
+import { isRoleLost, neededWithoutProof } from '../../../model/verdict/verdict.js'
 import {
   bystandersOf,
   earlierVictims,
@@ -173,13 +173,14 @@ export class SettlingProcesses {
     const fault = wentBack ?? given.fault ?? harm.fault
     const obstacle = given.obstacle ?? harm.obstacle
     const ofSite = this.#trialOf('').judge(scene, { obstacle, fault, witnesses: [], watchMs: 0 })
+    const isNeeded = neededWithoutProof([...witnesses.values()].flat())
+    const heard = (one: Witness): Witness => (isWaived(one) && !isNeeded(one) ? leftOut(one) : one)
     const ofRoles = [...witnesses]
       .filter(([role]) => ended || !rollout?.part(role))
       .map(([role, all]) =>
         this.#trialOf(role).judge(scene, {
           watchMs,
-          witnesses:
-            given.needsEachRole && isRoleLost(all) ? all : all.map((one) => (isWaived(one) ? leftOut(one) : one)),
+          witnesses: given.needsEachRole && isRoleLost(all) ? all : all.map(heard),
         }),
       )
     const running = ended ? [] : roles
