@@ -42,6 +42,7 @@ describe.skipIf(noCertificates())('the way back in waves', () => {
     expect(await bad.ended()).toBe(5)
     await world.allHave(good)
     expect(await world.site('bj').changeSets()).toEqual(atBj)
+    expect((await world.run('sites')).stdout).not.toContain('behind')
     await world.publish({ max: good + 1 })
     await world.allHave(good + 1)
   })
@@ -97,6 +98,20 @@ describe.skipIf(noCertificates())('the way back in waves', () => {
     })
     await world.allHave(good)
     expect(await world.site('bj').command('get', 'shop/cart#/a')).toBe('1')
+  })
+
+  test('a revert of two changes takes the waves of the second back, and then goes in waves', async () => {
+    await world.publish({ max: good + 2 })
+    const bad = await watchedAtStaging()
+    await world.write({ max: good })
+    expect(await apply('--only-revert')).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining('taken back at staging'),
+    })
+    expect(await bad.ended()).toBe(5)
+    await world.allHave(good + 2)
+    await world.publish({ max: good })
+    await world.allHave(good)
   })
 
   test('a revert drops a change that is still parked', async () => {

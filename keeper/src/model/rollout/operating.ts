@@ -12,6 +12,12 @@ import type { Change, Draft, StagingView } from './staging.js'
 const rolledOutPartOf = ({ deploy }: RoleSpec): string =>
   JSON.stringify(deploy && [{ ...deploy.program, logs: undefined }, deploy.schedule !== undefined])
 
+/** True for two revisions of a role file that differ at most in operating keys. */
+export function differInOperatingKeys(a: ConfigRecord, b: ConfigRecord, blob: StagingView['blob']): boolean {
+  if (roleOfFile(a.name) === undefined || a.removed || b.removed) return false
+  return rolledOutPartOf(decodeRole(a, blob)) === rolledOutPartOf(decodeRole(b, blob))
+}
+
 /**
  * Marks the drafts of role files that change only operating keys while a rollout runs. That rollout either contains
  * the role file itself, or rolls other configs out to the role.
@@ -22,19 +28,14 @@ export function markOperating(
 ): readonly Draft[] {
   const running = view.rollouts().filter(({ record }) => !record.ended)
   if (running.length === 0 || view.clusterVersion < sinceVersion.operatingKeys) return drafts
-  const rolledOutPart = (record: ConfigRecord): string =>
-    rolledOutPartOf(decodeRole(record, (hash) => blobs.get(hash) ?? view.blob(hash)))
+  const blob = (hash: string): Uint8Array | undefined => blobs.get(hash) ?? view.blob(hash)
   return drafts.map((draft): Draft => {
     const { record, before } = draft
     const role = roleOfFile(record.name)
-    if (role === undefined || !before || record.removed || before.record.removed) return draft
+    if (role === undefined || !before) return draft
     const ownRollout = running.find((rollout) => rollout.record.names.includes(record.name))
-    // Leave the draft unmarked if no rollout concerns the role, or if the edit itself needs a rollout.
-    if (
-      !(ownRollout || running.some((rollout) => rollout.part(role))) ||
-      rolledOutPart(record) !== rolledOutPart(before.record)
-    )
-      return draft
+    const isConcerned = ownRollout || running.some((rollout) => rollout.part(role))
+    if (!isConcerned || !differInOperatingKeys(record, before.record, blob)) return draft
     const { stagedFrom = 0 } = before.record
     const staging = ownRollout && { stagedFrom, stagedBy: { id: ownRollout.record.id, revision: ownRollout.revision } }
     return { ...draft, operating: staging ?? {} }

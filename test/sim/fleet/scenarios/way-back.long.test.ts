@@ -63,6 +63,19 @@ describe('files that revert a running rollout', () => {
     ])
   })
 
+  test('take it back at once if they also revert the change before it, which then goes by steps', async () => {
+    const fleet = await openScene(version(1, STEPS))
+    await fleet.apply(version(2, STEPS))
+    const rooms = await fleet.join(fleet.add(3))
+    const reach = (wanted) =>
+      fleet.until(wanted, () => rooms.map(({ value }) => value?.own).join(' ') === wanted, 3_000)
+    const { changeSet } = await fleet.apply(version(3, STEPS))
+    await reach('3 2 2')
+    expect(await fleet.apply(version(1, STEPS))).toMatchObject({ parked: null, rollouts: [{ role: 'push/room' }] })
+    expect(fleet.record('rollout', changeSet).ended.as).toBe('reverted')
+    await reach('1 2 2')
+  })
+
   test('wait and name the undo, if they revert only a part', async () => {
     const { fleet, bad } = await onCanary()
     const part = { ...version(1, STEPS), 'push/common.json': '{"n":2}' }

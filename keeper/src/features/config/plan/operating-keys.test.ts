@@ -2,6 +2,8 @@ import { describe, expect, test, vi } from 'vitest'
 import { CLUSTER_VERSION } from '../../../base/cluster-versions.js'
 import { limits } from '../../../base/limits.js'
 import { historyRevisions } from '../../../model/history.js'
+import { writeEnd } from '../../../model/rollout/writes.js'
+import { Writes } from '../../../model/writes.js'
 import { scopeOf } from '../../../runtime/testing/scope.js'
 import { surplusEvents } from '../../timeline/timeline.js'
 import { Sweeper } from '../cleanup/sweeper.js'
@@ -70,15 +72,19 @@ test('a count waits for the rollout while an older keeper is a member', async ()
   expect((await shop.publish(yaml('b', 5))).parked.guards).toMatchObject([{ kind: 'rollout' }])
 })
 
+function scale(shop, edited) {
+  const files = Object.entries(edited).map(([path, text]) => ({ path, bytes: Buffer.from(text) }))
+  const baseRevision = viewOf(shop.member.store, 'default').config(NAME).modRevision
+  const compile = async () => compiled(edited)
+  return shop.publisher.edit({ name: NAME, files, baseRevision, compile, author: 'ops', reason: '' })
+}
+
 describe('files that revert a rollout whose role was scaled by hand', () => {
   const yaml = (program, count) => ({ [`${NAME}.yaml`]: `deploy:\n  command: [${program}]\n  count: ${count}\n` })
 
   async function scaled() {
     const { shop } = await rollingOut(yaml('a', 3), yaml('b', 3), CLUSTER_VERSION)
-    const files = Object.entries(yaml('b', 5)).map(([path, text]) => ({ path, bytes: Buffer.from(text) }))
-    const baseRevision = viewOf(shop.member.store, 'default').config(NAME).modRevision
-    const compile = async () => compiled(yaml('b', 5))
-    await shop.publisher.edit({ name: NAME, files, baseRevision, compile, author: 'ops', reason: '' })
+    await scale(shop, yaml('b', 5))
     return shop
   }
 
@@ -100,5 +106,35 @@ describe('files that revert a rollout whose role was scaled by hand', () => {
     const publish = (count) => shop.publish(yaml('c', count), { releasesCorrected: true })
     expect(await publish(3)).toMatchObject({ changed: false, held: [{ name: NAME }] })
     expect(await publish(5)).toMatchObject({ changed: true, held: [] })
+  })
+})
+
+describe('a role that was scaled after its rollout, while the waves go on', () => {
+  const id = `${'a'.repeat(12)}-1`
+  async function scaled() {
+    const shop = makeShop()
+    vi.spyOn(shop.member.store, 'clusterVersion').mockReturnValue(CLUSTER_VERSION)
+    const { revision } = await shop.publish(yaml('a', 3))
+    await shop.publish(yaml('b', 3), { wave: { changeSet: id, checkedRevision: revision } })
+    const writes = new Writes()
+    writeEnd(writes, viewOf(shop.member.store, 'default').rollouts()[0], {
+      as: 'done',
+      author: '',
+      reason: '',
+      wallMs: 0,
+    })
+    const txn = { compares: [], success: writes.puts, failure: [] }
+    shop.log.apply([{ principal: 'test', body: { kind: 'txn', keyspace: 'system', txn } }])
+    await scale(shop, yaml('b', 5))
+    return shop
+  }
+
+  test.each([
+    ['a take-back', (shop) => shop.publisher.undo({ changeSet: id, author: 'ops', reason: '' })],
+    ['a revert', (shop) => shop.publish(yaml('a', 3), { onlyBack: { wave: id } })],
+  ])('goes back by %s, and keeps the count', async (_, goBack) => {
+    const shop = await scaled()
+    await goBack(shop)
+    expect(shop.value(NAME).deploy).toMatchObject({ command: ['a'], count: 5 })
   })
 })

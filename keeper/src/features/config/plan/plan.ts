@@ -86,7 +86,7 @@ function planProposal(
   if (staging.problems.length > 0) return refused(...staging.problems)
   const writes = new Writes()
   const [way] = ways
-  const undoing = way?.why === 'reverted' && { undoes: way.id }
+  const undoing = way && way.why !== 'restored' && { undoes: way.id }
   if (drafts.length > 0) writeDrafts(writes, view, drafts, { ...options, ...undoing }, staging.roles.length > 0)
   if (way) writeWayBack(writes, way, options)
   if (staging.roles.length > 0) writeBeginning(writes, view, drafts, staging, options)
@@ -94,7 +94,10 @@ function planProposal(
   expectTargets(writes, view, drafts, proposal.published)
   writeReleases(writes, view, proposal, options)
   writeSuperseded(writes, view, options)
-  const wayBack = { texts: ways.map(wayBackText), isAll: ways.length === 1 && rest.length === 0 }
+  const wayBack = {
+    texts: ways.map(wayBackText),
+    isAll: ways.length === 1 && way?.why !== 'outdated' && rest.length === 0,
+  }
   return { ...checked(view, change, staging, writes, guardsFor(forward, staging, options)), ...(way && { wayBack }) }
 }
 

@@ -2,6 +2,7 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { Stored } from '../../../model/read.js'
 import type { ChangeSetRecord, ConfigRecord } from '../../../model/records/config.js'
+import { differInOperatingKeys } from '../../../model/rollout/operating.js'
 import { type Draft, stoppingRoles } from '../../../model/rollout/staging.js'
 import { isWaveId } from '../../../model/waves.js'
 import type { Diagnostic } from '../compile/types.js'
@@ -52,8 +53,10 @@ export function planUndo(
 }
 
 /** True for a change in waves that may still be on its way. No guard parks its take-back, so it must be recent. */
-export const isOpenWave = (view: PublishView, { id, wallMs }: ChangeSetRecord, nowMs: number): boolean =>
-  isWaveId(id) && !view.hasWaveEnded(id) && nowMs - wallMs < limits.waveResumeMs
+export const isOpenWave = (view: PublishView, record: ChangeSetRecord, nowMs: number): boolean =>
+  isUnfinishedWave(view, record) && nowMs - record.wallMs < limits.waveResumeMs
+
+const isUnfinishedWave = (view: PublishView, { id }: ChangeSetRecord): boolean => isWaveId(id) && !view.hasWaveEnded(id)
 
 /** The configs that the undo of a whole change set takes back. A running rollout leaves out those that apply at once. */
 export function undoableNames(view: PublishView, { record: { id }, open }: FoundChangeSet): readonly string[] {
@@ -89,7 +92,7 @@ function changedConfigs(
 const takenBackText = ({ modRevision }: FoundChangeSet): string => `r${modRevision} is taken back already`
 
 function requireUnmoved(view: PublishView, target: FoundChangeSet, names: readonly string[]): void {
-  const moved = names.filter((name) => !isUnchangedSince(view, target.modRevision, name))
+  const moved = names.filter((name) => !isUnchangedSince(view, target, name))
   if (moved.length === 0) return
   const described = moved.slice(0, 5).map((name) => `${name} (r${view.config(name)?.modRevision ?? 0})`)
   const advice = target.isUndone
@@ -100,14 +103,15 @@ function requireUnmoved(view: PublishView, target: FoundChangeSet, names: readon
 }
 
 /**
- * True if the live config still has the content that the change set at `revision` wrote. A later change that was undone
- * does not count. Nor does a change of a role file's keys, such as `count`, during that change set's rollout.
+ * True if the live config still has the content that the change set wrote. A later change that was undone does not count.
+ * Nor does a change of a role file's operating keys, such as `count`, during that change set's rollout or its waves.
  */
-function isUnchangedSince(view: PublishView, revision: number, name: string): boolean {
-  const live = view.config(name)
-  const left = view.historyAt(name, revision)?.config
+function isUnchangedSince(view: PublishView, { record, modRevision }: FoundChangeSet, name: string): boolean {
+  const live = view.config(name)?.record
+  const left = view.historyAt(name, modRevision)?.config
   if (!live || !left) return false
-  return live.record.stagedBy?.revision === revision || contentOf(live.record) === contentOf(left)
+  if (live.stagedBy?.revision === modRevision || contentOf(live) === contentOf(left)) return true
+  return isUnfinishedWave(view, record) && differInOperatingKeys(left, live, view.blob)
 }
 
 function draftOf(
@@ -121,10 +125,11 @@ function draftOf(
   if (!live) return []
   const old = recordBefore(view, target, name)
   if (old && contentOf(old) !== contentOf(live.record)) requireBlobs(view, old, `before r${target.modRevision}`)
-  // `stagedBy` marks a role file that was edited during its rollout. The undo keeps those edits, such as `count`.
-  const rolledOut = live.record.stagedBy && view.historyAt(name, target.modRevision)?.config
+  // Only operating keys can have changed since, such as `count`. The undo keeps those edits.
+  const rolledOut = view.historyAt(name, target.modRevision)?.config
+  const isEdited = rolledOut !== undefined && contentOf(rolledOut) !== contentOf(live.record)
   const wanted =
-    old && !old.removed && rolledOut ? withOperatingKeys(view, { old, rolledOut, live: live.record }, blobs) : old
+    old && !old.removed && isEdited ? withOperatingKeys(view, { old, rolledOut, live: live.record }, blobs) : old
   const record = wanted ? restored(wanted, live, changeSet) : removedRecord(live.record, changeSet)
   if (contentOf(record) === contentOf(live.record)) return []
   return [{ record, before: live }]

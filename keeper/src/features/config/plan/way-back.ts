@@ -1,14 +1,15 @@
 /**
  * Finds the changes on their way that give way to a folder, and so do not make it wait:
  *
- * - a rollout or a change in waves, if the files give the values from before it
+ * - a rollout or a change in waves, if the files give the values from before it, or still earlier ones
  * - a parked change set of the same source, if the files lack it
  * - a rollout of the same source that came out of a restored snapshot
  */
 
 import { KeeperError } from '../../../base/errors.js'
+import { limits } from '../../../base/limits.js'
 import { commitIdOf, hasUncommittedEdits } from '../../../model/commits.js'
-import type { ConfigRecord, PendingRecord, SourceRecord } from '../../../model/records/config.js'
+import type { PendingRecord, SourceRecord } from '../../../model/records/config.js'
 import { isAtLastStep, type Rollout } from '../../../model/rollout/record.js'
 import { type Draft, isBlocking, isRestored, rolloutConflicts, stoppingRoles } from '../../../model/rollout/staging.js'
 import { writeEnd, writeOvertaken } from '../../../model/rollout/writes.js'
@@ -22,7 +23,8 @@ import { isOpenWave, undoableNames, undoDrafts } from './undo.js'
 
 /** What takes one change back. */
 export interface WayBack {
-  readonly why: 'reverted' | 'restored'
+  /** After `outdated` and `restored`, the files then go by steps of their own. */
+  readonly why: 'reverted' | 'outdated' | 'restored'
   /** The id of its change set. */
   readonly id: string
   readonly rollout: Rollout | undefined
@@ -48,7 +50,7 @@ export function waysBack(view: PublishView, files: Files, options: PublishOption
     const back = ifUndoable(() => revertOf(view, target, files, options))
     const others = running.filter((one) => one !== rollout)
     if (back?.drafts[0] && rolloutConflicts(others, back.drafts).length === 0)
-      return [{ ...back, why: 'reverted', id, rollout, drafts: stoppingRoles(view, back.drafts, target.modRevision) }]
+      return [{ ...back, id, rollout, drafts: stoppingRoles(view, back.drafts, target.modRevision) }]
     if (rollout?.record.source !== source || !isRestored(view, rollout) || !isBlocking(rollout, staged)) return []
     // What has reached all its processes stays. The rest goes by the steps of the new rollout.
     const partway = new Set(rollout.record.roles.flatMap((part) => (isAtLastStep(part) ? [] : part.names)))
@@ -73,27 +75,36 @@ function revertOf(
   target: FoundChangeSet,
   { drafts, heldDrafts }: Files,
   { changeSet }: PublishOptions,
-): Pick<WayBack, 'drafts' | 'blobs'> | undefined {
+): Pick<WayBack, 'why' | 'drafts' | 'blobs'> | undefined {
   const byName = new Map([...drafts, ...heldDrafts].map((draft) => [draft.record.name, draft]))
   const { drafts: undo, blobs } = undoDrafts(view, target, undoableNames(view, target), changeSet)
-  const isReverted = ({ record, before: live }: Draft): boolean => {
-    // An undo keeps a `count` that was changed during the rollout. The files may revert that too.
-    const { stagedBy, stagedFrom = 0 }: Partial<ConfigRecord> = live?.record ?? {}
-    const earlier = stagedBy ? [record, view.historyAt(record.name, stagedFrom)?.config] : [record]
-    return earlier.map(valuesOf).includes(valuesOf((byName.get(record.name) ?? live)?.record))
+  /** True if the files give the values of the undo, or of one of so many revisions before the change. */
+  const goesBack = ({ record, before: live }: Draft, revisions: number): boolean => {
+    const { name } = record
+    const values = valuesOf((byName.get(name) ?? live)?.record)
+    const earlier = view.historyRevisions(name).filter((revision) => revision < target.modRevision)
+    // An undo keeps a `count` that was changed meanwhile. The files may revert that too.
+    const isEarlier = (revision: number): boolean => valuesOf(view.historyAt(name, revision)?.config) === values
+    return valuesOf(record) === values || earlier.slice(-revisions).some(isEarlier)
   }
   // After a change of comments or schemas alone, any files give the values from before. Then the text must return.
-  const hasReturned = ({ record, before: live }: Draft): boolean =>
-    valuesOf(record) !== valuesOf(live?.record) || contentOf(record) === contentOf(byName.get(record.name)?.record)
-  if (!undo.every(isReverted) || !undo.some(hasReturned)) return undefined
+  const hasReturned = ({ record, before: live }: Draft): boolean => {
+    const own = byName.get(record.name)?.record
+    return (own && valuesOf(own) !== valuesOf(live?.record)) || contentOf(record) === contentOf(own)
+  }
+  const isExact = undo.every((one) => goesBack(one, 1))
+  const isLeft = (one: Draft): boolean =>
+    goesBack(one, 1) || (hasReturned(one) && goesBack(one, limits.staleRevisionsMax))
+  if (!undo.every(isLeft) || !undo.some(hasReturned)) return undefined
   const held = new Set(heldDrafts)
   const reverting = undo.flatMap((undone): Draft[] => {
     const own = byName.get(undone.record.name)
     if (!own || clusterFileGuards([own]).length > 0) return []
     // A hold does not block the way back, but it keeps its edit, such as the `count` of a `keeper scale`.
-    return [held.has(own) ? { ...undone, inPlaceOf: own.record } : { record: own.record, before: own.before }]
+    if (held.has(own)) return [{ ...undone, inPlaceOf: own.record }]
+    return [isExact ? { record: own.record, before: own.before } : undone]
   })
-  return { drafts: reverting, blobs }
+  return { why: isExact ? 'reverted' : 'outdated', drafts: reverting, blobs }
 }
 
 /**
@@ -145,6 +156,7 @@ function publishedWith(before: Proposal['published'], drafts: readonly Draft[]):
 
 const reasons: Readonly<Record<WayBack['why'], string>> = {
   reverted: 'its files were reverted',
+  outdated: 'its files were reverted to an earlier state',
   restored: 'it came out of a snapshot, and gave way to newer files',
 }
 
