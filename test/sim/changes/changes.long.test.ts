@@ -64,6 +64,7 @@ test.each([
   ['nor was the victim of a change that has just gone back', 700_006],
   ['a cure goes on when its canary recovers from a stall in its reload', 700_123],
   ['a standby confirms the cure that came during its failed start', 1_200_084],
+  ['a victim does not recover by moving out of its zone', 1_400_516],
 ])('%s', async (_, seed) => {
   expect(await linesOf([seed])).toEqual([expect.stringContaining(' right (')])
 })

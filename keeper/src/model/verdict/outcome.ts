@@ -35,6 +35,10 @@ export function witnessOf(facts: Facts, times: Times): Witness {
   // It has lost its slot by its failure, so no restart tries the change again.
   if (facts.benchedBy && facts.provenMs < times.watchMs)
     return as('due', { cause: 'lone-failure', reason: `it stands by after a failure: ${facts.benchedBy}` })
+  // Its recovery on another host says nothing about the change on the first, which may be in another zone.
+  const { hosts = [], wallMs: movedMs = 0 } = facts.process.placement?.failedOn ?? {}
+  if (!wasSick && movedMs > facts.reachedMs && times.watchMs > 0)
+    return as('due', { cause: 'lone-failure', reason: `it has moved, because it kept failing on ${hosts.at(-1)}` })
   if (!isServing(facts) || facts.harm) return as('due', delayOf(facts))
   const metrics = metricsOf(facts, facts.baseline)
   if (metrics?.cause !== 'failed') return as('well', metrics)
