@@ -65,6 +65,8 @@ test.each([
   ['a cure goes on when its canary recovers from a stall in its reload', 700_123],
   ['a standby confirms the cure that came during its failed start', 1_200_084],
   ['a victim does not recover by moving out of its zone', 1_400_516],
+  ['a crash loop that was between two starts at the change was sick', 1_500_571],
+  ['a failed reload counts for a sick process only after a good probe', 1_500_676],
 ])('%s', async (_, seed) => {
   expect(await linesOf([seed])).toEqual([expect.stringContaining(' right (')])
 })

@@ -63,6 +63,8 @@ function readRefused(store: StoreReader): Bystander[] {
 export class OldProblems {
   /** When the change was published. */
   readonly changeMs: number
+  /** When a rollout last went back; 0 if none has. */
+  readonly wentBackMs: number
   readonly #problems: readonly ProblemRecord[]
   /** The revisions of the rollouts that have gone back. */
   readonly #takenBack: ReadonlySet<number>
@@ -71,6 +73,7 @@ export class OldProblems {
     this.changeMs = changeMs
     this.#problems = readOpen(store).filter(({ sinceMs }) => sinceMs < changeMs)
     const reverted = readRollouts(store, DEFAULT_NAMESPACE).filter(({ record }) => record.ended?.as === 'reverted')
+    this.wentBackMs = Math.max(0, ...reverted.map(({ record }) => record.ended?.wallMs ?? 0))
     this.#takenBack = new Set(reverted.map(({ revision }) => revision))
   }
 

@@ -299,10 +299,12 @@ function wasMute({ health, row, reachedMs, reachedAgoMs, process }: Look): boole
 }
 
 function wasSickByRecords({ process: { placement, live }, health, presence, final, reachedMs, old }: Look): boolean {
-  // Without an agent, only the last end shows a crash loop.
+  // Without an agent, only the last two ends show a crash loop. The last may have come between the change and this look.
+  const isRecent = (endedMs = 0): boolean => endedMs < reachedMs && reachedMs - endedMs < limits.verdictCrashedMs
   const isSameProcess = final?.identity.incarnation === live?.identity.incarnation
-  const endedAgoMs = final && !isSameProcess && isLoss(final) ? reachedMs - final.endedWallMs : -1
-  if (endedAgoMs > 0 && endedAgoMs < limits.verdictCrashedMs && !old.isCured(final)) return true
+  if (final && !isSameProcess && isLoss(final) && isRecent(final.endedWallMs) && !old.isCured(final)) return true
+  const hasEndedSince = final !== undefined && !placement && isLoss(final) && final.endedWallMs >= reachedMs
+  if (hasEndedSince && isRecent(final.lostBeforeWallMs) && !isRecent(old.wentBackMs)) return true
   if (placement?.unhealthySinceMs !== undefined && (placement.wallMs >= reachedMs || health.state !== 'healthy'))
     return placement.unhealthySinceMs < reachedMs
   // An instance between two hosts is unhealthy, but its program is not.

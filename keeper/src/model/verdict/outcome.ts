@@ -3,7 +3,7 @@
 import { limits } from '../../base/limits.js'
 import { currentRun, instanceOf } from '../process.js'
 import { type Baseline, type MetricVerdict, metricText, metricVerdictSince } from '../status/expect.js'
-import { type Cause, type Facts, type Finding, hasChange, type Witness } from './types.js'
+import { type Cause, type Facts, type Finding, hasChange, runsNothing, type Witness } from './types.js'
 
 export interface Times {
   readonly watchMs: number
@@ -55,8 +55,10 @@ export const isServing = (facts: Pick<Facts, 'health' | 'arrival' | 'keys' | 'un
   facts.unjoinedMs === undefined
 
 /** A process that was sick fails every reload whose result is checked by its health. That is no refusal. */
-function refusalOf({ delivery, keys, wasSick, health }: Facts): string | undefined {
-  const isStillSick = wasSick && health.state !== 'healthy'
+function refusalOf(facts: Facts): string | undefined {
+  const { delivery, keys, wasSick, health, provenAgoMs, changedMs } = facts
+  // Health lags behind the first missed probe, so it counts only after a good one with the change.
+  const isStillSick = wasSick && (health.state !== 'healthy' || provenAgoMs > changedMs || runsNothing(facts))
   if (isStillSick) return delivery?.hasFailed ? undefined : delivery?.refusal
   return delivery?.refusal ?? keys?.fault
 }
