@@ -32,8 +32,8 @@ const inPhase = (groupOrder: number, test: ProjectConfig) =>
 const sources = [
   { find: '@keeper/proto/wire', replacement: source('./proto/src/wire.ts') },
   { find: '@keeper/proto', replacement: source('./proto/src/index.ts') },
-  { find: '@keeper/agent/mask', replacement: source('./agent/src/mask.ts') },
-  { find: '@keeper/agent/wanted', replacement: source('./agent/src/wanted.ts') },
+  { find: '@keeper/agent/mask', replacement: source('./agent/src/secrets/mask.ts') },
+  { find: '@keeper/agent/wanted', replacement: source('./agent/src/artefacts/wanted.ts') },
   { find: '@keeper/sdk/testing', replacement: source('./sdk/src/testing/index.ts') },
   { find: '@keeper/sdk/host-lock', replacement: source('./sdk/src/edge/host-lock.ts') },
   { find: '@keeper/sdk/state-dir', replacement: source('./sdk/src/edge/state-dir.ts') },

@@ -1,8 +1,8 @@
-import type { AllowList } from './allow-list.js'
 import type { ArtefactFolder, DataFolder, ExitFiles, Machine } from './machine.js'
 import type { AgentOptions } from './options.js'
+import type { AllowList } from './permissions/allow-list.js'
 import type { Stack } from './protocol.js'
-import type { Secrets } from './secrets.js'
+import type { Secrets } from './secrets/secrets.js'
 
 /** What the processes of one agent share. */
 export interface Host extends AgentOptions {

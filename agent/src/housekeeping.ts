@@ -1,13 +1,13 @@
 /** The periodic care of the agent's disk. */
 
 import { join } from 'node:path'
-import { roleOfName } from './bindings.js'
+import { wantedBy } from './artefacts/wanted.js'
 import type { Host } from './host.js'
-import type { Preflights } from './preflights.js'
+import type { Preflights } from './launch/preflights.js'
+import { roleOfName } from './permissions/bindings.js'
 import type { Inventory, Order, WantedArtefact } from './protocol.js'
-import { folderOf } from './state-file.js'
-import type { Supervisors } from './supervisors.js'
-import { wantedBy } from './wanted.js'
+import { folderOf } from './state/state-file.js'
+import type { Supervisors } from './supervise/supervisors.js'
 
 /** Updates `host.diskFault`, and wakes the supervisors so that they report a change of it. */
 export async function checkDisk(host: Host, supervisors: Supervisors): Promise<void> {

@@ -7,7 +7,7 @@ import { userInfo } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, onTestFinished, test } from 'vitest'
-import { readAllowList } from '../../agent/src/allow-list.js'
+import { readAllowList } from '../../agent/src/permissions/allow-list.js'
 import { Deployment } from '../../test/harness/deployment.js'
 import { writeTree } from '../../test/harness/tree.js'
 

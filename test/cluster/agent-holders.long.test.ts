@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { exists } from '../../agent/src/proc.js'
+import { exists } from '../../agent/src/system/proc.js'
 import { Deployment } from '../harness/deployment.js'
 import { until } from '../harness/keeper-process.js'
 import { buildRelease, isInClone, releasesOfRun } from '../harness/older-keeper.js'

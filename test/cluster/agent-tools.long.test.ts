@@ -8,7 +8,7 @@ import { once } from 'node:events'
 import * as fs from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'vitest'
-import { exists, signal } from '../../agent/src/proc.js'
+import { exists, signal } from '../../agent/src/system/proc.js'
 import { Deployment } from '../harness/deployment.js'
 import { writeTree } from '../harness/tree.js'
 

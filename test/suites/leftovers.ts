@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process'
 import { readFile, rm } from 'node:fs/promises'
-import { otherPids, signal } from '../../agent/src/proc.js'
+import { otherPids, signal } from '../../agent/src/system/proc.js'
 
 const readProc = (file: string): Promise<string> => readFile(`/proc/${file}`, 'utf8').catch(() => '')
 

@@ -185,4 +185,4 @@ export const gate: Readonly<Record<string, Suite>> = {
 }
 
 /** The quick tests of the agent, which needs Linux. All long tests need it, too. */
-export const linuxOnly: readonly string[] = ['agent/src/!(platform).test.ts', 'agent/src/install/*.test.ts']
+export const linuxOnly: readonly string[] = ['agent/src/*/*.test.ts']

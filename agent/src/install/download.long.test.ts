@@ -12,9 +12,9 @@ import { gzipSync } from 'node:zlib'
 import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { ArtefactServer, sumOf } from '../../../test/harness/artefact-server.js'
 import { TestAuthority } from '../../../test/harness/certificates.js'
-import { readAllowList } from '../allow-list.js'
-import { Artefacts } from '../artefacts.js'
+import { Artefacts } from '../artefacts/artefacts.js'
 import { limits } from '../limits.js'
+import { readAllowList } from '../permissions/allow-list.js'
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'keeper-download-')))
 const authority = new TestAuthority(folder, 'ca')

@@ -2,7 +2,7 @@
 
 import { existsSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileNameOf, isTarName, isUrl } from '../wanted.js'
+import { fileNameOf, isTarName, isUrl } from '../artefacts/wanted.js'
 import { formatOf } from './formats.js'
 import type { Installed, Job } from './job.js'
 import { copyLocal } from './local.js'

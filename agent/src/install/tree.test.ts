@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { seededRandom } from '../../../keeper/src/base/testing/seeded-random.js'
-import { isBelow } from '../bindings.js'
+import { isBelow } from '../permissions/bindings.js'
 import { DiskBudget, Tree } from './tree.js'
 
 test('random links are refused exactly when the kernel follows one of them out', async () => {

@@ -1,6 +1,6 @@
 import type { Mutant } from '../mutant.js'
 
-const supervisor = 'agent/src/supervisor.ts'
+const supervisor = 'agent/src/supervise/supervisor.ts'
 
 /** An agent runs one process of each name, with the program that the keepers want. */
 export const agent: readonly Mutant[] = [
@@ -18,7 +18,7 @@ export const agent: readonly Mutant[] = [
     bug: 'an agent lets a process run on when its order has a new generation',
     patches: [
       {
-        file: 'agent/src/stops.ts',
+        file: 'agent/src/supervise/stops.ts',
         find: '(order.generation !== generation) return { ...ordered',
         replace: '(false) return { ...ordered',
       },
@@ -29,7 +29,7 @@ export const agent: readonly Mutant[] = [
   {
     name: 'agent-keeps-a-name-that-moved',
     bug: 'an agent that comes back keeps the processes that were replaced while it was away',
-    patches: [{ file: 'agent/src/supervisors.ts', find: 'if (!paths.has(path))', replace: 'if (false)' }],
+    patches: [{ file: 'agent/src/supervise/supervisors.ts', find: 'if (!paths.has(path))', replace: 'if (false)' }],
     noticed: ['liveness'],
   },
 ]

@@ -1,10 +1,10 @@
 /** Files, ports and child processes of a simulated computer. `plugin.ts` says what each export stands in for. */
 
 import { EventEmitter } from 'node:events'
-import type { Rendering } from '../../../../agent/src/config-files.js'
+import type { Rendering } from '../../../../agent/src/files/config-files.js'
 import { limits } from '../../../../agent/src/limits.js'
-import type { ProbeTarget } from '../../../../agent/src/probe.js'
-import type { Spent } from '../../../../agent/src/tree.js'
+import type { ProbeTarget } from '../../../../agent/src/proxy/probe.js'
+import type { Spent } from '../../../../agent/src/system/tree.js'
 import { tree } from '../../../../keeper/src/features/config/compile/testing/tree.js'
 import type { SourceTree } from '../../../../keeper/src/features/config/compile/types.js'
 import { present, type System, systemOf } from './present.js'

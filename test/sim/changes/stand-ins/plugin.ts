@@ -11,12 +11,12 @@ const MACHINE = join(here, 'machine.ts')
 
 /** File → its declarations that give way to those of `machine.ts`. None of them judges or waits for a change. */
 const declarations: Readonly<Record<string, readonly string[]>> = {
-  'agent/src/ports.ts': ['isFree'],
-  'agent/src/probe.ts': ['probe'],
-  'agent/src/proc.ts': ['otherPids', 'statOf'],
-  'agent/src/rendered.ts': ['withDrafts'],
-  'agent/src/slot-guard.ts': ['SlotGuard', 'readSlotFile'],
-  'agent/src/tree.ts': ['Tree'],
+  'agent/src/launch/ports.ts': ['isFree'],
+  'agent/src/proxy/probe.ts': ['probe'],
+  'agent/src/system/proc.ts': ['otherPids', 'statOf'],
+  'agent/src/files/rendered.ts': ['withDrafts'],
+  'agent/src/proxy/slot-guard.ts': ['SlotGuard', 'readSlotFile'],
+  'agent/src/system/tree.ts': ['Tree'],
   'keeper/src/base/host.ts': ['placeOf'],
   'keeper/src/cli/client/retry.ts': ['newRequestId'],
   'keeper/src/cli/exec/signal-relay.ts': ['SignalRelay'],

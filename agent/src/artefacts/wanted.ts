@@ -1,0 +1,45 @@
+/** Describes the artefact that a program needs. The keepers use it too, for prefetches ahead of a rollout. */
+
+import type { Artefact, Fetched, Program, WantedArtefact } from '../protocol.js'
+
+export const isUrl = (from: string): boolean => /^[a-z]+:\/\//i.test(from)
+
+/** Returns the file name in the artefact's path or URL, such as `room-1.8.2.tar.gz`, without login or query. */
+export function fileNameOf({ from }: Artefact): string {
+  const path = isUrl(from) ? from.replace(/^(\w+:\/\/)[^/]*@/, '$1').replace(/[?#].*/s, '') : from
+  return path.split('/').findLast((part) => part !== '') ?? ''
+}
+
+/** A file with such a name must be an archive, and is always unpacked. */
+export const isTarName = (name: string): boolean => /\.(?:tar|tar\.gz|tgz)$/i.test(name)
+
+/** Zip files that a runtime opens itself. */
+const packageNames = /\.(?:[jwe]ar|[hj]pi|whl|egg|pyz|pex|phar)$/i
+
+/** The program's artefact. It stays packed (`staysFile`) if it is a package, or if the program's arguments name it. */
+export function wantedBy(
+  { artefact, user, command, init = [], check = [], verify = [], env = {} }: Program,
+  role?: string,
+): WantedArtefact | undefined {
+  if (!artefact) return undefined
+  const name = fileNameOf(artefact)
+  // `./app` as the command and `app/main.js` refer to the contents of an archive `app`, so they do not count.
+  const args = [...command.slice(1), ...init, ...check, ...verify, ...Object.values(env)].map(String)
+  // Matches the file name as a whole word. A name without a dot does not match before a `/`, where it is a folder.
+  const mention = new RegExp(
+    `(?<![\\w.-])${name.replace(/[^\w]/g, '\\$&')}(?![\\w.-]${name.includes('.') ? '' : '|/'})`,
+  )
+  const staysFile = !isTarName(name) && (packageNames.test(name) || args.some((arg) => mention.test(arg)))
+  return { ...artefact, ...(user !== undefined && { user }), ...(role !== undefined && { role }), staysFile }
+}
+
+export const isSameArtefact = (a: WantedArtefact, b: WantedArtefact): boolean =>
+  (['from', 'sha256', 'login', 'user', 'staysFile', 'role'] as const).every((key) => a[key] === b[key])
+
+/** Whether a `Fetched` report is about this artefact. Older agents report for all users or roles at once. */
+export function isOutcomeFor(wanted: WantedArtefact, { artefact, isForUser, isForRole }: Fetched): boolean {
+  if (!isForUser) return artefact.from === wanted.from && artefact.sha256 === wanted.sha256
+  return isForRole
+    ? isSameArtefact(artefact, wanted)
+    : isSameArtefact({ ...artefact, role: '' }, { ...wanted, role: '' })
+}

@@ -1,0 +1,210 @@
+/** Renders and writes the config files of a program under an agent, as its `deploy` describes them. */
+
+import { randomUUID } from 'node:crypto'
+import { constants, lstatSync, renameSync } from 'node:fs'
+import { type FileHandle, open, readlink, rm } from 'node:fs/promises'
+import { basename, dirname, join, resolve } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { FedConfigs } from '@keeper/sdk'
+import { codeOf, reasonOf } from '../errors.js'
+import type { Host } from '../host.js'
+import { environmentOf, expand, upTargetOf } from '../launch/launch.js'
+import { limits } from '../limits.js'
+import type { InstanceLists } from '../lists/instance-lists.js'
+import { allowedFor, pathFrom, pathOf, whyOutOfReach } from '../permissions/allow-list.js'
+import { idsOf, mayEnter } from '../permissions/as-user.js'
+import { isBelow, roleOfName } from '../permissions/bindings.js'
+import { workFolderOf } from '../permissions/own-files.js'
+import type { Lists, ProcessValues } from '../protocol.js'
+import { confirmUp, endsProgram, NotUp } from '../proxy/probe.js'
+import type { Launch, Started } from '../state/saved-state.js'
+import type { Running } from '../supervise/running.js'
+import type { Check } from './check.js'
+import { type FileRules, hashOf, type ProgramFiles, type Rendering } from './config-files.js'
+
+/** Returns the KEEPER_PROCESS value that marks the check commands of an instance. */
+export const checkMarkerOf = (marker: string): string => join(marker, 'check')
+
+/** The same for `verify`, which may run beside a check. */
+export const verifyMarkerOf = (marker: string): string => join(marker, 'verify')
+
+/** Parses `deploy.render`. Each key is a config name with an optional `#` and JSON pointer; its value is the file. */
+export const targetsOf = (launch: Launch): { name: string; pointer: string; file: string }[] =>
+  Object.entries(launch.order.program.render ?? {}).map(([what, file]) => {
+    const [name = '', pointer = ''] = what.split(/#(.*)/s)
+    return { name, pointer, file: resolve(launch.cwd, expand(file, launch)) }
+  })
+
+const valuesOf = ({ order, data, ports }: Launch): ProcessValues => ({
+  instance: order.path.split('/')[2] ?? '',
+  data,
+  port: (name) => (Object.hasOwn(ports, name) ? ports[name] : undefined),
+})
+
+/** Refuses a list of the own role if each change restarts the program, because each restart would change the list. */
+const withoutRestartLoop = ({ order }: Launch, lists: Lists): Lists => ({
+  ...lists,
+  async of(role) {
+    if (order.program.onChange === 'restart' && role === roleOfName(order.path))
+      throw new Error(`${role} lists itself, so onChange: restart would never end: use deploy.signal`)
+    return await lists.of(role)
+  },
+})
+
+export function rulesOf(
+  host: Host,
+  launch: Launch,
+  running: () => Running | undefined,
+  lists: InstanceLists,
+  isUnhealthy: () => boolean,
+): FileRules {
+  const { onChange, check, verify, signal: given } = launch.order.program
+  const name = `SIG${given?.replace(/^SIG/, '')}`
+  const commandOf = (args: readonly unknown[], marker: string): Check => ({
+    command: args.map((arg) => expand(String(arg), launch)),
+    cwd: launch.cwd,
+    env: environmentOf(host, launch),
+    user: idsOf(launch.user),
+    marker,
+  })
+  const renderAll = (configs: FedConfigs, from: Lists): Promise<Rendering[]> =>
+    Promise.all(
+      targetsOf(launch).map(async (one) => ({
+        file: one.file,
+        text: await host.render(one, configs[one.name] ?? { value: undefined }, valuesOf(launch), from),
+      })),
+    )
+  return {
+    onChange: onChange ?? (given ? 'signal' : undefined),
+    check: check && commandOf(check, checkMarkerOf(launch.marker)),
+    verify: verify && commandOf(verify, verifyMarkerOf(launch.marker)),
+    render: (configs, purpose) => lists.render(purpose, (from) => renderAll(configs, withoutRestartLoop(launch, from))),
+    write: (files) =>
+      withDrafts(host, launch, files, async (drafts) => {
+        try {
+          // Both loops are synchronous, so no other role of this agent can create its file between check and rename.
+          for (const draft of drafts) requireReplaceable(launch, draft)
+          for (const { from, to } of drafts) renameSync(from, to)
+        } catch (error) {
+          cannotWrite(files)(error)
+        }
+      }),
+    withDraft: (one, use) =>
+      withDrafts(host, launch, [one], ([draft]) => use(join(dirname(one.file), basename(draft?.from ?? '')))),
+    reloader() {
+      const program = running()
+      if (!program || program.started.signalledWallMs !== undefined) return undefined
+      return { pid: program.pid, name, send: () => program.signal(name) }
+    },
+    async confirm(_revision, signal) {
+      const program = running()
+      // A signal such as SIGTERM is meant to end the program, so there is no health to confirm.
+      if (endsProgram(name) || !program) return
+      // A probe that failed before the signal says nothing about the new file.
+      const target = isUnhealthy() ? undefined : upTargetOf(launch)
+      const survives = sleep(limits.reloadMs, undefined, { signal }).then(() => target && confirmUp(target, signal))
+      const reason = await Promise.race([survives, program.gone])
+      if (program.exit) throw new Error(`the program ended after ${name}: ${program.exit.reason}`)
+      if (reason && target) throw new NotUp(`the program is not up after ${name}: ${reason}`, target)
+    },
+  }
+}
+
+/**
+ * Reconstructs the hashes for a program that an older agent started without storing them. That agent signalled each
+ * change. A file that is newer than the process is not one that it started with.
+ */
+export async function filesOnDisk(host: Host, { launch, wallMs }: Started): Promise<ProgramFiles> {
+  const [started, told]: [Record<string, string>, Record<string, string>] = [{}, {}]
+  const { signal, onChange } = launch.order.program
+  for (const { file } of targetsOf(launch)) {
+    const folder = (await openFolder(host, launch, file).catch(() => undefined))?.handle
+    const flags = constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOFOLLOW
+    const handle = folder && (await open(join(pathOf(folder), basename(file)), flags).catch(() => undefined))
+    await folder?.close()
+    const stats = await handle?.stat()
+    if (handle && stats?.isFile() && stats.size <= limits.renderedBytesMax) {
+      const hash = hashOf(await handle.readFile('utf8'))
+      if (stats.mtimeMs <= wallMs + 1) started[file] = hash
+      if (started[file] || signal || onChange) told[file] = hash
+    }
+    await handle?.close()
+  }
+  return { started, told }
+}
+
+/** Opens a target's folder. It checks the opened descriptor, because a program may swap the folder for a link. */
+async function openFolder(host: Host, launch: Launch, file: string): Promise<Folder> {
+  const { user, data, stateDir, marker } = launch
+  const allowed = allowedFor(host.allowed, roleOfName(launch.order.path))
+  const path = dirname(file)
+  const handle = await open(path, constants.O_RDONLY | constants.O_DIRECTORY).catch((error: unknown) => {
+    throw codeOf(error) === 'ENOENT' ? new Error(`${path} does not exist`) : error
+  })
+  try {
+    const real = await readlink(pathOf(handle))
+    const own = [workFolderOf(marker), stateDir, data].find((one) => one && isBelow(one, real))
+    const refusal = own ? undefined : whyOutOfReach(allowed, host.dataDir, real)
+    if (refusal) throw new Error(`${path} ${refusal}`)
+    const cwd = own ?? allowed.folders[0]
+    if (idsOf(user) && !(await mayEnter(user, cwd, pathFrom(cwd, real), handle.fd)))
+      throw new Error(`user ${user.name} may not enter ${path}`)
+    return { handle, isWork: own === workFolderOf(marker) }
+  } catch (error) {
+    await handle.close()
+    throw error
+  }
+}
+
+interface Folder {
+  readonly handle: FileHandle
+  /** True inside the process's own copy of the artefact, where an older agent may have left files of its own. */
+  readonly isWork: boolean
+}
+
+/** Throws unless the target is missing, or is a file that the program's user owns or that lies in its own copy. */
+function requireReplaceable({ user }: Launch, { folder, to }: Draft): void {
+  const found = lstatSync(to, { throwIfNoEntry: false })
+  if (found?.isDirectory()) throw new Error(`${basename(to)} is a folder`)
+  if (found && found.uid !== user.uid && !folder.isWork)
+    throw new Error(`${basename(to)} belongs to uid ${found.uid}: remove it, or give it to user ${user.name}`)
+}
+
+const cannotWrite =
+  (files: readonly Rendering[]) =>
+  (cause: unknown): never => {
+    throw new Error(`cannot write ${files.map(({ file }) => file).join(', ')}: ${reasonOf(cause)}`, { cause })
+  }
+
+interface Draft {
+  readonly folder: Folder
+  /** The temporary file and the target. Both paths go through the descriptor of `folder`. */
+  readonly from: string
+  readonly to: string
+}
+
+/** Writes all texts to temporary files, then calls `use`. So a full disk leaves the real files unchanged. */
+async function withDrafts<Result>(
+  host: Host,
+  launch: Launch,
+  files: readonly Rendering[],
+  use: (drafts: readonly Draft[]) => Promise<Result>,
+): Promise<Result> {
+  const drafts: Draft[] = []
+  const write = async ({ file, text }: Rendering): Promise<void> => {
+    const folder = await openFolder(host, launch, file)
+    // The draft keeps the extension, because a check may detect the format by it.
+    const from = join(pathOf(folder.handle), `.keeper-${randomUUID()}-${basename(file).slice(-50)}`)
+    const draft = { folder, from, to: join(pathOf(folder.handle), basename(file)) }
+    drafts.push(draft)
+    requireReplaceable(launch, draft)
+    const handle = await open(from, 'wx', 0o600)
+    await Promise.all([handle.writeFile(text), handle.chown(launch.user.uid, -1)]).finally(() => handle.close())
+  }
+  try {
+    for (const one of files) await write(one).catch(cannotWrite(files))
+    return await use(drafts)
+  } finally {
+    for (const { folder, from } of drafts) await rm(from, { force: true }).finally(() => folder.handle.close())
+  }
+}

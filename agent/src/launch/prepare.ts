@@ -1,0 +1,115 @@
+import { join } from 'node:path'
+import { wantedBy } from '../artefacts/wanted.js'
+import type { Host } from '../host.js'
+import { limits } from '../limits.js'
+import { sleep } from '../machine.js'
+import { allowedFor, allowedUser, type User } from '../permissions/allow-list.js'
+import { roleOfName } from '../permissions/bindings.js'
+import { makeWorkFolder } from '../permissions/own-files.js'
+import type { Explained, Order, RunState } from '../protocol.js'
+import { hasJoinedBefore, lastGoodFolder, removeOldFolders } from '../state/last-good.js'
+import type { Launch, Saved } from '../state/saved-state.js'
+import { folderNameOf } from '../state/state-file.js'
+import { upTargetOf } from './launch.js'
+import { isFree, type PortNumbers, type Ports } from './ports.js'
+
+export interface Preparation {
+  readonly host: Host
+  readonly order: Order
+  /** The instance's folder in the agent's data folder. */
+  readonly folder: string
+  /** `prepare` stores the chosen ports and the credential here. */
+  readonly saved: Saved
+  readonly ports: Ports
+  setState(state: RunState, why?: Explained | string): void
+  /** Waits for `work`, but rejects as soon as the order changes. */
+  whileWanted<Result>(work: Promise<Result>): Promise<Result>
+}
+
+/** Gets all that a process needs to start: user, artefact, ports, credential. Rejects with a reason for people. */
+export async function prepare(preparation: Preparation): Promise<Launch> {
+  const { host, order, folder, saved, whileWanted } = preparation
+  const allowed = allowedFor(host.allowed, roleOfName(order.path), order.program)
+  const user = allowedUser(allowed, order.program.user)
+  const cwd = (await artefactFolder(preparation, user)) ?? allowed.folders[0]
+  saved.ports = await freePorts(preparation)
+  // Called only to throw early if `deploy.up` names an unknown port.
+  upTargetOf({ order, ports: saved.ports })
+  const data = await dataFolder(preparation, user)
+  // A crashed process keeps its credential, so that its restart needs no keeper.
+  if (saved.token === '') {
+    saved.token = host.newToken()
+    preparation.setState('launching')
+    // The report carries the token's hash, which the keepers need before the process can join with the token.
+    await whileWanted(Promise.race([host.report(), sleep(host.machine, limits.credentialMs)]))
+  }
+  const stateDir = lastGoodFolder(folder, `state-${user.name}`, saved, order.program)
+  await removeOldFolders(host.machine, folder, saved, order.program)
+  // On a full disk the process runs without the folder.
+  await host.machine.makePrivateFolder(stateDir, user.uid)
+  const needsKeepers = !hasJoinedBefore(saved, order.program)
+  return {
+    order,
+    user,
+    cwd,
+    data,
+    ports: saved.ports,
+    address: host.address,
+    marker: folder,
+    token: saved.token,
+    stateDir,
+    lastGoodKey: saved.lastGoodKey,
+    needsKeepers,
+  }
+}
+
+async function artefactFolder(
+  { host, order, folder, saved, setState, whileWanted }: Preparation,
+  user: User,
+): Promise<string | undefined> {
+  const artefact = wantedBy(order.program, roleOfName(order.path))
+  if (!artefact) return undefined
+  if (saved.report.state === 'placed') setState('fetching')
+  let isWaiting = true
+  // A failed instance keeps its reason and reports no progress, because each report costs the keepers a write.
+  const onProgress = (text: string): void => {
+    if (isWaiting && saved.report.state !== 'failed') setState('fetching', text)
+  }
+  const shared = await whileWanted(host.artefacts.fetch(artefact, onProgress)).finally(() => {
+    isWaiting = false
+  })
+  // Rendered files need a private copy of the artefact, because two processes may get different values.
+  return order.program.render ? makeWorkFolder(shared, folder, user) : shared
+}
+
+/** Opens the data folder. A lost folder is an error, because a new empty one would hide the loss. */
+async function dataFolder({ host, order }: Preparation, user: User): Promise<string | undefined> {
+  const { path, program, pin } = order
+  if (!program.data) return undefined
+  if (!pin) throw new Error('the keepers have not pinned it to this host: deploy.data needs keepers of 0.12.0 or later')
+  // A pin ties the instance to this host. `made` means that the folder has existed here before.
+  if (pin === 'made' && !(await host.data.list()).includes(path)) {
+    const folder = join(host.dataDir, 'data', folderNameOf(path))
+    throw new Error(
+      `its data folder ${folder} is missing: put it back, or keeper data move ${path.split('/')[2]} --empty`,
+    )
+  }
+  return host.data.open(path, user)
+}
+
+/** Waits until the instance's previous ports are free. If they stay in use, it chooses others. */
+async function freePorts({ host, order, saved, ports, setState, whileWanted }: Preparation): Promise<PortNumbers> {
+  const chosen = await ports.choose(order.program.ports, saved.ports)
+  const deadline = host.machine.monotonicMs() + limits.portWaitMs
+  for (const port of Object.values(chosen))
+    while (!(await isFree(port))) {
+      // Without former ports, `choose` takes only free ones.
+      if (host.machine.monotonicMs() > deadline) return ports.choose(order.program.ports, {})
+      setState('launching', {
+        reason: `waits for port ${port}, which is still taken`,
+        cause: { kind: 'port-taken', port },
+      })
+      await whileWanted(sleep(host.machine, limits.pollMs))
+    }
+  return chosen
+}

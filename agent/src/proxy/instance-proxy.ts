@@ -1,0 +1,116 @@
+import { needsProxy } from '../launch/launch.js'
+import { limits } from '../limits.js'
+import type { Report } from '../protocol.js'
+import type { Launch } from '../state/saved-state.js'
+import type { Instance } from '../supervise/instance.js'
+import type { Running } from '../supervise/running.js'
+import { hasJoinedItself } from '../supervise/up.js'
+import { lacksOwnFolder, withNewKeys, workingOrder } from './new-keys.js'
+import { ProxySession } from './proxy.js'
+import { slotOfEarlierAgent } from './slot-guard.js'
+
+/** Opens and closes an instance's proxy session: the session that the agent keeps for a program without the SDK. */
+export class InstanceProxy {
+  readonly #instance: Instance
+  #session: ProxySession | undefined
+
+  constructor(instance: Instance) {
+    this.#instance = instance
+  }
+
+  /** Undefined for a program with the SDK, and between attempts. */
+  get session(): ProxySession | undefined {
+    return this.#session
+  }
+
+  /**
+   * Waits until a program without the SDK may start: its files are written, and it has a slot if it needs one.
+   * Resolves with the launch to use. With `isRetry`, the report keeps the last failure meanwhile.
+   */
+  async awaitMayStart(launch: Launch, isRetry: boolean): Promise<Launch> {
+    const instance = this.#instance
+    const proxy = this.#open(launch)
+    while (instance.isCurrent(launch.order)) {
+      if (!proxy || proxy.state === 'wanted') return proxy?.launch ?? launch
+      if (proxy.state === 'joining' && instance.hasOtherKeys(launch.order)) break
+      proxy.followKeys()
+      if (proxy.state === 'failed' || proxy.state === 'over') throw new Error(proxy.reason || 'it lost its slot')
+      if (proxy.state === 'standby' && launch.order.hasSlots)
+        instance.setState('running', 'it starts when it gets a slot')
+      else if (proxy.reason) instance.setState('failed', proxy.reason)
+      else if (!isRetry) instance.setState('launching', 'waits for its configs')
+      await instance.wakeups.next()
+    }
+    throw new Error('stopped before it started')
+  }
+
+  /** Resumes the slot of an adopted program without the SDK early: the slot must be confirmed within its TTL. */
+  keepSlot({ started, exit }: Running): void {
+    const { saved, host } = this.#instance
+    if (this.#session) this.#session.guard()
+    else if (!exit && !started.hasSdk && needsProxy(started.launch.order.program) && slotOfEarlierAgent(saved, host))
+      this.#open(started.launch)
+  }
+
+  /**
+   * Ends the session of a slot's holder that has joined by itself, and asks the keepers to pass the slot on to it. The
+   * program's own SDK then keeps the slot, and stops it in time.
+   */
+  async passSlotOn(running: Running): Promise<void> {
+    const { session, order } = this.#instance.saved
+    const epoch = this.#session?.slotEpoch
+    if (!epoch || !session || !order.hasSlots || !running.started.hasSdk) return
+    running.fencedAtMs = undefined
+    this.#instance.amendReport({ slotHeir: { epoch, session } })
+    await this.close('it has joined by itself')
+  }
+
+  /** Keeps the session of a running program open. If the session fails, the program runs on. */
+  async keepOpen({ started }: Running): Promise<void> {
+    const instance = this.#instance
+    const { saved, host } = instance
+    if (this.#session?.state === 'failed') {
+      instance.setState('running', this.#session.reason)
+      await this.close(this.#session.reason)
+      await instance.wakeups.next(limits.steadyMs)
+    }
+    if (!needsProxy(started.launch.order.program)) {
+      const next = withNewKeys(started.launch, workingOrder(saved))
+      // Take the changed `deploy` settings. Not with slots: a new proxy session would stop a program that has no slot.
+      if (next && !saved.session && !next.order.hasSlots && !lacksOwnFolder(started.launch, next)) started.launch = next
+    }
+    // A second session would take the instance from a program that has the SDK after all.
+    if (!this.#session && hasJoinedItself(saved, host)) return
+    if (!this.#session) this.#open(started.launch)
+    this.#session?.followKeys()
+    if (!this.#session && saved.report.revision !== undefined)
+      instance.amendReport({ revision: undefined, keysFault: undefined })
+  }
+
+  async close(reason: string): Promise<void> {
+    await this.#session?.close(reason)
+    this.#session = undefined
+  }
+
+  /** Opens a session if the program needs one. */
+  #open(launch: Launch): ProxySession | undefined {
+    if (!needsProxy(launch.order.program)) return undefined
+    const instance = this.#instance
+    this.#session = new ProxySession({
+      host: instance.host,
+      tell: (text) => instance.tell(text),
+      launch,
+      saved: instance.saved,
+      running: () => instance.running,
+      save: (more) => {
+        if (!more) void instance.file.save()
+        else if (differsFrom(instance.saved.report, more)) instance.amendReport(more)
+      },
+      changed: () => instance.wakeups.wake(),
+    })
+    return this.#session
+  }
+}
+
+const differsFrom = (report: Report, more: Partial<Report>): boolean =>
+  Object.entries(more).some(([key, value]) => report[key as keyof Report] !== value)

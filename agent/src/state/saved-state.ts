@@ -1,0 +1,103 @@
+/** The types of an agent's state files. Later releases read these files, so their keys must not change. */
+
+import type { Hashes, ProgramFiles } from '../files/config-files.js'
+import type { PortNumbers } from '../launch/ports.js'
+import type { User } from '../permissions/allow-list.js'
+import type { Order, ProcessCause, Program, Report, Stack } from '../protocol.js'
+import type { ProcessId } from '../system/proc.js'
+
+/** All that was chosen for one start of a process. */
+export interface Launch {
+  /** The instance's desired state, as the keepers sent it. */
+  readonly order: Order
+  readonly user: User
+  readonly cwd: string
+  /** Its persistent folder, if its role has `data`. */
+  readonly data?: string | undefined
+  readonly ports: PortNumbers
+  /** The host's address, which the process gets with its ports. Absent if an agent up to 0.12.0 started it. */
+  readonly address?: string
+  /** The instance's folder. It is also the process's KEEPER_PROCESS, which its descendants inherit. */
+  readonly marker: string
+  /** Its credential. */
+  readonly token: string
+  /** A folder that its user may write to. */
+  readonly stateDir: string
+  /** The key that encrypts the secrets in that folder. */
+  readonly lastGoodKey?: string
+  /** True if the process has no last good values, so that it cannot run before a keeper answers. */
+  readonly needsKeepers?: boolean
+}
+
+/** Why a process is being stopped. With `isFault` the stop counts as a crash, and a backoff follows. */
+export interface Stop {
+  readonly why: string
+  readonly cause: ProcessCause
+  readonly isFault?: boolean
+  /** True if the process is restarted because it is unhealthy. Its stack is then captured first. */
+  readonly wantsStack?: boolean | undefined
+}
+
+/** What an agent must remember of a process to adopt it. */
+export interface Started {
+  readonly id: ProcessId
+  /** The shell that records its exit code. Absent if an agent before 0.12.0 started the process. */
+  readonly parent?: ProcessId | undefined
+  /** The script that copies its output to the log. */
+  relay?: ProcessId | undefined
+  launch: Launch
+  readonly wallMs: number
+  /** The same moment by `Machine.monotonicMs`. Absent if an agent up to 0.12.0 started the process. */
+  readonly monotonicMs?: number
+  files?: ProgramFiles | undefined
+  /** The newest `deploy.stopSignal` of its version. */
+  stopSignal?: string | undefined
+  /** True once the process has joined with its own SDK. */
+  hasSdk?: boolean
+  /** True once its own session has reported a lifecycle. From then on its SDK works only while it has a slot. */
+  hasLifecycle?: boolean
+  stop?: Stop
+  /** The stack trace that was taken before its stop. */
+  stack?: Stack
+  /**
+   * When it got the stop signal: `wallMs` plus its age. The next agent sends none, because many programs exit at once
+   * on a second one.
+   */
+  signalledWallMs?: number
+  /** True once the descendants that outlived the main process have got the stop signal too. */
+  isRestSignalled?: boolean
+}
+
+/** What an agent remembers of one instance: `processes/<cluster>,<role>,<instance>/state.json`. */
+export interface Saved {
+  readonly v: 1
+  order: Order
+  report: Report
+  ports: PortNumbers
+  /** The credential for the instance's processes. '' makes the next start create a new one. */
+  token: string
+  readonly lastGoodKey: string
+  started?: Started | undefined
+  /** The command of `deploy.init`, until its data folder is marked or cleared. */
+  init?: Started | undefined
+  /** The newest session of a process that this agent started. A restore of the keepers resets it to ''. */
+  session?: string | undefined
+  /** Such sessions, newest first. */
+  sessions?: readonly string[]
+  /** The last command whose process joined by itself, as JSON. */
+  sdkCommand?: string
+  /** True after `keeper agent stop`. */
+  isStoppedHere?: boolean
+  /** The generation of a job whose run has ended. */
+  done?: number
+  /** True while a job's process may have started and its end is not counted yet. */
+  isAttemptOpen?: true | undefined
+  /** The versions (`keyOf`) that had a session here, newest first. Absent in the state of an older agent. */
+  versions?: readonly string[]
+  /** The version that owns an older agent's last-good folders, which have no version suffix. */
+  firstVersion?: string
+  /** The files that passed their check last. */
+  checked?: { readonly version: string; readonly files: Hashes }
+  /** A program whose changed `deploy` settings failed their test, and the previous one (`kept`) that runs instead. */
+  refused?: { readonly generation: number; readonly program: Program; readonly kept: Program } | undefined
+}

@@ -1,0 +1,190 @@
+import type { Child } from '../launch/parent.js'
+import { limits } from '../limits.js'
+import type { InstanceProxy } from '../proxy/instance-proxy.js'
+import { noteJoined } from '../state/last-good.js'
+import type { Started } from '../state/saved-state.js'
+import type { Backoff } from './backoff.js'
+import { keepExit } from './exits.js'
+import { highMemoryOf } from './high-memory.js'
+import type { Instance } from './instance.js'
+import type { Job } from './job.js'
+import { type ProcessExit, Running } from './running.js'
+import { stopProcess } from './stop-process.js'
+import { reasonToStop } from './stops.js'
+import { UpWatch } from './up.js'
+
+/** Watches the current process of an instance: reports its state, stops it when it must, and records its end. */
+export class ProcessWatch {
+  /** Describes the processes that the last stop had to kill; empty if there were none. */
+  forced = ''
+  readonly #instance: Instance
+  readonly #proxy: InstanceProxy
+  readonly #job: Job
+  readonly #backoff: Backoff
+  readonly #upWatch: UpWatch
+
+  constructor(instance: Instance, proxy: InstanceProxy, job: Job, backoff: Backoff) {
+    this.#instance = instance
+    this.#proxy = proxy
+    this.#job = job
+    this.#backoff = backoff
+    this.#upWatch = new UpWatch({
+      host: instance.host,
+      saved: instance.saved,
+      setState: (state, why, more) => instance.setState(state, why, more),
+      changed: () => instance.wakeups.wake(),
+    })
+  }
+
+  /** Resolves when the process and all that it started are gone. Without `child` it is adopted. */
+  async untilGone(started: Started, child?: Child): Promise<void> {
+    const { host, saved, log, wakeups } = this.#instance
+    const proxy = this.#proxy
+    const running = this.#begin(started, child)
+    proxy.keepSlot(running)
+    await Promise.race([host.firstOrders, running.ended])
+    proxy.keepSlot(running)
+
+    while (!running.exit) {
+      const { holder } = saved.order
+      await this.#recogniseSession(running)
+      this.#recogniseLifecycle(started)
+      await proxy.passSlotOn(running)
+      // An order that came meanwhile may name a new session of this very process. Unrecognised, it counts as a rival.
+      if (saved.order.holder?.session !== holder?.session) continue
+      this.#killIfStopHangs(running)
+      const stop = reasonToStop(saved, host, running, proxy.session) ?? this.#job.reasonToStop(running.ageMs)
+      if (running.exit) break
+      if (stop) {
+        await stopProcess(this.#instance, running, proxy.session, stop)
+        break
+      }
+      await proxy.keepOpen(running)
+      await this.#upWatch.check(running, proxy.session)
+      const awaitsLifecycle = saved.report.slotHeir !== undefined && !started.hasLifecycle
+      const hasDeadline = awaitsLifecycle || (running.fencedAtMs ?? running.stopsUnhealthyAtMs) !== undefined
+      const isSteady = saved.report.state === 'running' && !hasDeadline
+      await wakeups.next(isSteady ? this.#job.leftMs(running.ageMs) : limits.pollMs)
+    }
+
+    this.#upWatch.stop()
+    await running.gone
+    await this.#recogniseSession(running)
+    const exit = await running.ended
+    if (exit.ageMs >= limits.steadyMs && !started.stop?.isFault) this.#backoff.reset()
+    this.#instance.running = undefined
+    this.forced = running.forced
+    await Promise.all([log.end(started), proxy.close(exit.reason)])
+    this.#recordEnd(started, exit)
+  }
+
+  /** Makes the process the instance's running one. */
+  #begin(started: Started, child: Child | undefined): Running {
+    const instance = this.#instance
+    this.forced = ''
+    const running: Running = new Running({
+      machine: instance.host.machine,
+      started,
+      child,
+      stopMs: () => instance.saved.order.stopMs,
+      changed: () => {
+        const why = started.stop?.why ?? running.exit?.reason
+        const cause = (started.stop ?? running.exit)?.cause
+        if (running.delay) instance.setState('stopping', { reason: `${why} · ${running.delay}`, cause })
+        void instance.file.save()
+      },
+      measured: () => this.#reportMemory(running),
+    })
+    instance.running = running
+    void running.ended.then(() => instance.wakeups.wake())
+    return running
+  }
+
+  /** Kills an unhealthy holder whose `stop` does not return, because the next holder must wait for its end. */
+  #killIfStopHangs(running: Running): void {
+    const { order, session } = this.#instance.saved
+    const { holder, stopMs } = order
+    const isStopping = running.started.hasSdk && holder?.stopsUnhealthy && holder.session === session
+    running.stopsUnhealthyAtMs = isStopping ? (running.stopsUnhealthyAtMs ?? running.ageMs) : undefined
+    if (running.stopsUnhealthyAtMs === undefined || running.ageMs - running.stopsUnhealthyAtMs < stopMs) return
+    running.kill(`not giving its slot back within ${stopMs / 1_000} s`, { kind: 'stop-timeout', limitMs: stopMs })
+  }
+
+  #reportMemory({ started, usage, exit }: Running): void {
+    const reported = this.#instance.saved.report.highMemory
+    const highMemory = highMemoryOf(reported, usage.rssBytes, started.launch.order.program.limits?.memory)
+    if (!exit && highMemory !== reported) this.#instance.amendReport({ highMemory })
+  }
+
+  /** Records the instance's current session, if it belongs to this process or to its proxy session. */
+  async #recogniseSession({ pid, started, tree }: Running): Promise<void> {
+    const { saved, host } = this.#instance
+    const { holder } = saved.order
+    const { hostname, pid: agentPid } = host.machine
+    // An agent before 0.12.0 did not save `hasSdk`.
+    const isKnown = holder?.session === saved.session && started.hasSdk !== undefined
+    if (!holder || isKnown || holder.machine !== hostname()) return
+    if (holder.pid !== pid && holder.pid !== agentPid && !(await tree.find()).includes(holder.pid)) return
+    saved.session = holder.session
+    saved.sessions = [...new Set([holder.session, ...(saved.sessions ?? [])])].slice(0, limits.sessionsKeptMax)
+    started.hasSdk = holder.pid !== agentPid
+    if (started.hasSdk) noteJoined(saved, started.launch.order.program)
+    this.#instance.amendReport({})
+  }
+
+  #recogniseLifecycle(started: Started): void {
+    const { saved, file } = this.#instance
+    const { holder } = saved.order
+    if (started.hasLifecycle || !started.hasSdk || holder?.session !== saved.session || holder?.state === 'joined')
+      return
+    started.hasLifecycle = true
+    void file.save()
+  }
+
+  /** Keeps the exit, and reports it as a requested stop, a finished job or a crash. */
+  #recordEnd(started: Started, exit: ProcessExit): void {
+    const instance = this.#instance
+    const { host, saved, log } = instance
+    const { stop } = started
+    const { isJob, generation } = started.launch.order
+    this.#job.ended(exit, stop)
+
+    const { session, report } = saved
+    const isDone = isJob && !stop && exit.code === 0
+    const wasAsked = stop !== undefined && !stop.isFault
+    const reason = [stop?.why ?? exit.reason, this.forced].filter(Boolean).join(' · ').slice(0, limits.reasonChars)
+    const { wallMs, ageMs } = exit
+    const { peakBytes } = exit.cause
+    const cause = stop ? { ...stop.cause, ageMs, ...(peakBytes && { peakBytes }) } : exit.cause
+    const last = { wallMs, ageMs, reason, cause }
+    keepExit(host, started, log, { ...last, planned: isDone || (wasAsked && !stop.wantsStack) })
+
+    saved.session = undefined
+    saved.started = undefined
+    if (wasAsked) this.#backoff.reset()
+    else this.#backoff.countFailure()
+    instance.tell(exit.reason)
+    if (this.forced && !exit.wasKilled) instance.tell(this.forced)
+    if (isDone) saved.done = generation
+
+    const exits = [...report.exits, last].slice(-limits.reportedExitsMax)
+    const gone = {
+      pid: 0,
+      restartFor: undefined,
+      probeFault: undefined,
+      highMemory: undefined,
+      slotHeir: undefined,
+      ...(session && { ended: { session, wasAsked: wasAsked || isDone, reason, cause } }),
+    }
+    if (wasAsked) {
+      // A stop after a steady run resets `restarts`. Otherwise the keepers would link the next start to the last crash.
+      const wasStable = !isJob && last.ageMs >= limits.steadyMs
+      instance.setState('stopping', last, {
+        ...gone,
+        ...(stop.wantsStack && { exits }),
+        ...(wasStable && { restarts: 0 }),
+      })
+    } else if (isDone) instance.setState('done', '', { ...gone, exits })
+    else instance.setState('backoff', last, { ...gone, exits, restarts: report.restarts + 1 })
+  }
+}

@@ -1,0 +1,143 @@
+/** Finds out when a process is up, and whether it stays up. */
+
+import { isDeepStrictEqual } from 'node:util'
+import type { Host } from '../host.js'
+import { needsProxy, upTargetOf } from '../launch/launch.js'
+import { limits } from '../limits.js'
+import type { Explained, Order, Report, RunState } from '../protocol.js'
+import { withNewKeys } from '../proxy/new-keys.js'
+import { Prober, type ProbeTarget, probe } from '../proxy/probe.js'
+import type { ProxySession } from '../proxy/proxy.js'
+import type { Saved, Started } from '../state/saved-state.js'
+import type { Running } from './running.js'
+import { ASKS_FOR_NO_SLOT } from './stops.js'
+
+export interface UpWatchOptions {
+  readonly host: Host
+  readonly saved: Saved
+  setState(state: RunState, why: Explained | string, more?: Partial<Report>): void
+  /** A probe has given a result. */
+  changed(): void
+}
+
+/** Whether the program has joined with its own SDK. That stays true if it hangs and its session expires. */
+export const hasJoinedItself = ({ started, order: { holder } }: Saved, { machine }: Host): boolean =>
+  started?.hasSdk === true || (holder !== undefined && holder.pid !== machine.pid && machine.proc.exists(holder.pid))
+
+/** False while a program with the SDK stands by, or is `busy` starting or draining. Its port may be closed then. */
+const mustAnswer = ({ hasSlots, holder }: Order): boolean =>
+  holder?.state !== 'busy' && (!hasSlots || holder?.slot !== undefined)
+
+/**
+ * Decides when a process is up, and probes a program that has the SDK, because a Go program's heartbeats continue
+ * through a deadlock. A program without the SDK is probed by its proxy session, which the agent keeps on its behalf.
+ */
+export class UpWatch {
+  readonly #options: UpWatchOptions
+  #target: ProbeTarget | undefined
+  #prober: Prober | undefined
+  #cancelRetry: (() => void) | undefined
+
+  constructor(options: UpWatchOptions) {
+    this.#options = options
+  }
+
+  /** Brings the report of a living process up to date. */
+  async check(running: Running, proxy: ProxySession | undefined): Promise<void> {
+    const { host, saved, setState } = this.#options
+    if (saved.report.state === 'running') return await this.#checkRunning(running.started, proxy)
+    const reason = await whyNotUp(running, saved)
+    // A program without rendered files may fetch its configs itself.
+    running.pauseStartTimeout(proxy?.isDisconnected === true && !running.started.launch.order.program.render)
+    if (running.exit) return
+    setState(reason === undefined ? 'running' : 'launching', reason ?? host.diskFault)
+    if (reason !== undefined) return
+    proxy?.up(true)
+    await this.#checkRunning(running.started, proxy)
+  }
+
+  stop(): void {
+    this.#cancelRetry?.()
+    this.#probe(undefined)
+  }
+
+  async #checkRunning(started: Started, proxy: ProxySession | undefined): Promise<void> {
+    const { host, saved, setState } = this.#options
+    const isOwn = hasJoinedItself(saved, host)
+    const isServing = isOwn && mustAnswer(saved.order)
+    // A holder that has handed its slot over stays unhealthy until it answers, because it may still be deadlocked.
+    const shouldProbe = isServing || (isOwn && saved.order.hasSlots && saved.report.probeFault !== undefined)
+    if (isServing && !proxy) await this.#tryNewUp(started)
+    this.#probe(shouldProbe ? upTargetOf(started.launch) : undefined)
+    if (isOwn) proxy?.stopProbing()
+    else proxy?.up()
+    // The supervisor reports the state of a proxied program that has not joined yet or is about to stop.
+    if (!isOwn && proxy && proxy.state !== 'wanted') return
+    const { report } = saved
+    const probeFault = this.#prober?.fault.slice(0, limits.reasonChars) || undefined
+    const reason = (isOwn ? probeFault : proxy?.probeFault) || report.keysFault || host.diskFault
+    setState('running', reason, probeFault === report.probeFault ? undefined : { probeFault })
+  }
+
+  /** Adopts a changed `deploy.up` only after it passes a probe. A proxy session does the same for its own program. */
+  async #tryNewUp(started: Started): Promise<void> {
+    const { host, saved, setState, changed } = this.#options
+    const [{ launch }, { order }] = [started, saved]
+    const next = withNewKeys(launch, order)
+    const isNew = next !== undefined && order.program.up !== launch.order.program.up
+    const target = isNew && upTargetOf(next)
+    const fault = target ? await probe(target) : undefined
+    this.#cancelRetry?.()
+    if (fault) {
+      saved.refused = { generation: order.generation, program: order.program, kept: launch.order.program }
+      this.#cancelRetry = host.machine.setTimer(limits.probeEveryMs, changed)
+    } else if (isNew) {
+      saved.refused = undefined
+      const program = { ...launch.order.program, up: order.program.up }
+      started.launch = { ...launch, order: { ...launch.order, program } }
+    }
+    const keysFault = fault && `r${order.revision} is refused: deploy.up: ${fault}`.slice(0, limits.reasonChars)
+    const revision = fault ? order.revision : undefined
+    const isTaken = isNew && !fault
+    if (isTaken || keysFault !== saved.report.keysFault || revision !== saved.report.revision)
+      setState(saved.report.state, saved.report, { keysFault, revision })
+  }
+
+  #probe(target: ProbeTarget | undefined): void {
+    if (isDeepStrictEqual(target, this.#target)) return
+    this.#prober?.stop()
+    this.#target = target
+    this.#prober = target && new Prober(target, this.#options.changed)
+    // The new prober keeps the reported fault, which a previous agent may have found, until a probe succeeds.
+    if (this.#prober) this.#prober.fault = this.#options.saved.report.probeFault ?? ''
+  }
+}
+
+/** Returns why a process is not up: undefined if it is up, '' if it reports its own state to the keepers. */
+async function whyNotUp(running: Running, saved: Saved): Promise<string | undefined> {
+  const { order } = running.started.launch
+  const { holder } = saved.order
+  const command = JSON.stringify(order.program.command)
+  const target = upTargetOf(running.started.launch)
+  if (target && order.hasSlots && running.started.hasSdk && !mustAnswer(saved.order)) {
+    if (holder?.state === 'joined') return ASKS_FOR_NO_SLOT
+    // It stands by for a moment until the keepers pass it the slot in which it was started.
+    running.joinedAtMs ??= running.ageMs
+    return holder?.state === 'ready' && running.ageMs - running.joinedAtMs >= limits.joinedMs ? undefined : ''
+  }
+  if (target) return probe(target)
+  // A job counts as up as soon as it has started.
+  if (order.isJob) return undefined
+  if (!needsProxy(order.program)) {
+    if (holder && holder.session === saved.session) {
+      saved.sdkCommand = command
+      running.joinedAtMs ??= running.ageMs
+      // A process that has joined but never calls the SDK's `run` counts as up after a short wait.
+      const neverRuns = holder.state === 'joined' && running.ageMs - running.joinedAtMs >= limits.joinedMs
+      return holder.state === 'ready' || neverRuns ? undefined : ''
+    }
+    // A new version that hangs before it joins must not pass for a program without the SDK.
+    if (saved.sdkCommand === command) return 'it has not joined'
+  }
+  return running.ageMs >= limits.steadyMs ? undefined : `it has not lived for ${limits.steadyMs / 1_000} s`
+}
