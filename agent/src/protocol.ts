@@ -54,6 +54,8 @@ export type Feature =
 export interface ProcessValues {
   readonly instance: string
   readonly data: string | undefined
+  /** The host's address. */
+  readonly address?: string | undefined
   port(name: string): number | undefined
 }
 

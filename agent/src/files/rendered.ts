@@ -35,9 +35,10 @@ export const targetsOf = (launch: Launch): { name: string; pointer: string; file
     return { name, pointer, file: resolve(launch.cwd, expand(file, launch)) }
   })
 
-const valuesOf = ({ order, data, ports }: Launch): ProcessValues => ({
+const valuesOf = ({ order, data, address, ports }: Launch): ProcessValues => ({
   instance: order.path.split('/')[2] ?? '',
   data,
+  address,
   port: (name) => (Object.hasOwn(ports, name) ? ports[name] : undefined),
 })
 
