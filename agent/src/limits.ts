@@ -83,8 +83,6 @@ export const limits = {
   listedNamesMax: 10_000,
   /** The most left-out instances of one role that a program reports. */
   omissionsMax: 200,
-  /** How long an instance stays in a list while it joins anew at the same addresses. */
-  rejoinMs: 5_000,
   /** How long a session stays open after its program died of a change, so that the failure is reported. */
   failureShownMs: 500,
   /** A program that gets no slot within this time counts as a standby. */

@@ -17,7 +17,8 @@ import { writeTree } from '../harness/tree.js'
 // It has no SDK and no graceful end. It notes the balancer's file as it was at its stop signal.
 const api = `const fs = require('fs'), { KEEPER_INSTANCE: name, KEEPER_PORT_HTTP: port } = process.env
   while (fs.existsSync('held')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100)
-  require('http').createServer((_, answer) => answer.end(process.argv[2])).listen(port, '127.0.0.1')
+  const status = () => (fs.existsSync('sick-' + name) ? 500 : 200)
+  require('http').createServer((_, answer) => answer.writeHead(status()).end(process.argv[2])).listen(port, '127.0.0.1')
   process.on('SIGTERM', () => {
     fs.appendFileSync('stops', name + ' ' + fs.readFileSync('lb.cfg', 'utf8').includes(':' + port) + '\\n')
     process.exit()
@@ -328,7 +329,7 @@ test('the list stays whole while keepers are away, and while agents restart', as
 
   expect(Object.keys(await finish())).toEqual(['one'])
   clearInterval(timer)
-  expect(fewest).toBeGreaterThan(0)
+  expect(fewest).toBe(3)
   await site.keeper('stop', 'shop/api/api-0')
   await eventually(listed).toEqual(['api-1', 'api-2'])
 
@@ -339,6 +340,43 @@ test('the list stays whole while keepers are away, and while agents restart', as
   await rm(join(site.folder, 'srv/lb.cfg'))
   process.kill(pid, 'SIGKILL')
   await eventually(listed).toEqual(['api-1', 'api-2'])
+})
+
+test('through the restart of their agent, a serving backend stays in discovery, and a dead or sick one does not', async () => {
+  const { eventually, site, apiRole, apply } = await scene(1, 3)
+  expect(await apply({ api: apiRole('one') })).toMatchObject({ code: 0 })
+  const { endpoints } = site.cluster
+  const caller = await Keeper.join({ cluster: 'shop', role: 'web', endpoints, logger: silentLogger, stateDir: false })
+  ends.push(() => caller.leave())
+  const peers = await caller.discover('shop/api')
+  const connected = () =>
+    peers
+      .pickMany(3)
+      .map(({ name }) => name)
+      .sort()
+      .join()
+  const [, dying] = (await site.placements('shop/api')).map(({ pid }) => pid)
+  await eventually(connected).toBe('api-0,api-1,api-2')
+  await writeTree(site.folder, { 'srv/sick-api-2': '' })
+  await eventually(connected).toBe('api-0,api-1')
+  const seen = new Set([connected()])
+  peers.onChange(() => seen.add(connected()))
+
+  const restart = async (meanwhile = async () => {}) => {
+    await site.killAgent('back', 'SIGTERM')
+    await eventually(async () => (await site.keeper('ps', 'shop/api/api-0')).stdout).toContain('connection is lost')
+    await meanwhile()
+    await site.startAgent('back')
+    await eventually(async () => (await site.keeper('ps', 'shop/api/api-0')).stdout).toMatch(/api-0 .* healthy/)
+  }
+  await restart()
+  expect([...seen]).toEqual(['api-0,api-1'])
+  await restart(async () => {
+    await writeTree(site.folder, { 'srv/held': '' })
+    process.kill(dying, 'SIGKILL')
+  })
+  await eventually(connected).toBe('api-0')
+  expect([...seen]).toEqual(['api-0,api-1', 'api-0'])
 })
 
 test('nginx under keeper exec follows a role from no instance on', async () => {

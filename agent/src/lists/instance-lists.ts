@@ -109,8 +109,6 @@ export class InstanceLists {
 
 const namesOf = (instances: readonly Instance[]): Set<string> => new Set(instances.map(({ name }) => name))
 
-const isJoining = ({ state }: Instance): boolean => state === 'joined' || state === 'standby' || state === 'starting'
-
 class ListedRole {
   /** True while the role is followed: from the first rendering that asks for it, until files without it run. */
   isListed = false
@@ -119,10 +117,7 @@ class ListedRole {
   readonly #source: ProgramRole
   readonly #changed: () => void
   readonly #isRunning: () => boolean
-  #instances: readonly Instance[] = []
-  /** The listed instances that are joining anew, and since when. */
-  #rejoining = new Map<string, number>()
-  #timer: NodeJS.Timeout | undefined
+  #instances: readonly Instance[]
   /** The names that the program may have. */
   #inUse = new Set<string>()
   /** The names that the files since `begin` may have. */
@@ -137,7 +132,7 @@ class ListedRole {
     this.#source = source
     this.#isRunning = isRunning
     this.#changed = changed
-    this.#instances = this.#current()
+    this.#instances = source.pickable()
     source.onChange(() => this.#refresh())
   }
 
@@ -182,7 +177,7 @@ class ListedRole {
 
   #refresh(): void {
     const before = this.#instances
-    this.#instances = this.#current()
+    this.#instances = this.#source.pickable()
     if (!this.isListed || isDeepStrictEqual(before, this.#instances)) return
     // The successor of an instance has its name, and must not inherit its fault.
     this.#stayed = namesOf(this.#instances.filter(({ name }) => this.#stayed.has(name)))
@@ -190,24 +185,6 @@ class ListedRole {
     for (const { name } of this.#instances) this.#recent.add(name)
     this.#use(this.#isRunning() ? new Set([...this.#inUse, ...this.#recent]) : namesOf(this.#instances))
     this.#changed()
-  }
-
-  /**
-   * The instances that may be picked. A listed one stays for a moment if it joins anew at the same addresses without
-   * having drained or left: its agent has restarted, or its session has ended in an outage of the keepers.
-   */
-  #current(): readonly Instance[] {
-    const now = performance.now()
-    const joining = new Map(this.#source.all().flatMap((one) => (isJoining(one) ? [[one.name, one] as const] : [])))
-    const sinceOf = (name: string): number => this.#rejoining.get(name) ?? now
-    const kept = this.#instances.filter(
-      ({ name, addresses, slot }) =>
-        !slot && isDeepStrictEqual(joining.get(name)?.addresses, addresses) && now - sinceOf(name) < limits.rejoinMs,
-    )
-    this.#rejoining = new Map(kept.map(({ name }) => [name, sinceOf(name)]))
-    clearTimeout(this.#timer)
-    if (kept.length > 0) this.#timer = setTimeout(() => this.#refresh(), limits.pollMs).unref()
-    return [...this.#source.pickable(), ...kept]
   }
 
   #use(names: Set<string>): void {

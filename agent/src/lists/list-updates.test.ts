@@ -100,16 +100,6 @@ test('a config without the list, and a program that has never started, hold up n
   expect(world).toMatchObject({ used: [], files: ['plain'] })
 })
 
-test('an instance that joins anew stays for a while, unless it has drained', async () => {
-  const { world, publish, change } = scene()
-  await publish('one')
-  await change({ b: 'draining' }, 0)
-  await change({ a: 'joined', b: 'starting' }, limits.rejoinMs - 1)
-  expect(world.files.at(-1)).toBe('one a')
-  await vi.advanceTimersByTimeAsync(2 * RELOAD_MS)
-  expect(world.files.at(-1)).toBe('one')
-})
-
 test.each([
   ['counts for the new config', 'plain', { files: ['plain', 'plain'], reports: ['applied'] }],
   [

@@ -111,6 +111,8 @@ export class ProxySession {
       this.#options.changed()
     }
     this.#prober = new Prober(target, report)
+    // An adopted program keeps its reported fault until a probe passes, or discovery would list it again.
+    if (!hasAnswered && !this.#isUp) this.#prober.fault = this.#options.saved.report.reason
     if (hasAnswered) report('')
     else void this.#prober.ask()
   }

@@ -5,6 +5,7 @@
 
 import { sinceVersion } from '../base/cluster-versions.js'
 import type { Operation, StoreReader } from '../store/types.js'
+import { throughAgentRestart } from './agent-restart.js'
 import { heldSlotOf, type LiveProcess, pathOf, readProcess } from './process.js'
 import { readPaths, readRecord, readRecords } from './read.js'
 import { labelsOf } from './records/process.js'
@@ -28,13 +29,16 @@ export function writesAtExpiry(store: StoreReader, lease: bigint): Operation[] {
   return [putOf(recordKey(DEFAULT_NAMESPACE, 'silent', path), encodeRecord('silent', { v: 1, instance: live, life }))]
 }
 
+/** The kinds of records that `readListed` reads. Their paths are those of instances, or of a role for `stopped`. */
+export const listKinds = ['instance', 'life', 'silent', 'run', 'placement', 'stopped'] as const
+
 /** The process of an instance, with a session or silent. One that is back stays unknown until it reports its state. */
 export function readListed(store: StoreReader, path: string): ListedProcess | undefined {
   const { live, ...process } = readProcess(store, path)
   const silent = process.life ? undefined : readRecord(store, DEFAULT_NAMESPACE, 'silent', path)?.record
   if (silent && (!live || live.identity.incarnation === silent.instance.identity.incarnation))
     return { path, live: silent.instance, life: { ...silent.life, away: true }, unknown: true }
-  return live && { ...process, live }
+  return live && throughAgentRestart(store, { ...process, live })
 }
 
 /** The instances of a role that have a session or are silent. */

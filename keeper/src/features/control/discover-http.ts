@@ -16,10 +16,12 @@ import type { Route } from '../../http/listener.js'
 import { LongPolls } from '../../http/long-polls.js'
 import { checkParameters, decodePath, invalid, readWait } from '../../http/query.js'
 import type { Registry } from '../../model/presence.js'
-import { readRecords } from '../../model/read.js'
+import { roleOf } from '../../model/process.js'
+import { hasRecord, readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { roleFileName } from '../../model/role.js'
 import { parseLabels } from '../../model/selector.js'
+import { listKinds } from '../../model/silent.js'
 import { watchRecords } from '../../runtime/record-watch.js'
 import { publicError } from '../../session/grpc/wire-status.js'
 import { allRights, type Rights } from '../../session/rights.js'
@@ -29,8 +31,6 @@ import type { DiscoverQuery } from './service.js'
 
 const prefix = '/v1/discover/'
 const parameters = ['key', 'count', 'strategy', 'near', 'except', 'wait']
-/** The kinds of records that a role's list is made of. */
-const listKinds = ['instance', 'life', 'silent'] as const
 
 interface HttpQuery extends DiscoverQuery {
   readonly waitMs: number
@@ -131,12 +131,14 @@ export class DiscoverHttp implements Route {
       current: (): Version => {
         const path = role.split('/')
         const records = listKinds.flatMap((kind) => readRecords(member.store, DEFAULT_NAMESPACE, kind, ...path))
-        return `${this.#registry.version} ${records.length} ${Math.max(0, ...records.map(({ kv }) => kv.modRevision))}`
+        const newest = records.reduce((most, { kv }) => Math.max(most, kv.modRevision), 0)
+        const isStopped = hasRecord(member.store, 'stopped', role)
+        return `${this.#registry.version} ${records.length} ${newest} ${isStopped}`
       },
       listen: (changed: () => void) => {
         const unlisten = this.#registry.onChange((name) => name === role && changed())
         const unwatch = watchRecords(member, DEFAULT_NAMESPACE, [...listKinds, 'config'], (change) => {
-          if (change.kind === '' || change.path.startsWith(`${role}/`) || change.path === roleFileName(role)) changed()
+          if (change.kind === '' || roleOf(change.path) === role || change.path === roleFileName(role)) changed()
         })
         return (): void => {
           unlisten()

@@ -6,7 +6,7 @@ import type { Presence, Registration, Registry, RosterSources } from '../../mode
 import { listedOf, presenceOf, Roster } from '../../model/presence.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { roleOfFile } from '../../model/role.js'
-import { readListed, readListedPaths } from '../../model/silent.js'
+import { listKinds, readListed, readListedPaths } from '../../model/silent.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { LocalSessions, Session } from '../../session/stream/session.js'
@@ -24,7 +24,7 @@ const isExcluded = ({ away, unknown }: Presence): boolean => away && !unknown
 export class PresenceFeed implements Controller {
   readonly name = 'discovery'
   readonly runsOn = 'every-member'
-  readonly watches = ['instance', 'life', 'silent', 'run', 'config', 'paused', 'stopped'] as const
+  readonly watches = [...listKinds, 'config', 'paused'] as const
   readonly batches: PresenceBatches
   readonly #clock: Clock
   readonly #store: StoreReader
@@ -66,9 +66,8 @@ export class PresenceFeed implements Controller {
     this.#refreshAll()
     return {
       changed: ({ kind, path }) => {
-        // A `life` record is a process's lifecycle report. A `run` record is an agent's report about the process.
-        if (kind === 'instance' || kind === 'life' || kind === 'silent' || kind === 'run') this.#refreshInstance(path)
-        else if (kind === 'stopped') this.#refreshStop(path)
+        if (kind === 'stopped') this.#refreshStop(path)
+        else if (kind !== 'config' && kind !== 'paused') this.#refreshInstance(path)
         else if (kind === 'paused' || roleOfFile(path) !== undefined) this.#refreshAll()
         return false
       },
@@ -209,10 +208,10 @@ export class PresenceFeed implements Controller {
     } else this.#update(role, [name], () => this.#read(path))
   }
 
-  /** Updates the list after a stop or start, because a stopped process hides the ZooKeeper entry with its address. */
+  /** Updates the list after a stop or start of an instance, or of its whole role. */
   #refreshStop(path: string): void {
     const role = this.#roles.get(roleOf(path))
-    if (!role || !this.#rosters.has(role)) return
+    if (!role) return
     if (path === role.name) this.#refreshRole(role)
     else this.#refreshInstance(path)
   }
