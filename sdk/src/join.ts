@@ -96,10 +96,12 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
       `keeper: the last good values are from the keepers at ${endpoints}: this start needs a keeper`,
     )
   }
-  const saver = new Saver({
+  const saver: Saver = new Saver({
     runtime,
     log,
-    write: async () => (client.fencedOut ? undefined : store.save(client.memory)),
+    loaded: memory,
+    memory: () => client.memory,
+    write: async (next) => (client.fencedOut ? undefined : store.save(next)),
   })
   const goodChanged = store === noStore ? () => {} : () => saver.changed()
   const client = new Client({
@@ -111,6 +113,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     memory,
     fill: fillOf(options),
     goodChanged,
+    catchUp: (names, then) => saver.catchUp(names, then),
     // The `+` suffixes announce capabilities. The keepers store this text, so they know them after the session ends.
     sdk: `${sdk}${options.program ? ' +program' : ''}${parts.offersStacks ? ' +stacks' : ''}`,
     ...identityDeps(options, runtime),

@@ -20,6 +20,10 @@ export const limits = {
   /** `received` is reported only if applying takes longer than this. */
   receivedAfterMs: 100,
   saveAfterMs: 100,
+  /** For this long after a config's first value, an `initial` callback must complete before the value is good. */
+  openingMs: 60_000,
+  /** The longest that an `initial` callback waits for a write of the last-good file. */
+  catchUpMsMax: 2_000,
   /** How many processes of one role on a host can get a numbered default name. */
   ownNamesMax: 10_000,
   /** The default timeout of `join`. Time in a keeper's admission queue does not count. */

@@ -8,6 +8,7 @@ import { ofBrief, ofDelta } from './delta.js'
 import type { Entry } from './entry.js'
 import { Feed, type FeedDeps } from './feed.js'
 import { type Change, type Done, GIVEN_UP, type Outcome } from './listener.js'
+import { Trials, type Verdict } from './trials.js'
 import { parseValue } from './values.js'
 
 /** One validated change of a subscribed config. `held` is the new value, or undefined if the config was removed. */
@@ -26,6 +27,7 @@ interface Prepared {
  */
 export class Applier {
   readonly feed: Feed
+  readonly trials: Trials
   readonly #deps: FeedDeps
   #withheld: Map<string, ConfigChange__Output>[] = []
   #inProgress = 0
@@ -38,6 +40,7 @@ export class Applier {
 
   constructor(deps: FeedDeps) {
     this.feed = new Feed(deps)
+    this.trials = new Trials(deps)
     this.#deps = deps
   }
 
@@ -97,8 +100,10 @@ export class Applier {
    */
   track(entries: readonly Entry[]): Done {
     const done = this.#begin()
-    const swaps = entries.map((entry) => ({ entry, held: entry.held, late: false, goodBefore: entry.good }))
+    const swaps = entries.map((entry) => ({ entry, held: entry.held, late: false }))
+    const endTrial = this.trials.begin(entries)
     return (failure) => {
+      endTrial(verdictOf(typeof failure === 'string', failure === GIVEN_UP))
       done()
       if (typeof failure !== 'string') return
       for (const swap of swaps) if (swap.held) this.#ackOutcome(swap.held, [swap], [failure])
@@ -180,28 +185,26 @@ export class Applier {
     const changes = new Map<string, Change>()
     const swaps = prepared.map(({ entry, held, late, startOnly = [] }) => {
       if (held) entry.noteStartOnly(held, startOnly)
-      // A value that is replaced while its callbacks run has not proved good.
-      if (!entry.held || entry.reported !== 'received') entry.goodBefore = entry.good
-      const { goodBefore } = entry
       const moved = held ? moveTo(entry, held) : removeFrom(entry, this.#deps.configs)
       if (moved) changes.set(entry.name, moved)
       entry.report('received', '', nowMs)
       entry.onFed?.(position)
-      return { entry, held: entry.held, late, goodBefore }
+      return { entry, held: entry.held, late }
     })
     // `onFed` is set for a config that a `Feed` delivers to another program. The feed sends the final ack later.
     if (prepared.some(({ entry }) => entry.onFed)) this.#report(position, 'received', '', [])
-    this.#deps.goodChanged()
     for (const { entry } of prepared) if (entry.held) entry.wake()
     this.#callBack(position, swaps, changes)
   }
 
-  #callBack(position: Position, swaps: readonly Swap[], changes: ReadonlyMap<string, Change>): void {
+  #callBack(position: Position, swaps: readonly Prepared[], changes: ReadonlyMap<string, Change>): void {
     const done = this.#begin()
+    const endTrial = this.trials.begin(swaps.map(({ entry }) => entry))
     let cancelReceived: CancelTimer = () => {}
     const progress = new Progress((failures, isGivenUp) => {
       cancelReceived()
       this.#timers.delete(cancelReceived)
+      endTrial(verdictOf(failures.length > 0, isGivenUp))
       if (failures.length > 0 || !isGivenUp) this.#ackOutcome(position, swaps, failures)
       done()
     })
@@ -214,22 +217,20 @@ export class Applier {
   }
 
   /** Acks a push as applied or failed, unless later pushes have replaced all its values. */
-  #ackOutcome(position: Position, swaps: readonly Swap[], failures: readonly string[]): void {
+  #ackOutcome(position: Position, swaps: readonly Prepared[], failures: readonly string[]): void {
     const current = swaps.filter(({ entry, held }) => entry.held === held && !entry.onFed)
     if (current.length === 0) return
     const reported: Reported = failures.length > 0 ? 'failed' : 'applied'
     const reason = cutReason(failures.join('; '))
-    for (const { entry, goodBefore } of current) {
+    for (const { entry } of current) {
       // Meanwhile an `initial` callback may have failed, or a newer value may have been rejected. That report stays.
       const stays = entry.reported === 'rejected' || (entry.reported === 'failed' && reported === 'applied')
       if (!stays) entry.report(reported, reason, this.#deps.runtime.wallMs())
-      if (reported === 'failed' && entry.good === entry.held) entry.good = goodBefore
-      entry.goodBefore = undefined
     }
     if (reported === 'failed') this.#warnFailed(position, reason)
     // An ack lists a config only if its state differs from the push's: it was withheld, replaced since, is being
     // fed, or needs a restart.
-    const differs = ({ entry, held, late }: Swap): boolean =>
+    const differs = ({ entry, held, late }: Prepared): boolean =>
       late ||
       entry.held !== held ||
       entry.onFed !== undefined ||
@@ -246,7 +247,6 @@ export class Applier {
 
   #warnFailed(position: Position, reason: string): void {
     this.#deps.log.warn({ revision: position.revision, reason }, `config r${position.revision} failed: ${reason}`)
-    this.#deps.goodChanged()
   }
 
   /** Repeats the ack when the keeper resends values that the process already has, because the ledger lacks that ack. */
@@ -281,10 +281,9 @@ export class Applier {
   }
 }
 
-/** One config after its value was swapped in. */
-interface Swap extends Prepared {
-  /** The last good value before the swap. It is restored if a callback fails. */
-  readonly goodBefore: ConfigVersion | undefined
+function verdictOf(hasFailed: boolean, isGivenUp: boolean): Verdict {
+  if (isGivenUp) return 'given up'
+  return hasFailed ? 'failed' : 'completed'
 }
 
 const positionOf = (change: ConfigChange__Output, push: Position): Position => ({
@@ -308,7 +307,6 @@ function moveTo(entry: Entry, held: ConfigVersion): Change {
   const wasRemoved = entry.removed
   // Unchanged content keeps its parsed object, so that `value` stays identical for the program.
   entry.held = same ? { ...held, value: before.value } : held
-  entry.good = entry.held
   entry.from = 'live'
   entry.removed = false
   entry.absent = false

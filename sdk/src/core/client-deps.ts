@@ -57,4 +57,6 @@ export interface ClientDeps {
   confirmed?(): void
   /** Something that the last-good file keeps has changed. */
   goodChanged(): void
+  /** As `Saver.catchUp`. */
+  catchUp?(names: readonly string[], then: () => void): void
 }

@@ -183,8 +183,13 @@ export class Client {
     const entries = [...listener.names].flatMap((name) => this.configs.entry(name) ?? [])
     const round = initialRound(entries)
     if (round.changes.size === 0) return
-    listener.enqueue(round, this.applier.track(entries.filter((entry) => entry.held)))
-    this.#deps.runtime.defer(() => listener.drain())
+    const withValue = entries.filter((entry) => entry.held)
+    listener.enqueue(round, this.applier.track(withValue))
+    const reopened = this.applier.trials.reopen(withValue)
+    const call = (): void => this.#deps.runtime.defer(() => listener.drain())
+    // The callback may end the process, so the file must lose the value first.
+    if (this.#deps.catchUp) this.#deps.catchUp(reopened, call)
+    else call()
   }
 
   /** Logs why a call still waits for the first value of a config. */

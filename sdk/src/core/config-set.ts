@@ -51,6 +51,10 @@ export class ConfigSet {
     for (const entry of this.#entries.values()) entry.noteStart()
   }
 
+  entries(): Entry[] {
+    return [...this.#entries.values()]
+  }
+
   entry(name: string): Entry | undefined {
     return this.#entries.get(name)
   }
@@ -93,6 +97,12 @@ export class ConfigSet {
       this.#listeners.delete(listener)
       listener.close(reason)
     }
+  }
+
+  /** Whether any callback has yet to complete a call for the current value of a config. */
+  isOwed(name: string): boolean {
+    for (const listener of this.#listeners) if (listener.owes(name)) return true
+    return false
   }
 
   /** Aborts and removes all listeners, and fails the calls that wait for a value. */

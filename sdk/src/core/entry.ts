@@ -23,10 +23,8 @@ export class Entry {
   refusal: KeeperClientError | undefined
   /** The value that the process runs with. */
   held: ConfigVersion | undefined
-  /** The value for the last-good file: `held`, or the previous value if the callbacks for `held` failed. */
+  /** The value for the last-good file: the last one whose callbacks completed. See `Trials`. */
   good: ConfigVersion | undefined
-  /** The last good value from before the callbacks that are running. It is `good` again if they fail. */
-  goodBefore: ConfigVersion | undefined
   from: 'live' | 'last-good' = 'last-good'
   /** The config no longer exists, and `held` is its last value. */
   removed = false

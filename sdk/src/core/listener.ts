@@ -57,9 +57,14 @@ export class Listener {
   concerns(round: Round): Round | undefined {
     if (this.#state !== 'open') return undefined
     const relevant = [...round.changes].filter(
-      ([name, change]) => this.names.has(name) && (this.#isNews(change) || (!change.removed && this.#owes(name))),
+      ([name, change]) => this.names.has(name) && (this.#isNews(change) || (!change.removed && this.owes(name))),
     )
     return relevant.length > 0 ? { revision: round.revision, changes: new Map(relevant) } : undefined
+  }
+
+  /** Whether the callback has yet to complete a call for the current value of a config. */
+  owes(name: string): boolean {
+    return [this.#unfinished, this.#running?.round, this.#pending?.round].some((round) => round?.changes.has(name))
   }
 
   /** Runs the callback now, or after the run in progress. */
@@ -95,11 +100,6 @@ export class Listener {
 
   #isNews(change: Change): boolean {
     return change.valueChanged || !(this.#valuesOnly || change.revisionOnly)
-  }
-
-  /** Whether the callback has yet to complete a call for the current value of a config. */
-  #owes(name: string): boolean {
-    return [this.#unfinished, this.#running?.round, this.#pending?.round].some((round) => round?.changes.has(name))
   }
 
   /** Drops the values of a closed listener. The changes that wait share the outcome of its last run. */

@@ -1,0 +1,128 @@
+/** Decides when a value becomes a last good value: once its callbacks have completed. */
+
+import { limits } from '../limits.js'
+import type { ConfigVersion } from './config-version.js'
+import type { Entry } from './entry.js'
+import type { FeedDeps } from './feed.js'
+
+/** How the callbacks of a push, or an `initial` callback, have ended. */
+export type Verdict = 'completed' | 'failed' | 'given up'
+
+/** Configs that came together, and so become good together. Pushes that share a config share a trial. */
+interface Trial {
+  readonly entries: Set<Entry>
+  /** The entries whose own push has completed. */
+  readonly passed: Set<Entry>
+  /** The pushes and `initial` callbacks that have not ended. */
+  readonly runs: Set<Run>
+}
+
+interface Run {
+  trial: Trial
+}
+
+/** The time in which a service registers its callbacks for a config, and the good value from before that. */
+interface Opening {
+  readonly good: ConfigVersion | undefined
+  readonly endsAtMs: number
+}
+
+/** Sets `Entry.good` for the configs that this process uses itself. A `Feed` does so for its own. */
+export class Trials {
+  readonly #deps: Pick<FeedDeps, 'runtime' | 'configs' | 'goodChanged'>
+  readonly #trials = new WeakMap<Entry, Trial>()
+  readonly #openings = new WeakMap<Entry, Opening>()
+
+  constructor(deps: Pick<FeedDeps, 'runtime' | 'configs' | 'goodChanged'>) {
+    this.#deps = deps
+  }
+
+  /** Call it before callbacks run for the current values of `entries`. Call the result when all have ended. */
+  begin(entries: readonly Entry[]): (verdict: Verdict) => void {
+    const own = entries.filter(({ onFed }) => !onFed)
+    const values = new Map(own.map((entry) => [entry, entry.held]))
+    const first = own.filter((entry) => !this.#openings.has(entry))
+    const endsAtMs = this.#deps.runtime.monotonicMs() + limits.openingMs
+    // A start replaces the values of the last run as one set, though they arrive one by one.
+    const running = first.some(({ good }) => good) ? this.#replaced().filter((entry) => this.#isRunning(entry)) : []
+    for (const entry of first) this.#openings.set(entry, { good: entry.good, endsAtMs })
+    const run: Run = { trial: this.#merge([...own, ...running]) }
+    run.trial.runs.add(run)
+    for (const entry of own) run.trial.passed.delete(entry)
+    return (verdict) => {
+      const { trial } = run
+      trial.runs.delete(run)
+      for (const [entry, held] of values) {
+        if (entry.held !== held) continue
+        if (verdict === 'completed') trial.passed.add(entry)
+        if (verdict === 'given up') trial.entries.delete(entry)
+      }
+      if (trial.runs.size === 0) this.#conclude(trial, verdict)
+    }
+  }
+
+  /**
+   * Call it after `begin` for an `initial` callback. It takes back the values that became good before the service had
+   * registered that callback, and the rest of their set. Returns the names of the configs that this concerns.
+   */
+  reopen(entries: readonly Entry[]): string[] {
+    const own = entries.filter((entry) => this.#openingOf(entry))
+    const isNew = own.some((entry) => entry.held?.hash !== this.#openingOf(entry)?.good?.hash)
+    if (!isNew) return []
+    const others = this.#replaced().filter((entry) => !own.includes(entry) && entry.good === entry.held)
+    const trial = this.#merge([...own, ...others])
+    for (const entry of others) trial.passed.add(entry)
+    for (const entry of [...own, ...others]) this.#setGood(entry, this.#openingOf(entry)?.good)
+    return [...trial.entries].map(({ name }) => name)
+  }
+
+  #openingOf(entry: Entry): Opening | undefined {
+    const opening = entry.onFed ? undefined : this.#openings.get(entry)
+    return opening && this.#deps.runtime.monotonicMs() < opening.endsAtMs ? opening : undefined
+  }
+
+  /** The configs in their opening that had another value in the last run. */
+  #replaced(): Entry[] {
+    return this.#deps.configs.entries().filter((entry) => {
+      const before = this.#openingOf(entry)?.good
+      return before !== undefined && before.hash !== entry.held?.hash
+    })
+  }
+
+  #isRunning(entry: Entry): boolean {
+    return (this.#trials.get(entry)?.runs.size ?? 0) > 0
+  }
+
+  /** Returns one trial with `entries` and all that share a trial with them. */
+  #merge(entries: readonly Entry[]): Trial {
+    const merged: Trial = { entries: new Set(entries), passed: new Set(), runs: new Set() }
+    for (const trial of new Set(entries.flatMap((entry) => this.#trials.get(entry) ?? []))) {
+      for (const entry of trial.entries) if (entry.wanted > 0) merged.entries.add(entry)
+      for (const entry of trial.passed) merged.passed.add(entry)
+      for (const run of trial.runs) merged.runs.add(run)
+    }
+    for (const run of merged.runs) run.trial = merged
+    for (const entry of merged.entries) this.#trials.set(entry, merged)
+    return merged
+  }
+
+  /** The configs of a failed push stay in the trial, so that they become good with the push that mends it. */
+  #conclude(trial: Trial, last: Verdict): void {
+    const entries = [...trial.entries]
+    const owed = new Set(entries.filter(({ name }) => this.#deps.configs.isOwed(name)))
+    const isWhole = last === 'completed' && owed.size === 0
+    for (const entry of entries) {
+      if (!isWhole && (owed.has(entry) || !trial.passed.has(entry))) continue
+      trial.entries.delete(entry)
+      this.#trials.delete(entry)
+      if (entry.held && !entry.onFed) this.#setGood(entry, entry.held)
+    }
+    trial.passed.clear()
+  }
+
+  #setGood(entry: Entry, good: ConfigVersion | undefined): void {
+    if (entry.good === good) return
+    entry.good = good
+    this.#deps.goodChanged()
+  }
+}

@@ -1,0 +1,165 @@
+import { describe, expect, test } from 'vitest'
+import type { Memory } from './core/client-deps.js'
+import { join } from './join.js'
+import { Keeper } from './keeper.js'
+import { limits } from './limits.js'
+import { silentLogger } from './logger.js'
+import { resolveOptions } from './options.js'
+import { MemoryKeeper } from './testing/memory-keeper.js'
+import { memoryTransport } from './testing/memory-transport.js'
+import { VirtualRuntime } from './testing/virtual-runtime.js'
+
+const never = (): Promise<void> => new Promise(() => {})
+
+/** The runs of one instance, under virtual time, with its last-good file. */
+class Instance {
+  readonly keepers = new MemoryKeeper()
+  readonly runtime = Object.assign(new VirtualRuntime(), { defer: queueMicrotask })
+  #file: Memory | undefined
+
+  /** The values that a start without keepers would get. */
+  get saved(): Record<string, unknown> {
+    return Object.fromEntries([...(this.#file?.good ?? [])].map(([name, { value }]) => [name.slice(-1), value]))
+  }
+
+  async start(): Promise<Keeper> {
+    const { runtime } = this
+    const options = resolveOptions({ cluster: 'push', role: 'room', instance: 'room-1', logger: silentLogger }, {})
+    const save = async (memory: Memory): Promise<void> => {
+      await new Promise<void>((resolve) => runtime.setTimer(10, resolve))
+      this.#file = memory
+    }
+    const transport = memoryTransport((peer) => this.keepers.attach(peer), runtime.defer)
+    return new Keeper(await join(options, { runtime, transport, store: { load: async () => this.#file, save } }))
+  }
+
+  /** Publishes values, and lets the process save. */
+  async publish(values: Record<string, number>): Promise<void> {
+    this.keepers.publish(Object.fromEntries(Object.entries(values).map(([name, value]) => [`push/${name}`, value])))
+    await this.pass()
+  }
+
+  async pass(ms: number = 5 * limits.saveAfterMs): Promise<void> {
+    await this.runtime.settle()
+    await this.runtime.advance(ms)
+  }
+
+  /** Starts a run that uses the configs a and b, both 1. */
+  async running() {
+    await this.publish({ a: 1, b: 1 })
+    const keeper = await this.start()
+    const a = await keeper.config<number>('push/a')
+    const b = await keeper.config<number>('push/b')
+    await this.pass()
+    return { keeper, a, b }
+  }
+
+  /** Starts a second run, after both configs have become 2. */
+  async restarted(): Promise<Keeper> {
+    const left = (await this.running()).keeper.leave()
+    await this.pass()
+    await left
+    await this.publish({ a: 2, b: 2 })
+    return this.start()
+  }
+}
+
+describe('a pushed value', () => {
+  test('is saved at once by a service without callbacks', async () => {
+    const instance = new Instance()
+    await instance.running()
+    await instance.publish({ a: 2 })
+    expect(instance.saved).toEqual({ a: 2, b: 1 })
+  })
+
+  test('is saved with its change set, when the last callback has completed', async () => {
+    const instance = new Instance()
+    const { a, b } = await instance.running()
+    let complete = (): void => {}
+    a.onUpdate(() => {})
+    b.onUpdate(() => new Promise<void>((resolve) => (complete = resolve)))
+    await instance.publish({ a: 2, b: 2 })
+    expect(instance.saved).toEqual({ a: 1, b: 1 })
+    await instance.publish({ a: 3 })
+    expect(instance.saved).toEqual({ a: 1, b: 1 })
+    complete()
+    await instance.pass()
+    expect(instance.saved).toEqual({ a: 3, b: 2 })
+  })
+
+  test('does not wait for the callback of another change set', async () => {
+    const instance = new Instance()
+    const { b } = await instance.running()
+    b.onUpdate(never)
+    await instance.publish({ b: 2 })
+    await instance.publish({ a: 2 })
+    expect(instance.saved).toEqual({ a: 2, b: 1 })
+  })
+
+  test('of a failed change set is saved with the push that mends the set', async () => {
+    const instance = new Instance()
+    const { b } = await instance.running()
+    b.onUpdate((next) => (next === 2 ? Promise.reject(new Error('no')) : undefined))
+    await instance.publish({ a: 2, b: 2 })
+    expect(instance.saved).toEqual({ a: 1, b: 1 })
+    await instance.publish({ b: 3 })
+    expect(instance.saved).toEqual({ a: 2, b: 3 })
+  })
+
+  test('is not saved when the process leaves during its callback', async () => {
+    const instance = new Instance()
+    const { keeper, a } = await instance.running()
+    a.onUpdate(() => keeper.leave().then(never))
+    await instance.publish({ a: 2 })
+    expect([keeper.status.state, instance.saved]).toEqual(['left', { a: 1, b: 1 }])
+  })
+})
+
+describe('an `initial` callback', () => {
+  test('that is registered late finds the set of the last run in the file, until it completes', async () => {
+    const instance = new Instance()
+    const keeper = await instance.restarted()
+    const [, b] = await Promise.all([keeper.config('push/a'), keeper.config('push/b')])
+    await instance.pass()
+    expect(instance.saved).toEqual({ a: 2, b: 2 })
+    const seen: unknown[] = []
+    b.onUpdate(() => seen.push(instance.saved), { initial: true })
+    b.onUpdate(() => seen.push(instance.saved), { initial: true })
+    await instance.pass()
+    expect(seen).toEqual([
+      { a: 1, b: 1 },
+      { a: 1, b: 1 },
+    ])
+    expect(instance.saved).toEqual({ a: 2, b: 2 })
+  })
+
+  test('that still runs holds back the configs that the start reads after it', async () => {
+    const instance = new Instance()
+    const keeper = await instance.restarted()
+    const a = await keeper.config('push/a')
+    a.onUpdate(never, { initial: true })
+    await keeper.config('push/b')
+    await instance.pass()
+    expect(instance.saved).toEqual({ a: 1, b: 1 })
+  })
+
+  test.each([
+    ['still runs', never],
+    ['throws', () => Promise.reject(new Error('no'))],
+  ])('that %s at a first start leaves its config without a good value', async (_what, callback) => {
+    const instance = new Instance()
+    const { b } = await instance.running()
+    b.onUpdate(callback, { initial: true })
+    await instance.pass()
+    expect(instance.saved).toEqual({ a: 1 })
+  })
+
+  test('takes nothing back from a process that has run with the value for long', async () => {
+    const instance = new Instance()
+    const { b } = await instance.running()
+    await instance.pass(limits.openingMs)
+    b.onUpdate(never, { initial: true })
+    await instance.pass()
+    expect(instance.saved).toEqual({ a: 1, b: 1 })
+  })
+})
