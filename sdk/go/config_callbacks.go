@@ -45,6 +45,7 @@ func (c *configs) done(set *changeSet, failure string) {
 	if set.slow != nil {
 		set.slow.Stop()
 	}
+	c.endTrial(set)
 	kept, replaced := set.split()
 	// No ack is sent if later sets replaced every value, or if the first call of OnValue succeeded.
 	// A set that was given up has neither applied nor failed.
@@ -59,10 +60,6 @@ func (c *configs) done(set *changeSet, failure string) {
 		// Meanwhile the first call of an OnValue may have failed, or a newer value may have been rejected. That report stays.
 		if e.state != ackRejected && (e.state != ackFailed || state == ackFailed) {
 			e.report(state, set.failure)
-		}
-		// A value whose callback failed is not a last good value, so the previous one is saved again.
-		if state == ackFailed && e.before != nil {
-			c.save(e, e.before)
 		}
 		// The ack lists each config that is not applied, or needs a restart.
 		// After a reconnect it lists all configs, because the new stream did not send the push.
@@ -80,6 +77,7 @@ type listener struct {
 	// seen has the values of its newest run, and completed those of its newest run that returned nil.
 	seen, completed Snapshot
 	removed         bool
+	reopened        []string // the configs whose values the file must lose before the first run
 
 	cancel  context.CancelCauseFunc // cancels the current run; nil if there is none
 	changed []*watcher              // the configs that the current run is for
@@ -127,7 +125,8 @@ func (c *configs) listen(watchers []*watcher, initial bool, call func(context.Co
 	if initial {
 		e := c.entries[watchers[0].name]
 		first := &changeSet{storeEpoch: e.held.StoreEpoch, revision: e.held.Revision, values: map[*entry]uint64{e: e.swaps}, waiting: 1}
-		l.queued = []*changeSet{first}
+		c.beginTrial(first)
+		l.queued, l.reopened = []*changeSet{first}, c.reopen(e)
 		c.run(l)
 	} else {
 		l.seen = l.own(c.snapshot())
@@ -231,8 +230,12 @@ func (c *configs) run(l *listener) {
 	}
 	ctx, cancel := context.WithCancelCause(c.k.ctx)
 	l.seen, l.cancel = l.own(next), cancel
-	call, given := l.call, slices.Clone(names)
-	c.busy.Guard(func() error { return call(ctx, next, previous, given) }, func(err error) {
+	call, given, reopened := l.call, slices.Clone(names), l.reopened
+	l.reopened = nil
+	c.busy.Guard(func() error {
+		c.catchUp(ctx, reopened)
+		return call(ctx, next, previous, given)
+	}, func(err error) {
 		reason := ""
 		if err != nil {
 			reason = fault.ReasonOf(err)

@@ -228,14 +228,8 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]a
 			if e.held == nil || e.held.Hash != one.value.Hash {
 				e.version++
 			}
-			// before is saved again if a callback of the new value fails.
-			// A value that is replaced while its callbacks run has not proved good.
-			if e.state != ackReceived && (e.saved == nil || e.saved.Hash != one.value.Hash) {
-				e.before = e.saved
-			}
 			e.noteStartOnly(one)
 			e.held, e.fromDisk = one.value, false
-			c.save(e, e.held)
 		}
 		for _, w := range e.watchers {
 			if value, has := decoded[w]; has {
@@ -243,11 +237,12 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]a
 			}
 		}
 		e.stored = nil
-		e.swaps++
+		e.swaps, e.running = e.swaps+1, 0
 		set.values[e] = e.swaps
 		e.report(ackReceived, "")
 	}
 	c.publish(slices.Collect(maps.Keys(set.values))...)
+	c.beginTrial(set)
 	c.notify(set)
 }
 
@@ -278,6 +273,7 @@ func (c *configs) noteRun() {
 // release drops what the configs hold for an entry that is no longer subscribed. Its last good value stays in the file.
 func (c *configs) release(e *entry) {
 	e.swaps++ // No ack follows for the sets that are still open.
+	e.leaveTrial()
 	c.dropWithheld(e)
 	c.k.store.Change(limits.SaveDelay, func(state *lastgood.State) {
 		if !c.k.store.HasFile() {
@@ -287,15 +283,6 @@ func (c *configs) release(e *entry) {
 		maps.DeleteFunc(state.Selectors, func(name string, _ []string) bool {
 			return state.Configs[name] == nil && c.entries[name] == nil
 		})
-	})
-}
-
-func (c *configs) save(e *entry, value *lastgood.Value) {
-	e.saved = value
-	c.k.store.Change(limits.SaveDelay, func(state *lastgood.State) {
-		if state.Configs[e.name] = value; !state.Owns(value) {
-			delete(state.Configs, e.name)
-		}
 	})
 }
 

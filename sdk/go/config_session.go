@@ -63,7 +63,7 @@ func (c *configs) forgetDropped() {
 	c.k.store.Read(func(state *lastgood.State) {
 		for name, e := range c.entries {
 			if state.Configs[name] == nil {
-				e.stored, e.saved, e.before = nil, nil, nil
+				e.stored, e.saved, e.atOpening = nil, nil, nil
 			}
 		}
 	})

@@ -52,9 +52,7 @@ type entry struct {
 	swaps    uint64          // counts the change sets that included this config
 	fromDisk bool            // held is a last good value that no keeper has confirmed
 	removed  bool
-	// saved is the value in the last-good file. before is the value that was saved before it, and is restored if a
-	// callback fails.
-	saved, before *lastgood.Value
+	proof
 
 	// first is the value from before the first change that came with start-only rules. restartFor has the start-only keys
 	// in which held differs from it.

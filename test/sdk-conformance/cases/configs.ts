@@ -205,6 +205,48 @@ each(
   },
 )
 
+/** Waits until the last-good file has a value of this revision. */
+function saved(scene, revision) {
+  const hasValue = async (file) =>
+    !file.endsWith('.draft') && new RegExp(`"revision":${revision}\\b`).test(await readFile(file, 'latin1'))
+  return scene.until(`r${revision} in the last-good file`, async () =>
+    (await Promise.all((await stateFiles(scene)).map(hasValue))).includes(true),
+  )
+}
+
+/** The values of `common` and `room` with which a process starts without keepers. */
+async function lastGood(scene, sdk, noKeeper) {
+  const again = await scene.join(sdk, 'room/a', noKeeper)
+  const watch = async (name) => (await again.ask('watch', { name: scene.name(name) })).value
+  return [await watch('common'), await watch('room')]
+}
+
+each('a change set whose callback ends the process is not a last good one', async ({ scene, sdk, expect }) => {
+  const [reaching, noKeeper] = await twoRuns(scene)
+  const { room } = await watching(scene, sdk, { common: { n: 1 }, room: { n: 2 }, 'room/other': { n: 3 } }, reaching)
+  room.block('update')
+  await scene.publish({ common: { n: 4 }, room: { n: 5 } })
+  await (await room.next('update')).end()
+  await room.next('update')
+  // A later change set is saved, so the first one has had its time.
+  const later = await scene.publish({ 'room/other': { n: 6 } })
+  await (await room.next('update')).end()
+  await saved(scene, later)
+  await room.kill()
+  expect(await lastGood(scene, sdk, noKeeper)).toEqual([{ n: 1 }, { n: 2 }])
+})
+
+each('values whose first callback ends a start are not last good ones', async ({ scene, sdk, expect }) => {
+  const [reaching, noKeeper] = await twoRuns(scene)
+  const { room } = await watching(scene, sdk, { common: { n: 1 }, room: { n: 2 } }, reaching)
+  await room.kill('SIGTERM')
+  const second = await watching(scene, sdk, { common: { n: 3 }, room: { text: 'deadly' } }, reaching)
+  await saved(scene, second.revision)
+  second.room.ask('onValue', { name: scene.name('room') })
+  await expect(second.room.next('value')).rejects.toThrow('ended before')
+  expect(await lastGood(scene, sdk, noKeeper)).toEqual([{ n: 1 }, { n: 2 }])
+})
+
 each('a damaged last-good file is ignored', async ({ scene, sdk, expect }) => {
   const [reaching, noKeeper] = await twoRuns(scene)
   const { room } = await watching(scene, sdk, { room: { n: 1, text: 'x'.repeat(2_000) } }, reaching)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"os"
 	"slices"
 	"strings"
 	"time"
@@ -43,6 +44,8 @@ func (d *driver) do(ctx context.Context, r request) (result any, err error) {
 		err = d.callback(r.N).check(r.Epoch)
 	case "watch":
 		return d.watch(ctx, r.Name)
+	case "onValue":
+		d.onValue(r.Name)
 	case "read":
 		result = d.config(r.Name)
 	case "run":
@@ -109,6 +112,18 @@ func (d *driver) watch(ctx context.Context, name string) (any, error) {
 		return err
 	})
 	return d.config(name), nil
+}
+
+func (d *driver) onValue(name string) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.configs[name].OnValue(func(ctx context.Context, next, _ *config) error {
+		if next.Text == "deadly" {
+			os.Exit(1)
+		}
+		_, err := d.callBack("value", object{"name": name, "value": next}, callback{ctx: ctx})
+		return err
+	})
 }
 
 func (d *driver) config(name string) object {

@@ -70,6 +70,11 @@ const operations = {
     })
     return operations.read({ name })
   },
+  onValue({ name }) {
+    const callback = (value, _previous, task) =>
+      value.text === 'deadly' ? process.exit(1) : callBack('value', { name, value }, task)
+    configs.get(name).onUpdate(callback, { initial: true })
+  },
   read: ({ name }) => ({ value: configs.get(name).value, secret: false, ...configs.get(name).status }),
 
   run: ({ needsSlot }) =>

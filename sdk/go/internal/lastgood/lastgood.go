@@ -122,7 +122,8 @@ type Store struct {
 	log      *slog.Logger
 
 	writing        sync.Mutex
-	warned, failed bool // an unsaved secret has been logged; the last write failed
+	warned, failed bool              // an unsaved secret has been logged; the last write failed
+	written        map[string]*Value // the configs that the file has, under writing
 
 	mu     sync.Mutex
 	state  State
@@ -157,6 +158,7 @@ func Open(s *settings.Settings) *Store {
 	if store.state.Selectors == nil {
 		store.state.Selectors = map[string][]string{}
 	}
+	store.written = maps.Clone(store.state.Configs)
 	store.fitRun()
 	return store
 }
@@ -265,6 +267,20 @@ func (s *Store) Close() {
 	s.Freeze()
 }
 
+// CatchUp writes the file now if it has an outdated value of one of these configs.
+func (s *Store) CatchUp(names []string) {
+	s.writing.Lock()
+	s.mu.Lock()
+	isOutdated := slices.ContainsFunc(names, func(name string) bool {
+		return s.written[name] != nil && s.written[name] != s.state.Configs[name]
+	})
+	s.mu.Unlock()
+	s.writing.Unlock()
+	if isOutdated {
+		s.flush()
+	}
+}
+
 func (s *Store) flush() {
 	s.writing.Lock()
 	defer s.writing.Unlock()
@@ -282,7 +298,9 @@ func (s *Store) flush() {
 	if err != nil && !s.failed {
 		s.log.Warn("cannot save the last good values", "file", s.path, "error", err)
 	}
-	s.failed = err != nil
+	if s.failed = err != nil; !s.failed {
+		s.written = state.Configs
+	}
 }
 
 // encode returns the file's content. Without a key it leaves out the configs that hold secrets.

@@ -87,6 +87,8 @@ const (
 	WarningsOfAKind = 32                     // from decoding one value
 	WarningsLogged  = 1024                   // from decoding all values of one watch
 	SaveDelay       = 100 * time.Millisecond
+	Opening         = time.Minute      // after a config's first value; OnValue must then complete before the value is good
+	CatchUp         = 2 * time.Second  // the longest that OnValue waits for a write of the last-good file
 	SavePeers       = 10 * time.Second // the delay before discovered instances are saved
 	StateFile       = 512 << 20
 )

@@ -1,0 +1,174 @@
+package keeper
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"example.com/keeper/internal/lastgood"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/work"
+)
+
+// trial has configs that came together, and so become good together: once their callbacks have completed.
+// Change sets that share a config share a trial.
+type trial struct{ entries map[*entry]bool }
+
+// proof is the way of one config's current value into the last-good file.
+type proof struct {
+	saved   *lastgood.Value // the value in the file
+	trial   *trial          // nil once the current value is good
+	running int             // the sets with the current value whose callbacks have not ended
+	passed  bool            // a set with the current value has completed
+
+	// Until openingEnds, the service may still register OnValue for its start. atOpening was saved before that.
+	openingEnds time.Time
+	atOpening   *lastgood.Value
+}
+
+func (e *entry) isOpening() bool { return time.Now().Before(e.openingEnds) }
+
+// isReplaced reports whether the config is in its opening, and had another value in the last run.
+func (e *entry) isReplaced() bool {
+	return e.isOpening() && e.atOpening != nil && e.atOpening.Hash != e.held.Hash
+}
+
+func (t *trial) isRunning() bool {
+	if t == nil {
+		return false
+	}
+	for e := range t.entries {
+		if e.running > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// mergeTrials puts the entries, and all that share a trial with them, into one trial.
+func mergeTrials(entries []*entry) {
+	merged := &trial{map[*entry]bool{}}
+	for _, e := range entries {
+		if !merged.entries[e] && e.trial != nil {
+			maps.Copy(merged.entries, e.trial.entries)
+		}
+		merged.entries[e] = true
+	}
+	for e := range merged.entries {
+		e.trial = merged
+	}
+}
+
+func (e *entry) leaveTrial() {
+	if e.trial != nil {
+		delete(e.trial.entries, e)
+		e.trial = nil
+	}
+}
+
+// beginTrial is called before the callbacks of a set run.
+func (c *configs) beginTrial(set *changeSet) {
+	var entries []*entry
+	replacesLastRun := false
+	for e := range set.values {
+		entries = append(entries, e)
+		e.running, e.passed = e.running+1, false
+		if e.openingEnds.IsZero() && e.held != nil {
+			e.openingEnds, e.atOpening = time.Now().Add(limits.Opening), e.saved
+			replacesLastRun = replacesLastRun || e.saved != nil
+		}
+	}
+	// A start replaces the values of the last run as one set, though they arrive one by one.
+	if replacesLastRun {
+		for _, e := range c.entries {
+			if e.isReplaced() && e.trial.isRunning() {
+				entries = append(entries, e)
+			}
+		}
+	}
+	mergeTrials(entries)
+}
+
+// reopen takes back a value that became good before the service had registered OnValue for it, and the rest of its set.
+// It returns the names of the configs that this concerns.
+func (c *configs) reopen(e *entry) (names []string) {
+	if !e.isOpening() || e.atOpening != nil && !e.isReplaced() {
+		return nil
+	}
+	entries := []*entry{e}
+	for _, other := range c.entries {
+		if other.isReplaced() && other.trial == nil {
+			other.passed, entries = true, append(entries, other)
+		}
+	}
+	mergeTrials(entries)
+	for _, one := range entries {
+		c.save(one, one.atOpening)
+	}
+	for one := range e.trial.entries {
+		names = append(names, one.name)
+	}
+	return names
+}
+
+// catchUp waits until the file has lost the values that reopen took back, because the callback may end the process.
+func (c *configs) catchUp(ctx context.Context, names []string) {
+	if len(names) > 0 {
+		// A disk that hangs must not stop the service.
+		_ = work.Within(ctx, limits.CatchUp, func() error { c.k.store.CatchUp(names); return nil })
+	}
+}
+
+// endTrial is called when the callbacks of a set have ended.
+func (c *configs) endTrial(set *changeSet) {
+	completed := set.failure == "" && !set.givenUp
+	trials := map[*trial]bool{}
+	for e, swaps := range set.values {
+		if e.swaps == swaps {
+			e.running, e.passed = e.running-1, completed
+		}
+		trials[e.trial] = true
+	}
+	for t := range trials {
+		if t != nil && !t.isRunning() {
+			c.conclude(t, completed)
+		}
+	}
+}
+
+// conclude saves the values of a trial. The configs of a failed set stay, and become good with the set that mends it.
+func (c *configs) conclude(t *trial, completed bool) {
+	owed := c.owed()
+	entries := slices.Collect(maps.Keys(t.entries))
+	isWhole := completed && !slices.ContainsFunc(entries, func(e *entry) bool { return owed[e.name] })
+	for _, e := range entries {
+		if isWhole || e.passed && !owed[e.name] {
+			e.leaveTrial()
+			if e.held != nil {
+				c.save(e, e.held)
+			}
+		}
+	}
+}
+
+// owed returns the configs for whose current value a callback has yet to complete a call.
+func (c *configs) owed() map[string]bool {
+	names := map[string]bool{}
+	for _, l := range c.listeners {
+		for _, w := range l.changedSince(l.completed, c.snapshot()) {
+			names[w.name] = true
+		}
+	}
+	return names
+}
+
+// save makes value, which may be nil, the last good value of a config.
+func (c *configs) save(e *entry, value *lastgood.Value) {
+	e.saved = value
+	c.k.store.Change(limits.SaveDelay, func(state *lastgood.State) {
+		if state.Configs[e.name] = value; value == nil || !state.Owns(value) {
+			delete(state.Configs, e.name)
+		}
+	})
+}
