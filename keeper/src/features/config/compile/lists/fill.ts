@@ -3,11 +3,12 @@
 import type { FilledList } from '@keeper/agent'
 import type { Instance } from '@keeper/sdk'
 import type Mustache from 'mustache'
+import type { TemplateSpans } from 'mustache'
 import { KeeperError } from '../../../../base/errors.js'
 import { limits } from '../../../../base/limits.js'
 import { plainAddress } from '../../../../model/presence.js'
 import { mustache } from '../text/libraries.js'
-import { type InstanceList, listsIn } from './parse.js'
+import { type InstanceList, listsIn, positionNames } from './parse.js'
 
 export type ListedInstance = Pick<Instance, 'name' | 'addresses' | 'labels' | 'metadata' | 'weight' | 'slot'>
 
@@ -86,7 +87,7 @@ function reasonsOf(
   return reasons
 }
 
-function faultOf({ printed }: InstanceList, instance: ListedInstance): string | undefined {
+function faultOf({ printed, body }: InstanceList, instance: ListedInstance): string | undefined {
   const who = safeValue.test(instance.name) ? instance.name : JSON.stringify(instance.name)
   for (const [name, isRequired] of printed) {
     const value = valueNamed(name, instance)
@@ -95,7 +96,41 @@ function faultOf({ printed }: InstanceList, instance: ListedInstance): string | 
     if (!safeValue.test(value)) return `${name} of ${who} has a space, a line break or a special character`
     if (name.startsWith('addresses.') && undialable.test(value)) return `${name} of ${who} lacks a host or a port`
   }
+  if ([...printed.keys()].every((name) => valueNamed(name, instance))) return undefined
+  const lost = lostWord(body, instance)
+  return lost && `${who} has no ${lost}`
+}
+
+/** Stands for the end of a word in `piecesOf`. */
+const wordEnd = Symbol('word end')
+
+/** The name of a missing or empty value that is a whole word of the body. The next word would take its place. */
+function lostWord(body: TemplateSpans, instance: ListedInstance): string | undefined {
+  let word: Piece[] = []
+  for (const piece of [...piecesOf(body, instance), wordEnd] as const) {
+    if (piece !== wordEnd) word.push(piece)
+    else if (word.every(({ text }) => text === '') && word[0]) return word[0].name
+    else word = []
+  }
   return undefined
+}
+
+/** A part of a word: the value that `name` gives, or text of the body. */
+interface Piece {
+  readonly text: string
+  readonly name?: string
+}
+
+/** What a body prints for an instance. Each section on the position counts, because the position is not known yet. */
+function* piecesOf(spans: TemplateSpans, instance: ListedInstance): Generator<Piece | typeof wordEnd> {
+  for (const [type, name, , , inner] of spans) {
+    const isPosition = positionNames.includes(name)
+    if (type === 'text') {
+      for (const [text, gap] of name.matchAll(/([\s;]+)|[^\s;]+/g)) yield gap ? wordEnd : { text }
+    } else if (Array.isArray(inner)) {
+      if (isPosition || Boolean(valueNamed(name, instance)) === (type === '#')) yield* piecesOf(inner, instance)
+    } else if (type !== '!') yield { name, text: isPosition ? name : (valueNamed(name, instance) ?? '') }
+  }
 }
 
 const own = (map: Readonly<Record<string, string>> | undefined, key: string): string | undefined =>

@@ -104,6 +104,32 @@ describe('a list', () => {
     expect(fill(inline(body))).toEqual({ text: '...', leftOut: [] })
   })
 
+  test.each([
+    ['cookie {{metadata.shard}} check', { shard: '' }],
+    ['cookie {{{metadata.shard}}}\n', { shard: '' }],
+    ['route {{metadata.shard}};', { shard: '' }],
+    ['cookie {{metadata.shard}}{{metadata.b}} check', { shard: '', b: '' }],
+    ['{{#metadata.b}}cookie {{metadata.shard}} check{{/metadata.b}}', { b: 'x' }],
+    ['{{^metadata.b}}cookie {{metadata.shard}} check{{/metadata.b}}', {}],
+    ['{{#last}}cookie {{metadata.shard}} check{{/last}}', { shard: '' }],
+  ])('leaves out an instance for which %j would lose a word', (body, metadata) => {
+    const whole = api(1, { metadata: { ...metadata, shard: 's1' } })
+    expect(fill(inline(body), [whole, api(2, { metadata })])).toEqual({
+      text: fill(inline(body), [whole]).text,
+      leftOut: ['the list of shop/api leaves one out: api-2 has no metadata.shard'],
+    })
+  })
+
+  test.each([
+    ['a tag={{metadata.shard}} b', 'a tag= b'],
+    ['a "{{metadata.shard}}" b', 'a "" b'],
+    ['a {{metadata.shard}}{{index}} b', 'a 0 b'],
+    ['a {{#metadata.shard}}cookie {{metadata.shard}} {{/metadata.shard}}b', 'a b'],
+    ['a {{metadata.shard}}{{^metadata.shard}}none{{/metadata.shard}} b', 'a none b'],
+  ])('keeps an instance with an empty value in %j, where no word is lost', (body, text) => {
+    expect(fill(inline(body), [api(1, { metadata: { shard: '' } })])).toEqual({ text, leftOut: [] })
+  })
+
   test('of 10,000 instances is whole, and a huge text is refused', () => {
     const many = Array.from({ length: 10_000 }, (_, number) => api(number))
     expect(fill(inline('{{name}}\n'), many).text.split('\n')).toHaveLength(10_001)
