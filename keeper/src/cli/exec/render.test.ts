@@ -43,3 +43,11 @@ test('lists are filled in for the part alone, beside values of the process, and 
   expect(text).toBe('lb-0 api-0:{{name}} {{name}}')
   expect(asked).toEqual(['shop/api'])
 })
+
+test('keeper exec takes the address of the host from KEEPER_ADDRESS', async () => {
+  const text = 'bind ${ref:process#/address}'
+  const config = { value: text, bytes: Buffer.from(JSON.stringify(text)) }
+  const render = (env) => renderedByExec(target('room=/x.conf'), config, 'room-7', lists(), env)
+  expect(await render({ KEEPER_ADDRESS: '10.0.0.7' })).toBe('bind 10.0.0.7')
+  await expect(render({})).rejects.toThrow('set KEEPER_ADDRESS for keeper exec')
+})

@@ -15,11 +15,13 @@ import type { Target } from './targets.js'
 type Config = Pick<FedConfigs[string], 'value' | 'bytes'>
 
 const underAgent: Lacks = {
+  address: 'an older agent has started the process: restart it',
   data: 'its role has no data folder: add `data: true` to deploy',
   port: (name) => `deploy.ports has no port named ${name}`,
 }
 
 const underExec: Lacks = {
+  address: 'set KEEPER_ADDRESS for keeper exec',
   data: 'set KEEPER_DATA_DIR for keeper exec',
   port: (name) => `set KEEPER_PORT_${name.toUpperCase()} for keeper exec`,
 }
@@ -59,7 +61,7 @@ export async function rendered(
   return typeof value === 'string' ? String(part) : printValue(printFormatOf(target.file), part)
 }
 
-/** As `rendered`, for `keeper exec`. It takes the folder and the ports from the variables that an agent would set. */
+/** As `rendered`, for `keeper exec`. It takes the address, folder and ports from the variables that an agent would set. */
 export function renderedByExec(
   target: Target,
   config: Config,
@@ -71,5 +73,11 @@ export function renderedByExec(
     const text = env[`KEEPER_PORT_${name.toUpperCase()}`] ?? ''
     return /^\d{1,5}$/.test(text) ? Number(text) : undefined
   }
-  return rendered(target, config, { instance, data: env.KEEPER_DATA_DIR || undefined, port: ports }, lists, underExec)
+  const own = {
+    instance,
+    address: env.KEEPER_ADDRESS || undefined,
+    data: env.KEEPER_DATA_DIR || undefined,
+    port: ports,
+  }
+  return rendered(target, config, own, lists, underExec)
 }

@@ -100,9 +100,9 @@ const secretProblem = ({ text, name }: Secret): string | undefined =>
   isSecretName(name) ? undefined : `${text}: a secret’s name has letters, digits, and . _ - / between them`
 
 const processProblem = ({ text, pointer }: ProcessRef): string | undefined =>
-  /^\/(?:data|instance|ports\/[a-z]\w{0,31})$/.test(pointer)
+  /^\/(?:address|data|instance|ports\/[a-z]\w{0,31})$/.test(pointer)
     ? undefined
-    : `${text}: a process has /data, /instance and /ports/NAME, e.g. \${ref:process#/ports/http}`
+    : `${text}: a process has /address, /data, /instance and /ports/NAME, e.g. \${ref:process#/ports/http}`
 
 /**
  * True if a schema error is certain, regardless of what later replaces the placeholders in `value`. If `value` has a

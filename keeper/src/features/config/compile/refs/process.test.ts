@@ -6,7 +6,7 @@ import { mapTexts, withProcessValues } from './process.js'
 
 const port = '${ref:process#/ports/http}'
 const own = { instance: 'web-0', data: '/d/$&"', port: (name) => (name === 'http' ? 8080 : undefined) }
-const lacks = { data: 'no folder', port: (name) => `no port ${name}` }
+const lacks = { address: 'no address', data: 'no folder', port: (name) => `no port ${name}` }
 const fill = (json: string, partOf = (value) => value, values: object = {}) =>
   mapTexts(Buffer.from(json), partOf, (text) => withProcessValues(text, { ...own, ...values }, lacks))
 
@@ -37,7 +37,7 @@ test.for(['', '#', '#/ports', '#/ports/', '#/ports/HTTP', '#/port/http', '#/data
   'the compiler refuses the value "process%s"',
   (rest) => {
     expect(diagnosticsOf({ 'push/web.json': JSON.stringify({ a: `\${ref:process${rest}}` }) }).join()).toContain(
-      'a process has /data, /instance and /ports/NAME',
+      'a process has /address, /data, /instance and /ports/NAME',
     )
   },
 )
@@ -62,4 +62,11 @@ test('a value that the process lacks is an error only in the part that is render
   expect(fill(json, ({ a }) => a)).toBe(8080)
   expect(() => fill(json, ({ b }) => b)).toThrow('${ref:process#/ports/admin}: no port admin')
   expect(() => fill(json, ({ c }) => c, { data: undefined })).toThrow('${ref:process#/data}: no folder')
+})
+
+test('the address of the host compiles, and is filled in where the process has one', () => {
+  const json = JSON.stringify({ bind: `\${ref:process#/address}:${port}` })
+  expect(diagnosticsOf({ 'push/web.json': json })).toEqual([])
+  expect(fill(json, undefined, { address: '10.0.0.7' })).toEqual({ bind: '10.0.0.7:8080' })
+  expect(() => fill(json)).toThrow('${ref:process#/address}: no address')
 })

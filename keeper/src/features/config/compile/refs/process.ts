@@ -11,8 +11,9 @@ import { KeeperError } from '../../../../base/errors.js'
 import type { Json } from '../text/json.js'
 import { type ProcessRef, placeholdersIn } from './placeholders.js'
 
-/** Error texts for a process that has no data folder or no such port. */
+/** Error texts for a process that has no address, no data folder or no such port. */
 export interface Lacks {
+  readonly address: string
   readonly data: string
   port(name: string): string
 }
@@ -48,9 +49,11 @@ export function mapTexts(bytes: Uint8Array, partOf: PartOf, fill: (text: string)
 export function withProcessValues(text: string, values: ProcessValues, lacks: Lacks): string | number {
   const lookUp = ({ text, pointer }: ProcessRef): string | number => {
     const [, key, port = ''] = pointer.split('/')
-    const found = key === 'instance' ? values.instance : key === 'data' ? values.data : values.port(port)
+    if (key === 'instance') return values.instance
+    const [found, lack] =
+      key === 'data' || key === 'address' ? [values[key], lacks[key]] : [values.port(port), lacks.port(port)]
     if (found !== undefined) return found
-    throw new KeeperError('E_INVALID_ARGUMENT', `${text}: ${key === 'data' ? lacks.data : lacks.port(port)}`)
+    throw new KeeperError('E_INVALID_ARGUMENT', `${text}: ${lack}`)
   }
   const refs = placeholdersIn(text).filter((one) => one.kind === 'process')
   // A placeholder that is the whole string keeps the type of its value, so a port stays a number.
