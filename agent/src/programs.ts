@@ -1,6 +1,7 @@
 /** @keeper/agent/programs: what `keeper exec` and the keepers share with agents. It runs on every system. */
 
 export { ConfigFiles, type FileRules, type Rendering } from './files/config-files.js'
+export { commandKeys, commandsOf } from './launch/command-keys.js'
 export { rangeOf } from './launch/port-range.js'
 export { limits as programLimits } from './limits.js'
 export { ListUpdates } from './lists/list-updates.js'

@@ -8,6 +8,7 @@ import { limits } from '../limits.js'
 import { sleep } from '../machine.js'
 import { allowedFor, allowedUser } from '../permissions/allow-list.js'
 import type { Preflight, PreflightResult, WantedArtefact } from '../protocol.js'
+import { commandsOf } from './command-keys.js'
 import { rangeOf } from './port-range.js'
 
 /** Returns the `cluster/role` of a preflight. Its id begins with `host/cluster/role/`. */
@@ -71,8 +72,7 @@ async function tryProgram(host: Host, preflight: Preflight): Promise<Omit<Prefli
       .filter((port) => ranges.some(([first, last]) => port >= first && port <= last))
       .slice(0, limits.takenPortsMax)
     const path = program.env?.PATH === undefined ? process.env.PATH : String(program.env.PATH)
-    const commands = [program.command, program.init, program.check, program.verify]
-    for (const file of commands.flatMap((command) => command?.[0]?.toString() ?? [])) {
+    for (const file of commandsOf(program).flatMap(([, words]) => words.slice(0, 1))) {
       // A placeholder has no value before the start.
       const reason = !`${file}${path}`.includes('{') && (await machine.whyNotRunnable(file, { cwd, path, user }))
       if (reason) return { taken, commandFault: `cannot start ${file}: ${reason}`.slice(0, limits.reasonChars) }

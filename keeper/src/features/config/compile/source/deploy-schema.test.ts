@@ -1,5 +1,7 @@
+import { commandKeys } from '@keeper/agent/programs'
 import { expect, test } from 'vitest'
-import { diagnosticsOf } from '../testing/effective.js'
+import { diagnosticsOf, valueOfFiles } from '../testing/effective.js'
+import { deployProperties } from './deploy-schema.js'
 
 const check = (deploy) =>
   diagnosticsOf({
@@ -47,4 +49,24 @@ test.each([
   [{ at: '0 4 * * *', timeZone: 'Beijing' }, 'Beijing'],
 ])('wrong deploy %# is refused with its cause', (deploy, cause) => {
   expect(check(deploy)).toEqual([expect.stringContaining(cause)])
+})
+
+test('commandKeys has each key of the schema that holds a command', () => {
+  const { properties } = deployProperties.deploy as { properties: Record<string, { items?: object }> }
+  const keys = Object.keys(properties).filter((key) => properties[key].items === properties.command.items)
+  expect(keys).toEqual(commandKeys)
+})
+
+test.each(commandKeys)('the words of %s stay as they are written, and its placeholders are checked', (key) => {
+  const deploy = { command: '[room]', data: true, render: '{push/room: room.json}', [key]: '[x, 1.10, 010, True]' }
+  const text = `deploy:\n${Object.entries(deploy)
+    .map(([name, value]) => `  ${name}: ${value}\n`)
+    .join('')}`
+  expect(valueOfFiles({ '_keeper/roles/push/room.yaml': text })).toMatchObject({
+    deploy: { [key]: ['x', '1.10', '010', 'True'] },
+  })
+  const found = check({ data: true, render: { 'push/room': 'room.json' }, [key]: ['x', '{port.a}', '{ports.b}'] })
+  expect(found).toHaveLength(2)
+  expect(found.join('\n')).toMatch(/^warning .*write \{ports.a\}/m)
+  expect(found.join('\n')).toMatch(key === 'command' ? /^warning .*named b/m : /^error .*named b/m)
 })

@@ -1,5 +1,5 @@
 import type { Artefact, Program } from '@keeper/agent'
-import { rangeOf } from '@keeper/agent/programs'
+import { commandsOf, rangeOf } from '@keeper/agent/programs'
 import { plainJson } from '@keeper/proto/wire'
 import { Cron } from 'croner'
 import { limits } from '../../../../base/limits.js'
@@ -251,7 +251,7 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
     if (pointer === '/artefact/from') refuse(pointer, 'a secret is not allowed in the URL: name it in artefact.login')
     else if (pointer !== '/artefact/login')
       refuse(pointer, 'a secret is not allowed in deploy: put it into a config that the process reads')
-  faults.push(...loginFaults((deploy as Partial<Program>).artefact), ...placeholderWarnings(deploy as Partial<Program>))
+  faults.push(...loginFaults((deploy as Partial<Program>).artefact), ...placeholderFaults(deploy as Partial<Program>))
   eachTemplate(deploy, (text, pointer) => {
     if (placeholdersIn(text).some(({ kind }) => kind === 'process'))
       refuse(pointer, 'in deploy, write {data}, {instance} or {ports.NAME}')
@@ -301,18 +301,24 @@ function* loginFaults({ from = '', login }: Partial<Artefact> = {}): Iterable<Sc
     }
 }
 
-/** Finds placeholders that the agent will not fill in. Only warnings, because earlier releases accepted them. */
-function* placeholderWarnings({ command = [], env = {}, ports = {}, data }: Partial<Program>): Iterable<SchemaFault> {
-  for (const [key, texts] of Object.entries({ command, env: Object.values(env) }))
+/** The keys that earlier releases accepted with a port that the role lacks. */
+const lenientKeys: readonly string[] = ['command', 'env']
+
+/** Finds placeholders that the agent will not fill in. Those that earlier releases accepted are only warnings. */
+function* placeholderFaults(program: Partial<Program>): Iterable<SchemaFault> {
+  const { env = {}, render = {}, ports = {}, data } = program
+  const maps = Object.entries({ env: Object.values(env), render: Object.values(render) })
+  for (const [key, texts] of [...commandsOf(program), ...maps])
     for (const [text, plural, port] of texts.join(' ').matchAll(/(?<!\$)\{(?:data|port(s?)\.(\w+))\}/g)) {
-      const message =
-        port === undefined
-          ? !data && '{data} stays plain text without deploy.data: true'
-          : plural === ''
-            ? `${text} stays plain text: write {ports.${port}}`
-            : !Object.hasOwn(ports, port) && `deploy.ports has no port named ${port}`
       const where = { rule: 'role/deploy', pointer: `/deploy/${key}`, schemaPointer: '', isContainer: true }
-      if (message) yield { ...where, message, severity: 'warning' }
+      const warning = (message: string): SchemaFault => ({ ...where, message, severity: 'warning' })
+      if (port === undefined) {
+        if (!data) yield warning('{data} stays plain text without deploy.data: true')
+      } else if (plural === '') yield warning(`${text} stays plain text: write {ports.${port}}`)
+      else if (!Object.hasOwn(ports, port)) {
+        const message = `deploy.ports has no port named ${port}`
+        yield lenientKeys.includes(key) ? warning(message) : { ...where, message }
+      }
     }
 }
 
@@ -325,7 +331,6 @@ function* fileFaults({
   verify,
   init,
   data,
-  ports = {},
 }: Partial<Program>): Iterable<[string, string]> {
   const files = Object.values(render)
   for (const [key, given] of Object.entries({ onChange: onChange !== 'restart' && onChange, check, verify }))
@@ -337,12 +342,4 @@ function* fileFaults({
     yield ['/signal', `onChange: ${onChange} sends no signal: remove one of the two`]
   for (const what of Object.keys(render).filter((one) => /^[^#]*#[^/]/.test(one)))
     yield ['/render', `expected NAME or NAME#/pointer, got ${what}`]
-  for (const [key, texts] of Object.entries({
-    render: files,
-    check: check ?? [],
-    verify: verify ?? [],
-    init: init ?? [],
-  }))
-    for (const [, port = ''] of texts.join(' ').matchAll(/(?<!\$)\{ports\.(\w+)\}/g))
-      if (!Object.hasOwn(ports, port)) yield [`/${key}`, `deploy.ports has no port named ${port}`]
 }

@@ -1,5 +1,6 @@
 /** Parses role files. Arguments and variables are strings there, so `1.10` must not become the number 1.1. */
 
+import { commandKeys } from '@keeper/agent/programs'
 import { type OnLiteral, type Parsed, parseJson } from '../formats/json.js'
 import { type Format, isTextFormat, parseConfig, parseUserConfig } from '../formats/parse.js'
 import type { Issue } from '../text/finding.js'
@@ -7,10 +8,12 @@ import { child, isArray, isObject, type Json, numberProblem } from '../text/json
 import { keeperFolder } from './naming.js'
 import { rolesFolder } from './role-files.js'
 
+/** The lists and maps of `deploy` whose items are strings, as a pattern. */
+const withTexts = [...commandKeys, 'env', 'place/hosts'].join('|')
 /** The pointers of the values that a program or an agent uses as strings. */
-const textPointer = /^\/deploy\/(?:version|(?:command|env|place\/hosts)\/[^/]+)$/
+const textPointer = new RegExp(`^/deploy/(?:version|(?:${withTexts})/[^/]+)$`)
 /** At these pointers, a format with only strings (such as INI) may hold a list or object as JSON text. */
-const containerPointer = /^\/deploy(?:\/(?:command|env|place|place\/hosts))?$/
+const containerPointer = new RegExp(`^/deploy(?:/(?:place|${withTexts}))?$`)
 
 /** Parses the file at `path`. In a role file, values that a program gets as text stay as written. */
 export function parseFile(path: string, format: Format, text: string): Parsed {
