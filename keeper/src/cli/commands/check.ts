@@ -3,7 +3,8 @@ import { join } from 'node:path'
 import { Command } from 'commander'
 import { ExitCode } from '../../base/errors.js'
 import type { TestReport } from '../../features/config/compile/config/expectations.js'
-import type { CompileOutput, SourceFile, SourceTree } from '../../features/config/compile/types.js'
+import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../../features/config/compile/types.js'
+import { roleOfFile } from '../../model/role.js'
 import { SETTINGS_CONFIG } from '../../model/sources.js'
 import { withContext } from '../client/context.js'
 import { compileDirectory, printCompilerDiagnostics } from '../files/compiled.js'
@@ -42,7 +43,7 @@ Each file _keeper/tests/*.yaml is a list of tests:
           output,
         )
         const tests = compiled.ok ? await runTests(dir, tree, compiled) : noTests
-        const found = [...compiled.diagnostics, ...tests.diagnostics]
+        const found = [...compiled.diagnostics, ...(await renderWarnings(compiled)), ...tests.diagnostics]
         printCompilerDiagnostics(output, found, dir)
         const errors = found.filter((one) => one.severity === 'error').length
         const configs = compiled.configs.filter(({ name }) => name !== SETTINGS_CONFIG).length
@@ -50,6 +51,12 @@ Each file _keeper/tests/*.yaml is a list of tests:
         return errors === 0 ? ExitCode.done : ExitCode.invalidConfig
       }),
     )
+}
+
+async function renderWarnings(compiled: CompileOutput): Promise<Diagnostic[]> {
+  if (!compiled.configs.some(({ name }) => roleOfFile(name))) return []
+  const { roleNeedWarnings } = await import('../files/role-needs.js')
+  return await roleNeedWarnings(compiled)
 }
 
 const noTests: TestReport = { run: 0, failed: 0, diagnostics: [] }

@@ -4,7 +4,7 @@ import type { Lists, ProcessValues } from '@keeper/agent'
 import type { FedConfigs, Instance } from '@keeper/sdk'
 import { KeeperError } from '../../base/errors.js'
 import { atPointer } from '../../base/json-pointer.js'
-import { printFormatOf, printValue } from '../../features/config/compile/formats/print.js'
+import { printFile } from '../../features/config/compile/formats/print-file.js'
 import { fillLists } from '../../features/config/compile/lists/fill.js'
 import { listsIn } from '../../features/config/compile/lists/parse.js'
 import { type Lacks, mapTexts, withProcessValues } from '../../features/config/compile/refs/process.js'
@@ -12,7 +12,7 @@ import type { Json } from '../../features/config/compile/text/json.js'
 import { hasListMark, hasProcessMark } from '../../model/records/deploy.js'
 import type { Target } from './targets.js'
 
-type Config = Pick<FedConfigs[string], 'value' | 'bytes'>
+type Config = Pick<FedConfigs[string], 'value' | 'bytes'> & { readonly syntax?: string | undefined }
 
 const underAgent: Lacks = {
   address: 'an older agent has started the process: restart it',
@@ -28,11 +28,12 @@ const underExec: Lacks = {
 
 /**
  * Renders the content of a file. Rejects with E_NOT_FOUND if the value has nothing at the pointer, and with
- * E_INVALID_ARGUMENT if it refers to a data folder or port that the process lacks, or if no instance fits a list.
+ * E_INVALID_ARGUMENT if it refers to a value that the process lacks, if no instance fits a list, or if the format
+ * cannot hold a value.
  */
 export async function rendered(
   target: Target,
-  { value, bytes }: Config,
+  { value, bytes, syntax }: Config,
   own: ProcessValues,
   lists: Lists,
   lacks = underAgent,
@@ -58,7 +59,7 @@ export async function rendered(
   }
   const part = hasProcessMark(bytes) || hasListMark(bytes) ? await filled(bytes) : partOf(value)
   // A config of the format `text` is written as it is, whatever the file's extension.
-  return typeof value === 'string' ? String(part) : printValue(printFormatOf(target.file), part)
+  return typeof value === 'string' ? String(part) : printFile(target.file, part, syntax)
 }
 
 /** As `rendered`, for `keeper exec`. It takes the address, folder and ports from the variables that an agent would set. */

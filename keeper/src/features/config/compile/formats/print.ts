@@ -8,6 +8,7 @@ import { limits } from '../../../../base/limits.js'
 import type { PrintPart } from '../../../../model/bridge.js'
 import { child, isArray, isObject, type Json, at as valueAt } from '../text/json.js'
 import { toml, yaml } from '../text/libraries.js'
+import { extensionOf } from './syntax.js'
 
 export type PrintFormat = 'json' | 'yaml' | 'toml' | 'properties' | 'env' | 'text'
 
@@ -21,8 +22,7 @@ const extensions: ReadonlyMap<string, PrintFormat> = new Map([
 ])
 
 /** The format by a file's extension. Any other file is `text`: a string as it is, other values as JSON. */
-export const printFormatOf = (file: string): PrintFormat =>
-  extensions.get(/\.([^./]+)$/.exec(file)?.[1]?.toLowerCase() ?? '') ?? 'text'
+export const printFormatOf = (file: string): PrintFormat => extensions.get(extensionOf(file)) ?? 'text'
 
 /**
  * Prints a value in `format`. The result ends with a line feed, except for a string printed as `text`. Throws
@@ -53,8 +53,8 @@ const printers: Readonly<Record<PrintFormat, (value: Json) => string>> = {
   json: (value) => `${plainJson(value, 2)}\n`,
   yaml: printYaml,
   toml: printToml,
-  properties: (value) => lines('.properties', value, propertyName, propertyValue),
-  env: (value) => lines('.env', value, variableName, variableValue),
+  properties: (value) => lines(named('.properties', value, propertyName, propertyValue)),
+  env: (value) => lines(named('.env', value, variableName, variableValue)),
   text: (value) => (typeof value === 'string' ? value : `${plainJson(value, 2)}\n`),
 }
 
@@ -102,35 +102,52 @@ function printToml(value: Json): string {
   return `${toml().stringify(table).trimEnd()}\n`
 }
 
-const cannotHold = (format: string, what: string): KeeperError =>
-  new KeeperError('E_INVALID_ARGUMENT', `${format} cannot hold ${what}: change the config, or write JSON or YAML`)
+/** The error for a value that does not fit a format. `what` never quotes the value, which may be a secret. */
+export const cannotHold = (format: string, what: string): KeeperError =>
+  new KeeperError(
+    'E_INVALID_ARGUMENT',
+    `${format} cannot hold ${what}: change the config, give it the format text, or write JSON or YAML`,
+  )
 
 function objectFor(format: string, value: Json): Record<string, Json> {
   if (isObject(value)) return value as Record<string, Json>
-  throw new KeeperError(
-    'E_INVALID_ARGUMENT',
-    `${format} holds an object, not ${isArray(value) ? 'an array' : typeof value}`,
-  )
+  throw cannotHold(format, `${isArray(value) ? 'an array' : 'a single value'} at its top`)
 }
 
 type Path = readonly (string | number)[]
 
 const pointerOf = (path: Path): string => path.reduce<string>(child, '')
 
-function lines(format: string, value: Json, nameOf: (path: Path) => string, quote: (text: string) => string): string {
-  const named = new Map<string, { readonly path: Path; readonly text: string }>()
+/** The quoted text of each flat name, and the path that it comes from. */
+type Named = Map<string, { readonly path: Path; readonly text: string }>
+
+const lines = (texts: Named): string => Array.from(texts, ([name, { text }]) => `${name}=${text}\n`).join('')
+
+/**
+ * Prints an .env file whose source is one, with each name that a shell takes as it is. The name in capitals is there
+ * too, because programs of earlier releases read that one.
+ */
+export function printVariablesAsNamed(value: Json): string {
+  const nameOf = (path: Path): string => (/^[A-Za-z_]\w*$/.test(path.join('.')) ? path.join() : variableName(path))
+  const texts = named('.env', value, nameOf, variableValue)
+  for (const one of [...texts.values()]) if (!texts.has(variableName(one.path))) texts.set(variableName(one.path), one)
+  return lines(texts)
+}
+
+function named(format: string, value: Json, nameOf: (path: Path) => string, quote: (text: string) => string): Named {
+  const texts: Named = new Map()
   for (const [path, leaf] of leaves(objectFor(format, value), [])) {
     const [name, text] = [nameOf(path), quote(String(leaf))]
-    const collision = named.get(name)
+    const collision = texts.get(name)
     if (collision && collision.text !== text)
       throw cannotHold(
         format,
         `both ${pointerOf(collision.path)} and ${pointerOf(path)}, because each is named ${name}`,
       )
     if (text.includes('\0')) throw cannotHold(format, `the zero byte in ${pointerOf(path)}`)
-    named.set(name, { path, text })
+    texts.set(name, { path, text })
   }
-  return Array.from(named, ([name, { text }]) => `${name}=${text}\n`).join('')
+  return texts
 }
 
 /** Every value that is no object or array, with its path. */

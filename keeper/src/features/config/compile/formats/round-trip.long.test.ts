@@ -8,6 +8,8 @@ import { seededRandom } from '../../../../base/testing/seeded-random.js'
 import type { Json } from '../text/json.js'
 import { type Format, formats, parseConfig } from './parse.js'
 import { printValue } from './print.js'
+import { printCsv } from './print-csv.js'
+import { printConf, printIni } from './print-sections.js'
 
 const random = seededRandom(Number(process.env.SEED ?? 1))
 const pick = <T>(items: readonly T[]) => items[random.below(items.length)] as T
@@ -144,6 +146,47 @@ describe('INI', () => {
   )
   const body = `p = configparser.RawConfigParser(inline_comment_prefixes=';'); p.read_string(text); return {s: dict(p[s]) for s in p.sections()}`
   testWithPython('ini', texts, 'configparser', body)
+
+  describe('that was read and printed', () => {
+    const values = texts.map((one) => parseConfig('ini', one).value)
+    const printed = values.map(printIni)
+    test('reads back the same', () => expectRead('ini', printed, values))
+    testWithPython('ini', printed, 'configparser', body)
+  })
+})
+
+test.each([
+  ['ini', printIni],
+  ['conf', printConf],
+] as const)('printed %s reads back the same, or is refused', (format, print) => {
+  const key = () => pick(['a', 'b', 'c', 'd', 'e.f', 'Host', 'Match', 'all', text()])
+  const member = (depth: number): Json =>
+    pick<() => Json>([
+      text,
+      text,
+      () => [text(), text()],
+      () => (depth > 0 ? object(() => member(depth - 1), key) : 'x'),
+    ])()
+  const outcomes = cases(() => object(() => member(2), key)).map((value) => {
+    let printed: string
+    try {
+      printed = print(value)
+    } catch (error) {
+      expect(error.message).toContain('cannot hold')
+      return 'refused'
+    }
+    expectRead(format, [printed], [value])
+    return 'printed'
+  })
+  expect(new Set(outcomes)).toEqual(new Set(['printed', 'refused']))
+})
+
+describe('printed CSV', () => {
+  const row = () => ({ a: text(), b: `${text()}x`, c: text() })
+  const values = cases(() => [row(), ...some(3, row)])
+  const texts = values.map(printCsv)
+  test('reads back the same', () => expectRead('csv', texts, values))
+  testWithPython('csv', texts, 'csv', "return list(csv.DictReader(io.StringIO(text, newline='')))")
 })
 
 test.each([...new Set(formats.values())])('any text gives a value or an error as %s', (format) => {

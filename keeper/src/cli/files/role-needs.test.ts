@@ -1,0 +1,98 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: placeholders are what it is about
+
+import { expect, test } from 'vitest'
+import { compiled } from '../../features/config/compile/testing/effective.js'
+import { formatDiagnostic } from '../../features/config/compile/testing/tree.js'
+import { roleNeedWarnings } from './role-needs.js'
+
+const ROLE = '_keeper/roles/push/edge'
+
+async function warnings(render: object, files: Record<string, string>, deploy = {}) {
+  const role = JSON.stringify({ deploy: { command: ['edge'], ports: { http: 80 }, render, ...deploy } })
+  const settings = 'formats: {"*.conf": conf}'
+  const output = compiled({ [`${ROLE}.json`]: role, '_keeper/settings.yaml': settings, ...files })
+  return (await roleNeedWarnings(output)).map(formatDiagnostic)
+}
+
+const edge = { 'push/edge#/conf': 'edge.conf' }
+
+test.each([
+  [{ 'push/egde': 'a.json' }, 'conf: a', 'this directory has no config push/egde'],
+  [{ 'push/edge#/cnof': 'a' }, 'conf: a', 'push/edge has nothing at /cnof'],
+  [{ 'push/other': 'a.json' }, 'conf: a', 'push/other is for cluster=push role=other'],
+  [{ '_shared/x': 'a.json' }, 'conf: a', '_shared/x is for nobody'],
+  [edge, 'conf: ${ref:process#/ports/htpp}', 'deploy.ports has no port named htpp'],
+  [edge, 'conf: ${ref:process#/data}', 'add `data: true`'],
+  [{ 'push/edge': 'a.toml' }, 'a: [null]', 'TOML cannot hold the null at /a/0'],
+  [{ 'push/edge': 'a.ini' }, 'a: 1', 'a.ini gets JSON'],
+])('render %j of %j gets a warning at the role file', async (render, text, message) => {
+  const found = await warnings(render, { 'push/edge.yaml': text, 'push/other.yaml': 'a: 1', '_shared/x.yaml': 'a: 1' })
+  expect(found).toEqual([expect.stringContaining(message)])
+  expect(found[0]).toMatch(/^warning _keeper\/roles\/push\/edge.json:1:\d+ /)
+})
+
+test('a role that has what it renders gets no warning, whatever other parts and other hosts need', async () => {
+  const admin = '${ref:process#/ports/admin}'
+  const files = {
+    'push/edge.yaml': `conf: \${ref:process#/address}:\${ref:process#/ports/http}\nother: ${admin}`,
+    'push/edge@zone=sh.yaml': `conf: ${admin}`,
+  }
+  expect(await warnings(edge, files, { place: { hosts: { zone: 'bj' } } })).toEqual([])
+  expect(await warnings(edge, files)).toEqual([expect.stringContaining('admin (with push/edge@zone=sh.yaml)')])
+})
+
+test('a value of an overlay that INI cannot hold is named, with text', async () => {
+  const files = { 'push/edge.ini': 'a = 1', 'push/edge@zone=bj.yaml': 'a: [[1]]' }
+  expect(await warnings({ 'push/edge': 'a.ini' }, files)).toEqual([
+    expect.stringMatching(/INI cannot hold .* \/a: .*format text.*zone=bj/),
+  ])
+})
+
+const schema = (type: object) => JSON.stringify({ properties: { a: type } })
+
+test.each([
+  ['ini', 'b = 1\na = "x"', '2:5 /a: the rendered out.ini quotes this value otherwise'],
+  ['ini', 'a = x, y', 'has other keys here', schema({ type: 'array' })],
+  ['ini', 'a = 3s', 'has "3000" here', schema({ type: 'integer', unit: 'ms' })],
+  ['conf', 'a "x y"', 'quotes this value otherwise'],
+  ['conf', 'persist-key', 'quotes this value otherwise'],
+  ['conf', 'a = 1', 'has no ='],
+  ['conf', 'include x\ndir y', 'moves include'],
+  ['conf', 'Host b*\n  User b\nHost a*\n  User a', 'the first block wins'],
+  ['csv', 'a;b\n1;2', 'is separated by commas'],
+  ['csv', 'b,a\n1,2', 'has its columns in the order of their names'],
+  ['csv', 'a,b', 'has no header'],
+  ['env', 'A=$HOME/x', 'nothing in it is expanded'],
+  ['env', 'export A=1', 'has no export'],
+  ['env', 'a=1', 'in capitals'],
+  ['env', 'A=x?y', 'docker --env-file'],
+  ['properties', 'a=x,y', 'has other keys here', schema({ type: 'array' })],
+  ['toml', 'a = 2024-01-02', 'has a text for this date'],
+  ['toml', 'a = 1.0', 'has an integer for this float'],
+  ['yaml', 'a: 2024-01-02', 'quotes this value'],
+  ['yaml', '80: x', 'quotes this key'],
+])('.%s with %j gets a warning that names text', async (extension, text, message, schemaText = undefined) => {
+  const files = { [`push/edge.${extension}`]: text, ...(schemaText && { 'push/edge.schema.json': schemaText }) }
+  const found = await warnings({ 'push/edge': `out.${extension}` }, files)
+  expect(found[0]).toContain(message)
+  expect(found[0]).toMatch(/^warning push\/edge\.\w+:\d.*give it the format text/)
+})
+
+test.each([
+  ['ini', '; note\nz: 1\na=5\n[s]\nkey = ${secret:k}\nport = ${ref:_shared/x#/a}\nq = " x"'],
+  ['conf', 'port 1\na 5\nsave 9 1\nsave 3 1\nlogfile ""\nHost a\n  User a\nHost *\n  User b'],
+  ['env', "Z=1\nA='$x y'\nB=${secret:k}\nC=${ref:_shared/x#/a}"],
+  ['properties', 'z.y=1\na : 5'],
+  ['toml', 'z = 1.5\na = 5\n[s]\nb = "2024-01-02"'],
+  ['yaml', 'z: "yes"\na: 5\nb: |\n  x\nc: [x, {d: e}]\nf: ${secret:k}'],
+  ['json', '{"z": 1, "a": 5}'],
+])('.%s that keeps its values gets no warning', async (extension, text) => {
+  const files = { [`push/edge.${extension}`]: text, 'push/edge.schema.json': schema({ type: 'integer' }) }
+  expect(await warnings({ 'push/edge': `out.${extension}` }, { ...files, '_shared/x.yaml': 'a: 1' })).toEqual([])
+})
+
+test('only the part that is rendered counts', async () => {
+  const files = { 'push/edge.ini': '[a]\nx = 1\n[ab]\nx = "1"' }
+  expect(await warnings({ 'push/edge#/a': 'a.ini' }, files)).toEqual([])
+  expect(await warnings({ 'push/edge#/ab': 'a.ini' }, files)).toEqual([expect.stringContaining('edge.ini:4:5 /ab/x')])
+})

@@ -1,0 +1,120 @@
+/**
+ * Prints INI and conf. Neither has escapes for every text, so each line is parsed again. A value or a secret can then
+ * never add a key or a section.
+ */
+
+import { isDeepStrictEqual } from 'node:util'
+import { child, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
+import { parseConf } from './conf.js'
+import { parseIni } from './ini.js'
+import type { Parsed } from './json.js'
+import { cannotHold } from './print.js'
+
+interface Dialect {
+  readonly name: string
+  parse(text: string): Parsed
+  readonly yes: string
+  readonly no: string
+  /** The ways to write a key and its text, the plainest first. */
+  spellings(key: string, text: string): readonly string[]
+  /** Follows the key of each item of a list. */
+  readonly itemMark: string
+  /** The line that begins a block, if the section at `path` is one. */
+  blockOf(path: readonly string[]): string | undefined
+}
+
+const INDENT = '    '
+
+const inQuotes = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`
+
+const ini: Dialect = {
+  name: 'INI',
+  parse: parseIni,
+  yes: 'true',
+  no: 'false',
+  spellings: (key, text) => [
+    `${key} =${/^[^\n]/.test(text) ? ' ' : ''}${text.replace(/\n(?!\n)/g, `\n${INDENT}`)}`,
+    `${key} = ${inQuotes(text)}`,
+  ],
+  itemMark: '[]',
+  blockOf: () => undefined,
+}
+
+/** Redis and OpenSSH know only `yes` and `no`, and refuse a key without a value. */
+const conf: Dialect = {
+  name: 'conf',
+  parse: parseConf,
+  yes: 'yes',
+  no: 'no',
+  spellings: (key, text) => [...(text === '' ? [] : [`${key} ${text}`]), `${key} ${inQuotes(text)}`],
+  itemMark: '',
+  blockOf: (path) => (isBlock(path) ? path.join(' ') : undefined),
+}
+
+/** True for the path of one of OpenSSH's blocks, such as `/Match/User git`. */
+export const isBlock = (path: readonly string[]): boolean =>
+  path.length === 2 && (path[0] === 'Host' || path[0]?.toLowerCase() === 'match')
+
+/** Prints an object as INI. Throws E_INVALID_ARGUMENT for a key or a value that would be read otherwise. */
+export const printIni = (value: Json): string => printSections(ini, value as JsonObject)
+
+/** As `printIni`, for `key value` lines. */
+export const printConf = (value: Json): string => printSections(conf, value as JsonObject)
+
+function printSections(dialect: Dialect, value: JsonObject): string {
+  const sections = [...sectionsOf(value, [])]
+  const hasHosts = sections.some(({ path }) => path[0] === 'Host' && dialect.blockOf(path) !== undefined)
+  if (hasHosts && sections.some(({ members }) => members.some(([key]) => key === 'Host')))
+    throw cannotHold(dialect.name, 'a key Host beside the blocks of /Host')
+  // In OpenSSH the first value wins, so a block for all hosts must come last.
+  const isForAll = ({ path }: Section): boolean =>
+    dialect.blockOf(path) !== undefined && /^(?:\*|all)$/i.test(path[1] ?? '')
+  return [...sections.filter((one) => !isForAll(one)), ...sections.filter(isForAll)]
+    .map((section) => printSection(dialect, section))
+    .filter((text) => text !== '')
+    .join('\n')
+}
+
+interface Section {
+  readonly path: readonly string[]
+  /** The keys whose values are no objects. */
+  readonly members: readonly (readonly [key: string, value: Json])[]
+}
+
+/** The sections of an object, each before those inside it. One that has only sections needs no header. */
+function* sectionsOf(object: JsonObject, path: readonly string[]): Generator<Section> {
+  const entries = Object.entries(object)
+  const members = entries.filter(([, value]) => !isObject(value))
+  if (members.length > 0 || entries.length === 0) yield { path, members }
+  for (const [key, value] of entries) if (isObject(value)) yield* sectionsOf(value, [...path, key])
+}
+
+function printSection(dialect: Dialect, { path, members }: Section): string {
+  const pointer = path.reduce<string>(child, '')
+  const lines = members.flatMap(([key, value]) => linesOf(dialect, key, value, child(pointer, key)))
+  if (path.length === 0) return lines.join('')
+  // A block without lines would be read as a key.
+  const block = lines.length > 0 ? dialect.blockOf(path) : undefined
+  const indent = block === undefined ? '' : INDENT
+  const header = `${block ?? `[${path.join('.')}]`}\n`
+  const sample = path.reduceRight<Json>((inner, name) => ({ [name]: inner }), { key: 'value' })
+  if (!isReadAs(dialect, `${header}${indent}key = value`, sample))
+    throw cannotHold(dialect.name, `the section ${pointer}`)
+  return header + lines.map((line) => indent + line).join('')
+}
+
+/** The lines of a key: one for a text, and one for each item of a list. */
+function linesOf(dialect: Dialect, key: string, value: Json, pointer: string): string[] {
+  const mark = isArray(value) ? dialect.itemMark : ''
+  return (isArray(value) ? value : [value]).map((item) => {
+    if (isArray(item) || isObject(item)) throw cannotHold(dialect.name, `the lists or objects in the list ${pointer}`)
+    const text = typeof item === 'boolean' ? (item ? dialect.yes : dialect.no) : String(item ?? '')
+    const wanted = { [key]: mark === '' ? text : [text] }
+    const line = dialect.spellings(key + mark, text).find((one) => isReadAs(dialect, one, wanted))
+    if (line === undefined || line.includes('\0')) throw cannotHold(dialect.name, `the key or the text of ${pointer}`)
+    return `${line}\n`
+  })
+}
+
+const isReadAs = ({ parse }: Dialect, text: string, wanted: Json): boolean =>
+  isDeepStrictEqual(parse(text).value, wanted)
