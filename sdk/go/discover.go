@@ -154,6 +154,10 @@ type followed struct {
 	peers            *peerList // the list from this stream; nil before its first complete list
 	slots            uint32
 	isSaved          bool // a non-empty list has been passed to the last-good store
+
+	before       *peerList          // the list that was shown last, or else that of an earlier run
+	isIncomplete bool               // as Presence.Incomplete of the last list
+	kept         map[string]*listed // as peerList.kept; it outlasts a stream
 }
 
 // edition is one version of a role's list. Its view is built at the first read.
@@ -163,6 +167,7 @@ type edition struct {
 }
 
 func (f *followed) show(list *peerList) {
+	f.before = list
 	if old := f.shown.Swap(&edition{sync.OnceValue(list.view), make(chan struct{})}); old != nil {
 		close(old.replaced)
 	} else {
@@ -186,8 +191,20 @@ func (f *followed) apply(presence *pb.Presence) (count int, isShown bool) {
 	if presence.More {
 		return 0, false
 	}
+	f.keepThroughRestore(presence.Incomplete)
 	f.show(f.peers)
 	return count, true
+}
+
+// keepThroughRestore keeps the list from before a restore, because it is newer than the keepers' snapshot.
+func (f *followed) keepThroughRestore(isIncomplete bool) {
+	if !isIncomplete {
+		f.kept = nil
+	} else if !f.isIncomplete && f.before != nil {
+		f.kept = f.before.named()
+	}
+	f.isIncomplete = isIncomplete
+	f.kept = f.peers.keep(f.kept)
 }
 
 func (d *discovery) presence(presence *pb.Presence) {
@@ -196,6 +213,9 @@ func (d *discovery) presence(presence *pb.Presence) {
 	f := d.roles[presence.Role]
 	if f == nil {
 		return
+	}
+	if presence.Incomplete && f.before == nil {
+		f.before = d.stored(f)
 	}
 	if count, isShown := f.apply(presence); isShown {
 		// The first non-empty list is saved soon. Later changes are saved less often.
@@ -288,16 +308,20 @@ func (d *discovery) unreachable() {
 }
 
 func (d *discovery) showStored(f *followed) {
-	if f.shown.Load() != nil {
-		return
+	if f.shown.Load() == nil {
+		f.show(d.stored(f))
 	}
+}
+
+// stored returns the list of an earlier run, or an empty one.
+func (d *discovery) stored(f *followed) *peerList {
 	list := new(lastgood.List)
 	d.k.store.Read(func(state *lastgood.State) {
 		if stored := state.Roles[f.name]; stored != nil {
 			list = stored
 		}
 	})
-	f.show(newPeerList(f.name, *list))
+	return newPeerList(f.name, *list)
 }
 
 // empty clears the lists of a fenced process, which gets no further updates.

@@ -2,6 +2,7 @@ package keeper
 
 import (
 	"cmp"
+	"iter"
 	"maps"
 	"slices"
 	"sync"
@@ -17,6 +18,8 @@ type listed struct {
 	number uint32
 	hash   uint32 // of the name
 	wire   lastgood.Peer
+
+	fromSnapshot bool // restored keepers know it only from their snapshot
 }
 
 func newListed(role string, number uint32, peer lastgood.Peer) *listed {
@@ -29,7 +32,7 @@ func newListed(role string, number uint32, peer lastgood.Peer) *listed {
 	if peer.Epoch != 0 {
 		one.Slot = Token{int(peer.Slot), peer.Epoch}
 	}
-	return &listed{one, number, hash.Text(peer.Name), peer}
+	return &listed{Instance: one, number: number, hash: hash.Text(peer.Name), wire: peer}
 }
 
 func compareListed(a, b *listed) int {
@@ -44,6 +47,10 @@ type peerList struct {
 	slots    uint32
 	byNumber map[uint32]*listed
 	byName   []*listed // nil until the first view, so that a whole list is sorted once
+
+	// kept is set while restored keepers send an incomplete list. It has the instances of the list before that have
+	// not returned, by name.
+	kept map[string]*listed
 }
 
 func newPeerList(role string, list lastgood.List) *peerList {
@@ -84,10 +91,59 @@ func (l *peerList) apply(slots uint32, peers []*pb.Peer) int {
 			peer.Load = sent.Load
 		}
 		next := newListed(l.role, sent.Number, peer)
+		if sent.Fields&(all|state) != 0 {
+			next.fromSnapshot = sent.FromSnapshot
+		} else {
+			next.fromSnapshot = old.fromSnapshot
+		}
 		l.byNumber[sent.Number] = next
 		l.reorder(old, next)
 	}
 	return len(l.byNumber)
+}
+
+// named returns all instances by name, or nil if there are none.
+func (l *peerList) named() map[string]*listed {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if len(l.byNumber) == 0 {
+		return nil
+	}
+	all := make(map[string]*listed, len(l.byNumber))
+	for _, one := range l.byNumber {
+		all[one.Name] = one
+	}
+	return all
+}
+
+// keep shows the instances of kept until each has reported its state, and returns those that have not.
+func (l *peerList) keep(kept map[string]*listed) map[string]*listed {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.kept = maps.Clone(kept)
+	if kept == nil {
+		return nil
+	}
+	for _, one := range l.byNumber {
+		if !one.fromSnapshot && one.State != Joined {
+			delete(l.kept, one.Name)
+		}
+	}
+	return l.kept
+}
+
+// shown yields the instances that readers see.
+func (l *peerList) shown() iter.Seq[*listed] {
+	if l.kept == nil {
+		return maps.Values(l.byNumber)
+	}
+	all := slices.Collect(maps.Values(l.kept))
+	for _, one := range l.byNumber {
+		if !one.fromSnapshot && l.kept[one.Name] == nil {
+			all = append(all, one)
+		}
+	}
+	return slices.Values(all)
 }
 
 // reorder replaces old with next in byName. Either may be nil.
@@ -112,6 +168,9 @@ func (l *peerList) reorder(old, next *listed) {
 func (l *peerList) view() *view {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if l.kept != nil {
+		return newView(slices.SortedFunc(l.shown(), compareListed), int(l.slots))
+	}
 	if l.byName == nil {
 		l.byName = slices.SortedFunc(maps.Values(l.byNumber), compareListed)
 	}
@@ -122,7 +181,7 @@ func (l *peerList) stored() *lastgood.List {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	list := &lastgood.List{Slots: l.slots}
-	for _, one := range l.byNumber {
+	for one := range l.shown() {
 		list.Peers = append(list.Peers, one.wire)
 	}
 	return list

@@ -110,4 +110,6 @@ export const sinceVersion = {
   wayBack: 14,
   /** The records `demoted`. */
   demoted: 14,
+  /** A restore writes the record `restored`. */
+  restored: 14,
 } as const

@@ -134,6 +134,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   },
   // It is written with the expiry of a session. Most go much sooner, by `features/control/silent-reaper.ts`.
   silent: { whenFull: 'allow', retention: [{ keptMax: limits.unknownMax, keptMs: limits.unknownKeptMs }] },
+  restored: { whenFull: 'allow', retention: LEASE },
   token: {
     whenFull: 'allow',
     retention: [

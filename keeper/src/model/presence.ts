@@ -4,6 +4,7 @@ import type { StoreReader } from '../store/types.js'
 import { type Moment, readHealth } from './health.js'
 import { heldSlotOf, type LiveProcess, lifeStateOf, probeFaultOf } from './process.js'
 import type { Advert, LifeStateName } from './records/control.js'
+import { isFromSnapshot } from './restored.js'
 import { type ListedProcess, readListed, readListedPaths } from './silent.js'
 
 export interface Presence extends Advert {
@@ -15,6 +16,8 @@ export interface Presence extends Advert {
   readonly away: boolean
   /** Set if its session ended in silence. It is `away` too, and listed only while `listsUnknown` holds. */
   readonly unknown?: true
+  /** Set if the keepers were just restored, and know the instance only from their snapshot. */
+  readonly fromSnapshot?: true
   /** 1 plus the load in steps of 5 %; 0 if it reports none. */
   readonly load: number
   readonly slot: number
@@ -85,7 +88,11 @@ export function presenceOf(store: StoreReader, process: ListedProcess, moment: (
   const isUnhealthy = mayBeUnhealthy && readHealth(store, process, { ...moment(), ledSinceMs: 0 }).state === 'unhealthy'
   const away = life?.away === true || isUnhealthy
   const state = lifeStateOf(process)
-  return { name, labels, addresses, state, away, ...(unknown && { unknown }), load: 0, slot, epoch, ...advertOf(life) }
+  const marks = {
+    ...(unknown && { unknown }),
+    ...(isFromSnapshot(store, process.path) && { fromSnapshot: true as const }),
+  }
+  return { name, labels, addresses, state, away, ...marks, load: 0, slot, epoch, ...advertOf(life) }
 }
 
 /**

@@ -44,6 +44,7 @@ import type {
   FinalStateRecord,
   InstanceRecord,
   RestartRecord,
+  RestoredRecord,
   SessionRecord,
   SilentRecord,
   UnlistedRecord,
@@ -138,6 +139,7 @@ export interface RecordTypes {
   /** How an instance's last session ended. */
   lastword: FinalStateRecord
   silent: SilentRecord
+  restored: RestoredRecord
   member: MemberRecord
   secret: SecretRecord
   retired: RetiredRecord

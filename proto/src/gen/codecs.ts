@@ -4411,6 +4411,10 @@ function readOperationResult(reader: WireReader, end: number): OperationResult__
 }
 
 function writePeer(writer: WireWriter, message: Peer): void {
+  if (message.fromSnapshot) {
+    writer.byte(message.fromSnapshot ? 1 : 0)
+    writer.byte(120)
+  }
   if (message.unknown) {
     writer.byte(message.unknown ? 1 : 0)
     writer.byte(112)
@@ -4499,6 +4503,7 @@ function readPeer(reader: WireReader, end: number): Peer__Output {
   const metadata: Mutable<Peer__Output['metadata']> = {}
   let weight: Peer__Output['weight'] | undefined = undefined
   let unknown = false
+  let fromSnapshot = false
   let _weight: Peer__Output['_weight'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
@@ -4517,14 +4522,19 @@ function readPeer(reader: WireReader, end: number): Peer__Output {
       case 98: readEntry(reader, reader.inner(end), metadata); break
       case 104: weight = reader.varint(); _weight = 'weight'; break
       case 112: unknown = reader.boolean(); break
+      case 120: fromSnapshot = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { number, name, labels, addresses, state, away, load, slot, epoch, fields, firstAddress, metadata, weight, unknown, _weight } as Peer__Output
+  return { number, name, labels, addresses, state, away, load, slot, epoch, fields, firstAddress, metadata, weight, unknown, fromSnapshot, _weight } as Peer__Output
 }
 
 function writePresence(writer: WireWriter, message: Presence): void {
+  if (message.incomplete) {
+    writer.byte(message.incomplete ? 1 : 0)
+    writer.byte(64)
+  }
   if (message.more) {
     writer.byte(message.more ? 1 : 0)
     writer.byte(56)
@@ -4561,6 +4571,7 @@ function readPresence(reader: WireReader, end: number): Presence__Output {
   const peers: Mutable<Presence__Output['peers']> = []
   let slots = 0
   let more = false
+  let incomplete = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -4570,11 +4581,12 @@ function readPresence(reader: WireReader, end: number): Presence__Output {
       case 34: peers.push(readPeer(reader, reader.inner(end))); break
       case 48: slots = reader.varint(); break
       case 56: more = reader.boolean(); break
+      case 64: incomplete = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { role, delta, whole, peers, slots, more } as Presence__Output
+  return { role, delta, whole, peers, slots, more, incomplete } as Presence__Output
 }
 
 function writeProcessCause(writer: WireWriter, message: ProcessCause): void {

@@ -613,6 +613,10 @@ export const descriptor: object = {
         "slots": {
          "type": "uint32",
          "id": 6
+        },
+        "incomplete": {
+         "type": "bool",
+         "id": 8
         }
        }
       },
@@ -686,6 +690,10 @@ export const descriptor: object = {
         "unknown": {
          "type": "bool",
          "id": 14
+        },
+        "fromSnapshot": {
+         "type": "bool",
+         "id": 15
         }
        }
       },

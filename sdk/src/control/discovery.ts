@@ -85,9 +85,12 @@ export class Discovery {
     // A change before the first list belongs to an earlier subscription to the role.
     if (!followed || (followed.state === 'asked' && !presence.whole)) return
     if (followed.state === 'asked') followed.state = 'arriving'
+    const { keptCount } = followed.list
     const shouldSave = followed.list.update(presence)
     // `more` means that further frames complete the list.
     if (presence.more) return
+    // A keeper ignores the names in use that it does not list, so it gets them again when a kept one has returned.
+    if (followed.list.keptCount < keptCount && followed.inUse.length > 0) this.#follow(followed)
     endWaits(followed)
     if (!hasList(followed)) this.#deps.listChanged()
     else if (shouldSave) this.#saveLater()

@@ -14,6 +14,9 @@ export interface RememberedPeers {
   readonly known: readonly Known[]
 }
 
+/** An instance as the keeper sent it. `isFromSnapshot` is as `Peer.from_snapshot`. */
+type Sent = Known & { readonly isFromSnapshot?: boolean }
+
 interface PeerListEvents {
   needsLoadChanged(): void
   listenerFailed(error: unknown): void
@@ -23,9 +26,12 @@ interface PeerListEvents {
 export class PeerList {
   readonly role: string
   /** The instances, by the number that the keeper gave each. */
-  #known = new Map<number, Known>()
+  #known = new Map<number, Sent>()
   /** A new complete list that is still arriving. The old list is used until it is complete. */
-  #staged: Map<number, Known> | undefined
+  #staged: Map<number, Sent> | undefined
+  #isIncomplete = false
+  /** While restored keepers send an incomplete list: the instances of the list before that have not returned, by name. */
+  #kept: Map<string, Known> | undefined
   readonly #listeners = new Set<() => void>()
   #slots = 0
   /** Lazily built arrays of `#known`. Callers may keep them, so a change replaces them and never edits them. */
@@ -46,7 +52,7 @@ export class PeerList {
   }
 
   get remembered(): RememberedPeers {
-    return { slots: this.#slots, known: [...this.#known.values()] }
+    return { slots: this.#slots, known: this.#shown().map(({ instance, away }) => ({ instance, away })) }
   }
 
   get all(): readonly Instance[] {
@@ -57,7 +63,22 @@ export class PeerList {
 
   /** As `all`, for a caller that needs no loads. */
   get instances(): readonly Instance[] {
-    return Array.from(this.#known.values(), ({ instance }) => instance)
+    return this.#shown().map(({ instance }) => instance)
+  }
+
+  /** How many instances are listed although the keepers have not heard of them since their restore. */
+  get keptCount(): number {
+    return this.#kept?.size ?? 0
+  }
+
+  #shown(): Known[] {
+    const sent = [...this.#known.values()]
+    const kept = this.#kept
+    if (!kept) return sent
+    return [
+      ...kept.values(),
+      ...sent.filter(({ instance, isFromSnapshot }) => !isFromSnapshot && !kept.has(instance.name)),
+    ]
   }
 
   /** False for a list that was only used to pick by key. The keepers then send no loads. */
@@ -79,7 +100,7 @@ export class PeerList {
 
   get choosable(): readonly Instance[] {
     if (this.#choosable) return this.#choosable
-    this.#choosable = choosable([...this.#known.values()])
+    this.#choosable = choosable(this.#shown())
     return this.#choosable
   }
 
@@ -88,23 +109,36 @@ export class PeerList {
   }
 
   /** Applies a frame. Returns whether the list should be saved, which a change of loads alone does not need. */
-  update({ whole, more, peers, slots }: Presence__Output): boolean {
+  update({ whole, more, peers, slots, incomplete }: Presence__Output): boolean {
     // The wire carries the number of slots plus 1. The value 0 leaves the number as it is.
     if (slots > 0) this.#slots = slots - 1
     if (whole) this.#staged = new Map()
     const target = this.#staged ?? this.#known
     for (const peer of peers) this.#updateOne(target, peer)
     if (more) return false
+    this.#keepThroughRestore(target, incomplete)
     this.#publish(target)
     // A frame without peers may have changed the number of slots.
     return whole || peers.length === 0 || peers.some(({ fields }) => fields !== Fields.load)
   }
 
+  /** The list from before a restore is newer than the snapshot, so each instance stays until it reports its state. */
+  #keepThroughRestore(next: ReadonlyMap<number, Sent>, isIncomplete: boolean): void {
+    if (!isIncomplete) this.#kept = undefined
+    else if (!this.#isIncomplete && this.#known.size > 0)
+      this.#kept = new Map(Array.from(this.#known.values(), (one) => [one.instance.name, one]))
+    this.#isIncomplete = isIncomplete
+    if (!this.#kept) return
+    for (const { instance, isFromSnapshot } of next.values())
+      if (!isFromSnapshot && instance.state !== 'joined') this.#kept.delete(instance.name)
+  }
+
   clear(): void {
+    this.#kept = undefined
     this.#publish(new Map())
   }
 
-  #publish(known: Map<number, Known>): void {
+  #publish(known: Map<number, Sent>): void {
     this.#known = known
     this.#staged = undefined
     this.#all = undefined
@@ -125,7 +159,7 @@ export class PeerList {
     }
   }
 
-  #updateOne(known: Map<number, Known>, peer: Peer__Output): void {
+  #updateOne(known: Map<number, Sent>, peer: Peer__Output): void {
     const { number, fields } = peer
     if (fields & Fields.gone) {
       known.delete(number)
@@ -143,12 +177,12 @@ export class PeerList {
         load: loadOf(peer),
         ...advertOf(peer),
       }
-      known.set(number, { instance, away: peer.away })
+      known.set(number, { instance, ...connectionOf(peer) })
     } else if (before) {
       const { load, slot, unknown, ...rest } = before.instance
       const base = fields & Fields.state ? { ...rest, ...stateOf(peer) } : before.instance
       const instance = { ...base, load: fields & Fields.load ? loadOf(peer) : load }
-      known.set(number, { instance, away: fields & Fields.state ? peer.away : before.away })
+      known.set(number, fields & Fields.state ? { instance, ...connectionOf(peer) } : { ...before, instance })
     }
   }
 }
@@ -157,6 +191,11 @@ const stateOf = ({ state, slot, epoch, unknown }: Peer__Output): Pick<Instance, 
   state: String(state).replace('LIFE_STATE_', '').toLowerCase() as LifeState,
   ...(epoch !== '0' && { slot: { number: slot, epoch: toSafe(epoch) } }),
   ...(unknown && { unknown }),
+})
+
+const connectionOf = ({ away, fromSnapshot }: Peer__Output): Omit<Sent, 'instance'> => ({
+  away,
+  ...(fromSnapshot && { isFromSnapshot: true }),
 })
 
 /** Decodes `Peer.load`: 1 to 21 stands for 0 to 1, and 0 for not reported. */

@@ -1,4 +1,4 @@
-import type { Peer as PeerView } from '@keeper/proto'
+import type { Peer as PeerView, Presence as PresenceFrame } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { batchesOf } from '../../base/lists.js'
 import { advertOf, listsUnknown, type Presence } from '../../model/presence.js'
@@ -14,6 +14,12 @@ interface Row {
   /** The id of the instance in the frames of this member. */
   readonly number: number
   presence: Presence
+}
+
+/** What a list says besides its instances. */
+export interface ListHead {
+  readonly slots: number
+  readonly isIncomplete: boolean
 }
 
 interface Follower {
@@ -43,14 +49,18 @@ export class FollowedRole {
   /** True if an unknown instance has come or gone since `#settleUnknown`. */
   #hasUnknownChanged = false
   #slots: number
-  #areSlotsUnsent = false
+  /** As `Presence.incomplete` on the wire. */
+  #isIncomplete: boolean
+  /** True if the number of slots or `#isIncomplete` has changed since the last batch. */
+  #isHeadUnsent = false
   /** The cached frames of the whole list. Any change clears them. */
   #whole: readonly EncodedFrame[] | undefined
 
-  constructor(name: string, list: readonly Presence[], slots: number, nextNumber: () => number) {
+  constructor(name: string, list: readonly Presence[], { slots, isIncomplete }: ListHead, nextNumber: () => number) {
     this.name = name
     this.#nextNumber = nextNumber
     this.#slots = slots
+    this.#isIncomplete = isIncomplete
     for (const presence of list) this.set(presence)
     this.#settleUnknown()
     this.#unsent.clear()
@@ -71,7 +81,7 @@ export class FollowedRole {
   }
 
   get hasUnsent(): boolean {
-    return this.#unsent.size > 0 || this.#areSlotsUnsent || this.#hasUnknownChanged
+    return this.#unsent.size > 0 || this.#isHeadUnsent || this.#hasUnknownChanged
   }
 
   isFollowedBy(session: Session): boolean {
@@ -108,10 +118,8 @@ export class FollowedRole {
     if (!follower?.behind || !session.takesFrames) return
     if (this.hasUnsent) this.#settleUnknown()
     this.#whole ??= inFrames([...this.#rows.values()].map(wholePeer)).map((peers, at, { length }) =>
-      encodeFrame({
-        // `slots` is sent as the count plus 1, because 0 on the wire means unchanged.
-        presence: { role: this.name, whole: at === 0, more: at < length - 1, peers, slots: this.#slots + 1 },
-      }),
+      // `slots` is sent as the count plus 1, because 0 on the wire means unchanged.
+      this.#encode({ whole: at === 0, more: at < length - 1, peers, slots: this.#slots + 1 }),
     )
     for (const frame of this.#whole) session.send(frame)
     follower.behind = false
@@ -161,11 +169,12 @@ export class FollowedRole {
     this.#rows.delete(name)
   }
 
-  /** Sets the number of slots, for the next batch. */
-  setSlots(slots: number): void {
-    if (slots === this.#slots) return
+  /** Sets the head, for the next batch. */
+  setHead({ slots, isIncomplete }: ListHead): void {
+    if (slots === this.#slots && isIncomplete === this.#isIncomplete) return
     this.#slots = slots
-    this.#areSlotsUnsent = true
+    this.#isIncomplete = isIncomplete
+    this.#isHeadUnsent = true
     this.#whole = undefined
   }
 
@@ -174,13 +183,11 @@ export class FollowedRole {
     this.#settleUnknown()
     if (!this.hasUnsent) return
     const peers = Array.from(this.#unsent, ([row, fields]) => changedPeer(row, fields))
-    const slots = this.#areSlotsUnsent ? this.#slots + 1 : 0
+    const slots = this.#isHeadUnsent ? this.#slots + 1 : 0
     this.#unsent.clear()
-    this.#areSlotsUnsent = false
+    this.#isHeadUnsent = false
     // Send the slot count in the first frame, so that no client maps a key to a new holder by the old count.
-    const frames = inFrames(peers).map((some, at) =>
-      encodeFrame({ presence: { role: this.name, peers: some, slots: at === 0 ? slots : 0 } }),
-    )
+    const frames = inFrames(peers).map((some, at) => this.#encode({ peers: some, slots: at === 0 ? slots : 0 }))
     this.#send(frames, false)
   }
 
@@ -195,7 +202,11 @@ export class FollowedRole {
     }
     if (peers.length === 0) return
     this.#whole = undefined
-    this.#send([encodeFrame({ presence: { role: this.name, peers } })], true)
+    this.#send([this.#encode({ peers })], true)
+  }
+
+  #encode(presence: PresenceFrame): EncodedFrame {
+    return encodeFrame({ presence: { ...presence, role: this.name, incomplete: this.#isIncomplete } })
   }
 
   #changed(row: Row, fields: number): void {
@@ -222,10 +233,11 @@ function changedPeer(row: Row, fields: number): PeerView {
   return fields & Fields.all ? wholePeer(row) : { number, ...stateFields(presence), fields: Fields.state }
 }
 
-const stateFields = ({ state, away, unknown, slot, epoch }: Presence): PeerView => ({
+const stateFields = ({ state, away, unknown, fromSnapshot, slot, epoch }: Presence): PeerView => ({
   state: wireStateOf(state),
   away,
   ...(unknown && { unknown }),
+  ...(fromSnapshot && { fromSnapshot }),
   slot,
   epoch,
 })
@@ -249,4 +261,9 @@ const sameIdentity = (a: Presence, b: Presence): boolean =>
   JSON.stringify([a.labels, a.addresses, advertOf(a)]) === JSON.stringify([b.labels, b.addresses, advertOf(b)])
 
 const sameState = (a: Presence, b: Presence): boolean =>
-  a.state === b.state && a.away === b.away && a.unknown === b.unknown && a.slot === b.slot && a.epoch === b.epoch
+  a.state === b.state &&
+  a.away === b.away &&
+  a.unknown === b.unknown &&
+  a.fromSnapshot === b.fromSnapshot &&
+  a.slot === b.slot &&
+  a.epoch === b.epoch

@@ -5,6 +5,7 @@ import { limits } from '../../base/limits.js'
 import type { Presence, Registration, Registry, RosterSources } from '../../model/presence.js'
 import { listedOf, presenceOf, Roster } from '../../model/presence.js'
 import { instanceOf, roleOf } from '../../model/process.js'
+import { isJustRestored } from '../../model/restored.js'
 import { roleOfFile } from '../../model/role.js'
 import { listKinds, readListed, readListedPaths } from '../../model/silent.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
@@ -12,9 +13,10 @@ import { MemberCall } from '../../runtime/member-call.js'
 import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
-import { FollowedRole } from './followed-role.js'
+import { FollowedRole, type ListHead } from './followed-role.js'
 import { PresenceBatches } from './presence-batches.js'
 import { slotsInForce } from './slots.js'
+import { StandIns } from './stand-ins.js'
 
 type Loads = Readonly<Record<string, number>>
 
@@ -24,7 +26,7 @@ const isExcluded = ({ away, unknown }: Presence): boolean => away && !unknown
 export class PresenceFeed implements Controller {
   readonly name = 'discovery'
   readonly runsOn = 'every-member'
-  readonly watches = [...listKinds, 'config', 'paused'] as const
+  readonly watches = [...listKinds, 'config', 'paused', 'restored'] as const
   readonly batches: PresenceBatches
   readonly #clock: Clock
   readonly #store: StoreReader
@@ -34,6 +36,7 @@ export class PresenceFeed implements Controller {
   /** For each followed role that accepts ZooKeeper registrations: the merged list of registrations and processes. */
   readonly #rosters = new WeakMap<FollowedRole, Roster>()
   readonly #sources: RosterSources
+  readonly #standIns = new StandIns()
   /** For each follower without a stream: when it lost it, and up to which revision it was sent all changes. */
   readonly #detached = new Map<Session, { readonly at: number; readonly revision: number }>()
   /** The last id that was given to an instance. Frames refer to instances by these ids. */
@@ -63,12 +66,17 @@ export class PresenceFeed implements Controller {
     }
     const stop = this.#sources.registry.onChange((role, address) => this.#refreshAddress(role, address))
     signal.addEventListener('abort', stop, { once: true })
+    this.#standIns.open(this.#store, (path) => this.#read(path))
     this.#refreshAll()
     return {
-      changed: ({ kind, path }) => {
-        if (kind === 'stopped') this.#refreshStop(path)
-        else if (kind !== 'config' && kind !== 'paused') this.#refreshInstance(path)
-        else if (kind === 'paused' || roleOfFile(path) !== undefined) this.#refreshAll()
+      changed: (change) => {
+        const { kind, path } = change
+        this.#standIns.changed(change)
+        if (kind === 'config') {
+          if (roleOfFile(path) !== undefined) this.#refreshAll()
+        } else if (kind === 'paused' || kind === 'restored') this.#refreshAll()
+        else if (kind === 'stopped') this.#refreshStop(path)
+        else this.#refreshInstance(path)
         return false
       },
       reconcile: async () => {
@@ -153,6 +161,10 @@ export class PresenceFeed implements Controller {
     for (const role of [...this.#roles.values()]) this.#leave(role, session)
   }
 
+  #headOf(role: string): ListHead {
+    return { slots: this.slotsOf(role), isIncomplete: isJustRestored(this.#store) }
+  }
+
   #rosterOf(role: string): Roster | undefined {
     return this.#sources.registry.roles().has(role) ? new Roster(this.#sources, role) : undefined
   }
@@ -163,7 +175,7 @@ export class PresenceFeed implements Controller {
 
   #read(path: string): Presence | undefined {
     const process = readListed(this.#store, path)
-    return process && presenceOf(this.#store, process, this.#sources.moment)
+    return process && this.#standIns.shown(path, presenceOf(this.#store, process, this.#sources.moment))
   }
 
   #count(session: Session): number {
@@ -172,7 +184,7 @@ export class PresenceFeed implements Controller {
 
   #open(name: string): FollowedRole {
     const roster = this.#rosterOf(name)
-    const role = new FollowedRole(name, this.#listOf(name, roster), this.slotsOf(name), () => ++this.#numbers)
+    const role = new FollowedRole(name, this.#listOf(name, roster), this.#headOf(name), () => ++this.#numbers)
     if (roster) this.#rosters.set(role, roster)
     this.#roles.set(name, role)
     return role
@@ -192,7 +204,7 @@ export class PresenceFeed implements Controller {
     if (roster) this.#rosters.set(role, roster)
     else this.#rosters.delete(role)
     const listed = new Map(this.#listOf(role.name, roster).map((one) => [one.name, one]))
-    role.setSlots(this.slotsOf(role.name))
+    role.setHead(this.#headOf(role.name))
     this.#update(role, new Set([...role.list.map(({ name }) => name), ...listed.keys()]), (name) => listed.get(name))
   }
 

@@ -6,11 +6,12 @@ import type { Plain } from '@keeper/proto'
 import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { instanceOf, roleOf } from '../../model/process.js'
+import { heldSlotOf, instanceOf, readProcess, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import type { PlacementRecord, RunRecord } from '../../model/records/deploy.js'
 import { unknownConfigs } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
+import { isFromSnapshot } from '../../model/restored.js'
 import { causeOf, causeOfPlacement } from '../../model/sentences.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import { onEachChange } from '../../runtime/record-watch.js'
@@ -132,7 +133,13 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
   if (ended && ended.session !== instance?.session) endSlotOf(tx, path, ended.session)
   // The session expired before the agent could report the exit. Callers need not keep the process any longer.
   if (ended && tx.get('silent', path)?.instance.session === ended.session) tx.set('silent', path, undefined)
-  if (instance && instance.session === ended?.session) {
+  // The snapshot's session stands in for the process that serves at its addresses, until that one has returned.
+  const standsIn =
+    run.state === 'running' &&
+    isFromSnapshot(store, path) &&
+    isDeepStrictEqual(run.addresses, before?.addresses) &&
+    !heldSlotOf(readProcess(store, path))
+  if (instance && instance.session === ended?.session && !standsIn) {
     // The agent saw the process of the live session exit. End that session now, instead of waiting for its TTL.
     const { identity } = instance
     const why = ended.wasAsked ? 'left' : 'expired'

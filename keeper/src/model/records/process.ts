@@ -38,6 +38,11 @@ export interface SilentRecord {
   readonly life: LifeRecord
 }
 
+/** `/<ns>/restored/sessions`: a restore writes it under a lease, which gives the processes one TTL to return. */
+export interface RestoredRecord {
+  readonly v: 1
+}
+
 /** `/<ns>/lastword/<cluster>/<role>/<instance>`: how the instance's last session ended, and with which configs. */
 export interface FinalStateRecord {
   readonly v: 1

@@ -1,9 +1,11 @@
 import { KeeperError } from '../../base/errors.js'
 import { DEFAULT_NAMESPACE, recordRange } from '../../model/records.js'
+import { writesAtRestore } from '../../model/restored.js'
 import type { ConfState, Entry } from '../../raft/types.js'
 import type { MemberDisk } from '../../storage/types.js'
 import { encodeBatch } from '../../store/commands/command-codec.js'
 import { createStore } from '../../store/store.js'
+import type { AppliedEntry, StoreReader } from '../../store/types.js'
 import type { SnapshotHeader } from './format.js'
 
 /** The state from another data folder or a snapshot file, and the log entries after it. */
@@ -40,8 +42,8 @@ export const mintEpoch = ({ storeEpoch }: { readonly storeEpoch: number }, wallM
 
 /**
  * Fills the new folder `disk` with an old cluster's state under new voters. One extra entry, identical on all
- * rebuilt members, deletes the old member records. Sessions, leases and revisions stay. Rejects with E_CORRUPT,
- * E_HALTED (an unknown command) or the disk's error.
+ * rebuilt members, deletes the old member records and notes the restore. Sessions, leases and revisions stay. Rejects
+ * with E_CORRUPT, E_HALTED (an unknown command) or the disk's error.
  */
 export async function rebuild(disk: MemberDisk, old: OldState, voters: readonly number[]): Promise<void> {
   const confState: ConfState = { voters: [...voters].sort((a, b) => a - b), ...noOthers }
@@ -53,23 +55,23 @@ export async function rebuild(disk: MemberDisk, old: OldState, voters: readonly 
   const store = createStore({ reader: disk.reader })
   if (index > 0) await store.load(index, term, disk.stateRecords())
   const last = old.entries.at(-1) ?? { index, term }
-  const entries = [...old.entries, deleteMembersEntry(last.index + 1, Math.max(last.term, 1))]
-  await disk.append({ entries, hardState: { term: Math.max(last.term, 1), vote: 0, commit: last.index + 1 } })
-  for (const { index: at, term: of, type, data } of entries) {
-    const applied = store.apply({ index: at, term: of, data: type === 'normal' ? data : new Uint8Array() })
-    // Old entries may contain refused commands. Only the added entry must succeed.
-    const failed = at > last.index && applied.results.find((result) => !result.ok)
-    if (failed) throw new KeeperError('E_INTERNAL', 'the members of the old cluster could not be removed')
-  }
+  const apply = ({ index: at, term: of, type, data }: Entry): AppliedEntry =>
+    store.apply({ index: at, term: of, data: type === 'normal' ? data : new Uint8Array() })
+  // Old entries may contain refused commands. Only the added entry must succeed.
+  for (const entry of old.entries) apply(entry)
+  const added = restoreEntry(store, last.index + 1, Math.max(last.term, 1))
+  if (apply(added).results.some((result) => !result.ok))
+    throw new KeeperError('E_INTERNAL', 'the members of the old cluster could not be removed')
+  await disk.append({ entries: [...old.entries, added], hardState: { term: added.term, vote: 0, commit: added.index } })
   await disk.flush(store.takeFlush(), confState)
 }
 
 const noOthers = { learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false }
 
-/** An entry that deletes the old cluster's member records. */
-function deleteMembersEntry(index: number, term: number): Entry {
+/** An entry that deletes the old cluster's member records, and notes the restore. */
+function restoreEntry(store: StoreReader, index: number, term: number): Entry {
   const range = recordRange(DEFAULT_NAMESPACE, 'member')
-  const success = [{ kind: 'delete', ...range, prevKv: false }] as const
+  const success = [{ kind: 'delete', ...range, prevKv: false }, ...writesAtRestore(store)] as const
   const body = { kind: 'txn', keyspace: 'system', txn: { compares: [], success, failure: [] } } as const
   // No wall clock, because all rebuilt members must produce the same bytes.
   const data = Uint8Array.from(encodeBatch({ wallMs: 0, seed: 0n, commands: [{ principal: 'system', body }] }))

@@ -3,6 +3,7 @@
 import { tokenHash } from '../../../../keeper/src/model/records/access.js'
 import { AgentHost, type Invocation } from '../agent-host.js'
 import { DeployedRoom } from '../deployed-room.js'
+import type { FleetOptions } from '../fleet.js'
 import { version } from '../room.js'
 import type { Service } from '../service.js'
 import { openScene } from './scene.js'
@@ -10,12 +11,18 @@ import { openScene } from './scene.js'
 export const roleFile = (program: string, count = 3, more = '') =>
   `rollout: { watch: 1s }\ndeploy: { count: ${count}, command: [room, ${program}]${more} }`
 
+interface Options extends Pick<FleetOptions, 'ttlMs'> {
+  readonly hosts?: number
+  readonly count?: number
+  readonly onStart?: (room: DeployedRoom) => void
+}
+
 /** Rooms under real agents. `onStart` is called for each of their processes. */
 export async function open(
   firstRoleFile = roleFile('v1'),
-  { hosts: hostCount = 3, count = 3, onStart = (_room: DeployedRoom) => {} } = {},
+  { hosts: hostCount = 3, count = 3, onStart = () => {}, ...options }: Options = {},
 ) {
-  const fleet = await openScene(version(1, firstRoleFile))
+  const fleet = await openScene(version(1, firstRoleFile), 1, options)
   await fleet.ask('access', 'CreateToken', { name: 'ops', hash: tokenHash('ops') })
   const all: DeployedRoom[] = []
   const program = (service: Service, invocation: Invocation) => {

@@ -2,7 +2,7 @@
 
 import type { ApplyHeader, MethodOf, PublishResult__Output, RequestOf, ResponseOf, ServiceName } from '@keeper/proto'
 import { Archivist, restore } from '../../archivist.js'
-import { Fleet } from '../fleet.js'
+import { Fleet, type FleetOptions } from '../fleet.js'
 import { MEMBERS } from '../keeper.js'
 import type { Files } from '../operator.js'
 import { Room } from '../room.js'
@@ -52,8 +52,8 @@ export class Scene extends Fleet {
 }
 
 /** Starts the keepers, and publishes `files`. */
-export async function openScene(files: Files, seed = 1): Promise<Scene> {
-  const scene = new Scene({ seed })
+export async function openScene(files: Files, seed = 1, options: Pick<FleetOptions, 'ttlMs'> = {}): Promise<Scene> {
+  const scene = new Scene({ seed, ...options })
   await scene.start()
   await scene.apply(files)
   return scene

@@ -18,6 +18,7 @@ export interface Peer {
   'metadata'?: ({[key: string]: string});
   'weight'?: (number);
   'unknown'?: (boolean);
+  'fromSnapshot'?: (boolean);
   '_weight'?: "weight";
 }
 
@@ -36,5 +37,6 @@ export interface Peer__Output {
   'metadata': ({[key: string]: string});
   'weight'?: (number);
   'unknown': (boolean);
+  'fromSnapshot': (boolean);
   '_weight'?: "weight";
 }

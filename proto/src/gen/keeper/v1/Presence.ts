@@ -9,6 +9,7 @@ export interface Presence {
   'peers'?: (_keeper_v1_Peer)[];
   'slots'?: (number);
   'more'?: (boolean);
+  'incomplete'?: (boolean);
 }
 
 export interface Presence__Output {
@@ -18,4 +19,5 @@ export interface Presence__Output {
   'peers': (_keeper_v1_Peer__Output)[];
   'slots': (number);
   'more': (boolean);
+  'incomplete': (boolean);
 }

@@ -1,0 +1,34 @@
+/**
+ * The first TTL after a restore. The sessions in the store are then those of the snapshot, and the processes that serve
+ * return one by one. A caller's own list is newer than the keepers' meanwhile.
+ */
+
+import { sinceVersion } from '../base/cluster-versions.js'
+import { limits } from '../base/limits.js'
+import type { Operation, StoreReader } from '../store/types.js'
+import { hasRecord, readRecord } from './read.js'
+import { DEFAULT_NAMESPACE, encodeRecord, recordKey } from './records.js'
+import { putOf } from './writes.js'
+
+const PATH = 'sessions'
+
+/** What the last entry of a restore writes. It depends only on the store, because each member builds that entry. */
+export function writesAtRestore(store: StoreReader): Operation[] {
+  if (store.clusterVersion() < sinceVersion.restored) return []
+  // The ids of sessions are odd, and each restore has a greater revision than the one that its snapshot has seen.
+  const id = 2n * BigInt(store.revision('system') + 1)
+  return [
+    { kind: 'leaseGrant', id, ttlSeconds: limits.sessionTtlMs / 1_000 },
+    putOf(recordKey(DEFAULT_NAMESPACE, 'restored', PATH), encodeRecord('restored', { v: 1 }), id),
+  ]
+}
+
+/** True while a process that serves may not have returned since the restore. */
+export const isJustRestored = (store: StoreReader): boolean => hasRecord(store, 'restored', PATH)
+
+/** True if the keepers were just restored, and the instance has had no session since. */
+export function isFromSnapshot(store: StoreReader, path: string): boolean {
+  const restored = readRecord(store, DEFAULT_NAMESPACE, 'restored', PATH)
+  if (!restored) return false
+  return (readRecord(store, DEFAULT_NAMESPACE, 'instance', path)?.modRevision ?? 0) < restored.modRevision
+}
