@@ -50,16 +50,10 @@ export const limits = {
   checkCharsMax: 16 * MiB,
   /** How much of the beginning, and of the end, of a check's output a reason quotes. */
   checkKeptChars: 600,
-  /** A check's output is masked wherever this many characters match a secret. Shorter secrets match as words. */
-  secretPieceChars: 6,
-  /** The shortest truncated start of a secret that is masked, and the shortest line of a secret that is searched. */
-  secretStartBytes: 8,
-  /** How many truncation marks in a text are checked for a truncated secret. */
-  secretCutsMax: 8,
-  /** The bytes of ANSI colour codes that may lie inside a secret that spans two pages of a log. */
-  secretColourBytes: 1_024,
-  /** How many former secret values of an instance are still masked. */
-  formerSecretsMax: 64,
+  /** How much of each is read and masked before that. */
+  checkReadChars: 16_384,
+  /** What a reason drops next to the output that was not read. A piece of a secret may be too short to be found there. */
+  checkMarginChars: 8,
   /** How much of one instance's log is searched for secrets in each poll. */
   scrubBytes: 2 * MiB,
   /** The time in each poll for searching all logs. */

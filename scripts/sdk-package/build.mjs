@@ -6,7 +6,7 @@ import { rollup } from 'rollup'
 import { dts } from 'rollup-plugin-dts'
 
 const out = 'dist/sdk'
-const entries = ['index', 'testing/index', 'prometheus', 'edge/host-lock', 'edge/state-dir']
+const entries = ['index', 'testing/index', 'prometheus', 'edge/host-lock', 'edge/state-dir', 'secrets/mask']
 
 /**
  * The generated types name gRPC's libraries. The SDK uses no service type, and never passes a `Long`.

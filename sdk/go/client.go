@@ -22,6 +22,7 @@ import (
 	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/lastgood"
 	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/mask"
 	"example.com/keeper/internal/pb"
 	"example.com/keeper/internal/profile"
 	"example.com/keeper/internal/session"
@@ -33,6 +34,7 @@ const version = "0.14.0"
 
 // Client is a process that has joined. A program has one, and shares it.
 type Client struct {
+	secrets  *mask.Secrets
 	settings *settings.Settings
 	log      *slog.Logger
 	session  *session.Session
@@ -76,7 +78,9 @@ func Join(ctx context.Context, with ...Option) (*Client, error) {
 }
 
 func newClient(resolved *settings.Settings) *Client {
-	k := &Client{settings: resolved, log: resolved.Log, store: lastgood.Open(resolved)}
+	secrets := new(mask.Secrets)
+	resolved.Log = secrets.Logger(resolved.Log)
+	k := &Client{settings: resolved, secrets: secrets, log: resolved.Log, store: lastgood.Open(resolved)}
 	k.ctx, k.cancel = context.WithCancelCause(context.Background())
 	options := session.Options{Settings: resolved, SDK: "keeper-go " + version + " " + runtime.Version()}
 	k.store.Read(func(state *lastgood.State) {
@@ -186,7 +190,7 @@ func serve(ctx context.Context, service func(context.Context, *Client) error, wi
 
 // logFailure logs an error of user code, with the stack of a panic.
 func logFailure(log *slog.Logger, message string, err error, attributes ...any) {
-	attributes = append(attributes, "error", fault.ReasonOf(err))
+	attributes = append(attributes, "error", fault.TextOf(err))
 	if panicked, ok := err.(*work.Panic); ok {
 		attributes = append(attributes, "stack", panicked.Stack)
 	}

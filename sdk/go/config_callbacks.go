@@ -221,12 +221,8 @@ func (c *configs) run(l *listener) {
 		return
 	}
 	var names []string
-	secret := false
 	for _, w := range l.changed {
 		names = append(names, w.name)
-	}
-	for _, w := range l.watchers {
-		secret = secret || next.of(w).status.Secret || previous.of(w).status.Secret
 	}
 	ctx, cancel := context.WithCancelCause(c.k.ctx)
 	l.seen, l.cancel = l.own(next), cancel
@@ -243,9 +239,6 @@ func (c *configs) run(l *listener) {
 		// An error after a cancellation is not logged: a newer value has arrived, or the config or the client is closed.
 		cause := context.Cause(ctx)
 		if err != nil && cause == nil {
-			if secret {
-				err = errors.New("the value holds secrets, so only `keeper ledger` shows why")
-			}
 			logFailure(c.k.log, "a callback of a config failed", err, "configs", names)
 		}
 		cancel(nil)

@@ -9,7 +9,6 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"example.com/keeper/internal/decode"
 	"example.com/keeper/internal/delta"
 	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/lastgood"
@@ -184,20 +183,13 @@ func (c *configs) check(one *change, decoded map[*watcher]any) (err error) {
 	return nil
 }
 
-// rejection builds the error for the log and for Watch. If the value holds secrets, it omits the validator's message,
-// which may quote one. The keepers still get that message, because they know the secrets and mask them.
-func rejection(name string, value *lastgood.Value, err error) error {
-	text := fault.ReasonOf(err)
-	if misfit, ok := err.(*decode.Misfit); ok && value.Secret {
-		text = misfit.Path + ": " + misfit.Problem
-	} else if value.Secret {
-		text = "a validator refuses the value; it holds secrets, so only `keeper ledger " + name + "` shows why"
-	}
-	return fault.Wrap(err, fault.Rejected, "%s: %s", name, text)
+// rejection builds the error for the log and for Watch. It is masked, because a service logs the error of Watch.
+func (c *configs) rejection(name string, err error) error {
+	return fault.Wrap(err, fault.Rejected, "%s: %s", name, fault.Reason(c.k.secrets.Text(fault.TextOf(err))))
 }
 
 func (c *configs) reject(push *pb.Push, changes []*change, rejected *change, cause error) {
-	err := rejection(rejected.entry.name, rejected.value, cause)
+	err := c.rejection(rejected.entry.name, cause)
 	reason := fault.Reason(rejected.entry.name + ": " + fault.ReasonOf(cause))
 	c.k.log.Error("rejected a change of configs", "revision", push.Revision, "error", err)
 	c.withheld = append(c.withheld, changes)

@@ -105,6 +105,9 @@ func (c *configs) enqueue(job func()) {
 func (c *configs) validate(w *watcher, value *lastgood.Value) (any, error) {
 	c.mu.Unlock()
 	defer c.mu.Lock()
+	if value.Secret {
+		c.k.secrets.Learn(w.name, value.Bytes)
+	}
 	var decoded any
 	err := work.Within(c.k.ctx, limits.Decoding, func() error {
 		data, err := c.withProcessValues(w, value.Bytes)
@@ -180,10 +183,10 @@ func (c *configs) add(w *watcher) {
 		case !isNew && (c.entries[w.name] != e || len(e.watchers) == 0):
 			continue // Its other watchers closed meanwhile.
 		case err != nil && e.held != nil:
-			w.ready <- rejection(w.name, e.held, err)
+			w.ready <- c.rejection(w.name, err)
 			return
 		case err != nil:
-			c.k.log.Warn("the last good value does not pass", "error", rejection(w.name, e.stored, err))
+			c.k.log.Warn("the last good value does not pass", "error", c.rejection(w.name, err))
 			e.stored = nil
 		}
 		e.watchers = append(e.watchers, w)

@@ -196,7 +196,11 @@ func TestTheLogHasNoSecret(t *testing.T) {
 	value.OnUpdate(func(_ context.Context, next, _ *string) error { return quote("later", *next) })
 	s.push(2, `"now hunter2"`, true)
 	s.push(3, `"later hunter2"`, true)
-	if text := log.String(); strings.Contains(text, "hunter2") || strings.Count(text, "keeper ledger") != 2 {
+	must(keeper.Command[string, bool]("do").Handle(k, func(context.Context, string) (bool, error) { panic("dial hunter2") }))
+	go k.Run(t.Context(), func(context.Context, *keeper.Run) error { return nil })
+	s.command(&pb.Command{Id: "1", Kind: "do", Payload: []byte(`""`)})
+	eventually(t, "the command is logged", func() bool { return strings.Contains(log.String(), "a command failed") })
+	if text := log.String(); strings.Contains(text, "hunter2") || strings.Count(text, "***") != 3 {
 		t.Error(text)
 	}
 }

@@ -21,6 +21,7 @@ import { limits } from './limits.js'
 import type { Logger } from './logger.js'
 import { type JoinOptions, type ResolvedOptions, resolveOptions } from './options.js'
 import type { CancelTimer, Runtime } from './runtime.js'
+import { MaskingLogger } from './secrets/masking-logger.js'
 import { isNamedTwice, shareClient } from './sharing.js'
 import type { CaptureProfile } from './telemetry/profiler.js'
 import type { Usage } from './telemetry/sampler.js'
@@ -85,7 +86,7 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
 /** Joins with the given dependencies. Rejects as `Keeper.join` does, after it has closed the client. */
 export async function join(options: ResolvedOptions, parts: JoinParts): Promise<KeeperParts> {
   const { runtime, transport, store, takeUsage, captureProfile } = parts
-  const { logger: log } = options
+  const log = new MaskingLogger(options.logger)
   warnOfUndialable(options.addresses, log)
   const memory = forLabels((await store.load()) ?? emptyMemory, options.labels, log)
   const hasJoined = isOfEndpoints(memory, options.endpoints)
@@ -104,6 +105,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     write: async (next) => (client.fencedOut ? undefined : store.save(next)),
   })
   const goodChanged = store === noStore ? () => {} : () => saver.changed()
+  const fill = fillOf(options)
   const client = new Client({
     takeUsage,
     captureProfile,
@@ -111,7 +113,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     transport,
     log,
     memory,
-    fill: fillOf(options),
+    fill: (version) => log.learn(fill?.(version) ?? version),
     goodChanged,
     catchUp: (names, then) => saver.catchUp(names, then),
     // The `+` suffixes announce capabilities. The keepers store this text, so they know them after the session ends.

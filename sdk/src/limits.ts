@@ -17,6 +17,19 @@ export const limits = {
   requestsInFlightMax: 1_024,
   reasonBytesMax: 4_096,
   lastGoodFileBytesMax: 256 * 1024 * 1024,
+  /** A command's output or an error is masked wherever this many characters match a secret. Shorter secrets match as words. */
+  secretPieceChars: 6,
+  /** The shortest truncated start of a secret that is masked, and the shortest line of a secret that is searched. */
+  secretStartBytes: 8,
+  /** How many truncation marks in a text are checked for a truncated secret. */
+  secretCutsMax: 16,
+  /** The bytes of ANSI colour codes that may lie inside a secret that spans two pages of a log. */
+  secretColourBytes: 1_024,
+  /** How many former secret values of an instance or a config are still masked. */
+  formerSecretsMax: 64,
+  formerSecretsCharsMax: 1024 * 1024,
+  /** How much of an error's text the log shows, if the process has secrets. */
+  maskedLogChars: 16_384,
   /** `received` is reported only if applying takes longer than this. */
   receivedAfterMs: 100,
   saveAfterMs: 100,

@@ -65,6 +65,26 @@ test.each([
   expect(reasonFor(refusal, secretly(former), secretly(next))).toBe('failed: < "***" > "***"')
 })
 
+test.each(['correct horse  "pin" x', "it's a correct horse\nno 2"])(
+  'a restarted agent hides the former secret %j, which the keepers have named',
+  (former) => {
+    const reasons = new CheckReasons(() => [former])
+    reasons.learn(secretly('correct horse donkey'))
+    expect(reasons.of({ how: 'failed', output: [`has ${former} still`] })).toBe('failed: has *** still')
+  },
+)
+
+test('a long output is masked before it is cut', async () => {
+  const secret = `a b ${'Zq81mXw4'.repeat(200)} c d`
+  const refusal = await run(['sh', '-c', 'echo "first $0 between $0 last"; exit 1', secret])
+  expect(reasonFor(refusal, secretly(secret))).toBe('sh ended with exit code 1: first *** between *** last')
+})
+
+test('a secret with colours inside is hidden, and the colours are dropped', () => {
+  const refusal = { how: 'failed', output: ['\x1b[31mbad\x1b[m: Zq81\x1b[1mmXw4\x1b[mTr'] }
+  expect(reasonFor(refusal, secretly('Zq81mXw4Tr'))).toBe('failed: bad: ***')
+})
+
 test('a restarted agent leaves no part of a former key that it has never seen', () => {
   const refusal = { how: 'failed', output: ['has pay_live_Zq81mXw4Tr7Lp0Vb still'] }
   expect(reasonFor(refusal, secretly('pay_live_Hd55kNe2Yc9Gs3Ju'))).toBe('failed: has *** still')

@@ -56,9 +56,9 @@ export async function runCheck(check: Check, file: string, signal: AbortSignal):
     onAbort = () => resolve(`did not end within ${limits.checkMs / 1_000} s`)
     for (const one of [signal, timeout]) one.addEventListener('abort', onAbort)
     const take = (text: string): void => {
-      const room = limits.checkKeptChars - printed.head.length
+      const room = limits.checkReadChars - printed.head.length
       printed.head += text.slice(0, room)
-      printed.tail = (printed.tail + text.slice(room)).slice(-limits.checkKeptChars)
+      printed.tail = (printed.tail + text.slice(room)).slice(-limits.checkReadChars)
       printed.chars += text.length
       if (printed.chars > limits.checkCharsMax) resolve(`printed more than ${limits.checkCharsMax} characters`)
     }

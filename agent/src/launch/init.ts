@@ -8,6 +8,7 @@ import { limits } from '../limits.js'
 import type { DataMark } from '../machine.js'
 import type { Order, Program } from '../protocol.js'
 import { workingOrder } from '../proxy/new-keys.js'
+import { quoteOutput } from '../secrets/quote-output.js'
 import { OTHER } from '../state/causes.js'
 import type { Launch, Started } from '../state/saved-state.js'
 import type { Instance } from '../supervise/instance.js'
@@ -146,8 +147,9 @@ export class Init {
     if (stop) return `init was stopped: ${stop.why}`
     if (code === 0) return 'init failed: the host restarted before its files were safe on disk'
     const { host, saved, log } = this.#instance
-    const output = log.tail(id.pid, host.secrets.maskOf(saved.order.path)).replace(/\s+/g, ' ').trim()
-    const quoted = output.length > limits.initQuotedChars ? `…${output.slice(-limits.initQuotedChars)}` : output
+    const mask = host.secrets.maskOf(saved.order.path)
+    const output = log.tail(id.pid, mask)
+    const quoted = quoteOutput([output], mask, { headChars: 0, tailChars: limits.initQuotedChars })
     return [`init failed: ${reason}`, quoted].filter(Boolean).join(' · ')
   }
 

@@ -48,7 +48,7 @@ export class LogScrubber {
 
 /** Scrubs one byte range. It also reads the bytes before it, even in the older file, as a secret may start there. */
 function scrub(mask: Mask, part: LogFile, older: LogFile | undefined, from: number, to: number): void {
-  const start = from - mask.longestBytes - limits.secretColourBytes - CONTEXT_BYTES
+  const start = from - mask.contextBytes - CONTEXT_BYTES
   const ranges = [
     ...(older && start < 0 ? [{ part: older, from: Math.max(0, older.size + start), to: older.size }] : []),
     // One byte after the range is read too, to check whether a short secret ends a word.

@@ -1,13 +1,6 @@
 /** The secrets of the instances on this host, which the agent masks in its own files. They stay in memory. */
 
-import { limits } from '../limits.js'
-import { Mask } from './mask.js'
-
-/** The `given` values, after the newest of those `before` that they replace. */
-export function withFormer(before: readonly string[], given: readonly string[]): string[] {
-  const current = new Set(given)
-  return [...before.filter((value) => !current.has(value)).slice(-limits.formerSecretsMax), ...current]
-}
+import { Mask, withFormer } from '@keeper/sdk/mask'
 
 export class Secrets {
   readonly #known = new Map<string, { readonly values: readonly string[]; readonly mask: Mask }>()
@@ -22,6 +15,11 @@ export class Secrets {
 
   forget(path: string): void {
     this.#known.delete(path)
+  }
+
+  /** An instance's secret values, with the former ones. */
+  valuesOf(path: string): readonly string[] {
+    return this.#known.get(path)?.values ?? []
   }
 
   /** Returns an instance's mask; undefined if it has no secrets. */

@@ -8,6 +8,7 @@ export const storeLimits = {
   retiredKeptMs: 90 * 86_400_000, // time after the last change of a secret for which they are masked
   retiredBytesMax: 400 * 1024,
   maskedRevisionsMax: 100, // changes of the secrets, audience or overlays of a config after which its former secrets are still masked
+  agentFormerValuesMax: 16, // former values of the secrets of an instance that its agent gets, to mask them
   maskedProcessesMax: 20_000,
   masksMax: 1_000,
   maskedDepthMax: 8,

@@ -13,8 +13,8 @@ type Labels = Readonly<Record<string, string>>
 export interface ProcessSecrets {
   /** Returns a mask for the secrets of the processes with any of these label sets. */
   of(namespace: string, ...labels: readonly Labels[]): Masking
-  /** Returns the secret values that the configs of a process with these labels currently contain. */
-  present(namespace: string, labels: Labels): readonly string[]
+  /** Returns the secret values that the configs of a process with these labels contain, or did since a time. */
+  present(namespace: string, labels: Labels, sinceWallMs?: number): readonly string[]
 }
 
 export interface DeployOptions {

@@ -130,10 +130,13 @@ func Reason(text string) string {
 	return text[:end] + "…"
 }
 
-// ReasonOf is the Reason of an error from user code. It is never empty, even if the Error method panics.
-func ReasonOf(err error) string {
+// ReasonOf is the Reason of an error from user code.
+func ReasonOf(err error) string { return Reason(TextOf(err)) }
+
+// TextOf is the whole text of an error from user code. It is never empty, even if the Error method panics.
+func TextOf(err error) string {
 	if text := fmt.Sprint(err); text != "" {
-		return Reason(text)
+		return text
 	}
 	return "an error without a message"
 }

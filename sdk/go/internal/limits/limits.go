@@ -74,23 +74,27 @@ const (
 
 // Configs.
 const (
-	ConfigNameBytes = 1024
-	Subscriptions   = 1024
-	PushBytes       = 64 << 20
-	PushesQueued    = 1024
-	Validation      = 10 * time.Second       // for the validators of one value
-	Decoding        = time.Minute            // to decode one value, which runs the unmarshal methods of its type
-	RestartKeys     = 100                    // changed start-only keys that are reported for one config
-	TypesBytes      = FrameOut / 4           // of the types in one frame
-	ReceivedAfter   = 100 * time.Millisecond // callbacks that take longer cause an interim ack
-	PathDepth       = 64                     // of the path in a decoding error
-	WarningsOfAKind = 32                     // from decoding one value
-	WarningsLogged  = 1024                   // from decoding all values of one watch
-	SaveDelay       = 100 * time.Millisecond
-	Opening         = time.Minute      // after a config's first value; OnValue must then complete before the value is good
-	CatchUp         = 2 * time.Second  // the longest that OnValue waits for a write of the last-good file
-	SavePeers       = 10 * time.Second // the delay before discovered instances are saved
-	StateFile       = 512 << 20
+	ConfigNameBytes   = 1024
+	Subscriptions     = 1024
+	PushBytes         = 64 << 20
+	PushesQueued      = 1024
+	Validation        = 10 * time.Second       // for the validators of one value
+	Decoding          = time.Minute            // to decode one value, which runs the unmarshal methods of its type
+	RestartKeys       = 100                    // changed start-only keys that are reported for one config
+	TypesBytes        = FrameOut / 4           // of the types in one frame
+	ReceivedAfter     = 100 * time.Millisecond // callbacks that take longer cause an interim ack
+	PathDepth         = 64                     // of the path in a decoding error
+	WarningsOfAKind   = 32                     // from decoding one value
+	WarningsLogged    = 1024                   // from decoding all values of one watch
+	SaveDelay         = 100 * time.Millisecond
+	Opening           = time.Minute      // after a config's first value; OnValue must then complete before the value is good
+	CatchUp           = 2 * time.Second  // the longest that OnValue waits for a write of the last-good file
+	SecretPiece       = 6                // bytes in a row that a log line may not share with a secret
+	FormerSecrets     = 64               // replaced strings of a config that are still masked
+	FormerSecretBytes = 1 << 20          // of these together
+	MaskedBytes       = 16 << 10         // of an error's text that are masked; the rest is dropped
+	SavePeers         = 10 * time.Second // the delay before discovered instances are saved
+	StateFile         = 512 << 20
 )
 
 // Lifecycle.

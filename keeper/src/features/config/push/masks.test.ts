@@ -121,6 +121,18 @@ test('before cluster version 10 no former value is stored, and a keeper masks th
   expect(masked('first-value second-value', labels, hub)).toBe('*** ***')
 })
 
+test('an agent gets the former values since a time, and no older one', async () => {
+  const { hub, clock, put, publish } = open()
+  await put('pw', 'first-value')
+  await publish({ 'push/room': { value: '${secret:pw}' } })
+  await put('pw', 'second-value')
+  await clock.advance(10)
+  const sinceWallMs = clock.wall()
+  await put('pw', 'third-value')
+  expect(hub.configs.masks.present('default', labels, sinceWallMs)).toEqual(['second-value', 'third-value'])
+  expect(hub.configs.masks.present('default', labels)).toEqual(['third-value'])
+})
+
 test('a process cannot test a guess at a value that it could never get', async () => {
   const { hub, put, publish, masked } = open()
   for (const name of ['moved', 'billing', 'overlay']) await put(name, `${name}-before`)

@@ -47,9 +47,12 @@ export class Masks {
     return this.#in(namespace)?.of(labels)
   }
 
-  /** The current secret values in the configs of such a process. Values that cannot be decrypted are left out. */
-  present(namespace: string, labels: Labels): readonly string[] {
-    return this.#in(namespace)?.present(labels) ?? []
+  /**
+   * The secret values in the configs of such a process, now or at any time from `sinceWallMs` on. Values that cannot be
+   * decrypted are left out.
+   */
+  present(namespace: string, labels: Labels, sinceWallMs: number = FOREVER): readonly string[] {
+    return this.#in(namespace)?.present(labels, sinceWallMs) ?? []
   }
 
   close(): void {
@@ -103,11 +106,16 @@ class NamespaceMasks {
     })
   }
 
-  present(labels: Labels): readonly string[] {
-    return cached(this.#present, JSON.stringify(labels), limits.maskedProcessesMax, () => {
-      const uses = this.#uses.of(labels).filter(({ untilMs, isLogin }) => untilMs === FOREVER && !isLogin)
-      return [...new Set(uses.map(({ secret }) => secret))]
-        .flatMap((secret) => this.#valuesOf(secret).filter(({ untilWallMs }) => untilWallMs === FOREVER))
+  present(labels: Labels, sinceWallMs: number): readonly string[] {
+    return cached(this.#present, JSON.stringify([labels, sinceWallMs]), limits.maskedProcessesMax, () => {
+      const uses = this.#uses.of(labels).filter(({ untilMs, isLogin }) => untilMs >= sinceWallMs && !isLogin)
+      const values = uses
+        .flatMap((use) => this.#valuesOf(use.secret).filter((value) => overlaps(value, use)))
+        .filter(({ untilWallMs }) => untilWallMs >= sinceWallMs)
+      const distinct = [...new Map(values.map((value) => [value.sealed.nonce, value])).values()]
+      const current = distinct.filter(({ untilWallMs }) => untilWallMs === FOREVER)
+      const former = distinct.filter((value) => !current.includes(value)).sort((a, b) => a.untilWallMs - b.untilWallMs)
+      return [...former.slice(-limits.agentFormerValuesMax), ...current]
         .map((value) => this.#decrypt(value))
         .filter((text) => typeof text === 'string')
     })

@@ -26,6 +26,9 @@ test.each([
   ['with the reset of tput', ['long-password'], 'long-\x1b(B\x1b[mpassword', '***'],
   ['line by line', [pem], '1 | MIIEvQIBADANBgkqhkiG9w0BAQEFAASC\n', '1 | ***\n'],
   ['in front of a cut', ['long-password-1'], 'got "long-passwo…", then long-pass', 'got "***…", then ***'],
+  ['behind a cut', ['long-password-1'], 'a … password-1 is bad', 'a … *** is bad'],
+  ['next to a mask', ['a mule at noon with horse battery'], 'a mule at *** horse battery!', '*** *** ***!'],
+  ['whose white space was folded', ['two  words\tand more'], '(two words and more)', '(***)'],
   [
     'and not its start in the middle of a text',
     ['postgres://u:pw@db'],
