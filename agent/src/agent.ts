@@ -132,7 +132,10 @@ export class Agent {
       this.#host.secrets.add(secrets.path, secrets.values)
       this.#host.exits.scrub(secrets.path, this.#host.secrets.maskOf(secrets.path))
     }
-    if (order) this.#supervisors.follow(orderWithCause(this.#host, order))
+    if (order) {
+      this.#supervisors.follow(orderWithCause(this.#host, order))
+      this.#prefetches.copyVersion(order)
+    }
     if (inventory) this.#takeInventory(inventory)
     if (ask)
       this.#answers

@@ -26,7 +26,9 @@ export async function cleanUp(
   preflights: Preflights,
 ): Promise<void> {
   const orders = supervisors.all.flatMap(({ saved }) => [saved.order, saved.started?.launch.order])
-  await artefacts.prune([...inventory.fetch, ...orders.flatMap(artefactsOf), ...preflights.artefacts])
+  // A process keeps its copy when its order gets another `version`.
+  const running = supervisors.all.flatMap(({ saved }) => saved.started?.launch.cwd ?? [])
+  await artefacts.prune([...inventory.fetch, ...orders.flatMap(artefactsOf), ...preflights.artefacts], running)
   await data.sweep()
   const isInUse = (folder: string): boolean => supervisors.paths.some((path) => folderOf(dataDir, path) === folder)
   await machine.removeLeftovers(join(dataDir, 'processes'), isInUse)

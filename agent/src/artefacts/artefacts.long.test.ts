@@ -10,7 +10,7 @@ import { Header } from 'tar'
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { mayMount, SmallDisk } from '../../../test/harness/small-disk.js'
 import { readAllowList } from '../permissions/allow-list.js'
-import { Artefacts, closeSharedCopies } from './artefacts.js'
+import { Artefacts, claimCopies, closeSharedCopies } from './artefacts.js'
 
 const isRoot = process.getuid?.() === 0
 const users = isRoot ? ['nobody', 'daemon', 'root'] : []
@@ -152,6 +152,48 @@ test('pruning keeps the artefacts in use, and five more', async () => {
   await artefacts.prune([{ from: 'app', user: users[0], staysFile: false }])
   expect(kept()).toHaveLength(6)
   expect(kept()).toContain(basename(used))
+})
+
+describe('a version', () => {
+  const runs = async (version) => fs.readFileSync(join(await fetch('app', { version }), 'Run'), 'utf8')
+  const wanted = (version) => ({ from: 'app', user: users[0], staysFile: false, version })
+  const addSpares = () => {
+    for (let n = 0; n < 8; n++) fs.mkdirSync(at(`srv/agent/artefacts/spare${n}`), { recursive: true })
+  }
+
+  test('that is new gets the files of today, and an earlier one keeps its own', async () => {
+    await runs(undefined)
+    sh('printf one > app/Run')
+    expect(await runs('1')).toBe('one')
+    sh('printf two > app/Run')
+    expect([await runs('2'), await runs('1')]).toEqual(['two', 'one'])
+    sh('rm -r app')
+    await expect(runs('3')).rejects.toThrow('does not exist')
+  })
+
+  test('that ran under an earlier agent keeps that copy, until nothing uses it', async () => {
+    const copy = await fetch('app')
+    sh('printf two > app/Run')
+    await claimCopies(at('srv/agent/artefacts'), allowed, [wanted('1')])
+    addSpares()
+    await artefacts.prune([wanted('1')])
+    expect([await fetch('app', { version: '1' }), await runs('1'), await runs('2')]).toEqual([
+      copy,
+      'srv/app/Run',
+      'two',
+    ])
+    fs.utimesSync(copy, 1, 1)
+    await artefacts.prune([])
+    expect(kept()).toHaveLength(5)
+  })
+
+  test('keeps its copy while a process runs in it', async () => {
+    const copy = await fetch('app', { version: '1' })
+    fs.utimesSync(copy, 1, 1)
+    addSpares()
+    await artefacts.prune([wanted('2')], [copy])
+    expect(kept()).toContain(basename(copy))
+  })
 })
 
 describe.runIf(isRoot)('an agent that is root', () => {

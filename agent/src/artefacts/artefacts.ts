@@ -1,7 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto'
-import { existsSync, lstatSync } from 'node:fs'
-import { chmod, chown, mkdir, readdir, rename, stat, utimes } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+import { existsSync, lstatSync, readlinkSync } from 'node:fs'
+import { chmod, chown, lstat, mkdir, readdir, rename, rm, stat, symlink, utimes } from 'node:fs/promises'
+import { basename, dirname, join } from 'node:path'
 import { reasonOf } from '../errors.js'
 import { formatOf } from '../install/formats.js'
 import { limits } from '../limits.js'
@@ -35,12 +35,30 @@ const reachOf = (
 ): string[] => (closed.length === 0 || isUrl(from) ? [] : [JSON.stringify([folders[0], closed])])
 
 /** The name of one user's copy. The `.uid` suffix tells it from a shared copy. */
-const ownNameOf = (artefact: WantedArtefact, { uid }: User, reach: readonly string[] = []): string =>
-  `${nameOf(artefact, artefact.login, artefact.staysFile === true, ...reach)}.${uid}`
+function ownNameOf(artefact: WantedArtefact, { uid }: User, reach: readonly string[] = []): string {
+  const version = artefact.version === undefined ? [] : [`version ${artefact.version}`]
+  return `${nameOf(artefact, artefact.login, artefact.staysFile === true, ...reach, ...version)}.${uid}`
+}
+
+/** The allowed folders of the artefact's role, as input for a copy's name. */
+const reachOfRole = (allowed: AllowList, artefact: WantedArtefact): string[] =>
+  reachOf(artefact, shareOf(offerOf(allowed), artefact.role ?? ''))
+
+/** The name of the copy that `name` stands for. That is another one if `claimCopies` has made it a link. */
+function targetOf(folder: string, name: string): string {
+  const path = join(folder, name)
+  return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() ? readlinkSync(path) : name
+}
+
+/** An older agent's shared copy is reused if this user owns it, or if all users may enter it. */
+function mayUseShared(shared: string, user: User, reach: readonly string[]): boolean {
+  const found = reach.length === 0 ? lstatSync(shared, { throwIfNoEntry: false }) : undefined
+  return found !== undefined && (found.uid === user.uid || (found.mode & 0o001) !== 0)
+}
 
 /**
- * The artefact cache of a host: one folder for each artefact and user. A folder appears atomically, after its checksum
- * was verified. The user owns the folder, and its mode keeps other users out. The agent owns the files in it.
+ * The artefact cache of a host: one folder for each artefact, version and user. A folder appears atomically, after its
+ * checksum was verified. The user owns the folder, and its mode keeps other users out. The agent owns the files in it.
  */
 export class Artefacts {
   readonly #folder: string
@@ -69,18 +87,23 @@ export class Artefacts {
     )
   }
 
-  /** Removes the artefacts that are not in `used`, except the most recently used ones. Never rejects. */
-  prune(used: readonly WantedArtefact[]): Promise<void> {
+  /**
+   * Removes the artefacts that are not in `used`, except the most recently used ones and the `running` folders, in which
+   * processes run. Never rejects.
+   */
+  prune(used: readonly WantedArtefact[], running: readonly string[] = []): Promise<void> {
     const names = used.flatMap((one) => {
       // A copy's name depends on the role's folders. It is kept under its name both with and without them.
-      const reach = reachOf(one, shareOf(offerOf(this.#allowed), one.role ?? ''))
+      const reach = reachOfRole(this.#allowed, one)
       const own = possibleUsers(this.#allowed, one).flatMap((user) => [
         ownNameOf(one, user),
         ownNameOf(one, user, reach),
       ])
       return [sharedNameOf(one), ...own]
     })
-    this.#pruning = this.#pruning.then(() => this.#prune(new Set(names))).catch(() => {})
+    this.#pruning = this.#pruning
+      .then(() => this.#prune([...names, ...running.map((path) => basename(path))]))
+      .catch(() => {})
     return this.#pruning
   }
 
@@ -94,10 +117,8 @@ export class Artefacts {
     const reach = reachOf(artefact, allowed)
     const name = ownNameOf(artefact, user, reach)
     const [own, shared] = [join(this.#folder, name), join(this.#folder, sharedNameOf(artefact))]
-    if (existsSync(own)) return own
-    // An older agent's shared copy is reused if this user owns it, or if all users may enter it.
-    const found = reach.length === 0 ? lstatSync(shared, { throwIfNoEntry: false }) : undefined
-    const hasShared = found !== undefined && (found.uid === user.uid || (found.mode & 0o001) !== 0)
+    if (existsSync(own)) return join(this.#folder, targetOf(this.#folder, name))
+    const hasShared = artefact.version === undefined && mayUseShared(shared, user, reach)
     if (hasShared && !isPacked(shared, artefact)) return shared
     let fetching = this.#fetching.get(name)
     if (!fetching) {
@@ -114,13 +135,16 @@ export class Artefacts {
     )
   }
 
-  async #prune(used: ReadonlySet<string>): Promise<void> {
+  async #prune(names: readonly string[]): Promise<void> {
+    const used = new Set(names.flatMap((name) => [name, targetOf(this.#folder, name)]))
+    const links: string[] = []
     const spare: { path: string; usedMs: number }[] = []
     for (const name of await readdir(this.#folder)) {
       const path = join(this.#folder, name)
       if ([...this.#fetching.keys()].some((one) => name.startsWith(one))) continue
       // A folder's mtime records its last use. `.part` marks an unfinished install or removal.
-      if (used.has(name)) await utimes(path, new Date(), new Date())
+      if ((await lstat(path)).isSymbolicLink()) links.push(path)
+      else if (used.has(name)) await utimes(path, new Date(), new Date())
       else if (name.endsWith('.part')) await removeTree(path)
       else spare.push({ path, usedMs: (await stat(path)).mtimeMs })
     }
@@ -128,6 +152,7 @@ export class Artefacts {
       await rename(path, `${path}.part`)
       await removeTree(`${path}.part`)
     }
+    for (const link of links) if (!existsSync(link)) await rm(link)
   }
 
   async #install(
@@ -153,6 +178,8 @@ export class Artefacts {
       })
       // A public artefact of root stays readable by all, because a daemon such as nginx drops to another user.
       if (!(isPublic && user.uid === 0)) await giveTo(user, folder)
+      // Only a link whose copy is gone can be in the way.
+      await rm(to, { force: true })
       await rename(folder, to)
     } catch (cause) {
       throw new Error(named(reasonOf(cause)), { cause })
@@ -181,6 +208,23 @@ const possibleUsers = ({ users }: AllowList, { user }: WantedArtefact): User[] =
 function isPacked(shared: string, artefact: WantedArtefact): boolean {
   const file = join(shared, fileNameOf(artefact))
   return !artefact.staysFile && lstatSync(file, { throwIfNoEntry: false })?.isFile() === true && !!formatOf(file)
+}
+
+/**
+ * Gives the copies of an older agent, which have no version, to the versions that ran in them. Their source may have
+ * changed or be gone. A link does it, because a process that runs in a copy knows its path.
+ */
+export async function claimCopies(folder: string, allowed: AllowList, ran: readonly WantedArtefact[]): Promise<void> {
+  for (const artefact of ran)
+    for (const user of possibleUsers(allowed, artefact)) {
+      const reach = reachOfRole(allowed, artefact)
+      const link = join(folder, ownNameOf(artefact, user, reach))
+      const own = ownNameOf({ ...artefact, version: undefined }, user, reach)
+      const shared = sharedNameOf(artefact)
+      if (lstatSync(link, { throwIfNoEntry: false })) continue
+      if (existsSync(join(folder, own))) await symlink(own, link)
+      else if (mayUseShared(join(folder, shared), user, reach)) await symlink(shared, link)
+    }
 }
 
 /**

@@ -1,8 +1,9 @@
 import { reasonOf } from '../errors.js'
 import type { Host } from '../host.js'
 import { limits } from '../limits.js'
-import type { Fetched, WantedArtefact } from '../protocol.js'
-import { isSameArtefact } from './wanted.js'
+import { roleOfName } from '../permissions/bindings.js'
+import type { Fetched, Order, WantedArtefact } from '../protocol.js'
+import { isSameArtefact, wantedBy } from './wanted.js'
 
 /** Fetches the artefacts that the keepers want on this host before a process needs them. */
 export class Prefetches {
@@ -20,6 +21,13 @@ export class Prefetches {
     this.#wanted = wanted
     this.results = this.results.filter(({ artefact }) => this.#isWanted(artefact))
     for (const artefact of wanted) void this.#fetch(artefact)
+  }
+
+  /** Copies the artefact of a new `version` at once. That restarts nothing, and the source may be gone at the next start. */
+  copyVersion({ program, path, want }: Order): void {
+    const artefact = wantedBy(program, roleOfName(path))
+    // The start tries again, and reports a failure.
+    if (artefact?.version !== undefined && want === 'run') this.#host.artefacts.fetch(artefact).catch(() => {})
   }
 
   #isWanted(artefact: WantedArtefact): boolean {

@@ -18,7 +18,7 @@ const packageNames = /\.(?:[jwe]ar|[hj]pi|whl|egg|pyz|pex|phar)$/i
 
 /** The program's artefact. It stays packed (`staysFile`) if it is a package, or if the program's arguments name it. */
 export function wantedBy(
-  { artefact, user, command, init = [], check = [], verify = [], env = {} }: Program,
+  { artefact, version, user, command, init = [], check = [], verify = [], env = {} }: Program,
   role?: string,
 ): WantedArtefact | undefined {
   if (!artefact) return undefined
@@ -30,16 +30,17 @@ export function wantedBy(
     `(?<![\\w.-])${name.replace(/[^\w]/g, '\\$&')}(?![\\w.-]${name.includes('.') ? '' : '|/'})`,
   )
   const staysFile = !isTarName(name) && (packageNames.test(name) || args.some((arg) => mention.test(arg)))
-  return { ...artefact, ...(user !== undefined && { user }), ...(role !== undefined && { role }), staysFile }
+  // Without a sum, only the version says that the files behind a path are others.
+  const copy = version !== undefined && artefact.sha256 === undefined && { version }
+  return { ...artefact, ...copy, ...(user !== undefined && { user }), ...(role !== undefined && { role }), staysFile }
 }
 
 export const isSameArtefact = (a: WantedArtefact, b: WantedArtefact): boolean =>
-  (['from', 'sha256', 'login', 'user', 'staysFile', 'role'] as const).every((key) => a[key] === b[key])
+  (['from', 'sha256', 'login', 'user', 'staysFile', 'role', 'version'] as const).every((key) => a[key] === b[key])
 
-/** Whether a `Fetched` report is about this artefact. Older agents report for all users or roles at once. */
+/** Whether a `Fetched` report is about this artefact. Older agents report for all users, roles or versions at once. */
 export function isOutcomeFor(wanted: WantedArtefact, { artefact, isForUser, isForRole }: Fetched): boolean {
   if (!isForUser) return artefact.from === wanted.from && artefact.sha256 === wanted.sha256
-  return isForRole
-    ? isSameArtefact(artefact, wanted)
-    : isSameArtefact({ ...artefact, role: '' }, { ...wanted, role: '' })
+  const role = isForRole ? artefact.role : wanted.role
+  return isSameArtefact({ ...artefact, role, version: artefact.version ?? wanted.version }, wanted)
 }

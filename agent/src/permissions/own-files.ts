@@ -2,7 +2,7 @@
 
 import { chmod, chown, lstat, mkdir, open, readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { closeSharedCopies } from '../artefacts/artefacts.js'
+import { claimCopies, closeSharedCopies } from '../artefacts/artefacts.js'
 import { wantedBy } from '../artefacts/wanted.js'
 import { reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
@@ -10,6 +10,7 @@ import type { Saved } from '../state/saved-state.js'
 import { folderOf } from '../state/state-file.js'
 import type { AllowList, User } from './allow-list.js'
 import { removeTree, runAs } from './as-user.js'
+import { roleOfName } from './bindings.js'
 
 export const workFolderOf = (nameFolder: string): string => join(nameFolder, 'work')
 
@@ -73,4 +74,13 @@ export async function closeDataFolder(dataDir: string, allowed: AllowList, state
     allowed,
     programs.flatMap((program) => wantedBy(program) ?? []),
   )
+  // The report has the version of the last start. The order may have a newer one, which has not run.
+  const ran = states.flatMap(({ order, started, report: { version } }) => {
+    const { program } = started?.launch.order ?? order
+    const hasRun = program.version !== undefined && version !== ''
+    return (hasRun && wantedBy({ ...program, version }, roleOfName(order.path))) || []
+  })
+  const withVersion = ran.filter(({ version }) => version !== undefined)
+  // On a full disk the agent must start all the same.
+  await claimCopies(artefacts, allowed, withVersion).catch(() => {})
 }

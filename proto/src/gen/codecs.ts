@@ -1829,6 +1829,10 @@ function readAgentUsageMap(reader: WireReader, end: number): AgentUsageMap__Outp
 }
 
 function writeAgentWantedArtefact(writer: WireWriter, message: AgentWantedArtefact): void {
+  if (message.version != null) {
+    writer.string(message.version)
+    writer.byte(58)
+  }
   if (message.role != null) {
     writer.string(message.role)
     writer.byte(50)
@@ -1862,11 +1866,13 @@ function readAgentWantedArtefact(reader: WireReader, end: number): AgentWantedAr
   let user: AgentWantedArtefact__Output['user'] | undefined = undefined
   let staysFile: AgentWantedArtefact__Output['staysFile'] | undefined = undefined
   let role: AgentWantedArtefact__Output['role'] | undefined = undefined
+  let version: AgentWantedArtefact__Output['version'] | undefined = undefined
   let _sha256: AgentWantedArtefact__Output['_sha256'] | undefined
   let _login: AgentWantedArtefact__Output['_login'] | undefined
   let _user: AgentWantedArtefact__Output['_user'] | undefined
   let _staysFile: AgentWantedArtefact__Output['_staysFile'] | undefined
   let _role: AgentWantedArtefact__Output['_role'] | undefined
+  let _version: AgentWantedArtefact__Output['_version'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -1876,11 +1882,12 @@ function readAgentWantedArtefact(reader: WireReader, end: number): AgentWantedAr
       case 34: user = reader.string(); _user = 'user'; break
       case 40: staysFile = reader.boolean(); _staysFile = 'staysFile'; break
       case 50: role = reader.string(); _role = 'role'; break
+      case 58: version = reader.string(); _version = 'version'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { from, sha256, login, user, staysFile, role, _sha256, _login, _user, _staysFile, _role } as AgentWantedArtefact__Output
+  return { from, sha256, login, user, staysFile, role, version, _sha256, _login, _user, _staysFile, _role, _version } as AgentWantedArtefact__Output
 }
 
 function writeAssignment(writer: WireWriter, message: Assignment): void {

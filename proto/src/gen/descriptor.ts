@@ -2101,6 +2101,11 @@ export const descriptor: object = {
          "oneof": [
           "role"
          ]
+        },
+        "_version": {
+         "oneof": [
+          "version"
+         ]
         }
        },
        "fields": {
@@ -2139,6 +2144,13 @@ export const descriptor: object = {
         "role": {
          "type": "string",
          "id": 6,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "version": {
+         "type": "string",
+         "id": 7,
          "options": {
           "proto3_optional": true
          }

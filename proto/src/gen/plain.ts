@@ -466,6 +466,8 @@ export interface AgentWantedArtefact {
   readonly staysFile?: boolean | undefined
   /** cluster/role; absent from keepers before 0.12.0 */
   readonly role?: string | undefined
+  /** of the program; set only without `sha256`, and then each has its own copy */
+  readonly version?: string | undefined
 }
 
 /** The outcome of a command at one process. */
@@ -859,7 +861,7 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentTrialResult: [["commandFault","string","optional"],["fault","string","optional"],["id","string","one"],["taken","uint32","list"]],
   AgentUsage: [["cores","double","one"],["descriptors","uint32","one"],["isSuspended","bool","optional"],["rssBytes","uint64","one"]],
   AgentUsageMap: [["items","AgentUsage","map"]],
-  AgentWantedArtefact: [["from","string","one"],["login","string","optional"],["role","string","optional"],["sha256","string","optional"],["staysFile","bool","optional"],["user","string","optional"]],
+  AgentWantedArtefact: [["from","string","one"],["login","string","optional"],["role","string","optional"],["sha256","string","optional"],["staysFile","bool","optional"],["user","string","optional"],["version","string","optional"]],
   ChosenInstance: [["addresses","string","map"],["labels","string","map"],["load","double","one"],["metadata","string","map"],["name","string","one"],["role","string","one"],["slot","HeldSlot","optional"],["state","LifeState","one"],["unknown","bool","optional"],["weight","uint32","optional"]],
   CommandAnswers: [["answers","InstanceAnswer","list"],["part","uint32","one"]],
   CommandRun: [["argsJson","string","one"],["atOnce","uint64","one"],["call","string","one"],["handler","HandlerFence","optional"],["id","string","one"],["labels","string","map"],["name","string","one"],["target","string","optional"],["timeoutMs","uint64","one"]],

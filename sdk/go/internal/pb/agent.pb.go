@@ -1661,7 +1661,8 @@ type AgentWantedArtefact struct {
 	User   *string                `protobuf:"bytes,4,opt,name=user,proto3,oneof" json:"user,omitempty"`
 	// The program opens the file itself, so it is not unpacked. Keepers up to 0.2.0 do not send it.
 	StaysFile     *bool   `protobuf:"varint,5,opt,name=stays_file,json=staysFile,proto3,oneof" json:"stays_file,omitempty"`
-	Role          *string `protobuf:"bytes,6,opt,name=role,proto3,oneof" json:"role,omitempty"` // cluster/role; absent from keepers before 0.12.0
+	Role          *string `protobuf:"bytes,6,opt,name=role,proto3,oneof" json:"role,omitempty"`       // cluster/role; absent from keepers before 0.12.0
+	Version       *string `protobuf:"bytes,7,opt,name=version,proto3,oneof" json:"version,omitempty"` // of the program; set only without `sha256`, and then each has its own copy
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1734,6 +1735,13 @@ func (x *AgentWantedArtefact) GetStaysFile() bool {
 func (x *AgentWantedArtefact) GetRole() string {
 	if x != nil && x.Role != nil {
 		return *x.Role
+	}
+	return ""
+}
+
+func (x *AgentWantedArtefact) GetVersion() string {
+	if x != nil && x.Version != nil {
+		return *x.Version
 	}
 	return ""
 }
@@ -4434,7 +4442,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x06sha256\x18\x02 \x01(\tH\x00R\x06sha256\x88\x01\x01\x12\x19\n" +
 	"\x05login\x18\x03 \x01(\tH\x01R\x05login\x88\x01\x01B\t\n" +
 	"\a_sha256B\b\n" +
-	"\x06_login\"\xed\x01\n" +
+	"\x06_login\"\x98\x02\n" +
 	"\x13AgentWantedArtefact\x12\x12\n" +
 	"\x04from\x18\x01 \x01(\tR\x04from\x12\x1b\n" +
 	"\x06sha256\x18\x02 \x01(\tH\x00R\x06sha256\x88\x01\x01\x12\x19\n" +
@@ -4442,12 +4450,15 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x04user\x18\x04 \x01(\tH\x02R\x04user\x88\x01\x01\x12\"\n" +
 	"\n" +
 	"stays_file\x18\x05 \x01(\bH\x03R\tstaysFile\x88\x01\x01\x12\x17\n" +
-	"\x04role\x18\x06 \x01(\tH\x04R\x04role\x88\x01\x01B\t\n" +
+	"\x04role\x18\x06 \x01(\tH\x04R\x04role\x88\x01\x01\x12\x1d\n" +
+	"\aversion\x18\a \x01(\tH\x05R\aversion\x88\x01\x01B\t\n" +
 	"\a_sha256B\b\n" +
 	"\x06_loginB\a\n" +
 	"\x05_userB\r\n" +
 	"\v_stays_fileB\a\n" +
-	"\x05_role\"\xa5\x01\n" +
+	"\x05_roleB\n" +
+	"\n" +
+	"\b_version\"\xa5\x01\n" +
 	"\rAgentJobRules\x12\"\n" +
 	"\n" +
 	"timeout_ms\x18\x01 \x01(\x04H\x00R\ttimeoutMs\x88\x01\x01\x12\x1d\n" +

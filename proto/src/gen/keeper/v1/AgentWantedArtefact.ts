@@ -8,11 +8,13 @@ export interface AgentWantedArtefact {
   'user'?: (string);
   'staysFile'?: (boolean);
   'role'?: (string);
+  'version'?: (string);
   '_sha256'?: "sha256";
   '_login'?: "login";
   '_user'?: "user";
   '_staysFile'?: "staysFile";
   '_role'?: "role";
+  '_version'?: "version";
 }
 
 export interface AgentWantedArtefact__Output {
@@ -22,9 +24,11 @@ export interface AgentWantedArtefact__Output {
   'user'?: (string);
   'staysFile'?: (boolean);
   'role'?: (string);
+  'version'?: (string);
   '_sha256'?: "sha256";
   '_login'?: "login";
   '_user'?: "user";
   '_staysFile'?: "staysFile";
   '_role'?: "role";
+  '_version'?: "version";
 }
