@@ -124,8 +124,7 @@ describe.concurrent('a role with data', () => {
     )
     expect(await redis('get', 'key')).toBe('kept')
 
-    await site.keeper('stop', 'db-0')
-    await site.until('shop/db', ({ state }) => state === 'stopped')
+    expect(await run('stop', 'db-0', '--wait')).toMatch(/^0 .*db-0 is stopped/s)
     expect(await run('host', 'drain', host, '--wait')).toMatch(/^0 .*runs nothing, and keeps the data of db-0/s)
     await cp(folderOn(host), folderOn(other), { recursive: true })
     expect(await run('data', 'move', 'db-0', '--to', other)).toMatch(/^0 shop\/db\/db-0 is pinned to/)

@@ -97,7 +97,7 @@ test('a member is added once, and removed once', async () => {
 
 test('a process is stopped once, and started once', async () => {
   await counter.join({ cluster: 'push', instance: 'room-1' })
-  expect((await losing('Operations/SetStopped', 'stop', 'room-1')).stdout).toContain('room-1 is stopped')
+  expect((await losing('Operations/SetStopped', 'stop', 'room-1')).stdout).toContain('room-1 stops')
   expect((await losing('Operations/SetStopped', 'start', 'room-1')).stdout).toContain('room-1 may run')
   const events = () => run('events', '--last', 'all', '--kind', 'stopped,started', '--output', 'json')
   await expect.poll(async () => (await events()).stdout.trim().split('\n')).toHaveLength(2)

@@ -9207,6 +9207,10 @@ export const descriptor: object = {
          "requestType": "SetStoppedRequest",
          "responseType": "SetStoppedResponse"
         },
+        "Stopping": {
+         "requestType": "StoppingRequest",
+         "responseType": "StoppingResponse"
+        },
         "Discover": {
          "requestType": "DiscoverRequest",
          "responseType": "ProcessesResponse"
@@ -9770,6 +9774,52 @@ export const descriptor: object = {
         "revision": {
          "type": "uint64",
          "id": 2
+        }
+       }
+      },
+      "StoppingRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "processes": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 2
+        },
+        "revision": {
+         "type": "uint64",
+         "id": 3
+        }
+       }
+      },
+      "StoppingResponse": {
+       "fields": {
+        "processes": {
+         "rule": "repeated",
+         "type": "StoppingProcess",
+         "id": 1
+        }
+       }
+      },
+      "StoppingProcess": {
+       "fields": {
+        "role": {
+         "type": "string",
+         "id": 1
+        },
+        "name": {
+         "type": "string",
+         "id": 2
+        },
+        "state": {
+         "type": "string",
+         "id": 3
+        },
+        "reason": {
+         "type": "string",
+         "id": 4
         }
        }
       },

@@ -107,6 +107,7 @@ export interface Methods {
     Commands: { kind: 'unary'; request: import('./keeper/v1/CommandsRequest.js').CommandsRequest; response: import('./keeper/v1/CommandsResponse.js').CommandsResponse__Output }
     Cancel: { kind: 'unary'; request: import('./keeper/v1/CancelCommandRequest.js').CancelCommandRequest; response: import('./keeper/v1/CommandView.js').CommandView__Output }
     SetStopped: { kind: 'unary'; request: import('./keeper/v1/SetStoppedRequest.js').SetStoppedRequest; response: import('./keeper/v1/SetStoppedResponse.js').SetStoppedResponse__Output }
+    Stopping: { kind: 'unary'; request: import('./keeper/v1/StoppingRequest.js').StoppingRequest; response: import('./keeper/v1/StoppingResponse.js').StoppingResponse__Output }
     Discover: { kind: 'unary'; request: import('./keeper/v1/DiscoverRequest.js').DiscoverRequest; response: import('./keeper/v1/ProcessesResponse.js').ProcessesResponse__Output }
     Automation: { kind: 'unary'; request: import('./keeper/v1/AutomationRequest.js').AutomationRequest; response: import('./keeper/v1/AutomationView.js').AutomationView__Output }
     SetPaused: { kind: 'unary'; request: import('./keeper/v1/SetPausedRequest.js').SetPausedRequest; response: import('./keeper/v1/AutomationView.js').AutomationView__Output }

@@ -273,6 +273,9 @@ import type { StackThread as _keeper_v1_StackThread, StackThread__Output as _kee
 import type { Status as _keeper_v1_Status, Status__Output as _keeper_v1_Status__Output } from './keeper/v1/Status.js';
 import type { StatusRequest as _keeper_v1_StatusRequest, StatusRequest__Output as _keeper_v1_StatusRequest__Output } from './keeper/v1/StatusRequest.js';
 import type { StatusResponse as _keeper_v1_StatusResponse, StatusResponse__Output as _keeper_v1_StatusResponse__Output } from './keeper/v1/StatusResponse.js';
+import type { StoppingProcess as _keeper_v1_StoppingProcess, StoppingProcess__Output as _keeper_v1_StoppingProcess__Output } from './keeper/v1/StoppingProcess.js';
+import type { StoppingRequest as _keeper_v1_StoppingRequest, StoppingRequest__Output as _keeper_v1_StoppingRequest__Output } from './keeper/v1/StoppingRequest.js';
+import type { StoppingResponse as _keeper_v1_StoppingResponse, StoppingResponse__Output as _keeper_v1_StoppingResponse__Output } from './keeper/v1/StoppingResponse.js';
 import type { StrategyAnswer as _keeper_v1_StrategyAnswer, StrategyAnswer__Output as _keeper_v1_StrategyAnswer__Output } from './keeper/v1/StrategyAnswer.js';
 import type { StrategyAsk as _keeper_v1_StrategyAsk, StrategyAsk__Output as _keeper_v1_StrategyAsk__Output } from './keeper/v1/StrategyAsk.js';
 import type { StrategyChoice as _keeper_v1_StrategyChoice, StrategyChoice__Output as _keeper_v1_StrategyChoice__Output } from './keeper/v1/StrategyChoice.js';
@@ -581,6 +584,9 @@ export interface ProtoGrpcType {
       Status: MessageTypeDefinition<_keeper_v1_Status, _keeper_v1_Status__Output>
       StatusRequest: MessageTypeDefinition<_keeper_v1_StatusRequest, _keeper_v1_StatusRequest__Output>
       StatusResponse: MessageTypeDefinition<_keeper_v1_StatusResponse, _keeper_v1_StatusResponse__Output>
+      StoppingProcess: MessageTypeDefinition<_keeper_v1_StoppingProcess, _keeper_v1_StoppingProcess__Output>
+      StoppingRequest: MessageTypeDefinition<_keeper_v1_StoppingRequest, _keeper_v1_StoppingRequest__Output>
+      StoppingResponse: MessageTypeDefinition<_keeper_v1_StoppingResponse, _keeper_v1_StoppingResponse__Output>
       StrategyAnswer: MessageTypeDefinition<_keeper_v1_StrategyAnswer, _keeper_v1_StrategyAnswer__Output>
       StrategyAsk: MessageTypeDefinition<_keeper_v1_StrategyAsk, _keeper_v1_StrategyAsk__Output>
       StrategyChoice: MessageTypeDefinition<_keeper_v1_StrategyChoice, _keeper_v1_StrategyChoice__Output>

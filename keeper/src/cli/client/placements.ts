@@ -35,13 +35,16 @@ export async function placementsOf(
 
 const POLL_MS = 300
 
+/** A process that a command waits for. */
+type Awaited = Pick<PlacementView__Output, 'name' | 'state' | 'reason'> & { readonly up?: boolean }
+
 /**
  * Polls `unfinished` and shows progress until it returns no process. Resolves with the exit code.
  * Rejects with E_TIMEOUT.
  */
 export async function untilFinished(
   { output, signal }: Context,
-  unfinished: () => Promise<readonly PlacementView__Output[]>,
+  unfinished: () => Promise<readonly Awaited[]>,
   timeoutMs = Number.POSITIVE_INFINITY,
 ): Promise<number> {
   const deadline = performance.now() + timeoutMs
@@ -61,11 +64,11 @@ export async function untilFinished(
 }
 
 /** Names all that are left, by their state and reason. Those that are not up come first, as the others wait for them. */
-function progressOf(left: readonly PlacementView__Output[]): string | undefined {
+function progressOf(left: readonly Awaited[]): string | undefined {
   if (left.length === 0) return undefined
-  const sorted = left.toSorted((a, b) => Number(a.up) - Number(b.up))
+  const sorted = left.toSorted((a, b) => Number(a.up === true) - Number(b.up === true))
   const groups = [...groupBy(sorted, ({ state, reason }) => `${state}${reason && `: ${oneLine(reason)}`}`)]
-  const namesOf = (some: readonly PlacementView__Output[]): string =>
+  const namesOf = (some: readonly Awaited[]): string =>
     briefList(
       some.map(({ name }) => name),
       limits.waitsShownMax,

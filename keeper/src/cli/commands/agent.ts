@@ -8,9 +8,11 @@ import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { version } from '../../base/version.js'
+import { instanceOf } from '../../model/process.js'
 import { causeOf } from '../../model/sentences.js'
 import { tlsFiles } from '../client/connection.js'
 import { type Context, type GlobalOptions, withContext } from '../client/context.js'
+import { untilFinished } from '../client/placements.js'
 import { agentName, withNameAdvice } from '../input/agent-name.js'
 import { parseEndpoints, parseLabelOption } from '../input/arguments.js'
 import { typedError } from '../input/as-process.js'
@@ -219,14 +221,26 @@ async function logs(context: Context, [path]: [string], options: Options & LogOp
   return ExitCode.done
 }
 
+/** The agent answers a stop when the program is gone. Its `init` may run on then, for the role's `stop` time at most. */
+async function untilIdle(context: Context, options: Options, path: string): Promise<number> {
+  const unfinished = async () =>
+    (await askAgent<LocalProcess[]>(options, { kind: 'ps' }))
+      .filter((one) => one.path === path && one.state === 'stopping')
+      .map(({ state, reason }) => ({ name: instanceOf(path), state, reason }))
+  return untilFinished(context, unfinished)
+}
+
 const switchCommand = (kind: 'stop' | 'start', description: string): Command =>
   new Command(kind)
     .description(description)
     .argument('<target>', localTargetHelp)
     .addHelpText('after', `\nExamples:\n  keeper agent ${kind} room-7`)
     .action(
-      withContext<Options, [string]>(async ({ output }, [name], options) => {
-        const { path, want, why } = await askAgent<Order>(options, { kind, path: name })
+      withContext<Options, [string]>(async (context, [name], options) => {
+        const { output } = context
+        const { path, want, why, program } = await askAgent<Order>(options, { kind, path: name })
+        const code = kind === 'stop' && program.init ? await untilIdle(context, options, path) : ExitCode.done
+        if (code !== ExitCode.done) return code
         if (kind === 'start' && want !== 'run')
           throw new KeeperError('E_CONFLICT', `the keepers do not want ${name} to run: ${why}`)
         if (output.json) output.value({ path, stopped: kind === 'stop' })

@@ -18,7 +18,7 @@ const moveHelp = `
 Keeper copies no files, and the old folder stays until \`keeper data remove\`.
 
 Examples:
-  keeper stop db-0                # then copy <data-dir>/data/shop,db,db-0 to h2
+  keeper stop db-0 --wait         # then copy <data-dir>/data/shop,db,db-0 to h2
   keeper data move db-0 --to h2
   keeper start db-0
 

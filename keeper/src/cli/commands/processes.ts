@@ -2,39 +2,52 @@ import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
 import { untilRestarted } from '../client/restarting.js'
+import { untilStopped } from '../client/stopping.js'
 import { parseDuration, parseLabelOption, targetHelp } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { confirmed } from '../input/confirm.js'
 import { printPeers } from './ps.js'
 
-interface StopOptions {
+interface WaitOptions {
   reason: string
-  now?: boolean
   yes?: boolean
+  wait?: boolean
+  timeout?: string
 }
 
-async function setStopped(context: Context, target: string, stopped: boolean, options: StopOptions) {
+interface StopOptions extends WaitOptions {
+  now?: boolean
+  timeout: string
+}
+
+const counted = ({ length }: readonly string[]): string => `${length} ${length === 1 ? 'process' : 'processes'}`
+
+async function stop(context: Context, [target]: [string], options: StopOptions): Promise<number> {
   const { client, namespace, output } = context
-  const request = { namespace, target, stopped, reason: options.reason, atOnce: options.now === true }
-  const ask = (dryRun: boolean, author: string) =>
-    client.call('operations', 'SetStopped', { ...request, author, dryRun })
-  const author = await authorOf()
+  const timeoutMs = parseDuration('--timeout', options.timeout)
+  const { reason, now: atOnce = false } = options
+  const request = { namespace, target, stopped: true, reason, atOnce, author: await authorOf() }
+  const ask = (dryRun: boolean) => client.call('operations', 'SetStopped', { ...request, dryRun })
   // A dry run counts the processes first, because stopping more than one needs a confirmation.
-  const { processes } = await ask(true, author)
-  if (
-    stopped &&
-    processes.length > 1 &&
-    !(await confirmed(`Stop ${processes.length} processes (${target})?`, options.yes))
-  )
-    return ExitCode.failed
-  const { revision } = await ask(false, author)
-  if (output.json) output.value({ target, stopped, processes, revision: Number(revision) })
-  else {
-    output.line(
-      `${target} ${stopped ? 'is stopped' : 'may run'} · ${processes.length} ${processes.length === 1 ? 'process' : 'processes'}`,
-    )
-    if (stopped) output.line(`it stays so until \`keeper start ${target}\``)
-  }
+  const { length } = (await ask(true)).processes
+  if (length > 1 && !(await confirmed(`Stop ${length} processes (${target})?`, options.yes))) return ExitCode.failed
+  const answer = await ask(false)
+  const { processes, revision } = answer
+  if (output.json) output.value({ target, stopped: true, processes, revision: Number(revision) })
+  else output.line(`${target} stops · ${counted(processes)}`)
+  const code = options.wait ? await untilStopped(context, answer, timeoutMs) : ExitCode.done
+  if (code !== ExitCode.done || output.json) return code
+  const until = `until \`keeper start ${target}\``
+  output.line(options.wait ? `${target} is stopped ${until}` : `the stop lasts ${until}; --wait waits for the end`)
+  return code
+}
+
+async function start(context: Context, [target]: [string], { reason }: { reason: string }): Promise<number> {
+  const { client, namespace, output } = context
+  const request = { namespace, target, stopped: false, reason, author: await authorOf() }
+  const { processes, revision } = await client.call('operations', 'SetStopped', request)
+  if (output.json) output.value({ target, stopped: false, processes, revision: Number(revision) })
+  else output.line(`${target} may run · ${counted(processes)}`)
   return ExitCode.done
 }
 
@@ -45,13 +58,13 @@ export function stopCommand(): Command {
     .option('--now', 'stop without draining')
     .option('--reason <text>', 'the reason, shown in `keeper events`', '')
     .option('--yes', 'skip the confirmation for more than one process')
+    .option('--wait', 'wait until the processes have ended; exit with 1 if that cannot be known')
+    .option('--timeout <duration>', 'with --wait: stop waiting after this time, with exit code 6', '10m')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper stop room-7 --reason "its disk is failing"\n  keeper stop push/saver --yes',
+      '\nExamples:\n  keeper stop room-7 --reason "its disk is failing"\n  keeper stop push/saver --yes\n  keeper stop db-0 --wait   # before you copy its data folder',
     )
-    .action(
-      withContext<StopOptions, [string]>((context, [target], options) => setStopped(context, target, true, options)),
-    )
+    .action(withContext<StopOptions, [string]>(stop))
 }
 
 export function startCommand(): Command {
@@ -60,14 +73,7 @@ export function startCommand(): Command {
     .argument('<target>', targetHelp)
     .option('--reason <text>', 'the reason, shown in `keeper events`', '')
     .addHelpText('after', '\nExamples:\n  keeper start room-7\n  keeper start push/saver')
-    .action(
-      withContext<StopOptions, [string]>((context, [target], options) => setStopped(context, target, false, options)),
-    )
-}
-
-interface RestartOptions extends StopOptions {
-  wait?: boolean
-  timeout?: string
+    .action(withContext<{ reason: string }, [string]>(start))
 }
 
 export const restartCommand = (): Command =>
@@ -83,9 +89,9 @@ export const restartCommand = (): Command =>
       'after',
       '\nExamples:\n  keeper restart room-7\n  keeper restart push/room --yes --reason "new libssl"',
     )
-    .action(withContext<RestartOptions, [string]>(restart))
+    .action(withContext<WaitOptions, [string]>(restart))
 
-async function restart(context: Context, [target]: [string], options: RestartOptions): Promise<number> {
+async function restart(context: Context, [target]: [string], options: WaitOptions): Promise<number> {
   const { client, namespace, output } = context
   const timeoutMs = options.timeout === undefined ? undefined : parseDuration('--timeout', options.timeout)
   const request = { namespace, target, reason: options.reason, author: await authorOf() }
@@ -94,7 +100,7 @@ async function restart(context: Context, [target]: [string], options: RestartOpt
   if (length > 1 && !(await confirmed(`Restart ${length} processes (${target})?`, options.yes))) return ExitCode.failed
   const { processes } = await ask(false)
   if (output.json) output.value({ target, processes })
-  else output.line(`${target} restarts · ${processes.length} ${processes.length === 1 ? 'process' : 'processes'}`)
+  else output.line(`${target} restarts · ${counted(processes)}`)
   if (options.wait === false) return ExitCode.done
   const code = await untilRestarted(context, target, new Set(processes), timeoutMs)
   if (code === ExitCode.done && !output.json) output.line(`${target} has restarted`)

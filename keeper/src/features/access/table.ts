@@ -247,6 +247,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Operations.Run': onTarget('command'),
   'Operations.Cancel': { needs: ['command'] },
   'Operations.SetStopped': onTarget('command'),
+  'Operations.Stopping': { needs: ['command'] },
   'Operations.Automation': listing('troubles', 'role'),
   'Operations.SetPaused': { ...listing('troubles', 'role'), ...everywhere('command') },
   'Deploy.Hosts': reader,

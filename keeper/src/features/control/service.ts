@@ -1,10 +1,26 @@
-import type { CommandAnswer, CommandView, OperationsHandlers, ProcessView, ServedCommand } from '@keeper/proto'
+import type {
+  CommandAnswer,
+  CommandView,
+  OperationsHandlers,
+  ProcessView,
+  ServedCommand,
+  StoppingRequest__Output,
+} from '@keeper/proto'
+import { toSafe } from '@keeper/proto'
 import type { Instance } from '@keeper/sdk'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { advertOf } from '../../model/presence.js'
 import type { LiveProcess } from '../../model/process.js'
-import { heldSlotOf, lifeStateOf, readLive, readProcess, readProgramPid, roleOf } from '../../model/process.js'
+import {
+  heldSlotOf,
+  instanceOf,
+  lifeStateOf,
+  readLive,
+  readProcess,
+  readProgramPid,
+  roleOf,
+} from '../../model/process.js'
 import { readPaths, readRecords } from '../../model/read.js'
 import type { AnswerEntry, CommandRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -22,6 +38,7 @@ import { beginCommand, cancelCommand, followCommand, newestAnswers, readAnswers 
 import { wireStateOf } from './lifecycle-tracker.js'
 import { automationView, setPaused } from './pause.js'
 import type { PresenceFeed } from './presence.js'
+import { readUnended } from './stopping.js'
 
 export interface OperationsContext extends Platform {
   /** Called when control resumes, so that other features can clear their automatic pauses. */
@@ -117,6 +134,16 @@ export function operationsService(context: OperationsContext, all: Calls): Omit<
       )
       if (!request.stopped && !request.dryRun) await context.onStart?.(answer)
       return { processes: answer, revision }
+    }),
+    Stopping: calls.unary(async ({ processes, revision }: StoppingRequest__Output, { rights, signal }) => {
+      for (const path of processes) rights.require('command', path)
+      await member.linearizableRead({ signal })
+      return {
+        processes: processes.flatMap((path) => {
+          const unended = readUnended(member.store, path, toSafe(revision))
+          return unended ? { role: roleOf(path), name: instanceOf(path), ...unended } : []
+        }),
+      }
     }),
     Automation: calls.unary(async (_request, caller) => {
       await member.linearizableRead({ signal: caller.signal })

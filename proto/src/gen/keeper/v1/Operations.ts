@@ -18,6 +18,8 @@ import type { RunCommandRequest as _keeper_v1_RunCommandRequest, RunCommandReque
 import type { SetPausedRequest as _keeper_v1_SetPausedRequest, SetPausedRequest__Output as _keeper_v1_SetPausedRequest__Output } from '../../keeper/v1/SetPausedRequest.js';
 import type { SetStoppedRequest as _keeper_v1_SetStoppedRequest, SetStoppedRequest__Output as _keeper_v1_SetStoppedRequest__Output } from '../../keeper/v1/SetStoppedRequest.js';
 import type { SetStoppedResponse as _keeper_v1_SetStoppedResponse, SetStoppedResponse__Output as _keeper_v1_SetStoppedResponse__Output } from '../../keeper/v1/SetStoppedResponse.js';
+import type { StoppingRequest as _keeper_v1_StoppingRequest, StoppingRequest__Output as _keeper_v1_StoppingRequest__Output } from '../../keeper/v1/StoppingRequest.js';
+import type { StoppingResponse as _keeper_v1_StoppingResponse, StoppingResponse__Output as _keeper_v1_StoppingResponse__Output } from '../../keeper/v1/StoppingResponse.js';
 
 export interface OperationsClient extends grpc.Client {
   Automation(argument: _keeper_v1_AutomationRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_AutomationView__Output>): grpc.ClientUnaryCall;
@@ -97,6 +99,15 @@ export interface OperationsClient extends grpc.Client {
   setStopped(argument: _keeper_v1_SetStoppedRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_SetStoppedResponse__Output>): grpc.ClientUnaryCall;
   setStopped(argument: _keeper_v1_SetStoppedRequest, callback: grpc.requestCallback<_keeper_v1_SetStoppedResponse__Output>): grpc.ClientUnaryCall;
   
+  Stopping(argument: _keeper_v1_StoppingRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_StoppingResponse__Output>): grpc.ClientUnaryCall;
+  Stopping(argument: _keeper_v1_StoppingRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_StoppingResponse__Output>): grpc.ClientUnaryCall;
+  Stopping(argument: _keeper_v1_StoppingRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_StoppingResponse__Output>): grpc.ClientUnaryCall;
+  Stopping(argument: _keeper_v1_StoppingRequest, callback: grpc.requestCallback<_keeper_v1_StoppingResponse__Output>): grpc.ClientUnaryCall;
+  stopping(argument: _keeper_v1_StoppingRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_StoppingResponse__Output>): grpc.ClientUnaryCall;
+  stopping(argument: _keeper_v1_StoppingRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_StoppingResponse__Output>): grpc.ClientUnaryCall;
+  stopping(argument: _keeper_v1_StoppingRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_StoppingResponse__Output>): grpc.ClientUnaryCall;
+  stopping(argument: _keeper_v1_StoppingRequest, callback: grpc.requestCallback<_keeper_v1_StoppingResponse__Output>): grpc.ClientUnaryCall;
+  
 }
 
 export interface OperationsHandlers extends grpc.UntypedServiceImplementation {
@@ -118,6 +129,8 @@ export interface OperationsHandlers extends grpc.UntypedServiceImplementation {
   
   SetStopped: grpc.handleUnaryCall<_keeper_v1_SetStoppedRequest__Output, _keeper_v1_SetStoppedResponse>;
   
+  Stopping: grpc.handleUnaryCall<_keeper_v1_StoppingRequest__Output, _keeper_v1_StoppingResponse>;
+  
 }
 
 export interface OperationsDefinition extends grpc.ServiceDefinition {
@@ -130,4 +143,5 @@ export interface OperationsDefinition extends grpc.ServiceDefinition {
   Run: MethodDefinition<_keeper_v1_RunCommandRequest, _keeper_v1_CommandUpdate, _keeper_v1_RunCommandRequest__Output, _keeper_v1_CommandUpdate__Output>
   SetPaused: MethodDefinition<_keeper_v1_SetPausedRequest, _keeper_v1_AutomationView, _keeper_v1_SetPausedRequest__Output, _keeper_v1_AutomationView__Output>
   SetStopped: MethodDefinition<_keeper_v1_SetStoppedRequest, _keeper_v1_SetStoppedResponse, _keeper_v1_SetStoppedRequest__Output, _keeper_v1_SetStoppedResponse__Output>
+  Stopping: MethodDefinition<_keeper_v1_StoppingRequest, _keeper_v1_StoppingResponse, _keeper_v1_StoppingRequest__Output, _keeper_v1_StoppingResponse__Output>
 }
