@@ -62,10 +62,8 @@ export const limits = {
   reloadMs: 1_000,
   /** How long a program gets for a new worker after a reload signal, unless it is known to start one. */
   newWorkerMs: 2_000,
-  /** A new worker that has lived this long is evidence of a reload, even while the old ones still run. */
+  /** How long the new workers of another program than nginx or HAProxy must live, after they have replaced the old. */
   steadyWorkerMs: 2_500,
-  /** The same after a change of a list of instances alone. */
-  steadyListWorkerMs: 700,
   workersPollMs: 100,
   /** The longest wait of a reload signal for the outcome of the one before. */
   reloadOverlapMs: 5_000,
@@ -81,6 +79,12 @@ export const limits = {
   failureShownMs: 500,
   /** A program that gets no slot within this time counts as a standby. */
   standbyMs: 1_000,
+  /** How many refused sets of files are remembered for one program. */
+  refusedSetsMax: 8,
+  /** Of a folder with more entries, a check of several files sees only those that the files or its command name. */
+  stageEntriesMax: 2_000,
+  /** How many descriptors of a worker are searched for its listening sockets. */
+  listenerDescriptorsMax: 256,
   /** A larger file of an adopted program is not read, and counts as changed. */
   renderedBytesMax: 64 * MiB,
   /** How long a program that cannot start on last good values waits for a keeper. */

@@ -1,6 +1,8 @@
 /** @keeper/agent/programs: what `keeper exec` and the keepers share with agents. It runs on every system. */
 
-export { ConfigFiles, type FileRules, type Rendering } from './files/config-files.js'
+export { ConfigFiles } from './files/config-files.js'
+export type { FileRules } from './files/file-rules.js'
+export type { Rendering } from './files/file-set.js'
 export { commandKeys, commandsOf } from './launch/command-keys.js'
 export { rangeOf } from './launch/port-range.js'
 export { limits as programLimits } from './limits.js'

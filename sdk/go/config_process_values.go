@@ -3,7 +3,7 @@ package keeper
 import "example.com/keeper/internal/processvalues"
 
 // WithProcessValues fills in ${ref:process#/…} in configs, as KEEPER_PROCESS_VALUES=on does. The values come from the instance
-// name, KEEPER_DATA_DIR and KEEPER_PORT_NAME. Without it they stay text.
+// name, KEEPER_ADDRESS, KEEPER_DATA_DIR and KEEPER_PORT_NAME. Without it they stay text.
 func WithProcessValues() Option { return func(o *options) { o.ProcessValues = true } }
 
 // withProcessValues returns a config's JSON as a watcher gets it.

@@ -130,7 +130,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     const waiting = joined(client, { timeoutMs, signal, hasJoined, runtime, log })
     client.start()
     await waiting
-    return { client, runtime, end }
+    return { client, runtime, end, programMemory: store.program }
   } catch (error) {
     stopLogging()
     await client.leave('could not join')
@@ -160,6 +160,7 @@ function identityDeps(options: ResolvedOptions, runtime: Runtime) {
     identity: { cluster, role, instance, incarnation, labels, addresses, version, ...machine },
     isNamedTwice: () => isNamedTwice(options),
     resumed,
+    isCompanion: options.program?.isCompanion === true,
     confirmed: () => options.program?.confirmed?.(),
   }
 }

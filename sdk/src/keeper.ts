@@ -149,7 +149,7 @@ export class Keeper {
 
   /** The API for a process that supervises another program, as an agent does. */
   get program(): ProgramLink {
-    return programLink(this.#use)
+    return programLink(this.#use, this.#parts.programMemory)
   }
 
   /**

@@ -15,6 +15,8 @@ export interface RunProgram {
   usage(): Usage | undefined
   /** Absent: it cannot be profiled. */
   readonly profile?: CaptureProfile
+  /** True if the program has joined by itself. This process then only gets its configs and lists. */
+  readonly isCompanion?: boolean
   /** The slot that an earlier process held for the program. This process then begins as active, without `start`. */
   resume?(): SlotHolding | undefined
   /** Called when a quorum has confirmed the session. */
@@ -43,8 +45,8 @@ export interface JoinOptions {
   /** Lets `keeper profile --stack` show where this process hangs. Costs a thread. Default: false. KEEPER_STACKS=on. */
   readonly stacks?: boolean
   /**
-   * Fills in `${ref:process#/…}` from the instance name, KEEPER_DATA_DIR and KEEPER_PORT_NAME. Default: false, and
-   * they stay text. KEEPER_PROCESS_VALUES=on.
+   * Fills in `${ref:process#/…}` from the instance name, KEEPER_ADDRESS, KEEPER_DATA_DIR and KEEPER_PORT_NAME.
+   * Default: false, and they stay text. KEEPER_PROCESS_VALUES=on.
    */
   readonly processValues?: boolean
   /** For a supervisor: the program that the keepers measure and profile in place of this process. */

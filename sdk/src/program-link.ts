@@ -3,7 +3,7 @@ import { slotEndsAtMs, stopEndsAtMs } from './control/role-policy.js'
 import type { SlotHolding } from './control/slot-holding.js'
 import type { Instance, Omission } from './control/types.js'
 import type { ClientUse } from './core/client-use.js'
-import type { ConfigReader, FedConfigs, Taken } from './core/feed.js'
+import { type ConfigReader, type FedConfig, type FedConfigs, fedOf, type Taken } from './core/feed.js'
 
 /** The instances of a role that a program has in its files. */
 export interface ProgramRole {
@@ -21,6 +21,14 @@ export interface ProgramRole {
   omit?(omissions: readonly Omission[]): void
 }
 
+/** What a supervisor keeps of its program between runs. It is sealed like the last good values. */
+export interface ProgramMemory {
+  /** Resolves with undefined if there is none, or if it is unusable. */
+  load(): Promise<{ readonly configs: FedConfigs; readonly text: string } | undefined>
+  /** Saves atomically, and resolves when the data is durable. Rejects for secrets if there is no key. */
+  save(content: { readonly configs: FedConfigs; readonly text: string }): Promise<void>
+}
+
 /** The API with which a supervisor, such as an agent, represents a program that it runs. */
 export interface ProgramLink {
   /** Reports a health probe: `''` for success, a reason for failure, or undefined when probing has stopped. */
@@ -36,19 +44,24 @@ export interface ProgramLink {
   fared(configs: FedConfigs, outcome: Taken | Error): void
   /** Follows a role for the program's files. It rejects as `Keeper.discover` does. */
   follow(role: string): Promise<ProgramRole>
+  /** Absent if the process keeps no last good values. */
+  readonly memory?: ProgramMemory | undefined
   /** As `Config.status.secret`, for any config that the process follows. */
   holdsSecrets(name: string): boolean
   /** The JSON of a config that the process follows, as the keeper wrote it. */
   bytesOf?(name: string): Uint8Array | undefined
+  /** A config that the process follows, as a feed would deliver it. */
+  fedOf?(name: string): FedConfig | undefined
   /** Resumes the session on a new connection, which reads the TLS files again. */
   reconnect?(why: string): void
   /** The held slot. Without a new confirmation, the program must stop in `stopInMs` and be gone in `killInMs`. */
   readonly holding?: (SlotHolding & { readonly stopInMs: number; readonly killInMs: number }) | undefined
 }
 
-export function programLink(use: ClientUse): ProgramLink {
+export function programLink(use: ClientUse, memory: ProgramMemory | undefined): ProgramLink {
   const { control, applier, configs } = use.client
   return {
+    memory,
     probed: (fault) => control.probed(fault),
     exited(code) {
       use.client.session.exitCode = code
@@ -75,6 +88,10 @@ export function programLink(use: ClientUse): ProgramLink {
     },
     holdsSecrets: (name) => configs.entry(name)?.held?.secret === true,
     bytesOf: (name) => configs.entry(name)?.held?.bytes,
+    fedOf(name) {
+      const held = configs.entry(name)?.held
+      return held && fedOf(held)
+    },
     reconnect: (why) => use.client.session.reconnect(why),
     get holding() {
       const { slot, policy } = control.lifecycle

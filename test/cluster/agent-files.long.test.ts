@@ -2,92 +2,16 @@
 
 import { execFile } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { rm, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:net'
-import { tmpdir, userInfo } from 'node:os'
-import { join } from 'node:path'
+import { userInfo } from 'node:os'
 import { promisify } from 'node:util'
-import { afterAll, describe, test } from 'vitest'
-import { readState } from '../../agent/src/state/state-file.js'
-import { Tree } from '../../agent/src/system/tree.js'
+import { describe, test } from 'vitest'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
-import { Deployment } from '../harness/deployment.js'
 import { until } from '../harness/keeper-process.js'
 import { RunningCommand } from '../harness/running-command.js'
 import { writeTree } from '../harness/tree.js'
-
-// It answers with the file that it read last. It is slow to start while `slow` exists, and dies of HUP until it is up.
-const app = `const fs = require('fs')
-  let text
-  const read = (next = JSON.parse(fs.readFileSync('app.json', 'utf8')).text) => { if (next !== 'ignored') text = next }
-  read()
-  console.log('starts with', text)
-  const timer = setInterval(() => {
-    if (fs.existsSync('slow')) return
-    clearInterval(timer)
-    process.on('SIGHUP', () => { read(); console.log('reloads', text); if (text === 'fatal') process.exit(3) })
-    require('http').createServer((_, answer) => answer.end(text)).listen(process.env.KEEPER_PORT_HTTP, '127.0.0.1')
-  }, 20)`
-const sdkApp = `import { Keeper } from '@keeper/sdk'
-  console.log('born', process.argv[2])
-  while ((await import('node:fs')).existsSync('slow')) await new Promise((resolve) => setTimeout(resolve, 50))
-  const keeper = await Keeper.join()
-  console.log('program', process.argv[2], 'has', (await keeper.config('shop/app')).value.text)
-  keeper.run()`
-
-const ends: (() => Promise<unknown>)[] = []
-afterAll(async () => {
-  for (const end of ends.reverse()) await end()
-})
-
-/** A keeper and an agent for one role `shop/app`. */
-async function scene(expect, agentOptions: string[] = []) {
-  const keys = await mkdtemp(join(tmpdir(), 'keeper-key-'))
-  ends.push(() => rm(keys, { recursive: true }))
-  await writeFile(join(keys, 'key'), `${Buffer.alloc(32, 7).toString('base64')}\n`, { mode: 0o600 })
-  const site = await Deployment.begin(1, { extra: ['--secret-key-file', join(keys, 'key')] })
-  ends.push(async () => {
-    await site.killAgent('h1')
-    // nginx and Redis overwrite their environment, by which the harness finds processes.
-    const folder = join(site.folder, 'h1/processes/shop,app,app-0')
-    const started = existsSync(join(folder, 'state.json')) ? readState(folder).started : undefined
-    if (started) await new Tree(started.id, folder).end()
-    await site.end()
-  })
-  await writeTree(site.folder, { 'srv/app.cjs': app, 'srv/sdk.mjs': sdkApp })
-  await site.startAgent('h1', agentOptions)
-  const port = await freePort()
-  const srv = (file) => join(site.folder, 'srv', file)
-  const publish = async (config, role, ...flags) => {
-    await writeTree(site.folder, { 'config/shop/app.json': JSON.stringify(config) })
-    const { code, stdout, stderr } = await site.apply(role ? { app: role } : {}, ...flags)
-    return { code, text: stdout + stderr }
-  }
-  const ledger = async () => (await site.keeper('ledger', 'shop/app')).stdout
-  const state = () => JSON.parse(readFileSync(join(site.folder, 'h1/processes/shop,app,app-0/state.json'), 'utf8'))
-  const log = () => readFileSync(join(site.folder, 'h1/processes/shop,app,app-0/log'), 'utf8')
-  const answer = () =>
-    fetch(`http://127.0.0.1:${port}/`, { headers: { connection: 'close' } }).then(
-      (one) => one.text(),
-      () => '',
-    )
-  const eventually = (read) => expect.poll(read, { interval: 250 })
-  const base = { command: ['node', 'app.cjs'], ports: { http: port }, up: 'http/', render: { 'shop/app': 'app.json' } }
-  const crash = async () => {
-    const { pid } = state().report
-    process.kill(pid, 'SIGKILL')
-    await until('the next process', () => ![0, pid].includes(state().report.pid))
-  }
-  const change = (config, role?) => publish(config, role, '--wait', '100%', '--timeout', '60s')
-  return { site, port, srv, publish, change, ledger, state, log, answer, eventually, base, crash }
-}
-
-const nginxConf = (folder, port, text, directive = 'return') => ({
-  conf: `daemon off; pid ${folder}/nginx.pid; error_log stderr; events {}
-    http { access_log off; ${['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((one) => `${one}_temp_path ${folder}/tmp;`).join(' ')}
-    server { listen 127.0.0.1:${port}; location / { ${directive} 200 '${text}'; } } }`,
-})
-const nginx = ['/usr/sbin/nginx', '-e', 'stderr']
+import { ends, nginx, nginxConf, scene } from './files-scene.js'
 
 describe.concurrent('a rendered config', () => {
   test('that nginx cannot read is rejected, and the last good one survives a crash', async ({ expect }) => {
@@ -335,17 +259,13 @@ describe.concurrent('a rendered config', () => {
     ['files', (base, version) => ({ ...base, command: [...base.command, version] }), /starts with (?!one)(\w+)/g],
   ] as const)('stays with a program with %s that a restore keeps, also after a crash', async (row, { expect }) => {
     const [, deployOf, starts] = row
-    const { site, base, srv, change, eventually, log, crash } = await scene(expect)
+    const { site, base, srv, change, eventually, log, crash, restore } = await scene(expect)
     const role = (version) => ({ rollout: { watch: '1s' }, deploy: deployOf(base, version) })
     expect(await change({ text: 'one' }, role('1'))).toMatchObject({ code: 0 })
     expect(await site.keeper('snapshot', 'save', srv('backup'))).toMatchObject({ code: 0 })
     expect(await change({ text: 'two' }, role('2'))).toMatchObject({ code: 0 })
-    const { cluster } = site
-    await cluster.kill('n1', 'SIGKILL')
-    await rm(cluster.dataDirOf('n1'), { recursive: true })
-    const into = ['--data-dir', cluster.dataDirOf('n1'), '--name', 'n1', '--initial-cluster', cluster.founders]
-    expect(await site.keeper('snapshot', 'restore', srv('backup'), ...into)).toMatchObject({ code: 0 })
-    await cluster.start('n1')
+    await site.cluster.kill('n1', 'SIGKILL')
+    await restore(srv('backup'))
     await eventually(async () => (await site.keeper('status')).stdout).toContain('keeper control lift-brakes')
     await crash()
     await eventually(() => [...log().matchAll(starts)].map(([, text]) => text)).toEqual(['two', 'two'])

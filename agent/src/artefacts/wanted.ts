@@ -1,5 +1,6 @@
 /** Describes the artefact that a program needs. The keepers use it too, for prefetches ahead of a rollout. */
 
+import { commandsOf } from '../launch/command-keys.js'
 import type { Artefact, Fetched, Program, WantedArtefact } from '../protocol.js'
 
 export const isUrl = (from: string): boolean => /^[a-z]+:\/\//i.test(from)
@@ -17,14 +18,13 @@ export const isTarName = (name: string): boolean => /\.(?:tar|tar\.gz|tgz)$/i.te
 const packageNames = /\.(?:[jwe]ar|[hj]pi|whl|egg|pyz|pex|phar)$/i
 
 /** The program's artefact. It stays packed (`staysFile`) if it is a package, or if the program's arguments name it. */
-export function wantedBy(
-  { artefact, version, user, command, init = [], check = [], verify = [], env = {} }: Program,
-  role?: string,
-): WantedArtefact | undefined {
+export function wantedBy(program: Program, role?: string): WantedArtefact | undefined {
+  const { artefact, version, user, env = {} } = program
   if (!artefact) return undefined
   const name = fileNameOf(artefact)
   // `./app` as the command and `app/main.js` refer to the contents of an archive `app`, so they do not count.
-  const args = [...command.slice(1), ...init, ...check, ...verify, ...Object.values(env)].map(String)
+  const words = commandsOf(program).flatMap(([key, all]) => (key === 'command' ? all.slice(1) : all))
+  const args = [...words, ...Object.values(env).map(String)]
   // Matches the file name as a whole word. A name without a dot does not match before a `/`, where it is a folder.
   const mention = new RegExp(
     `(?<![\\w.-])${name.replace(/[^\w]/g, '\\$&')}(?![\\w.-]${name.includes('.') ? '' : '|/'})`,

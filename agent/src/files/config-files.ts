@@ -1,296 +1,342 @@
-/** Delivers configs as files to a program without the SDK, and reports the outcome. `keeper exec` uses it too. */
+/**
+ * Delivers configs as a set of files, and reports the outcome. After a failure it puts back a set that works, and the
+ * next start uses that one. Agents and `keeper exec` share it.
+ */
 
-import { createHash } from 'node:crypto'
-import { EventEmitter, once } from 'node:events'
 import { basename } from 'node:path'
-import type { ConfigReader, FedConfigs, Taken } from '@keeper/sdk'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { ConfigReader, FedConfigs, ProgramMemory, Taken } from '@keeper/sdk'
+import { reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
-import type { OnChange } from '../protocol.js'
+import { endsProgram, NotUp } from '../proxy/probe.js'
 import { CheckReasons } from '../secrets/check-reasons.js'
-import { type Check, runCheck } from './check.js'
-import { type ReloadWatch, Workers } from './reload.js'
-import { whyUnverified } from './verify.js'
+import type { FileRules, Purpose } from './file-rules.js'
+import { type FileSet, type Hashes, hashesOf, hashOf, hasTexts, revisionOf } from './file-set.js'
+import { type Failure, ProvenFiles } from './proven.js'
+import { type ProgramFiles, Reader, type ReaderOptions } from './reader.js'
+import { Recoverable } from './recoverable.js'
+import { checkSet } from './set-check.js'
 
-export interface Rendering {
-  readonly file: string
-  readonly text: string
-  /** If true, only the file's user and group may read it. */
-  readonly isSecret?: boolean
-}
-
-/** File → the SHA-256 of its text. */
-export type Hashes = Readonly<Record<string, string>>
-
-/** The file versions of a running program. Agents store this in their state file. */
-export interface ProgramFiles {
-  /** The files that the program started with. */
-  readonly started: Hashes
-  /** The files that the program was last notified of, by its start or a signal, or that it rereads itself. */
-  readonly told: Hashes
-  /** The files that the program has been seen to run after a reload. Before the first, they are `started`. */
-  readonly confirmed?: Hashes
-}
-
-/** The program never gets the files of a `dry-run`. */
-export type Purpose = 'delivery' | 'dry-run'
-
-/** How configs are rendered into files, and how the program picks up a change. */
-export interface FileRules {
-  readonly onChange: OnChange | undefined
-  readonly check: Check | undefined
-  readonly verify: Check | undefined
-  render(configs: FedConfigs, purpose: Purpose): Promise<Rendering[]>
-  write(files: readonly Rendering[]): Promise<void>
-  /** Writes the text beside its file, and removes it after `use`. */
-  withDraft<Result>(file: Rendering, use: (draft: string) => Promise<Result>): Promise<Result>
-  /** Called after a change that needs no signal. Rejects if the new file makes the program exit. */
-  settle?(revision: number): Promise<void>
-  /** The reload signal and its receiver. It is undefined while the program stops, which a reload could undo. */
-  reloader(): { readonly pid: number; readonly name: string; send(): void } | undefined
-  /** Rejects when the program is not healthy after the signal. */
-  confirm(revision: number, signal: AbortSignal): Promise<void>
-}
-
-export interface ConfigFilesOptions {
-  /** Set when the program is already running. */
-  readonly running?: ProgramFiles | undefined
+export interface ConfigFilesOptions extends ReaderOptions {
   /** Files that need no check, because this program had them before. */
   readonly passed?: Hashes | undefined
-  /** True if the program may have to wait for a slot. */
-  readonly mayStandBy: boolean
-  /** Called when the files are written, so that the program may start. */
+  /** Where the proven set is kept. */
+  readonly memory: ProgramMemory | undefined
+  /** True for a job: a failed run must not be repeated with older files. */
+  readonly needsNewest?: boolean
+  /** True if nobody has asked for this start. */
+  readonly followsCrash?: boolean
+  /** False once the process has ended, or has been told to stop. */
+  isAlive(): boolean
+  /** Writes a line into the program's log. */
+  tell(line: string): void
+  /** Called when a whole set is written, so that the program may start. */
   ready(files: Hashes): void
-  /** Called when `told` changes, so that the caller can store it. */
-  remember?(files: ProgramFiles): void
   /** Called with the reason why the program needs a restart, or with undefined. */
   restartFor?(reason: string | undefined): void
 }
 
-type ApplyContext = Parameters<ConfigReader['apply']>[1]
+type DeliveryContext = Parameters<ConfigReader['apply']>[1]
 
-export const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex')
+/** A set that the program has been given, and has neither taken nor refused. */
+interface Trial {
+  readonly set: FileSet
+  readonly by: 'start' | 'reload'
+}
 
-const hashesOf = (files: readonly Rendering[]): Hashes =>
-  Object.fromEntries(files.map(({ file, text }) => [file, hashOf(text)]))
-
-const differing = (hashes: Hashes, from: Hashes): string[] =>
-  Object.keys(hashes).filter((file) => hashes[file] !== from[file])
+const sourceOf = ({ settings, place }: FileRules, configs: FedConfigs): string =>
+  hashOf(
+    JSON.stringify([
+      settings,
+      place,
+      ...Object.entries(configs).map(([name, { hash, syntax }]) => [name, hash, syntax]),
+    ]),
+  )
 
 export class ConfigFiles {
   readonly #options: ConfigFilesOptions
-  readonly #events = new EventEmitter()
   readonly #reasons = new CheckReasons()
-  #running: ProgramFiles | undefined
-  #isUp = false
-  #workers = new Workers()
-  /** The watch of the last reload signal. It is set until that signal is confirmed. */
-  #reload: ReloadWatch | undefined
-  /** The configs that the program took last. An update of their lists passes the same object. */
-  #taken: FedConfigs | undefined
-  #hasStoodBy = false
-  /** Why the program ended. */
-  #failure: unknown
-  #written: Hashes = {}
-  #passed: Hashes = {}
-  #queue: Promise<unknown> = Promise.resolve()
+  readonly #reader: Reader
+  readonly #proven: ProvenFiles
+  /** The rules of the last delivery, and the values that the program had taken before it. */
+  #last: { readonly rules: FileRules; readonly good: FedConfigs | undefined } | undefined
+  /** Undefined before the first write, and after one that has failed. */
+  #onDisk: FileSet | undefined
+  /** The set that the program has taken last, or gets in place of one that has failed. */
+  #working: FileSet | undefined
+  #trial: Trial | undefined
+  #passed: Hashes | undefined
+  /** The source of the refused set that may have its second attempt. */
+  #mayRetry: string | undefined
+  #queue: Promise<unknown>
 
   constructor(options: ConfigFilesOptions) {
     this.#options = options
-    this.#running = options.running
+    this.#reader = new Reader(options)
+    this.#proven = new ProvenFiles(options.needsNewest ? undefined : options.memory, options.tell)
+    this.#queue = this.#proven.loaded
   }
 
   readerFor(rules: FileRules): ConfigReader {
     const check = (configs: FedConfigs, signal: AbortSignal): Promise<void> =>
-      this.#serialized(async () =>
-        this.#check(rules, this.#unchecked(await rules.render(configs, 'dry-run')), configs, signal),
-      )
-    return { ...(rules.check && { check }), apply: (configs, context) => this.#apply(rules, configs, context) }
+      this.#serialized(async () => this.#check(rules, await this.#render(rules, configs, 'dry-run'), signal))
+    return {
+      ...(rules.check && { check }),
+      apply: (configs, context) => this.#apply(rules, configs, context),
+      runs: () => this.#working?.configs,
+    }
   }
 
   /** A dry run of new rules: rejects if they cannot render, write or check these configs. It changes no file. */
   tryOut(rules: FileRules, configs: FedConfigs, signal: AbortSignal): Promise<void> {
     return this.#serialized(async () => {
-      const files = await rules.render(configs, 'dry-run')
+      const { files } = await this.#render(rules, configs, 'dry-run')
       for (const file of files) await rules.withDraft(file, async () => {})
-      await this.#check(rules, files, configs, signal)
+      await checkSet(rules, files, this.#reasons, signal)
     })
   }
 
-  /** Records that the program starts with the current files, after any write in progress. */
+  /** Records that the program starts, after any write in progress. Rejects if the disk has no whole set. */
   starting(): Promise<ProgramFiles> {
     return this.#serialized(async () => {
-      this.#running = { started: this.#written, told: this.#written }
-      this.#failure = undefined
-      this.#events.emit('change')
-      return this.#running
+      if (!this.#onDisk) await this.#goBack()
+      const set = this.#onDisk
+      if (!set) throw new Error('its files are written only in part')
+      this.#trial = { set, by: 'start' }
+      return this.#reader.starting(set.hashes)
     })
   }
 
-  /** Records that the program is up. A reload signal waits for this. */
+  /** Records that the program is up, which proves the set that it has started with. */
   up(): void {
-    this.#isUp = true
-    this.#events.emit('change')
+    if (this.#trial?.by === 'start') {
+      this.#proven.prove(this.#trial.set)
+      this.#trial = undefined
+    }
+    this.#reader.up()
+  }
+
+  /** Lets a program that is not up get its signal, because new files may cure it. */
+  unhealthy(): void {
+    this.#reader.up()
+  }
+
+  /**
+   * Records an end that nobody has asked for. If the program was trying a set, it has refused it. Resolves with true
+   * then, once the set for the next start is on disk.
+   */
+  async crashed(how: string, wasKilled: boolean): Promise<boolean> {
+    if (!this.#trial) return false
+    const when = this.#trial.by === 'start' ? 'before it was up' : 'after the change'
+    this.#refuse(wasKilled ? 'killed' : 'harmed', `the program ended ${when}: ${how}`)
+    this.#reader.crashed()
+    await this.#serialized(() => this.#goBack())
+    await this.#proven.saved
+    return true
   }
 
   /** Records that the program has ended. With `failure`, a pending change fails. */
   ended(failure?: unknown): void {
-    this.#running = undefined
-    this.#isUp = false
-    this.#reload = undefined
-    this.#workers = new Workers()
-    this.#failure = failure
-    this.#events.emit('change')
+    this.#trial = undefined
+    this.#reader.ended(failure)
   }
 
   /** Resolves when no write and no check is in progress. */
   idle(): Promise<void> {
-    return this.#serialized(async () => {})
+    return this.#serialized(() => this.#proven.saved)
   }
 
-  /** Writes the files, waits for the program, and notifies it as `onChange` says. Resolves with how far it got. */
-  async #apply(rules: FileRules, configs: FedConfigs, context: ApplyContext): Promise<Taken> {
+  async #apply(rules: FileRules, configs: FedConfigs, context: DeliveryContext): Promise<Taken> {
+    const { signal } = context
+    this.#last = { rules, good: context.good ?? this.#last?.good }
+    let set: FileSet | undefined
+    try {
+      const written = await this.#serialized(async () => {
+        signal.throwIfAborted()
+        set = await this.#render(rules, configs, 'delivery')
+        await this.#admit(set)
+        await this.#check(rules, set, signal)
+        await this.#place(rules, set, signal)
+        return set
+      })
+      const taken = await this.#notify(rules, written, context)
+      await this.#recordTaken(written, taken, context)
+      return taken
+    } catch (error) {
+      signal.throwIfAborted()
+      // The end of the process is judged by `crashed`.
+      const isRefused = this.#trial?.by === 'reload' && this.#trial.set === set && this.#options.isAlive()
+      const failure = error instanceof NotUp ? 'harmed' : 'declined'
+      if (isRefused) this.#refuse(failure, reasonOf(error))
+      await this.#serialized(async () => (signal.aborted ? undefined : this.#goBack(set)))
+      // The program may have taken a part of the refused set, or an earlier one whose outcome is unknown.
+      const back = this.#working
+      if (isRefused && failure === 'declined' && rules.onChange === 'signal' && back && back === this.#onDisk)
+        await this.#reader.signal(rules, back.hashes, signal)
+      await this.#proven.saved
+      throw error
+    }
+  }
+
+  async #render(rules: FileRules, configs: FedConfigs, purpose: Purpose): Promise<FileSet> {
+    // All configs pass here before they are written, so `check` and `verify` find their secrets known.
+    this.#reasons.learn(configs)
+    const files = await rules.render(configs, purpose)
+    return { files, hashes: hashesOf(files), configs, source: sourceOf(rules, configs), place: rules.place }
+  }
+
+  /** Rejects with the earlier reason if the program has refused `set`, and there is another that it can run. */
+  async #admit(set: FileSet): Promise<void> {
+    const refusal = this.#proven.refusalOf(set)
+    const running = this.#reader.files
+    if (!refusal || this.#proven.mayStart(set) || hasTexts(running?.told, set)) return
+    if (!(await this.#fallback(set))) return this.#proven.reopen()
+    if (refusal.blame === 'firm') throw new Error(refusal.reason)
+    if (running && (this.#mayRetry === set.source || this.#isListUpdate(set))) return this.#proven.retry(set)
+    // Even a refused reload does harm: HAProxy closes its listeners while it tries a port.
+    if (refusal.blame === 'declined' && this.#options.followsCrash) throw new Error(refusal.reason)
+    throw new Recoverable(refusal.reason, async (signal) => {
+      await this.#reader.awaitSteady(signal)
+      this.#mayRetry = set.source
+    })
+  }
+
+  /** Checks a set, unless it has passed or the program has had it. */
+  async #check(rules: FileRules, set: FileSet, signal: AbortSignal): Promise<void> {
+    const { passed } = this.#options
+    const known = [this.#passed, passed, this.#onDisk?.hashes, this.#reader.files?.told, this.#proven.set?.hashes]
+    if (known.some((hashes) => hasTexts(hashes, set))) return
+    await checkSet(rules, set.files, this.#reasons, signal)
+    this.#passed = set.hashes
+  }
+
+  /** Puts a set on disk. With `onChange: restart` the old files stay until the restart. */
+  async #place(rules: FileRules, set: FileSet, signal: AbortSignal): Promise<void> {
+    const reader = this.#reader
+    if (rules.onChange === 'restart' && reader.lacking(set.hashes).length > 0) return
+    if (set.files.length > 1 && reader.lacking(set.hashes).length > 0) await reader.awaitEndOfReading(signal)
+    signal.throwIfAborted()
+    // A starting program may read this text, so it needs the signal even if the next change brings the old text back.
+    // No file has the hash '', so these files count as changed until the signal is sent.
+    const unknown = reader.lacking(set.hashes).map((file) => [file, ''])
+    if (rules.onChange === 'signal' && unknown.length > 0)
+      reader.markNotified({ ...reader.files?.told, ...Object.fromEntries(unknown) })
+    await this.#write(rules, set).catch((error: unknown) => {
+      if (!reader.files && !this.#proven.set) throw error
+      throw new Recoverable(reasonOf(error), (signal) => sleep(limits.listRetryMs, undefined, { signal }))
+    })
+  }
+
+  async #write(rules: FileRules, set: FileSet): Promise<void> {
+    const before = this.#onDisk?.hashes ?? {}
+    const changed = set.files.filter(({ file }) => set.hashes[file] !== before[file])
+    this.#onDisk = undefined
+    await rules.write(changed).catch(async (error: unknown) => {
+      // A full disk must not stop a program whose files are there.
+      for (const { file, text } of changed) if ((await rules.read(file)) !== text) throw error
+    })
+    this.#onDisk = set
+  }
+
+  /** Waits for the program, and notifies it as `onChange` says. Resolves with how far it got. */
+  async #notify(rules: FileRules, set: FileSet, context: DeliveryContext): Promise<Taken> {
     const { revision, signal } = context
     const { onChange } = rules
-    const hashes = await this.#serialized(() => this.#writeFiles(rules, configs, signal))
+    const { hashes } = set
+    const reader = this.#reader
     this.#options.ready(hashes)
-    await this.#awaitStart(signal)
-    const changed = this.#running ? differing(hashes, this.#running.told) : []
+    await reader.awaitStart(signal)
+    const changed = reader.lacking(hashes)
     const needsRestart = onChange === 'restart' && changed.length > 0
     const names = changed.map((file) => basename(file)).join(', ')
     this.#options.restartFor?.(needsRestart ? `r${revision} changes ${names}` : undefined)
-    // This never resolves, because the session of the restarted process sends the ack.
-    if (needsRestart) await this.#until(() => false, signal)
+    if (needsRestart) await reader.awaitRestart(signal)
     if (changed.length > 0 && onChange !== 'signal') {
-      if (onChange === 'reread') this.#markNotified(hashes)
+      if (onChange === 'reread') {
+        this.#trial ??= { set, by: 'reload' }
+        reader.markNotified(hashes)
+      }
       await rules.settle?.(revision)
       if (!rules.verify) return 'written'
     }
-    await this.#awaitUp(signal)
+    await reader.awaitUp(signal)
     // Either the program has the current files, or it is not running and will read them when it starts.
-    if (!this.#running || onChange === 'restart') return 'applied'
-    if (onChange === 'signal' && differing(hashes, this.#running.told).length > 0)
-      await this.#signal(rules, hashes, configs === this.#taken, signal)
-    await this.#seekEvidence(rules, hashes, context)
-    this.#taken = configs
-    if (this.#isConfirmed(hashes)) return 'applied'
+    if (!reader.files || onChange === 'restart') return 'applied'
+    if (onChange === 'signal' && reader.lacking(hashes).length > 0) {
+      const isMeantToEnd = endsProgram(rules.reloader()?.name ?? '')
+      this.#trial = isMeantToEnd ? undefined : { set, by: 'reload' }
+      await reader.signal(rules, hashes, signal)
+    } else if (rules.verify && !reader.runs(hashes)) this.#trial = { set, by: 'reload' }
+    await reader.seekEvidence(rules, hashes, this.#reasons, context)
+    if (reader.runs(hashes)) return 'applied'
     return onChange === 'signal' ? 'signalled' : 'written'
   }
 
-  async #signal(rules: FileRules, hashes: Hashes, isListUpdate: boolean, signal: AbortSignal): Promise<void> {
-    // The new worker of a reload that is still in progress would pass for evidence of this one.
-    if (this.#reload) await this.#reload.outcome(signal, limits.reloadOverlapMs)
+  /** Only evidence proves a set. One that is `written` or `signalled` has its trial at the next start. */
+  async #recordTaken(set: FileSet, taken: Taken, { isNewest, signal }: DeliveryContext): Promise<void> {
     signal.throwIfAborted()
-    const reloader = rules.reloader()
-    if (!reloader) return
-    this.#reload = this.#workers.watch(reloader.pid, reloader.name, isListUpdate)
-    reloader.send()
-    this.#markNotified(hashes)
+    this.#working = set
+    this.#mayRetry = undefined
+    if (this.#trial?.by === 'reload') this.#trial = undefined
+    if (!this.#reader.files || this.#trial) return
+    if (taken === 'applied') this.#proven.prove(set)
+    if (isNewest) this.#proven.forgetRefusals()
+    else this.#proven.forgive(set)
+    await this.#proven.saved
   }
 
-  /** Marks the files as confirmed if `verify` or a new worker shows that the program runs them. Rejects if it does not. */
-  async #seekEvidence(rules: FileRules, hashes: Hashes, context: ApplyContext): Promise<void> {
-    const { revision, signal } = context
-    const [reload, { verify }] = [this.#reload, rules]
-    if (!reload && (!verify || this.#isConfirmed(hashes))) return
-    if (reload) await rules.confirm(revision, signal)
-    const unverified = verify && (await whyUnverified(verify, Object.keys(hashes), this.#reasons, signal))
-    const needsWorker = reload && !unverified && (!verify || reload.expectsWorkers)
-    const outcome = needsWorker ? await reload.outcome(signal) : undefined
-    signal.throwIfAborted()
-    this.#reload = undefined
-    const refusal = outcome?.state === 'refused' ? outcome.why : unverified
-    if (refusal) {
-      // Forgets the notification, so that the next attempt signals again, also in the next agent.
-      if (reload) this.#markNotified({})
-      throw new Error(refusal)
+  #isListUpdate(set: FileSet): boolean {
+    return set.source === this.#working?.source
+  }
+
+  #refuse(failure: Failure, reason: string): void {
+    const trial = this.#trial
+    this.#trial = undefined
+    this.#mayRetry = undefined
+    if (trial) this.#proven.refuse(trial.set, failure, reason, trial.by === 'reload' && this.#isListUpdate(trial.set))
+  }
+
+  /** Puts a set that works on disk, in place of `failed`. Without one, the disk stays as it is. */
+  async #goBack(failed?: FileSet): Promise<void> {
+    const rules = this.#last?.rules
+    const set = await this.#fallback(failed)
+    this.#working = set
+    if (!rules || !set) return
+    // A process that has not been given `failed` keeps its files.
+    if (this.#reader.files && this.#options.isAlive() && (rules.onChange === 'restart' || this.#trial)) return
+    const isThere = hasTexts(this.#onDisk?.hashes, set)
+    try {
+      await this.#write(rules, set)
+    } catch (error) {
+      return this.#options.tell(reasonOf(error))
     }
-    if (verify || outcome?.state === 'seen') this.#remember({ confirmed: hashes })
+    if (!isThere) this.#options.tell(`its files are those of r${revisionOf(set.configs)}, which it ran last`)
+    this.#options.ready(set.hashes)
   }
 
-  #isConfirmed(hashes: Hashes): boolean {
-    const running = this.#running
-    return !running || differing(hashes, running.confirmed ?? running.started).length === 0
-  }
-
-  /** Renders, checks and writes the files. With `onChange: restart` the old files stay until the restart. */
-  async #writeFiles(rules: FileRules, configs: FedConfigs, signal: AbortSignal): Promise<Hashes> {
-    signal.throwIfAborted()
-    const files = await rules.render(configs, 'delivery')
-    const hashes = hashesOf(files)
-    await this.#check(rules, this.#unchecked(files), configs, signal)
-    signal.throwIfAborted()
-    const running = this.#running
-    const changed = running ? differing(hashes, running.told) : []
-    if (rules.onChange === 'restart' && changed.length > 0) return hashes
-    // A starting program may read this text, so it needs the signal even if the next change brings the old text back.
-    if (rules.onChange === 'signal' && running && changed.length > 0)
-      // No file has the hash '', so these files count as changed until the signal is sent.
-      this.#markNotified({ ...running.told, ...Object.fromEntries(changed.map((file) => [file, ''])) })
-    await rules.write(files.filter(({ file }) => hashes[file] !== this.#written[file]))
-    this.#written = hashes
-    return hashes
-  }
-
-  /** The files that need a check: those whose text has neither passed one nor been given to the program before. */
-  #unchecked(files: readonly Rendering[]): Rendering[] {
-    const known = [this.#passed, this.#written, this.#running?.told, this.#options.passed]
-    return files.filter(({ file, text }) => !known.map((hashes) => hashes?.[file]).includes(hashOf(text)))
-  }
-
-  async #check(rules: FileRules, files: readonly Rendering[], configs: FedConfigs, signal: AbortSignal): Promise<void> {
-    const { check } = rules
-    // All configs pass here before they are written, so `verify` finds their secrets known, too.
-    this.#reasons.learn(configs)
-    if (!check) return
-    for (const one of files) {
-      const refusal = await rules.withDraft(one, async (draft) => {
-        const found = await runCheck(check, draft, signal)
-        return found && { ...found, output: found.output.map((part) => part.split(draft).join(one.file)) }
-      })
-      if (refusal) {
-        const reason = `check of ${basename(one.file)}: ${this.#reasons.of(refusal)}`
-        throw Object.assign(new Error(reason), { code: 'E_REJECTED' })
-      }
-      this.#passed = { ...this.#passed, [one.file]: hashOf(one.text) }
+  /** The newest set that has not failed: the one that the program took last, or else the proven one. */
+  async #fallback(failed: FileSet | undefined): Promise<FileSet | undefined> {
+    if (!this.#last || this.#options.needsNewest) return undefined
+    const { rules, good } = this.#last
+    const proven = this.#proven.set?.place === rules.place ? this.#proven.set : undefined
+    const works = (set: FileSet): boolean => this.#proven.mayStart(set) && set !== failed
+    if (this.#working && works(this.#working)) return this.#working
+    // `good` may be newer than the proven set, after a change without evidence. A released agent has left only that.
+    // A program that takes a new list by a restart must start with it.
+    for (const configs of [good, proven?.configs]) {
+      if (!configs || sourceOf(rules, configs) === failed?.source) continue
+      if (sourceOf(rules, configs) === proven?.source && rules.onChange !== 'restart') break
+      const set = await this.#render(rules, configs, 'dry-run').catch(() => undefined)
+      if (set && works(set) && (await this.#passes(rules, set))) return set
     }
+    return proven
   }
 
-  /** Waits until the program starts. If it gets no slot within a short time, it is a standby, and the wait ends. */
-  async #awaitStart(signal: AbortSignal): Promise<void> {
-    const standBy = (): void => {
-      this.#hasStoodBy = true
-      this.#events.emit('change')
-    }
-    const timer = this.#options.mayStandBy ? setTimeout(standBy, limits.standbyMs) : undefined
-    await this.#until(() => this.#running !== undefined || this.#hasStoodBy, signal).finally(() => clearTimeout(timer))
-  }
-
-  /** A program that ends before it is up may lose its slot, and a standby never comes up. */
-  async #awaitUp(signal: AbortSignal): Promise<void> {
-    while (this.#running && !this.#isUp) {
-      await this.#until(() => this.#isUp || !this.#running, signal)
-      if (!this.#running) this.#hasStoodBy = false
-      await this.#awaitStart(signal)
-    }
-  }
-
-  #markNotified(told: Hashes): void {
-    this.#remember({ told })
-  }
-
-  #remember(change: Partial<ProgramFiles>): void {
-    if (!this.#running) return
-    this.#running = { ...this.#running, ...change }
-    this.#options.remember?.(this.#running)
-  }
-
-  /** Waits until `isDone`. Rejects if `signal` aborts or the program has ended with a failure. */
-  async #until(isDone: () => boolean, signal: AbortSignal): Promise<void> {
-    for (; ; await once(this.#events, 'change', { signal })) {
-      signal.throwIfAborted()
-      if (this.#failure) throw this.#failure
-      if (isDone()) return
-    }
+  #passes(rules: FileRules, set: FileSet): Promise<boolean> {
+    return this.#check(rules, set, new AbortController().signal).then(
+      () => true,
+      () => false,
+    )
   }
 
   /** Runs `work` after all earlier work has finished. */

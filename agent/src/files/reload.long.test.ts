@@ -55,14 +55,30 @@ test.concurrent('a master that has replaced its workers once has refused a reloa
   expect(await reload()).toMatchObject({ state: 'refused', why: expect.stringContaining('no new worker within 20 s') })
 })
 
-test.concurrent('new workers count while the old ones still serve, also behind a wrapper', async ({ expect }) => {
+// The old workers get SIGUSR1, close their listener, and serve on.
+const listening = `import socket
+listener = socket.create_server(('127.0.0.1', 0))
+signal.signal(signal.SIGUSR1, lambda *_: listener.close())
+`
+const withListener = (onReload: string) =>
+  master(onReload).map((text) => text.replace('def fork', `${listening}def fork`))
+
+test.concurrent('new workers count once the old ones stop listening, also behind a wrapper', async ({ expect }) => {
   const wrapper = `python3 "$@" & trap "kill -HUP $!" HUP; while :; do wait; done`
-  const reload = await started('sh', '-c', wrapper, 'sh', ...master('[fork() for _ in range(3)]'))
+  const onReload = '[fork() for _ in range(3)]; [os.kill(pid, signal.SIGUSR1) for pid in workers]'
+  const reload = await started('sh', '-c', wrapper, 'sh', ...withListener(onReload))
   expect(await reload()).toMatchObject({ state: 'seen' })
+})
+
+test.concurrent('a new worker that loads for 4 s and then ends is a refusal, as in HAProxy 3.1', async ({ expect }) => {
+  const reload = await started('python3', ...withListener('replace() if len(reloads) < 2 else fork(4)'))
+  expect(await reload()).toMatchObject({ state: 'seen' })
+  expect(await reload()).toMatchObject({ state: 'refused' })
 })
 
 test.concurrent.for([
   ['keeps its workers', 'python3', ...master('pass')],
+  ['adds workers while the old ones listen on', 'python3', ...withListener('[fork() for _ in range(3)]')],
   ['forks for one new client, as PostgreSQL', 'python3', ...master('fork()')],
   ['is a shell that sleeps', 'sh', '-c', 'trap : HUP; echo; while :; do sleep 600 & wait; done'],
   ['is a shell with short subshells', 'sh', '-c', 'trap : HUP; echo; while :; do x=$(sleep 0.3; :); done'],

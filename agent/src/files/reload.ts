@@ -6,8 +6,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { limits } from '../limits.js'
 import { otherPids, type Stat, statOf, titleOf } from '../system/proc.js'
+import { Listeners } from '../system/sockets.js'
 
-/** `seen`: a new worker runs. `refused`: none does, though this program starts one for each reload. */
+/** `seen`: new workers have taken over. `refused`: none runs, though this program starts one for each reload. */
 export type ReloadOutcome = { readonly state: 'seen' | 'unseen' } | { readonly state: 'refused'; readonly why: string }
 
 export interface ReloadWatch {
@@ -33,20 +34,17 @@ export class Workers {
   /** The signal at which the program has replaced all its workers. */
   #replacesAt: string | undefined
 
-  /** Call it just before the signal `name`. `isListUpdate` is true if only the listed instances have changed. */
-  watch(pid: number, name: string, isListUpdate = false): ReloadWatch {
+  /** Call it just before the signal `name`. */
+  watch(pid: number, name: string): ReloadWatch {
     const tree = new ProcessTree(pid)
     const old = tree.workers()
     const masters = [...new Set(old.values())]
     const expectsWorkers =
       (this.#replacesAt === name && old.size > 0) ||
       replacers.some(({ signals, matches }) => signals.includes(name) && masters.some(matches))
-    // Such a file names no new port to listen on, and the next change of the list must not wait long.
-    const steadyMs = expectsWorkers && isListUpdate ? limits.steadyListWorkerMs : limits.steadyWorkerMs
     const sentAt = performance.now()
     let found = old.size > 0 ? undefined : unseen
-    if (!found)
-      void this.#await(tree, new Set(old.keys()), name, expectsWorkers, steadyMs).then((outcome) => (found = outcome))
+    if (!found) void this.#await(tree, new Set(old.keys()), name, expectsWorkers).then((outcome) => (found = outcome))
     return {
       expectsWorkers,
       async outcome(signal, untilMs = Number.POSITIVE_INFINITY) {
@@ -56,37 +54,32 @@ export class Workers {
     }
   }
 
-  async #await(
-    tree: ProcessTree,
-    old: ReadonlySet<number>,
-    name: string,
-    isExpected: boolean,
-    steadyMs: number,
-  ): Promise<ReloadOutcome> {
+  /** A new worker alone is no evidence, however long it lives: it may still be reading its file, or trying its ports. */
+  async #await(tree: ProcessTree, old: ReadonlySet<number>, name: string, isExpected: boolean): Promise<ReloadOutcome> {
     const program = statOf(tree.root)?.name ?? 'the program'
     const current = [...old].filter((pid) => !this.#retired.has(pid))
+    const listeners = new Listeners(current.filter((pid) => !isOfNginx(pid)))
     // A reload parses the file as a check does, so it gets the same timeout.
     const limitMs = isExpected ? limits.checkMs : limits.newWorkerMs
+    // The child that serves one request ends soon. So does a worker that fails after its master has ended the old ones.
+    const steadyMs = isExpected ? 0 : limits.steadyWorkerMs
     const firstSeenAt = new Map<number, number>()
     for (const beganAt = performance.now(); ; ) {
       await sleep(limits.workersPollMs, undefined, { ref: false })
-      const [now, workers] = [performance.now(), tree.workers()]
+      const now = performance.now()
+      const workers = tree.workers()
       if (!statOf(tree.root)) return isExpected ? { state: 'refused', why: `${program} ended after ${name}` } : unseen
       const fresh = [...workers.keys()].filter((pid) => !old.has(pid))
       for (const pid of fresh) if (!firstSeenAt.has(pid)) firstSeenAt.set(pid, now)
-      // A worker that cannot bind its port ends soon, and so does the child that serves one request.
-      const steady = fresh.filter((pid) => now - (firstSeenAt.get(pid) ?? now) >= steadyMs).length
-      const areReplaced = !current.some((pid) => workers.has(pid))
-      const isSeen = isExpected
-        ? steady > 0 || (areReplaced && fresh.length > 0)
-        : steady > 0 && (areReplaced || steady >= current.length)
-      if (isSeen) {
+      const isSteady = fresh.some((pid) => now - (firstSeenAt.get(pid) ?? now) >= steadyMs)
+      const left = current.filter((pid) => workers.has(pid))
+      if (isSteady && left.every((pid) => isShuttingDown(pid) || listeners.hasClosed(pid))) {
         this.#retired = old
-        if (areReplaced) this.#replacesAt = name
+        if (left.length === 0) this.#replacesAt = name
         return { state: 'seen' }
       }
       if (now - beganAt <= limitMs + (fresh.length > 0 ? steadyMs : 0)) continue
-      if (!isExpected) return unseen
+      if (!isExpected || fresh.length > 0) return unseen
       const within = `within ${limitMs / 1_000} s of ${name}`
       return {
         state: 'refused',
@@ -95,6 +88,9 @@ export class Workers {
     }
   }
 }
+
+const isOfNginx = (pid: number): boolean => titleOf(pid).startsWith('nginx: ')
+const isShuttingDown = (pid: number): boolean => titleOf(pid).startsWith('nginx: worker process is shutting down')
 
 const unseen: ReloadOutcome = { state: 'unseen' }
 

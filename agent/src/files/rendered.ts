@@ -2,7 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { constants, lstatSync, renameSync } from 'node:fs'
-import { type FileHandle, open, readlink, rm } from 'node:fs/promises'
+import { type FileHandle, mkdir, open, readlink, rm } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { FedConfigs } from '@keeper/sdk'
@@ -12,7 +12,7 @@ import { environmentOf, expand, upTargetOf } from '../launch/launch.js'
 import { limits } from '../limits.js'
 import type { InstanceLists } from '../lists/instance-lists.js'
 import { allowedFor, pathFrom, pathOf, whyOutOfReach } from '../permissions/allow-list.js'
-import { idsOf, mayEnter } from '../permissions/as-user.js'
+import { idsOf, mayEnter, removeTree } from '../permissions/as-user.js'
 import { isBelow, roleOfName } from '../permissions/bindings.js'
 import { workFolderOf } from '../permissions/own-files.js'
 import type { Lists, ProcessValues } from '../protocol.js'
@@ -20,7 +20,9 @@ import { confirmUp, endsProgram, NotUp } from '../proxy/probe.js'
 import type { Launch, Started } from '../state/saved-state.js'
 import type { Running } from '../supervise/running.js'
 import type { Check } from './check.js'
-import { type FileRules, hashOf, type ProgramFiles, type Rendering } from './config-files.js'
+import type { FileRules } from './file-rules.js'
+import { hashOf, type Rendering } from './file-set.js'
+import type { ProgramFiles } from './reader.js'
 
 /** Returns the KEEPER_PROCESS value that marks the check commands of an instance. */
 export const checkMarkerOf = (marker: string): string => join(marker, 'check')
@@ -76,6 +78,8 @@ export function rulesOf(
       })),
     )
   return {
+    settings: JSON.stringify(launch.order.program),
+    place: JSON.stringify([launch.cwd, launch.data, launch.address, launch.ports]),
     onChange: onChange ?? (given ? 'signal' : undefined),
     check: check && commandOf(check, checkMarkerOf(launch.marker)),
     verify: verify && commandOf(verify, verifyMarkerOf(launch.marker)),
@@ -90,8 +94,16 @@ export function rulesOf(
           cannotWrite(files)(error)
         }
       }),
+    read: async (file) => (await readOnDisk(host, launch, file))?.text,
     withDraft: (one, use) =>
       withDrafts(host, launch, [one], ([draft]) => use(join(dirname(one.file), basename(draft?.from ?? '')))),
+    async withFolder(use) {
+      const folder = join(launch.marker, 'stage')
+      // A killed agent may have left one.
+      await removeTree(folder)
+      await mkdir(folder, 0o700)
+      return await use(folder).finally(() => removeTree(folder))
+    },
     reloader() {
       const program = running()
       if (!program || program.started.signalledWallMs !== undefined) return undefined
@@ -119,19 +131,32 @@ export async function filesOnDisk(host: Host, { launch, wallMs }: Started): Prom
   const [started, told]: [Record<string, string>, Record<string, string>] = [{}, {}]
   const { signal, onChange } = launch.order.program
   for (const { file } of targetsOf(launch)) {
-    const folder = (await openFolder(host, launch, file).catch(() => undefined))?.handle
-    const flags = constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOFOLLOW
-    const handle = folder && (await open(join(pathOf(folder), basename(file)), flags).catch(() => undefined))
-    await folder?.close()
-    const stats = await handle?.stat()
-    if (handle && stats?.isFile() && stats.size <= limits.renderedBytesMax) {
-      const hash = hashOf(await handle.readFile('utf8'))
-      if (stats.mtimeMs <= wallMs + 1) started[file] = hash
-      if (started[file] || signal || onChange) told[file] = hash
-    }
-    await handle?.close()
+    const found = await readOnDisk(host, launch, file)
+    if (!found) continue
+    const hash = hashOf(found.text)
+    if (found.mtimeMs <= wallMs + 1) started[file] = hash
+    if (started[file] || signal || onChange) told[file] = hash
   }
   return { started, told }
+}
+
+/** Reads a target. Resolves with undefined unless it is a plain file within the limit. */
+async function readOnDisk(
+  host: Host,
+  launch: Launch,
+  file: string,
+): Promise<{ readonly text: string; readonly mtimeMs: number } | undefined> {
+  const folder = (await openFolder(host, launch, file).catch(() => undefined))?.handle
+  const flags = constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOFOLLOW
+  const handle = folder && (await open(join(pathOf(folder), basename(file)), flags).catch(() => undefined))
+  await folder?.close()
+  try {
+    const stats = await handle?.stat()
+    if (!handle || !stats?.isFile() || stats.size > limits.renderedBytesMax) return undefined
+    return { text: await handle.readFile('utf8'), mtimeMs: stats.mtimeMs }
+  } finally {
+    await handle?.close()
+  }
 }
 
 /** Opens a target's folder. It checks the opened descriptor, because a program may swap the folder for a link. */

@@ -1,7 +1,7 @@
-import { open } from 'node:fs/promises'
 import { createServer, type ListenOptions, type Server } from 'node:net'
 import { type HostLock, takeHostLock } from '@keeper/sdk/host-lock'
 import type { Program } from '../protocol.js'
+import { tcpListeners } from '../system/sockets.js'
 import { rangeOf } from './port-range.js'
 
 export type PortNumbers = Readonly<Record<string, number>>
@@ -19,27 +19,9 @@ export async function isFree(port: number): Promise<boolean> {
   return server !== undefined
 }
 
-const LISTEN = '0A'
-
 /** The listening TCP ports, ascending. It reads /proc, because a test bind could block a starting process. */
-export async function listeningPorts(): Promise<number[]> {
-  const ports = new Set<number>()
-  for (const table of ['tcp', 'tcp6']) {
-    const file = await open(`/proc/net/${table}`).catch(() => undefined)
-    try {
-      for await (const line of file?.readLines() ?? []) {
-        const [, port, state] = /^ *\d+: \w+:(\w+) \S+ (\w+)/.exec(line) ?? []
-        if (port === undefined) continue
-        // The kernel lists the listeners first, and a host may have a million connections.
-        if (state !== LISTEN) break
-        ports.add(Number.parseInt(port, 16))
-      }
-    } finally {
-      await file?.close()
-    }
-  }
-  return [...ports].sort((a, b) => a - b)
-}
+export const listeningPorts = async (): Promise<number[]> =>
+  [...new Set((await tcpListeners()).map(({ port }) => port))].sort((a, b) => a - b)
 
 /**
  * The ports of one instance. A machine-wide lock reserves each, so that no agent assigns it to another process while

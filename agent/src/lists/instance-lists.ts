@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import type { Instance, Omission, ProgramLink, ProgramRole } from '@keeper/sdk'
-import type { Purpose } from '../files/config-files.js'
+import type { Purpose } from '../files/file-rules.js'
 import { limits } from '../limits.js'
 import type { FilledList, Lists } from '../protocol.js'
 import { Omissions } from './omissions.js'

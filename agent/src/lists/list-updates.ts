@@ -1,10 +1,12 @@
 /**
- * Delivers a program's files again when the instances that they list change, or when it recovers from a failed reload.
+ * Delivers a program's files again when the instances that they list change, and after a delivery has failed.
  * Agents and `keeper exec` share it.
  */
 
 import type { ConfigReader, FedConfigs, Taken } from '@keeper/sdk'
 import { reasonOf } from '../errors.js'
+import { revisionOf } from '../files/file-set.js'
+import { Recoverable } from '../files/recoverable.js'
 import { limits } from '../limits.js'
 import { NotUp } from '../proxy/probe.js'
 import { InstanceLists, type ListsOptions } from './instance-lists.js'
@@ -12,7 +14,7 @@ import { InstanceLists, type ListsOptions } from './instance-lists.js'
 interface Delivery {
   readonly reader: ConfigReader
   readonly configs: FedConfigs
-  readonly revision: number
+  readonly context: Omit<Parameters<ConfigReader['apply']>[1], 'signal'>
 }
 
 /**
@@ -32,6 +34,8 @@ export class ListUpdates {
   #isClosed = false
   /** What the keepers were told last about `#base`. */
   #reported: string | undefined
+  /** True while a program that is not up has time to recover with the configs that have failed. */
+  #staysOnFailed = false
 
   constructor(options: ListsOptions) {
     this.#options = options
@@ -43,12 +47,12 @@ export class ListUpdates {
 
   /** Returns `reader` with updates of its lists. */
   around(reader: ConfigReader): ConfigReader {
-    const apply: ConfigReader['apply'] = async (configs, { revision, signal }) => {
-      const delivery = { reader, configs, revision }
+    const apply: ConfigReader['apply'] = async (configs, { signal, ...context }) => {
+      const delivery = { reader, configs, context }
       if (!this.#base?.isTaken) this.#base = { ...delivery, isTaken: false }
       return await this.#deliverConfigs(delivery, signal)
     }
-    return { ...reader, apply }
+    return { ...reader, apply, runs: () => (this.#staysOnFailed ? undefined : reader.runs?.()) }
   }
 
   close(): void {
@@ -58,27 +62,41 @@ export class ListUpdates {
     clearTimeout(this.#timer)
   }
 
-  /** If the program is not up with the new files but recovers, the keepers learn that it has taken them after all. */
+  /**
+   * After a failure the program gets the configs that work, with their lists. If the failure passes, it gets the new
+   * ones again, and the keepers learn the outcome.
+   */
   async #deliverConfigs(delivery: Delivery, signal: AbortSignal): Promise<Taken> {
+    const { reader, configs } = delivery
     try {
       const taken = await this.#deliver(delivery, limits.listBatchMs, signal)
       this.#reported = taken
       return taken
     } catch (error) {
-      // A program with lists gets the files from before again, so its recovery says nothing about the new ones.
-      if (error instanceof NotUp && !this.lists.isFollowing)
+      signal.throwIfAborted()
+      const isNotUp = error instanceof NotUp
+      // The lists cannot wait, so the recovery of a program with lists says nothing about the new configs.
+      this.#staysOnFailed = isNotUp && !this.lists.isFollowing
+      const runs = this.#staysOnFailed ? undefined : reader.runs?.()
+      if (runs) {
+        this.#base = { reader, configs: runs, context: { revision: revisionOf(runs) }, isTaken: true }
+        this.#reported = undefined
+        this.#isDue = true
+        this.#schedule(limits.listBatchMs)
+      }
+      if (error instanceof Recoverable && (this.#staysOnFailed || !isNotUp))
         void error
           .recovery(signal)
-          .then(async () => this.#options.link.fared(delivery.configs, await this.#deliverConfigs(delivery, signal)))
-          // The first failure stands.
-          .catch(() => {})
+          .then(() => this.#deliverConfigs(delivery, signal))
+          .catch((again: unknown) => new Error(reasonOf(again)))
+          .then((outcome) => signal.aborted || this.#isClosed || this.#options.link.fared(configs, outcome))
       throw error
     }
   }
 
   /** After a failure, the next update follows in `retryMs`. */
   async #deliver(delivery: Delivery, retryMs: number, cancelled?: AbortSignal): Promise<Taken> {
-    const { reader, configs, revision } = delivery
+    const { reader, configs, context } = delivery
     const own = new AbortController()
     const signal = cancelled ?? own.signal
     this.#running?.abort()
@@ -89,10 +107,10 @@ export class ListUpdates {
     let pauseMs: number = limits.listBatchMs
     try {
       this.lists.begin(delivery === this.#base && this.#base.isTaken ? 'taken' : 'new')
-      const taken = await reader.apply(configs, { revision, signal })
+      const taken = await reader.apply(configs, { ...context, signal })
       signal.throwIfAborted()
       this.lists.commit()
-      this.#base = { ...delivery, isTaken: true }
+      this.#base = { reader, configs, context: { revision: context.revision }, isTaken: true }
       return taken
     } catch (error) {
       if (this.#running === own && !this.#isDue) [this.#isDue, pauseMs] = [this.lists.isFollowing, retryMs]

@@ -1,9 +1,10 @@
+import type { ConfigFiles } from '../files/config-files.js'
 import { needsProxy } from '../launch/launch.js'
 import { limits } from '../limits.js'
 import type { Report } from '../protocol.js'
-import type { Launch } from '../state/saved-state.js'
+import type { Launch, Stop } from '../state/saved-state.js'
 import type { Instance } from '../supervise/instance.js'
-import type { Running } from '../supervise/running.js'
+import type { ProcessExit, Running } from '../supervise/running.js'
 import { hasJoinedItself } from '../supervise/up.js'
 import { lacksOwnFolder, withNewKeys, workingOrder } from './new-keys.js'
 import { ProxySession } from './proxy.js'
@@ -13,12 +14,14 @@ import { slotOfEarlierAgent } from './slot-guard.js'
 export class InstanceProxy {
   readonly #instance: Instance
   #session: ProxySession | undefined
+  /** The files of the current process, from a session that is closed. */
+  #files: ConfigFiles | undefined
 
   constructor(instance: Instance) {
     this.#instance = instance
   }
 
-  /** Undefined for a program with the SDK, and between attempts. */
+  /** Undefined for a program with the SDK and no rendered files, and between attempts. */
   get session(): ProxySession | undefined {
     return this.#session
   }
@@ -29,6 +32,7 @@ export class InstanceProxy {
    */
   async awaitMayStart(launch: Launch, isRetry: boolean): Promise<Launch> {
     const instance = this.#instance
+    this.#files = undefined
     const proxy = this.#open(launch)
     while (instance.isCurrent(launch.order)) {
       if (!proxy || proxy.state === 'wanted') return proxy?.launch ?? launch
@@ -79,6 +83,10 @@ export class InstanceProxy {
       // Take the changed `deploy` settings. Not with slots: a new proxy session would stop a program that has no slot.
       if (next && !saved.session && !next.order.hasSlots && !lacksOwnFolder(started.launch, next)) started.launch = next
     }
+    if (started.hasSdk && saved.order.takesCompanion && !this.#session?.isCompanion) {
+      await this.close('it has joined by itself')
+      this.#open(started.launch, true)
+    }
     // A second session would take the instance from a program that has the SDK after all.
     if (!this.#session && hasJoinedItself(saved, host)) return
     if (!this.#session) this.#open(started.launch)
@@ -87,16 +95,27 @@ export class InstanceProxy {
       instance.amendReport({ revision: undefined, keysFault: undefined })
   }
 
+  /** Closes the session after the end of the process. One that nobody has stopped may have died of its files. */
+  async ended(exit: ProcessExit, stop: Stop | undefined): Promise<void> {
+    const files = this.#session?.files ?? this.#files
+    const isPlanned = stop ? !stop.isFault : exit.cause.kind === 'slot-lost'
+    if (!isPlanned) await files?.crashed(stop?.why ?? exit.reason, !stop && mayBeFromOutside(exit))
+    await this.close(exit.reason)
+  }
+
   async close(reason: string): Promise<void> {
     await this.#session?.close(reason)
+    this.#files = this.#session?.files ?? this.#files
     this.#session = undefined
   }
 
   /** Opens a session if the program needs one. */
-  #open(launch: Launch): ProxySession | undefined {
-    if (!needsProxy(launch.order.program)) return undefined
+  #open(launch: Launch, isCompanion = false): ProxySession | undefined {
+    if (!isCompanion && !needsProxy(launch.order.program)) return undefined
     const instance = this.#instance
     this.#session = new ProxySession({
+      isCompanion,
+      files: this.#files,
       host: instance.host,
       tell: (text) => instance.tell(text),
       launch,
@@ -111,6 +130,9 @@ export class InstanceProxy {
     return this.#session
   }
 }
+
+const mayBeFromOutside = ({ cause: { kind, signal } }: ProcessExit): boolean =>
+  kind === 'exit-lost' || (kind === 'signalled' && (signal === 'SIGKILL' || signal === 'SIGTERM'))
 
 const differsFrom = (report: Report, more: Partial<Report>): boolean =>
   Object.entries(more).some(([key, value]) => report[key as keyof Report] !== value)

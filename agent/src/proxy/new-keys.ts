@@ -7,7 +7,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import type { FedConfigs, Keeper } from '@keeper/sdk'
 import { reasonOf } from '../errors.js'
-import type { ConfigFiles, FileRules } from '../files/config-files.js'
+import type { ConfigFiles } from '../files/config-files.js'
+import type { FileRules } from '../files/file-rules.js'
 import { targetsOf } from '../files/rendered.js'
 import { pprofUrl, upTargetOf } from '../launch/launch.js'
 import { limits } from '../limits.js'
@@ -77,10 +78,7 @@ async function checkOnce(attempt: KeysCheck, values: Readonly<Record<string, unk
   const missing = targetsOf(next).find(({ name }) => values[name] === undefined)
   if (missing) throw new Error(`deploy.render: there is no config ${missing.name} for this process`)
   const configs: FedConfigs = Object.fromEntries(
-    Object.entries(values).map(([name, value]) => [
-      name,
-      { value, bytes: keeper.program.bytesOf?.(name), isSecret: keeper.program.holdsSecrets(name) },
-    ]),
+    Object.entries(values).map(([name, value]) => [name, keeper.program.fedOf?.(name) ?? { value, isSecret: false }]),
   )
   await (lacksOwnFolder(before, next) ? rules.render(configs, 'dry-run') : files.tryOut(rules, configs, signal))
   // Called only to throw if `deploy.pprof` is invalid.

@@ -5,6 +5,7 @@ import { get } from 'node:http'
 import { connect, type NetConnectOpts, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { reasonOf } from '../errors.js'
+import { Recoverable } from '../files/recoverable.js'
 import { limits } from '../limits.js'
 
 /** Where a program listens. */
@@ -94,19 +95,13 @@ export async function confirmUp(target: ProbeTarget, signal: AbortSignal): Promi
 }
 
 /** The program fails its probe after a reload. The cause may be a stall or an outage, and so pass. */
-export class NotUp extends Error {
-  readonly #target: ProbeTarget
-
+export class NotUp extends Recoverable {
   constructor(message: string, target: ProbeTarget) {
-    super(message)
-    this.#target = target
-  }
-
-  /** Resolves when the program passes a probe again. Rejects if `signal` aborts first. */
-  async recovery(signal: AbortSignal): Promise<void> {
-    do await sleep(limits.retryMs, undefined, { signal })
-    while (await probe(this.#target))
-    signal.throwIfAborted()
+    super(message, async (signal) => {
+      do await sleep(limits.retryMs, undefined, { signal })
+      while (await probe(target))
+      signal.throwIfAborted()
+    })
   }
 }
 

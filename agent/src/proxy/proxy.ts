@@ -3,30 +3,27 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { Keeper, type Life, silentLogger, type Task } from '@keeper/sdk'
 import { codeOf, reasonOf } from '../errors.js'
-import { ConfigFiles, type ProgramFiles } from '../files/config-files.js'
-import { filesOnDisk, rulesOf, targetsOf } from '../files/rendered.js'
-import type { Host } from '../host.js'
+import type { ConfigFiles } from '../files/config-files.js'
+import type { ProgramFiles } from '../files/reader.js'
+import { rulesOf, targetsOf } from '../files/rendered.js'
 import { findPprof, identityOf, needsProxy, pprofUrl, upTargetOf } from '../launch/launch.js'
 import { limits } from '../limits.js'
 import { ListUpdates } from '../lists/list-updates.js'
-import type { Program, Report } from '../protocol.js'
-import { hasJoinedBefore, keyOf, lastGoodFolder, noteJoined } from '../state/last-good.js'
-import type { Launch, Saved } from '../state/saved-state.js'
-import type { Running } from '../supervise/running.js'
+import type { Program } from '../protocol.js'
+import { hasJoinedBefore, lastGoodFolder, noteJoined } from '../state/last-good.js'
+import type { Launch } from '../state/saved-state.js'
+import { mustAnswer } from '../supervise/holder.js'
 import { goCapture } from './go-capture.js'
 import { lacksOwnFolder, tryKeys, withNewKeys } from './new-keys.js'
 import { Prober } from './probe.js'
+import { filesOfProcess, type ProcessOptions } from './process-files.js'
 import { SlotGuard, slotOfEarlierAgent } from './slot-guard.js'
 
-export interface ProxyOptions {
-  readonly host: Host
-  readonly launch: Launch
-  readonly saved: Saved
-  running(): Running | undefined
-  /** Saves `saved`, and adds `more` to the report. */
-  save(more?: Pick<Report, 'restartFor' | 'keysFault' | 'revision'>): void
-  /** Writes a line into the program's log. */
-  tell(text: string): void
+export interface ProxyOptions extends ProcessOptions {
+  /** True if the program has joined by itself. The session then serves only its rendered files. */
+  readonly isCompanion: boolean
+  /** The files of this process, if an earlier session has delivered them. */
+  readonly files: ConfigFiles | undefined
   /** Called when the session's `state` has changed. */
   changed(): void
 }
@@ -44,12 +41,12 @@ export class ProxySession {
   launch: Launch
   /** The epoch of the slot in which the program was started; 0 without a slot. */
   slotEpoch = 0
+  files: ConfigFiles | undefined
   readonly #options: ProxyOptions
   readonly #closed = new AbortController()
   readonly #opened: Promise<void>
   readonly #guard: SlotGuard
   #keeper: Keeper | undefined
-  #files: ConfigFiles | undefined
   #updates: ListUpdates | undefined
   #prober: Prober | undefined
   /** The current test of changed `deploy` settings. */
@@ -63,6 +60,7 @@ export class ProxySession {
   constructor(options: ProxyOptions) {
     this.#options = options
     this.launch = options.launch
+    this.files = options.files
     this.#guard = new SlotGuard(options.launch.marker, options.saved.started)
     this.#opened = this.#open().catch((error: unknown) => {
       this.reason = reasonOf(error)
@@ -73,6 +71,10 @@ export class ProxySession {
   /** Why the program is unhealthy; empty if it is not. */
   get probeFault(): string {
     return this.#prober?.fault ?? ''
+  }
+
+  get isCompanion(): boolean {
+    return this.#options.isCompanion
   }
 
   get isDisconnected(): boolean {
@@ -86,7 +88,7 @@ export class ProxySession {
 
   /** Records that the program starts, and returns the files that it starts with. */
   starting(): Promise<ProgramFiles> | undefined {
-    return this.#files?.starting()
+    return this.files?.starting()
   }
 
   /** Renews the watchdog that stops the program when its slot expires, even if this agent has died by then. */
@@ -98,7 +100,7 @@ export class ProxySession {
   up(hasAnswered = false): void {
     const keeper = this.#keeper
     if (!keeper || this.#prober) return
-    const target = upTargetOf(this.launch)
+    const target = this.isCompanion ? undefined : upTargetOf(this.launch)
     if (!target) {
       this.#becomeUp()
       return
@@ -107,7 +109,7 @@ export class ProxySession {
       keeper.program.probed(fault)
       if (fault === '') this.#becomeUp()
       // An unhealthy adopted program still gets new files, because one may fix it.
-      else this.#files?.up()
+      else this.files?.unhealthy()
       this.#options.changed()
     }
     this.#prober = new Prober(target, report)
@@ -117,8 +119,13 @@ export class ProxySession {
     else void this.#prober.ask()
   }
 
-  /** Ends the probes until the next call of `up`. */
-  stopProbing(): void {
+  /** The program has joined by itself, and is up. Its agent probes it without this session. */
+  upByItself(): void {
+    this.#stopProbing()
+    this.#becomeUp()
+  }
+
+  #stopProbing(): void {
     this.#prober?.stop()
     this.#prober = undefined
   }
@@ -126,7 +133,7 @@ export class ProxySession {
   /** Tests the newest `deploy` settings from the keepers, and adopts them if they work. */
   followKeys(): void {
     const { host, saved, running, save } = this.#options
-    const [keeper, files, before, { order }] = [this.#keeper, this.#files, this.launch, saved]
+    const [keeper, files, before, { order }] = [this.#keeper, this.files, this.launch, saved]
     if (!keeper || !files || this.state === 'joining' || this.state === 'failed') return
     const next = withNewKeys(before, order)
     // These settings are already being tested, or their test has ended.
@@ -159,7 +166,8 @@ export class ProxySession {
     }
     const rules = rulesOf(host, next, running, this.#updatesOf(keeper).lists, () => Boolean(this.#prober?.fault))
     const { signal } = keysCheck.over
-    tryKeys({ keeper, files, rules, before, next, signal, refuse, isUp: () => running() !== undefined }, () => {
+    const isUp = (): boolean => running() !== undefined && (!this.isCompanion || mustAnswer(saved.order))
+    tryKeys({ keeper, files, rules, before, next, signal, refuse, isUp }, () => {
       keysCheck.hasEnded = true
       if (!lacksOwnFolder(before, next)) this.#adoptLaunch(keeper, files, next)
       accept()
@@ -177,7 +185,7 @@ export class ProxySession {
     this.#starting?.reject(new Error(reason))
     await Promise.all([this.#opened, this.#guard.close()])
     await this.#keeper?.leave(reason)
-    await this.#files?.idle()
+    await this.files?.idle()
   }
 
   #adoptLaunch(keeper: Keeper, files: ConfigFiles, next: Launch): void {
@@ -188,13 +196,13 @@ export class ProxySession {
     this.#options.save()
     this.#feed(keeper, files)
     if (!isOtherProbe) return
-    this.stopProbing()
+    this.#stopProbing()
     if (!next.order.program.up) keeper.program.probed(undefined)
   }
 
   #becomeUp(): void {
     this.#isUp = true
-    this.#files?.up()
+    this.files?.up()
     this.#starting?.resolve()
   }
 
@@ -209,6 +217,7 @@ export class ProxySession {
     const { host, launch, saved, running, tell } = this.#options
     const { endpoints, tls } = host.connection
     const { program } = launch.order
+    const { isCompanion } = this
     const pprof = pprofUrl(launch)
     // True if this session takes over the slot that the previous agent held for the running program.
     let isResumed = false
@@ -227,8 +236,9 @@ export class ProxySession {
       },
       signal: this.#closed.signal,
       program: {
+        isCompanion,
         resume() {
-          const slot = slotOfEarlierAgent(saved, host)
+          const slot = isCompanion ? undefined : slotOfEarlierAgent(saved, host)
           isResumed = slot !== undefined
           return slot
         },
@@ -245,6 +255,7 @@ export class ProxySession {
     this.#keeper = keeper
     if (isResumed) this.#run(keeper, true)
     await this.#awaitFiles(keeper)
+    if (isCompanion) return this.#setState('wanted')
     noteJoined(saved, program)
     if (this.state === 'joining') this.#setState(isResumed ? 'wanted' : 'standby')
     if (!isResumed) this.#run(keeper, false)
@@ -297,29 +308,15 @@ export class ProxySession {
 
   /** Resolves when the first files are written, however long the keepers are unreachable. */
   async #awaitFiles(keeper: Keeper): Promise<void> {
-    const { host, launch, saved, running, save } = this.#options
-    const version = keyOf(launch.order.program)
-    const adopted = running()?.started
-    if (adopted) adopted.files ??= await filesOnDisk(host, adopted)
     let wake = (): void => {}
-    let isReady = false
-    this.#files = new ConfigFiles({
-      running: adopted?.files,
-      passed: saved.checked?.version === version ? saved.checked.files : undefined,
-      mayStandBy: launch.order.hasSlots,
-      ready(files) {
-        saved.checked = { version, files }
-        isReady = true
-        wake()
-      },
-      remember(files) {
-        if (saved.started) saved.started.files = files
-        save()
-      },
-      restartFor: (reason) => save({ restartFor: reason?.slice(0, limits.reasonChars) }),
+    // A program that has its own session runs already.
+    let isReady = this.isCompanion || this.files !== undefined
+    this.files ??= await filesOfProcess(this.#options, keeper.program.memory, () => {
+      isReady = true
+      wake()
     })
-    if (this.#isUp) this.#files.up()
-    const feed = this.#feed(keeper, this.#files)
+    if (this.#isUp) this.files.up()
+    const feed = this.#feed(keeper, this.files)
     for (let failingMs = 0; !isReady; ) {
       await new Promise<void>((resolve) => {
         wake = resolve

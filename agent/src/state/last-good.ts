@@ -1,7 +1,7 @@
 /** Each version of a program has its own folders of last good values, so it never starts with another's configs. */
 
 import { basename, join } from 'node:path'
-import { hashOf } from '../files/config-files.js'
+import { hashOf } from '../files/file-set.js'
 import { limits } from '../limits.js'
 import type { Machine } from '../machine.js'
 import type { Program } from '../protocol.js'

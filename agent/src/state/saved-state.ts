@@ -1,6 +1,7 @@
 /** The types of an agent's state files. Later releases read these files, so their keys must not change. */
 
-import type { Hashes, ProgramFiles } from '../files/config-files.js'
+import type { Hashes } from '../files/file-set.js'
+import type { ProgramFiles } from '../files/reader.js'
 import type { PortNumbers } from '../launch/ports.js'
 import type { User } from '../permissions/allow-list.js'
 import type { Order, ProcessCause, Program, Report, Stack } from '../protocol.js'

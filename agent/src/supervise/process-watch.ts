@@ -74,7 +74,7 @@ export class ProcessWatch {
     if (exit.ageMs >= limits.steadyMs && !started.stop?.isFault) this.#backoff.reset()
     this.#instance.running = undefined
     this.forced = running.forced
-    await Promise.all([log.end(started), proxy.close(exit.reason)])
+    await Promise.all([log.end(started), proxy.ended(exit, started.stop)])
     this.#recordEnd(started, exit)
   }
 

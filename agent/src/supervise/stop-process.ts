@@ -24,7 +24,7 @@ export async function stopProcess(
     !isFault &&
     started.signalledWallMs === undefined &&
     host.machine.proc.exists(order.holder?.pid ?? 0) &&
-    (!proxy || report.state === 'running')
+    (!proxy || proxy.isCompanion || report.state === 'running')
   instance.setState('stopping', { reason: why, cause })
   instance.tell(`stops: ${why}`)
   if (stop.wantsStack && !started.stack) {

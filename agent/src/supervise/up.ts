@@ -4,11 +4,12 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Host } from '../host.js'
 import { needsProxy, upTargetOf } from '../launch/launch.js'
 import { limits } from '../limits.js'
-import type { Explained, Order, Report, RunState } from '../protocol.js'
+import type { Explained, Report, RunState } from '../protocol.js'
 import { withNewKeys } from '../proxy/new-keys.js'
 import { Prober, type ProbeTarget, probe } from '../proxy/probe.js'
 import type { ProxySession } from '../proxy/proxy.js'
 import type { Saved, Started } from '../state/saved-state.js'
+import { mustAnswer } from './holder.js'
 import type { Running } from './running.js'
 import { ASKS_FOR_NO_SLOT } from './stops.js'
 
@@ -23,10 +24,6 @@ export interface UpWatchOptions {
 /** Whether the program has joined with its own SDK. That stays true if it hangs and its session expires. */
 export const hasJoinedItself = ({ started, order: { holder } }: Saved, { machine }: Host): boolean =>
   started?.hasSdk === true || (holder !== undefined && holder.pid !== machine.pid && machine.proc.exists(holder.pid))
-
-/** False while a program with the SDK stands by, or is `busy` starting or draining. Its port may be closed then. */
-const mustAnswer = ({ hasSlots, holder }: Order): boolean =>
-  holder?.state !== 'busy' && (!hasSlots || holder?.slot !== undefined)
 
 /**
  * Decides when a process is up, and probes a program that has the SDK, because a Go program's heartbeats continue
@@ -69,7 +66,7 @@ export class UpWatch {
     const shouldProbe = isServing || (isOwn && saved.order.hasSlots && saved.report.probeFault !== undefined)
     if (isServing && !proxy) await this.#tryNewUp(started)
     this.#probe(shouldProbe ? upTargetOf(started.launch) : undefined)
-    if (isOwn) proxy?.stopProbing()
+    if (isOwn) proxy?.upByItself()
     else proxy?.up()
     // The supervisor reports the state of a proxied program that has not joined yet or is about to stop.
     if (!isOwn && proxy && proxy.state !== 'wanted') return

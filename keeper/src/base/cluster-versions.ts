@@ -104,6 +104,8 @@ export const sinceVersion = {
   withheldHeartbeats: 13,
 
   // Release 0.14.0
+  /** `Hello.is_companion`, and the records `files`. */
+  companions: 14,
   /** The records and the problem `unlisted`. */
   unlisted: 14,
   /** The records `wave`, `only_revert` of an apply, the store epoch of a rollout, and `stopsRole` of a role file. */

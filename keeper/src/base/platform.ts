@@ -13,6 +13,8 @@ export interface Platform {
   readonly hasExec: boolean
   /** A file's mode says who may read it. */
   readonly hasFileModes: boolean
+  /** Any user may make a symbolic link. */
+  readonly hasSymlinks: boolean
   readonly syncsFolders: boolean
   /** O_DSYNC makes a write durable. macOS leaves it in the drive's cache, which Node's `fdatasync` flushes. */
   readonly syncsOnWrite: boolean
@@ -27,6 +29,7 @@ export function platformOf(name: NodeJS.Platform): Platform {
     hasSignals: isPosix,
     hasExec: isPosix,
     hasFileModes: isPosix,
+    hasSymlinks: isPosix,
     syncsFolders: isPosix,
     syncsOnWrite: name === 'linux',
     separator: isPosix ? '/' : '\\',

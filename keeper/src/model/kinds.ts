@@ -163,6 +163,10 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
     retention: 'One for each instance that a role with `data` has had; `keeper data remove` deletes it.',
   },
   placement: { whenFull: 'allow', retention: 'The scheduler deletes it when its role no longer has the instance.' },
+  files: {
+    whenFull: 'allow',
+    retention: [{ unused: (store) => (_, path) => !hasRecord(store, 'placement', path), keptMax: 0 }],
+  },
   run: { whenFull: 'allow', retention: 'It goes with its placement.' },
   // Each new run record of an instance also deletes its records beyond `jobRunsKept`.
   jobrun: {

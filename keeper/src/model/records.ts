@@ -41,6 +41,7 @@ import type { AbilityRecord, PinRecord, PreflightRecord } from './records/placin
 import type { ProblemRecord } from './records/problem.js'
 import type {
   Ending,
+  FilesRecord,
   FinalStateRecord,
   InstanceRecord,
   RestartRecord,
@@ -159,6 +160,7 @@ export interface RecordTypes {
   /** The lifecycle state of a process. */
   life: LifeRecord
   restart: RestartRecord
+  files: FilesRecord
   unlisted: UnlistedRecord
   slot: SlotRecord
   demoted: DemotedRecord

@@ -30,5 +30,5 @@ export function readShutOut(store: StoreReader, lines: readonly AccessLine[]): S
   }
   return readRecords(store, DEFAULT_NAMESPACE, 'session')
     .map(({ record }) => record)
-    .filter((session) => !unbound.has(session.principal) && !mayJoin(session))
+    .filter((session) => !session.isCompanion && !unbound.has(session.principal) && !mayJoin(session))
 }

@@ -11,6 +11,8 @@ export type FrameHandler = (session: Session, frame: ClientFrame__Output) => voi
 
 /** What a feature does on the session streams of this member. The hub waits for none of these calls. */
 export interface SessionFeature {
+  /** The frames that it takes of a companion session. Without any, it never learns of one. */
+  readonly ofCompanions?: readonly FrameKind[]
   /** Each kind of frame belongs to one feature. */
   readonly frames?: Partial<Record<FrameKind, FrameHandler>>
   /** The calls that this feature answers, by method. Each method belongs to one feature. */

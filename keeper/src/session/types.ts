@@ -138,3 +138,5 @@ export type Taken = 'written' | 'signalled'
 
 export const takenOf = (text: string): Taken | undefined =>
   text === 'written' || text === 'signalled' ? text : undefined
+
+export const isRefusal = (state: StateNumber): boolean => state === State.rejected || state === State.failed

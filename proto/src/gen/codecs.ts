@@ -1020,6 +1020,10 @@ function readAgentMessage(reader: WireReader, end: number): AgentMessage__Output
 }
 
 function writeAgentOrder(writer: WireWriter, message: AgentOrder): void {
+  if (message.takesCompanion != null) {
+    writer.byte(message.takesCompanion ? 1 : 0)
+    writer.varint(136)
+  }
   if (message.cause != null) {
     const before = writer.size
     writeProcessCause(writer, message.cause)
@@ -1105,12 +1109,14 @@ function readAgentOrder(reader: WireReader, end: number): AgentOrder__Output {
   let storeEpoch: AgentOrder__Output['storeEpoch'] | undefined = undefined
   let wantsStack: AgentOrder__Output['wantsStack'] | undefined = undefined
   let cause: AgentOrder__Output['cause'] | undefined = undefined
+  let takesCompanion: AgentOrder__Output['takesCompanion'] | undefined = undefined
   let _job: AgentOrder__Output['_job'] | undefined
   let _holder: AgentOrder__Output['_holder'] | undefined
   let _pin: AgentOrder__Output['_pin'] | undefined
   let _storeEpoch: AgentOrder__Output['_storeEpoch'] | undefined
   let _wantsStack: AgentOrder__Output['_wantsStack'] | undefined
   let _cause: AgentOrder__Output['_cause'] | undefined
+  let _takesCompanion: AgentOrder__Output['_takesCompanion'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -1130,11 +1136,12 @@ function readAgentOrder(reader: WireReader, end: number): AgentOrder__Output {
       case 112: storeEpoch = reader.uint64(); _storeEpoch = 'storeEpoch'; break
       case 120: wantsStack = reader.boolean(); _wantsStack = 'wantsStack'; break
       case 130: cause = readProcessCause(reader, reader.inner(end)) as AgentOrder__Output['cause']; _cause = 'cause'; break
+      case 136: takesCompanion = reader.boolean(); _takesCompanion = 'takesCompanion'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { path, want, generation, program, revision, isJob, job, hasSlots, startMs, stopMs, why, holder, pin, storeEpoch, wantsStack, cause, _job, _holder, _pin, _storeEpoch, _wantsStack, _cause } as AgentOrder__Output
+  return { path, want, generation, program, revision, isJob, job, hasSlots, startMs, stopMs, why, holder, pin, storeEpoch, wantsStack, cause, takesCompanion, _job, _holder, _pin, _storeEpoch, _wantsStack, _cause, _takesCompanion } as AgentOrder__Output
 }
 
 function writeAgentPathList(writer: WireWriter, message: AgentPathList): void {
@@ -2691,6 +2698,10 @@ function readCompare(reader: WireReader, end: number): Compare__Output {
 }
 
 function writeConfigChange(writer: WireWriter, message: ConfigChange): void {
+  if (message.syntax?.length) {
+    writer.string(message.syntax)
+    writer.byte(98)
+  }
   if (message.startOnly) for (let at = message.startOnly.length - 1; at >= 0; at--) {
     const item = message.startOnly[at] as NonNullable<(typeof message.startOnly)[number]>
     writer.string(item)
@@ -2744,6 +2755,7 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
   let delta: Buffer = noBytes
   let check: Buffer = noBytes
   const startOnly: Mutable<ConfigChange__Output['startOnly']> = []
+  let syntax = ''
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2758,11 +2770,12 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
       case 74: delta = reader.bytes(); break
       case 82: check = reader.bytes(); break
       case 90: startOnly.push(reader.string()); break
+      case 98: syntax = reader.string(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly } as ConfigChange__Output
+  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly, syntax } as ConfigChange__Output
 }
 
 function writeConfigSelectors(writer: WireWriter, message: ConfigSelectors): void {
@@ -3426,6 +3439,11 @@ function readHeartbeatReply(reader: WireReader, end: number): HeartbeatReply__Ou
 }
 
 function writeHeldConfig(writer: WireWriter, message: HeldConfig): void {
+  if (message.runningHash?.length) {
+    writer.string(message.runningHash)
+    writer.byte(90)
+  }
+  if (message.runningRevision != null && writer.uint64(message.runningRevision)) writer.byte(80)
   if (message.restartFor) for (let at = message.restartFor.length - 1; at >= 0; at--) {
     const item = message.restartFor[at] as NonNullable<(typeof message.restartFor)[number]>
     writer.string(item)
@@ -3469,6 +3487,8 @@ function readHeldConfig(reader: WireReader, end: number): HeldConfig__Output {
   let atUnixMs = '0'
   let taken = ''
   const restartFor: Mutable<HeldConfig__Output['restartFor']> = []
+  let runningRevision = '0'
+  let runningHash = ''
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -3481,11 +3501,13 @@ function readHeldConfig(reader: WireReader, end: number): HeldConfig__Output {
       case 56: atUnixMs = reader.uint64(); break
       case 66: taken = reader.string(); break
       case 74: restartFor.push(reader.string()); break
+      case 80: runningRevision = reader.uint64(); break
+      case 90: runningHash = reader.string(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, storeEpoch, revision, hash, state, reason, atUnixMs, taken, restartFor } as HeldConfig__Output
+  return { name, storeEpoch, revision, hash, state, reason, atUnixMs, taken, restartFor, runningRevision, runningHash } as HeldConfig__Output
 }
 
 function writeHeldSlot(writer: WireWriter, message: HeldSlot): void {
@@ -3512,6 +3534,10 @@ function readHeldSlot(reader: WireReader, end: number): HeldSlot__Output {
 }
 
 function writeHello(writer: WireWriter, message: Hello): void {
+  if (message.isCompanion) {
+    writer.byte(message.isCompanion ? 1 : 0)
+    writer.varint(128)
+  }
   if (message.seenRevision != null && writer.uint64(message.seenRevision)) writer.byte(120)
   if (message.types) for (let at = message.types.length - 1; at >= 0; at--) {
     const item = message.types[at] as NonNullable<(typeof message.types)[number]>
@@ -3587,6 +3613,7 @@ function readHello(reader: WireReader, end: number): Hello__Output {
   let hadSession = false
   const types: Mutable<Hello__Output['types']> = []
   let seenRevision = '0'
+  let isCompanion = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -3605,11 +3632,12 @@ function readHello(reader: WireReader, end: number): Hello__Output {
       case 104: hadSession = reader.boolean(); break
       case 114: types.push(readConfigTypes(reader, reader.inner(end))); break
       case 120: seenRevision = reader.uint64(); break
+      case 128: isCompanion = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { protocol, features, sdk, identity, sessionId, sessionSecret, subscriptions, held, clusterId, namespace, requestedTtlMs, attempt, hadSession, types, seenRevision } as Hello__Output
+  return { protocol, features, sdk, identity, sessionId, sessionSecret, subscriptions, held, clusterId, namespace, requestedTtlMs, attempt, hadSession, types, seenRevision, isCompanion } as Hello__Output
 }
 
 function writeHistogram(writer: WireWriter, message: Histogram): void {

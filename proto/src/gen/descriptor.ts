@@ -1470,6 +1470,11 @@ export const descriptor: object = {
          "oneof": [
           "cause"
          ]
+        },
+        "_takesCompanion": {
+         "oneof": [
+          "takesCompanion"
+         ]
         }
        },
        "fields": {
@@ -1551,6 +1556,13 @@ export const descriptor: object = {
         "cause": {
          "type": "ProcessCause",
          "id": 16,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "takesCompanion": {
+         "type": "bool",
+         "id": 17,
          "options": {
           "proto3_optional": true
          }
@@ -3505,6 +3517,10 @@ export const descriptor: object = {
         "seenRevision": {
          "type": "uint64",
          "id": 15
+        },
+        "isCompanion": {
+         "type": "bool",
+         "id": 16
         }
        }
       },
@@ -3588,6 +3604,14 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 9
+        },
+        "runningRevision": {
+         "type": "uint64",
+         "id": 10
+        },
+        "runningHash": {
+         "type": "string",
+         "id": 11
         }
        }
       },
@@ -3915,6 +3939,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 11
+        },
+        "syntax": {
+         "type": "string",
+         "id": 12
         }
        }
       },

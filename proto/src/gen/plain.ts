@@ -288,6 +288,8 @@ export interface AgentOrder {
   readonly wantsStack?: boolean | undefined
   /** `why` as data */
   readonly cause?: ProcessCause | undefined
+  /** every keeper knows `Hello.is_companion`; set if the program has `render` */
+  readonly takesCompanion?: boolean | undefined
 }
 
 /** Whether the data folder exists yet, for an instance that is pinned to this host by that folder. */
@@ -846,7 +848,7 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentLogLimits: [["keep","uint64","optional"],["size","uint64","optional"]],
   AgentLogPage: [["cursor","string","one"],["more","bool","one"],["text","bytes","one"]],
   AgentMessage: [["ask","AgentAsk","optional"],["inventory","AgentInventory","optional"],["order","AgentOrder","optional"],["secrets","AgentSecrets","optional"]],
-  AgentOrder: [["cause","ProcessCause","optional"],["generation","uint64","one"],["hasSlots","bool","one"],["holder","AgentHolder","optional"],["isJob","bool","one"],["job","AgentJobRules","optional"],["path","string","one"],["pin","AgentOrderPin","optional"],["program","AgentProgram","one"],["revision","uint64","one"],["startMs","uint64","one"],["stopMs","uint64","one"],["storeEpoch","uint64","optional"],["want","AgentOrderWant","one"],["wantsStack","bool","optional"],["why","string","one"]],
+  AgentOrder: [["cause","ProcessCause","optional"],["generation","uint64","one"],["hasSlots","bool","one"],["holder","AgentHolder","optional"],["isJob","bool","one"],["job","AgentJobRules","optional"],["path","string","one"],["pin","AgentOrderPin","optional"],["program","AgentProgram","one"],["revision","uint64","one"],["startMs","uint64","one"],["stopMs","uint64","one"],["storeEpoch","uint64","optional"],["takesCompanion","bool","optional"],["want","AgentOrderWant","one"],["wantsStack","bool","optional"],["why","string","one"]],
   AgentPathList: [["items","string","list"]],
   AgentProgram: [["artefact","AgentArtefact","optional"],["check","ScalarList","optional"],["command","string","list"],["data","bool","optional"],["env","ScalarMap","optional"],["init","ScalarList","optional"],["limits","AgentProgramLimits","optional"],["logs","AgentLogLimits","optional"],["onChange","AgentProgramOnChange","optional"],["ports","ScalarMap","optional"],["pprof","string","optional"],["render","TextMap","optional"],["signal","string","optional"],["stopSignal","string","optional"],["up","string","optional"],["user","string","optional"],["verify","ScalarList","optional"],["version","string","optional"]],
   AgentProgramLimits: [["memory","uint64","optional"],["openFiles","uint64","optional"]],

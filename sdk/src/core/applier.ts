@@ -73,7 +73,7 @@ export class Applier {
       .flatMap((change) => this.#entryOf(change) ?? [])
       .filter(({ held }) => held && held.storeEpoch > position.storeEpoch)
     if (fresh.length > 0 && ahead.length > 0) this.#report(position, 'received', '', ahead)
-    if (fresh.length > 0) this.#validateAndSwap(position, this.#withWithheld(fresh), new Set(fresh))
+    if (fresh.length > 0) this.#applyFresh(position, fresh)
     else if (subscribed.length > 0) this.#ackAgain(position, subscribed)
   }
 
@@ -126,6 +126,22 @@ export class Applier {
     return this.#deps.configs.entry(change.name)
   }
 
+  /**
+   * The files of a program are checked as a set. So a change that was refused alone, such as a certificate without its
+   * key, is tried again with the next change of another file. If they fail together, that change is tried alone.
+   */
+  #applyFresh(position: Position, fresh: readonly ConfigChange__Output[]): void {
+    const changes = this.#withWithheld(fresh)
+    const own = new Set(fresh)
+    const isChecked = ({ name }: ConfigChange__Output): boolean => this.feed.checks(name)
+    const partners = fresh.some(isChecked) ? this.#withheld.filter((set) => [...set.values()].every(isChecked)) : []
+    const alone = (): void =>
+      this.#validateAndSwap(position, changes, own, (why) => this.#reject(position, changes, why))
+    const together = [...changes, ...partners.flatMap((set) => [...set.values()])]
+    if (partners.length === 0) alone()
+    else this.#validateAndSwap(position, together, own, alone)
+  }
+
   /** Returns `fresh` plus the withheld changes of every rejected push that shares a config with it. */
   #withWithheld(fresh: readonly ConfigChange__Output[]): ConfigChange__Output[] {
     const together = new Map<string, ConfigChange__Output>()
@@ -140,16 +156,17 @@ export class Applier {
     position: Position,
     changes: readonly ConfigChange__Output[],
     fresh: ReadonlySet<ConfigChange__Output>,
+    refused: (reason: string) => void,
   ): void {
     let prepared: Prepared[]
     try {
       prepared = changes.flatMap((change) => this.#prepare(change, position, !fresh.has(change)))
     } catch (error) {
-      this.#reject(position, changes, messageOf(error))
+      refused(messageOf(error))
       return
     }
     this.feed.check(new Map(prepared.map(({ entry, held }) => [entry, held])), (refusal) =>
-      refusal === undefined ? this.#swap(position, prepared) : this.#reject(position, changes, refusal),
+      refusal === undefined ? this.#swap(position, prepared) : refused(refusal),
     )
   }
 
@@ -158,8 +175,16 @@ export class Applier {
     if (!entry) return []
     if (change.removed) return [{ entry, held: undefined, late }]
     const value = readValue(change, this.#checked.has(change))
-    const { name, hash, value: bytes, secret, startOnly } = change
-    const held = this.#deps.configs.fill({ name, ...positionOf(change, position), hash, value, bytes, secret })
+    const { name, hash, value: bytes, secret, startOnly, syntax } = change
+    const held = this.#deps.configs.fill({
+      name,
+      ...positionOf(change, position),
+      hash,
+      value,
+      bytes,
+      secret,
+      ...(syntax && { syntax }),
+    })
     entry.validate(held.value)
     return [{ entry, late, held, startOnly }]
   }
@@ -183,6 +208,7 @@ export class Applier {
   #swap(position: Position, prepared: readonly Prepared[]): void {
     const nowMs = this.#deps.runtime.wallMs()
     const changes = new Map<string, Change>()
+    this.#withheld = this.#withheld.filter((set) => !prepared.some(({ entry }) => set.has(entry.name)))
     const swaps = prepared.map(({ entry, held, late, startOnly = [] }) => {
       if (held) entry.noteStartOnly(held, startOnly)
       const moved = held ? moveTo(entry, held) : removeFrom(entry, this.#deps.configs)

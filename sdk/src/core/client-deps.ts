@@ -55,6 +55,8 @@ export interface ClientDeps {
   readonly resumed?: SlotHolding | undefined
   /** Called when a keeper has confirmed a heartbeat. */
   confirmed?(): void
+  /** As `Hello.is_companion`. */
+  readonly isCompanion?: boolean
   /** Something that the last-good file keeps has changed. */
   goodChanged(): void
   /** As `Saver.catchUp`. */

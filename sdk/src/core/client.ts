@@ -257,9 +257,19 @@ export class Client {
   }
 
   #hello(): Hello {
-    const { identity, namespace, sdk, ttlMs } = this.#deps
+    const { identity, namespace, sdk, ttlMs, isCompanion } = this.#deps
     const { subscriptions, held } = this.#subscriptions.takeAll()
-    return { protocol: 1, features: FEATURES, sdk, identity, namespace, subscriptions, held, requestedTtlMs: ttlMs }
+    return {
+      protocol: 1,
+      features: FEATURES,
+      sdk,
+      identity,
+      namespace,
+      subscriptions,
+      held,
+      requestedTtlMs: ttlMs,
+      ...(isCompanion && { isCompanion }),
+    }
   }
 
   #welcomed(welcome: Welcome__Output, endpoint: string): void {

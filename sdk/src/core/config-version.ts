@@ -16,6 +16,8 @@ export interface ConfigVersion {
   readonly bytes: Buffer
   /** True if the value contains secrets, and so must not be stored unencrypted. */
   readonly secret?: boolean
+  /** As `ConfigChange.syntax`. */
+  readonly syntax?: string
 }
 
 /** The state that the process last reported for a config. */

@@ -36,6 +36,8 @@ export class Entry {
   reportedAtMs = 0
   /** `written` or `signalled` if an agent delivered the value without a confirmation; otherwise empty. */
   taken = ''
+  /** The value in the program's files, if they were put back after `held` had failed. */
+  running: { readonly revision: number; readonly hash: string } | undefined
   /** Set while a `Feed` delivers this config to another program and acks for it. Called for each new value. */
   onFed: ((push?: Position) => void) | undefined
   /** The start-only keys whose value differs from the one that the program has read. */
@@ -108,8 +110,13 @@ export class Entry {
 
   asHeld(): HeldConfig {
     const held = heldConfig(this.name, this.held, this.reported, this.reason, this.reportedAtMs)
-    const { taken, restartFor } = this
-    return { ...held, ...(taken !== '' && { taken }), ...(restartFor.length > 0 && { restartFor: [...restartFor] }) }
+    const { taken, restartFor, running } = this
+    return {
+      ...held,
+      ...(running && { runningRevision: running.revision, runningHash: running.hash }),
+      ...(taken !== '' && { taken }),
+      ...(restartFor.length > 0 && { restartFor: [...restartFor] }),
+    }
   }
 
   /** Resolves the calls that wait for a first value. */

@@ -8,10 +8,36 @@ import type { ConfigSet } from './config-set.js'
 import { type ConfigVersion, type Position, type Reported, wireState, withinFrame } from './config-version.js'
 import type { Entry } from './entry.js'
 
-/** `bytes` is the JSON of the value, as the keeper wrote it. */
-export type FedConfigs = Readonly<
-  Record<string, { readonly value: unknown; readonly isSecret: boolean; readonly bytes?: Uint8Array | undefined }>
->
+export interface FedConfig {
+  readonly value: unknown
+  readonly isSecret: boolean
+  /** The JSON of the value, as the keeper wrote it. */
+  readonly bytes?: Uint8Array | undefined
+  readonly revision?: number
+  readonly hash?: string
+  /** As `ConfigChange.syntax`. */
+  readonly syntax?: string | undefined
+}
+
+export type FedConfigs = Readonly<Record<string, FedConfig>>
+
+export const fedOf = ({ value, bytes, secret, revision, hash, syntax }: ConfigVersion): FedConfig => ({
+  value,
+  bytes,
+  isSecret: secret === true,
+  revision,
+  hash,
+  syntax,
+})
+
+export interface FeedContext {
+  readonly revision: number
+  readonly signal: AbortSignal
+  /** The values that the program took last, possibly in an earlier run. */
+  readonly good?: FedConfigs | undefined
+  /** True if a keeper has confirmed that there are no newer values. */
+  readonly isNewest?: boolean
+}
 
 /**
  * How the program got its values: it confirmed them (`applied`), its files were `written`, or it was also `signalled`.
@@ -29,7 +55,9 @@ export interface ConfigReader {
    * Delivers the live values to the program. They are pending until it resolves. A rejection reports them as failed,
    * or with E_REJECTED as rejected. `signal` aborts when the next call begins, and the result is then ignored.
    */
-  apply(configs: FedConfigs, context: { readonly revision: number; readonly signal: AbortSignal }): Promise<Taken>
+  apply(configs: FedConfigs, context: FeedContext): Promise<Taken>
+  /** After `apply` has failed: the values that the program runs instead, if it has got others. */
+  readonly runs?: () => FedConfigs | undefined
 }
 
 export interface FeedDeps {
@@ -48,8 +76,6 @@ export class Feed {
   readonly #unapplied = new Set<Entry>()
   /** For each value, the push on this stream that brought it. */
   #pushes = new WeakMap<ConfigVersion, Position>()
-  /** For each config, the value that the program applied last. */
-  readonly #applied = new WeakMap<Entry, ConfigVersion>()
   #applying = new AbortController()
   #checking: AbortController | undefined
   /** Pushes that came during a check. */
@@ -124,12 +150,14 @@ export class Feed {
 
   /** As `ProgramLink.fared`. It says nothing about a config that has a newer value, or has refused one. */
   fared(configs: FedConfigs, outcome: Taken | Error): void {
-    const isCurrent = ({ name, held }: Entry): boolean => held?.value === configs[name]?.value
+    const isCurrent = ({ name, held }: Entry): boolean => held?.hash === configs[name]?.hash
     // The program has taken the values after all, which had failed at first.
     if (this.#failure && !(outcome instanceof Error) && this.#entries.every(isCurrent)) {
       this.#failure = undefined
       this.#succeeded(outcome)
     }
+    // A second attempt may fail for another reason.
+    else if (this.#failure && this.#entries.every(isCurrent)) this.#failed(outcome)
     for (const entry of this.#entries) {
       if (!isCurrent(entry) || this.#unapplied.has(entry) || entry.reported === 'rejected') continue
       const atMs = this.#deps.runtime.wallMs()
@@ -137,6 +165,11 @@ export class Feed {
       else entry.report('applied', '', atMs, outcome === 'applied' ? '' : outcome)
       this.#deps.configs.resubscribe(entry)
     }
+  }
+
+  /** True if the feed delivers this config, and checks its values. */
+  checks(name: string): boolean {
+    return this.#reader?.check !== undefined && this.#entries.some((entry) => entry.name === name)
   }
 
   /** Notes that a newer value was rejected, so that the outcome of the previous value does not overwrite that ack. */
@@ -171,9 +204,7 @@ export class Feed {
   #configs(heldOf: (entry: Entry) => ConfigVersion | undefined): FedConfigs | undefined {
     const all = this.#entries.flatMap((entry) => heldOf(entry) ?? [])
     if (all.length < this.#entries.length) return undefined
-    return Object.fromEntries(
-      all.map(({ name, value, bytes, secret }) => [name, { value, bytes, isSecret: secret === true }]),
-    )
+    return Object.fromEntries(all.map((version) => [version.name, fedOf(version)]))
   }
 
   #changed(entry: Entry, push?: Position): void {
@@ -195,42 +226,53 @@ export class Feed {
   async #apply(signal: AbortSignal): Promise<void> {
     const configs = this.#configs(({ held }) => held)
     if (signal.aborted || !configs || !this.#reader) return
-    const revision = Math.max(0, ...this.#entries.map(({ held }) => held?.revision ?? 0))
+    const good = this.#configs((entry) => entry.good)
+    const isNewest = this.#entries.every(({ from, reported }) => from === 'live' && reported !== 'rejected')
     try {
-      const taken = await this.#reader.apply(configs, { revision, signal })
+      const taken = await this.#reader.apply(configs, { revision: this.#revision, signal, good, isNewest })
       if (!signal.aborted) this.#succeeded(taken)
     } catch (error) {
-      if (!signal.aborted) this.#failed(error, revision)
+      if (!signal.aborted) this.#failed(error)
     }
+  }
+
+  get #revision(): number {
+    return Math.max(0, ...this.#entries.map(({ held }) => held?.revision ?? 0))
   }
 
   #succeeded(taken: Taken): void {
     this.#answer('applied', '', taken === 'applied' ? '' : taken)
-    for (const entry of this.#unapplied) {
-      if (entry.held) this.#applied.set(entry, entry.held)
+    for (const entry of this.#entries) {
       if (entry.good !== entry.held) this.#deps.goodChanged()
       entry.good = entry.held
     }
     this.#unapplied.clear()
   }
 
-  #failed(error: unknown, revision: number): void {
+  #failed(error: unknown): void {
     const state = codeOf(error) === 'E_REJECTED' ? 'rejected' : 'failed'
     const reason = cutReason(messageOf(error))
+    const revision = this.#revision
     this.#failure = error
     this.#deps.log.warn({ revision, reason }, `config r${revision} ${state}: ${reason}`)
-    this.#answer(state, reason, '')
-    for (const entry of this.#unapplied) entry.good = this.#applied.get(entry) ?? entry.good
-    this.#deps.goodChanged()
+    this.#answer(state, reason, '', this.#reader?.runs?.())
   }
 
-  /** Acks every unapplied config with `state`, in one ack for each push. */
-  #answer(state: Reported, reason: string, taken: string): void {
+  /** Acks every unapplied config with `state`, in one ack for each push. `runs` are the values that were put back. */
+  #answer(state: Reported, reason: string, taken: string, runs?: FedConfigs): void {
     const atUnixMs = this.#deps.runtime.wallMs()
     const byPush = new Map<Position, Entry[]>()
+    const isChanged = ({ name, held }: Entry): boolean => runs?.[name]?.hash !== held?.hash
+    const hasChanged = [...this.#unapplied].some(isChanged)
     for (const entry of this.#unapplied) {
-      entry.report(state, reason, atUnixMs, taken)
-      const position = entry.held && this.#pushes.get(entry.held)
+      const running = runs?.[entry.name]
+      // A new session delivers all configs again. Those that the program runs have no part in the failure.
+      const isInnocent = hasChanged && !isChanged(entry)
+      if (isInnocent) entry.report('applied', '', atUnixMs)
+      else entry.report(state, reason, atUnixMs, taken)
+      entry.running =
+        running && isChanged(entry) ? { revision: running.revision ?? 0, hash: running.hash ?? '' } : undefined
+      const position = entry.held && !isInnocent && this.#pushes.get(entry.held)
       if (position) byPush.set(position, [...(byPush.get(position) ?? []), entry])
       // There is no push to ack, so the state is reported by subscribing again. The keeper would ignore an ack for a
       // value from before a restore.

@@ -11,7 +11,8 @@ export type Fill = (version: ConfigVersion) => ConfigVersion
 /** A keeper escapes the `$` of such a text inside a secret, so a search of the JSON text never finds it there. */
 const OPENING = '\u0024{ref:process#'
 const OPENING_BYTES = Buffer.from(OPENING)
-const placeholder = /\$\{ref:process#\/(instance|data|ports\/\w+)\}/g
+const placeholder = /\$\{ref:process#\/(instance|address|data|ports\/\w+)\}/g
+const textVariables: Readonly<Record<string, string>> = { address: 'KEEPER_ADDRESS', data: 'KEEPER_DATA_DIR' }
 /** A JSON string, and the colon that makes it a key. */
 const jsonString = /("[^"\\]*(?:\\.[^"\\]*)*")(:?)/g
 
@@ -19,9 +20,10 @@ const jsonString = /("[^"\\]*(?:\\.[^"\\]*)*")(:?)/g
 export function processValues(instance: string, env: NodeJS.ProcessEnv): Fill {
   const lookUp = (config: string, text: string, what: string): string | number => {
     if (what === 'instance') return instance
-    const variable = what === 'data' ? 'KEEPER_DATA_DIR' : `KEEPER_PORT_${what.slice('ports/'.length).toUpperCase()}`
+    const variable = textVariables[what] ?? `KEEPER_PORT_${what.slice('ports/'.length).toUpperCase()}`
     const value = env[variable] ?? ''
-    if (what === 'data' ? value !== '' : /^\d{1,5}$/.test(value)) return what === 'data' ? value : Number(value)
+    const isText = what in textVariables
+    if (isText ? value !== '' : /^\d{1,5}$/.test(value)) return isText ? value : Number(value)
     throw new KeeperClientError('E_REJECTED', `${config}: ${text}: name it in the role’s deploy, or set ${variable}`)
   }
   const filled = (config: string, json: string): string => {

@@ -9,8 +9,10 @@ import { hashOf, parseValue } from '../core/values.js'
 import { codeOf, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
+import type { ProgramMemory } from '../program-link.js'
 import { isSealed, type LastGoodKey, openText, sealText } from './last-good-seal.js'
 import { platform, syncFile } from './platform.js'
+import { programMemory } from './program-memory.js'
 
 /** Where a process' last good values are kept between its runs. */
 export interface LastGoodStore {
@@ -18,6 +20,7 @@ export interface LastGoodStore {
   load(): Promise<Memory | undefined>
   /** Saves atomically, and resolves when the data is durable. */
   save(memory: Memory): Promise<void>
+  readonly program?: ProgramMemory
 }
 
 /** The instance that a file belongs to. All runs of that instance share the file. */
@@ -36,7 +39,12 @@ export function fileStore(folder: string, identity: FileIdentity, log: Logger, k
   const file = join(folder, fileName(identity))
   const warned = new Set<string>()
   return {
-    load: () => loadFile(file, log, key),
+    program: programMemory({
+      load: (decode) => loadFile(`${file}.program`, decode, log, key),
+      save: (text) => saveFile(`${file}.program`, key ? sealText(text, key) : text),
+      isSealed: key !== undefined,
+    }),
+    load: () => loadFile(file, decodeMemory, log, key),
     async save(memory) {
       const text = key ? sealText(encodeMemory(memory), key) : encodeMemory(withoutSecrets(memory, log, warned))
       await saveFile(file, text)
@@ -70,12 +78,17 @@ export function fileName({ namespace, cluster, role, instance }: FileIdentity): 
   return `${readable}.${unique}.last-good`
 }
 
-async function loadFile(file: string, log: Logger, key: LastGoodKey | undefined): Promise<Memory | undefined> {
+async function loadFile<Content>(
+  file: string,
+  decode: (text: string) => Content,
+  log: Logger,
+  key: LastGoodKey | undefined,
+): Promise<Content | undefined> {
   try {
     const { size } = await stat(file)
     if (size > limits.lastGoodFileBytesMax) throw new KeeperClientError('E_TOO_LARGE', `it has ${size} bytes`)
     const text = await readFile(file, 'utf8')
-    return decodeMemory(isSealed(text) ? openText(text, key) : text)
+    return decode(isSealed(text) ? openText(text, key) : text)
   } catch (error) {
     if (isMissing(error)) return undefined
     log.warn({ file, error }, `keeper: ignoring the last-good file ${file}: ${messageOf(error)}`)
@@ -151,8 +164,16 @@ interface Body {
 }
 
 function encodeMemory(memory: Memory): string {
-  const configs = [...memory.good.values()].map(({ name, storeEpoch, revision, hash, bytes, secret }) => {
-    return { name, storeEpoch, revision, hash, text: bytes.toString('utf8'), ...(secret && { secret }) }
+  const configs = [...memory.good.values()].map(({ name, storeEpoch, revision, hash, bytes, secret, syntax }) => {
+    return {
+      name,
+      storeEpoch,
+      revision,
+      hash,
+      text: bytes.toString('utf8'),
+      ...(secret && { secret }),
+      ...(syntax && { syntax }),
+    }
   })
   const lists = [...(memory.lists ?? [])].map(([role, list]) => ({ role, ...list }))
   const { clusterId, endpoint = '', policy, origin } = memory

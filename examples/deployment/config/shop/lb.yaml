@@ -1,6 +1,7 @@
 conf: |
   global
     maxconn 200
+    hard-stop-after 5m
   defaults
     mode http
     # A request that a crashed process refuses goes to another.

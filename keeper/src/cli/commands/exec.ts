@@ -44,7 +44,7 @@ export function execCommand(): Command {
     .argument('<command...>', 'the command and its arguments, run without a shell')
     .option(
       '--render <name=file>',
-      'write a config, or a part of it (NAME#/pointer=FILE), to a file; the extension selects the format: json, yaml, toml, properties, env; repeatable',
+      'write a config, or a part of it (NAME#/pointer=FILE), to a file; the extension selects the format: json, yaml, toml, properties, env, or that of the source; repeatable',
       collect,
       [],
     )

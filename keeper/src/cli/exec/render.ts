@@ -12,7 +12,7 @@ import type { Json } from '../../features/config/compile/text/json.js'
 import { hasListMark, hasProcessMark } from '../../model/records/deploy.js'
 import type { Target } from './targets.js'
 
-type Config = Pick<FedConfigs[string], 'value' | 'bytes'> & { readonly syntax?: string | undefined }
+type Config = Pick<FedConfigs[string], 'value' | 'bytes' | 'syntax'>
 
 const underAgent: Lacks = {
   address: 'an older agent has started the process: restart it',

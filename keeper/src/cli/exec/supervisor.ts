@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto'
+import { readFile } from 'node:fs/promises'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import {
   ConfigFiles,
@@ -11,9 +12,10 @@ import {
   type ProbeTarget,
 } from '@keeper/agent/programs'
 import type { ConfigReader, ProgramLink } from '@keeper/sdk'
+import { platform } from '../../base/platform.js'
 import { Child, type ChildOptions } from './child.js'
 import { renderedByExec } from './render.js'
-import { type Target, withDraft, writeAll } from './targets.js'
+import { type Target, withDraft, withFolder, writeAll } from './targets.js'
 import { untilUp } from './up.js'
 
 export interface SupervisorOptions {
@@ -38,8 +40,11 @@ export interface SupervisorOptions {
 /** Starts and stops the command, and keeps its config files current. */
 export class Supervisor {
   readonly #options: SupervisorOptions
-  readonly #files: ConfigFiles
-  readonly #ready: Promise<void>
+  #files: ConfigFiles | undefined
+  /** Delivers the newest configs from the beginning. Resolves when a set of files is on disk. */
+  #feed = async (): Promise<void> => {}
+  /** True if the last run has refused its files, so that the next start must choose them again. */
+  #hasRefused = false
   #revision = 0
   #hasFailed = false
   /** Resolves when the last run has exited and `#files` has been notified. */
@@ -67,11 +72,6 @@ export class Supervisor {
       this.#rejectStarted = reject
     })
     this.started.catch(ignore)
-    let ready = ignore
-    this.#ready = new Promise((resolve) => {
-      ready = resolve
-    })
-    this.#files = new ConfigFiles({ mayStandBy: true, ready: () => ready() })
   }
 
   /** After this call, an exit of the command does not count as a failed change. */
@@ -104,12 +104,13 @@ export class Supervisor {
     const reason = await untilUp(up, signal)
     if (signal.reason?.code === 'E_TIMEOUT') {
       child.log(`the command is not up in time, and starts again: ${reason}`)
+      await this.#crashed(`it was not up in time: ${reason}`, false)
       await this.stop(true)
       throw signal.reason
     }
     if (signal.aborted) return
     report('')
-    this.#files.up()
+    this.#files?.up()
     this.#prober = new Prober(up, report)
   }
 
@@ -149,7 +150,11 @@ export class Supervisor {
   /** Starts writing the configs to their files. Resolves when the first files are written. */
   async keepFiles(program: ProgramLink, instance: string): Promise<void> {
     const isRunning = (): boolean => this.#child !== undefined && this.#child.code === undefined
-    this.#updates = new ListUpdates({ link: program, tell: this.#options.child.log, isRunning })
+    const tell = this.#options.child.log
+    let ready = ignore
+    const isAlive = (): boolean => isRunning() && !this.#isLeaving
+    this.#files = new ConfigFiles({ mayStandBy: true, memory: program.memory, isAlive, tell, ready: () => ready() })
+    this.#updates = new ListUpdates({ link: program, tell, isRunning })
     const reader = this.#updates.around(this.#files.readerFor(this.#rules(instance, this.#updates.lists)))
     const apply: ConfigReader['apply'] = (configs, context) => {
       this.#revision = context.revision
@@ -160,9 +165,13 @@ export class Supervisor {
       })
     }
     const names = this.#options.targets.map(({ name }) => name)
-    const feed = program.feed(names, { ...reader, apply, parts: this.#options.targets })
-    this.#feedError = () => feed.trouble
-    await this.#ready
+    this.#feed = () =>
+      new Promise((resolve) => {
+        ready = resolve
+        const feed = program.feed(names, { ...reader, apply, parts: this.#options.targets })
+        this.#feedError = () => feed.trouble
+      })
+    await this.#feed()
   }
 
   /** Ends the updates of the lists in the files. */
@@ -177,7 +186,10 @@ export class Supervisor {
 
   /** True if the newest change failed. Call it after the command has exited. */
   async hasFailed(): Promise<boolean> {
-    // Lets a pending rejection of `apply` set the flag first.
+    await this.#lastRunEnded
+    // Lets a pending rejection of `apply` put the files back, and set the flag.
+    await nextTurn()
+    await this.#files?.idle()
     await nextTurn()
     return this.#hasFailed
   }
@@ -186,7 +198,10 @@ export class Supervisor {
     const { targets, mode, onChange, check, verify, signal: name, up } = this.#options
     const commandOf = (command: readonly string[] | undefined): FileRules['check'] =>
       command && { command, env: process.env, marker: `keeper-exec-${randomUUID()}` }
+    const own = Object.entries(process.env).filter(([name]) => /^KEEPER_(?:PORT_|DATA_DIR$|ADDRESS$)/.test(name))
     return {
+      settings: JSON.stringify([this.#options.command, targets, onChange, name, up, verify]),
+      place: JSON.stringify([targets.map(({ file }) => file).sort(), own.sort()]),
       onChange,
       check: commandOf(check),
       verify: commandOf(verify),
@@ -201,7 +216,9 @@ export class Supervisor {
           ),
         ),
       write: (files) => writeAll(files, mode),
+      read: (file) => readFile(file, 'utf8').catch(() => undefined),
       withDraft,
+      ...(platform.hasSymlinks && { withFolder: (use) => withFolder(targets, use) }),
       settle: async (revision) => this.#child && this.#settled(this.#child, revision, true),
       reloader: () => {
         const child = this.#child
@@ -230,12 +247,12 @@ export class Supervisor {
   async #start(): Promise<void> {
     const { command, child: options, up } = this.#options
     try {
-      await this.#files.starting()
+      await this.#files?.starting()
       if (this.#stopping) throw new Error('stopped before the command ran')
       this.#child = await Child.start(command, { ...options, diesWithParent: this.#hasSlot })
     } catch (error) {
       this.#rejectStarted(error)
-      this.#files.ended(error)
+      this.#files?.ended(error)
       throw error
     }
     const child = this.#child
@@ -245,10 +262,19 @@ export class Supervisor {
     this.#resolveStarted(child)
     const settled = this.#settled(child, this.#revision, true)
     // Without an `up` probe, the command counts as up once it has survived the settle time.
-    settled.then(() => !up && child.code === undefined && this.#files.up(), ignore)
-    this.#lastRunEnded = child.ended
-      .then(() => settled.catch((error: unknown) => error))
-      .then((failure) => this.#files.ended(failure))
+    settled.then(() => !up && child.code === undefined && this.#files?.up(), ignore)
+    this.#lastRunEnded = child.ended.then(async (code) => {
+      const failure = await settled.catch((error: unknown) => error)
+      if (code !== 0 && !this.#isLeaving) await this.#crashed(`exit code ${code}`, code === KILLED)
+      this.#files?.ended(failure)
+      const suspension = this.#hasRefused && this.#suspension
+      if (suspension) await Promise.race([this.#feed(), suspension.over])
+      this.#hasRefused = false
+    })
+  }
+
+  async #crashed(how: string, wasKilled: boolean): Promise<void> {
+    if (await this.#files?.crashed(how, wasKilled)) this.#hasRefused = true
   }
 
   /** Rejects when the command ends within the settle time. With `mayEnd`, exit code 0 is no failure. */
@@ -265,5 +291,8 @@ export class Supervisor {
       throw new Error(`the command ended with exit code ${code} within ${settleMs} ms of r${revision}`)
   }
 }
+
+/** The exit code that a shell gives for SIGKILL. */
+const KILLED = 128 + 9
 
 const ignore = (): void => {}

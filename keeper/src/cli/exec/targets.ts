@@ -1,6 +1,18 @@
 import { randomBytes } from 'node:crypto'
 import { constants, type Stats } from 'node:fs'
-import { type FileHandle, lstat, open, readlink, realpath, rename, rm, stat, unlink, writeFile } from 'node:fs/promises'
+import {
+  type FileHandle,
+  lstat,
+  mkdir,
+  open,
+  readlink,
+  realpath,
+  rename,
+  rm,
+  stat,
+  unlink,
+  writeFile,
+} from 'node:fs/promises'
 import { basename, dirname, extname, join, resolve } from 'node:path'
 import type { Rendering } from '@keeper/agent/programs'
 import { KeeperError } from '../../base/errors.js'
@@ -91,6 +103,17 @@ export async function withDraft<Result>(
   } finally {
     await rm(draft, { force: true })
   }
+}
+
+/** Makes a private folder beside the first target, where writing is known to work, and removes it after `use`. */
+export async function withFolder<Result>(
+  targets: readonly Target[],
+  use: (folder: string) => Promise<Result>,
+): Promise<Result> {
+  const file = targets[0]?.file ?? ''
+  const folder = temporaryBeside(file)
+  await mkdir(folder, 0o700).catch((cause) => Promise.reject(writeError(file, reasonOf(cause), cause)))
+  return await use(folder).finally(() => rm(folder, { recursive: true, force: true }))
 }
 
 /** Default mode of a new file. */

@@ -174,6 +174,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     },
     controllers: [
       push.restartRequests,
+      push.fileReports,
       blobCollector(platform),
       new Sweeper({ ...platform, surplusEvents: options.surplusEvents }),
     ],

@@ -91,6 +91,7 @@ export function controlFeature(
       },
     ],
     sessions: {
+      ofCompanions: ['discover'],
       frames: {
         life: (session, { life }) => life && lifecycles.onReport(session, life),
         commandAcks: (session, { commandAcks }) => commandAcks && delivery.answered(session, commandAcks.acks),

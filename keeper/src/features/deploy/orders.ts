@@ -128,7 +128,9 @@ function messagesFor(
   const host = readRecord(store, namespace, 'host', name)?.record
   const orders = paths.flatMap((path) => {
     const role = roles.get(roleOf(path))
-    return unconfirmed.has(path) ? [] : (orderOf(readInstance(store, path, role), role) ?? [])
+    const order = unconfirmed.has(path) ? undefined : orderOf(readInstance(store, path, role), role)
+    const takesCompanion = order?.program.render !== undefined && store.clusterVersion() >= sinceVersion.companions
+    return order ? { ...order, ...(takesCompanion && { takesCompanion }) } : []
   })
   const here = new Set(paths.map(roleOf))
   const fetch = [...roles.values()]

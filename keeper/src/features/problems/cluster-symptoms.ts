@@ -130,7 +130,7 @@ export class ClusterSymptoms {
       // A member without a data folder has never started.
       if (!record?.folder) return []
       const processes = readRecords(member.store, namespace, 'session')
-        .filter(({ record: session }) => session.member === id)
+        .filter(({ record: session }) => session.member === id && !session.isCompanion)
         .map(({ record: session }) => pathOf(session.identity))
         .filter((path) => roleOf(path) !== AGENT_ROLE)
       const sinceMs = Math.round(clock.wall() - silentMs)

@@ -19,6 +19,8 @@ export interface SessionRecord {
   /** Set if its certificate has several names. */
   readonly principals?: readonly string[] | undefined
   readonly openedWallMs: number
+  /** Set if an agent keeps the session beside its program's own. It has no instance record, and is no process. */
+  readonly isCompanion?: true | undefined
 }
 
 /** `/<ns>/instance/<cluster>/<role>/<instance>`: a live process; bound to its session's lease. */
@@ -144,4 +146,23 @@ export interface RestartRecord {
   readonly v: 1
   readonly session: string
   readonly reason: string
+}
+
+/** How a rendered config has fared: the value that was sent last, and the one that the program runs. */
+export interface FileRow {
+  readonly name: string
+  readonly hash: string
+  readonly revision: number
+  readonly runHash: string
+  readonly runRevision: number
+  readonly state: 'unknown' | 'sent' | 'received' | 'applied' | 'rejected' | 'failed'
+  readonly reason: string
+  readonly taken?: 'written' | 'signalled'
+  readonly restartFor: readonly string[]
+}
+
+/** `/<ns>/files/<cluster>/<role>/<instance>`: the rendered configs of a deployed program that has the SDK. */
+export interface FilesRecord {
+  readonly v: 1
+  readonly rows: readonly FileRow[]
 }

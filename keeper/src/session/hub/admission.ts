@@ -108,6 +108,7 @@ export class Admission {
       identity,
       attempt,
       hadSession,
+      isCompanion: hello.isCompanion,
       // An SDK up to 0.12.0 names only the revisions of its values.
       seenRevision: hadSession ? hello.seenRevision || this.#heldRevision(hello) : 0,
       principal: stream.rights.principal,
@@ -131,6 +132,7 @@ export class Admission {
       openedWallMs: record.openedWallMs,
       attachedAt: this.#options.clock.monotonic(),
       predatesCommands: hello.predatesCommands,
+      isCompanion: record.isCompanion === true,
     })
   }
 

@@ -7,7 +7,7 @@ import { maskFreeText } from '../wire/free-text.js'
 import type { CheckedHello } from './hello.js'
 
 /** Dispatches each frame, call and session event to the registered features. */
-export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' | 'calls' | 'maskOf'>> {
+export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' | 'calls' | 'maskOf' | 'ofCompanions'>> {
   readonly #all: SessionFeature[] = []
   readonly #handlers = new Map<string, FrameHandler>()
   #calls: CallHandlers = {}
@@ -24,8 +24,13 @@ export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' |
     this.#all.push(feature)
   }
 
-  handlerOf(kind: FrameKind): FrameHandler | undefined {
-    return this.#handlers.get(kind)
+  handlerOf(kind: FrameKind, session: Session): FrameHandler | undefined {
+    const isIgnored = session.isCompanion && !this.#all.some(({ ofCompanions }) => ofCompanions?.includes(kind))
+    return isIgnored ? () => {} : this.#handlers.get(kind)
+  }
+
+  #serving({ isCompanion }: Session): readonly SessionFeature[] {
+    return isCompanion ? this.#all.filter(({ ofCompanions }) => ofCompanions) : this.#all
   }
 
   callOf<M extends Method>(method: M): CallHandler<M> | undefined {
@@ -39,7 +44,7 @@ export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' |
 
   opened(session: Session, hello: CheckedHello): Partial<Welcome> {
     try {
-      const parts = this.#all.map((feature) => feature.opened?.(session, hello) ?? {})
+      const parts = this.#serving(session).map((feature) => feature.opened?.(session, hello) ?? {})
       // `serves` is a bit mask of what this keeper supports. Each feature contributes its own bits.
       const serves = parts.reduce<number>(
         (bits, part) => bits | Number(part.serves ?? 0),
@@ -54,15 +59,15 @@ export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' |
   }
 
   writable(session: Session): void {
-    for (const feature of this.#all) feature.writable?.(session)
+    for (const feature of this.#serving(session)) feature.writable?.(session)
   }
 
   detached(session: Session): void {
-    for (const feature of this.#all) feature.detached?.(session)
+    for (const feature of this.#serving(session)) feature.detached?.(session)
   }
 
   ended(session: Session): void {
-    for (const feature of this.#all) feature.ended?.(session)
+    for (const feature of this.#serving(session)) feature.ended?.(session)
   }
 
   /** Masks the free text of a message of a process, in place. */

@@ -44,7 +44,7 @@ export class FrameHandlers {
     const { parts, requests } = this.#options
     session.lastSeenAt = parts.clock.monotonic()
     const builtIn = frame.kind && this.#builtIn[frame.kind]
-    const handler = builtIn ?? (frame.kind && parts.features.handlerOf(frame.kind))
+    const handler = builtIn ?? (frame.kind && parts.features.handlerOf(frame.kind, session))
     if (handler) {
       // Throws if the principal may not send this frame.
       session.rights.ask(`frame ${frame.kind}`, frame)

@@ -49,6 +49,8 @@ export interface ReportedVersion {
   readonly taken: Taken | undefined
   /** The start-only keys that have changed since the program read them. */
   readonly restartFor: readonly string[]
+  /** The value in the program's files, if they were put back after this one had failed. */
+  readonly running?: Pick<ReportedVersion, 'revision' | 'hash'> | undefined
 }
 
 export interface CheckedHello {
@@ -59,6 +61,8 @@ export interface CheckedHello {
   readonly predatesCommands: boolean
   /** True if the process has a Node SDK that would round an integer beyond 2^53. */
   readonly roundsIntegers: boolean
+  /** As `Hello.is_companion`. */
+  readonly isCompanion: boolean
   /** The session to resume; absent for a new one. */
   readonly resume?: { readonly id: bigint; readonly secret: Uint8Array }
   /** The process's own number for this connection attempt; 0 if it does not number them. */
@@ -89,6 +93,7 @@ export function checkHello(hello: Hello__Output, limits: SessionLimits): Checked
     predatesCommands: (toBigInt(hello.features) & LISTENS_FOR_BEACONS) !== 0n,
     roundsIntegers: hello.sdk.startsWith(NODE_SDK) && (toBigInt(hello.features) & TAKES_INT64) === 0n,
     ...(id === 0n ? {} : { resume: { id, secret: checkSecret(hello.sessionSecret) } }),
+    isCompanion: hello.isCompanion,
     attempt: toSafe(hello.attempt),
     hadSession: hello.hadSession,
     clusterId: hello.clusterId,
@@ -136,17 +141,23 @@ export function readHeld(list: readonly HeldConfig__Output[], limits: SessionLim
       {
         storeEpoch: toSafe(held.storeEpoch),
         revision: toSafe(held.revision),
-        // A SHA-256 has 64 hex digits. The placeholder bounds memory, and matches no real hash.
-        hash: held.hash.length <= 64 ? held.hash : 'not a hash',
+        hash: hashOrNone(held.hash),
         state: stateOfAck(held.state),
         reason: cutReason(held.reason, limits.reasonBytesMax),
         atUnixMs: toSafe(held.atUnixMs),
         taken: takenOf(held.taken),
         restartFor: restartKeysOf(held),
+        running: runningOf(held),
       },
     ]),
   )
 }
+
+/** A SHA-256 has 64 hex digits. The placeholder bounds memory, and matches no real hash. */
+const hashOrNone = (hash: string): string => (hash.length <= 64 ? hash : 'not a hash')
+
+export const runningOf = ({ runningHash, runningRevision }: HeldConfig__Output): ReportedVersion['running'] =>
+  runningHash ? { hash: hashOrNone(runningHash), revision: toSafe(runningRevision) } : undefined
 
 export const noKeys: readonly string[] = []
 

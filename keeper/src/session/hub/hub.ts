@@ -139,6 +139,11 @@ export class SessionHub {
     return this.#table
   }
 
+  /** As `SessionTable.streamed`. */
+  streamed(): Iterable<Session> {
+    return this.#table.streamed()
+  }
+
   /** The name of a member. */
   nameOf(member: number): string {
     return member === this.#parts.member.status().identity.memberId

@@ -46,7 +46,7 @@ export class LogWatch {
   #readAll(): void {
     const { remote, log, book, member } = this.#parts
     book.changed()
-    for (const session of [...this.#table.all()]) {
+    for (const session of [...this.#table.streamed()]) {
       const record = log.session(session.namespace, session.id)
       if (!record) this.#table.lost(session)
       else if (record.attachment > session.attachment)

@@ -34,7 +34,7 @@ export class RemoteSessions {
 
   /** `id` is the session id in decimal, as in the last segment of the record's key. */
   put(namespace: string, id: string, record: SessionRecord, since: number): void {
-    this.#sessions.set(id, { namespace, id: BigInt(id), record, since })
+    if (!record.isCompanion) this.#sessions.set(id, { namespace, id: BigInt(id), record, since })
   }
 
   /** Returns the record of the removed session. */

@@ -14,6 +14,8 @@ export class SessionTable implements LocalSessions {
   readonly #parts: HubComponents
   /** Keyed by the session id in decimal, the form that it has in the record's key. */
   readonly #sessions = new Map<string, Session>()
+  /** These have a stream like the others, but are no processes. */
+  readonly #companions = new Map<string, Session>()
   /** The sessions of the default namespace, by path. */
   readonly #byPath = new Map<string, Session>()
 
@@ -26,7 +28,7 @@ export class SessionTable implements LocalSessions {
   }
 
   get(id: string): Session | undefined {
-    return this.#sessions.get(id)
+    return this.#sessions.get(id) ?? this.#companions.get(id)
   }
 
   at(path: string): Session | undefined {
@@ -37,8 +39,18 @@ export class SessionTable implements LocalSessions {
     return this.#sessions.values()
   }
 
+  /** The sessions of processes, and the companions. */
+  *streamed(): Iterable<Session> {
+    yield* this.#sessions.values()
+    yield* this.#companions.values()
+  }
+
   add(session: Session): void {
     const id = String(session.id)
+    if (session.isCompanion) {
+      this.#companions.set(id, session)
+      return
+    }
     this.#sessions.set(id, session)
     if (session.namespace === DEFAULT_NAMESPACE) this.#byPath.set(session.path, session)
     this.#parts.remote.delete(id)
@@ -46,7 +58,7 @@ export class SessionTable implements LocalSessions {
 
   /** Drops the session's earlier stream at this member, because a new stream replaces it. */
   forget(id: bigint): void {
-    const before = this.#sessions.get(String(id))
+    const before = this.get(String(id))
     if (before) this.#drop(before)
   }
 
@@ -69,9 +81,9 @@ export class SessionTable implements LocalSessions {
   /** Handles a deleted session record: the session expired or left, or a newer process took its instance name. */
   lost(session: Session): void {
     const holder = this.#parts.log.instance(session.namespace, session.identity)
-    const replaced = holder !== undefined && holder.session !== String(session.id)
+    const replaced = !session.isCompanion && holder !== undefined && holder.session !== String(session.id)
     if (!session.leaving) {
-      this.#keepFinalState(session, replaced ? 'replaced' : 'expired')
+      if (!session.isCompanion) this.#keepFinalState(session, replaced ? 'replaced' : 'expired')
       session.stream?.goodbye(
         replaced
           ? new KeeperError('E_FENCED', 'a newer process has this instance name')
@@ -105,7 +117,7 @@ export class SessionTable implements LocalSessions {
       // Only the sentence has the age and the memory of the program.
       const cause = exitCode === undefined ? undefined : { ...causeOf({ reason }), kind: 'exited' as const, exitCode }
       const finalState = { ...this.#finalState(session, 'left'), ...(short !== '' && { reason: short }), cause }
-      await this.#parts.log.leave(session, session.id, finalState)
+      await this.#parts.log.leave(session, session.id, session.isCompanion ? undefined : finalState)
     } catch (err) {
       // The lease expires anyway.
       this.#parts.logger.warn({ err, instance: session.identity.instance }, 'a leave was not written')
@@ -135,6 +147,7 @@ export class SessionTable implements LocalSessions {
 
   #drop(session: Session): void {
     this.#sessions.delete(String(session.id))
+    this.#companions.delete(String(session.id))
     if (this.#byPath.get(session.path) === session) this.#byPath.delete(session.path)
     // `ended` must be the last call to a feature. Clearing the stream first prevents a later `detached`.
     session.stream = undefined

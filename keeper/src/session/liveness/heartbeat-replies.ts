@@ -19,7 +19,7 @@ export class HeartbeatReplies {
     this.#table = table
     // An idle process would otherwise learn only with its next heartbeat that it should move.
     this.close = parts.member.onTrouble((trouble) => {
-      if (trouble && trouble.clients !== 'stay') for (const session of [...table.all()]) this.send(session)
+      if (trouble && trouble.clients !== 'stay') for (const session of [...table.streamed()]) this.send(session)
     })
   }
 

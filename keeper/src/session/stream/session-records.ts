@@ -44,6 +44,8 @@ export interface JoiningSession {
   readonly hadSession: boolean
   /** The greatest revision of this keeper cluster that the process has seen in a session; 0 if that is not known. */
   readonly seenRevision: number
+  /** As `Hello.is_companion`. */
+  readonly isCompanion?: boolean
   /** True while the stream is still open. */
   isWaiting(): boolean
 }
@@ -99,11 +101,11 @@ export class SessionLog {
     return this.#attempt(joining, () => this.#planAttach(joining, id, secret))
   }
 
-  /** Ends a session and stores its final state. Returns false if the session had already ended. */
+  /** Ends a session and stores its final state, if it has one. Returns false if the session had already ended. */
   async leave(
     joining: Pick<JoiningSession, 'namespace' | 'principal'>,
     id: bigint,
-    finalState: FinalStateRecord,
+    finalState: FinalStateRecord | undefined,
   ): Promise<boolean> {
     const kv = this.#get(sessionKey(joining.namespace, id))
     if (!kv) return false
@@ -111,7 +113,7 @@ export class SessionLog {
       principal: joining.principal,
       body: txnBody(
         [unchanged(kv.key, kv)],
-        [this.#putFinalState(joining.namespace, finalState), { kind: 'leaseRevoke', id }],
+        [...(finalState ? [this.#putFinalState(joining.namespace, finalState)] : []), { kind: 'leaseRevoke', id }],
       ),
     })
     return result.ok && result.succeeded
@@ -180,8 +182,15 @@ export class SessionLog {
       principal,
       principals: severalOf(joining),
       openedWallMs,
+      isCompanion: joining.isCompanion || undefined,
     }
     const at = { session: sessionKey(namespace, id), instance: instanceKey(namespace, identity) }
+    const outcome = { id, secret, record }
+    const opening: Operation[] = [
+      { kind: 'leaseGrant', id, ttlSeconds },
+      putOf(at.session, encodeRecord('session', record), id),
+    ]
+    if (joining.isCompanion) return { compares: [unchanged(at.session, undefined)], success: opening, outcome }
     // `holder` is the instance record of the session that has this instance name now, if there is one.
     const holder = this.#get(at.instance)
     this.#refuseReturn(joining, holder)
@@ -196,13 +205,12 @@ export class SessionLog {
     return {
       compares: [unchanged(at.session, undefined), unchanged(at.instance, holder)],
       success: [
-        { kind: 'leaseGrant', id, ttlSeconds },
-        putOf(at.session, encodeRecord('session', record), id),
+        ...opening,
         // Put before the old lease is revoked. The record then belongs to the new lease, and survives the revocation.
         putOf(at.instance, encodeRecord('instance', instance), id),
         ...this.#revokeOf(holder),
       ],
-      outcome: { id, secret, record },
+      outcome,
     }
   }
 
@@ -274,7 +282,8 @@ export class SessionLog {
    * the old process would open a new session, and the two would replace each other for ever.
    */
   #endedSessionError(joining: JoiningSession): KeeperError {
-    return this.#mayBeNewer(this.#get(instanceKey(joining.namespace, joining.identity)), joining)
+    return !joining.isCompanion &&
+      this.#mayBeNewer(this.#get(instanceKey(joining.namespace, joining.identity)), joining)
       ? newerProcessError()
       : new KeeperError('E_SESSION_UNKNOWN', 'the session ended or never existed')
   }

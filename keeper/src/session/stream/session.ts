@@ -34,6 +34,8 @@ export interface SessionInit {
   readonly attachedAt: MonotonicMs
   /** True if the process has the SDK of Keeper 0.1.0, which ignores commands. */
   readonly predatesCommands: boolean
+  /** As `Hello.is_companion`. */
+  readonly isCompanion?: boolean
 }
 
 /** The rows of the processes whose newest stream is, or was, at this member. */
@@ -60,6 +62,7 @@ export class Session {
   readonly openedWallMs: number
   readonly attachedAt: MonotonicMs
   readonly predatesCommands: boolean
+  readonly isCompanion: boolean
   /** Undefined until the process has reported its lifecycle state on this stream. */
   life: RowLife | undefined
   configs: RowConfigs | undefined
@@ -102,6 +105,7 @@ export class Session {
     this.openedWallMs = init.openedWallMs
     this.attachedAt = init.attachedAt
     this.predatesCommands = init.predatesCommands
+    this.isCompanion = init.isCompanion === true
   }
 
   get connected(): boolean {

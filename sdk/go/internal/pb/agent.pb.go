@@ -802,20 +802,21 @@ type AgentOrder struct {
 	Program    *AgentProgram          `protobuf:"bytes,4,opt,name=program,proto3" json:"program,omitempty"`
 	// The revision of the role file. The process gets it as the label `deployed`, which keeps the process from getting
 	// the configs of a newer program.
-	Revision      uint64          `protobuf:"varint,5,opt,name=revision,proto3" json:"revision,omitempty"`
-	IsJob         bool            `protobuf:"varint,6,opt,name=is_job,json=isJob,proto3" json:"is_job,omitempty"` // exit code 0 ends the generation
-	Job           *AgentJobRules  `protobuf:"bytes,7,opt,name=job,proto3,oneof" json:"job,omitempty"`
-	HasSlots      bool            `protobuf:"varint,8,opt,name=has_slots,json=hasSlots,proto3" json:"has_slots,omitempty"`
-	StartMs       uint64          `protobuf:"varint,9,opt,name=start_ms,json=startMs,proto3" json:"start_ms,omitempty"`                 // the timeout for the start
-	StopMs        uint64          `protobuf:"varint,10,opt,name=stop_ms,json=stopMs,proto3" json:"stop_ms,omitempty"`                   // the timeout for the stop
-	Why           string          `protobuf:"bytes,11,opt,name=why,proto3" json:"why,omitempty"`                                        // the cause of a stop or of the new generation, for people
-	Holder        *AgentHolder    `protobuf:"bytes,12,opt,name=holder,proto3,oneof" json:"holder,omitempty"`                            // the live session of this instance, if there is one
-	Pin           *AgentOrder_Pin `protobuf:"varint,13,opt,name=pin,proto3,enum=keeper.v1.AgentOrder_Pin,oneof" json:"pin,omitempty"`   // set if the instance is pinned to this host
-	StoreEpoch    *uint64         `protobuf:"varint,14,opt,name=store_epoch,json=storeEpoch,proto3,oneof" json:"store_epoch,omitempty"` // set if the keepers were restored from a snapshot
-	WantsStack    *bool           `protobuf:"varint,15,opt,name=wants_stack,json=wantsStack,proto3,oneof" json:"wants_stack,omitempty"` // the old process is unhealthy: call `AgentStack` before stopping it
-	Cause         *ProcessCause   `protobuf:"bytes,16,opt,name=cause,proto3,oneof" json:"cause,omitempty"`                              // `why` as data
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Revision       uint64          `protobuf:"varint,5,opt,name=revision,proto3" json:"revision,omitempty"`
+	IsJob          bool            `protobuf:"varint,6,opt,name=is_job,json=isJob,proto3" json:"is_job,omitempty"` // exit code 0 ends the generation
+	Job            *AgentJobRules  `protobuf:"bytes,7,opt,name=job,proto3,oneof" json:"job,omitempty"`
+	HasSlots       bool            `protobuf:"varint,8,opt,name=has_slots,json=hasSlots,proto3" json:"has_slots,omitempty"`
+	StartMs        uint64          `protobuf:"varint,9,opt,name=start_ms,json=startMs,proto3" json:"start_ms,omitempty"`                             // the timeout for the start
+	StopMs         uint64          `protobuf:"varint,10,opt,name=stop_ms,json=stopMs,proto3" json:"stop_ms,omitempty"`                               // the timeout for the stop
+	Why            string          `protobuf:"bytes,11,opt,name=why,proto3" json:"why,omitempty"`                                                    // the cause of a stop or of the new generation, for people
+	Holder         *AgentHolder    `protobuf:"bytes,12,opt,name=holder,proto3,oneof" json:"holder,omitempty"`                                        // the live session of this instance, if there is one
+	Pin            *AgentOrder_Pin `protobuf:"varint,13,opt,name=pin,proto3,enum=keeper.v1.AgentOrder_Pin,oneof" json:"pin,omitempty"`               // set if the instance is pinned to this host
+	StoreEpoch     *uint64         `protobuf:"varint,14,opt,name=store_epoch,json=storeEpoch,proto3,oneof" json:"store_epoch,omitempty"`             // set if the keepers were restored from a snapshot
+	WantsStack     *bool           `protobuf:"varint,15,opt,name=wants_stack,json=wantsStack,proto3,oneof" json:"wants_stack,omitempty"`             // the old process is unhealthy: call `AgentStack` before stopping it
+	Cause          *ProcessCause   `protobuf:"bytes,16,opt,name=cause,proto3,oneof" json:"cause,omitempty"`                                          // `why` as data
+	TakesCompanion *bool           `protobuf:"varint,17,opt,name=takes_companion,json=takesCompanion,proto3,oneof" json:"takes_companion,omitempty"` // every keeper knows `Hello.is_companion`; set if the program has `render`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *AgentOrder) Reset() {
@@ -958,6 +959,13 @@ func (x *AgentOrder) GetCause() *ProcessCause {
 		return x.Cause
 	}
 	return nil
+}
+
+func (x *AgentOrder) GetTakesCompanion() bool {
+	if x != nil && x.TakesCompanion != nil {
+		return *x.TakesCompanion
+	}
+	return false
 }
 
 // Why a process ended, stops or does not start. Programs decide by the cause; the sentence beside it is for people.
@@ -4278,7 +4286,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\tinventory\x18\x02 \x01(\v2\x19.keeper.v1.AgentInventoryH\x00R\tinventory\x123\n" +
 	"\asecrets\x18\x03 \x01(\v2\x17.keeper.v1.AgentSecretsH\x00R\asecrets\x12'\n" +
 	"\x03ask\x18\x04 \x01(\v2\x13.keeper.v1.AgentAskH\x00R\x03askB\x06\n" +
-	"\x04kind\"\xa7\x06\n" +
+	"\x04kind\"\xe9\x06\n" +
 	"\n" +
 	"AgentOrder\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x12.\n" +
@@ -4301,7 +4309,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"storeEpoch\x88\x01\x01\x12$\n" +
 	"\vwants_stack\x18\x0f \x01(\bH\x04R\n" +
 	"wantsStack\x88\x01\x01\x122\n" +
-	"\x05cause\x18\x10 \x01(\v2\x17.keeper.v1.ProcessCauseH\x05R\x05cause\x88\x01\x01\"X\n" +
+	"\x05cause\x18\x10 \x01(\v2\x17.keeper.v1.ProcessCauseH\x05R\x05cause\x88\x01\x01\x12,\n" +
+	"\x0ftakes_companion\x18\x11 \x01(\bH\x06R\x0etakesCompanion\x88\x01\x01\"X\n" +
 	"\x04Want\x12\x14\n" +
 	"\x10WANT_UNSPECIFIED\x10\x00\x12\f\n" +
 	"\bWANT_RUN\x10\x01\x12\x0e\n" +
@@ -4318,7 +4327,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x04_pinB\x0e\n" +
 	"\f_store_epochB\x0e\n" +
 	"\f_wants_stackB\b\n" +
-	"\x06_cause\"\x8a\x06\n" +
+	"\x06_causeB\x12\n" +
+	"\x10_takes_companion\"\x8a\x06\n" +
 	"\fProcessCause\x120\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1c.keeper.v1.ProcessCause.KindR\x04kind\x12 \n" +
 	"\texit_code\x18\x02 \x01(\rH\x00R\bexitCode\x88\x01\x01\x12\x1b\n" +

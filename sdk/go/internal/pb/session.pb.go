@@ -629,7 +629,10 @@ type Hello struct {
 	HadSession bool           `protobuf:"varint,13,opt,name=had_session,json=hadSession,proto3" json:"had_session,omitempty"`
 	Types      []*ConfigTypes `protobuf:"bytes,14,rep,name=types,proto3" json:"types,omitempty"`
 	// The greatest revision of the last welcome and of the pushes since. Keepers that lack it have lost changes.
-	SeenRevision  uint64 `protobuf:"varint,15,opt,name=seen_revision,json=seenRevision,proto3" json:"seen_revision,omitempty"`
+	SeenRevision uint64 `protobuf:"varint,15,opt,name=seen_revision,json=seenRevision,proto3" json:"seen_revision,omitempty"`
+	// An agent gets the configs and lists for the rendered files of a program that has joined by itself. This session
+	// leaves the instance name to that program. An older keeper would not, so see `AgentOrder.takes_companion`.
+	IsCompanion   bool `protobuf:"varint,16,opt,name=is_companion,json=isCompanion,proto3" json:"is_companion,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -769,6 +772,13 @@ func (x *Hello) GetSeenRevision() uint64 {
 	return 0
 }
 
+func (x *Hello) GetIsCompanion() bool {
+	if x != nil {
+		return x.IsCompanion
+	}
+	return false
+}
+
 // Identifies a process. `cluster/role/instance` is its name, which one live process holds at a time.
 type ProcessIdentity struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -891,9 +901,12 @@ type HeldConfig struct {
 	AtUnixMs uint64   `protobuf:"varint,7,opt,name=at_unix_ms,json=atUnixMs,proto3" json:"at_unix_ms,omitempty"`
 	Taken    string   `protobuf:"bytes,8,opt,name=taken,proto3" json:"taken,omitempty"` // written | signalled, if an agent delivered a file and no ack is possible
 	// The start-only keys whose value differs from the one that the program has read, as JSON Pointers; at most 100.
-	RestartFor    []string `protobuf:"bytes,9,rep,name=restart_for,json=restartFor,proto3" json:"restart_for,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	RestartFor []string `protobuf:"bytes,9,rep,name=restart_for,json=restartFor,proto3" json:"restart_for,omitempty"`
+	// The value in the program's files, if they were put back after this one had failed.
+	RunningRevision uint64 `protobuf:"varint,10,opt,name=running_revision,json=runningRevision,proto3" json:"running_revision,omitempty"`
+	RunningHash     string `protobuf:"bytes,11,opt,name=running_hash,json=runningHash,proto3" json:"running_hash,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *HeldConfig) Reset() {
@@ -987,6 +1000,20 @@ func (x *HeldConfig) GetRestartFor() []string {
 		return x.RestartFor
 	}
 	return nil
+}
+
+func (x *HeldConfig) GetRunningRevision() uint64 {
+	if x != nil {
+		return x.RunningRevision
+	}
+	return 0
+}
+
+func (x *HeldConfig) GetRunningHash() string {
+	if x != nil {
+		return x.RunningHash
+	}
+	return ""
 }
 
 // The types into which a process decodes one config. It replaces an earlier report. A process that reports no type
@@ -1832,7 +1859,10 @@ type ConfigChange struct {
 	// revision of the Push.
 	Check []byte `protobuf:"bytes,10,opt,name=check,proto3" json:"check,omitempty"`
 	// Which keys a program reads only at its start. PROTOCOL.md has the form of these rules.
-	StartOnly     []string `protobuf:"bytes,11,rep,name=start_only,json=startOnly,proto3" json:"start_only,omitempty"`
+	StartOnly []string `protobuf:"bytes,11,rep,name=start_only,json=startOnly,proto3" json:"start_only,omitempty"`
+	// The format and the extension of the config's base file, as `ini.cnf`, for a client that writes the value to a file.
+	// Empty where the extension of that file says all, and from keepers before 0.14.0.
+	Syntax        string `protobuf:"bytes,12,opt,name=syntax,proto3" json:"syntax,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1942,6 +1972,13 @@ func (x *ConfigChange) GetStartOnly() []string {
 		return x.StartOnly
 	}
 	return nil
+}
+
+func (x *ConfigChange) GetSyntax() string {
+	if x != nil {
+		return x.Syntax
+	}
+	return ""
 }
 
 // A push larger than one chunk: the serialized Push in pieces, in order, not interleaved with another push.
@@ -4177,7 +4214,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"assignment\x122\n" +
 	"\aresults\x18\v \x01(\v2\x16.keeper.v1.ResultBatchH\x00R\aresults\x12+\n" +
 	"\x06queued\x18\f \x01(\v2\x11.keeper.v1.QueuedH\x00R\x06queuedB\x06\n" +
-	"\x04kind\"\x95\x04\n" +
+	"\x04kind\"\xb8\x04\n" +
 	"\x05Hello\x12\x1a\n" +
 	"\bprotocol\x18\x01 \x01(\rR\bprotocol\x12\x1a\n" +
 	"\bfeatures\x18\x02 \x01(\x04R\bfeatures\x12\x10\n" +
@@ -4197,7 +4234,8 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\vhad_session\x18\r \x01(\bR\n" +
 	"hadSession\x12,\n" +
 	"\x05types\x18\x0e \x03(\v2\x16.keeper.v1.ConfigTypesR\x05types\x12#\n" +
-	"\rseen_revision\x18\x0f \x01(\x04R\fseenRevision\"\xbf\x03\n" +
+	"\rseen_revision\x18\x0f \x01(\x04R\fseenRevision\x12!\n" +
+	"\fis_companion\x18\x10 \x01(\bR\visCompanion\"\xbf\x03\n" +
 	"\x0fProcessIdentity\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x12\n" +
 	"\x04role\x18\x02 \x01(\tR\x04role\x12\x1a\n" +
@@ -4213,7 +4251,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +
 	"\x0eAddressesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x89\x02\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xd7\x02\n" +
 	"\n" +
 	"HeldConfig\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1f\n" +
@@ -4227,7 +4265,10 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"at_unix_ms\x18\a \x01(\x04R\batUnixMs\x12\x14\n" +
 	"\x05taken\x18\b \x01(\tR\x05taken\x12\x1f\n" +
 	"\vrestart_for\x18\t \x03(\tR\n" +
-	"restartFor\"N\n" +
+	"restartFor\x12)\n" +
+	"\x10running_revision\x18\n" +
+	" \x01(\x04R\x0frunningRevision\x12!\n" +
+	"\frunning_hash\x18\v \x01(\tR\vrunningHash\"N\n" +
 	"\vConfigTypes\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12+\n" +
 	"\x05types\x18\x02 \x03(\v2\x15.keeper.v1.ConfigTypeR\x05types\"7\n" +
@@ -4298,7 +4339,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\vstore_epoch\x18\x01 \x01(\x04R\n" +
 	"storeEpoch\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x121\n" +
-	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\xae\x02\n" +
+	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\xc6\x02\n" +
 	"\fConfigChange\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x12\x12\n" +
@@ -4312,7 +4353,8 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x05check\x18\n" +
 	" \x01(\fR\x05check\x12\x1d\n" +
 	"\n" +
-	"start_only\x18\v \x03(\tR\tstartOnly\"Z\n" +
+	"start_only\x18\v \x03(\tR\tstartOnly\x12\x16\n" +
+	"\x06syntax\x18\f \x01(\tR\x06syntax\"Z\n" +
 	"\tPushChunk\x12\x1f\n" +
 	"\vtotal_bytes\x18\x01 \x01(\x04R\n" +
 	"totalBytes\x12\x16\n" +

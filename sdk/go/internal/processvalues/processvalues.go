@@ -13,7 +13,7 @@ import (
 var (
 	// A keeper escapes the $ of such a text inside a secret, so a search of the JSON text never finds it there.
 	opening     = []byte("${ref:process#")
-	placeholder = regexp.MustCompile(`\$\{ref:process#/(instance|data|ports/\w+)\}`)
+	placeholder = regexp.MustCompile(`\$\{ref:process#/(instance|address|data|ports/\w+)\}`)
 	// A JSON string, with the colon that makes it a key.
 	jsonString = regexp.MustCompile(`"(?:[^"\\]|\\.)*":?`)
 )
@@ -57,7 +57,10 @@ func (v *Values) lookUp(what string) (value any, lack string) {
 		return v.Instance, ""
 	}
 	variable := "KEEPER_DATA_DIR"
-	if what == "data" && v.Env(variable) != "" {
+	if what == "address" {
+		variable = "KEEPER_ADDRESS"
+	}
+	if (what == "data" || what == "address") && v.Env(variable) != "" {
 		return v.Env(variable), ""
 	}
 	if name, isPort := strings.CutPrefix(what, "ports/"); isPort {

@@ -1,7 +1,7 @@
 /** Files, ports and child processes of a simulated computer. `plugin.ts` says what each export stands in for. */
 
 import { EventEmitter } from 'node:events'
-import type { Rendering } from '../../../../agent/src/files/config-files.js'
+import type { Rendering } from '../../../../agent/src/files/file-set.js'
 import { limits } from '../../../../agent/src/limits.js'
 import type { ProbeTarget } from '../../../../agent/src/proxy/probe.js'
 import type { Spent } from '../../../../agent/src/system/tree.js'

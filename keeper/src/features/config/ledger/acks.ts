@@ -3,8 +3,8 @@
 import type { AckBatch__Output, HeldConfig__Output } from '@keeper/proto'
 import { toSafe } from '@keeper/proto'
 import { differs } from '../../../model/clocks.js'
-import { noKeys, restartKeysOf } from '../../../session/hub/hello.js'
-import { State, type StateNumber, stateOfAck, takenOf } from '../../../session/types.js'
+import { noKeys, restartKeysOf, runningOf } from '../../../session/hub/hello.js'
+import { isRefusal, State, type StateNumber, stateOfAck, takenOf } from '../../../session/types.js'
 import { cutReason } from '../../../session/wire/names.js'
 import type { Outbox, Subscription } from '../push/outbox.js'
 
@@ -18,8 +18,6 @@ interface PushAck {
 
 /** Called for a config that a process refuses or fails on. */
 export type OnRefused = (subscription: Subscription) => void
-
-const isRefusal = (state: StateNumber): boolean => state === State.rejected || state === State.failed
 
 function callIfRefused(subscription: Subscription | undefined, onRefused: OnRefused): void {
   if (subscription && isRefusal(subscription.state)) onRefused(subscription)
@@ -112,10 +110,11 @@ function applyConfigReport(
   if (!subscription) return false
   const isOfThisPush = isAnswer && subscription.pushRevision === revision
   if (!isOfThisPush && !isLastSent(subscription, held)) return false
-  subscription.runHash = held.hash
+  const running = runningOf(held)
+  subscription.runHash = running?.hash ?? held.hash
   subscription.taken = takenOf(held.taken)
   subscription.restartFor = restartKeysOf(held)
-  subscription.runRevision = toSafe(held.revision)
+  subscription.runRevision = running?.revision ?? toSafe(held.revision)
   const state = stateOfAck(held.state)
   if (state !== State.unknown) subscription.state = state
   if (!isOfThisPush || held.reason !== '') subscription.reason = cutReason(held.reason, reasonBytesMax)

@@ -13,7 +13,7 @@ import type { StoreReader } from '../../../store/types.js'
 import { outboxOf } from '../push/outbox.js'
 
 function reasonOf(session: Session): string | undefined {
-  for (const { interest, restartReason } of outboxOf(session)?.subscriptions ?? [])
+  for (const { interest, restartReason } of outboxOf(session)?.rows ?? [])
     if (restartReason !== undefined) return `${interest.name}: ${restartReason}`
   return undefined
 }
@@ -50,6 +50,7 @@ export class RestartRequests implements Controller {
 
   /** Call it when a process has reported on its configs. */
   check(session: Session): void {
+    if (session.isCompanion) return
     if (!(DEPLOYED_LABEL in session.labels) || session.namespace !== DEFAULT_NAMESPACE || !this.#differs(session))
       return
     this.#due.add(session)

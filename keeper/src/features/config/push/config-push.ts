@@ -26,6 +26,7 @@ import type { Masking } from '../../../session/wire/free-text.js'
 import { TakenKeys } from '../keys/taken-keys.js'
 import { applyAckBatch } from '../ledger/acks.js'
 import { ClusterLedger } from '../ledger/cluster-ledger.js'
+import { FileReports } from '../ledger/file-reports.js'
 import type { Readers } from '../ledger/http-readers.js'
 import { RestartRequests } from '../ledger/restart-requests.js'
 import { Ahead } from './ahead.js'
@@ -66,6 +67,7 @@ export class ConfigPush implements SessionFeature {
     acks: (session, { acks }) => acks && this.#acks(session, acks),
     subscribe: (session, frame) => frame.subscribe && this.#subscribe(session, frame.subscribe),
   }
+  readonly ofCompanions = ['acks', 'subscribe'] as const
   readonly metrics: readonly Reading[] = [
     {
       name: 'keeper_push_changes_encoded_total',
@@ -91,6 +93,7 @@ export class ConfigPush implements SessionFeature {
   /** Which keys the processes of all members take. */
   readonly keys: TakenKeys
   readonly restartRequests: RestartRequests
+  readonly fileReports: FileReports
   readonly wentBack: WentBack
   readonly #ahead: Ahead
   readonly #findStartOnly: ReturnType<typeof startOnlyFinder>
@@ -105,6 +108,7 @@ export class ConfigPush implements SessionFeature {
     this.cluster = new ClusterLedger(parts)
     this.keys = new TakenKeys(parts)
     this.restartRequests = new RestartRequests(parts.member.store, parts.hub.sessions)
+    this.fileReports = new FileReports(parts, (session) => this.restartRequests.check(session))
     this.wentBack = new WentBack(parts.member.store, parts.clock, parts.logger)
     this.#ahead = new Ahead(parts, this.wentBack)
     this.#findStartOnly = startOnlyFinder(parts.member.store)
@@ -193,6 +197,7 @@ export class ConfigPush implements SessionFeature {
       else if (hello.clusterId !== '') this.#ahead.foreignHello(outbox, hello)
     })
     this.keys.record(outbox, hello.types)
+    this.fileReports.opened(session)
     this.restartRequests.check(session)
     this.#parts.ledger.changedAll()
     return subscribed
@@ -219,6 +224,7 @@ export class ConfigPush implements SessionFeature {
     }
     const outbox = outboxOf(session)
     if (outbox) this.#changes.ended(outbox)
+    if (outbox) this.fileReports.ended(outbox)
     if (outbox) this.wentBack.ended(outbox)
     session.configs = undefined
   }
@@ -231,7 +237,7 @@ export class ConfigPush implements SessionFeature {
   }
 
   *#outboxes(): Iterable<Outbox> {
-    for (const session of this.#parts.hub.sessions.all()) {
+    for (const session of this.#parts.hub.streamed()) {
       const outbox = outboxOf(session)
       if (outbox) yield outbox
     }
@@ -249,6 +255,7 @@ export class ConfigPush implements SessionFeature {
     this.#acksIgnored += applyAckBatch(outbox, batch, clock.wall(), limits.reasonBytesMax, refused)
     if (this.#ahead.acks(outbox, batch)) this.#changes.pump(outbox)
     this.restartRequests.check(session)
+    this.fileReports.check(session)
     ledger.changed()
   }
 
@@ -267,6 +274,7 @@ export class ConfigPush implements SessionFeature {
     const subscribed = subscribe(this.#parts, outbox, frame.names, held, () => this.#ahead.subscribe(outbox, held))
     this.keys.record(outbox, frame.types)
     this.restartRequests.check(session)
+    this.fileReports.check(session)
     session.stream?.control({ subscribed: { id: frame.id, ...subscribed } })
     this.#changes.pump(outbox)
     ledger.changed()

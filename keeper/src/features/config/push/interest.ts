@@ -283,6 +283,7 @@ export class InterestIndex<S extends Subscriber> {
 const isSame = (a: Target, b: Target): boolean =>
   a.hash === b.hash &&
   a.kind === b.kind &&
+  a.syntax === b.syntax &&
   a.revision === b.revision &&
   a.late?.revision === b.late?.revision &&
   isDeepStrictEqual(a.startOnly, b.startOnly)

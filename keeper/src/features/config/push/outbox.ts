@@ -11,7 +11,7 @@ import { startOnlyText } from '../../../model/start-only.js'
 import { noKeys } from '../../../session/hub/hello.js'
 import type { RowConfigs } from '../../../session/stream/row.js'
 import type { Session } from '../../../session/stream/session.js'
-import { type LedgerEntry, State, type StateNumber, stateNames, type Taken } from '../../../session/types.js'
+import { isRefusal, type LedgerEntry, State, type StateNumber, stateNames, type Taken } from '../../../session/types.js'
 import type { ConfigTypes } from '../keys/config-types.js'
 import type { Frames } from './chunk-frames.js'
 import type { Group, Interest, Subscriber } from './interest.js'
@@ -39,10 +39,14 @@ export const wouldRoundReason =
 /** The outbox in a session's row. */
 export const outboxOf = ({ configs }: Session): Outbox | undefined => configs as Outbox | undefined
 
+const noRows: readonly Subscription[] = []
+
 export class Outbox implements RowConfigs {
   readonly session: Session
   /** Sorted by name, so that equal sets of changes reach the same node of the push cache. */
   readonly subscriptions: Subscription[] = []
+  /** The rows of the configs that the agent renders for this process. No push goes to them. See `FileReports`. */
+  files: readonly Subscription[] = noRows
   /** When the next staggered push is due; 0 if none is waiting. */
   dueAt = 0 as MonotonicMs
   dueUnixMs = 0
@@ -77,18 +81,22 @@ export class Outbox implements RowConfigs {
     return storeEpoch >= this.storeEpoch && storeEpoch <= this.pushEpoch
   }
 
+  get rows(): readonly Subscription[] {
+    return this.files.length === 0 ? this.subscriptions : [...this.subscriptions, ...this.files]
+  }
+
   entries(): LedgerEntry[] {
-    return this.subscriptions.filter((row) => row.listed).map((row) => row.entry())
+    return this.rows.filter((row) => row.listed).map((row) => row.entry())
   }
 
   /** A process that keeps a value which the keepers have lost is not behind. The problem `went-back` names it. */
   unapplied(): LedgerEntry[] {
-    return this.subscriptions.filter((row) => !row.current && row.listed && !row.isWithheld).map((row) => row.entry())
+    return this.rows.filter((row) => !row.current && row.listed && !row.isWithheld).map((row) => row.entry())
   }
 
   progress(): 'applied' | 'sent' | 'other' {
     let progress: 'applied' | 'sent' = 'applied'
-    for (const row of this.subscriptions) {
+    for (const row of this.rows) {
       if (row.current || !row.listed || row.isWithheld) continue
       if (row.state !== State.sent || lacks(row.hash, row.group.target) || this.wouldRound(row)) return 'other'
       progress = 'sent'
@@ -326,8 +334,14 @@ export class Subscription implements Subscriber {
     return types && keys.length > 0 && keys.length < RESTART_KEYS_MAX ? keys.filter((key) => types.mayTake(key)) : keys
   }
 
-  /** Does it have a row in the ledger? A process that waits for a missing config has none. */
+  /** Does it have a row in the ledger? A process that waits for a missing config has none, nor has a companion. */
   get listed(): boolean {
+    const { outbox, interest } = this
+    if (outbox.session.isCompanion) return false
+    const file = outbox.files.length === 0 ? undefined : outbox.files.find((row) => row.interest === interest)
+    const own = file && outbox.find(interest.name)
+    // A config that comes both by the SDK and as a file shows the worse of its two rows.
+    if (own && this !== (own.current || isRefusal(file.state) ? file : own)) return false
     return this.group.target.kind === 'value' || this.push > 0 || this.runHash !== ''
   }
 

@@ -17,7 +17,7 @@ import { PushCache } from './push-cache.js'
 import { SecretValues } from './secret-values.js'
 
 export interface ConfigPushOptions {
-  readonly hub: Pick<SessionHub, 'sessions' | 'remoteSessions' | 'stats'>
+  readonly hub: Pick<SessionHub, 'sessions' | 'streamed' | 'remoteSessions' | 'stats'>
   readonly member: Member
   readonly clock: Clock
   readonly logger: Logger

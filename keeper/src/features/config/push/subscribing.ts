@@ -101,7 +101,8 @@ function recordHeld(subscription: Subscription, held: ReportedVersion, storeEpoc
   subscription.hash = subscription.runHash = hash
   // Revisions of another store epoch are not comparable. They become the live revision for an equal value, or else 0.
   subscription.revision = held.storeEpoch === storeEpoch ? held.revision : hash === target.hash ? target.revision : 0
-  subscription.runRevision = subscription.revision
+  subscription.runRevision = held.running?.revision ?? subscription.revision
+  if (held.running) subscription.runHash = held.running.hash
   subscription.state = held.state
   subscription.taken = held.taken
   subscription.restartFor = held.restartFor

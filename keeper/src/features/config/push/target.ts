@@ -4,6 +4,7 @@ import { ALL_KEYS } from '@keeper/proto/wire'
 import type { KeeperError } from '../../../base/errors.js'
 import type { ConfigRecord, ConfigVariant } from '../../../model/records/config.js'
 import { startOnlyOf } from '../../../model/start-only.js'
+import { syntaxOf } from '../compile/formats/syntax.js'
 import type { Filled } from './secret-values.js'
 
 export interface Target {
@@ -30,6 +31,8 @@ export interface Target {
   readonly storedHash?: string
   /** The rules for start-only keys; absent if there are none. */
   readonly startOnly?: readonly string[]
+  /** As `ConfigChange.syntax`. */
+  readonly syntax?: string
   /** A delta from another value, sent instead of the value. */
   readonly delta?: Delta
   /** Why the value is missing: a secret cannot be decrypted. */
@@ -97,7 +100,14 @@ export function targetOf(
   // A variant's revision is 0 if the variant got its value in this very record.
   const revision = variant.revision || modRevision
   const startOnly = startOnlyOf(record)
-  const value = { name, kind: 'value', hash: variant.hash, ...(startOnly && { startOnly }) } as const
+  const syntax = syntaxOf(record.files[0])
+  const value = {
+    name,
+    kind: 'value',
+    hash: variant.hash,
+    ...(startOnly && { startOnly }),
+    ...(syntax && { syntax }),
+  } as const
   const at = (revision: number): Target => ({ ...value, revision, committedUnixMs: committedMs(revision) })
   return revision < modRevision ? { ...at(revision), late: at(modRevision) } : at(revision)
 }

@@ -29,8 +29,8 @@ export class ValueChanges {
   readonly #waiting = new Set<Outbox>()
   /** Processes whose push goes on in the next turn of the event loop. */
   #paused = new Set<Outbox>()
-  /** The processes that keep their pre-restore configs, by path. See `updateKeepsConfigs`. */
-  readonly #kept = new Map<string, Outbox>()
+  /** The processes that keep their pre-restore configs. See `updateKeepsConfigs`. */
+  readonly #kept = new Set<Outbox>()
   #cancelPause: CancelTimer = () => {}
 
   /** `outboxes` returns the outbox (push state) of every session. */
@@ -63,8 +63,8 @@ export class ValueChanges {
     const { identity, labels } = outbox.session
     const path = pathOf(identity)
     outbox.keepsConfigs = keepsConfigs(member.store, storeEpoch, path, labels)
-    if (outbox.keepsConfigs) this.#kept.set(path, outbox)
-    else this.#kept.delete(path)
+    if (outbox.keepsConfigs) this.#kept.add(outbox)
+    else this.#kept.delete(outbox)
   }
 
   updateStartOnly(outbox: Outbox): void {
@@ -77,8 +77,7 @@ export class ValueChanges {
   }
 
   ended(outbox: Outbox): void {
-    const path = pathOf(outbox.session.identity)
-    if (this.#kept.get(path) === outbox) this.#kept.delete(path)
+    this.#kept.delete(outbox)
   }
 
   /** Sends a process what it lacks. A failure ends its own stream and no other. */
@@ -158,9 +157,11 @@ export class ValueChanges {
       }
     } else if (kind === 'placement') {
       // A new placement may change the process's program, and so end the keeping of its pre-restore configs.
-      const outbox = this.#kept.get(path)
-      if (outbox) this.updateKeepsConfigs(outbox)
-      if (outbox) this.pump(outbox)
+      for (const outbox of this.#kept) {
+        if (outbox.session.path !== path) continue
+        this.updateKeepsConfigs(outbox)
+        this.pump(outbox)
+      }
     } else if (kind === 'session') ledger.changedAll()
   }
 
@@ -188,7 +189,8 @@ export class ValueChanges {
     if (isDeepStrictEqual(before, interest.selectors)) return
     const frame = { subscribed: { selectors: [{ name: interest.name, labels: interest.selectors }] } }
     for (const { members } of interest.groups.values())
-      for (const { outbox } of members) if (outbox.takesSelectors) outbox.session.stream?.control(frame)
+      for (const { outbox } of members)
+        if (outbox.takesSelectors && outbox.find(interest.name)) outbox.session.stream?.control(frame)
   }
 
   /** Logs errors instead of throwing, so that a bad record or listener cannot stop the member from applying entries. */

@@ -65,12 +65,14 @@ export interface AgentOrder {
   'storeEpoch'?: (number | string | Long);
   'wantsStack'?: (boolean);
   'cause'?: (_keeper_v1_ProcessCause | null);
+  'takesCompanion'?: (boolean);
   '_job'?: "job";
   '_holder'?: "holder";
   '_pin'?: "pin";
   '_storeEpoch'?: "storeEpoch";
   '_wantsStack'?: "wantsStack";
   '_cause'?: "cause";
+  '_takesCompanion'?: "takesCompanion";
 }
 
 export interface AgentOrder__Output {
@@ -90,10 +92,12 @@ export interface AgentOrder__Output {
   'storeEpoch'?: (string);
   'wantsStack'?: (boolean);
   'cause'?: (_keeper_v1_ProcessCause__Output | null);
+  'takesCompanion'?: (boolean);
   '_job'?: "job";
   '_holder'?: "holder";
   '_pin'?: "pin";
   '_storeEpoch'?: "storeEpoch";
   '_wantsStack'?: "wantsStack";
   '_cause'?: "cause";
+  '_takesCompanion'?: "takesCompanion";
 }

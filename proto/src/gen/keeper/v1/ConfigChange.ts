@@ -14,6 +14,7 @@ export interface ConfigChange {
   'delta'?: (Buffer | Uint8Array | string);
   'check'?: (Buffer | Uint8Array | string);
   'startOnly'?: (string)[];
+  'syntax'?: (string);
 }
 
 export interface ConfigChange__Output {
@@ -28,4 +29,5 @@ export interface ConfigChange__Output {
   'delta': (Buffer);
   'check': (Buffer);
   'startOnly': (string)[];
+  'syntax': (string);
 }

@@ -13,6 +13,8 @@ export interface HeldConfig {
   'atUnixMs'?: (number | string | Long);
   'taken'?: (string);
   'restartFor'?: (string)[];
+  'runningRevision'?: (number | string | Long);
+  'runningHash'?: (string);
 }
 
 export interface HeldConfig__Output {
@@ -25,4 +27,6 @@ export interface HeldConfig__Output {
   'atUnixMs': (string);
   'taken': (string);
   'restartFor': (string)[];
+  'runningRevision': (string);
+  'runningHash': (string);
 }

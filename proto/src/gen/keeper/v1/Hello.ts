@@ -21,6 +21,7 @@ export interface Hello {
   'hadSession'?: (boolean);
   'types'?: (_keeper_v1_ConfigTypes)[];
   'seenRevision'?: (number | string | Long);
+  'isCompanion'?: (boolean);
 }
 
 export interface Hello__Output {
@@ -39,4 +40,5 @@ export interface Hello__Output {
   'hadSession': (boolean);
   'types': (_keeper_v1_ConfigTypes__Output)[];
   'seenRevision': (string);
+  'isCompanion': (boolean);
 }

@@ -134,8 +134,7 @@ export const deployProperties = {
         '^[a-z]\\w*(?:/[!-~]*)?$',
       ),
       render: map(
-        'For a program without the SDK: configs to keep as files, as `{ push/gate: gate.json }`. ' +
-          '`NAME#/pointer` writes a part of a config.',
+        'Configs to keep as files, as `{ push/gate: gate.json }`. ' + '`NAME#/pointer` writes a part of a config.',
         '/',
         text('The file. Its extension chooses the format.'),
         100,

@@ -1,0 +1,148 @@
+/** Remembers the last set of files that a program has run with, and the sets that it has refused since. */
+
+import type { ProgramMemory } from '@keeper/sdk'
+import { reasonOf } from '../errors.js'
+import { limits } from '../limits.js'
+import { type FileSet, hashesOf, hashOf, hasTexts } from './file-set.js'
+
+/**
+ * How a set has failed. `declined`: the program has kept its old files. `killed`: it has ended by SIGKILL, which may
+ * have come from outside. `harmed`: it has ended by itself, or is not up.
+ */
+export type Failure = 'declined' | 'killed' | 'harmed'
+
+/**
+ * How sure it is that a refused set was the cause.
+ * - `firm`: the program does not get the set again.
+ * - `declined`: no start uses the set. A person may have freed a port, so a restart repeats the reload.
+ * - `tentative`: no start uses the set. A program that runs gets it once more.
+ * - `retried`: that second attempt has begun.
+ * - `open`: the proven set has failed too, so the next start tries this one.
+ */
+export type Blame = 'firm' | 'declined' | 'tentative' | 'retried' | 'open'
+
+export interface Refusal {
+  /** The `source` of the set, or a hash of its texts if only its lists were new. */
+  readonly key: string
+  readonly blame: Blame
+  readonly reason: string
+}
+
+/** Later releases read this, so its keys must not change. */
+interface Stored {
+  readonly proven?: Pick<FileSet, 'files' | 'source' | 'place'> | undefined
+  readonly refusals: readonly Refusal[]
+}
+
+const textsKeyOf = ({ hashes }: FileSet): string => hashOf(JSON.stringify(hashes))
+
+function blameFor(failure: Failure, before: Blame | undefined, isList: boolean): Blame {
+  if (failure === 'declined') return 'declined'
+  if (before === 'retried') return 'firm'
+  return before === 'open' || failure === 'killed' || isList ? 'tentative' : 'firm'
+}
+
+export class ProvenFiles {
+  /** Resolves when the memory of earlier runs is read. */
+  readonly loaded: Promise<void>
+  readonly #memory: ProgramMemory | undefined
+  readonly #tell: (line: string) => void
+  #set: FileSet | undefined
+  #refusals: readonly Refusal[] = []
+  #saved: Promise<void> = Promise.resolve()
+
+  /** Without `memory`, nothing outlasts this object. */
+  constructor(memory: ProgramMemory | undefined, tell: (line: string) => void) {
+    this.#memory = memory
+    this.#tell = tell
+    this.loaded = this.#load()
+  }
+
+  get set(): FileSet | undefined {
+    return this.#set
+  }
+
+  /** Resolves when all changes are on disk, or have failed to get there. */
+  get saved(): Promise<void> {
+    return this.#saved
+  }
+
+  refusalOf(set: FileSet): Refusal | undefined {
+    if (hasTexts(this.#set?.hashes, set)) return undefined
+    const keys = [set.source, textsKeyOf(set)]
+    return this.#refusals.find(({ key }) => keys.includes(key))
+  }
+
+  mayStart(set: FileSet): boolean {
+    const blame = this.refusalOf(set)?.blame
+    return blame === undefined || blame === 'retried' || blame === 'open'
+  }
+
+  /** The program has run with `set`. */
+  prove(set: FileSet): void {
+    this.forgive(set)
+    if (hasTexts(this.#set?.hashes, set) && this.#set?.source === set.source) return
+    this.#set = set
+    this.#save()
+  }
+
+  /** The program has taken `set` after all. */
+  forgive(set: FileSet): void {
+    const refusal = this.refusalOf(set)
+    if (refusal) this.#keep(this.#refusals.filter((one) => one !== refusal))
+  }
+
+  /** `isListUpdate`: the program has taken the same configs with other lists. */
+  refuse(set: FileSet, failure: Failure, reason: string, isListUpdate: boolean): void {
+    if (hasTexts(this.#set?.hashes, set)) {
+      if (failure === 'harmed') this.reopen()
+      return
+    }
+    const before = this.refusalOf(set)
+    const isList = isListUpdate || set.source === this.#set?.source
+    const key = isList ? textsKeyOf(set) : set.source
+    const others = this.#refusals.filter((one) => one !== before)
+    // A list that keeps changing must not push the refusal of a config out.
+    const refusal = { key, blame: blameFor(failure, before?.blame, isList), reason }
+    const room = limits.refusedSetsMax - 1
+    this.#keep(isList ? [...others.slice(0, room), refusal] : [refusal, ...others.slice(0, room)])
+  }
+
+  retry(set: FileSet): void {
+    const refusal = this.refusalOf(set)
+    this.#keep(this.#refusals.map((one) => (one === refusal ? { ...one, blame: 'retried' } : one)))
+  }
+
+  /** No set works, so the files may not be the cause. */
+  reopen(): void {
+    if (this.#refusals.some(({ blame }) => blame !== 'open'))
+      this.#keep(this.#refusals.map((one) => ({ ...one, blame: 'open' })))
+  }
+
+  /** The program has taken the newest configs. A refused change that is published again gets a new attempt. */
+  forgetRefusals(): void {
+    if (this.#refusals.length > 0) this.#keep([])
+  }
+
+  #keep(refusals: readonly Refusal[]): void {
+    this.#refusals = refusals
+    this.#save()
+  }
+
+  async #load(): Promise<void> {
+    const found = await this.#memory?.load()
+    if (!found) return
+    const { proven, refusals } = JSON.parse(found.text) as Stored
+    this.#set = proven && { ...proven, hashes: hashesOf(proven.files), configs: found.configs }
+    this.#refusals = refusals
+  }
+
+  #save(): void {
+    const set = this.#set
+    const proven = set && { files: set.files, source: set.source, place: set.place }
+    const text = JSON.stringify({ proven, refusals: this.#refusals } satisfies Stored)
+    this.#saved = this.#saved
+      .then(() => this.#memory?.save({ configs: set?.configs ?? {}, text }))
+      .catch((error: unknown) => this.#tell(`its proven files are not saved: ${reasonOf(error)}`))
+  }
+}

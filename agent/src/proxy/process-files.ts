@@ -1,0 +1,55 @@
+/** Connects the rendered files of one process to the state and the reports of its agent. */
+
+import type { ProgramMemory } from '@keeper/sdk'
+import { ConfigFiles } from '../files/config-files.js'
+import { filesOnDisk } from '../files/rendered.js'
+import type { Host } from '../host.js'
+import { limits } from '../limits.js'
+import type { Report } from '../protocol.js'
+import { keyOf } from '../state/last-good.js'
+import type { Launch, Saved } from '../state/saved-state.js'
+import type { Running } from '../supervise/running.js'
+
+export interface ProcessOptions {
+  readonly host: Host
+  readonly launch: Launch
+  readonly saved: Saved
+  running(): Running | undefined
+  /** Saves `saved`, and adds `more` to the report. */
+  save(more?: Pick<Report, 'restartFor' | 'keysFault' | 'revision'>): void
+  /** Writes a line into the program's log. */
+  tell(text: string): void
+}
+
+/** `ready` is called when the program may start. */
+export async function filesOfProcess(
+  { host, launch, saved, running, save, tell }: ProcessOptions,
+  memory: ProgramMemory | undefined,
+  ready: () => void,
+): Promise<ConfigFiles> {
+  const version = keyOf(launch.order.program)
+  const adopted = running()?.started
+  if (adopted) adopted.files ??= await filesOnDisk(host, adopted)
+  return new ConfigFiles({
+    running: adopted?.files,
+    passed: saved.checked?.version === version ? saved.checked.files : undefined,
+    mayStandBy: launch.order.hasSlots,
+    memory,
+    needsNewest: launch.order.isJob,
+    followsCrash: !adopted && saved.report.restarts > 0,
+    isAlive() {
+      const program = running()
+      return program !== undefined && !program.exit && !program.started.stop
+    },
+    tell,
+    ready(files) {
+      saved.checked = { version, files }
+      ready()
+    },
+    remember(files) {
+      if (saved.started) saved.started.files = files
+      save()
+    },
+    restartFor: (reason) => save({ restartFor: reason?.slice(0, limits.reasonChars) }),
+  })
+}

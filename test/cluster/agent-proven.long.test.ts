@@ -1,0 +1,253 @@
+/** A program starts again with the files that it last ran: real nginx and HAProxy, under an agent and `keeper exec`. */
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { mkdir } from 'node:fs/promises'
+import { get } from 'node:http'
+import { get as getByTls } from 'node:https'
+import { createServer } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { describe, test } from 'vitest'
+import { freePort } from '../../keeper/src/transport/testing/free-address.js'
+import { TestAuthority } from '../harness/certificates.js'
+import { RunningCommand } from '../harness/running-command.js'
+import { writeTree } from '../harness/tree.js'
+import { ends, nginx, nginxConf, scene } from './files-scene.js'
+
+const read = (file) => readFileSync(file, 'utf8')
+
+async function takenPort() {
+  const port = await freePort()
+  const server = createServer().listen(port, '127.0.0.1')
+  ends.push(async () => server.close())
+  return port
+}
+
+/** Resolves with the body, after the name of the certificate if there is one; or with the error's code. */
+const ask = (port, ca?) =>
+  new Promise<string>((resolve) => {
+    ;(ca ? getByTls : get)({ host: '127.0.0.1', port, agent: false, ca }, async (answer) => {
+      const name = ca ? `${answer.socket.getPeerCertificate().subject.CN} ` : ''
+      resolve(answer.statusCode === 200 ? name + (await answer.toArray()).join('') : `status ${answer.statusCode}`)
+    }).on('error', (error) => resolve(error.code))
+  })
+
+/** Sends requests one after another during `work`. Resolves with the different answers. */
+async function answersDuring(request, work) {
+  const answers = new Set()
+  let isOver = false
+  const asking = (async () => {
+    for (; !isOver; await sleep(20)) answers.add(await request())
+  })()
+  await work().finally(() => (isOver = true))
+  await asking
+  return [...answers]
+}
+
+// It reads its file only at its start, and dies of the text `deadly`.
+const starter = `const { text } = JSON.parse(require('fs').readFileSync('app.json', 'utf8'))
+  console.log('starts with', text)
+  if (text === 'deadly') process.exit(1)
+  require('http').createServer((_, answer) => answer.end(text)).listen(process.env.KEEPER_PORT_HTTP, '127.0.0.1')`
+
+// It has the SDK for its lifecycle, and still reads its file.
+const both = `import { Keeper } from '@keeper/sdk'
+  import fs from 'node:fs'
+  import http from 'node:http'
+  const read = () => JSON.parse(fs.readFileSync('app.json', 'utf8')).text
+  let text = read()
+  process.on('SIGHUP', () => { if (read() !== 'ignored') text = read() })
+  const keeper = await Keeper.join()
+  if (process.argv[2]) await keeper.config(process.argv[2])
+  if (text === 'deadly') process.exit(1)
+  keeper.run({ start() { http.createServer((_, answer) => answer.end(text)).listen(process.env.KEEPER_PORT_HTTP, '127.0.0.1') } })`
+
+describe.concurrent('after a refusal', () => {
+  test('nginx keeps its include and its certificate through a kill and a restore', async ({ expect }) => {
+    const { site, srv, port, change, publish, ledger, eventually, state, restore } = await scene(expect)
+    await mkdir(srv('sites'))
+    const authority = new TestAuthority(site.folder, 'ca')
+    const [first, second] = ['first', 'second'].map((name) => authority.sign(name))
+    const conf = (site) => ({
+      top: nginxConf(srv(''), port, '').conf.replace(/server \{.*/s, `include ${srv('sites')}/*.inc; }`),
+      site: `server { listen 127.0.0.1:${port} ssl; ssl_certificate site.pem; ssl_certificate_key site.key; ${site} }`,
+    })
+    const put = (name, file) =>
+      writeTree(site.folder, { [`config/shop/${name}.json`]: JSON.stringify({ pem: read(file) }) })
+    const role = {
+      deploy: {
+        command: [...nginx, '-c', srv('nginx.conf')],
+        check: [...nginx, '-t', '-q', '-c', srv('nginx.conf')],
+        ports: { http: port },
+        up: 'http',
+        signal: 'HUP',
+        render: {
+          'shop/app#/top': 'nginx.conf',
+          'shop/app#/site': 'sites/shop.inc',
+          'shop/app/cert#/pem': 'site.pem',
+          'shop/app/key#/pem': 'site.key',
+        },
+      },
+    }
+    await Promise.all([put('app/cert', first.cert), put('app/key', first.key)])
+    expect(await change(conf('return 200 one;'), role)).toMatchObject({ code: 0 })
+    const request = () => ask(port, read(authority.ca))
+    const taken = await takenPort()
+
+    const answers = await answersDuring(request, async () => {
+      expect((await change(conf('retrun 200 two;'))).text).toMatch(/rejected: .*"retrun" in \S+srv\/sites\/shop.inc/)
+      expect(await change(conf('return 200 one;'))).toMatchObject({ code: 0 })
+      await put('app/cert', second.cert)
+      expect((await change(conf('return 200 one;'))).text).toMatch(/rejected: .*key values mismatch/)
+      await put('app/key', second.key)
+      await publish(conf('return 200 one;'))
+      await eventually(request).toBe('second one')
+      await eventually(async () => (await site.keeper('ledger', 'shop/app/cert')).stdout).toContain('1/1 applied')
+      expect(await change(conf(`listen 127.0.0.1:${taken}; return 200 two;`))).toMatchObject({ code: 5 })
+      expect(read(srv('sites/shop.inc'))).toContain('return 200 one;')
+      expect(await site.keeper('snapshot', 'save', srv('backup'))).toMatchObject({ code: 0 })
+    })
+    expect(answers).toEqual(['first one', 'second one'])
+
+    const { pid } = state().report
+    process.kill(-pid, 'SIGKILL')
+    await eventually(() => state().report.state === 'running' && state().report.pid !== pid).toBe(true)
+    const afterKill = await answersDuring(request, async () => {
+      await site.cluster.kill('n1', 'SIGKILL')
+      await restore(srv('backup'))
+      await eventually(ledger).toMatch(/app-0 +shop\/app +r\d+ +r\d+ +failed .*no new worker/)
+    })
+    expect([afterKill, state().report.restarts]).toEqual([['second one'], 1])
+    const [, runs, wanted] = / r(\d+) +r(\d+) /.exec(await ledger())
+    expect(Number(runs)).toBeLessThan(Number(wanted))
+    expect(existsSync(`${site.folder}/h1/processes/shop,app,app-0/stage`)).toBe(false)
+  })
+
+  test('HAProxy starts with its list while no keeper answers, and keeps it through a restore', async ({ expect }) => {
+    const { site, srv, port, change, ledger, eventually, state, restore } = await scene(expect)
+    const api = `require('http').createServer((_, answer) => answer.end('api')).listen(process.env.KEEPER_PORT_HTTP, '127.0.0.1')`
+    await site.apply({
+      api: { deploy: { command: ['node', '-e', api], ports: { http: await freePort() }, up: 'http/' } },
+    })
+    await site.until('shop/api')
+    const conf = (more = '') => ({
+      conf: `global\n maxconn 50\ndefaults\n mode http\n timeout client 5s\n timeout server 5s\n timeout connect 5s
+listen shop\n bind 127.0.0.1:${port}\n monitor-uri /healthz
+ {{#instances shop/api}}\n server {{name}} {{addresses.http}}\n {{/instances}}\n${more}`,
+    })
+    const deploy = {
+      command: ['/usr/sbin/haproxy', '-W', '-db', '-f', 'lb.cfg'],
+      check: ['/usr/sbin/haproxy', '-c', '-q', '-f', '{file}'],
+      render: { 'shop/app#/conf': 'lb.cfg' },
+      ports: { http: port },
+      up: 'http/healthz',
+      signal: 'USR2',
+    }
+    expect(await change(conf(), { deploy })).toMatchObject({ code: 0 })
+    const request = () => ask(port)
+    // For a port that is taken, HAProxy itself closes its listeners for 2 s.
+    const refused = conf(`global\n stats socket ${srv('missing/admin.sock')}\n`)
+    const answers = await answersDuring(request, async () => {
+      expect(await change(refused)).toMatchObject({ code: 5 })
+      expect(await site.keeper('snapshot', 'save', srv('backup'))).toMatchObject({ code: 0 })
+    })
+    expect(answers).toEqual(['api'])
+
+    await site.cluster.kill('n1', 'SIGKILL')
+    const { pid } = state().report
+    process.kill(-pid, 'SIGKILL')
+    await eventually(() => state().report.state === 'running' && state().report.pid !== pid).toBe(true)
+    const afterKill = await answersDuring(request, async () => {
+      await restore(srv('backup'))
+      await eventually(ledger).toMatch(/failed .*no new worker/)
+    })
+    expect([afterKill, state().report.restarts]).toEqual([['api'], 1])
+  })
+
+  test('a program that is restarted for a deadly file comes back with the one before', async ({ expect }) => {
+    const { site, base, change, answer, eventually, log, crash, ledger } = await scene(expect)
+    await writeTree(site.folder, { 'srv/app.cjs': starter })
+    expect(await change({ text: 'one' }, { deploy: { ...base, onChange: 'restart' } })).toMatchObject({ code: 0 })
+    expect(await change({ text: 'deadly' })).toMatchObject({ code: 5 })
+    await eventually(answer).toBe('one')
+    await eventually(ledger).toMatch(/failed .*the program ended before it was up: exit code 1/)
+    await eventually(async () => (await site.keeper('ps', 'shop/app')).stdout).toContain('ended before it was up')
+    await site.killAgent('h1')
+    await site.startAgent('h1')
+    await crash()
+    await eventually(answer).toBe('one')
+    expect([...log().matchAll(/starts with (\w+)/g)].map(([, text]) => text)).toEqual(['one', 'deadly', 'one', 'one'])
+    expect(await change({ text: 'two' })).toMatchObject({ code: 0 })
+    expect(await answer()).toBe('two')
+  })
+
+  test('the next keeper exec starts with the files that its command last ran', async ({ expect }) => {
+    const { site, srv, port, publish, answer, eventually, ledger } = await scene(expect)
+    await publish({ text: 'one' })
+    const files = ['--render', `shop/app=${srv('app.json')}`, '--render', `shop/app=${srv('copy.json')}`]
+    const options = [
+      ...files,
+      '--check',
+      `cmp ${srv('app.json')} ${srv('copy.json')}`,
+      '--signal',
+      'HUP',
+      '--up',
+      `${port}/`,
+    ]
+    const env = { ...site.env, KEEPER_STATE_DIR: srv('state'), KEEPER_PORT_HTTP: String(port) }
+    const exec = () => {
+      const program = ['sh', '-c', `cd ${srv('')}; exec node app.cjs`]
+      const command = new RunningCommand(['exec', '--as', 'cluster=shop,role=app', ...options, '--', ...program], env)
+      ends.push(() => command.kill())
+      return command
+    }
+    const first = exec()
+    await eventually(ledger).toContain('1/1 applied')
+    await publish({ text: 'fatal' })
+    expect(await first.ended()).toBe(3)
+    expect(read(srv('app.json'))).toContain('one')
+    const second = exec()
+    await eventually(answer).toBe('one')
+    await eventually(ledger).toMatch(/failed .*the program ended after the change: exit code 3/)
+    expect(second.stderr).toMatch(/its files are those of r\d+, which it ran last/)
+    await publish({ text: 'two' })
+    await eventually(answer).toBe('two')
+    expect(readdirSync(srv('')).filter((name) => name.startsWith('.'))).toEqual([])
+  })
+})
+
+describe.concurrent('a program with the SDK', () => {
+  const rowsOf = async (site) => (await site.keeper('ps', 'shop/app')).stdout.match(/^app-\d/gm)
+
+  test.for([
+    ['only reads its file', [], {}],
+    ['also takes that config by the SDK, and holds a slot', ['shop/app'], { slots: 1 }],
+  ])('that %s gets the file and its signal', async ([, args, more], { expect }) => {
+    const { site, base, port, change, publish, answer, eventually, state, ledger } = await scene(expect)
+    await writeTree(site.folder, { 'srv/both.mjs': both })
+    const verify = ['sh', '-c', `grep -q "\\"$(curl -s 127.0.0.1:${port})\\"" app.json`]
+    const deploy = { ...base, command: ['node', 'both.mjs', ...args], signal: 'HUP', verify }
+    expect(await change({ text: 'one' }, { ...more, deploy })).toMatchObject({ code: 0 })
+    const { pid } = state().report
+    expect((await change({ text: 'two' })).text).toContain('1/1 applied')
+    expect(await answer()).toBe('two')
+    expect((await change({ text: 'ignored' })).text).toContain('the reload is not verified')
+
+    await site.killAgent('h1')
+    expect(await publish({ text: 'three' }, undefined, '--wait', '--timeout', '2s')).not.toMatchObject({ code: 0 })
+    await site.startAgent('h1')
+    await eventually(ledger).toContain('1/1 applied')
+    expect([await answer(), state().report.pid, await rowsOf(site)]).toEqual(['three', pid, ['app-0']])
+  })
+
+  test('is restarted for its file, and comes back from a deadly one', async ({ expect }) => {
+    const { site, base, change, answer, eventually, ledger } = await scene(expect)
+    await writeTree(site.folder, { 'srv/both.mjs': both })
+    const deploy = { ...base, command: ['node', 'both.mjs'], onChange: 'restart' }
+    expect(await change({ text: 'one' }, { rollout: { watch: '1s' }, deploy })).toMatchObject({ code: 0 })
+    expect(await change({ text: 'two' })).toMatchObject({ code: 0 })
+    expect(await answer()).toBe('two')
+    expect(await change({ text: 'deadly' })).toMatchObject({ code: 5 })
+    await eventually(answer).toBe('two')
+    await eventually(ledger).toContain('1/1 applied')
+  })
+})

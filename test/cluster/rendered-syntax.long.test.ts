@@ -1,0 +1,67 @@
+/** A config comes out in the syntax of its source, under a real agent and under `keeper exec`. */
+
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the configs have placeholders
+
+import { existsSync, readFileSync } from 'node:fs'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { keeperCommand } from '../harness/command-line.js'
+import { Deployment } from '../harness/deployment.js'
+import { KeeperProcess } from '../harness/keeper-process.js'
+import { writeTree } from '../harness/tree.js'
+
+const textOf = (file: string) => (existsSync(file) ? readFileSync(file, 'utf8') : '')
+/** So long that a change of another key comes as a delta. */
+const pad = `pad = ${'0123456789'.repeat(500)}\n`
+
+test('an agent writes INI with the address of its host, also after a change, and YAML still as JSON', async () => {
+  const site = await Deployment.begin(1)
+  onTestFinished(() => site.end())
+  await site.startAgent('h1', ['--address', '127.0.0.2'])
+  const ini = (max: number, host = '${ref:process#/address}') => `[server]\nhost = ${host}\nmax = ${max}\n${pad}`
+  const render = { 'shop/web': '{data}/web.ini', 'shop/web/old': '{data}/old.ini' }
+  const command = ['sh', '-c', 'echo "$KEEPER_ADDRESS" >{data}/address; exec sleep 600']
+  const deploy = { command, data: true, render, onChange: 'reread' }
+  const written = (name: string) => textOf(join(site.folder, 'h1/data/shop,web,web-0', name))
+  for (const max of [1, 2]) {
+    await writeTree(site.folder, { 'config/shop/web.ini': ini(max), 'config/shop/web/old.yaml': 'a: b' })
+    await site.apply({ web: { deploy } })
+    await expect.poll(() => written('web.ini'), { timeout: 30_000 }).toBe(ini(max, '127.0.0.2'))
+  }
+  expect(JSON.parse(written('old.ini'))).toEqual({ a: 'b' })
+  await expect.poll(() => written('address'), { timeout: 30_000 }).toBe('127.0.0.2\n')
+})
+
+test('keeper exec writes a named format and CSV, also from its last good values', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'keeper-syntax-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  const files = { 'redis.conf': 'port 1\nsave 9 1\nsave 3 1\n', 'rates.csv': 'a,b\n1,2\n' }
+  await writeTree(folder, {
+    'config/_keeper/settings.yaml': 'formats: {"*.conf": conf}',
+    'config/shop/db/redis.conf': files['redis.conf'],
+    'config/shop/db/rates.csv': files['rates.csv'],
+  })
+  const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir: join(folder, 'config') })
+  onTestFinished(() => keeper.kill('SIGTERM'))
+  const env = { KEEPER_ENDPOINTS: keeper.endpoint, KEEPER_STATE_DIR: join(folder, 'state') }
+  const targets = Object.keys(files).flatMap((name) => [
+    '--render',
+    `shop/db/${name.split('.')[0]}=${join(folder, name)}`,
+  ])
+  const expectWritten = async () => {
+    const ended = await keeperCommand(
+      ['exec', '--as', 'cluster=shop,role=db,instance=a', ...targets, '--settle', '100ms', '--', 'sleep', '2'],
+      env,
+    )
+    expect(ended.code, ended.stderr).toBe(0)
+    for (const [name, text] of Object.entries(files)) {
+      expect(textOf(join(folder, name))).toBe(text)
+      await rm(join(folder, name))
+    }
+  }
+  await expectWritten()
+  await keeper.kill('SIGTERM')
+  await expectWritten()
+})

@@ -1,0 +1,279 @@
+/** One program with two files, its agent and its keepers, on fake timers. The agent's files and the SDK's feed are real. */
+
+import { setTimeout as sleep } from 'node:timers/promises'
+import { ConfigFiles } from '../../../agent/src/files/config-files.js'
+import { ListUpdates } from '../../../agent/src/lists/list-updates.js'
+import { Applier } from '../../../sdk/src/core/applier.js'
+import { ConfigSet } from '../../../sdk/src/core/config-set.js'
+import { hashOf } from '../../../sdk/src/core/values.js'
+import { silentLogger } from '../../../sdk/src/logger.js'
+
+/** A start fails with `declined` and `deadly`. A reload keeps the old files with `declined`, and dies of `deadly`. */
+export const kinds = ['good', 'declined', 'deadly'] as const
+/** An instance whose line makes a file `declined`. */
+export const BAD_INSTANCE = 'unresolved'
+const FILES = ['main', 'included']
+const NAME = 'shop/edge'
+const READ_MS = 40
+const BACKOFF_MS = 1_000
+const never = new Promise(() => {})
+
+const kindOf = (text) => (text?.includes(BAD_INSTANCE) ? 'declined' : (text?.split(' ')[0] ?? 'deadly'))
+
+class Program {
+  /** The text of both files. Undefined until it is up. */
+  runs: string | undefined
+  end: { how: string; wasKilled: boolean } | undefined
+  isStopping = false
+  /** As `Started.files`. */
+  files
+  reload = Promise.resolve(true)
+  readonly #world: World
+
+  constructor(world: World) {
+    this.#world = world
+    world.starts.push(world.disk.get('main'))
+    void this.#read().then(async (text) => {
+      await sleep(300)
+      if (kindOf(text) !== 'good' || world.isUnusable(text)) this.die('exit code 1')
+      else if (!this.end) this.runs = text
+      world.hasServed ||= this.runs !== undefined
+    })
+  }
+
+  get isUp() {
+    return this.runs !== undefined && !this.end
+  }
+
+  die(how: string, wasKilled = false) {
+    this.end ??= { how, wasKilled }
+  }
+
+  signal() {
+    this.reload = this.#read().then((text) => {
+      if (kindOf(text) === 'deadly') this.die('exit code 3')
+      if (kindOf(text) === 'good') this.runs = text
+      return kindOf(text) === 'good'
+    })
+  }
+
+  async #read() {
+    const first = this.#world.disk.get('main')
+    await sleep(READ_MS)
+    const second = this.#world.disk.get('included')
+    if (first !== second && !this.end) this.#world.faults.push(`read two sets: "${first}" and "${second}"`)
+    return first
+  }
+}
+
+/** The loop of `Supervisor`, with the session of `ProxySession`. */
+class Agent {
+  isDead = false
+  applier: Applier | undefined
+  configs: ConfigSet | undefined
+  readonly #world: World
+
+  constructor(world: World) {
+    this.#world = world
+    void this.#run().catch((error) => world.faults.push(String(error.stack)))
+  }
+
+  /** Passes time, and never returns to an agent that is dead. */
+  async #pass(ms: number) {
+    await sleep(ms)
+    if (this.isDead) await never
+  }
+
+  async #run() {
+    for (await this.#pass(500); ; await this.#pass(BACKOFF_MS)) await this.#attempt()
+  }
+
+  async #attempt() {
+    const world = this.#world
+    let program = world.program?.end ? undefined : world.program
+    let isReady = false
+    let wantsRestart = false
+    const files = new ConfigFiles({
+      running: program?.files,
+      mayStandBy: false,
+      followsCrash: world.program?.end !== undefined && !world.program.isStopping,
+      memory: {
+        load: async () => world.memory,
+        save: async (content) => {
+          await this.#pass(5)
+          if (world.isDiskFull) throw new Error('the disk is full')
+          world.memory = content
+        },
+      },
+      workers: () => ({ watch: () => this.#watch(program) }),
+      isAlive: () => program !== undefined && !program.end && !program.isStopping,
+      tell() {},
+      ready: () => (isReady = true),
+      remember: (told) => {
+        if (program && !this.isDead) program.files = told
+      },
+      restartFor: (reason) => (wantsRestart = reason !== undefined),
+    })
+    const close = this.#open(files, () => program)
+    for (let waited = 0; !isReady && !program && waited < 100; waited++) await this.#pass(100)
+    const started = !program && isReady && (await files.starting().catch(() => undefined))
+    await this.#pass(1)
+    if (started) program = world.program = Object.assign(new Program(world), { files: started })
+    for (let isUp = false; program && !program.end; await this.#pass(50)) {
+      if (program.isUp && !isUp) files.up()
+      isUp = program.isUp
+      if (wantsRestart && world.areKeepersUp) world.restart()
+    }
+    if (program && !program.isStopping) await files.crashed(program.end.how, program.end.wasKilled)
+    close()
+    await files.idle()
+  }
+
+  #watch(program: Program) {
+    const sentAt = performance.now()
+    const outcome = async (signal, untilMs = Number.POSITIVE_INFINITY) => {
+      await this.#pass(READ_MS)
+      if (await program.reload) return { state: 'seen' }
+      while (!signal.aborted && performance.now() - sentAt < untilMs) {
+        if (program.end || performance.now() - sentAt > 20_000) return { state: 'refused', why: 'no new worker' }
+        await this.#pass(100)
+      }
+    }
+    return { expectsWorkers: true, outcome }
+  }
+
+  #open(files: ConfigFiles, program: () => Program | undefined) {
+    const world = this.#world
+    const runtime = {
+      wallMs: Date.now,
+      monotonicMs: Date.now,
+      defer: (run) => setTimeout(run, 0),
+      setTimer: () => () => {},
+    }
+    const goodChanged = () =>
+      setTimeout(() => {
+        if (!this.isDead && !world.isDiskFull) world.lastGood = new Map(configs.goodValues().map((one) => [NAME, one]))
+      }, 100)
+    const shared = { runtime, log: silentLogger, goodChanged }
+    const configs = new ConfigSet({ ...shared, good: world.lastGood, isOwn: () => true, subscriptionsChanged() {} })
+    const applier = new Applier({ ...shared, configs, ack() {} })
+    Object.assign(this, { applier, configs })
+    const all = () => world.instances.map((name) => ({ name, state: 'active', addresses: {} }))
+    const role = { all, pickable: all, isReceived: () => true, onChange: (call) => (world.onList = call), use() {} }
+    const link = { follow: async () => role, fared: (...outcome) => applier.feed.fared(...outcome) }
+    const updates = new ListUpdates({ link, tell() {}, isRunning: () => program()?.end === undefined && !!program() })
+    const reader = files.readerFor({
+      settings: '',
+      place: '',
+      onChange: world.onChange,
+      render: (fed, purpose) =>
+        updates.lists.render(purpose, async (lists) => {
+          const text = `${fed[NAME].value} ${(await lists.of('shop/api')).map(({ name }) => name)}`
+          return FILES.map((file) => ({ file, text }))
+        }),
+      read: async (file) => world.disk.get(file),
+      write: async (changed) => {
+        for (const { file, text } of changed) {
+          await this.#pass(5)
+          if (world.isDiskFull) throw new Error('the disk is full')
+          world.disk.set(file, text)
+          world.afterWrite?.()
+        }
+      },
+      reloader: () =>
+        program()?.isUp && !this.isDead ? { name: 'SIGHUP', send: () => program().signal() } : undefined,
+      confirm: async (_, signal) => {
+        await sleep(1_000, undefined, { signal })
+        if (program().end) throw new Error('the program ended after SIGHUP')
+      },
+    })
+    applier.feed.follow([NAME], updates.around(reader))
+    if (world.areKeepersUp) world.push()
+    else configs.disconnected()
+    return () => {
+      updates.close()
+      applier.close()
+    }
+  }
+}
+
+export class World {
+  readonly onChange: 'signal' | 'restart'
+  readonly disk = new Map<string, string>()
+  readonly faults: string[] = []
+  /** The main file at each start. */
+  readonly starts: string[] = []
+  /** The values by revision. */
+  readonly values = ['']
+  memory
+  lastGood = new Map()
+  instances = ['a']
+  hasServed = false
+  isDiskFull = false
+  areKeepersUp = true
+  /** True if a start fails with a good text, as in an outage of a database or after its password was revoked. */
+  isUnusable = (_text: string) => false
+  afterWrite: (() => void) | undefined
+  onList = () => {}
+  program: Program | undefined
+  agent: Agent | undefined
+
+  constructor(onChange: World['onChange']) {
+    this.onChange = onChange
+    this.startAgent()
+  }
+
+  /** The value that serves, without its list. */
+  get serves() {
+    return this.program?.isUp ? this.program.runs.split(' ').slice(0, 2).join(' ') : undefined
+  }
+
+  /** What the ledger shows. */
+  get row() {
+    const { state, reason, revision, runningRevision } = this.agent.configs.entry(NAME).asHeld()
+    return {
+      state: state.slice('ACK_STATE_'.length).toLowerCase(),
+      reason,
+      runs: this.values[runningRevision ?? revision],
+    }
+  }
+
+  publish(kind: (typeof kinds)[number], value = `${kind} ${this.values.length}`) {
+    this.values.push(value)
+    this.push()
+    return value
+  }
+
+  push() {
+    const revision = this.values.length - 1
+    if (!this.areKeepersUp || revision === 0) return
+    const value = Buffer.from(JSON.stringify(this.values[revision]))
+    const change = { name: NAME, revision, value, hash: hashOf(value), delta: [], startOnly: [] }
+    this.agent?.applier?.receive({ storeEpoch: 1, revision, changes: [change] }, 'cluster')
+  }
+
+  list(instances: string[]) {
+    if (!this.areKeepersUp) return
+    this.instances = instances
+    if (this.agent) this.onList()
+  }
+
+  restart() {
+    if (!this.program) return
+    this.program.isStopping = true
+    this.program.die('stopped')
+  }
+
+  killProgram() {
+    this.program?.die('killed by SIGKILL', true)
+  }
+
+  killAgent() {
+    if (this.agent) this.agent.isDead = true
+    this.agent = undefined
+  }
+
+  startAgent() {
+    this.agent ??= new Agent(this)
+  }
+}
