@@ -26,6 +26,8 @@ export interface ConfigFilesOptions extends ReaderOptions {
   readonly needsNewest?: boolean
   /** True if nobody has asked for this start. */
   readonly followsCrash?: boolean
+  /** The secrets that the keepers have named for the process, with former values. */
+  readonly secrets?: () => readonly string[]
   /** False once the process has ended, or has been told to stop. */
   isAlive(): boolean
   /** Writes a line into the program's log. */
@@ -55,7 +57,7 @@ const sourceOf = ({ settings, place }: FileRules, configs: FedConfigs): string =
 
 export class ConfigFiles {
   readonly #options: ConfigFilesOptions
-  readonly #reasons = new CheckReasons()
+  readonly #reasons: CheckReasons
   readonly #reader: Reader
   readonly #proven: ProvenFiles
   /** The rules of the last delivery, and the values that the program had taken before it. */
@@ -72,9 +74,11 @@ export class ConfigFiles {
 
   constructor(options: ConfigFilesOptions) {
     this.#options = options
+    this.#reasons = new CheckReasons(options.secrets)
     this.#reader = new Reader(options)
     this.#proven = new ProvenFiles(options.needsNewest ? undefined : options.memory, options.tell)
-    this.#queue = this.#proven.loaded
+    // A command may quote the files that the program still runs.
+    this.#queue = this.#proven.loaded.then(() => this.#reasons.learn(this.#proven.set?.configs ?? {}))
   }
 
   readerFor(rules: FileRules): ConfigReader {

@@ -42,6 +42,7 @@ export async function filesOfProcess(
       return program !== undefined && !program.exit && !program.started.stop
     },
     tell,
+    secrets: () => host.secrets.valuesOf(launch.order.path),
     ready(files) {
       saved.checked = { version, files }
       ready()
