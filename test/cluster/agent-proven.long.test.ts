@@ -1,7 +1,7 @@
 /** A program starts again with the files that it last ran: real nginx and HAProxy, under an agent and `keeper exec`. */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { mkdir } from 'node:fs/promises'
+import { mkdir, rm, symlink } from 'node:fs/promises'
 import { get } from 'node:http'
 import { get as getByTls } from 'node:https'
 import { createServer } from 'node:net'
@@ -213,6 +213,32 @@ listen shop\n bind 127.0.0.1:${port}\n monitor-uri /healthz
     await eventually(answer).toBe('two')
     expect(readdirSync(srv('')).filter((name) => name.startsWith('.'))).toEqual([])
   })
+})
+
+test.concurrent('a standby starts the copy of the newest version of a switched link', async ({ expect }) => {
+  const { site, srv, eventually } = await scene(expect)
+  const server = (text) =>
+    `require('http').createServer((_, answer) => answer.end('${text}')).listen(process.env.KEEPER_PORT_HTTP, '127.0.0.1')`
+  const holder = async () => (await site.placements('shop/app')).find(({ pid }) => pid > 0)
+  const answer = async () => {
+    const address = (await holder())?.addresses.http
+    return address && (await ask(address.split(':')[1]))
+  }
+  const running = { command: ['node', 'main.cjs'], ports: { http: '20960-20969' }, up: 'http/' }
+  const release = async (version) => {
+    await writeTree(site.folder, { [`srv/${version}/main.cjs`]: server(version) })
+    await rm(srv('current'), { force: true })
+    await symlink(version, srv('current'))
+    const deploy = { count: 2, version, artefact: { from: 'current' }, ...running }
+    expect(await site.apply({ app: { slots: 1, rollout: { watch: '1s' }, deploy } }, '--wait')).toMatchObject({
+      code: 0,
+    })
+  }
+  await release('v1')
+  await eventually(answer).toBe('v1')
+  await release('v2')
+  expect(await site.keeper('stop', `shop/app/${(await holder()).instance}`)).toMatchObject({ code: 0 })
+  await eventually(answer).toBe('v2')
 })
 
 describe.concurrent('a program with the SDK', () => {

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll } from 'vitest'
+import { afterAll, type ExpectStatic } from 'vitest'
 import { readState } from '../../agent/src/state/state-file.js'
 import { Tree } from '../../agent/src/system/tree.js'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
@@ -37,7 +37,7 @@ afterAll(async () => {
 })
 
 /** A keeper and an agent for one role `shop/app`. */
-export async function scene(expect, agentOptions: string[] = []) {
+export async function scene(expect: ExpectStatic, agentOptions: string[] = []) {
   const keys = await mkdtemp(join(tmpdir(), 'keeper-key-'))
   ends.push(() => rm(keys, { recursive: true }))
   await writeFile(join(keys, 'key'), `${Buffer.alloc(32, 7).toString('base64')}\n`, { mode: 0o600 })
@@ -53,8 +53,8 @@ export async function scene(expect, agentOptions: string[] = []) {
   await writeTree(site.folder, { 'srv/app.cjs': app, 'srv/sdk.mjs': sdkApp })
   await site.startAgent('h1', agentOptions)
   const port = await freePort()
-  const srv = (file) => join(site.folder, 'srv', file)
-  const publish = async (config, role, ...flags) => {
+  const srv = (file: string) => join(site.folder, 'srv', file)
+  const publish = async (config: object, role?: object, ...flags: string[]) => {
     await writeTree(site.folder, { 'config/shop/app.json': JSON.stringify(config) })
     const { code, stdout, stderr } = await site.apply(role ? { app: role } : {}, ...flags)
     return { code, text: stdout + stderr }
@@ -67,16 +67,16 @@ export async function scene(expect, agentOptions: string[] = []) {
       (one) => one.text(),
       () => '',
     )
-  const eventually = (read) => expect.poll(read, { interval: 250 })
+  const eventually = <Value>(read: () => Value) => expect.poll(read, { interval: 250 })
   const base = { command: ['node', 'app.cjs'], ports: { http: port }, up: 'http/', render: { 'shop/app': 'app.json' } }
   const crash = async () => {
     const { pid } = state().report
     process.kill(pid, 'SIGKILL')
     await until('the next process', () => ![0, pid].includes(state().report.pid))
   }
-  const change = (config, role?) => publish(config, role, '--wait', '100%', '--timeout', '60s')
+  const change = (config: object, role?: object) => publish(config, role, '--wait', '100%', '--timeout', '60s')
   /** Replaces the killed keeper by one from a snapshot. */
-  const restore = async (snapshot) => {
+  const restore = async (snapshot: string) => {
     const { cluster } = site
     await rm(cluster.dataDirOf('n1'), { recursive: true })
     const into = ['--data-dir', cluster.dataDirOf('n1'), '--name', 'n1', '--initial-cluster', cluster.founders]
@@ -86,7 +86,7 @@ export async function scene(expect, agentOptions: string[] = []) {
   return { restore, site, port, srv, publish, change, ledger, state, log, answer, eventually, base, crash }
 }
 
-export const nginxConf = (folder, port, text, directive = 'return') => ({
+export const nginxConf = (folder: string, port: number | string, text: string, directive = 'return') => ({
   conf: `daemon off; pid ${folder}/nginx.pid; error_log stderr; events {}
     http { access_log off; ${['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((one) => `${one}_temp_path ${folder}/tmp;`).join(' ')}
     server { listen 127.0.0.1:${port}; location / { ${directive} 200 '${text}'; } } }`,

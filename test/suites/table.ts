@@ -85,7 +85,7 @@ const table = {
   agents: {
     about: 'agents and `keeper exec` with real programs',
     needs: ['archivers', 'balancers', 'go', 'python', 'redis', 'releases', 'toolSets'],
-    files: long('agent/src/**/*', 'test/cluster/{agent*,exec*,jobs,programs}'),
+    files: long('agent/src/**/*', 'test/cluster/{agent*,exec*,jobs,programs,rendered-syntax}'),
   },
   rollouts: {
     about: 'health, `--wait`, rollouts, scaling',

@@ -37,6 +37,9 @@ export class InstanceProxy {
     while (instance.isCurrent(launch.order)) {
       if (!proxy || proxy.state === 'wanted') return proxy?.launch ?? launch
       if (proxy.state === 'joining' && instance.hasOtherKeys(launch.order)) break
+      // The copy of the artefact belongs to the version for which this start was prepared.
+      const { artefact, version } = workingOrder(instance.saved).program
+      if (artefact && version !== launch.order.program.version) break
       proxy.followKeys()
       if (proxy.state === 'failed' || proxy.state === 'over') throw new Error(proxy.reason || 'it lost its slot')
       if (proxy.state === 'standby' && launch.order.hasSlots)

@@ -223,6 +223,8 @@ export class ProxySession {
     let isResumed = false
     const keeper = await Keeper.join({
       ...identityOf(host, launch),
+      // A new `version` restarts nothing, so the settings of a running program may name one that it does not run.
+      ...(running() && { version: saved.report.version }),
       endpoints,
       ...(tls && { tls: { ...(tls.ca && { ca: tls.ca }), ...(tls.serverName && { serverName: tls.serverName }) } }),
       token: launch.token,

@@ -37,7 +37,6 @@ class Program {
       await sleep(300)
       if (kindOf(text) !== 'good' || world.isUnusable(text)) this.die('exit code 1')
       else if (!this.end) this.runs = text
-      world.hasServed ||= this.runs !== undefined
     })
   }
 
@@ -208,7 +207,6 @@ export class World {
   memory
   lastGood = new Map()
   instances = ['a']
-  hasServed = false
   isDiskFull = false
   areKeepersUp = true
   /** True if a start fails with a good text, as in an outage of a database or after its password was revoked. */

@@ -98,9 +98,11 @@ export async function sendOrders(
 
 /** Returns the secrets to mask in an instance's log, but only if the agent could read them with its credential. */
 function secretsFor(store: StoreReader, masks: ProcessSecrets, host: string, path: string): Message[] {
-  const values = masks.present(namespace, labelsOn(store, host, path))
+  const placement = readRecord(store, namespace, 'placement', path)?.record
+  // The process may still print a value that was replaced while it ran.
+  const values = masks.present(namespace, labelsOn(store, host, path), placement?.wallMs)
   // A `stray` placement is known only from the agent's own claim after a restore, so it gets no secrets.
-  if (values.length === 0 || readRecord(store, namespace, 'placement', path)?.record.stray) return []
+  if (values.length === 0 || placement?.stray) return []
   return [{ secrets: { path, values } }]
 }
 
