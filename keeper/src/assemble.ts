@@ -191,6 +191,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     profiles: telemetry.forProblems,
     rollouts: rollout.progress,
     blockedWaysBack: deploy.blockedWaysBack,
+    crowdedRoles: deploy.crowdedRoles,
     bridgeFaults: bridge.faults,
     accessWarnings: access.fileWarnings,
     vacantSlots: (role) => vacantSlotsOf(member.store, role),

@@ -342,6 +342,41 @@ test('the list stays whole while keepers are away, and while agents restart', as
   await eventually(listed).toEqual(['api-1', 'api-2'])
 })
 
+test('HAProxy keeps the backends that restored keepers do not know yet, and their drains wait for it', async () => {
+  const { eventually, site, port, read, apiRole, lbRole, write, apply, listed, ledger } = await scene(1, 2)
+  const { cluster } = site
+  const backup = join(site.folder, 'backup')
+  const script = 'while [ -e slow ]; do sleep 0.1; done'
+  await write(haproxyConf(port))
+  await apply({ lb: lbRole({ check: ['sh', '-c', script, '{file}'] }) })
+  expect(await site.keeper('snapshot', 'save', backup)).toMatchObject({ code: 0 })
+  await apply({ api: apiRole('one') })
+  await eventually(listed).toEqual(['api-0', 'api-1'])
+  await eventually(() => ask(port)).toBe('one')
+  const finish = load(port, 50)
+
+  await cluster.kill('n1', 'SIGKILL')
+  await rm(cluster.dataDirOf('n1'), { recursive: true })
+  const into = ['--data-dir', cluster.dataDirOf('n1'), '--name', 'n1', '--initial-cluster', cluster.founders]
+  await site.keeper('snapshot', 'restore', backup, ...into)
+  // The agent of the backends returns last.
+  const back = site.agents.get('back')
+  back.kill('SIGSTOP')
+  ends.push(() => back.kill('SIGCONT'))
+  await cluster.start('n1')
+  await eventually(async () => (await site.placements('shop/lb'))[0].up).toBe(true)
+  await eventually(ledger).toContain('1/1 applied')
+  back.kill('SIGCONT')
+  await eventually(async () => (await site.keeper('discover', 'shop/api')).stdout).toMatch(/api-0.*api-1|api-1.*api-0/s)
+
+  await writeTree(site.folder, { 'srv/slow': '' })
+  const stop = await site.keeper('stop', 'shop/api/api-1', '--wait', '--timeout', '4s')
+  expect([stop.code, read('srv/stops')]).toEqual([6, ''])
+  await rm(join(site.folder, 'srv/slow'))
+  await eventually(() => read('srv/stops')).toBe('api-1 false\n')
+  expect(Object.keys(await finish())).toEqual(['one'])
+})
+
 test('through the restart of their agent, a serving backend stays in discovery, and a dead or sick one does not', async () => {
   const { eventually, site, apiRole, apply } = await scene(1, 3)
   expect(await apply({ api: apiRole('one') })).toMatchObject({ code: 0 })

@@ -40,6 +40,21 @@ describe.concurrent('placement', () => {
       .toContain('web-0 of shop/web moves from h2 to h1')
   })
 
+  test('status warns of a role on one of two hosts, and the command that it names spreads it', async ({ expect }) => {
+    const site = await begin()
+    const status = async () => (await site.keeper('status')).stdout
+    const deploy = { count: 2, command: ['sleep', '600'] }
+    await site.startAgent('h1')
+    await site.apply({ web: { deploy }, db: { deploy: { ...deploy, data: true } } }, '--wait')
+    await site.startAgent('h2')
+    await expect.poll(status).toMatch(/shop\/web are not spread by place.apart.*keeper restart shop\/web/s)
+    await expect.poll(status).toContain('keeper data move db-0')
+
+    expect(await site.keeper('restart', 'shop/web', '--yes')).toMatchObject({ code: 0 })
+    expect((await site.placements('shop/web')).map(({ host, up }) => `${host} ${up}`)).toEqual(['h2 true', 'h1 true'])
+    await expect.poll(status).not.toContain('shop/web are not spread')
+  })
+
   test('a rollout to a taken port or a refused user goes back, and stops no process', async ({
     expect,
     onTestFinished,

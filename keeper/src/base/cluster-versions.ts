@@ -114,4 +114,6 @@ export const sinceVersion = {
   demoted: 14,
   /** A restore writes the record `restored`. */
   restored: 14,
+  /** The problem `crowded`. */
+  crowded: 14,
 } as const

@@ -87,7 +87,7 @@ export const restartCommand = (): Command =>
     .option('--timeout <duration>', 'stop waiting after this time, with exit code 6')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper restart room-7\n  keeper restart push/room --yes --reason "new libssl"',
+      '\nExamples:\n  keeper restart room-7\n  keeper restart push/room --yes --reason "new libssl"\n\nA process without a data folder moves to another host if that spreads its role by place.apart.',
     )
     .action(withContext<WaitOptions, [string]>(restart))
 

@@ -3,6 +3,7 @@
 import type { ProcessCause, Program } from '@keeper/agent'
 import type { Health } from '../../model/health.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
+import type { Crowding } from '../../model/records/problem.js'
 import type { Wait } from '../../model/verdict/types.js'
 import { type Disruption, spendBudget } from './budget.js'
 import type { DeployedInstance, Fleet, Placed } from './fleet.js'
@@ -17,6 +18,8 @@ export interface Plan {
   readonly watched: Set<string>
   /** The silent hosts whose processes this plan replaces. */
   readonly lost: Set<string>
+  /** By role: how its processes are closer together than they need be. */
+  readonly crowded: Map<string, Crowding>
   /** The preflight checks of programs that instances wait for, by record path. */
   readonly preflights: ReadonlyMap<string, Program>
 }
@@ -55,6 +58,11 @@ export class Draft {
   /** Has the role planned again on a timer. */
   watch(): void {
     this.#plan.watched.add(this.role.name)
+  }
+
+  /** Records that the role could be further apart. */
+  warn(crowding: Crowding): void {
+    this.#plan.crowded.set(this.role.name, crowding)
   }
 
   /** Records that this plan replaces the processes of a silent host. */

@@ -6,6 +6,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { AGENT_ROLE, isSilent } from '../../model/records/deploy.js'
+import type { Crowding } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { Leading } from '../../runtime/controller.js'
 import type { Rights } from '../../session/rights.js'
@@ -32,6 +33,8 @@ export interface DeployFeature extends Feature {
   readonly agents: Agents
   /** On the leader: by role, why processes that run a change which was taken back cannot restart. */
   blockedWaysBack(): ReadonlyMap<string, string>
+  /** On the leader: by role, how its processes are closer together than `place.apart` would place them. */
+  crowdedRoles(): ReadonlyMap<string, Crowding>
   /** The resource usage of a host's processes, by path. Rejects like `agents.ask`. */
   usageAt(host: string): Promise<Record<string, Used>>
   /** Starts the instances that were stopped on their hosts. Rejects with E_CONFLICT if one stays stopped. */
@@ -65,6 +68,7 @@ export function deployFeature(base: Platform, options: DeployOptions): DeployFea
           isWayBack && isBlocked ? [[roleOf(path), `${instanceOf(path)} ${cause}`]] : [],
         ),
       ),
+    crowdedRoles: () => scheduler.current?.crowded ?? new Map(),
     agents: {
       agentOf,
       ask: (host, question) => questions.ask(host, question),

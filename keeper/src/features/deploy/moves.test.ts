@@ -312,3 +312,60 @@ describe('a name with data', () => {
     expect([places(), waitOf('db-0').why]).toEqual([[''], expect.stringContaining('h1 may have its data')])
   })
 })
+
+describe('a role that is not spread', () => {
+  /** Deploys `count` processes while only h0 takes them. `zones` has the zone of each host. */
+  function crowded(zones, count, program = {}, settings = {}) {
+    const one = world(zones.length)
+    for (const [at, host] of [...one.hosts.values()].entries())
+      Object.assign(host, { labels: { zone: zones[at] }, drained: at > 0 ? {} : undefined })
+    one.deploy('web', program, { count, apart: ['zone', 'host'], ...settings })
+    for (const host of one.hosts.values()) host.drained = undefined
+    const restart = () => {
+      for (const instance of one.fleet.instances.get('push/web')) instance.placement.restart = 'restart by ops'
+      one.settle()
+      return one.places().sort().join()
+    }
+    return { ...one, restart, warning: () => plan(one.fleet).crowded.get('push/web') }
+  }
+
+  test.each([
+    ['ab', 2, 'h0,h1', 1],
+    ['ab', 3, 'h0,h0,h1', 1],
+    ['aaa', 6, 'h0,h0,h1,h1,h2,h2', 4],
+    ['aab', 2, 'h0,h2', 1],
+    ['aab', 4, 'h0,h1,h2,h2', 3],
+    ['abbb', 6, 'h0,h0,h0,h1,h2,h3', 3],
+  ])('in the zones %s, with %i processes, is spread by one restart', (zones, count, places, moveCount) => {
+    const { restart, warning, moves, settle } = crowded(zones, count)
+    settle()
+    expect([warning()?.isPinned, moves]).toEqual([false, []])
+    expect([restart(), moves.length, warning()]).toEqual([places, moveCount, undefined])
+  })
+
+  test('keeps its data folders where they are, and the warning says so', () => {
+    const { restart, warning } = crowded('ab', 2, { data: true })
+    expect([restart(), warning()?.isPinned]).toEqual(['h0,h0', true])
+  })
+
+  test('restarts where it is if the other host fails its trial', () => {
+    const { restart, results, named } = crowded('ab', 2)
+    results.h1 = { fault: 'no artefact' }
+    expect([restart(), named('web-0').placement.why]).toEqual(['h0,h0', 'restart by ops'])
+  })
+
+  test.each([
+    ['is down', ({ hosts }) => Object.assign(hosts.get('h1'), { state: 'silent' })],
+    ['lacks its user', ({ abilities }) => Object.assign(abilities.get('h1'), { users: ['other'] })],
+    ['is too small', ({ abilities }) => Object.assign(abilities.get('h1'), { memoryBytes: GiB })],
+    [
+      'another process has failed on',
+      ({ named }) => Object.assign(named('web-1').placement, { failedOn: { hosts: ['h1'] } }),
+    ],
+    ['is not asked for', ({ fleet }) => Object.assign(fleet.roles.get('push/web'), { apart: [] })],
+  ])('has no warning and no move for a host that %s', (_, spoil) => {
+    const one = crowded('ab', 2, { limits: { memory: 2 * GiB } })
+    spoil(one)
+    expect([one.warning(), one.restart()]).toEqual([undefined, 'h0,h0'])
+  })
+})

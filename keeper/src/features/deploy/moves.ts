@@ -43,6 +43,8 @@ export class Moves {
   readonly #jobsBetterElsewhere = new Map<DeployedInstance, boolean>()
   /** The hosts on which the role works, and those on which it fails. Computed on first use. */
   #evidence: Evidence | undefined
+  /** The hosts that a process of the role has left because its program kept failing. Computed on first use. */
+  #failedOn: ReadonlySet<string> | undefined
 
   constructor(fleet: Fleet, role: Role, spread: Spread, checks: HostChecks, leaderForMs: number) {
     this.#fleet = fleet
@@ -119,6 +121,29 @@ export class Moves {
     // If the instance has a pin, only the pinned host qualifies.
     const isOther = (host: string): boolean => host !== placement.host && (pin ?? host) === host && among(host)
     return this.#spread.choose({ instance, release: this.#releaseOf(instance), among: isOther })
+  }
+
+  /** A host that may run the instance, and on which it would be further apart from the others of its role. */
+  lessCrowdedHost(instance: Placed): string | undefined {
+    for (const host of this.#spread.lessCrowdedThan(instance.placement.host))
+      if (this.#mayMoveTo(instance, host)) return host
+    return undefined
+  }
+
+  /** Chooses a host on which the instance is further apart from its role. Undefined if it has no reason to move. */
+  apart(instance: Placed): Choice | undefined {
+    // A rollout compares its new processes with the old ones, so they stay where they are.
+    if (this.#role.isRollingOut || this.pinOf(instance) !== undefined || !this.lessCrowdedHost(instance))
+      return undefined
+    if (this.#spread.isExhausted) return this.#spread.postponed
+    const hosts = this.#spread.lessCrowdedThan(instance.placement.host)
+    return this.elsewhere(instance, (host) => hosts.has(host) && this.#mayMoveTo(instance, host))
+  }
+
+  #mayMoveTo(instance: Placed, host: string): boolean {
+    const all = this.#fleet.instances.get(this.#role.name) ?? []
+    this.#failedOn ??= new Set(all.flatMap(({ placement }) => placement?.failedOn?.hosts ?? []))
+    return !this.#failedOn.has(host) && this.#spread.mayTake(host, { instance, release: this.#releaseOf(instance) })
   }
 
   /** Can the instance's host run `next`? A preflight is requested only if a running process would be stopped for it. */

@@ -19,6 +19,7 @@ export function plan(fleet: Fleet, leaderForMs = Number.POSITIVE_INFINITY, only?
     waits: new Map(),
     watched: new Set(),
     lost: new Set(),
+    crowded: new Map(),
     preflights: checks.neededPreflights,
   }
   const round: Round = { fleet, loads, checks, leaderForMs, plan: result }

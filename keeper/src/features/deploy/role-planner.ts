@@ -5,6 +5,7 @@ import { isFromBeforeRestore, isKept, isSilent, NOT_ADMITTED } from '../../model
 import { programOf } from '../../model/role.js'
 import { causeOfPlacement } from '../../model/sentences.js'
 import type { HostChecks } from './checks.js'
+import { crowdingOf } from './crowding.js'
 import { Draft, generationAfter, type Plan } from './draft.js'
 import { type DeployedInstance, type Fleet, hasEnded, isPlaced, type Placed } from './fleet.js'
 import { jobFor, planJob } from './jobs.js'
@@ -61,6 +62,9 @@ export class RolePlanner {
       else if (this.#draft.stepCount < limits.placementsPerTxn) this.#place(instance)
     }
     this.#draft.finish()
+    // The runs of a job need not overlap, and the count of a role is still changing while it has a surplus.
+    const crowding = this.#role.schedule || this.#surplus.length > 0 ? undefined : crowdingOf(this.#wanted, this.#moves)
+    if (crowding) this.#draft.warn(crowding)
   }
 
   /** Stops an instance beyond the role's count, and removes its placement when its process is gone. */

@@ -33,6 +33,8 @@ export class Scheduler implements Reconciler {
   ] as const
   /** Why instances wait, as of the newest plan. */
   waits: Plan['waits'] = new Map()
+  /** The roles that could be further apart, as of the newest plan of each. */
+  crowded: Plan['crowded'] = new Map()
   readonly #platform: Pick<Deploying, 'member' | 'clock' | 'quorum' | 'hostRule'>
   readonly #scope: Scope
   readonly #electedMs: number
@@ -81,6 +83,8 @@ export class Scheduler implements Reconciler {
     if (!tx.isEmpty) return
     const next = plan(fleet, clock.monotonic() - this.#electedMs, this.#due)
     this.waits = next.waits
+    const unplanned = [...this.crowded].filter(([role]) => this.#due?.has(role) === false)
+    this.crowded = new Map([...unplanned, ...next.crowded])
     writePlan(tx, fleet, next)
     writeRestore(tx, fleet)
     writePreflights(tx, fleet, next.preflights, this.#due)

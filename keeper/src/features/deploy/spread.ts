@@ -55,6 +55,8 @@ export class Spread {
   readonly #checks: HostChecks
   /** For each label of `place.apart`: the number of the role's instances on hosts with each value of the label. */
   readonly #counts: readonly { readonly label: string; readonly byValue: Map<string | undefined, number> }[]
+  /** Caches `lessCrowdedThan` until a count changes. Hosts that differ only in their name share an entry. */
+  readonly #lessCrowded = new Map<string, ReadonlySet<string>>()
   /** Caches `rendersWith` by feature and program revision, because it reads whole configs. */
   readonly #rendersWith = new Map<string, boolean>()
   /** True if the access file excludes a host that would otherwise be a candidate. */
@@ -85,6 +87,35 @@ export class Spread {
     return `no host${wanted.length > 0 ? ` with ${wanted.join(',')}` : ''} is up and takes processes: keeper host list`
   }
 
+  /** The candidates on which a process of the host `from` would be further apart from the others of its role. */
+  lessCrowdedThan(from: string): ReadonlySet<string> {
+    const record = this.#fleet.hosts.get(from)
+    if (!record) return new Set()
+    const own = this.#crowdingOf(from, record, from)
+    const key = JSON.stringify([own, this.#role.apart.map((label) => record.labels[label])])
+    const isBetter = ([host, other]: readonly [string, HostRecord]): boolean =>
+      compareCosts(this.#crowdingOf(host, other, from), own) < 0
+    const hosts = this.#lessCrowded.get(key) ?? new Set(this.candidates.filter(isBetter).map(([host]) => host))
+    this.#lessCrowded.set(key, hosts)
+    return hosts
+  }
+
+  /** True if the host has the memory for the release, and no fault that is known without a preflight. */
+  mayTake(host: string, { instance, release }: Search): boolean {
+    const isTooSmall = (release.program.limits?.memory ?? 0) > this.#memoryOf(host)
+    return !isTooSmall && this.#knownFault(host, instance, release) === undefined
+  }
+
+  /** True if this round may search no more. Each search scans every host, and must not block the leader. */
+  get isExhausted(): boolean {
+    return this.#searches >= limits.placementsPerTxn
+  }
+
+  /** The answer to a search that must wait for a later round. */
+  get postponed(): Choice {
+    return { host: '', why: this.#lastWhy || 'waits for the names before it', isPending: true }
+  }
+
   /** Chooses a host and adds the instance to its load. It prefers the machine where the instance already runs. */
   choose(search: Search): Choice {
     const { instance, among = () => true } = search
@@ -92,9 +123,8 @@ export class Spread {
     if (this.candidates.length === 0)
       return { host: '', why: this.whyNoCandidates, ...(this.#isAnyBarred && { cause: { kind: 'not-admitted' } }) }
     if (hosts.length === 0) return { host: '', why: 'no other host takes it: keeper host list' }
-    // Each search scans every host. Bound the work of one round, so that it does not block the leader.
-    if (hosts.length > 1 && this.#searches++ >= limits.placementsPerTxn)
-      return { host: '', why: this.#lastWhy || 'waits for the names before it', isPending: true }
+    if (hosts.length > 1 && this.isExhausted) return this.postponed
+    if (hosts.length > 1) this.#searches++
     this.#addToCounts(hostOf(instance), -1)
     const { host, ...rest } = this.#firstAbleHost(search, this.#rankHosts(search, hosts))
     this.#addToCounts(host || hostOf(instance), 1)
@@ -119,7 +149,7 @@ export class Spread {
     const faults: [host: string, why: string][] = []
     let withoutCommand: string | undefined
     for (const host of hosts) {
-      const known = this.#whyNotRendered(host, release) ?? this.#checks.knownFault(host, instance, program)
+      const known = this.#knownFault(host, instance, release)
       // With only one host and nothing to lose, skip the preflight: the real start shows the same faults.
       if (!known && (skipsPreflight || (mayFail && hosts.length === 1))) return { host }
       const verdict = known ? ({ state: 'unable', why: known } as const) : this.#checks.verdict(host, instance, release)
@@ -138,6 +168,23 @@ export class Spread {
       ([why, all]) => `${briefList(all.map(([host]) => host))}: ${why}`,
     )
     return { host: '', why: `no host can run it: ${reasons.slice(0, limits.hostFaultsShownMax).join('; ')}` }
+  }
+
+  #knownFault(host: string, instance: DeployedInstance, release: Release): string | undefined {
+    return this.#whyNotRendered(host, release) ?? this.#checks.knownFault(host, instance, release.program)
+  }
+
+  #memoryOf(host: string): number {
+    return this.#fleet.abilities?.get(host)?.memoryBytes || Number.POSITIVE_INFINITY
+  }
+
+  /** For each label of `place.apart`: the role's instances that share it with a host, but for one of the host `without`. */
+  #crowdingOf(host: string, record: HostRecord, without = ''): number[] {
+    const left = this.#fleet.hosts.get(without)
+    return this.#counts.map(({ label, byValue }) => {
+      const value = labelOf(host, record, label)
+      return (byValue.get(value) ?? 0) - Number(left !== undefined && labelOf(without, left, label) === value)
+    })
   }
 
   /** Returns why the host's agent is too old to render the program's configs, if it is. */
@@ -164,8 +211,8 @@ export class Spread {
     return hosts
       .map(([host, record]) => {
         const { processes = 0, memoryBytes = 0 } = this.#loads.get(host) ?? {}
-        const hostMemoryBytes = this.#fleet.abilities?.get(host)?.memoryBytes || Number.POSITIVE_INFINITY
-        const crowding = this.#counts.map(({ label, byValue }) => byValue.get(labelOf(host, record, label)) ?? 0)
+        const hostMemoryBytes = this.#memoryOf(host)
+        const crowding = this.#crowdingOf(host, record)
         const overbooking = Math.max(1, (memoryBytes + wantedBytes) / hostMemoryBytes)
         const isTooSmall = wantedBytes > hostMemoryBytes
         return {
@@ -181,6 +228,7 @@ export class Spread {
   #addToCounts(name: string, by: number): void {
     const host = this.#fleet.hosts.get(name)
     if (!host) return
+    this.#lessCrowded.clear()
     for (const { label, byValue } of this.#counts) {
       const value = labelOf(name, host, label)
       byValue.set(value, (byValue.get(value) ?? 0) + by)

@@ -58,11 +58,23 @@ export class Updates {
       const asked = placement.restart ?? (role.isRolloutPaused ? undefined : restartFor)
       const why = asked === undefined ? this.#restarts.reasonFor(instance) : { reason: asked }
       const wentBackMs = restartFor === undefined ? undefined : this.#wayBackOf(instance)
+      if (placement.restart !== undefined && this.#movesApart(instance, placement.restart)) return
       if (why) this.#replace(instance, draft.nextGeneration(instance, why.reason, why.cause), wentBackMs)
       else if (needsNewProgram) draft.wait(instance, 'the rollout of its new program is paused')
       else if (restartFor) draft.wait(instance, `${restartFor}: the rollout is paused`)
       else this.#relocate(instance)
     }
+  }
+
+  /** Turns an operator's restart into a move, if that spreads the role. Returns false if it restarts where it is. */
+  #movesApart(instance: Placed, restart: string): boolean {
+    const choice = this.#moves.apart(instance)
+    if (!choice) return false
+    const why = `${restart}, for place.apart`
+    if (!('why' in choice)) this.#draft.move(instance, { why, movesTo: choice.host })
+    else if (choice.isPending) this.#draft.wait(instance, `${why}: ${choice.why}`)
+    else return false
+    return true
   }
 
   /** As `Disruption.wentBackMs`, for an instance that needs a restart for a change. */

@@ -24,6 +24,7 @@ function cluster(clusterVersion = sinceVersion.backups) {
     profiles: { refusal: () => 'off' },
     rollouts: () => ({}),
     blockedWaysBack: () => new Map(),
+    crowdedRoles: () => new Map(),
     accessWarnings: none,
     bridgeFaults: none,
   }

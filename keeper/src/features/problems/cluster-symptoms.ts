@@ -6,7 +6,7 @@
 import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
-import { pathOf, roleOf } from '../../model/process.js'
+import { instanceOf, pathOf, roleOf } from '../../model/process.js'
 import { readMoves, readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { TaskRecord } from '../../model/records/control.js'
@@ -32,7 +32,7 @@ const kindsByPause: Readonly<Record<string, ProblemKind>> = { control: 'paused',
 
 const ofAccessFile = { kind: 'warning', subject: ACCESS_CONFIG, role: '' } as const
 
-type Sources = Pick<ProblemSources, 'rollouts' | 'blockedWaysBack' | 'accessWarnings' | 'bridgeFaults'>
+type Sources = Pick<ProblemSources, 'rollouts' | 'blockedWaysBack' | 'crowdedRoles' | 'accessWarnings' | 'bridgeFaults'>
 
 export class ClusterSymptoms {
   readonly #actor: Actor
@@ -77,6 +77,7 @@ export class ClusterSymptoms {
       ...this.#ofTasks(),
       ...this.#ofStuck(),
       ...this.#ofWaysBack(),
+      ...this.#ofCrowded(),
       ...this.#reverted,
       ...this.#ofBridge(),
       ...this.#ofImports(),
@@ -202,6 +203,19 @@ export class ClusterSymptoms {
         count: 0,
       }
     })
+  }
+
+  #ofCrowded(): Symptom[] {
+    // An older keeper has no words for this kind of problem.
+    if (this.#actor.member.store.clusterVersion() < sinceVersion.crowded) return []
+    return Array.from(this.#sources.crowdedRoles(), ([role, { path, reason, isPinned }]) => ({
+      kind: 'crowded',
+      subject: role,
+      role,
+      reason,
+      count: 0,
+      ...(isPinned && { facts: { pinned: instanceOf(path) } }),
+    }))
   }
 
   /** Returns the automatically reverted rollouts. Each is a problem until the holds on its configs are released. */

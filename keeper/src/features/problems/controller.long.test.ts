@@ -24,6 +24,7 @@ function lead(shop = makeShop(), symptoms = [], startMs = 1e12) {
       vacantSlots: () => [],
       rollouts: () => ({}),
       blockedWaysBack: () => new Map(),
+      crowdedRoles: () => new Map(),
       accessWarnings: () => [],
       bridgeFaults: () => [],
       undoState: () => 'useless',

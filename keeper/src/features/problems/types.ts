@@ -2,7 +2,7 @@
 
 import type { BridgeFault } from '../../model/bridge.js'
 import type { KeeperState } from '../../model/problems/keeper.js'
-import type { Problem, ProblemFacts } from '../../model/records/problem.js'
+import type { Crowding, Problem, ProblemFacts } from '../../model/records/problem.js'
 import type { Rights } from '../../session/rights.js'
 import type { Session } from '../../session/stream/session.js'
 import type { LedgerEntry } from '../../session/types.js'
@@ -56,6 +56,8 @@ export interface ProblemSources extends MemberSources {
   rollouts(): Readonly<Record<string, { readonly waitsFor: string; readonly blockedMs?: number } | undefined>>
   /** On the leader: by role, why processes that run a change which was taken back cannot restart. */
   blockedWaysBack(): ReadonlyMap<string, string>
+  /** On the leader: by role, how its processes are closer together than `place.apart` would place them. */
+  crowdedRoles(): ReadonlyMap<string, Crowding>
   undoState(namespace: string, revision: number): UndoState
 }
 

@@ -220,6 +220,16 @@ export const clusterTexts = {
     ],
     command: ['systemctl', 'status', 'keeper-backup'],
   }),
+  crowded: ({ role, reason, pinned }) => ({
+    title: ['The processes of {0} are not spread by {1}', role, { name: 'place.apart' }],
+    detail: [['One failure can take more of them than it has to.'], verbatim(reason)],
+    advice: [
+      pinned === undefined
+        ? ['A restart moves them apart, within the restart budget:']
+        : ['Its data folder keeps {0} on its host. Move it with its data:', pinned],
+    ],
+    command: pinned === undefined ? ['keeper', 'restart', role] : ['keeper', 'data', 'move', pinned, '--help'],
+  }),
   warning: ({ subject, reason }) => ({
     title:
       subject === '_keeper/access'

@@ -59,6 +59,8 @@ export const problemKinds = [
   'token',
   // No client has saved a snapshot for too long.
   'backup',
+  // The processes of a role are closer together than `place.apart` would place them.
+  'crowded',
   'warning',
   'unread',
 ] as const
@@ -109,8 +111,19 @@ export interface ProblemFacts {
   readonly errors?: number
   /** For `refused`: set if a token or certificate is the cause, and not the access file. */
   readonly isOfCredential?: true
+  /** For `crowded`: the instance that should move, if its data folder keeps it from that. */
+  readonly pinned?: string
   /** For `crashing`: the cause of the last exit. */
   readonly cause?: ProcessCause | undefined
+}
+
+/** A process that could be further apart from the others of its role. */
+export interface Crowding {
+  /** `cluster/role/instance` */
+  readonly path: string
+  readonly reason: string
+  /** True if its data folder keeps it on its host. */
+  readonly isPinned: boolean
 }
 
 /** The profile that the keepers take of one affected process. */

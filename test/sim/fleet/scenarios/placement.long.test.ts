@@ -42,6 +42,29 @@ describe('placement', () => {
     await fleet.until('the end of all trials', () => fleet.records('trial').length === 0, 5_000)
   })
 
+  test('a role that maintenance has crowded is a problem, until a restart has spread it within its budget', async () => {
+    const { fleet, all, hostOf } = await open()
+    const hostsInUse = () => new Set([0, 1, 2].map((at) => hostOf(at)?.name))
+    const problems = async () => (await fleet.ask('problems', 'List', {}))[0].problems
+    for (const host of ['h1', 'h2']) await changeHost(fleet, host, 'drain')
+    await fleet.until('all on h0', () => [...hostsInUse()].join() === 'h0')
+    await fleet.pass(10_000)
+    expect(await problems()).toEqual([])
+    for (const host of ['h1', 'h2']) await changeHost(fleet, host, 'resume')
+    await fleet.pass(10_000)
+    expect(await problems()).toMatchObject([{ kind: 'crowded', command: ['keeper', 'restart', 'push/room'] }])
+
+    let fewest = 3
+    await fleet.ask('deploy', 'Restart', { target: 'push/room' })
+    fleet.leader.crash('kill')
+    await fleet.until('three hosts', () => {
+      fewest = Math.min(fewest, all.filter(({ service, isActive }) => service.isAlive && isActive).length)
+      return hostsInUse().size === 3 && !hostsInUse().has(undefined)
+    })
+    await fleet.pass(40_000)
+    expect([fewest, await problems()]).toEqual([2, []])
+  })
+
   test('the processes of a host move when it comes back without their user', async () => {
     const { fleet, hosts, hostOf } = await open(roleFile('v1', 3, ', user: app'))
     await restartAgent(fleet, hosts[1], ['other'])
