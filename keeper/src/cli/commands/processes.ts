@@ -59,6 +59,7 @@ export function stopCommand(): Command {
     .option('--reason <text>', 'the reason, shown in `keeper events`', '')
     .option('--yes', 'skip the confirmation for more than one process')
     .option('--wait', 'wait until the processes have ended; exit with 1 if that cannot be known')
+    .option('--no-wait', 'return at once; the keepers continue (default)')
     .option('--timeout <duration>', 'with --wait: stop waiting after this time, with exit code 6', '10m')
     .addHelpText(
       'after',
