@@ -237,7 +237,7 @@ test.concurrent('a standby starts the copy of the newest version of a switched l
   await release('v1')
   await eventually(answer).toBe('v1')
   await release('v2')
-  expect(await site.keeper('stop', `shop/app/${(await holder()).instance}`)).toMatchObject({ code: 0 })
+  expect(await site.keeper('stop', `shop/app/${(await holder()).name}`)).toMatchObject({ code: 0 })
   await eventually(answer).toBe('v2')
 })
 
