@@ -215,6 +215,28 @@ listen shop\n bind 127.0.0.1:${port}\n monitor-uri /healthz
   })
 })
 
+test.concurrent('a short command under keeper exec gets the newest files, also after a failure and without keepers', async ({
+  expect,
+}) => {
+  const { site, srv, publish } = await scene(expect)
+  const run = async (code) => {
+    const options = ['--as', 'cluster=shop,role=app', '--render', `shop/app#/text=${srv('text')}`, '--timeout', '5s']
+    const script = ['sh', '-c', `cat ${srv('text')}; exit ${code}`]
+    const command = new RunningCommand(['exec', ...options, '--', ...script], {
+      ...site.env,
+      KEEPER_STATE_DIR: srv('state'),
+    })
+    expect(await command.ended(), command.stderr).toBe(code)
+    return command.stdout.trim()
+  }
+  await publish({ text: 'one' })
+  expect(await run(0)).toBe('one')
+  await publish({ text: 'two' })
+  expect([await run(1), await run(0)]).toEqual(['two', 'two'])
+  await site.cluster.kill('n1', 'SIGKILL')
+  expect(await run(0)).toBe('two')
+})
+
 test.concurrent('a standby starts the copy of the newest version of a switched link', async ({ expect }) => {
   const { site, srv, eventually } = await scene(expect)
   const server = (text) =>

@@ -4,7 +4,7 @@
  */
 
 import { basename } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import type { ConfigReader, FedConfigs, ProgramMemory, Taken } from '@keeper/sdk'
 import { reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
@@ -137,6 +137,18 @@ export class ConfigFiles {
     await this.#serialized(() => this.#goBack())
     await this.#proven.saved
     return true
+  }
+
+  /** Records an end with success, which takes the values. After one that `mayBeJob`, the next start gets the newest. */
+  async completed(mayBeJob: boolean): Promise<void> {
+    if (mayBeJob) this.#proven.markAsJob()
+    if (this.#trial?.by === 'start') {
+      this.#trial = undefined
+      this.#reader.up()
+    }
+    // Lets the pending delivery end.
+    await nextTurn()
+    await this.idle()
   }
 
   /** Records that the program has ended. With `failure`, a pending change fails. */
@@ -283,7 +295,7 @@ export class ConfigFiles {
     this.#mayRetry = undefined
     if (this.#trial?.by === 'reload') this.#trial = undefined
     if (!this.#reader.files || this.#trial) return
-    if (taken === 'applied') this.#proven.prove(set)
+    if (taken === 'applied' && this.#options.isAlive()) this.#proven.prove(set)
     if (isNewest) this.#proven.forgetRefusals()
     else this.#proven.forgive(set)
     await this.#proven.saved
@@ -320,7 +332,7 @@ export class ConfigFiles {
 
   /** The newest set that has not failed: the one that the program took last, or else the proven one. */
   async #fallback(failed: FileSet | undefined): Promise<FileSet | undefined> {
-    if (!this.#last || this.#options.needsNewest) return undefined
+    if (!this.#last || this.#options.needsNewest || this.#proven.isJob) return undefined
     const { rules, good } = this.#last
     const proven = this.#proven.set?.place === rules.place ? this.#proven.set : undefined
     const works = (set: FileSet): boolean => this.#proven.mayStart(set) && set !== failed

@@ -32,6 +32,7 @@ export interface Refusal {
 interface Stored {
   readonly proven?: Pick<FileSet, 'files' | 'source' | 'place'> | undefined
   readonly refusals: readonly Refusal[]
+  readonly isJob?: boolean
 }
 
 const textsKeyOf = ({ hashes }: FileSet): string => hashOf(JSON.stringify(hashes))
@@ -49,6 +50,7 @@ export class ProvenFiles {
   readonly #tell: (line: string) => void
   #set: FileSet | undefined
   #refusals: readonly Refusal[] = []
+  #isJob = false
   #saved: Promise<void> = Promise.resolve()
 
   /** Without `memory`, nothing outlasts this object. */
@@ -60,6 +62,11 @@ export class ProvenFiles {
 
   get set(): FileSet | undefined {
     return this.#set
+  }
+
+  /** True if the last run has ended by itself with success, and no later one has stayed up. */
+  get isJob(): boolean {
+    return this.#isJob
   }
 
   /** Resolves when all changes are on disk, or have failed to get there. */
@@ -83,7 +90,15 @@ export class ProvenFiles {
     this.forgive(set)
     if (hasTexts(this.#set?.hashes, set) && this.#set?.source === set.source) return
     this.#set = set
+    this.#isJob = false
     this.#save()
+  }
+
+  markAsJob(): void {
+    if (this.#isJob) return
+    this.#isJob = true
+    this.#set = undefined
+    this.#keep([])
   }
 
   /** The program has taken `set` after all. */
@@ -132,15 +147,16 @@ export class ProvenFiles {
   async #load(): Promise<void> {
     const found = await this.#memory?.load()
     if (!found) return
-    const { proven, refusals } = JSON.parse(found.text) as Stored
+    const { proven, refusals, isJob = false } = JSON.parse(found.text) as Stored
     this.#set = proven && { ...proven, hashes: hashesOf(proven.files), configs: found.configs }
     this.#refusals = refusals
+    this.#isJob = isJob
   }
 
   #save(): void {
     const set = this.#set
     const proven = set && { files: set.files, source: set.source, place: set.place }
-    const text = JSON.stringify({ proven, refusals: this.#refusals } satisfies Stored)
+    const text = JSON.stringify({ proven, refusals: this.#refusals, isJob: this.#isJob } satisfies Stored)
     this.#saved = this.#saved
       .then(() => this.#memory?.save({ configs: set?.configs ?? {}, text }))
       .catch((error: unknown) => this.#tell(`its proven files are not saved: ${reasonOf(error)}`))

@@ -102,7 +102,8 @@ export class InstanceProxy {
   async ended(exit: ProcessExit, stop: Stop | undefined): Promise<void> {
     const files = this.#session?.files ?? this.#files
     const isPlanned = stop ? !stop.isFault : exit.cause.kind === 'slot-lost'
-    if (!isPlanned) await files?.crashed(stop?.why ?? exit.reason, !stop && mayBeFromOutside(exit))
+    if (!stop && exit.code === 0 && this.#instance.saved.order.isJob) await files?.completed(true)
+    else if (!isPlanned) await files?.crashed(stop?.why ?? exit.reason, !stop && mayBeFromOutside(exit))
     await this.close(exit.reason)
   }
 

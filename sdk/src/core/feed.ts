@@ -227,6 +227,9 @@ export class Feed {
     const configs = this.#configs(({ held }) => held)
     if (signal.aborted || !configs || !this.#reader) return
     const good = this.#configs((entry) => entry.good)
+    // A first value has no better one, and lets the program start again without keepers.
+    if (!good) this.#deps.goodChanged()
+    for (const entry of this.#entries) entry.good ??= entry.held
     const isNewest = this.#entries.every(({ from, reported }) => from === 'live' && reported !== 'rejected')
     try {
       const taken = await this.#reader.apply(configs, { revision: this.#revision, signal, good, isNewest })

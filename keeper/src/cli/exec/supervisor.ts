@@ -265,12 +265,18 @@ export class Supervisor {
     settled.then(() => !up && child.code === undefined && this.#files?.up(), ignore)
     this.#lastRunEnded = child.ended.then(async (code) => {
       const failure = await settled.catch((error: unknown) => error)
-      if (code !== 0 && !this.#isLeaving) await this.#crashed(`exit code ${code}`, code === KILLED)
+      if (!this.#isLeaving) await (code === 0 ? this.#completed() : this.#crashed(`exit code ${code}`, code === KILLED))
       this.#files?.ended(failure)
       const suspension = this.#hasRefused && this.#suspension
       if (suspension) await Promise.race([this.#feed(), suspension.over])
       this.#hasRefused = false
     })
+  }
+
+  /** Only a service has these options. */
+  async #completed(): Promise<void> {
+    const { up, onChange, verify } = this.#options
+    await this.#files?.completed(!up && !onChange && !verify)
   }
 
   async #crashed(how: string, wasKilled: boolean): Promise<void> {
