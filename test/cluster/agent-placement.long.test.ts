@@ -43,7 +43,7 @@ describe.concurrent('placement', () => {
   test('status warns of a role on one of two hosts, and the command that it names spreads it', async ({ expect }) => {
     const site = await begin()
     const status = async () => (await site.keeper('status')).stdout
-    const deploy = { count: 2, command: ['sleep', '600'] }
+    const deploy = { count: 2, command: ['sleep', '600'], place: { apart: ['host'] } }
     await site.startAgent('h1')
     await site.apply({ web: { deploy }, db: { deploy: { ...deploy, data: true } } }, '--wait')
     await site.startAgent('h2')

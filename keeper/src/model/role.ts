@@ -37,6 +37,8 @@ export interface DeploySpec {
   readonly hosts: Readonly<Record<string, string | number | boolean>>
   /** The host labels, such as `zone`, across whose values the instances are spread. */
   readonly apart: readonly string[]
+  /** Set if the role file has `place.apart`. The default only guides new placements. */
+  readonly isApartStated?: true
   readonly hostLostMs: number
   /** An agent restarts a process that has been unhealthy for this long; undefined means never. */
   readonly restartAfterMs: number | undefined
@@ -151,6 +153,7 @@ function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
     count: Math.min(count, limits.deployCountMax),
     hosts: place?.hosts ?? {},
     apart: place?.apart ?? ['zone', 'host'],
+    ...(place?.apart && { isApartStated: true }),
     hostLostMs: place?.hostLost ?? roleDefaults.hostLostMs,
     restartAfterMs: restartAfter,
     ...(stacks !== undefined && { stacks }),

@@ -74,8 +74,6 @@ export class FleetWorld {
     this.#commands = new CommandChecker(fleet)
     // Visitors, the guest whose token is revoked and the passing host never come back.
     this.#problems = new ProblemChecker(fleet, ({ kind, subject }) => {
-      // Rooms that a drain or a lost host has moved stay where they are.
-      if (kind === 'crowded') return true
       if (kind === 'refused') return subject === 'web/former' || subject === 'token:former'
       return kind === 'lost' ? subject.startsWith('web/') : kind === 'host-silent' && subject === PASSING_HOST
     })

@@ -125,6 +125,7 @@ export class Moves {
 
   /** A host that may run the instance, and on which it would be further apart from the others of its role. */
   lessCrowdedHost(instance: Placed): string | undefined {
+    if (!this.#role.isApartStated) return undefined
     for (const host of this.#spread.lessCrowdedThan(instance.placement.host))
       if (this.#mayMoveTo(instance, host)) return host
     return undefined

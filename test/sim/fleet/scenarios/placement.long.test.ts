@@ -43,7 +43,7 @@ describe('placement', () => {
   })
 
   test('a role that maintenance has crowded is a problem, until a restart has spread it within its budget', async () => {
-    const { fleet, all, hostOf } = await open()
+    const { fleet, all, hostOf } = await open(roleFile('v1', 3, ', place: { apart: [host] }'))
     const hostsInUse = () => new Set([0, 1, 2].map((at) => hostOf(at)?.name))
     const problems = async () => (await fleet.ask('problems', 'List', {}))[0].problems
     for (const host of ['h1', 'h2']) await changeHost(fleet, host, 'drain')
