@@ -35,6 +35,7 @@ const sources = [
   { find: '@keeper/agent/mask', replacement: source('./agent/src/secrets/mask.ts') },
   { find: '@keeper/agent/wanted', replacement: source('./agent/src/artefacts/wanted.ts') },
   { find: '@keeper/sdk/testing', replacement: source('./sdk/src/testing/index.ts') },
+  { find: '@keeper/sdk/seal', replacement: source('./sdk/src/edge/last-good-seal.ts') },
   { find: '@keeper/sdk/mask', replacement: source('./sdk/src/secrets/mask.ts') },
   { find: '@keeper/sdk/host-lock', replacement: source('./sdk/src/edge/host-lock.ts') },
   { find: '@keeper/sdk/state-dir', replacement: source('./sdk/src/edge/state-dir.ts') },

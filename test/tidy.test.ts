@@ -156,7 +156,8 @@ describe('the modules', () => {
     const table: Record<string, RegExp> = {
       sdk: /^(?:\.|node:|@keeper\/proto\/wire$)/,
       proto: /^(?:\.|node:|@grpc\/(?:grpc-js|proto-loader)$|protobufjs\/light\.js$)/,
-      agent: /^(?:\.|node:|@keeper\/(?:sdk|sdk\/host-lock|sdk\/mask|proto\/wire)$|(?:tar|yauzl|https-proxy-agent)$)/,
+      agent:
+        /^(?:\.|node:|@keeper\/(?:sdk|sdk\/host-lock|sdk\/mask|sdk\/seal|proto\/wire)$|(?:tar|yauzl|https-proxy-agent)$)/,
     }
     // they are built into no package
     const ownTests = new Set(['sdk/src/testing/wire-server.ts'])

@@ -70,7 +70,10 @@ export class Agent {
   /** Adopts the saved instances, and follows the keepers' orders for ever. Rejects as `Link.follow` does. */
   run(): Promise<never> {
     const { dataDir, tell, connection, machine } = this.#host
-    for (const saved of machine.readStates(dataDir, tell)) this.#supervisors.add(stateWithCauses(this.#host, saved))
+    for (const saved of machine.readStates(dataDir, tell)) {
+      this.#host.secrets.restore(saved)
+      this.#supervisors.add(stateWithCauses(this.#host, saved))
+    }
     this.#startPeriodicWork()
     machine.setTimer(limits.firstOrdersMs, () => {
       if (!this.#inventory) tell(`no orders from ${connection.endpoints.join(', ')} yet: following the saved ones`)
@@ -131,6 +134,8 @@ export class Agent {
     if (secrets) {
       this.#host.secrets.add(secrets.path, secrets.values)
       this.#host.exits.scrub(secrets.path, this.#host.secrets.maskOf(secrets.path))
+      const supervisor = this.#supervisors.get(secrets.path)
+      if (supervisor && this.#host.secrets.store(supervisor.saved)) void supervisor.file.save()
     }
     if (order) {
       this.#supervisors.follow(orderWithCause(this.#host, order))

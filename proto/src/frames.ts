@@ -86,9 +86,14 @@ export function partsOfChange({
 }: Omit<ConfigChange, 'value'> & { readonly value: Uint8Array | LoadedPart }): Parts {
   if (value.length === 0) return [configChange.encode(rest)]
   // Fields are encoded in the order of their numbers, so these come after the value.
-  const { committedUnixMs = 0, secret = false, startOnly = [], syntax = '', ...head } = rest
+  const { committedUnixMs = 0, secret = false, startOnly = [], syntax = '', isWayBack = false, ...head } = rest
   const begin = Buffer.from([CHANGE_VALUE, ...varint(value.length)])
-  return [configChange.encode(head), begin, value, configChange.encode({ committedUnixMs, secret, startOnly, syntax })]
+  return [
+    configChange.encode(head),
+    begin,
+    value,
+    configChange.encode({ committedUnixMs, secret, startOnly, syntax, isWayBack }),
+  ]
 }
 
 /** Builds a Push from changes that are already encoded, without the enclosing ServerFrame. */

@@ -6,7 +6,15 @@ import { rollup } from 'rollup'
 import { dts } from 'rollup-plugin-dts'
 
 const out = 'dist/sdk'
-const entries = ['index', 'testing/index', 'prometheus', 'edge/host-lock', 'edge/state-dir', 'secrets/mask']
+const entries = [
+  'index',
+  'testing/index',
+  'prometheus',
+  'edge/host-lock',
+  'edge/state-dir',
+  'edge/last-good-seal',
+  'secrets/mask',
+]
 
 /**
  * The generated types name gRPC's libraries. The SDK uses no service type, and never passes a `Long`.

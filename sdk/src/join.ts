@@ -160,6 +160,7 @@ function identityDeps(options: ResolvedOptions, runtime: Runtime) {
     identity: { cluster, role, instance, incarnation, labels, addresses, version, ...machine },
     isNamedTwice: () => isNamedTwice(options),
     resumed,
+    yields: () => options.program?.yields?.() === true,
     isCompanion: options.program?.isCompanion === true,
     confirmed: () => options.program?.confirmed?.(),
   }

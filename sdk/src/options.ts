@@ -17,6 +17,8 @@ export interface RunProgram {
   readonly profile?: CaptureProfile
   /** True if the program has joined by itself. This process then only gets its configs and lists. */
   readonly isCompanion?: boolean
+  /** True while the program runs. This process then leaves the instance name to it, if it has joined by itself. */
+  yields?(): boolean
   /** The slot that an earlier process held for the program. This process then begins as active, without `start`. */
   resume?(): SlotHolding | undefined
   /** Called when a quorum has confirmed the session. */

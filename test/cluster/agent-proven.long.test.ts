@@ -177,7 +177,8 @@ listen shop\n bind 127.0.0.1:${port}\n monitor-uri /healthz
     await eventually(answer).toBe('one')
     expect([...log().matchAll(/starts with (\w+)/g)].map(([, text]) => text)).toEqual(['one', 'deadly', 'one', 'one'])
     expect(await change({ text: 'two' })).toMatchObject({ code: 0 })
-    expect(await answer()).toBe('two')
+    expect(await site.keeper('undo', '--yes', '--wait')).toMatchObject({ code: 5 })
+    expect([await answer(), log().match(/starts with deadly/g).length]).toEqual(['two', 1])
   })
 
   test('the next keeper exec starts with the files that its command last ran', async ({ expect }) => {
@@ -237,6 +238,19 @@ test.concurrent('a short command under keeper exec gets the newest files, also a
   expect(await run(0)).toBe('two')
 })
 
+test.concurrent('a secret is masked in the log after a reboot without keepers', async ({ expect }) => {
+  const { site, srv, base, change, eventually, log, state } = await scene(expect)
+  await writeTree(site.folder, { 'srv/app.cjs': starter, 'srv/password': 'correct-horse-battery' })
+  expect(await site.keeper('secret', 'put', 'shop/password', '--from-file', srv('password'))).toMatchObject({ code: 0 })
+  expect(await change({ text: `\${secret:shop/password}` }, { deploy: base })).toMatchObject({ code: 0 })
+  await site.cluster.kill('n1', 'SIGKILL')
+  await site.killAgent('h1')
+  process.kill(state().report.pid, 'SIGKILL')
+  await site.startAgent('h1')
+  await eventually(() => log().match(/starts with \*\*\*/g)?.length).toBe(2)
+  expect(JSON.stringify(state())).not.toContain('horse')
+})
+
 test.concurrent('a standby starts the copy of the newest version of a switched link', async ({ expect }) => {
   const { site, srv, eventually } = await scene(expect)
   const server = (text) =>
@@ -285,6 +299,28 @@ describe.concurrent('a program with the SDK', () => {
     await site.startAgent('h1')
     await eventually(ledger).toContain('1/1 applied')
     expect([await answer(), state().report.pid, await rowsOf(site)]).toEqual(['three', pid, ['app-0']])
+  })
+
+  test('that has started without keepers keeps its name when they return', async ({ expect }) => {
+    const { site, base, change, answer, eventually, crash, state, log } = await scene(expect)
+    await writeTree(site.folder, { 'srv/both.mjs': both })
+    expect(
+      await change({ text: 'one' }, { deploy: { ...base, command: ['node', 'both.mjs'], signal: 'HUP' } }),
+    ).toMatchObject({ code: 0 })
+    await site.cluster.kill('n1', 'SIGKILL')
+    await crash()
+    await eventually(answer).toBe('one')
+    const { pid } = state().report
+    // The program returns before its agent.
+    const agent = site.agents.get('h1')
+    agent.kill('SIGSTOP')
+    await site.cluster.start('n1')
+    await eventually(async () => (await site.keeper('instances', 'shop/app')).stdout)
+      .toContain(String(pid))
+      .finally(() => agent.kill('SIGCONT'))
+    expect(await change({ text: 'two' })).toMatchObject({ code: 0 })
+    await eventually(answer).toBe('two')
+    expect([state().report.pid, log()]).toEqual([pid, expect.not.stringContaining('newer process')])
   })
 
   test('is restarted for its file, and comes back from a deadly one', async ({ expect }) => {

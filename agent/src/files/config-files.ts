@@ -15,7 +15,7 @@ import { type FileSet, type Hashes, hashesOf, hashOf, hasTexts, revisionOf } fro
 import { type Failure, ProvenFiles } from './proven.js'
 import { type ProgramFiles, Reader, type ReaderOptions } from './reader.js'
 import { Recoverable } from './recoverable.js'
-import { checkSet } from './set-check.js'
+import { checkSet, tryDrafts } from './set-check.js'
 
 export interface ConfigFilesOptions extends ReaderOptions {
   /** Files that need no check, because this program had them before. */
@@ -95,7 +95,7 @@ export class ConfigFiles {
   tryOut(rules: FileRules, configs: FedConfigs, signal: AbortSignal): Promise<void> {
     return this.#serialized(async () => {
       const { files } = await this.#render(rules, configs, 'dry-run')
-      for (const file of files) await rules.withDraft(file, async () => {})
+      await tryDrafts(rules, files)
       await checkSet(rules, files, this.#reasons, signal)
     })
   }
@@ -229,7 +229,13 @@ export class ConfigFiles {
   /** Puts a set on disk. With `onChange: restart` the old files stay until the restart. */
   async #place(rules: FileRules, set: FileSet, signal: AbortSignal): Promise<void> {
     const reader = this.#reader
-    if (rules.onChange === 'restart' && reader.lacking(set.hashes).length > 0) return
+    const tryAgain = (error: unknown): never => {
+      if (!reader.files && !this.#proven.set) throw error
+      throw new Recoverable(reasonOf(error), (signal) => sleep(limits.listRetryMs, undefined, { signal }))
+    }
+    // A restart for files that cannot be written would only be followed by the next.
+    if (rules.onChange === 'restart' && reader.lacking(set.hashes).length > 0)
+      return await tryDrafts(rules, set.files).catch(tryAgain)
     if (set.files.length > 1 && reader.lacking(set.hashes).length > 0) await reader.awaitEndOfReading(signal)
     signal.throwIfAborted()
     // A starting program may read this text, so it needs the signal even if the next change brings the old text back.
@@ -237,10 +243,7 @@ export class ConfigFiles {
     const unknown = reader.lacking(set.hashes).map((file) => [file, ''])
     if (rules.onChange === 'signal' && unknown.length > 0)
       reader.markNotified({ ...reader.files?.told, ...Object.fromEntries(unknown) })
-    await this.#write(rules, set).catch((error: unknown) => {
-      if (!reader.files && !this.#proven.set) throw error
-      throw new Recoverable(reasonOf(error), (signal) => sleep(limits.listRetryMs, undefined, { signal }))
-    })
+    await this.#write(rules, set).catch(tryAgain)
   }
 
   async #write(rules: FileRules, set: FileSet): Promise<void> {
@@ -296,8 +299,8 @@ export class ConfigFiles {
     if (this.#trial?.by === 'reload') this.#trial = undefined
     if (!this.#reader.files || this.#trial) return
     if (taken === 'applied' && this.#options.isAlive()) this.#proven.prove(set)
-    if (isNewest) this.#proven.forgetRefusals()
-    else this.#proven.forgive(set)
+    this.#proven.forgive(set)
+    if (isNewest) this.#proven.supersedeRefusals()
     await this.#proven.saved
   }
 

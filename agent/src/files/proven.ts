@@ -3,7 +3,7 @@
 import type { ProgramMemory } from '@keeper/sdk'
 import { reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
-import { type FileSet, hashesOf, hashOf, hasTexts } from './file-set.js'
+import { type FileSet, hashesOf, hashOf, hasTexts, revisionOf } from './file-set.js'
 
 /**
  * How a set has failed. `declined`: the program has kept its old files. `killed`: it has ended by SIGKILL, which may
@@ -26,6 +26,8 @@ export interface Refusal {
   readonly key: string
   readonly blame: Blame
   readonly reason: string
+  /** Set once the program has taken a later change. The refusal then holds only against an undo of that change. */
+  readonly isSuperseded?: true
 }
 
 /** Later releases read this, so its keys must not change. */
@@ -36,6 +38,9 @@ interface Stored {
 }
 
 const textsKeyOf = ({ hashes }: FileSet): string => hashOf(JSON.stringify(hashes))
+
+const isWayBack = ({ configs }: FileSet): boolean =>
+  Object.values(configs).some((one) => one.isWayBack && one.revision === revisionOf(configs))
 
 function blameFor(failure: Failure, before: Blame | undefined, isList: boolean): Blame {
   if (failure === 'declined') return 'declined'
@@ -77,7 +82,7 @@ export class ProvenFiles {
   refusalOf(set: FileSet): Refusal | undefined {
     if (hasTexts(this.#set?.hashes, set)) return undefined
     const keys = [set.source, textsKeyOf(set)]
-    return this.#refusals.find(({ key }) => keys.includes(key))
+    return this.#refusals.find(({ key, isSuperseded }) => keys.includes(key) && (!isSuperseded || isWayBack(set)))
   }
 
   mayStart(set: FileSet): boolean {
@@ -103,8 +108,9 @@ export class ProvenFiles {
 
   /** The program has taken `set` after all. */
   forgive(set: FileSet): void {
-    const refusal = this.refusalOf(set)
-    if (refusal) this.#keep(this.#refusals.filter((one) => one !== refusal))
+    const keys = [set.source, textsKeyOf(set)]
+    const others = this.#refusals.filter(({ key }) => !keys.includes(key))
+    if (others.length < this.#refusals.length) this.#keep(others)
   }
 
   /** `isListUpdate`: the program has taken the same configs with other lists. */
@@ -116,7 +122,7 @@ export class ProvenFiles {
     const before = this.refusalOf(set)
     const isList = isListUpdate || set.source === this.#set?.source
     const key = isList ? textsKeyOf(set) : set.source
-    const others = this.#refusals.filter((one) => one !== before)
+    const others = this.#refusals.filter((one) => one !== before && one.key !== key)
     // A list that keeps changing must not push the refusal of a config out.
     const refusal = { key, blame: blameFor(failure, before?.blame, isList), reason }
     const room = limits.refusedSetsMax - 1
@@ -135,8 +141,10 @@ export class ProvenFiles {
   }
 
   /** The program has taken the newest configs. A refused change that is published again gets a new attempt. */
-  forgetRefusals(): void {
-    if (this.#refusals.length > 0) this.#keep([])
+  supersedeRefusals(): void {
+    if (this.#refusals.every(({ isSuperseded }) => isSuperseded)) return
+    const firm = this.#refusals.filter(({ blame }) => blame === 'firm')
+    this.#keep(firm.map((one) => ({ ...one, isSuperseded: true })))
   }
 
   #keep(refusals: readonly Refusal[]): void {

@@ -35,3 +35,8 @@ export async function checkSet(
     for (const { file } of files) await demand(stage.check, file, stage.pathOf(file), stage.unstaged)
   })
 }
+
+/** Rejects unless drafts of all files can be on disk together. */
+export async function tryDrafts(rules: FileRules, [first, ...rest]: readonly Rendering[]): Promise<void> {
+  if (first) await rules.withDraft(first, () => tryDrafts(rules, rest))
+}

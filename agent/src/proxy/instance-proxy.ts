@@ -90,6 +90,11 @@ export class InstanceProxy {
       await this.close('it has joined by itself')
       this.#open(started.launch, true)
     }
+    // The session has yielded to one that has ended since, such as that of an earlier version with the SDK.
+    if (this.#session?.isFenced && !started.hasSdk && !saved.order.holder && !saved.order.hasSlots) {
+      await this.close('its name is free again')
+      await instance.wakeups.next(limits.retryMs)
+    }
     // A second session would take the instance from a program that has the SDK after all.
     if (!this.#session && hasJoinedItself(saved, host)) return
     if (!this.#session) this.#open(started.launch)

@@ -239,6 +239,7 @@ export class ProxySession {
       signal: this.#closed.signal,
       program: {
         isCompanion,
+        yields: () => running() !== undefined,
         resume() {
           const slot = isCompanion ? undefined : slotOfEarlierAgent(saved, host)
           isResumed = slot !== undefined

@@ -1,6 +1,8 @@
-/** The secrets of the instances on this host, which the agent masks in its own files. They stay in memory. */
+/** The secrets of the instances on this host, which the agent masks in its own files. */
 
 import { Mask, withFormer } from '@keeper/sdk/mask'
+import { openText, sealText } from '@keeper/sdk/seal'
+import type { Saved } from '../state/saved-state.js'
 
 export class Secrets {
   readonly #known = new Map<string, { readonly values: readonly string[]; readonly mask: Mask }>()
@@ -11,6 +13,23 @@ export class Secrets {
     if (given.every((value) => before.includes(value))) return
     const values = withFormer(before, given)
     this.#known.set(path, { values, mask: new Mask(values) })
+  }
+
+  /** Puts an instance's values into its state. Returns false if it has none. */
+  store(saved: Saved): boolean {
+    const values = this.valuesOf(saved.order.path)
+    if (values.length > 0) saved.secrets = sealText(JSON.stringify(values), Buffer.from(saved.lastGoodKey, 'base64'))
+    return values.length > 0
+  }
+
+  /** Adds the values that an earlier agent has stored. */
+  restore({ order, secrets, lastGoodKey }: Saved): void {
+    if (secrets === undefined) return
+    try {
+      this.add(order.path, JSON.parse(openText(secrets, Buffer.from(lastGoodKey, 'base64'))) as string[])
+    } catch {
+      // The keepers send them again.
+    }
   }
 
   forget(path: string): void {

@@ -78,6 +78,8 @@ export interface Saved {
   /** The credential for the instance's processes. '' makes the next start create a new one. */
   token: string
   readonly lastGoodKey: string
+  /** The secrets to mask, sealed with `lastGoodKey`. A program may print them while no keeper answers. */
+  secrets?: string
   started?: Started | undefined
   /** The command of `deploy.init`, until its data folder is marked or cleared. */
   init?: Started | undefined

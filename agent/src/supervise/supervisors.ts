@@ -36,6 +36,8 @@ export class Supervisors {
 
   /** Starts to supervise an instance. */
   add(saved: Saved): Supervisor {
+    // The secrets of a new instance come before its order.
+    this.#host.secrets.store(saved)
     const supervisor = new Supervisor(this.#host, saved)
     this.#byPath.set(saved.order.path, supervisor)
     void supervisor.run(() => void this.#release(supervisor))

@@ -2698,6 +2698,10 @@ function readCompare(reader: WireReader, end: number): Compare__Output {
 }
 
 function writeConfigChange(writer: WireWriter, message: ConfigChange): void {
+  if (message.isWayBack) {
+    writer.byte(message.isWayBack ? 1 : 0)
+    writer.byte(104)
+  }
   if (message.syntax?.length) {
     writer.string(message.syntax)
     writer.byte(98)
@@ -2756,6 +2760,7 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
   let check: Buffer = noBytes
   const startOnly: Mutable<ConfigChange__Output['startOnly']> = []
   let syntax = ''
+  let isWayBack = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2771,11 +2776,12 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
       case 82: check = reader.bytes(); break
       case 90: startOnly.push(reader.string()); break
       case 98: syntax = reader.string(); break
+      case 104: isWayBack = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly, syntax } as ConfigChange__Output
+  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly, syntax, isWayBack } as ConfigChange__Output
 }
 
 function writeConfigSelectors(writer: WireWriter, message: ConfigSelectors): void {
@@ -3534,6 +3540,10 @@ function readHeldSlot(reader: WireReader, end: number): HeldSlot__Output {
 }
 
 function writeHello(writer: WireWriter, message: Hello): void {
+  if (message.yields) {
+    writer.byte(message.yields ? 1 : 0)
+    writer.varint(136)
+  }
   if (message.isCompanion) {
     writer.byte(message.isCompanion ? 1 : 0)
     writer.varint(128)
@@ -3614,6 +3624,7 @@ function readHello(reader: WireReader, end: number): Hello__Output {
   const types: Mutable<Hello__Output['types']> = []
   let seenRevision = '0'
   let isCompanion = false
+  let yields = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -3633,11 +3644,12 @@ function readHello(reader: WireReader, end: number): Hello__Output {
       case 114: types.push(readConfigTypes(reader, reader.inner(end))); break
       case 120: seenRevision = reader.uint64(); break
       case 128: isCompanion = reader.boolean(); break
+      case 136: yields = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { protocol, features, sdk, identity, sessionId, sessionSecret, subscriptions, held, clusterId, namespace, requestedTtlMs, attempt, hadSession, types, seenRevision, isCompanion } as Hello__Output
+  return { protocol, features, sdk, identity, sessionId, sessionSecret, subscriptions, held, clusterId, namespace, requestedTtlMs, attempt, hadSession, types, seenRevision, isCompanion, yields } as Hello__Output
 }
 
 function writeHistogram(writer: WireWriter, message: Histogram): void {

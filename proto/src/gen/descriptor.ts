@@ -3521,6 +3521,10 @@ export const descriptor: object = {
         "isCompanion": {
          "type": "bool",
          "id": 16
+        },
+        "yields": {
+         "type": "bool",
+         "id": 17
         }
        }
       },
@@ -3943,6 +3947,10 @@ export const descriptor: object = {
         "syntax": {
          "type": "string",
          "id": 12
+        },
+        "isWayBack": {
+         "type": "bool",
+         "id": 13
         }
        }
       },

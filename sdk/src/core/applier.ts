@@ -175,7 +175,7 @@ export class Applier {
     if (!entry) return []
     if (change.removed) return [{ entry, held: undefined, late }]
     const value = readValue(change, this.#checked.has(change))
-    const { name, hash, value: bytes, secret, startOnly, syntax } = change
+    const { name, hash, value: bytes, secret, startOnly, syntax, isWayBack } = change
     const held = this.#deps.configs.fill({
       name,
       ...positionOf(change, position),
@@ -184,6 +184,7 @@ export class Applier {
       bytes,
       secret,
       ...(syntax && { syntax }),
+      ...(isWayBack && { isWayBack }),
     })
     entry.validate(held.value)
     return [{ entry, late, held, startOnly }]

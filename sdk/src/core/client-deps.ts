@@ -57,6 +57,8 @@ export interface ClientDeps {
   confirmed?(): void
   /** As `Hello.is_companion`. */
   readonly isCompanion?: boolean
+  /** As `Hello.yields`. */
+  yields?(): boolean
   /** Something that the last-good file keeps has changed. */
   goodChanged(): void
   /** As `Saver.catchUp`. */

@@ -269,6 +269,7 @@ export class Client {
       held,
       requestedTtlMs: ttlMs,
       ...(isCompanion && { isCompanion }),
+      ...(this.#deps.yields?.() && { yields: true }),
     }
   }
 

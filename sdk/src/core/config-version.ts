@@ -18,6 +18,8 @@ export interface ConfigVersion {
   readonly secret?: boolean
   /** As `ConfigChange.syntax`. */
   readonly syntax?: string
+  /** As `ConfigChange.is_way_back`. */
+  readonly isWayBack?: boolean
 }
 
 /** The state that the process last reported for a config. */

@@ -17,17 +17,20 @@ export interface FedConfig {
   readonly hash?: string
   /** As `ConfigChange.syntax`. */
   readonly syntax?: string | undefined
+  /** As `ConfigChange.is_way_back`. */
+  readonly isWayBack?: boolean | undefined
 }
 
 export type FedConfigs = Readonly<Record<string, FedConfig>>
 
-export const fedOf = ({ value, bytes, secret, revision, hash, syntax }: ConfigVersion): FedConfig => ({
+export const fedOf = ({ value, bytes, secret, revision, hash, syntax, isWayBack }: ConfigVersion): FedConfig => ({
   value,
   bytes,
   isSecret: secret === true,
   revision,
   hash,
   syntax,
+  isWayBack,
 })
 
 export interface FeedContext {

@@ -115,10 +115,10 @@ describe.each(['signal', 'restart'])('with onChange: %s', (onChange) => {
     const { world, first } = await serving(onChange)
     world.isDiskFull = true
     const second = world.publish('good')
-    await pass(10)
+    await pass(60)
     world.killProgram()
-    await pass(10)
-    expect(world.serves).toBe(first)
+    await pass(60)
+    expect([world.serves, world.starts.length]).toEqual([first, 2])
     expect(world.row).toEqual({ state: 'failed', reason: 'the disk is full', runs: first })
     world.isDiskFull = false
     await pass(30)

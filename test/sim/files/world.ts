@@ -170,6 +170,7 @@ class Agent {
           const text = `${fed[NAME].value} ${(await lists.of('shop/api')).map(({ name }) => name)}`
           return FILES.map((file) => ({ file, text }))
         }),
+      withDraft: (_, use) => (world.isDiskFull ? Promise.reject(new Error('the disk is full')) : use('')),
       read: async (file) => world.disk.get(file),
       write: async (changed) => {
         for (const { file, text } of changed) {

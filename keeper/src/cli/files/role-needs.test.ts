@@ -54,7 +54,8 @@ test.each([
   ['ini', 'b = 1\na = "x"', '2:5 /a: the rendered out.ini quotes this value otherwise'],
   ['ini', 'a = x, y', 'has other keys here', schema({ type: 'array' })],
   ['ini', 'a = 3s', 'has "3000" here', schema({ type: 'integer', unit: 'ms' })],
-  ['conf', 'a "x y"', 'quotes this value otherwise'],
+  ['ini', 'a = x ; y', 'lacks the comment after this value'],
+  ['conf', 'a "x"', 'quotes this value otherwise'],
   ['conf', 'persist-key', 'quotes this value otherwise'],
   ['conf', 'a = 1', 'has no ='],
   ['conf', 'include x\ndir y', 'moves include'],
@@ -89,6 +90,14 @@ test.each([
 ])('.%s that keeps its values gets no warning', async (extension, text) => {
   const files = { [`push/edge.${extension}`]: text, 'push/edge.schema.json': schema({ type: 'integer' }) }
   expect(await warnings({ 'push/edge': `out.${extension}` }, { ...files, '_shared/x.yaml': 'a: 1' })).toEqual([])
+})
+
+test('each quoted value of a conf file that would fall into words is named', async () => {
+  const found = await warnings({ 'push/edge': 'out.conf' }, { 'push/edge.conf': 'a "x"\nb "x y"\nc "{t} {u}"' })
+  expect(found.filter((one) => one.includes('which has spaces'))).toEqual([
+    expect.stringContaining('/b'),
+    expect.stringContaining('/c'),
+  ])
 })
 
 test('only the part that is rendered counts', async () => {

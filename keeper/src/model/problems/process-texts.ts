@@ -175,8 +175,8 @@ export const processTexts = {
     advice: [
       [
         problem.withoutAgent
-          ? 'The new value may be in use only in part, and a restart begins with it. Check the value of {0}, and read the process’s log.'
-          : 'The new value may be in use only in part, and a restart begins with it. Check the value of {0}, and read the last output:',
+          ? 'A process with the SDK may use the new value in part. Rendered files go back to those that last ran. Check the value of {0}, and read the process’s log.'
+          : 'A process with the SDK may use the new value in part. Rendered files go back to those that last ran. Check the value of {0}, and read the last output:',
         { config: problem.subject },
       ],
     ],

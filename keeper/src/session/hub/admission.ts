@@ -109,6 +109,7 @@ export class Admission {
       attempt,
       hadSession,
       isCompanion: hello.isCompanion,
+      yields: hello.yields,
       // An SDK up to 0.12.0 names only the revisions of its values.
       seenRevision: hadSession ? hello.seenRevision || this.#heldRevision(hello) : 0,
       principal: stream.rights.principal,

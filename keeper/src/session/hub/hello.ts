@@ -63,6 +63,8 @@ export interface CheckedHello {
   readonly roundsIntegers: boolean
   /** As `Hello.is_companion`. */
   readonly isCompanion: boolean
+  /** As `Hello.yields`. */
+  readonly yields: boolean
   /** The session to resume; absent for a new one. */
   readonly resume?: { readonly id: bigint; readonly secret: Uint8Array }
   /** The process's own number for this connection attempt; 0 if it does not number them. */
@@ -94,6 +96,7 @@ export function checkHello(hello: Hello__Output, limits: SessionLimits): Checked
     roundsIntegers: hello.sdk.startsWith(NODE_SDK) && (toBigInt(hello.features) & TAKES_INT64) === 0n,
     ...(id === 0n ? {} : { resume: { id, secret: checkSecret(hello.sessionSecret) } }),
     isCompanion: hello.isCompanion,
+    yields: hello.yields,
     attempt: toSafe(hello.attempt),
     hadSession: hello.hadSession,
     clusterId: hello.clusterId,

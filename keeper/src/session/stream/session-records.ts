@@ -9,6 +9,7 @@ import type { Clock } from '../../base/clock.js'
 import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import type { Random } from '../../base/random.js'
+import { isAgentsSession } from '../../model/process.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
 import {
   type FinalStateRecord,
@@ -46,6 +47,8 @@ export interface JoiningSession {
   readonly seenRevision: number
   /** As `Hello.is_companion`. */
   readonly isCompanion?: boolean
+  /** As `Hello.yields`. */
+  readonly yields?: boolean
   /** True while the stream is still open. */
   isWaiting(): boolean
 }
@@ -193,6 +196,8 @@ export class SessionLog {
     if (joining.isCompanion) return { compares: [unchanged(at.session, undefined)], success: opening, outcome }
     // `holder` is the instance record of the session that has this instance name now, if there is one.
     const holder = this.#get(at.instance)
+    if (joining.yields && holder && !isAgentsSession(decodeRecord('instance', holder.value).identity))
+      throw newerProcessError()
     this.#refuseReturn(joining, holder)
     this.#refuseDelayed(joining, holder)
     const instance: InstanceRecord = {

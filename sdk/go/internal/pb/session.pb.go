@@ -632,7 +632,9 @@ type Hello struct {
 	SeenRevision uint64 `protobuf:"varint,15,opt,name=seen_revision,json=seenRevision,proto3" json:"seen_revision,omitempty"`
 	// An agent gets the configs and lists for the rendered files of a program that has joined by itself. This session
 	// leaves the instance name to that program. An older keeper would not, so see `AgentOrder.takes_companion`.
-	IsCompanion   bool `protobuf:"varint,16,opt,name=is_companion,json=isCompanion,proto3" json:"is_companion,omitempty"`
+	IsCompanion bool `protobuf:"varint,16,opt,name=is_companion,json=isCompanion,proto3" json:"is_companion,omitempty"`
+	// An agent joins for a program that runs already. If that program has joined by itself, the hello gets E_FENCED.
+	Yields        bool `protobuf:"varint,17,opt,name=yields,proto3" json:"yields,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -775,6 +777,13 @@ func (x *Hello) GetSeenRevision() uint64 {
 func (x *Hello) GetIsCompanion() bool {
 	if x != nil {
 		return x.IsCompanion
+	}
+	return false
+}
+
+func (x *Hello) GetYields() bool {
+	if x != nil {
+		return x.Yields
 	}
 	return false
 }
@@ -1863,6 +1872,7 @@ type ConfigChange struct {
 	// The format and the extension of the config's base file, as `ini.cnf`, for a client that writes the value to a file.
 	// Empty where the extension of that file says all, and from keepers before 0.14.0.
 	Syntax        string `protobuf:"bytes,12,opt,name=syntax,proto3" json:"syntax,omitempty"`
+	IsWayBack     bool   `protobuf:"varint,13,opt,name=is_way_back,json=isWayBack,proto3" json:"is_way_back,omitempty"` // an undo or a rollback has brought this value, and no publish of files
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1979,6 +1989,13 @@ func (x *ConfigChange) GetSyntax() string {
 		return x.Syntax
 	}
 	return ""
+}
+
+func (x *ConfigChange) GetIsWayBack() bool {
+	if x != nil {
+		return x.IsWayBack
+	}
+	return false
 }
 
 // A push larger than one chunk: the serialized Push in pieces, in order, not interleaved with another push.
@@ -4214,7 +4231,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"assignment\x122\n" +
 	"\aresults\x18\v \x01(\v2\x16.keeper.v1.ResultBatchH\x00R\aresults\x12+\n" +
 	"\x06queued\x18\f \x01(\v2\x11.keeper.v1.QueuedH\x00R\x06queuedB\x06\n" +
-	"\x04kind\"\xb8\x04\n" +
+	"\x04kind\"\xd0\x04\n" +
 	"\x05Hello\x12\x1a\n" +
 	"\bprotocol\x18\x01 \x01(\rR\bprotocol\x12\x1a\n" +
 	"\bfeatures\x18\x02 \x01(\x04R\bfeatures\x12\x10\n" +
@@ -4235,7 +4252,8 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"hadSession\x12,\n" +
 	"\x05types\x18\x0e \x03(\v2\x16.keeper.v1.ConfigTypesR\x05types\x12#\n" +
 	"\rseen_revision\x18\x0f \x01(\x04R\fseenRevision\x12!\n" +
-	"\fis_companion\x18\x10 \x01(\bR\visCompanion\"\xbf\x03\n" +
+	"\fis_companion\x18\x10 \x01(\bR\visCompanion\x12\x16\n" +
+	"\x06yields\x18\x11 \x01(\bR\x06yields\"\xbf\x03\n" +
 	"\x0fProcessIdentity\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x12\n" +
 	"\x04role\x18\x02 \x01(\tR\x04role\x12\x1a\n" +
@@ -4339,7 +4357,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\vstore_epoch\x18\x01 \x01(\x04R\n" +
 	"storeEpoch\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x121\n" +
-	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\xc6\x02\n" +
+	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\xe6\x02\n" +
 	"\fConfigChange\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x12\x12\n" +
@@ -4354,7 +4372,8 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	" \x01(\fR\x05check\x12\x1d\n" +
 	"\n" +
 	"start_only\x18\v \x03(\tR\tstartOnly\x12\x16\n" +
-	"\x06syntax\x18\f \x01(\tR\x06syntax\"Z\n" +
+	"\x06syntax\x18\f \x01(\tR\x06syntax\x12\x1e\n" +
+	"\vis_way_back\x18\r \x01(\bR\tisWayBack\"Z\n" +
 	"\tPushChunk\x12\x1f\n" +
 	"\vtotal_bytes\x18\x01 \x01(\x04R\n" +
 	"totalBytes\x12\x16\n" +

@@ -35,6 +35,7 @@ const packages: Readonly<Record<string, string>> = {
   'node:timers/promises': join(here, 'timers.ts'),
   'cross-spawn': MACHINE,
   '@keeper/sdk/host-lock': MACHINE,
+  '@keeper/sdk/seal': join(root, 'sdk/src/edge/last-good-seal.ts'),
   '@keeper/sdk/mask': join(root, 'sdk/src/secrets/mask.ts'),
   '@keeper/sdk': join(root, 'sdk/src/index.ts'),
   '@keeper/agent/programs': join(root, 'agent/src/programs.ts'),

@@ -8,7 +8,7 @@ import { hasExactIntegers } from '@keeper/proto/wire'
 import type { MonotonicMs } from '../../../base/clock.js'
 import type { Logger } from '../../../base/logger.js'
 import { inAudience, matches } from '../../../model/audience.js'
-import type { ConfigRecord } from '../../../model/records/config.js'
+import type { ConfigRecord, HistoryRecord } from '../../../model/records/config.js'
 import { decodeRecord, recordKey } from '../../../model/records.js'
 import { type Staged, stagedOf } from '../../../model/rollout/record.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
@@ -62,6 +62,7 @@ export class Interest<S extends Subscriber> {
   #staged: Staged | undefined
   #modRevision = 0
   #wallMs = 0
+  #isWayBack = false
   /** Groups with an equal value share one `Target` (the value to send), and so share its encoded bytes. */
   #targets = new Map<string, Target>()
   /** Values with their secrets in place, by the hash of the value that names them. `BEFORE` marks the old ones. */
@@ -173,6 +174,7 @@ export class Interest<S extends Subscriber> {
     this.#staged = stagedOf(this.#source.store, this.namespace, this.#record)
     this.selectors = selectorsOf(this.#records())
     this.#wallMs = wallMs
+    this.#isWayBack = ['undo', 'rollback'].includes(this.#historyAt(this.#modRevision)?.action ?? '')
     this.#targets = new Map()
     this.#isExact.clear()
     this.#fillSecrets()
@@ -202,7 +204,8 @@ export class Interest<S extends Subscriber> {
       : { record: this.#record, modRevision: this.#modRevision }
     const committedMs = (revision: number) => this.#committedMs(revision)
     const bare = targetOf(this.name, key.replace(BEFORE, ''), desired?.record, desired?.modRevision ?? 0, committedMs)
-    const next = this.#withSecrets(bare, key.startsWith(BEFORE) ? BEFORE : '')
+    const filled = this.#withSecrets(bare, key.startsWith(BEFORE) ? BEFORE : '')
+    const next = this.#isWayBack && !key.startsWith(BEFORE) ? { ...filled, isWayBack: true } : filled
     if (next.refusal) {
       const { code, message } = next.refusal
       this.#source.logger.error({ config: this.name, code }, `no value to send: ${message}`)
@@ -238,9 +241,15 @@ export class Interest<S extends Subscriber> {
 
   #committedMs(revision: number): number {
     if (revision === this.#modRevision && this.#wallMs > 0) return this.#wallMs
-    const key = recordKey(this.namespace, 'history', this.name, revisionSuffix(revision))
-    const kv = this.#source.store.get('system', key)
-    return kv ? decodeRecord('history', kv.value).wallMs : 0
+    return this.#historyAt(revision)?.wallMs ?? 0
+  }
+
+  #historyAt(revision: number): HistoryRecord | undefined {
+    const kv = this.#source.store.get(
+      'system',
+      recordKey(this.namespace, 'history', this.name, revisionSuffix(revision)),
+    )
+    return kv && decodeRecord('history', kv.value)
   }
 }
 

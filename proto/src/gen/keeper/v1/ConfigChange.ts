@@ -15,6 +15,7 @@ export interface ConfigChange {
   'check'?: (Buffer | Uint8Array | string);
   'startOnly'?: (string)[];
   'syntax'?: (string);
+  'isWayBack'?: (boolean);
 }
 
 export interface ConfigChange__Output {
@@ -30,4 +31,5 @@ export interface ConfigChange__Output {
   'check': (Buffer);
   'startOnly': (string)[];
   'syntax': (string);
+  'isWayBack': (boolean);
 }

@@ -22,6 +22,7 @@ export interface Hello {
   'types'?: (_keeper_v1_ConfigTypes)[];
   'seenRevision'?: (number | string | Long);
   'isCompanion'?: (boolean);
+  'yields'?: (boolean);
 }
 
 export interface Hello__Output {
@@ -41,4 +42,5 @@ export interface Hello__Output {
   'types': (_keeper_v1_ConfigTypes__Output)[];
   'seenRevision': (string);
   'isCompanion': (boolean);
+  'yields': (boolean);
 }

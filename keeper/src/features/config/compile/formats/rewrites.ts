@@ -19,6 +19,8 @@ interface Spelling {
   readonly key: string
   /** The beginning of the value's text. */
   readonly start: string
+  /** The value's text to the end of its line. */
+  readonly line: string
 }
 
 /** Says what the rendered file does otherwise, or nothing. */
@@ -26,6 +28,7 @@ type Rule = (source: Spelling, rendered: Spelling | undefined) => string | false
 
 /** Enough for `export` and its spaces, and for the digits of a number. */
 const SAMPLE_CHARS = 32
+const LINE_CHARS = 4_096
 
 const quoteOf = (text: string): string => /^["']?/.exec(text)?.[0] ?? ''
 const isPlainYaml = (text: string): boolean => /^[^"'|>*&!?]/.test(text)
@@ -52,12 +55,24 @@ const requoted: Rule = (source, rendered) =>
   quoteOf(source.start) !== quoteOf(rendered.start) &&
   'quotes this value otherwise'
 
+/** Such quotes keep words together, so each place counts. */
+const splitIntoWords: Rule = (source, rendered) =>
+  /\s/.test(String(source.value)) && requoted(source, rendered) && 'has no quotes around this value, which has spaces'
+
+const uncommented: Rule = ({ value, start, line }) =>
+  typeof value === 'string' &&
+  quoteOf(start) === '' &&
+  /[ \t][;#]/.test(line) &&
+  'lacks the comment after this value, which configparser and systemd take for a part of it'
+
+const atEachPlace: ReadonlySet<Rule> = new Set([splitIntoWords, uncommented])
+
 const rules: Readonly<Partial<Record<Format, readonly Rule[]>>> = {
   properties: [converted],
   'properties-flat': [converted],
   csv: [converted],
-  ini: [converted, requoted],
-  conf: [converted, requoted, ({ key }) => key.includes('=') && 'has no = between a key and its value'],
+  ini: [converted, requoted, uncommented],
+  conf: [converted, splitIntoWords, requoted, ({ key }) => key.includes('=') && 'has no = between a key and its value'],
   env: [
     (source, rendered) => isVariableName(source) && converted(source, rendered),
     (source) =>
@@ -97,7 +112,7 @@ const rules: Readonly<Partial<Record<Format, readonly Rule[]>>> = {
 }
 
 /**
- * Compares a source with the file that was rendered from its part at `pointer`. Gives the first place of each kind of
+ * Compares a source with the file that was rendered from its part at `pointer`. Gives the first place of most kinds of
  * difference. A message is a predicate whose subject is the rendered file.
  */
 export function rewritesOf(format: Format, source: string, pointer: string, rendered: string): Issue[] {
@@ -105,11 +120,13 @@ export function rewritesOf(format: Format, source: string, pointer: string, rend
   const before = spellingsOf(format, source, pointer)
   const after = spellingsOf(format, rendered, '')
   const issues = rules[format].flatMap((rule) => {
+    const found: { pointer: string; message: string }[] = []
     for (const [inner, spelling] of before) {
       const message = rule(spelling, after.get(inner))
-      if (message) return [{ pointer: pointer + inner, message }]
+      if (message) found.push({ pointer: pointer + inner, message })
+      if (message && !atEachPlace.has(rule)) break
     }
-    return []
+    return found
   })
   const layout = isTextFormat(format) ? layoutChanges(format, source, [...before.keys()], [...after.keys()]) : []
   return [...issues, ...layout.map((message) => ({ pointer, message }))].map((one) => ({
@@ -128,6 +145,7 @@ function spellingsOf(format: Format, text: string, part: string): Map<string, Sp
     before: text.slice(Math.max(0, key - SAMPLE_CHARS), key),
     key: text.slice(key, value),
     start: text.slice(value, value + SAMPLE_CHARS),
+    line: /^.*/.exec(text.slice(value, value + LINE_CHARS))?.[0] ?? '',
   })
   return new Map(pointers.map((one) => [one.slice(part.length), spellingOf(one, places.get(one))]))
 }
