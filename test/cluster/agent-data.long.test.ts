@@ -99,7 +99,7 @@ describe.concurrent('a role with data', () => {
       up: 'redis',
       render: { 'shop/db#/conf': '{data}/redis.conf' },
     }
-    const apply = (more) => site.apply({ db: { rollout: { watch: '1s' }, deploy: { ...deploy, ...more } } })
+    const apply = (more) => site.apply({ db: { rollout: { watch: '1s' }, deploy: { ...deploy, ...more } } }, '--wait')
     await apply({})
     const [{ host, pid }] = await site.until('shop/db')
     const folderOn = (name) => join(site.folder, name, 'data/shop,db,db-0')

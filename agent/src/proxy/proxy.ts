@@ -239,7 +239,8 @@ export class ProxySession {
       signal: this.#closed.signal,
       program: {
         isCompanion,
-        yields: () => running() !== undefined,
+        // The keepers cannot tell the session of an agent before 0.12.0 from a program's own. Its state lacks this time.
+        yields: () => running()?.started.monotonicMs !== undefined,
         resume() {
           const slot = isCompanion ? undefined : slotOfEarlierAgent(saved, host)
           isResumed = slot !== undefined
