@@ -85,15 +85,10 @@ export function partsOfChange({
   ...rest
 }: Omit<ConfigChange, 'value'> & { readonly value: Uint8Array | LoadedPart }): Parts {
   if (value.length === 0) return [configChange.encode(rest)]
-  // Fields are encoded in the order of their numbers, so these come after the value.
-  const { committedUnixMs = 0, secret = false, startOnly = [], syntax = '', isWayBack = false, ...head } = rest
+  // Fields are encoded in the order of their numbers, so all others come after the value.
+  const { name = '', revision = 0, hash = '', ...tail } = rest
   const begin = Buffer.from([CHANGE_VALUE, ...varint(value.length)])
-  return [
-    configChange.encode(head),
-    begin,
-    value,
-    configChange.encode({ committedUnixMs, secret, startOnly, syntax, isWayBack }),
-  ]
+  return [configChange.encode({ name, revision, hash }), begin, value, configChange.encode(tail)]
 }
 
 /** Builds a Push from changes that are already encoded, without the enclosing ServerFrame. */

@@ -122,7 +122,7 @@ func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err
 			return nil, nil, err
 		}
 		value := &lastgood.Value{
-			Bytes: whole.Value, Hash: whole.Hash, Secret: whole.Secret,
+			Bytes: whole.Value, Hash: whole.Hash, Secret: whole.Secret, ShortSecrets: sent.ShortSecrets,
 			ClusterID: c.clusterID, StoreEpoch: push.StoreEpoch, Revision: whole.Revision,
 		}
 		if value.IsLater(e.held) {

@@ -106,7 +106,7 @@ func (c *configs) validate(w *watcher, value *lastgood.Value) (any, error) {
 	c.mu.Unlock()
 	defer c.mu.Lock()
 	if value.Secret {
-		c.k.secrets.Learn(w.name, value.Bytes)
+		c.k.secrets.Learn(w.name, value.Bytes, value.ShortSecrets...)
 	}
 	var decoded any
 	err := work.Within(c.k.ctx, limits.Decoding, func() error {

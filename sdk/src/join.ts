@@ -114,6 +114,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     log,
     memory,
     fill: (version) => log.learn(fill?.(version) ?? version),
+    shown: (error) => log.shown(error),
     goodChanged,
     catchUp: (names, then) => saver.catchUp(names, then),
     // The `+` suffixes announce capabilities. The keepers store this text, so they know them after the session ends.

@@ -18,7 +18,8 @@ export class CheckReasons {
 
   /** Learns the strings of these configs. Earlier ones stay, because a check may quote what the program still runs. */
   learn(configs: FedConfigs): void {
-    for (const [name, { value, isSecret }] of Object.entries(configs)) if (isSecret) this.#strings.learn(name, value)
+    for (const [name, { value, isSecret, shortSecrets }] of Object.entries(configs))
+      if (isSecret) this.#strings.learn(name, value, shortSecrets)
   }
 
   of({ how, output }: Refusal): string {

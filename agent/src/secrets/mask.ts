@@ -2,7 +2,7 @@
 
 import { MASK } from '@keeper/sdk/mask'
 
-export { MASK, Mask } from '@keeper/sdk/mask'
+export { MASK, Mask, shortSecretsOf } from '@keeper/sdk/mask'
 
 /** DEL. In a log file it pads the mask to the secret's length, so that offsets do not change. */
 export const FILLER = 0x7f

@@ -2698,6 +2698,11 @@ function readCompare(reader: WireReader, end: number): Compare__Output {
 }
 
 function writeConfigChange(writer: WireWriter, message: ConfigChange): void {
+  if (message.shortSecrets) for (let at = message.shortSecrets.length - 1; at >= 0; at--) {
+    const item = message.shortSecrets[at] as NonNullable<(typeof message.shortSecrets)[number]>
+    writer.string(item)
+    writer.byte(114)
+  }
   if (message.isWayBack) {
     writer.byte(message.isWayBack ? 1 : 0)
     writer.byte(104)
@@ -2761,6 +2766,7 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
   const startOnly: Mutable<ConfigChange__Output['startOnly']> = []
   let syntax = ''
   let isWayBack = false
+  const shortSecrets: Mutable<ConfigChange__Output['shortSecrets']> = []
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2777,11 +2783,12 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
       case 90: startOnly.push(reader.string()); break
       case 98: syntax = reader.string(); break
       case 104: isWayBack = reader.boolean(); break
+      case 114: shortSecrets.push(reader.string()); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly, syntax, isWayBack } as ConfigChange__Output
+  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly, syntax, isWayBack, shortSecrets } as ConfigChange__Output
 }
 
 function writeConfigSelectors(writer: WireWriter, message: ConfigSelectors): void {

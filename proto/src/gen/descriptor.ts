@@ -3951,6 +3951,11 @@ export const descriptor: object = {
         "isWayBack": {
          "type": "bool",
          "id": 13
+        },
+        "shortSecrets": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 14
         }
        }
       },

@@ -175,7 +175,7 @@ export class Applier {
     if (!entry) return []
     if (change.removed) return [{ entry, held: undefined, late }]
     const value = readValue(change, this.#checked.has(change))
-    const { name, hash, value: bytes, secret, startOnly, syntax, isWayBack } = change
+    const { name, hash, value: bytes, secret, shortSecrets, startOnly, syntax, isWayBack } = change
     const held = this.#deps.configs.fill({
       name,
       ...positionOf(change, position),
@@ -183,6 +183,7 @@ export class Applier {
       value,
       bytes,
       secret,
+      ...(shortSecrets.length > 0 && { shortSecrets }),
       ...(syntax && { syntax }),
       ...(isWayBack && { isWayBack }),
     })
@@ -203,7 +204,7 @@ export class Applier {
     }
     this.#report(position, 'rejected', reason, entries)
     for (const entry of withoutValue)
-      entry.fail(new KeeperClientError('E_REJECTED', reason, { revision: position.revision }))
+      entry.fail(this.#deps.configs.shown(new KeeperClientError('E_REJECTED', reason, { revision: position.revision })))
   }
 
   #swap(position: Position, prepared: readonly Prepared[]): void {
@@ -254,7 +255,7 @@ export class Applier {
       const stays = entry.reported === 'rejected' || (entry.reported === 'failed' && reported === 'applied')
       if (!stays) entry.report(reported, reason, this.#deps.runtime.wallMs())
     }
-    if (reported === 'failed') this.#warnFailed(position, reason)
+    if (reported === 'failed') this.#warnFailed(position, failures.join('; '))
     // An ack lists a config only if its state differs from the push's: it was withheld, replaced since, is being
     // fed, or needs a restart.
     const differs = ({ entry, held, late }: Prepared): boolean =>

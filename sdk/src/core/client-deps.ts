@@ -4,6 +4,7 @@ import type { ProcessIdentity } from '@keeper/proto/wire'
 import type { RememberedPeers } from '../control/peer-list.js'
 import type { RolePolicy } from '../control/role-policy.js'
 import type { SlotHolding } from '../control/slot-holding.js'
+import type { KeeperClientError } from '../errors.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
 import type { CaptureProfile } from '../telemetry/profiler.js'
@@ -46,6 +47,8 @@ export interface ClientDeps {
   readonly memory: Memory
   /** Fills in the values of the process. Default: every value stays as it is. */
   readonly fill?: Fill | undefined
+  /** As `MaskingLogger.shown`. */
+  readonly shown?: (error: KeeperClientError) => KeeperClientError
   /** Samples the process's resource usage; absent in a simulation. */
   readonly takeUsage?: (() => Usage | undefined) | undefined
   /** Profiles the process; absent where that is forbidden. */

@@ -96,6 +96,7 @@ export class Client {
       goodChanged,
       subscriptionsChanged,
       fill: deps.fill,
+      shown: deps.shown,
     })
     this.applier = new Applier({
       runtime,

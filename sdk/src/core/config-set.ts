@@ -22,6 +22,8 @@ export interface ConfigSetDeps {
   readonly good: ReadonlyMap<string, ConfigVersion>
   readonly log: Logger
   readonly fill?: Fill | undefined
+  /** As `MaskingLogger.shown`. Default: the error itself. */
+  readonly shown?: ((error: KeeperClientError) => KeeperClientError) | undefined
   /** False for a value of another keeper cluster. */
   isOwn(version: ConfigVersion): boolean
   subscriptionsChanged(): void
@@ -46,6 +48,11 @@ export class ConfigSet {
     return this.#deps.fill?.(version) ?? version
   }
 
+  /** The error of a validator as the program gets it, which is without secrets. */
+  shown(error: KeeperClientError): KeeperClientError {
+    return this.#deps.shown?.(error) ?? error
+  }
+
   /** As `Entry.noteStart`. */
   noteStart(): void {
     for (const entry of this.#entries.values()) entry.noteStart()
@@ -65,7 +72,11 @@ export class ConfigSet {
    */
   want(name: string, validate?: Validate, user: object = this): Entry {
     const before = this.#entries.get(name)
-    if (validate && before?.held) runValidate(name, validate, before.held.value)
+    try {
+      if (validate && before?.held) runValidate(name, validate, before.held.value)
+    } catch (error) {
+      throw error instanceof KeeperClientError ? this.shown(error) : error
+    }
     const entry = before ?? this.#newEntry(name)
     const isRefused = entry.refusal !== undefined && !entry.held
     // A keeper refused this config earlier. A new request subscribes again, because the cause may be gone.

@@ -16,6 +16,8 @@ export interface ConfigVersion {
   readonly bytes: Buffer
   /** True if the value contains secrets, and so must not be stored unencrypted. */
   readonly secret?: boolean
+  /** As `ConfigChange.short_secrets`. */
+  readonly shortSecrets?: readonly string[]
   /** As `ConfigChange.syntax`. */
   readonly syntax?: string
   /** As `ConfigChange.is_way_back`. */

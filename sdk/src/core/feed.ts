@@ -11,6 +11,8 @@ import type { Entry } from './entry.js'
 export interface FedConfig {
   readonly value: unknown
   readonly isSecret: boolean
+  /** As `ConfigChange.short_secrets`. */
+  readonly shortSecrets?: readonly string[] | undefined
   /** The JSON of the value, as the keeper wrote it. */
   readonly bytes?: Uint8Array | undefined
   readonly revision?: number
@@ -23,10 +25,20 @@ export interface FedConfig {
 
 export type FedConfigs = Readonly<Record<string, FedConfig>>
 
-export const fedOf = ({ value, bytes, secret, revision, hash, syntax, isWayBack }: ConfigVersion): FedConfig => ({
+export const fedOf = ({
+  value,
+  bytes,
+  secret,
+  shortSecrets,
+  revision,
+  hash,
+  syntax,
+  isWayBack,
+}: ConfigVersion): FedConfig => ({
   value,
   bytes,
   isSecret: secret === true,
+  shortSecrets,
   revision,
   hash,
   syntax,

@@ -164,17 +164,20 @@ interface Body {
 }
 
 function encodeMemory(memory: Memory): string {
-  const configs = [...memory.good.values()].map(({ name, storeEpoch, revision, hash, bytes, secret, syntax }) => {
-    return {
-      name,
-      storeEpoch,
-      revision,
-      hash,
-      text: bytes.toString('utf8'),
-      ...(secret && { secret }),
-      ...(syntax && { syntax }),
-    }
-  })
+  const configs = [...memory.good.values()].map(
+    ({ name, storeEpoch, revision, hash, bytes, secret, shortSecrets, syntax }) => {
+      return {
+        name,
+        storeEpoch,
+        revision,
+        hash,
+        text: bytes.toString('utf8'),
+        ...(secret && { secret }),
+        ...(shortSecrets && { shortSecrets }),
+        ...(syntax && { syntax }),
+      }
+    },
+  )
   const lists = [...(memory.lists ?? [])].map(([role, list]) => ({ role, ...list }))
   const { clusterId, endpoint = '', policy, origin } = memory
   const body = JSON.stringify({

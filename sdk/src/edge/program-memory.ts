@@ -21,6 +21,7 @@ interface Body {
     readonly revision: number
     readonly hash: string
     readonly isSecret: boolean
+    readonly shortSecrets?: readonly string[] | undefined
     readonly syntax?: string | undefined
     readonly text: string
   }[]
@@ -30,8 +31,9 @@ interface Body {
 export const programMemory = (file: TextFile): ProgramMemory => ({
   load: () => file.load(decode),
   async save({ configs, text }) {
-    const all = Object.entries(configs).map(([name, { revision = 0, hash = '', isSecret, syntax, bytes = [] }]) => {
-      return { name, revision, hash, isSecret, syntax, text: Buffer.from(bytes).toString() }
+    const all = Object.entries(configs).map(([name, config]) => {
+      const { revision = 0, hash = '', isSecret, shortSecrets, syntax, bytes = [] } = config
+      return { name, revision, hash, isSecret, shortSecrets, syntax, text: Buffer.from(bytes).toString() }
     })
     if (!file.isSealed && all.some(({ isSecret }) => isSecret))
       throw new KeeperClientError('E_INVALID_ARGUMENT', 'they hold secrets: set KEEPER_LAST_GOOD_KEY')

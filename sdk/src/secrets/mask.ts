@@ -261,12 +261,17 @@ const stringsIn = (value: unknown): string[] => {
   return strings
 }
 
+/** The secrets that `Mask.pieces` cannot find inside a longer string. The keepers name them beside a value. */
+export const shortSecretsOf = (secrets: readonly string[]): string[] =>
+  secrets.map((secret) => secret.trim()).filter((secret) => Buffer.byteLength(secret) < limits.secretPieceChars)
+
 /** The strings of the configs that hold secrets, and their former ones. Only the keepers know which part is secret. */
 export class SecretStrings {
   readonly #byConfig = new Map<string, readonly string[]>()
 
-  learn(config: string, value: unknown): void {
-    const strings = withFormer(this.#byConfig.get(config) ?? [], stringsIn(value))
+  /** `shortSecrets` is as `ConfigChange.short_secrets`. */
+  learn(config: string, value: unknown, shortSecrets: readonly string[] = []): void {
+    const strings = withFormer(this.#byConfig.get(config) ?? [], [...stringsIn(value), ...shortSecrets])
     this.#byConfig.delete(config)
     this.#byConfig.set(config, strings)
     const [oldest] = this.#byConfig.keys()

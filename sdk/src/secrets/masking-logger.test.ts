@@ -25,8 +25,8 @@ async function started(validate?: (url: string) => void) {
   }
   const transport = memoryTransport(accept, runtime.defer)
   const keeper = new Keeper(await join(options, { runtime, transport, store: noStore }))
-  const push = (revision: number, password: string): Promise<void> => {
-    const change = { ...changeOf('a/b', revision, `redis://:${password}@db`), secret: true }
+  const push = (revision: number, password: string, shortSecrets: string[] = []): Promise<void> => {
+    const change = { ...changeOf('a/b', revision, `redis://:${password}@db`), secret: true, shortSecrets }
     stream?.send({ push: { storeEpoch: 1, revision, changes: [change] } })
     return runtime.settle()
   }
@@ -51,6 +51,25 @@ test('the error of a callback is logged without the former secret, also where it
   await push(2, next)
   expect(printed).toEqual([expect.stringMatching(/^config r2 failed: cannot close "\*\*\*" /)])
   expect(printed.join()).not.toMatch(/Zq81|Tr7L|Hd55/)
+})
+
+test('a short secret inside a longer string is masked, also once it is replaced', async () => {
+  const { push, printed } = await started((url) => {
+    if (!url.includes(former)) throw new Error('neither a!7 nor 4711 is 47110')
+  })
+  await push(2, 'a!7', ['a!7'])
+  await push(3, 'pin4711', ['4711'])
+  expect(printed.at(-1)).toMatch(/^config r3 rejected: a\/b: neither \*\*\* nor \*\*\* is 47110 /)
+})
+
+test('the error with which `config` rejects has no secret', async () => {
+  const { keeper } = await started()
+  const validate = (url: unknown): void => {
+    throw new Error(`cannot use ${url}`)
+  }
+  const error: unknown = await keeper.config('a/b', { validate }).catch((thrown: unknown) => thrown)
+  expect(error).toMatchObject({ code: 'E_REJECTED', message: 'a/b: cannot use ***' })
+  expect(inspect(error)).not.toMatch(/Zq81|Tr7L/)
 })
 
 test('a logged error keeps its frames, and loses its cause and properties', async () => {

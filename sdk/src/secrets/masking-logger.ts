@@ -1,7 +1,7 @@
 /** Keeps the secrets of configs out of the SDK's own log lines. */
 
 import type { ConfigVersion } from '../core/config-version.js'
-import { codeOf, messageOf } from '../errors.js'
+import { codeOf, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import { MASK, Mask, SecretStrings } from './mask.js'
@@ -25,9 +25,14 @@ export class MaskingLogger implements Logger {
   /** Call it before any code of the service sees the value. Returns `version`. */
   learn(version: ConfigVersion): ConfigVersion {
     if (!version.secret) return version
-    this.#strings.learn(version.name, version.value)
+    this.#strings.learn(version.name, version.value, version.shortSecrets)
     this.#mask = 'outdated'
     return version
+  }
+
+  /** Returns an error that a service may log. Once the process has a secret, that is a masked copy without `cause`. */
+  shown(error: KeeperClientError): KeeperClientError {
+    return this.#mask ? new KeeperClientError(error.code, this.#text(error.message), error.details) : error
   }
 
   info(fields: object, message: string): void {

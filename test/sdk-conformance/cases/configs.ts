@@ -258,6 +258,17 @@ each('a damaged last-good file is ignored', async ({ scene, sdk, expect }) => {
   await expect(scene.join(sdk, 'room/a', noKeeper)).rejects.toMatchObject({ code: 'E_CONNECTION' })
 })
 
+each('its own log has no short secret that is a part of a longer string', async ({ scene, sdk, expect }) => {
+  await scene.client.call('secrets', 'Put', { name: scene.name('pin'), value: Buffer.from('q7!x') })
+  const { room } = await watching(scene, sdk, { room: { n: 1 } })
+  room.block('update')
+  await scene.publish({ room: { text: `redis://u:\${secret:${scene.name('pin')}}@host` } })
+  await (await room.next('update')).end({ error: 'the pin q7!x is wrong' })
+  const logged = () => scene.transcript.filter((line) => line.includes(`${room.name} ! `)).join()
+  await expect.poll(logged, eventually).toContain('the pin *** is wrong')
+  expect(logged()).not.toContain('q7!x')
+})
+
 for (const hasKey of [true, false])
   each(
     `a secret arrives, and is ${hasKey ? 'sealed with' : 'not kept without'} a key`,

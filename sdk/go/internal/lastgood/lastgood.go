@@ -73,6 +73,8 @@ type Value struct {
 	StoreEpoch uint64 `json:"storeEpoch"`
 	Revision   uint64 `json:"revision"`
 	Secret     bool   `json:"secret"`
+	// ShortSecrets is as in pb.ConfigChange.
+	ShortSecrets []string `json:"shortSecrets,omitempty"`
 }
 
 // IsLater reports whether v comes after held, which may be nil.

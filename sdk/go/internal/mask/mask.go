@@ -33,9 +33,12 @@ type Secrets struct {
 	order    []string            // the configs, the one that was learned first in front
 }
 
-// Learn notes the strings of a value, which is JSON.
-func (s *Secrets) Learn(config string, value []byte) {
+// Learn notes the strings of a value, which is JSON. short has its secrets that are too short to be found by a piece.
+func (s *Secrets) Learn(config string, value []byte, short ...string) {
 	current := map[string]bool{}
+	for _, secret := range short {
+		current[secret] = true
+	}
 	var decoded any
 	if json.Unmarshal(value, &decoded) != nil {
 		decoded = string(value)

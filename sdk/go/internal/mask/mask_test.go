@@ -30,6 +30,15 @@ func TestWordsWithAPieceOfASecretAreMasked(t *testing.T) {
 	}
 }
 
+func TestAShortSecretInsideALongerStringIsMasked(t *testing.T) {
+	var secrets Secrets
+	secrets.Learn("db", []byte(`"redis://u:a!7@db"`), "a!7")
+	secrets.Learn("db", []byte(`"redis://u:pin4711@db"`), "4711")
+	if got := secrets.Text("neither a!7 nor 4711 is 47110"); got != "neither *** nor *** is 47110" {
+		t.Error(got)
+	}
+}
+
 func TestALongErrorIsMaskedBeforeItIsCut(t *testing.T) {
 	var secrets Secrets
 	var log strings.Builder

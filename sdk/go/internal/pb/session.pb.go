@@ -1871,8 +1871,11 @@ type ConfigChange struct {
 	StartOnly []string `protobuf:"bytes,11,rep,name=start_only,json=startOnly,proto3" json:"start_only,omitempty"`
 	// The format and the extension of the config's base file, as `ini.cnf`, for a client that writes the value to a file.
 	// Empty where the extension of that file says all, and from keepers before 0.14.0.
-	Syntax        string `protobuf:"bytes,12,opt,name=syntax,proto3" json:"syntax,omitempty"`
-	IsWayBack     bool   `protobuf:"varint,13,opt,name=is_way_back,json=isWayBack,proto3" json:"is_way_back,omitempty"` // an undo or a rollback has brought this value, and no publish of files
+	Syntax    string `protobuf:"bytes,12,opt,name=syntax,proto3" json:"syntax,omitempty"`
+	IsWayBack bool   `protobuf:"varint,13,opt,name=is_way_back,json=isWayBack,proto3" json:"is_way_back,omitempty"` // an undo or a rollback has brought this value, and no publish of files
+	// The secrets in `value` that have fewer than 6 bytes without the white space around them. A client cannot find these
+	// by their pieces, and masks them as words. Empty from keepers before 0.14.0.
+	ShortSecrets  []string `protobuf:"bytes,14,rep,name=short_secrets,json=shortSecrets,proto3" json:"short_secrets,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1996,6 +1999,13 @@ func (x *ConfigChange) GetIsWayBack() bool {
 		return x.IsWayBack
 	}
 	return false
+}
+
+func (x *ConfigChange) GetShortSecrets() []string {
+	if x != nil {
+		return x.ShortSecrets
+	}
+	return nil
 }
 
 // A push larger than one chunk: the serialized Push in pieces, in order, not interleaved with another push.
@@ -4357,7 +4367,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\vstore_epoch\x18\x01 \x01(\x04R\n" +
 	"storeEpoch\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x121\n" +
-	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\xe6\x02\n" +
+	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\x8b\x03\n" +
 	"\fConfigChange\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x12\x12\n" +
@@ -4373,7 +4383,8 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\n" +
 	"start_only\x18\v \x03(\tR\tstartOnly\x12\x16\n" +
 	"\x06syntax\x18\f \x01(\tR\x06syntax\x12\x1e\n" +
-	"\vis_way_back\x18\r \x01(\bR\tisWayBack\"Z\n" +
+	"\vis_way_back\x18\r \x01(\bR\tisWayBack\x12#\n" +
+	"\rshort_secrets\x18\x0e \x03(\tR\fshortSecrets\"Z\n" +
 	"\tPushChunk\x12\x1f\n" +
 	"\vtotal_bytes\x18\x01 \x01(\x04R\n" +
 	"totalBytes\x12\x16\n" +

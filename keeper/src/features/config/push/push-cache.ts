@@ -201,8 +201,8 @@ export class PushCache {
       ]
     }
     const value = target.opened ?? this.#valueOf(hash)
-    const secret = target.opened !== undefined
-    return partsOfChange({ name, revision, hash, value, committedUnixMs, secret, startOnly, syntax, isWayBack })
+    const secrets = { secret: target.opened !== undefined, shortSecrets: [...(target.shortSecrets ?? [])] }
+    return partsOfChange({ name, revision, hash, value, committedUnixMs, ...secrets, startOnly, syntax, isWayBack })
   }
 
   /** A large value is read from the store while it is sent. */

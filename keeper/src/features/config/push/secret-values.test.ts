@@ -41,6 +41,14 @@ test('a process gets the value with its secrets in place, marked, and every memb
   expect(two).toEqual(one)
 })
 
+test('a push names the short secrets of its value, and no others', async () => {
+  const { hub, log, put } = openHub()
+  await Promise.all([put('pin', '47110\n'), put('long', 'hunter2'), put('foreign', '0815')])
+  log.publish({ 'push/room': { value: { url: 'redis://${secret:long}:pin${secret:pin}@h' } } })
+  const { pushes } = await TestClient.join(hub, 'room-1', { subscriptions })
+  expect(pushes[0]?.changes[0]?.shortSecrets).toEqual(['47110'])
+})
+
 test('a 64-bit integer beside a secret keeps its digits', async () => {
   const { hub, log, put } = openHub()
   await put('pw', 'one')

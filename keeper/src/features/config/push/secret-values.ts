@@ -1,6 +1,7 @@
 /** Fills secrets into values, for the processes and agents that may have them. Secrets are decrypted nowhere else. */
 
 import { createHash } from 'node:crypto'
+import { shortSecretsOf } from '@keeper/agent/mask'
 import { exactJson, parseExact } from '@keeper/proto/wire'
 import { decodeText, encodeText } from '../../../base/codec.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
@@ -17,6 +18,8 @@ export interface Filled {
   readonly bytes: Uint8Array
   /** SHA-256 of `bytes`, hex. */
   readonly hash: string
+  /** As `ConfigChange.short_secrets`. */
+  readonly shortSecrets: readonly string[]
   readonly error?: KeeperError
 }
 
@@ -47,11 +50,12 @@ export class SecretValues {
     const value: Json = parseExact(decodeText(blob))
     const names = [...namesIn(value)].sort()
     if (names.length === 0) return undefined
-    const nothing = { revision: 0, bytes: new Uint8Array(), hash: '' }
+    const nothing = { revision: 0, bytes: new Uint8Array(), hash: '', shortSecrets: [] }
     try {
       const secrets = new Map(names.map((name) => [name, this.#decrypt(namespace, name, awaited)]))
       return {
         ...filled(value, secrets),
+        shortSecrets: shortSecretsOf([...secrets.values()].map(({ text }) => text)),
         revision: Math.max(...[...secrets.values()].map(({ revision }) => revision)),
       }
     } catch (thrown) {

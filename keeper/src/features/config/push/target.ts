@@ -27,6 +27,8 @@ export interface Target {
   readonly late?: Target
   /** The JSON with its secrets filled in, sent instead of the blob of `hash`. */
   readonly opened?: Uint8Array
+  /** As `ConfigChange.short_secrets`, if `opened` is set. */
+  readonly shortSecrets?: readonly string[]
   /** The hash of the stored value, if `opened` is set. */
   readonly storedHash?: string
   /** The rules for start-only keys; absent if there are none. */
@@ -121,7 +123,9 @@ export function targetOf(
 export function withSecrets(target: Target, filled: Filled | undefined, secretsRevision: number): Target {
   if (target.kind !== 'value') return target
   if (filled?.error) return { ...target, kind: 'absent', hash: '', refusal: filled.error }
-  const value = filled ? { ...target, hash: filled.hash, opened: filled.bytes, storedHash: target.hash } : target
+  const value = filled
+    ? { ...target, hash: filled.hash, opened: filled.bytes, shortSecrets: filled.shortSecrets, storedHash: target.hash }
+    : target
   const newest = Math.max(target.late?.revision ?? target.revision, secretsRevision)
   const revision = Math.max(target.revision, filled?.revision ?? 0)
   const { late: _, ...own } = {
