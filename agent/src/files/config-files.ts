@@ -5,33 +5,28 @@
 
 import { basename } from 'node:path'
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
-import type { ConfigReader, FedConfigs, ProgramMemory, Taken } from '@keeper/sdk'
+import type { ConfigReader, FedConfigs, Taken } from '@keeper/sdk'
 import { reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
 import { endsProgram, NotUp } from '../proxy/probe.js'
 import { CheckReasons } from '../secrets/check-reasons.js'
-import type { FileRules, Purpose } from './file-rules.js'
-import { type FileSet, type Hashes, hashesOf, hashOf, hasTexts, revisionOf } from './file-set.js'
-import { type Failure, ProvenFiles } from './proven.js'
+import type { FileRules } from './file-rules.js'
+import { type FileSet, type Hashes, hasTexts, revisionOf } from './file-set.js'
+import { type Failure, ProvenFiles, type ProvenOptions } from './proven.js'
 import { type ProgramFiles, Reader, type ReaderOptions } from './reader.js'
 import { Recoverable } from './recoverable.js'
-import { checkSet, tryDrafts } from './set-check.js'
+import { tryDrafts } from './set-check.js'
+import { SetMaker } from './set-maker.js'
 
-export interface ConfigFilesOptions extends ReaderOptions {
+export interface ConfigFilesOptions extends ReaderOptions, ProvenOptions {
   /** Files that need no check, because this program had them before. */
   readonly passed?: Hashes | undefined
-  /** Where the proven set is kept. */
-  readonly memory: ProgramMemory | undefined
-  /** True for a job: a failed run must not be repeated with older files. */
-  readonly needsNewest?: boolean
   /** True if nobody has asked for this start. */
   readonly followsCrash?: boolean
   /** The secrets that the keepers have named for the process, with former values. */
   readonly secrets?: () => readonly string[]
   /** False once the process has ended, or has been told to stop. */
   isAlive(): boolean
-  /** Writes a line into the program's log. */
-  tell(line: string): void
   /** Called when a whole set is written, so that the program may start. */
   ready(files: Hashes): void
   /** Called with the reason why the program needs a restart, or with undefined. */
@@ -46,20 +41,12 @@ interface Trial {
   readonly by: 'start' | 'reload'
 }
 
-const sourceOf = ({ settings, place }: FileRules, configs: FedConfigs): string =>
-  hashOf(
-    JSON.stringify([
-      settings,
-      place,
-      ...Object.entries(configs).map(([name, { hash, syntax }]) => [name, hash, syntax]),
-    ]),
-  )
-
 export class ConfigFiles {
   readonly #options: ConfigFilesOptions
   readonly #reasons: CheckReasons
   readonly #reader: Reader
   readonly #proven: ProvenFiles
+  readonly #sets: SetMaker
   /** The rules of the last delivery, and the values that the program had taken before it. */
   #last: { readonly rules: FileRules; readonly good: FedConfigs | undefined } | undefined
   /** Undefined before the first write, and after one that has failed. */
@@ -67,7 +54,6 @@ export class ConfigFiles {
   /** The set that the program has taken last, or gets in place of one that has failed. */
   #working: FileSet | undefined
   #trial: Trial | undefined
-  #passed: Hashes | undefined
   /** The source of the refused set that may have its second attempt. */
   #mayRetry: string | undefined
   #queue: Promise<unknown>
@@ -76,14 +62,16 @@ export class ConfigFiles {
     this.#options = options
     this.#reasons = new CheckReasons(options.secrets)
     this.#reader = new Reader(options)
-    this.#proven = new ProvenFiles(options.needsNewest ? undefined : options.memory, options.tell)
+    this.#proven = new ProvenFiles(options)
+    const known = (): (Hashes | undefined)[] => [options.passed, this.#onDisk?.hashes, this.#reader.files?.told]
+    this.#sets = new SetMaker(this.#reasons, this.#proven, known)
     // A command may quote the files that the program still runs.
     this.#queue = this.#proven.loaded.then(() => this.#reasons.learn(this.#proven.set?.configs ?? {}))
   }
 
   readerFor(rules: FileRules): ConfigReader {
     const check = (configs: FedConfigs, signal: AbortSignal): Promise<void> =>
-      this.#serialized(async () => this.#check(rules, await this.#render(rules, configs, 'dry-run'), signal))
+      this.#serialized(async () => this.#sets.check(rules, await this.#sets.render(rules, configs, 'dry-run'), signal))
     return {
       ...(rules.check && { check }),
       apply: (configs, context) => this.#apply(rules, configs, context),
@@ -93,11 +81,7 @@ export class ConfigFiles {
 
   /** A dry run of new rules: rejects if they cannot render, write or check these configs. It changes no file. */
   tryOut(rules: FileRules, configs: FedConfigs, signal: AbortSignal): Promise<void> {
-    return this.#serialized(async () => {
-      const { files } = await this.#render(rules, configs, 'dry-run')
-      await tryDrafts(rules, files)
-      await checkSet(rules, files, this.#reasons, signal)
-    })
+    return this.#serialized(() => this.#sets.tryOut(rules, configs, signal))
   }
 
   /** Records that the program starts, after any write in progress. Rejects if the disk has no whole set. */
@@ -169,9 +153,9 @@ export class ConfigFiles {
     try {
       const written = await this.#serialized(async () => {
         signal.throwIfAborted()
-        set = await this.#render(rules, configs, 'delivery')
+        set = await this.#sets.render(rules, configs, 'delivery')
         await this.#admit(set)
-        await this.#check(rules, set, signal)
+        await this.#sets.check(rules, set, signal)
         await this.#place(rules, set, signal)
         return set
       })
@@ -194,13 +178,6 @@ export class ConfigFiles {
     }
   }
 
-  async #render(rules: FileRules, configs: FedConfigs, purpose: Purpose): Promise<FileSet> {
-    // All configs pass here before they are written, so `check` and `verify` find their secrets known.
-    this.#reasons.learn(configs)
-    const files = await rules.render(configs, purpose)
-    return { files, hashes: hashesOf(files), configs, source: sourceOf(rules, configs), place: rules.place }
-  }
-
   /** Rejects with the earlier reason if the program has refused `set`, and there is another that it can run. */
   async #admit(set: FileSet): Promise<void> {
     const refusal = this.#proven.refusalOf(set)
@@ -215,15 +192,6 @@ export class ConfigFiles {
       await this.#reader.awaitSteady(signal)
       this.#mayRetry = set.source
     })
-  }
-
-  /** Checks a set, unless it has passed or the program has had it. */
-  async #check(rules: FileRules, set: FileSet, signal: AbortSignal): Promise<void> {
-    const { passed } = this.#options
-    const known = [this.#passed, passed, this.#onDisk?.hashes, this.#reader.files?.told, this.#proven.set?.hashes]
-    if (known.some((hashes) => hasTexts(hashes, set))) return
-    await checkSet(rules, set.files, this.#reasons, signal)
-    this.#passed = set.hashes
   }
 
   /** Puts a set on disk. With `onChange: restart` the old files stay until the restart. */
@@ -333,29 +301,9 @@ export class ConfigFiles {
     this.#options.ready(set.hashes)
   }
 
-  /** The newest set that has not failed: the one that the program took last, or else the proven one. */
   async #fallback(failed: FileSet | undefined): Promise<FileSet | undefined> {
-    if (!this.#last || this.#options.needsNewest || this.#proven.isJob) return undefined
-    const { rules, good } = this.#last
-    const proven = this.#proven.set?.place === rules.place ? this.#proven.set : undefined
-    const works = (set: FileSet): boolean => this.#proven.mayStart(set) && set !== failed
-    if (this.#working && works(this.#working)) return this.#working
-    // `good` may be newer than the proven set, after a change without evidence. A released agent has left only that.
-    // A program that takes a new list by a restart must start with it.
-    for (const configs of [good, proven?.configs]) {
-      if (!configs || sourceOf(rules, configs) === failed?.source) continue
-      if (sourceOf(rules, configs) === proven?.source && rules.onChange !== 'restart') break
-      const set = await this.#render(rules, configs, 'dry-run').catch(() => undefined)
-      if (set && works(set) && (await this.#passes(rules, set))) return set
-    }
-    return proven
-  }
-
-  #passes(rules: FileRules, set: FileSet): Promise<boolean> {
-    return this.#check(rules, set, new AbortController().signal).then(
-      () => true,
-      () => false,
-    )
+    const last = this.#last
+    return last && (await this.#sets.fallback(last.rules, { working: this.#working, good: last.good }, failed))
   }
 
   /** Runs `work` after all earlier work has finished. */

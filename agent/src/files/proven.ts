@@ -48,19 +48,31 @@ function blameFor(failure: Failure, before: Blame | undefined, isList: boolean):
   return before === 'open' || failure === 'killed' || isList ? 'tentative' : 'firm'
 }
 
+export interface ProvenOptions {
+  /** Where the proven set is kept. Without it, nothing outlasts this object. */
+  readonly memory: ProgramMemory | undefined
+  /** True if the program's role says that it is a job. */
+  readonly isJob?: boolean
+  /** Writes a line into the program's log. */
+  tell(line: string): void
+}
+
 export class ProvenFiles {
   /** Resolves when the memory of earlier runs is read. */
   readonly loaded: Promise<void>
   readonly #memory: ProgramMemory | undefined
+  readonly #isJobByRole: boolean
   readonly #tell: (line: string) => void
   #set: FileSet | undefined
   #refusals: readonly Refusal[] = []
   #isJob = false
   #saved: Promise<void> = Promise.resolve()
+  /** Why the last save has failed. The same reason is not repeated. */
+  #saveFault: string | undefined
 
-  /** Without `memory`, nothing outlasts this object. */
-  constructor(memory: ProgramMemory | undefined, tell: (line: string) => void) {
-    this.#memory = memory
+  constructor({ memory, isJob = false, tell }: ProvenOptions) {
+    this.#memory = isJob ? undefined : memory
+    this.#isJobByRole = isJob
     this.#tell = tell
     this.loaded = this.#load()
   }
@@ -69,9 +81,9 @@ export class ProvenFiles {
     return this.#set
   }
 
-  /** True if the last run has ended by itself with success, and no later one has stayed up. */
+  /** True also if the last run has ended by itself with success, and no later one has stayed up. */
   get isJob(): boolean {
-    return this.#isJob
+    return this.#isJobByRole || this.#isJob
   }
 
   /** Resolves when all changes are on disk, or have failed to get there. */
@@ -167,6 +179,10 @@ export class ProvenFiles {
     const text = JSON.stringify({ proven, refusals: this.#refusals, isJob: this.#isJob } satisfies Stored)
     this.#saved = this.#saved
       .then(() => this.#memory?.save({ configs: set?.configs ?? {}, text }))
-      .catch((error: unknown) => this.#tell(`its proven files are not saved: ${reasonOf(error)}`))
+      .then(() => undefined, reasonOf)
+      .then((fault) => {
+        if (fault && fault !== this.#saveFault) this.#tell(`its proven files are not saved: ${fault}`)
+        this.#saveFault = fault
+      })
   }
 }

@@ -1,6 +1,5 @@
 /** Renders and writes the config files of a program under an agent, as its `deploy` describes them. */
 
-import { randomUUID } from 'node:crypto'
 import { constants, lstatSync, renameSync } from 'node:fs'
 import { type FileHandle, mkdir, open, readlink, rm } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
@@ -17,12 +16,13 @@ import { isBelow, roleOfName } from '../permissions/bindings.js'
 import { workFolderOf } from '../permissions/own-files.js'
 import type { Lists, ProcessValues } from '../protocol.js'
 import { confirmUp, endsProgram, NotUp } from '../proxy/probe.js'
-import type { Launch, Started } from '../state/saved-state.js'
+import type { Launch, Saved, Started } from '../state/saved-state.js'
 import type { Running } from '../supervise/running.js'
 import type { Check } from './check.js'
 import type { FileRules } from './file-rules.js'
 import { hashOf, type Rendering } from './file-set.js'
 import type { ProgramFiles } from './reader.js'
+import { noteWritten } from './secret-files.js'
 
 /** Returns the KEEPER_PROCESS value that marks the check commands of an instance. */
 export const checkMarkerOf = (marker: string): string => join(marker, 'check')
@@ -54,10 +54,18 @@ const withoutRestartLoop = ({ order }: Launch, lists: Lists): Lists => ({
   },
 })
 
+/** The instance whose files are rendered. */
+export interface FilesOwner {
+  readonly host: Host
+  readonly saved: Saved
+  running(): Running | undefined
+  /** Saves `saved`. */
+  save(): void
+}
+
 export function rulesOf(
-  host: Host,
+  { host, saved, running, save }: FilesOwner,
   launch: Launch,
-  running: () => Running | undefined,
   lists: InstanceLists,
   isUnhealthy: () => boolean,
 ): FileRules {
@@ -75,6 +83,7 @@ export function rulesOf(
       targetsOf(launch).map(async (one) => ({
         file: one.file,
         text: await host.render(one, configs[one.name] ?? { value: undefined }, valuesOf(launch), from),
+        isSecret: configs[one.name]?.isSecret ?? false,
       })),
     )
   return {
@@ -89,7 +98,11 @@ export function rulesOf(
         try {
           // Both loops are synchronous, so no other role of this agent can create its file between check and rename.
           for (const draft of drafts) requireReplaceable(launch, draft)
-          for (const { from, to } of drafts) renameSync(from, to)
+          for (const { rendering, from, to } of drafts) {
+            const stats = lstatSync(from)
+            renameSync(from, to)
+            if (noteWritten(saved, rendering, stats)) save()
+          }
         } catch (error) {
           cannotWrite(files)(error)
         }
@@ -203,11 +216,19 @@ const cannotWrite =
   }
 
 interface Draft {
+  readonly rendering: Rendering
   readonly folder: Folder
   /** The temporary file and the target. Both paths go through the descriptor of `folder`. */
   readonly from: string
   readonly to: string
 }
+
+/**
+ * An instance has one name for each draft, so that it replaces the draft of a killed agent. Other users cannot guess
+ * the name. It keeps the extension, because a check may detect the format by it.
+ */
+const draftNameOf = ({ marker, lastGoodKey }: Launch, file: string): string =>
+  `.keeper-${hashOf(JSON.stringify([marker, lastGoodKey, file])).slice(0, 32)}-${basename(file).slice(-50)}`
 
 /** Writes all texts to temporary files, then calls `use`. So a full disk leaves the real files unchanged. */
 async function withDrafts<Result>(
@@ -217,13 +238,14 @@ async function withDrafts<Result>(
   use: (drafts: readonly Draft[]) => Promise<Result>,
 ): Promise<Result> {
   const drafts: Draft[] = []
-  const write = async ({ file, text }: Rendering): Promise<void> => {
+  const write = async (rendering: Rendering): Promise<void> => {
+    const { file, text } = rendering
     const folder = await openFolder(host, launch, file)
-    // The draft keeps the extension, because a check may detect the format by it.
-    const from = join(pathOf(folder.handle), `.keeper-${randomUUID()}-${basename(file).slice(-50)}`)
-    const draft = { folder, from, to: join(pathOf(folder.handle), basename(file)) }
+    const from = join(pathOf(folder.handle), draftNameOf(launch, file))
+    const draft = { rendering, folder, from, to: join(pathOf(folder.handle), basename(file)) }
     drafts.push(draft)
     requireReplaceable(launch, draft)
+    await rm(from, { force: true })
     const handle = await open(from, 'wx', 0o600)
     await Promise.all([handle.writeFile(text), handle.chown(launch.user.uid, -1)]).finally(() => handle.close())
   }

@@ -77,7 +77,7 @@ export class InstanceProxy {
     const instance = this.#instance
     const { saved, host } = instance
     if (this.#session?.state === 'failed') {
-      instance.setState('running', this.#session.reason)
+      instance.setState(saved.report.state, this.#session.reason)
       await this.close(this.#session.reason)
       await instance.wakeups.next(limits.steadyMs)
     }

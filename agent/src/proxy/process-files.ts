@@ -2,19 +2,14 @@
 
 import type { ProgramMemory } from '@keeper/sdk'
 import { ConfigFiles } from '../files/config-files.js'
-import { filesOnDisk } from '../files/rendered.js'
-import type { Host } from '../host.js'
+import { type FilesOwner, filesOnDisk } from '../files/rendered.js'
 import { limits } from '../limits.js'
 import type { Report } from '../protocol.js'
 import { keyOf } from '../state/last-good.js'
-import type { Launch, Saved } from '../state/saved-state.js'
-import type { Running } from '../supervise/running.js'
+import type { Launch } from '../state/saved-state.js'
 
-export interface ProcessOptions {
-  readonly host: Host
+export interface ProcessOptions extends FilesOwner {
   readonly launch: Launch
-  readonly saved: Saved
-  running(): Running | undefined
   /** Saves `saved`, and adds `more` to the report. */
   save(more?: Pick<Report, 'restartFor' | 'keysFault' | 'revision'>): void
   /** Writes a line into the program's log. */
@@ -35,7 +30,7 @@ export async function filesOfProcess(
     passed: saved.checked?.version === version ? saved.checked.files : undefined,
     mayStandBy: launch.order.hasSlots,
     memory,
-    needsNewest: launch.order.isJob,
+    isJob: launch.order.isJob,
     followsCrash: !adopted && saved.report.restarts > 0,
     isAlive() {
       const program = running()

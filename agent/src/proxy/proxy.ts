@@ -164,7 +164,7 @@ export class ProxySession {
       save({ keysFault, revision: saved.order.revision })
       this.#options.changed()
     }
-    const rules = rulesOf(host, next, running, this.#updatesOf(keeper).lists, () => Boolean(this.#prober?.fault))
+    const rules = rulesOf(this.#options, next, this.#updatesOf(keeper).lists, () => Boolean(this.#prober?.fault))
     const { signal } = keysCheck.over
     const isUp = (): boolean => running() !== undefined && (!this.isCompanion || mustAnswer(saved.order))
     tryKeys({ keeper, files, rules, before, next, signal, refuse, isUp }, () => {
@@ -339,9 +339,7 @@ export class ProxySession {
 
   #feed(keeper: Keeper, files: ConfigFiles): ReturnType<Keeper['program']['feed']> {
     const updates = this.#updatesOf(keeper)
-    const rules = rulesOf(this.#options.host, this.launch, this.#options.running, updates.lists, () =>
-      Boolean(this.#prober?.fault),
-    )
+    const rules = rulesOf(this.#options, this.launch, updates.lists, () => Boolean(this.#prober?.fault))
     const confirm: typeof rules.confirm = async (...args) => {
       this.#confirming++
       try {

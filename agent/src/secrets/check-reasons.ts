@@ -3,6 +3,7 @@
 import type { FedConfigs } from '@keeper/sdk'
 import { Mask, SecretStrings } from '@keeper/sdk/mask'
 import type { Refusal } from '../files/check.js'
+import type { Rendering } from '../files/file-set.js'
 import { limits } from '../limits.js'
 import { quoteOutput } from './quote-output.js'
 
@@ -20,6 +21,15 @@ export class CheckReasons {
   learn(configs: FedConfigs): void {
     for (const [name, { value, isSecret, shortSecrets }] of Object.entries(configs))
       if (isSecret) this.#strings.learn(name, value, shortSecrets)
+  }
+
+  /** Learns the lines that a file loses by its first write, because they may have the secrets of an earlier run. */
+  learnReplaced({ file, text }: Rendering, before = ''): void {
+    const kept = new Set(text.split('\n'))
+    this.#strings.learn(
+      file,
+      before.split('\n').filter((line) => !kept.has(line)),
+    )
   }
 
   of({ how, output }: Refusal): string {

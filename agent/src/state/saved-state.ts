@@ -101,6 +101,8 @@ export interface Saved {
   firstVersion?: string
   /** The files that passed their check last. */
   checked?: { readonly version: string; readonly files: Hashes }
+  /** The rendered files that hold secrets, oldest first, each with the stamp of its last write. */
+  secretFiles?: Readonly<Record<string, string>> | undefined
   /** A program whose changed `deploy` settings failed their test, and the previous one (`kept`) that runs instead. */
   refused?: { readonly generation: number; readonly program: Program; readonly kept: Program } | undefined
 }

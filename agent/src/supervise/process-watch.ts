@@ -1,3 +1,4 @@
+import { disownSecretFiles } from '../files/secret-files.js'
 import type { Child } from '../launch/parent.js'
 import { limits } from '../limits.js'
 import type { InstanceProxy } from '../proxy/instance-proxy.js'
@@ -166,6 +167,8 @@ export class ProcessWatch {
     instance.tell(exit.reason)
     if (this.forced && !exit.wasKilled) instance.tell(this.forced)
     if (isDone) saved.done = generation
+    const isLetGo = !stop && !isJob && saved.order.want === 'leave'
+    if (isLetGo) for (const line of disownSecretFiles(saved)) instance.tell(line)
 
     const exits = [...report.exits, last].slice(-limits.reportedExitsMax)
     const gone = {

@@ -121,3 +121,10 @@ test.runIf(process.geteuid?.() === 0)(
     await expect(writeAll([{ file: soft, text: '' }], 0o644)).rejects.toThrow('who does not own')
   },
 )
+
+test('the drafts of a killed keeper exec are removed, and those of a running one stay', async () => {
+  const drafts = [2 ** 30, process.pid, process.ppid].map((pid) => `.app.json.keeper-${pid}-0123456789ab.json`)
+  for (const name of [...drafts, '.app.json.swp']) await writeFile(join(folder, name), 'secret')
+  await checkTargets([target(`push/room=${join(folder, 'app.json')}`)])
+  expect((await readdir(folder)).sort()).toEqual([drafts[2], '.app.json.swp'])
+})

@@ -5,6 +5,7 @@ import {
   lstat,
   mkdir,
   open,
+  readdir,
   readlink,
   realpath,
   rename,
@@ -46,11 +47,13 @@ function parseTarget(text: string): Target {
   return { name, pointer, file: resolve(file) }
 }
 
-/** Tries a write in each target folder, before the command starts. Throws E_RENDER_TARGET. */
+/** Tries a write in each target folder, and removes old drafts, before the command starts. Throws E_RENDER_TARGET. */
 export async function checkTargets(targets: readonly Target[]): Promise<void> {
   for (const { file } of targets) {
     try {
-      const probe = temporaryBeside((await resolveLinks(file)).path)
+      const { path } = await resolveLinks(file)
+      for (const one of new Set([file, path])) await removeOrphansBeside(one)
+      const probe = temporaryBeside(path)
       await (await open(probe, 'wx', 0o600)).close()
       await unlink(probe)
     } catch (cause) {
@@ -194,8 +197,28 @@ async function resolveLinks(
   return { path, old }
 }
 
+const temporaryPrefixOf = (file: string): string => `.${basename(file).slice(0, 100)}.keeper-`
+
 const temporaryBeside = (file: string): string =>
-  join(dirname(file), `.${basename(file).slice(0, 100)}.${randomBytes(6).toString('hex')}`)
+  join(dirname(file), `${temporaryPrefixOf(file)}${process.pid}-${randomBytes(6).toString('hex')}`)
+
+/** Removes the drafts of a killed `keeper exec`, which may hold secrets. In a container it had the pid of this one. */
+async function removeOrphansBeside(file: string): Promise<void> {
+  const prefix = temporaryPrefixOf(file)
+  for (const name of await readdir(dirname(file)).catch(() => [])) {
+    const pid = name.startsWith(prefix) ? Number.parseInt(name.slice(prefix.length), 10) : Number.NaN
+    if (pid === process.pid || (pid > 0 && !isRunning(pid)))
+      await rm(join(dirname(file), name), { recursive: true, force: true }).catch(() => {})
+  }
+}
+
+function isRunning(pid: number): boolean {
+  try {
+    return process.kill(pid, 0)
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code !== 'ESRCH'
+  }
+}
 
 const writeError = (file: string, why: string, cause?: unknown): KeeperError =>
   new KeeperError('E_RENDER_TARGET', `cannot write ${file}: ${why}`, { file }, { cause })

@@ -1,0 +1,60 @@
+/** Tracks the files with secrets that the agent has written for an instance, and removes them when it has left. */
+
+import { closeSync, constants, lstatSync, openSync, type Stats, unlinkSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import { codeOf, reasonOf } from '../errors.js'
+import { limits } from '../limits.js'
+import { pathOf } from '../permissions/allow-list.js'
+import type { Saved } from '../state/saved-state.js'
+import type { Rendering } from './file-set.js'
+
+/** Identifies one write. The text would not, because `keeper exec` may have taken the file over with the same one. */
+const stampOf = ({ ino, mtimeMs }: Stats): string => `${ino}:${mtimeMs}`
+
+/** Records a file that has just been written, and has these `stats`. Returns true if `saved` has changed. */
+export function noteWritten(saved: Saved, { file, isSecret }: Rendering, stats: Stats): boolean {
+  const { [file]: before, ...others } = saved.secretFiles ?? {}
+  if (!isSecret && before === undefined) return false
+  const entries = [...Object.entries(others), ...(isSecret ? [[file, stampOf(stats)]] : [])]
+  saved.secretFiles = Object.fromEntries(entries.slice(-limits.secretFilesMax))
+  return true
+}
+
+/**
+ * Removes the files of an instance that has left. One that an instance of `staying` renders too becomes that one's.
+ * Returns a line for each file that is removed or left behind.
+ */
+export function removeSecretFiles(left: Saved, staying: readonly Saved[]): string[] {
+  return Object.entries(left.secretFiles ?? {}).flatMap(([file, stamp]) => {
+    const heirs = staying.filter(({ secretFiles }) => secretFiles?.[file] !== undefined)
+    try {
+      return inFolder(file, (path) => {
+        const isOwn = stampOf(lstatSync(path)) === stamp
+        if (isOwn) for (const heir of heirs) heir.secretFiles = { ...heir.secretFiles, [file]: stamp }
+        if (heirs.length > 0) return []
+        if (!isOwn) return `${file} stays, because it was changed by others. It may hold secrets`
+        unlinkSync(path)
+        return `removed ${file}, because it holds secrets`
+      })
+    } catch (error) {
+      return codeOf(error) === 'ENOENT' ? [] : `${file} holds secrets, and cannot be removed: ${reasonOf(error)}`
+    }
+  })
+}
+
+/** Gives up the files of a process that has outlived its role's `deploy`. Returns a line for each. */
+export function disownSecretFiles(saved: Saved): string[] {
+  const files = Object.keys(saved.secretFiles ?? {})
+  saved.secretFiles = undefined
+  return files.map((file) => `${file} holds secrets, and stays for whatever starts the program next`)
+}
+
+/** The path goes through a descriptor, because a program may swap the folder for a link between two calls. */
+function inFolder<Result>(file: string, use: (path: string) => Result): Result {
+  const fd = openSync(dirname(file), constants.O_RDONLY | constants.O_DIRECTORY)
+  try {
+    return use(join(pathOf({ fd }), basename(file)))
+  } finally {
+    closeSync(fd)
+  }
+}
