@@ -163,6 +163,7 @@ function identityDeps(options: ResolvedOptions, runtime: Runtime) {
     resumed,
     yields: () => options.program?.yields?.() === true,
     isCompanion: options.program?.isCompanion === true,
+    writesFiles: options.program !== undefined,
     confirmed: () => options.program?.confirmed?.(),
   }
 }

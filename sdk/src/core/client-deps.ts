@@ -60,6 +60,8 @@ export interface ClientDeps {
   confirmed?(): void
   /** As `Hello.is_companion`. */
   readonly isCompanion?: boolean
+  /** True for an agent or `keeper exec`, which write values to the files of a program. */
+  readonly writesFiles?: boolean
   /** As `Hello.yields`. */
   yields?(): boolean
   /** Something that the last-good file keeps has changed. */

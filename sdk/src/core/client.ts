@@ -27,6 +27,8 @@ import { Subscriptions } from './subscriptions.js'
 
 /** `Hello.features`: deltas (1), their brief form (2), `queued` (8), int64 (16), start-only keys (32), selectors (64). */
 const FEATURES = 1 | 2 | 8 | 16 | 32 | 64
+/** The feature bit of a client that writes values to files. */
+const TAKES_SPELLINGS = 128
 
 /**
  * The core of the SDK: connects one session to the configs, the requests and control, and passes its events to them. It
@@ -262,7 +264,7 @@ export class Client {
     const { subscriptions, held } = this.#subscriptions.takeAll()
     return {
       protocol: 1,
-      features: FEATURES,
+      features: this.#deps.writesFiles ? FEATURES | TAKES_SPELLINGS : FEATURES,
       sdk,
       identity,
       namespace,

@@ -609,7 +609,7 @@ type Hello struct {
 	// Feature bits of the client. 1: it accepts deltas. 2: it accepts deltas in the brief form. 4: it is the SDK of
 	// 0.1.0. 8: it accepts `queued`. 16: it is the Node SDK, and keeps integers beyond 2^53 exact. 32: it answers
 	// `ConfigChange.start_only` with `HeldConfig.restart_for`. 64: it accepts `selectors`, and keeps its session after
-	// E_UNAUTHENTICATED.
+	// E_UNAUTHENTICATED. 128: it writes values to files, and takes their spelling in `ConfigChange.syntax`.
 	Features uint64           `protobuf:"varint,2,opt,name=features,proto3" json:"features,omitempty"`
 	Sdk      string           `protobuf:"bytes,3,opt,name=sdk,proto3" json:"sdk,omitempty"` // e.g. "@keeper/sdk 0.1.0 node 20.20.2"
 	Identity *ProcessIdentity `protobuf:"bytes,4,opt,name=identity,proto3" json:"identity,omitempty"`
@@ -1870,7 +1870,8 @@ type ConfigChange struct {
 	// Which keys a program reads only at its start. PROTOCOL.md has the form of these rules.
 	StartOnly []string `protobuf:"bytes,11,rep,name=start_only,json=startOnly,proto3" json:"start_only,omitempty"`
 	// The format and the extension of the config's base file, as `ini.cnf`, for a client that writes the value to a file.
-	// Empty where the extension of that file says all, and from keepers before 0.14.0.
+	// Empty where the extension of that file says all, and from keepers before 0.14.0. With feature bit 128, a line feed
+	// and the spelling may follow: the lines of an INI or conf file with their placeholders, or the header of a CSV file.
 	Syntax    string `protobuf:"bytes,12,opt,name=syntax,proto3" json:"syntax,omitempty"`
 	IsWayBack bool   `protobuf:"varint,13,opt,name=is_way_back,json=isWayBack,proto3" json:"is_way_back,omitempty"` // an undo or a rollback has brought this value, and no publish of files
 	// The secrets in `value` that have fewer than 6 bytes without the white space around them. A client cannot find these
