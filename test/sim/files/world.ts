@@ -247,7 +247,7 @@ export class World {
     const revision = this.values.length - 1
     if (!this.areKeepersUp || revision === 0) return
     const value = Buffer.from(JSON.stringify(this.values[revision]))
-    const change = { name: NAME, revision, value, hash: hashOf(value), delta: [], startOnly: [] }
+    const change = { name: NAME, revision, value, hash: hashOf(value), delta: [], startOnly: [], shortSecrets: [] }
     this.agent?.applier?.receive({ storeEpoch: 1, revision, changes: [change] }, 'cluster')
   }
 
