@@ -154,6 +154,7 @@ function orderOf(
   if (!placement) return undefined
   const { generation, program, revision, job, storeEpoch } = placement
   const { startMs, stopMs } = role ?? roleDefaults
+  const isPinnedElsewhere = program.data === true && pin !== undefined && pin.host !== placement.host
   const settings = { isJob: job !== undefined, hasSlots: role?.hasSlots === true, startMs, stopMs }
   return {
     path,
@@ -163,7 +164,7 @@ function orderOf(
     ...settings,
     ...(job && { job: jobRulesOf(placement, role) }),
     ...(storeEpoch && { storeEpoch }),
-    ...desiredStateOf(placement, stopped, role),
+    ...desiredStateOf(placement, stopped, role, isPinnedElsewhere),
     ...(holder && { holder }),
     ...(causeOfPlacement(placement).kind === 'unhealthy' && { wantsStack: true }),
     ...(program.data && pin?.host === placement.host && { pin: pin.isMade ? 'made' : 'new' }),
@@ -181,6 +182,7 @@ function desiredStateOf(
   placement: PlacementRecord,
   stopped: DeployedInstance['stopped'],
   role: Role | undefined,
+  isPinnedElsewhere: boolean,
 ): Pick<Order, 'want' | 'why' | 'cause'> {
   const { leaving, job, why } = placement
   const cause = causeOfPlacement(placement)
@@ -194,5 +196,7 @@ function desiredStateOf(
   if (leaving) return { want: 'stop', why, cause }
   if (job && !job.isDue) return { want: 'stop', why: 'it waits for its time', cause: other }
   if (job?.run?.closing) return { want: 'leave', why: 'its run gets no further attempt on this host', cause: other }
+  // The scheduler moves the instance some time after its pin. A start on this host would fail meanwhile.
+  if (isPinnedElsewhere) return { want: 'leave', why: 'its data has moved to another host', cause: other }
   return role ? { want: 'run', why, cause } : { want: 'leave', why: 'its role has no deploy', cause: other }
 }

@@ -141,6 +141,23 @@ describe('a name with data', () => {
     await fleet.until('the start', () => room(0), 3_000)
   })
 
+  test('is not started on its old host between the move of its data and its own', async () => {
+    const { fleet, hosts, all, hostOf } = await open(withData(), { count: 1 })
+    const setStopped = (stopped) => fleet.ask('operations', 'SetStopped', { target: PATH, stopped })
+    await setStopped(true)
+    await fleet.until('the stop', () => fleet.record('run', PATH).state === 'stopped')
+    // The pause keeps the scheduler behind the two commands.
+    await fleet.ask('operations', 'SetPaused', { paused: true })
+    hosts[1].data.add(PATH)
+    await changeData(fleet, { action: 'move', host: 'h1' })
+    await setStopped(false)
+    await fleet.pass(5_000)
+    expect(fleet.record('run', PATH)).toMatchObject({ state: 'stopped', reason: 'its data has moved to another host' })
+    await fleet.ask('operations', 'SetPaused', { paused: false })
+    await fleet.until('the move', () => hostOf(0)?.name === 'h1', 5_000)
+    expect(all).toHaveLength(2)
+  })
+
   test('leaves a dead host by a command, and a restore does not take it back', async () => {
     const { fleet, hosts, all, hostOf } = await open(withData(), { count: 1 })
     const restored = await backUp(fleet)
