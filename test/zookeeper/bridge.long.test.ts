@@ -15,7 +15,7 @@ import { KeeperProcess } from '../harness/keeper-process.js'
 import { hasPrometheus, startPrometheus } from '../harness/prometheus.js'
 import { writeTree } from '../harness/tree.js'
 import { create, Flag, get, multi, remove, set, type ZkClient } from './client.js'
-import { briefJvmFlags, listenFlags, newClient, newKeeper, portOf } from './servers.js'
+import { briefJvmFlags, curatorJars, listenFlags, newClient, newKeeper, portOf } from './servers.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'keeper-bridge-'))
 let server: KeeperProcess
@@ -225,12 +225,7 @@ test('an import keeps the nodes of the bridge, and they take the readers of an i
   await expect.poll(readers).toEqual([{ ...acl[0], permissions: Permission.read }])
 })
 
-const jars = [
-  ...['curator-x-discovery', 'curator-recipes', 'curator-framework', 'curator-client', 'zookeeper', 'guava'],
-  ...['slf4j-api', 'jackson-core', 'jackson-databind', 'jackson-annotations'],
-].map((name) => `/usr/share/java/${name}.jar`)
-
-test.runIf(jars.every(existsSync) && hasPrometheus)('Curator and Prometheus find a process', async () => {
+test.runIf(curatorJars.every(existsSync) && hasPrometheus)('Curator and Prometheus find a process', async () => {
   const gate = await running('f/gate/g1', server.endpoint)
   await bridge(
     'role: f/gate, to: /services/gate, format: curator, payload: { "@class": java.util.HashMap, zone: bj }',
@@ -243,7 +238,7 @@ test.runIf(jars.every(existsSync) && hasPrometheus)('Curator and Prometheus find
   const prometheus = await startPrometheus(await writeTree(join(folder, 'prometheus'), settings))
   onTestFinished(() => prometheus.end())
   const program = join(import.meta.dirname, 'clients/CuratorDiscovery.java')
-  const java = spawn('java', [...briefJvmFlags, '-cp', jars.join(':'), program, portOf(server)])
+  const java = spawn('java', [...briefJvmFlags, '-cp', curatorJars.join(':'), program, portOf(server)])
   onTestFinished(() => void java.kill('SIGKILL'))
   expect(await once(createInterface(java.stdout), 'line')).toEqual([`gate http://${server.endpoint} {zone=bj}`])
   expect((await gate.discover('f/gate')).all.map(({ name }) => name)).toEqual(['g1', 'zk-127.0.0.1:2'])

@@ -14,6 +14,11 @@ export const listenFlags = ['--listen-zookeeper', '127.0.0.1:0']
 /** A JVM that runs for seconds gains nothing from the optimising compiler or a parallel collector. */
 export const briefJvmFlags = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-XX:-UsePerfData']
 
+export const curatorJars = [
+  ...['curator-x-discovery', 'curator-recipes', 'curator-framework', 'curator-client', 'zookeeper', 'guava'],
+  ...['slf4j-api', 'jackson-core', 'jackson-databind', 'jackson-annotations'],
+].map((name) => `/usr/share/java/${name}.jar`)
+
 export const portOf = ({ ready }: KeeperProcess): string => (ready as { zookeeper?: string }).zookeeper as string
 
 export async function newFolder(): Promise<string> {

@@ -1,12 +1,13 @@
 /**
- * The first TTL after a restore. The sessions in the store are then those of the snapshot, and the processes that serve
- * return one by one. A caller's own list is newer than the keepers' meanwhile.
+ * The first seconds after a restore. The sessions in the store are then those of the snapshot, and the processes that
+ * serve return one by one. A caller's own list is newer than the keepers' meanwhile, so the keepers withhold theirs.
  */
 
 import { sinceVersion } from '../base/cluster-versions.js'
+import { KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { Operation, StoreReader } from '../store/types.js'
-import { hasRecord, readRecord } from './read.js'
+import { hasRecord, readRecord, readRecords } from './read.js'
 import { DEFAULT_NAMESPACE, encodeRecord, recordKey } from './records.js'
 import { putOf } from './writes.js'
 
@@ -18,13 +19,29 @@ export function writesAtRestore(store: StoreReader): Operation[] {
   // The ids of sessions are odd, and each restore has a greater revision than the one that its snapshot has seen.
   const id = 2n * BigInt(store.revision('system') + 1)
   return [
-    { kind: 'leaseGrant', id, ttlSeconds: limits.sessionTtlMs / 1_000 },
+    { kind: 'leaseGrant', id, ttlSeconds: limits.restoredListsMs / 1_000 },
     putOf(recordKey(DEFAULT_NAMESPACE, 'restored', PATH), encodeRecord('restored', { v: 1 }), id),
   ]
 }
 
 /** True while a process that serves may not have returned since the restore. */
 export const isJustRestored = (store: StoreReader): boolean => hasRecord(store, 'restored', PATH)
+
+/** The answer to a caller that asks for a list meanwhile. It keeps its own, as it did while the keepers were down. */
+export const listsWithheld = (): KeeperError =>
+  new KeeperError(
+    'E_UNAVAILABLE',
+    `the keepers were just restored, and list no instances for ${limits.restoredListsMs / 1_000} s, while the processes return`,
+  )
+
+/** True if the keepers were just restored, and the role has a process that the snapshot lacks. */
+export function hasOutgrownSnapshot(store: StoreReader, role: string): boolean {
+  const restored = readRecord(store, DEFAULT_NAMESPACE, 'restored', PATH)
+  if (!restored) return false
+  return readRecords(store, DEFAULT_NAMESPACE, 'instance', role).some(
+    ({ kv }) => kv.createRevision > restored.modRevision,
+  )
+}
 
 /** True if the keepers were just restored, and the instance has had no session since. */
 export function isFromSnapshot(store: StoreReader, path: string): boolean {

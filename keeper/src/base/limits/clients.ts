@@ -176,6 +176,12 @@ export const clientLimits = {
   unknownMax: 100_000, // instances of all roles that are kept after their sessions expired
   /** Interval between checks of those instances. */
   silentCheckMs: 1_000,
+  /** It outlasts the snapshot's sessions by two checks of the unknown instances, and is below `hiddenWaitMsMax`. */
+  restoredListsMs: 17_000, // time after a restore for which the keepers withhold the lists of discovery
+  /** It is twice the SDKs' longest reconnect delay, and below the 10 s for which `discover` waits. */
+  restoredFirstListMs: 8_000, // the same for a process that asks for a list for the first time
+  /** Time after the welcome in which a process renews its subscriptions to roles. */
+  followsRenewedMs: 2_000,
   /** Interval between polls of the loads that other members know. */
   loadsEveryMs: 1_000,
   reasonBytesMax: 4_096, // reason in an ack

@@ -19,6 +19,7 @@ import type { Registry } from '../../model/presence.js'
 import { roleOf } from '../../model/process.js'
 import { hasRecord, readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { isJustRestored, listsWithheld } from '../../model/restored.js'
 import { roleFileName } from '../../model/role.js'
 import { parseLabels } from '../../model/selector.js'
 import { listKinds } from '../../model/silent.js'
@@ -104,6 +105,12 @@ export class DiscoverHttp implements Route {
     const known = knownTags(request)
     const wanted = { ...this.#wanted(question.role), principal }
     const until = clock.monotonic() + question.waitMs
+    if (isJustRestored(member.store)) {
+      const isOver = (version: Version) => version instanceof KeeperError || !isJustRestored(member.store)
+      const ended = await this.#polls.next(wanted, isOver, question.waitMs, response)
+      if (ended instanceof KeeperError) throw ended
+      if (ended === undefined) throw listsWithheld()
+    }
     for (;;) {
       const seen = wanted.current()
       const found = await this.#find(question)
@@ -137,8 +144,9 @@ export class DiscoverHttp implements Route {
       },
       listen: (changed: () => void) => {
         const unlisten = this.#registry.onChange((name) => name === role && changed())
-        const unwatch = watchRecords(member, DEFAULT_NAMESPACE, [...listKinds, 'config'], (change) => {
-          if (change.kind === '' || roleOf(change.path) === role || change.path === roleFileName(role)) changed()
+        const unwatch = watchRecords(member, DEFAULT_NAMESPACE, [...listKinds, 'config', 'restored'], (change) => {
+          const isForAll = change.kind === '' || change.kind === 'restored'
+          if (isForAll || roleOf(change.path) === role || change.path === roleFileName(role)) changed()
         })
         return (): void => {
           unlisten()

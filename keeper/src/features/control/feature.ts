@@ -12,6 +12,7 @@ import { DiscoverHttp } from './discover-http.js'
 import { eventQueue } from './handlers/event-queue.js'
 import { Serving } from './handlers/serving.js'
 import { Strategies } from './handlers/strategies.js'
+import { HeldFollows } from './held-follows.js'
 import { Hiding } from './hiding.js'
 import { SessionEnds } from './holders.js'
 import { LifecycleTracker } from './lifecycle-tracker.js'
@@ -48,6 +49,7 @@ export function controlFeature(
   const { member, clock } = platform
   const lifecycles = new LifecycleTracker(platform, sessions)
   const presence = new PresenceFeed(platform, sessions, registry)
+  const follows = new HeldFollows(platform, presence)
   const unlisted = new UnlistedReports(member.store)
   const ends = new SessionEnds(platform)
   const locks = new Locks(platform, ends)
@@ -72,7 +74,7 @@ export function controlFeature(
     lifecycles: (target) => lifecycleViews(context, target),
     processes: (target) => processViews(context, target),
     controllers: [
-      ...[ends, lifecycles, presence, presence.batches, hiding, unlisted, serving, ...commands.controllers],
+      ...[ends, lifecycles, presence, presence.batches, follows, hiding, unlisted, serving, ...commands.controllers],
       ...[
         slotController(platform, ends),
         lockReaper(platform, ends),
@@ -97,7 +99,7 @@ export function controlFeature(
         commandAcks: (session, { commandAcks }) => commandAcks && delivery.answered(session, commandAcks.acks),
         discover(session, { discover }) {
           if (!discover) return
-          presence.follow(session, discover)
+          follows.follow(session, discover)
           unlisted.report(session, discover)
           noteDiscovery(session, discover.role)
         },
@@ -116,14 +118,19 @@ export function controlFeature(
           return { instances: (await find(sparseQuestion(question))).map((one) => ({ metadata: {}, ...one })) }
         },
       },
-      opened: () => ({ serves: Serves.control | Serves.receipts | Serves.adverts }),
+      opened(session, { hadSession }) {
+        follows.opened(session, hadSession)
+        return { serves: Serves.control | Serves.receipts | Serves.adverts }
+      },
       writable: (session) => presence.writable(session),
       detached(session) {
         lifecycles.detached(session)
+        follows.forget(session)
         presence.detached(session)
       },
       ended(session) {
         lifecycles.ended(session)
+        follows.forget(session)
         presence.ended(session)
         unlisted.ended(session)
       },

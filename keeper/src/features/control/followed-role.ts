@@ -127,7 +127,12 @@ export class FollowedRole {
 
   /** Adds or changes an instance, for the next batch. A known instance keeps its load. */
   set(presence: Presence): void {
-    const { name, unknown } = presence
+    const { name, unknown, fromSnapshot } = presence
+    // Nothing shows that it has run since the snapshot was saved.
+    if (fromSnapshot) {
+      this.delete(name)
+      return
+    }
     if (this.#unknown.delete(name) || unknown) this.#hasUnknownChanged = true
     if (unknown) this.#unknown.set(name, presence)
     if (!unknown || this.#rows.has(name)) this.#setRow(presence)
@@ -233,11 +238,10 @@ function changedPeer(row: Row, fields: number): PeerView {
   return fields & Fields.all ? wholePeer(row) : { number, ...stateFields(presence), fields: Fields.state }
 }
 
-const stateFields = ({ state, away, unknown, fromSnapshot, slot, epoch }: Presence): PeerView => ({
+const stateFields = ({ state, away, unknown, slot, epoch }: Presence): PeerView => ({
   state: wireStateOf(state),
   away,
   ...(unknown && { unknown }),
-  ...(fromSnapshot && { fromSnapshot }),
   slot,
   epoch,
 })
@@ -261,9 +265,4 @@ const sameIdentity = (a: Presence, b: Presence): boolean =>
   JSON.stringify([a.labels, a.addresses, advertOf(a)]) === JSON.stringify([b.labels, b.addresses, advertOf(b)])
 
 const sameState = (a: Presence, b: Presence): boolean =>
-  a.state === b.state &&
-  a.away === b.away &&
-  a.unknown === b.unknown &&
-  a.fromSnapshot === b.fromSnapshot &&
-  a.slot === b.slot &&
-  a.epoch === b.epoch
+  a.state === b.state && a.away === b.away && a.unknown === b.unknown && a.slot === b.slot && a.epoch === b.epoch

@@ -8,6 +8,7 @@ import { plainAddresses, type Registry } from '../../model/presence.js'
 import { roleOf } from '../../model/process.js'
 import { readMemberName, readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
+import { isJustRestored } from '../../model/restored.js'
 import type { Controller, Reconciler } from '../../runtime/controller.js'
 import { MemberCall, otherMembers } from '../../runtime/member-call.js'
 import { onEachChange } from '../../runtime/record-watch.js'
@@ -80,6 +81,8 @@ export class Hiding implements Controller {
     const cancelTimer = clock.setTimer(limits.hiddenWaitMsMax, () => late.abort(unconfirmed(missing)))
     try {
       await this.#committed(session, signal)
+      missing = 'the restored keepers did not send their lists'
+      await this.#listsSent(signal)
       missing = 'the ZooKeeper bridge did not delete its node'
       await this.#unbridged(session, signal)
       missing = 'the keepers did not confirm its drain'
@@ -127,6 +130,12 @@ export class Hiding implements Controller {
       signal,
     })
     for await (const _ of changes) if (this.#parts.lifecycles.isStateStored(session)) return
+  }
+
+  /** After a restore, callers pick from their old lists for as long as the keepers withhold the new ones. */
+  async #listsSent(signal: AbortSignal): Promise<void> {
+    const changes = onEachChange(this.#parts, { kinds: ['restored'], concerns: () => true, signal })
+    for await (const _ of changes) if (!isJustRestored(this.#parts.member.store)) return
   }
 
   /** Waits until the bridge has deleted the process's nodes, but for one whose address an active process has too. */

@@ -16,7 +16,6 @@ import type { Platform } from '../feature.js'
 import { FollowedRole, type ListHead } from './followed-role.js'
 import { PresenceBatches } from './presence-batches.js'
 import { slotsInForce } from './slots.js'
-import { StandIns } from './stand-ins.js'
 
 type Loads = Readonly<Record<string, number>>
 
@@ -36,7 +35,6 @@ export class PresenceFeed implements Controller {
   /** For each followed role that accepts ZooKeeper registrations: the merged list of registrations and processes. */
   readonly #rosters = new WeakMap<FollowedRole, Roster>()
   readonly #sources: RosterSources
-  readonly #standIns = new StandIns()
   /** For each follower without a stream: when it lost it, and up to which revision it was sent all changes. */
   readonly #detached = new Map<Session, { readonly at: number; readonly revision: number }>()
   /** The last id that was given to an instance. Frames refer to instances by these ids. */
@@ -66,12 +64,9 @@ export class PresenceFeed implements Controller {
     }
     const stop = this.#sources.registry.onChange((role, address) => this.#refreshAddress(role, address))
     signal.addEventListener('abort', stop, { once: true })
-    this.#standIns.open(this.#store, (path) => this.#read(path))
     this.#refreshAll()
     return {
-      changed: (change) => {
-        const { kind, path } = change
-        this.#standIns.changed(change)
+      changed: ({ kind, path }) => {
         if (kind === 'config') {
           if (roleOfFile(path) !== undefined) this.#refreshAll()
         } else if (kind === 'paused' || kind === 'restored') this.#refreshAll()
@@ -119,15 +114,21 @@ export class PresenceFeed implements Controller {
     return slotsInForce(this.#store, role)
   }
 
-  follow(session: Session, { role: name, cancel, withLoad, inUse }: Discover__Output): void {
+  /** Throws E_BAD_NAME or E_TOO_MANY. `held` are the roles that the session is about to follow. */
+  checkFollow(session: Session, { role: name, cancel }: Discover__Output, held: readonly string[]): void {
     if (!/^[^/]+\/[^/]+$/.test(name)) throw new KeeperError('E_BAD_NAME', `role "${name}": expected CLUSTER/ROLE`)
+    if (cancel || held.includes(name) || this.#roles.get(name)?.isFollowedBy(session)) return
+    if (this.#count(session) + held.length >= limits.rolesFollowedMax)
+      throw new KeeperError('E_TOO_MANY', `a process follows at most ${limits.rolesFollowedMax} roles`)
+  }
+
+  /** Takes a request that has passed `checkFollow`. */
+  follow(session: Session, { role: name, cancel, withLoad, inUse }: Discover__Output): void {
     const role = this.#roles.get(name) ?? this.#open(name)
     if (cancel) {
       this.#leave(role, session)
       return
     }
-    if (!role.isFollowedBy(session) && this.#count(session) >= limits.rolesFollowedMax)
-      throw new KeeperError('E_TOO_MANY', `a process follows at most ${limits.rolesFollowedMax} roles`)
     role.follow(session, withLoad, inUse)
     this.#startRounds()
   }
@@ -175,7 +176,7 @@ export class PresenceFeed implements Controller {
 
   #read(path: string): Presence | undefined {
     const process = readListed(this.#store, path)
-    return process && this.#standIns.shown(path, presenceOf(this.#store, process, this.#sources.moment))
+    return process && presenceOf(this.#store, process, this.#sources.moment)
   }
 
   #count(session: Session): number {

@@ -24,6 +24,7 @@ import {
 import { readPaths, readRecords } from '../../model/read.js'
 import type { AnswerEntry, CommandRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { isJustRestored, listsWithheld } from '../../model/restored.js'
 import { readRole, roleFileName } from '../../model/role.js'
 import { labelsOfPath, parseSelector, selectLive, selectPaths, selects } from '../../model/selector.js'
 import { type ListedProcess, readListed, selectSilent } from '../../model/silent.js'
@@ -157,6 +158,7 @@ export function operationsService(context: OperationsContext, all: Calls): Omit<
     }),
     Discover: calls.unary(async ({ role, key, count, strategy, near, except }, caller) => {
       await member.linearizableRead({ signal: caller.signal })
+      if (isJustRestored(member.store)) throw listsWithheld()
       const found = await context.discover({
         role,
         count,

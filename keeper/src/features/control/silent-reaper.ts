@@ -4,6 +4,7 @@ import { listsUnknown, type Presence } from '../../model/presence.js'
 import { instanceOf, readStop, roleOf } from '../../model/process.js'
 import { readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { hasOutgrownSnapshot } from '../../model/restored.js'
 import { readRole } from '../../model/role.js'
 import type { Controller } from '../../runtime/controller.js'
 import type { Actor } from '../../runtime/transact.js'
@@ -84,6 +85,8 @@ function findMinority(
 /** The names of the unknown instances, without those that are stopped, need a slot, or have a successor. */
 function mayStillServe(store: StoreReader, role: string, candidates: readonly Presence[]): Set<string> {
   if (readRole(store, role).slots !== undefined) return new Set()
+  // The role has changed since the snapshot, so the instances that have not returned may have left long ago.
+  if (hasOutgrownSnapshot(store, role)) return new Set()
   const addressesOf = ({ addresses }: Presence): string => Object.values(addresses).sort().join()
   const taken = new Set(candidates.filter(({ away }) => !away).map(addressesOf))
   taken.delete('')

@@ -4,6 +4,7 @@ import { limits } from '../../base/limits.js'
 import type { Route } from '../../http/listener.js'
 import { readNamespaces, readRecords } from '../../model/read.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
+import { isJustRestored, listsWithheld } from '../../model/restored.js'
 import { allRights, type Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
@@ -48,10 +49,11 @@ export class ServiceDiscovery implements Route {
 
   #answer(
     { method }: IncomingMessage,
-    refusal: KeeperError | undefined,
+    given: KeeperError | undefined,
     rights: Rights,
   ): { status: number; body: string } {
-    const { clock, logger } = this.#platform
+    const { clock, logger, member } = this.#platform
+    const refusal = given ?? (isJustRestored(member.store) ? listsWithheld() : undefined)
     if (refusal) return { status: 503, body: `${refusal.message} (${refusal.code})\n` }
     if (method !== 'GET' && method !== 'HEAD') return { status: 405, body: 'GET only\n' }
     try {

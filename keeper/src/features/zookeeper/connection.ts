@@ -286,7 +286,8 @@ export class Connection implements Watcher {
         this.#waitFor(this.#authenticate(xid, scheme, secret ?? Buffer.alloc(0)))
       } else {
         const { session } = attached
-        const context = { tree: member.store.tree, session, client: this.client, watches, watcher: this }
+        const { store } = member
+        const context = { store, tree: store.tree, session, client: this.client, watches, watcher: this }
         answerRead(xid, type, from, this.#output, context)
       }
     } catch (thrown) {

@@ -4,12 +4,15 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { permits } from '../../store/tree/acl.js'
 import { Code, EventType, Permission, type TreeReader, type Znode } from '../../store/tree/types.js'
+import type { StoreReader } from '../../store/types.js'
+import { expectListed } from './bridge/withheld.js'
 import type { Credentials } from './credentials.js'
 import { isValidPath } from './paths.js'
 import { Watch, type Watcher, type Watches } from './watches.js'
 import { eventFrame, type JuteReader, JuteWriter, Malformed, Op } from './wire.js'
 
 export interface ReadContext {
+  readonly store: StoreReader
   readonly tree: TreeReader
   readonly session: bigint
   readonly client: Credentials
@@ -56,9 +59,10 @@ const refusal = (path: string, { tree, client }: ReadContext): number =>
 
 /** Returns the node, or a ZooKeeper error code. Sets a watch of the kind `watch`, unless that is 0. */
 function find(path: string, context: ReadContext, watch: number, needed: number = Permission.read): Znode | number {
-  const { tree, client, watches, watcher } = context
+  const { store, tree, client, watches, watcher } = context
   if (!client.may('read', path)) return refusal(path, context)
   tree.expectOpen(path)
+  expectListed(store, path)
   const node = tree.node(path)
   if (!node) return Code.noNode
   client.noteUse('read', path)
@@ -68,13 +72,15 @@ function find(path: string, context: ReadContext, watch: number, needed: number 
 
 /** Checks no ACL, as in ZooKeeper 3.8.0, and also watches a node that is missing. */
 function exists(from: JuteReader, context: ReadContext): Answer {
-  const { tree, client, watches, watcher } = context
+  const { store, tree, client, watches, watcher } = context
   const [path, isWatched] = [from.text(), from.boolean()]
   if (path.includes('\0')) return Code.badArguments
   // Without `read`, a client may still test an ancestor of a readable node, but may not watch it.
   if (!client.may('read', path) && (isWatched || !client.isAncestorOfReadable(path)))
     return isWatched ? client.refuse('read', path) : refusal(path, context)
   tree.expectOpen(path, true)
+  // A client that registers itself tests the parent first, without a watch.
+  if (isWatched) expectListed(store, path)
   if (isWatched && !watches.add(watcher, path, Watch.data)) return Code.badArguments
   const node = tree.node(path)
   return node ? (to) => to.stat(node) : Code.noNode
@@ -144,12 +150,13 @@ function whoAmI(_from: JuteReader, { client }: ReadContext): Answer {
     to.list(client.identities, ({ scheme, id }) => to.text(scheme).text(scheme === 'digest' ? userOf(id) : id))
 }
 
-function addWatch(from: JuteReader, { tree, client, watches, watcher }: ReadContext): Answer {
+function addWatch(from: JuteReader, { store, tree, client, watches, watcher }: ReadContext): Answer {
   const path = from.text()
   const kind = [Watch.persistent, Watch.recursive][from.int()]
   if (kind === undefined || !isValidPath(path)) return Code.badArguments
   if (!client.may('read', path)) return client.refuse('read', path)
   tree.expectOpen(path)
+  expectListed(store, path, { isRecursive: kind === Watch.recursive })
   return watches.add(watcher, path, kind) ? (to) => to.int(Code.ok) : Code.badArguments
 }
 

@@ -40,7 +40,7 @@ export interface SilentRecord {
   readonly life: LifeRecord
 }
 
-/** `/<ns>/restored/sessions`: a restore writes it under a lease, which gives the processes one TTL to return. */
+/** `/<ns>/restored/sessions`: a restore writes it under a lease, which gives the processes time to return. */
 export interface RestoredRecord {
   readonly v: 1
 }

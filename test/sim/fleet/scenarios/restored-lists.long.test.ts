@@ -3,7 +3,6 @@ import { limits } from '../../../../keeper/src/base/limits.js'
 import { restore } from '../../archivist.js'
 import { Computer } from '../computer.js'
 import { Service } from '../service.js'
-import { open, roleFile } from './deployed.js'
 import { backUp, openScene } from './scene.js'
 
 /** Starts a caller. `seen` has each list that it could pick from since `reach`. */
@@ -24,14 +23,14 @@ async function follow(fleet) {
     await fleet.until(wanted, () => list() === wanted)
     seen.splice(0, seen.length, wanted)
   }
-  return { seen, reach }
+  return { seen, reach, list }
 }
 
-function startRoom(fleet, address) {
+function startRoom(fleet, address, hooks = {}) {
   const [instance] = address.split(':')
   return new Service(new Computer(fleet, address), instance).run(async (service) => {
     const options = { cluster: 'push', role: 'room', instance, ttlMs: limits.sessionTtlMs, addresses: { tcp: address } }
-    ;(await service.join(options)).run()
+    ;(await service.join(options)).run(hooks)
   })
 }
 
@@ -64,30 +63,34 @@ test('through a restore, a caller keeps all that serve, gets none that left befo
   expect(fleet.records('restored')).toEqual([])
 })
 
-test('through a restore, the keepers list each room of the snapshot that serves, also one that was restarted', async () => {
-  const { fleet, room } = await open(roleFile('v1'), { ttlMs: limits.sessionTtlMs })
-  const listed = new Set()
-  const ask = async () => {
-    const [{ processes }] = await fleet.ask('operations', 'Discover', { role: 'push/room' })
-    listed.add(
-      processes
-        .map(({ name }) => name)
-        .sort()
-        .join(),
-    )
-  }
+test('just after a restore, a drain waits until the callers have their new lists', async () => {
+  const fleet = await openScene({ 'push/common.yaml': 'a: 1' })
+  const listsAtDrain = []
+  startRoom(fleet, 'staying:1')
+  startRoom(fleet, 'leaving:1', { start() {}, drain: () => void listsAtDrain.push(gate.list()) })
+  const gate = await follow(fleet)
+  await gate.reach('leaving:1,staying:1')
   const restored = await backUp(fleet, async (...args) => {
-    // Its agent is back before it, and reports the end of the snapshot's process.
-    room(0).service.pause(7_000)
     await restore(...args)
-    await fleet.settle(() => fleet.keepers.unwell())
-    const { time } = fleet.keepers
-    for (const end = time.now + 10_000; time.now < end; ) await ask()
+    await fleet.pass(6_000)
+    await fleet.ask('operations', 'SetStopped', { target: 'push/room/leaving', stopped: true })
   })
-  room(0).service.exit(1)
-  await fleet.until('its successor', () => room(0))
-  await fleet.pass(1_000)
 
   await restored()
-  expect([...listed]).toEqual(['room-0,room-1,room-2'])
+  expect(listsAtDrain).toEqual(['staying:1'])
+})
+
+test('after a restore, callers keep a majority that has not returned, if the role is that of the snapshot', async () => {
+  const fleet = await openScene({ 'push/common.yaml': 'a: 1' })
+  const [, ...cutOff] = ['back:1', 'far:1', 'farther:1'].map((address) => startRoom(fleet, address))
+  const gate = await follow(fleet)
+  await gate.reach('back:1,far:1,farther:1')
+  const restored = await backUp(fleet, async (...args) => {
+    for (const { computer } of cutOff) computer.isCutOff = true
+    await restore(...args)
+  })
+
+  await restored()
+  expect(gate.seen).toEqual(['back:1,far:1,farther:1'])
+  expect(fleet.records('silent')).toHaveLength(2)
 })
