@@ -3,10 +3,11 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the configs have placeholders
 
 import { existsSync, readFileSync } from 'node:fs'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import { limits } from '../../keeper/src/base/limits.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { Deployment } from '../harness/deployment.js'
 import { KeeperProcess } from '../harness/keeper-process.js'
@@ -20,7 +21,7 @@ test('an agent writes INI with the address of its host, also after a change, and
   const site = await Deployment.begin(1)
   onTestFinished(() => site.end())
   await site.startAgent('h1', ['--address', '127.0.0.2'])
-  const ini = (max: number, host = '${ref:process#/address}') => `[server]\nhost = ${host}\nmax = ${max}\n${pad}`
+  const ini = (max: number, host = '${ref:process#/address}') => `[server]\nmax = 0${max}\nhost = "${host}"\n${pad}`
   const render = { 'shop/web': '{data}/web.ini', 'shop/web/old': '{data}/old.ini' }
   const command = ['sh', '-c', 'echo "$KEEPER_ADDRESS" >{data}/address; exec sleep 600']
   const deploy = { command, data: true, render, onChange: 'reread' }
@@ -37,7 +38,7 @@ test('an agent writes INI with the address of its host, also after a change, and
 test('keeper exec writes a named format and CSV, also from its last good values', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'keeper-syntax-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true }))
-  const files = { 'redis.conf': 'port 1\nsave 9 1\nsave 3 1\n', 'rates.csv': 'a,b\n1,2\n' }
+  const files = { 'redis.conf': 'save 9 1\ntitle "a b"\nsave 3 1\n', 'rates.csv': 'b;a\n1;2\n' }
   await writeTree(folder, {
     'config/_keeper/settings.yaml': 'formats: {"*.conf": conf}',
     'config/shop/db/redis.conf': files['redis.conf'],
@@ -64,4 +65,51 @@ test('keeper exec writes a named format and CSV, also from its last good values'
   await expectWritten()
   await keeper.kill('SIGTERM')
   await expectWritten()
+})
+
+test('plan and apply name a value that its file spells otherwise, and a new spelling that no host gets', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'keeper-syntax-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data') })
+  onTestFinished(() => keeper.kill('SIGTERM'))
+  const expectSaid = async (files: Record<string, string>, words: RegExp) => {
+    await writeTree(join(folder, 'config'), files)
+    for (const command of ['plan', 'apply']) {
+      const { stdout, stderr } = await keeperCommand([command, join(folder, 'config')], {
+        KEEPER_ENDPOINTS: keeper.endpoint,
+      })
+      expect(stdout + stderr, command).toMatch(words)
+    }
+  }
+  const role = JSON.stringify({ deploy: { command: ['db'], render: { 'shop/db': 'db.env' } } })
+  const first = { '_keeper/roles/shop/db.json': role, 'shop/db.env': 'A=$HOME', 'shop/db/php.ini': 'a = none' }
+  await expectSaid(first, /db\.env:1:3.* nothing in it is expanded.* format text/)
+  await expectSaid({ 'shop/db/php.ini': 'a = "none"' }, /php\.ini.* running hosts keep .* format text/)
+  const large = `A=${'x'.repeat(limits.renderCheckBytesMax)}`
+  await expectSaid({ 'shop/db.env': large }, /db\.env.* run keeper check/)
+})
+
+test('an agent writes an overlay and each value of a secret within the quotes of the source', async () => {
+  const keys = await mkdtemp(join(tmpdir(), 'keeper-key-'))
+  onTestFinished(() => rm(keys, { recursive: true }))
+  await writeFile(join(keys, 'key'), Buffer.alloc(32, 7).toString('base64'), { mode: 0o600 })
+  const site = await Deployment.begin(1, { extra: ['--secret-key-file', join(keys, 'key')] })
+  onTestFinished(() => site.end())
+  await site.startAgent('h1')
+  const putSecret = async (secret: string) => {
+    await writeTree(site.folder, { secret })
+    const put = await site.keeper('secret', 'put', 'shop/word', '--from-file', join(site.folder, 'secret'))
+    expect(put.code, put.stderr).toBe(0)
+  }
+  await putSecret('one')
+  await writeTree(site.folder, {
+    'config/shop/web.ini': '; Web\nz = base\npass = "${secret:shop/word}"\n',
+    'config/shop/web@instance=web-0.ini': "z = 'none'\n",
+  })
+  const render = { 'shop/web': '{data}/web.ini' }
+  await site.apply({ web: { deploy: { command: ['sleep', '600'], data: true, render, onChange: 'reread' } } })
+  const written = () => textOf(join(site.folder, 'h1/data/shop,web,web-0/web.ini'))
+  await expect.poll(written, { timeout: 30_000 }).toBe('z = \'none\'\npass = "one"\n')
+  await putSecret('a "b" ; c')
+  await expect.poll(written, { timeout: 30_000 }).toBe('z = \'none\'\npass = "a \\"b\\" ; c"\n')
 })

@@ -15,6 +15,13 @@ export const fileLimits = {
   formatSettingsBytesMax: 128 * 1024, // a settings file that has `formats`
   keyOrderBytesMax: 32 * 1024, // a file whose order of keys `keeper plan` compares
   keyOrderFilesMax: 100, // such files in one plan
+  spellingBytesMax: 256 * 1024, // the files of an INI or conf config, and its value, for a rendered file that keeps their spelling
+  spellingLinesMax: 2_000, // lines of such a file, without comments and empty lines
+  spellingValuesMax: 4_000, // values, lists and sections of such a config
+  renderCheckBytesMax: 32 * 1024, // a value whose rendered file `keeper plan` and `apply` check; `keeper check` has no limit
+  renderChecksMax: 500, // such values in one change
+  /** How long such checks run before other work. */
+  renderCheckSliceMs: 10,
   yamlScalarsMax: 1_000_000, // keys and values written in a YAML file, about 8 MB of records; JSON has no such limit
   yamlAliasedBytesMax: 128 * 1024 * 1024, // text that the aliases of a YAML file repeat
   valuesPerFileMax: 2_000_000, // values in a file other than JSON and TOML, with YAML's aliases written out

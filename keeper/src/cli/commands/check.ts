@@ -55,7 +55,7 @@ Each file _keeper/tests/*.yaml is a list of tests:
 
 async function renderWarnings(compiled: CompileOutput): Promise<Diagnostic[]> {
   if (!compiled.configs.some(({ name }) => roleOfFile(name))) return []
-  const { roleNeedWarnings } = await import('../files/role-needs.js')
+  const { roleNeedWarnings } = await import('../../features/config/compile/render/role-needs.js')
   return await roleNeedWarnings(compiled)
 }
 

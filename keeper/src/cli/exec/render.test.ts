@@ -1,7 +1,8 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: placeholders are what it is about
 
 import { expect, test } from 'vitest'
-import { rendered, renderedByExec } from './render.js'
+import { rendered } from '../../features/config/compile/render/rendered.js'
+import { renderedByExec } from './render.js'
 import { parseTargets } from './targets.js'
 
 const target = (text) => parseTargets([text])[0]

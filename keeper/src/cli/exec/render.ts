@@ -1,24 +1,9 @@
-/** Turns a config into the text of a file, for `keeper exec` and for agents. */
+/** Turns a config into the text of a file, for `keeper exec`. */
 
-import type { Lists, ProcessValues } from '@keeper/agent'
-import type { FedConfigs, Instance } from '@keeper/sdk'
-import { KeeperError } from '../../base/errors.js'
-import { atPointer } from '../../base/json-pointer.js'
-import { printFile } from '../../features/config/compile/formats/print-file.js'
-import { fillLists } from '../../features/config/compile/lists/fill.js'
-import { listsIn } from '../../features/config/compile/lists/parse.js'
-import { type Lacks, mapTexts, withProcessValues } from '../../features/config/compile/refs/process.js'
-import type { Json } from '../../features/config/compile/text/json.js'
-import { hasListMark, hasProcessMark } from '../../model/records/deploy.js'
+import type { Lists } from '@keeper/agent'
+import type { Lacks } from '../../features/config/compile/refs/process.js'
+import { type RenderedConfig, rendered } from '../../features/config/compile/render/rendered.js'
 import type { Target } from './targets.js'
-
-type Config = Pick<FedConfigs[string], 'value' | 'bytes' | 'syntax'>
-
-const underAgent: Lacks = {
-  address: 'an older agent has started the process: restart it',
-  data: 'its role has no data folder: add `data: true` to deploy',
-  port: (name) => `deploy.ports has no port named ${name}`,
-}
 
 const underExec: Lacks = {
   address: 'set KEEPER_ADDRESS for keeper exec',
@@ -26,46 +11,10 @@ const underExec: Lacks = {
   port: (name) => `set KEEPER_PORT_${name.toUpperCase()} for keeper exec`,
 }
 
-/**
- * Renders the content of a file. Rejects with E_NOT_FOUND if the value has nothing at the pointer, and with
- * E_INVALID_ARGUMENT if it refers to a value that the process lacks, if no instance fits a list, or if the format
- * cannot hold a value.
- */
-export async function rendered(
-  target: Target,
-  { value, bytes, syntax }: Config,
-  own: ProcessValues,
-  lists: Lists,
-  lacks = underAgent,
-): Promise<string> {
-  const partOf = (whole: unknown): Json => {
-    const part = atPointer(whole, target.pointer)
-    if (part !== undefined) return part as Json
-    throw new KeeperError('E_NOT_FOUND', `${target.name} has nothing at ${target.pointer} for ${target.file}`)
-  }
-  const filled = async (json: Uint8Array): Promise<Json> => {
-    const instances = new Map<string, readonly Instance[]>()
-    // The first pass only finds the roles, because their instances may have to be asked for.
-    mapTexts(json, partOf, (text) => {
-      for (const { role } of listsIn(String(withProcessValues(text, own, lacks)))) instances.set(role, [])
-      return text
-    })
-    await Promise.all([...instances.keys()].map(async (role) => instances.set(role, await lists.of(role))))
-    const source = { instancesOf: (role: string) => instances.get(role) ?? [], leftOut: lists.leftOut.bind(lists) }
-    return mapTexts(json, partOf, (text) => {
-      const mine = withProcessValues(text, own, lacks)
-      return typeof mine === 'string' ? fillLists(mine, source) : mine
-    })
-  }
-  const part = hasProcessMark(bytes) || hasListMark(bytes) ? await filled(bytes) : partOf(value)
-  // A config of the format `text` is written as it is, whatever the file's extension.
-  return typeof value === 'string' ? String(part) : printFile(target.file, part, syntax)
-}
-
 /** As `rendered`, for `keeper exec`. It takes the address, folder and ports from the variables that an agent would set. */
 export function renderedByExec(
   target: Target,
-  config: Config,
+  config: RenderedConfig,
   instance: string,
   lists: Lists,
   env = process.env,

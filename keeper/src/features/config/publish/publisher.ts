@@ -51,6 +51,7 @@ import type {
 } from '../types.js'
 import { publishAnswerOf } from './answers.js'
 import { folderOptionsOf } from './folder-options.js'
+import { renderWarnings } from './render-warnings.js'
 import { checkPublish, checkRelease, checkRollback, checkUndo, checkVerdict } from './request-checks.js'
 import { reviewed } from './reviewed.js'
 import { ChangeSetWriter } from './transaction.js'
@@ -129,7 +130,8 @@ export class Publisher {
       stored = asStored(view, { ...request, output: compiled })
       const { output, release } = stored
       const planned = planChangeSet(view, output, view.source(request.source), { ...options, release })
-      warnings = warningsOf(view, planned, output, this.#keyWarnings, idleReleases(view, release))
+      const ofFiles = renderWarnings(view, output, planned.drafts, this.#clock)
+      warnings = warningsOf(view, planned, output, this.#keyWarnings, idleReleases(view, release), ofFiles)
       const checked = reviewed(view, planned, { ...request, output })
       const { wayBack } = planned
       needsTwoSteps = !!wayBack && !request.dryRun && !request.onlyBack && (!wayBack.isAll || !!request.wave)

@@ -18,6 +18,7 @@ export function warningsOf(
   output: CompileOutput,
   keyWarnings: KeyWarnings | undefined,
   more: readonly Diagnostic[] = [],
+  later: Promise<Diagnostic[]> = Promise.resolve([]),
 ): Promise<Diagnostic[]> {
   const { drafts, wayBack, blobs = output.blobs } = plan
   const records = drafts.map(({ record }) => record)
@@ -27,7 +28,7 @@ export function warningsOf(
   const known = [...output.diagnostics, ...notes, ...more, ...lostAudiences(view, records)]
   const ofKeys = keyWarnings?.(view, { drafts, blobs }) ?? Promise.resolve([])
   // A change set that is published must not fail for a warning.
-  return ofKeys.catch(() => []).then((found) => [...known, ...found])
+  return Promise.all([later, ofKeys].map((one) => one.catch(() => []))).then((found) => [...known, ...found.flat()])
 }
 
 const scheduled: ReadonlySet<Touch> = new Set(['start', 'stop', 'move', 'restart'])

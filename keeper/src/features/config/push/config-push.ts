@@ -13,6 +13,7 @@ import {
   TAKES_BRIEF,
   TAKES_DELTAS,
   TAKES_SELECTORS,
+  TAKES_SPELLINGS,
 } from '../../../session/hub/hello.js'
 import type { Session } from '../../../session/stream/session.js'
 import {
@@ -179,6 +180,7 @@ export class ConfigPush implements SessionFeature {
       roundsIntegers: hello.roundsIntegers,
       findStartOnly: takes(KNOWS_START_ONLY) ? undefined : this.#findStartOnly,
       takesSelectors: takes(TAKES_SELECTORS),
+      takesSpellings: takes(TAKES_SPELLINGS),
     }
     const outbox = new Outbox(session, support, this.#parts.storeEpoch)
     session.configs = outbox

@@ -13,10 +13,11 @@ import { decodeRecord, recordKey } from '../../../model/records.js'
 import { type Staged, stagedOf } from '../../../model/rollout/record.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
+import { Spellings } from '../compile/formats/spelling.js'
 import type { Filled, SecretValues } from './secret-values.js'
 import { selectorsOf } from './selectors.js'
 import type { DeliveryWindow } from './staggering.js'
-import { EXCLUDED, type Target, targetOf, withSecrets } from './target.js'
+import { EXCLUDED, type Target, targetOf, variantOf, withSecrets, withSyntax } from './target.js'
 
 /** One process that wants one config. The index sets `group` and `at`. */
 export interface Subscriber {
@@ -69,6 +70,7 @@ export class Interest<S extends Subscriber> {
   #filled = new Map<string, Filled>()
   /** The answers of `hasExactIntegers`, by hash. */
   readonly #isExact = new Map<string, boolean>()
+  readonly #spellings = new WeakMap<ConfigRecord, Spellings>()
 
   constructor(source: InterestSource, namespace: string, name: string) {
     this.#source = source
@@ -141,6 +143,17 @@ export class Interest<S extends Subscriber> {
       // The push of a value that cannot be read fails too, and reports the error.
       return false
     }
+  }
+
+  /** A target of a group with the spelling of its files, for a client that writes them. */
+  spelled({ key }: Group<S>, target: Target): Target {
+    const record = key.startsWith(BEFORE) ? this.#staged?.before?.record : this.#record
+    const variant = record && target.syntax !== undefined ? variantOf(record, key.replace(BEFORE, '')) : undefined
+    // A group keeps its former target while the new value cannot be sent.
+    if (!record || variant?.hash !== (target.storedHash ?? target.hash)) return target
+    const spellings = this.#spellings.get(record) ?? new Spellings(record, (hash) => this.#source.store.blob(hash))
+    this.#spellings.set(record, spellings)
+    return withSyntax(target, spellings.syntaxOf(variant))
   }
 
   /** Forgets a group without members. */

@@ -29,6 +29,8 @@ export interface PushSupport {
   readonly roundsIntegers?: boolean
   /** It accepts `selectors`. */
   readonly takesSelectors?: boolean
+  /** It writes values to files, and so takes their spelling. */
+  readonly takesSpellings?: boolean
   /** For an SDK that does not know start-only keys: finds those that differ between a value and a target. */
   readonly findStartOnly?: ((hash: string, target: Target) => readonly string[]) | undefined
 }
@@ -212,8 +214,9 @@ export class Outbox implements RowConfigs {
     }
   }
 
-  #dueTarget({ group, revision, runRevision, isAhead }: Subscription): Target {
-    const due = dueTarget(group.target, revision)
+  #dueTarget({ interest, group, revision, runRevision, isAhead }: Subscription): Target {
+    const plain = dueTarget(group.target, revision)
+    const due = this.#support.takesSpellings ? interest.spelled(group, plain) : plain
     const target = this.isAllStartOnly ? withAllStartOnly(due) : due
     const leastRevision = isAhead ? Math.max(revision, runRevision) + 1 : 0
     if (target.revision >= leastRevision && this.pushEpoch === this.storeEpoch) return target

@@ -76,6 +76,17 @@ export function withAllStartOnly(target: Target): Target {
   return twin
 }
 
+const bySyntax = new WeakMap<Target, Map<string, Target>>()
+
+/** The target with another syntax. Processes that get the same one share a target, and so its encoded bytes. */
+export function withSyntax(target: Target, syntax: string | undefined): Target {
+  if (syntax === undefined || syntax === target.syntax) return target
+  const twins = bySyntax.get(target) ?? new Map<string, Target>()
+  const twin = twins.get(syntax) ?? { ...target, syntax }
+  bySyntax.set(target, twins.set(syntax, twin))
+  return twin
+}
+
 /** The variant with exactly the overlays of a group key (`0,2`); the base if the record has none. */
 export function variantOf(record: ConfigRecord, groupKey: string): ConfigVariant | undefined {
   return record.variants.find((variant) => variant.overlays.join(',') === groupKey) ?? record.variants[0]

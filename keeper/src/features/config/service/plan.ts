@@ -19,6 +19,7 @@ import { asStored } from '../plan/own-files.js'
 import { accessWarnings, idleReleases } from '../plan/plan.js'
 import { slotWarnings } from '../plan/slot-notes.js'
 import { folderOptionsOf } from '../publish/folder-options.js'
+import { renderWarnings } from '../publish/render-warnings.js'
 import { hidingSecrets } from '../publish/unknown-secrets.js'
 import { sourceFinder } from '../records/owners.js'
 import { ProcessLabels } from '../records/process-labels.js'
@@ -95,6 +96,7 @@ export async function plan(
     ...driftDiagnostics(view, { files: review.files, held: review.holds }).filter(
       ({ severity }) => header.reportDrift || severity === 'note',
     ),
+    ...(await renderWarnings(view, output, drafts, context.clock)),
     ...(await keyOrderNotes(view, output)),
     ...(await keyWarnings(context.push.keys, view, { drafts, blobs })),
   ]

@@ -131,13 +131,15 @@ describe('INI', () => {
   })
 
   test('tells every line that is none', () => {
-    expect(diagnosticsOf({ 'push/a.ini': '[a\nx\n[]\n[a]\nk=1\nk=2\n= 3\n' })).toEqual([
-      'error push/a.ini:1:1: expected [section] or [section.part]',
-      'error push/a.ini:2:1: expected key = value, or [section]',
-      'error push/a.ini:3:1: expected [section] or [section.part]',
-      'error push/a.ini:6:1 /a/k: duplicate key "a.k"',
-      'error push/a.ini:7:1: expected key = value, or [section]',
-    ])
+    expect(diagnosticsOf({ 'push/a.ini': '[a\nx\n[]\n[a]\nk=1\nk=2\n= 3\n' })).toEqual(
+      [
+        'error push/a.ini:1:1: expected [section] or [section.part]',
+        'error push/a.ini:2:1: expected key = value, or [section]',
+        'error push/a.ini:3:1: expected [section] or [section.part]',
+        'error push/a.ini:6:1 /a/k: duplicate key "a.k"',
+        'error push/a.ini:7:1: expected key = value, or [section]',
+      ].map((message) => `${message}; if that is right for its program, give the file the format text`),
+    )
   })
 })
 

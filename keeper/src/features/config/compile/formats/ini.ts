@@ -9,6 +9,10 @@ const comment = /[ \t][;#].*$/s
 const onlyComment = /^[ \t]*(?:[;#].*)?$/
 const keyOrSection = /^(?:[\w.-]+(?:\[\])?[ \t]*(?:=(?!=)|: )|\[[\w. -]+\]$)/
 
+/** The errors for lines that some programs accept, as systemd does a repeated key and MySQL a key alone. */
+const mayBeDialect: ReadonlySet<string> = new Set(['ini/syntax', 'ini/indent', 'text/duplicate-key'])
+const AS_TEXT = '; if that is right for its program, give the file the format text'
+
 /** A line without the white space around it. */
 export interface Line {
   readonly content: string
@@ -61,7 +65,11 @@ function read(entries: readonly Entry[], onPlace?: OnPlace): Parsed {
     if (line.content.startsWith('[')) section = header(line.content, line.offset, tree, 'ini/syntax') ?? section
     else member(line, more, section, tree)
   }
-  return tree.parsed
+  const { parsed } = tree
+  const issues = parsed.issues.map((one) =>
+    mayBeDialect.has(one.rule) ? { ...one, message: one.message + AS_TEXT } : one,
+  )
+  return { ...parsed, issues }
 }
 
 /** The lines that are no comments. */

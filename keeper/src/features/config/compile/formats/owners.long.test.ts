@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { compiled, effective } from '../testing/effective.js'
 import { printFile } from './print-file.js'
-import { syntaxOf } from './syntax.js'
+import { Spellings } from './spelling.js'
 
 interface Owner {
   /** A command that succeeds if the program is installed. */
@@ -73,25 +73,25 @@ const cases: [name: string, format: string, owner: Owner, text: string][] = [
     'tox.ini',
     'ini',
     python('configparser', '(lambda p: p.read_file(file) or {s: dict(p[s]) for s in p})(configparser.ConfigParser())'),
-    '[DEFAULT]\r\nhome: /srv/房\r\n\r\n# Tests\r\n[testenv:py3.11]\r\ndeps =\r\n    pytest>=7\r\n\r\n    mock==5\r\nlog = %(home)s/a.log\r\ncolor = #fff\r\nempty =\r\n[flake8]\r\n',
+    '[DEFAULT]\r\nhome: /srv/房\r\n\r\n# Tests\r\n[testenv:py3.11]\r\ndeps =\r\n    pytest>=7\r\n\r\n    mock==5\r\nlog = %(home)s/a.log\r\ncolor = #fff\r\nempty =\r\nquoted = "a"\r\nnote = a ; b\r\n[flake8]\r\n',
   ],
   [
     'gitconfig',
     'ini',
     git,
-    '[user]\n\tname = Build Bot\n[remote "origin"]\n\turl = ssh://git@127.0.0.1/a.git\n\tfetch = +refs/heads/*:refs/remotes/origin/*\n[url "https://a.test/"]\n\tinsteadOf = a:\n[alias]\n\tboth = "!git fetch ; git status"\n',
+    '[user]\n\tname = Build Bot\n[remote "origin"]\n\turl = ssh://git@127.0.0.1/a.git\n\tfetch = +refs/heads/*:refs/remotes/origin/*\n[url "https://a.test/"]\n\tinsteadOf = a:\n[alias]\n\thash = "a#b"\n\tboth = "!git fetch ; git status"\n',
   ],
   [
     'redis.conf',
     'conf',
     redis,
-    'port 0\nunixsocket redis.sock\n# Memory\nmaxmemory 64mb\nsave 900 1\nsave 300 10\nlogfile ""\nappendonly no\nclient-output-buffer-limit normal 0 0 0\nclient-output-buffer-limit pubsub 8mb 2mb 30\n',
+    'port 0\nunixsocket redis.sock\n# Memory\nmaxmemory 64mb\nsave 900 1\nsave 300 10\nlogfile ""\nappendonly no\nproc-title-template "{title} {port}"\nclient-output-buffer-limit normal 0 0 0\nclient-output-buffer-limit pubsub 8mb 2mb 30\n',
   ],
   [
     'ssh_config',
     'conf',
     ssh,
-    'ServerAliveInterval 30\n\nHost build\n  User ci\n  IdentityFile /k/b\n  IdentityFile /k/a\nHost db-*\n  Port 2222\nHost *\n  User nobody\n  Port 22\n',
+    'ServerAliveInterval 30\n\nHost build\n  User ci\n  IdentityFile /k/b\n  IdentityFile /k/a\nHost db-*\n  Port 2222\nHost d*\n  Port 2\nHost *\n  User nobody\n  Port 22\n',
   ],
   [
     'app.env',
@@ -111,6 +111,7 @@ const cases: [name: string, format: string, owner: Owner, text: string][] = [
     python('csv', 'list(csv.DictReader(file))'),
     'zone,name,note\r\nbj,"a, b","say ""x""\nagain"\r\nsh, 房 ,\r\n',
   ],
+  ['rates.tsv', 'csv', python('csv', "list(csv.reader(file, delimiter='\\t'))"), 'zone\tname\nbj\ta, b\nsh\t\n'],
   [
     'app.conf',
     'toml',
@@ -132,7 +133,8 @@ test.for(cases)('%s as %s gives its own parser the same values', async ([name, f
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const output = compiled({ '_keeper/settings.yaml': `formats: {${name}: ${format}}`, [`push/app/${name}`]: text })
   const config = output.configs.find((one) => one.name.startsWith('push/'))
-  const rendered = printFile(name, effective(output, config.name, 'cluster=push role=app'), syntaxOf(config.files[0]))
+  const syntax = new Spellings(config, (hash) => output.blobs.get(hash)).syntaxOf(config.variants[0])
+  const rendered = printFile(name, effective(output, config.name, 'cluster=push role=app'), syntax)
   const read = (content: string) => {
     writeFileSync(join(folder, name), content)
     return owner.read(join(folder, name), folder)

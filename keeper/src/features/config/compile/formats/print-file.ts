@@ -4,18 +4,25 @@ import { isArray, isObject, type Json } from '../text/json.js'
 import type { Format } from './parse.js'
 import { printFormatOf, printValue, printVariablesAsNamed } from './print.js'
 import { printCsv } from './print-csv.js'
-import { printConf, printIni } from './print-sections.js'
-import { formatInSyntax } from './syntax.js'
+import { conf, type Dialect, ini, printSections } from './print-sections.js'
+import { printSpelled } from './print-spelled.js'
+import { formatInSyntax, spellingIn } from './syntax.js'
 
 interface SourcePrinter {
   /** Can the value be the top of a file? Another value is a part that a pointer has picked, and stays text or JSON. */
   isTop(value: Json): boolean
-  print(value: Json): string
+  /** `value` is the part of a config at `pointer`, and `spelling` is that of the whole config. */
+  print(value: Json, spelling: string | undefined, pointer: string): string
 }
 
 const isContainer = (value: Json): boolean => isObject(value) || isArray(value)
 const propertiesPrinter: SourcePrinter = { isTop: isObject, print: (value) => printValue('properties', value) }
 const jsonPrinter: SourcePrinter = { isTop: isContainer, print: (value) => printValue('json', value) }
+const sectionsPrinter = (dialect: Dialect): SourcePrinter => ({
+  isTop: isObject,
+  print: (value, spelling, pointer) =>
+    spelling === undefined ? printSections(dialect, value) : printSpelled(dialect, spelling, value, pointer),
+})
 
 const sourcePrinters: Readonly<Record<Exclude<Format, 'text'>, SourcePrinter>> = {
   json: jsonPrinter,
@@ -25,9 +32,9 @@ const sourcePrinters: Readonly<Record<Exclude<Format, 'text'>, SourcePrinter>> =
   properties: propertiesPrinter,
   'properties-flat': propertiesPrinter,
   env: { isTop: isObject, print: printVariablesAsNamed },
-  ini: { isTop: isObject, print: printIni },
-  conf: { isTop: isObject, print: printConf },
-  csv: { isTop: isArray, print: printCsv },
+  ini: sectionsPrinter(ini),
+  conf: sectionsPrinter(conf),
+  csv: { isTop: isArray, print: (value, spelling, pointer) => printCsv(value, pointer === '' ? spelling : undefined) },
 }
 const printersByName: ReadonlyMap<string, SourcePrinter> = new Map(Object.entries(sourcePrinters))
 
@@ -43,9 +50,12 @@ export function sourceFormatFor(file: string, value: Json, syntax: string | unde
   return isFree && printer?.isTop(value) ? format : undefined
 }
 
-/** Prints a value of a config with this `syntax` for `file`. Throws E_INVALID_ARGUMENT if the format cannot hold it. */
-export function printFile(file: string, value: Json, syntax: string | undefined): string {
+/**
+ * Prints the value at `pointer` of a config with this `syntax` for `file`. Throws E_INVALID_ARGUMENT if the format cannot
+ * hold it.
+ */
+export function printFile(file: string, value: Json, syntax: string | undefined, pointer = ''): string {
   const format = sourceFormatFor(file, value, syntax)
   const printer = format && printersByName.get(format)
-  return printer ? printer.print(value) : printValue(printFormatOf(file), value)
+  return printer ? printer.print(value, spellingIn(syntax), pointer) : printValue(printFormatOf(file), value)
 }

@@ -1,20 +1,24 @@
 /**
- * Prints INI and conf. Neither has escapes for every text, so each line is parsed again. A value or a secret can then
+ * Prints INI and conf from values alone. Neither has escapes for every text, so each line is parsed again. A value or a secret can then
  * never add a key or a section.
  */
 
 import { isDeepStrictEqual } from 'node:util'
+import type { OnPlace } from '../text/finding.js'
 import { child, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
 import { parseConf } from './conf.js'
 import { parseIni } from './ini.js'
 import type { Parsed } from './json.js'
+import type { Format } from './parse.js'
 import { cannotHold } from './print.js'
 
-interface Dialect {
+export interface Dialect {
   readonly name: string
-  parse(text: string): Parsed
+  parse(text: string, onPlace?: OnPlace): Parsed
   readonly yes: string
   readonly no: string
+  /** The usual text between a key and its value. */
+  readonly gap: string
   /** The ways to write a key and its text, the plainest first. */
   spellings(key: string, text: string): readonly string[]
   /** Follows the key of each item of a list. */
@@ -23,15 +27,16 @@ interface Dialect {
   blockOf(path: readonly string[]): string | undefined
 }
 
-const INDENT = '    '
+export const INDENT = '    '
 
 const inQuotes = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`
 
-const ini: Dialect = {
+export const ini: Dialect = {
   name: 'INI',
   parse: parseIni,
   yes: 'true',
   no: 'false',
+  gap: ' = ',
   spellings: (key, text) => [
     `${key} =${/^[^\n]/.test(text) ? ' ' : ''}${text.replace(/\n(?!\n)/g, `\n${INDENT}`)}`,
     `${key} = ${inQuotes(text)}`,
@@ -41,11 +46,12 @@ const ini: Dialect = {
 }
 
 /** Redis and OpenSSH know only `yes` and `no`, and refuse a key without a value. */
-const conf: Dialect = {
+export const conf: Dialect = {
   name: 'conf',
   parse: parseConf,
   yes: 'yes',
   no: 'no',
+  gap: ' ',
   spellings: (key, text) => [...(text === '' ? [] : [`${key} ${text}`]), `${key} ${inQuotes(text)}`],
   itemMark: '',
   blockOf: (path) => (isBlock(path) ? path.join(' ') : undefined),
@@ -55,20 +61,23 @@ const conf: Dialect = {
 export const isBlock = (path: readonly string[]): boolean =>
   path.length === 2 && (path[0] === 'Host' || path[0]?.toLowerCase() === 'match')
 
-/** Prints an object as INI. Throws E_INVALID_ARGUMENT for a key or a value that would be read otherwise. */
-export const printIni = (value: Json): string => printSections(ini, value as JsonObject)
+/** In OpenSSH the first value wins, so a block for all hosts must come last. */
+export const isForAllHosts = (dialect: Dialect, path: readonly string[]): boolean =>
+  dialect.blockOf(path) !== undefined && /^(?:\*|all)$/i.test(path[1] ?? '')
 
-/** As `printIni`, for `key value` lines. */
-export const printConf = (value: Json): string => printSections(conf, value as JsonObject)
+export const dialects: Readonly<Partial<Record<Format, Dialect>>> = { ini, conf }
 
-function printSections(dialect: Dialect, value: JsonObject): string {
-  const sections = [...sectionsOf(value, [])]
+/** The text of a value that is no list or object. */
+export const textOf = (dialect: Dialect, value: Json): string =>
+  typeof value === 'boolean' ? (value ? dialect.yes : dialect.no) : String(value ?? '')
+
+/** Prints an object. Throws E_INVALID_ARGUMENT for a key or a value that would be read otherwise. */
+export function printSections(dialect: Dialect, value: Json): string {
+  const sections = [...sectionsOf(value as JsonObject, [])]
   const hasHosts = sections.some(({ path }) => path[0] === 'Host' && dialect.blockOf(path) !== undefined)
   if (hasHosts && sections.some(({ members }) => members.some(([key]) => key === 'Host')))
     throw cannotHold(dialect.name, 'a key Host beside the blocks of /Host')
-  // In OpenSSH the first value wins, so a block for all hosts must come last.
-  const isForAll = ({ path }: Section): boolean =>
-    dialect.blockOf(path) !== undefined && /^(?:\*|all)$/i.test(path[1] ?? '')
+  const isForAll = ({ path }: Section): boolean => isForAllHosts(dialect, path)
   return [...sections.filter((one) => !isForAll(one)), ...sections.filter(isForAll)]
     .map((section) => printSection(dialect, section))
     .filter((text) => text !== '')
@@ -94,13 +103,17 @@ function printSection(dialect: Dialect, { path, members }: Section): string {
   const lines = members.flatMap(([key, value]) => linesOf(dialect, key, value, child(pointer, key)))
   if (path.length === 0) return lines.join('')
   // A block without lines would be read as a key.
-  const block = lines.length > 0 ? dialect.blockOf(path) : undefined
-  const indent = block === undefined ? '' : INDENT
-  const header = `${block ?? `[${path.join('.')}]`}\n`
+  const mayBeBlock = lines.length > 0
+  const indent = mayBeBlock && dialect.blockOf(path) !== undefined ? INDENT : ''
+  return `${headerOf(dialect, path, mayBeBlock)}\n${lines.map((line) => indent + line).join('')}`
+}
+
+/** The line that begins the section at `path`. Throws E_INVALID_ARGUMENT if it would be read as another. */
+export function headerOf(dialect: Dialect, path: readonly string[], mayBeBlock: boolean): string {
+  const header = (mayBeBlock ? dialect.blockOf(path) : undefined) ?? `[${path.join('.')}]`
   const sample = path.reduceRight<Json>((inner, name) => ({ [name]: inner }), { key: 'value' })
-  if (!isReadAs(dialect, `${header}${indent}key = value`, sample))
-    throw cannotHold(dialect.name, `the section ${pointer}`)
-  return header + lines.map((line) => indent + line).join('')
+  if (isReadAs(dialect, `${header}\n${INDENT}key = value`, sample)) return header
+  throw cannotHold(dialect.name, `the section ${path.reduce<string>(child, '')}`)
 }
 
 /** The lines of a key: one for a text, and one for each item of a list. */
@@ -108,7 +121,7 @@ function linesOf(dialect: Dialect, key: string, value: Json, pointer: string): s
   const mark = isArray(value) ? dialect.itemMark : ''
   return (isArray(value) ? value : [value]).map((item) => {
     if (isArray(item) || isObject(item)) throw cannotHold(dialect.name, `the lists or objects in the list ${pointer}`)
-    const text = typeof item === 'boolean' ? (item ? dialect.yes : dialect.no) : String(item ?? '')
+    const text = textOf(dialect, item)
     const wanted = { [key]: mark === '' ? text : [text] }
     const line = dialect.spellings(key + mark, text).find((one) => isReadAs(dialect, one, wanted))
     if (line === undefined || line.includes('\0')) throw cannotHold(dialect.name, `the key or the text of ${pointer}`)

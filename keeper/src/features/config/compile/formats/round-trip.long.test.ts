@@ -9,8 +9,10 @@ import type { Json } from '../text/json.js'
 import { type Format, formats, parseConfig } from './parse.js'
 import { printValue } from './print.js'
 import { printCsv } from './print-csv.js'
-import { printConf, printIni } from './print-sections.js'
+import { conf, ini, printSections } from './print-sections.js'
 
+const printIni = (value: Json) => printSections(ini, value)
+const printConf = (value: Json) => printSections(conf, value)
 const random = seededRandom(Number(process.env.SEED ?? 1))
 const pick = <T>(items: readonly T[]) => items[random.below(items.length)] as T
 const some = <T>(most: number, make: (at: number) => T) =>
@@ -184,7 +186,7 @@ test.each([
 describe('printed CSV', () => {
   const row = () => ({ a: text(), b: `${text()}x`, c: text() })
   const values = cases(() => [row(), ...some(3, row)])
-  const texts = values.map(printCsv)
+  const texts = values.map((value) => printCsv(value, undefined))
   test('reads back the same', () => expectRead('csv', texts, values))
   testWithPython('csv', texts, 'csv', "return list(csv.DictReader(io.StringIO(text, newline='')))")
 })

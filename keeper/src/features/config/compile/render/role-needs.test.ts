@@ -1,8 +1,9 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: placeholders are what it is about
 
 import { expect, test } from 'vitest'
-import { compiled } from '../../features/config/compile/testing/effective.js'
-import { formatDiagnostic } from '../../features/config/compile/testing/tree.js'
+import { limits } from '../../../../base/limits.js'
+import { compiled } from '../testing/effective.js'
+import { formatDiagnostic } from '../testing/tree.js'
 import { roleNeedWarnings } from './role-needs.js'
 
 const ROLE = '_keeper/roles/push/edge'
@@ -51,18 +52,6 @@ test('a value of an overlay that INI cannot hold is named, with text', async () 
 const schema = (type: object) => JSON.stringify({ properties: { a: type } })
 
 test.each([
-  ['ini', 'b = 1\na = "x"', '2:5 /a: the rendered out.ini quotes this value otherwise'],
-  ['ini', 'a = x, y', 'has other keys here', schema({ type: 'array' })],
-  ['ini', 'a = 3s', 'has "3000" here', schema({ type: 'integer', unit: 'ms' })],
-  ['ini', 'a = x ; y', 'lacks the comment after this value'],
-  ['conf', 'a "x"', 'quotes this value otherwise'],
-  ['conf', 'persist-key', 'quotes this value otherwise'],
-  ['conf', 'a = 1', 'has no ='],
-  ['conf', 'include x\ndir y', 'moves include'],
-  ['conf', 'Host b*\n  User b\nHost a*\n  User a', 'the first block wins'],
-  ['csv', 'a;b\n1;2', 'is separated by commas'],
-  ['csv', 'b,a\n1,2', 'has its columns in the order of their names'],
-  ['csv', 'a,b', 'has no header'],
   ['env', 'A=$HOME/x', 'nothing in it is expanded'],
   ['env', 'export A=1', 'has no export'],
   ['env', 'a=1', 'in capitals'],
@@ -80,6 +69,9 @@ test.each([
 })
 
 test.each([
+  ['ini', 'a = 05\nb = "x" ; y'],
+  ['conf', 'include x\npersist-key\na = 5\nb "x y"'],
+  ['csv', 'z;b\n1;2'],
   ['ini', '; note\nz: 1\na=5\n[s]\nkey = ${secret:k}\nport = ${ref:_shared/x#/a}\nq = " x"'],
   ['conf', 'port 1\na 5\nsave 9 1\nsave 3 1\nlogfile ""\nHost a\n  User a\nHost *\n  User b'],
   ['env', "Z=1\nA='$x y'\nB=${secret:k}\nC=${ref:_shared/x#/a}"],
@@ -92,16 +84,35 @@ test.each([
   expect(await warnings({ 'push/edge': `out.${extension}` }, { ...files, '_shared/x.yaml': 'a: 1' })).toEqual([])
 })
 
-test('each quoted value of a conf file that would fall into words is named', async () => {
-  const found = await warnings({ 'push/edge': 'out.conf' }, { 'push/edge.conf': 'a "x"\nb "x y"\nc "{t} {u}"' })
-  expect(found.filter((one) => one.includes('which has spaces'))).toEqual([
-    expect.stringContaining('/b'),
-    expect.stringContaining('/c'),
+test('a text that only an overlay of another format has is named, because its quotes are a guess', async () => {
+  const files = { 'push/edge.conf': "a = 'x'", 'push/edge@zone=bj.yaml': 'a: y z\nb: y z\nc: 1' }
+  expect(await warnings({ 'push/edge': 'out.conf' }, files)).toEqual([
+    expect.stringMatching(/wrong quotes for \/b, .*zone=bj.*format text/),
   ])
 })
 
+test.each([
+  [0, []],
+  [1, [expect.stringMatching(/sorted keys and other quotes .* more than \d+ bytes: .*format text/)]],
+])('an INI file %i bytes above the limit of spellings gets %j', async (above, found) => {
+  const files = { 'push/edge.ini': 'a = "x"\n;'.padEnd(limits.spellingBytesMax + above, '-') }
+  expect(await warnings({ 'push/edge': 'out.ini' }, files)).toEqual(found)
+})
+
+test.each([
+  [0, []],
+  [1, [expect.stringMatching(/more than \d+ lines .*format text/), expect.stringMatching(/more than \d+ values/)]],
+])('a config with %i lines or values above the limits of spellings gets %j', async (above, found) => {
+  const lines = { 'push/edge.conf': 'a 1\n'.repeat(limits.spellingLinesMax + above) }
+  // The top and the list count, too.
+  const items = '1,'.repeat(limits.spellingValuesMax - 2 + above)
+  const values = { 'push/edge.conf': `a ${items}`, 'push/edge.schema.json': schema({ type: 'array' }) }
+  const render = { 'push/edge': 'out.conf' }
+  expect([...(await warnings(render, lines)), ...(await warnings(render, values))]).toEqual(found)
+})
+
 test('only the part that is rendered counts', async () => {
-  const files = { 'push/edge.ini': '[a]\nx = 1\n[ab]\nx = "1"' }
-  expect(await warnings({ 'push/edge#/a': 'a.ini' }, files)).toEqual([])
-  expect(await warnings({ 'push/edge#/ab': 'a.ini' }, files)).toEqual([expect.stringContaining('edge.ini:4:5 /ab/x')])
+  const files = { 'push/edge.toml': '[a]\nx = 1\n[ab]\nx = 1.0' }
+  expect(await warnings({ 'push/edge#/a': 'a.toml' }, files)).toEqual([])
+  expect(await warnings({ 'push/edge#/ab': 'a.toml' }, files)).toEqual([expect.stringContaining('edge.toml:4:5 /ab/x')])
 })
