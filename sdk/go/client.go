@@ -215,6 +215,7 @@ func (k *Client) Close() error {
 		holdersReturned := settle(&k.locks.working)
 		k.session.Close(ErrClosed, holdersReturned)
 		k.cancel(ErrClosed)
+		k.configs.closeAttempts()
 		settle(&k.configs.busy)
 		k.group.Wait(context.Background())
 		k.store.Close()

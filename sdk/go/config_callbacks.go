@@ -224,6 +224,12 @@ func (c *configs) run(l *listener) {
 	for _, w := range l.changed {
 		names = append(names, w.name)
 	}
+	var first *attempt
+	// Only the first call of OnValue has seen no value.
+	if l.seen.values == nil {
+		e := c.entries[names[0]]
+		first = c.beginAttempt(e, e.held)
+	}
 	ctx, cancel := context.WithCancelCause(c.k.ctx)
 	l.seen, l.cancel = l.own(next), cancel
 	call, given, reopened := l.call, slices.Clone(names), l.reopened
@@ -244,6 +250,7 @@ func (c *configs) run(l *listener) {
 		cancel(nil)
 		c.mu.Lock()
 		defer c.mu.Unlock()
+		c.endAttempt(first)
 		failure := ""
 		switch {
 		case err == nil:

@@ -86,7 +86,15 @@ func (c *configs) apply(stream *session.Stream, push *pb.Push) {
 		c.ack(push.StoreEpoch, push.Revision, state, reason, stale)
 		return
 	}
-	changes, added := c.addWithheld(changes)
+	changes, added := c.addWithheld(changes, c.forgiveIfMended(changes))
+	c.offer(stream, push, changes, slices.Concat(added, stale))
+}
+
+// offer swaps the changes in if they pass. named are the configs that the ack must list.
+func (c *configs) offer(stream *session.Stream, push *pb.Push, changes []*change, named []*entry) {
+	if changes = c.withoutRefused(push, changes); len(changes) == 0 {
+		return
+	}
 	decoded := map[*watcher]any{}
 	for _, one := range changes {
 		err := c.check(one, decoded)
@@ -99,8 +107,7 @@ func (c *configs) apply(stream *session.Stream, push *pb.Push) {
 			return
 		}
 	}
-	c.swap(&changeSet{stream: stream, storeEpoch: push.StoreEpoch, revision: push.Revision, named: slices.Concat(added, stale)},
-		changes, decoded)
+	c.swap(&changeSet{stream: stream, storeEpoch: push.StoreEpoch, revision: push.Revision, named: named}, changes, decoded)
 }
 
 // resolve expands the deltas of a push. changes are the values that are newer than the current ones.
@@ -134,14 +141,14 @@ func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err
 	return changes, stale, nil
 }
 
-// addWithheld adds each rejected set that shares a config with changes, so that a set is applied only as a whole.
-func (c *configs) addWithheld(changes []*change) (all []*change, added []*entry) {
+// addWithheld adds each rejected set that shares a config with changes or forgiven, so that a set is applied only as a whole.
+func (c *configs) addWithheld(changes []*change, forgiven []*entry) (all []*change, added []*entry) {
 	has := map[*entry]bool{}
 	for _, one := range changes {
 		has[one.entry] = true
 	}
 	c.withheld = slices.DeleteFunc(c.withheld, func(set []*change) bool {
-		if !slices.ContainsFunc(set, func(one *change) bool { return has[one.entry] }) {
+		if !slices.ContainsFunc(set, func(one *change) bool { return has[one.entry] || slices.Contains(forgiven, one.entry) }) {
 			return false
 		}
 		for _, one := range set {
@@ -174,6 +181,9 @@ func (c *configs) check(one *change, decoded map[*watcher]any) (err error) {
 	// The watchers have already decoded a value with the same hash.
 	if known := cmp.Or(e.held, e.stored); known != nil && known.Hash == one.value.Hash {
 		return nil
+	}
+	if e.held == nil {
+		defer c.endAttempt(c.beginAttempt(e, one.value))
 	}
 	for _, w := range e.watchers {
 		if decoded[w], err = c.validate(w, one.value); err != nil {
@@ -267,6 +277,7 @@ func (c *configs) release(e *entry) {
 	e.swaps++ // No ack follows for the sets that are still open.
 	e.leaveTrial()
 	c.dropWithheld(e)
+	delete(c.attempts.refused, e)
 	c.k.store.Change(limits.SaveDelay, func(state *lastgood.State) {
 		if !c.k.store.HasFile() {
 			delete(state.Configs, e.name)
@@ -283,6 +294,12 @@ func (c *configs) ack(storeEpoch, revision uint64, state pb.AckState, reason str
 	ack := &pb.Ack{StoreEpoch: storeEpoch, Revision: revision, State: state, Reason: reason, AtUnixMs: uint64(time.Now().UnixMilli())}
 	for _, e := range entries {
 		ack.Configs = append(ack.Configs, e.describe(cmp.Or(e.held, e.stored)))
+	}
+	// An ack covers its whole push, so it must list the configs that were refused while the rest went on.
+	for e := range c.attempts.refused {
+		if !slices.Contains(entries, e) {
+			ack.Configs = append(ack.Configs, e.describe(e.held))
+		}
 	}
 	fitReasons(ack.Configs)
 	c.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Acks{Acks: &pb.AckBatch{Acks: []*pb.Ack{ack}}}})

@@ -2,6 +2,7 @@ package keeper
 
 import (
 	"cmp"
+	"slices"
 
 	"example.com/keeper/internal/delta"
 	"example.com/keeper/internal/fault"
@@ -106,6 +107,7 @@ func (c *configs) answer(result *pb.SubscribeResult) {
 		}
 	}
 	c.publish(current...)
+	c.forgiveIfSettled(slices.Concat(result.Current, result.Absent))
 	for _, refusal := range result.Refused {
 		e, err := asked(refusal.Name), fault.Of(refusal.Status)
 		if e == nil {

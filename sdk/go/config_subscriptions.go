@@ -38,6 +38,7 @@ type configs struct {
 	storeEpoch      uint64
 	chunks          delta.Chunks
 	withheld        [][]*change // the sets that were rejected on this stream
+	attempts        attempts
 	lastSubscribeID uint64
 	helloNames      []string // the subscriptions of the newest hello
 }
@@ -53,6 +54,8 @@ type entry struct {
 	fromDisk bool            // held is a last good value that no keeper has confirmed
 	removed  bool
 	proof
+	// goodHashAtStart is that of the last good value that an earlier run has left, or "".
+	goodHashAtStart string
 
 	// first is the value from before the first change that came with start-only rules. restartFor has the start-only keys
 	// in which held differs from it.
@@ -76,6 +79,7 @@ type entry struct {
 
 func (c *configs) init(k *Client) {
 	c.k, c.entries = k, map[string]*entry{}
+	c.attempts = attempts{suspects: k.store.ReadSuspects(), running: map[*attempt]bool{}, refused: map[*entry]bool{}}
 	c.current.Store(&Snapshot{map[*watcher]*loaded{}})
 	k.store.Read(func(state *lastgood.State) { c.clusterID = state.ClusterID })
 }
@@ -171,7 +175,9 @@ func (c *configs) add(w *watcher) {
 			}
 			e = &entry{name: w.name}
 			c.k.store.Read(func(state *lastgood.State) { e.stored = state.Configs[w.name] })
-			e.saved = e.stored
+			if e.saved = e.stored; e.stored != nil {
+				e.goodHashAtStart = e.stored.Hash
+			}
 		}
 		var err error
 		if value := cmp.Or(e.held, e.stored); value != nil {

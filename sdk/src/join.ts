@@ -106,13 +106,15 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
   })
   const goodChanged = store === noStore ? () => {} : () => saver.changed()
   const fill = fillOf(options)
-  const client = new Client({
+  const suspects = await store.suspects?.(options.version)
+  const client: Client = new Client({
     takeUsage,
     captureProfile,
     runtime,
     transport,
     log,
     memory,
+    suspects: suspects && { ...suspects, write: (next) => (client.fencedOut ? undefined : suspects.write(next)) },
     fill: (version) => log.learn(fill?.(version) ?? version),
     shown: (error) => log.shown(error),
     goodChanged,

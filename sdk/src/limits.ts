@@ -35,6 +35,8 @@ export const limits = {
   saveAfterMs: 100,
   /** For this long after a config's first value, an `initial` callback must complete before the value is good. */
   openingMs: 60_000,
+  /** A value that may not have caused the end of earlier starts is tried again this long after its refusal. */
+  retrySuspectAfterMs: 10_000,
   /** The longest that an `initial` callback waits for a write of the last-good file. */
   catchUpMsMax: 2_000,
   /** How many processes of one role on a host can get a numbered default name. */

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import type { Suspect } from './core/attempts.js'
 import type { Memory } from './core/client-deps.js'
 import { join } from './join.js'
 import { Keeper } from './keeper.js'
@@ -15,6 +16,8 @@ const never = (): Promise<void> => new Promise(() => {})
 class Instance {
   readonly keepers = new MemoryKeeper()
   readonly runtime = Object.assign(new VirtualRuntime(), { defer: queueMicrotask })
+  /** Each content that the file of suspects has had. */
+  readonly notes: (readonly Suspect[])[] = []
   #file: Memory | undefined
 
   /** The values that a start without keepers would get. */
@@ -30,7 +33,12 @@ class Instance {
       this.#file = memory
     }
     const transport = memoryTransport((peer) => this.keepers.attach(peer), runtime.defer)
-    return new Keeper(await join(options, { runtime, transport, store: { load: async () => this.#file, save } }))
+    const suspects = async () => ({
+      found: this.notes.at(-1) ?? [],
+      write: (next: readonly Suspect[]) => void this.notes.push(next),
+    })
+    const store = { load: async () => this.#file, save, suspects }
+    return new Keeper(await join(options, { runtime, transport, store }))
   }
 
   /** Publishes values, and lets the process save. */
@@ -161,5 +169,28 @@ describe('an `initial` callback', () => {
     b.onUpdate(never, { initial: true })
     await instance.pass()
     expect(instance.saved).toEqual({ a: 1, b: 1 })
+  })
+})
+
+describe('the file of suspects', () => {
+  test('is not written at a first start, for a push, or for a value that no code of the service tries', async () => {
+    const instance = new Instance()
+    const keeper = await instance.restarted()
+    await keeper.config('push/a')
+    const b = await keeper.config('push/b')
+    b.onUpdate(never)
+    await instance.publish({ a: 3, b: 3 })
+    expect([b.value, instance.notes]).toEqual([3, []])
+  })
+
+  test('names a new value while its callback runs at a start, and no longer than the opening', async () => {
+    const instance = new Instance()
+    const keeper = await instance.restarted()
+    const a = await keeper.config('push/a')
+    a.onUpdate(never, { initial: true })
+    await instance.pass()
+    expect(instance.notes.at(-1)).toMatchObject([{ name: 'push/a', blame: 'suspected' }])
+    await instance.pass(limits.openingMs)
+    expect(instance.notes.at(-1)).toEqual([])
   })
 })

@@ -80,7 +80,10 @@ const table = {
   sdks: {
     about: 'both SDKs and gRPC tools against real keepers; slots, discovery, strategies',
     needs: ['grpcTools', 'protoc', 'releases'],
-    files: long('test/{contract,grpc,sdk-conformance}/*', 'test/cluster/{callers,expiry,holding,strategies}'),
+    files: long(
+      'test/{contract,grpc,sdk-conformance}/*',
+      'test/cluster/{callers,deadly-values,expiry,holding,strategies}',
+    ),
   },
   agents: {
     about: 'agents and `keeper exec` with real programs',

@@ -2,7 +2,8 @@ import { type ConfigChange__Output, type Push__Output, toSafe } from '@keeper/pr
 import { cutReason, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { CancelTimer } from '../runtime.js'
-import { type ConfigSet, flagOnly } from './config-set.js'
+import type { ValueId } from './attempts.js'
+import { type ConfigSet, flagOnly, type SubscribeOutcome } from './config-set.js'
 import { type ConfigVersion, isLater, type Position, type Reported, wireState, withinFrame } from './config-version.js'
 import { ofBrief, ofDelta } from './delta.js'
 import type { Entry } from './entry.js'
@@ -30,6 +31,8 @@ export class Applier {
   readonly trials: Trials
   readonly #deps: FeedDeps
   #withheld: Map<string, ConfigChange__Output>[] = []
+  /** The last push of which `Attempts` has refused a part. */
+  #refusedAt: Position | undefined
   #inProgress = 0
   /** The revision of the last push that was acked before its callbacks. */
   #announced: number | undefined
@@ -50,7 +53,7 @@ export class Applier {
     const inUse = push.changes.map((change) => this.#entryOf(change)).filter((entry) => entry?.held && !entry.onFed)
     // The first ack must name the values from a greater epoch.
     if (inUse.length === 0 || inUse.some((entry) => (entry?.held?.storeEpoch ?? 0) > position.storeEpoch)) return false
-    this.#report(position, 'received', '', [])
+    this.#ack(position, 'received', '', [])
     this.#announced = position.revision
     return true
   }
@@ -72,9 +75,19 @@ export class Applier {
     const ahead = subscribed
       .flatMap((change) => this.#entryOf(change) ?? [])
       .filter(({ held }) => held && held.storeEpoch > position.storeEpoch)
-    if (fresh.length > 0 && ahead.length > 0) this.#report(position, 'received', '', ahead)
-    if (fresh.length > 0) this.#applyFresh(position, fresh)
+    if (fresh.length > 0 && ahead.length > 0) this.#ack(position, 'received', '', ahead)
+    const { attempts } = this.#deps.configs
+    const forgiven = fresh.some((change) => attempts.isMended(idOf(change))) ? attempts.forgive() : []
+    if (fresh.length > 0) this.#applyFresh(position, fresh, forgiven)
     else if (subscribed.length > 0) this.#ackAgain(position, subscribed)
+  }
+
+  /** As `ConfigSet.answered`. A suspect is void if the keepers have no other value of its config than the process. */
+  answered(outcome: SubscribeOutcome): void {
+    const { configs } = this.#deps
+    configs.answered(outcome)
+    if ([...outcome.current, ...outcome.absent].some((name) => configs.attempts.isSuspected(name)))
+      this.#tryAgain(configs.attempts.forgive())
   }
 
   /** Drops withheld changes after a lost stream. The next hello makes the keeper send them again. */
@@ -130,8 +143,9 @@ export class Applier {
    * The files of a program are checked as a set. So a change that was refused alone, such as a certificate without its
    * key, is tried again with the next change of another file. If they fail together, that change is tried alone.
    */
-  #applyFresh(position: Position, fresh: readonly ConfigChange__Output[]): void {
-    const changes = this.#withWithheld(fresh)
+  #applyFresh(position: Position, fresh: readonly ConfigChange__Output[], forgiven: readonly string[]): void {
+    const changes = this.#withoutRefused(position, this.#withWithheld(fresh, forgiven))
+    if (changes.length === 0) return
     const own = new Set(fresh)
     const isChecked = ({ name }: ConfigChange__Output): boolean => this.feed.checks(name)
     const partners = fresh.some(isChecked) ? this.#withheld.filter((set) => [...set.values()].every(isChecked)) : []
@@ -142,14 +156,45 @@ export class Applier {
     else this.#validateAndSwap(position, together, own, alone)
   }
 
-  /** Returns `fresh` plus the withheld changes of every rejected push that shares a config with it. */
-  #withWithheld(fresh: readonly ConfigChange__Output[]): ConfigChange__Output[] {
+  /** Returns `fresh` plus the withheld changes of every rejected push that shares a config with it or `forgiven`. */
+  #withWithheld(fresh: readonly ConfigChange__Output[], forgiven: readonly string[]): ConfigChange__Output[] {
     const together = new Map<string, ConfigChange__Output>()
-    const touches = (set: ReadonlyMap<string, unknown>) => fresh.some((change) => set.has(change.name))
+    const touches = (set: ReadonlyMap<string, unknown>) =>
+      fresh.some(({ name }) => set.has(name)) || forgiven.some((name) => set.has(name))
     for (const set of this.#withheld.filter(touches)) for (const [name, change] of set) together.set(name, change)
     this.#withheld = this.#withheld.filter((set) => !touches(set))
     for (const change of fresh) together.set(change.name, change)
     return [...together.values()]
+  }
+
+  /** Rejects the changes with which earlier starts have ended, and returns the others. */
+  #withoutRefused(position: Position, changes: readonly ConfigChange__Output[]): readonly ConfigChange__Output[] {
+    const { configs, runtime, log } = this.#deps
+    const refused = new Map<string, ConfigChange__Output>()
+    let reason = ''
+    for (const change of changes) {
+      const entry = change.removed ? undefined : this.#entryOf(change)
+      const culprit = entry && configs.attempts.culpritOf(entry, idOf(change))
+      if (!culprit) continue
+      reason = `${culprit.name}: the process ended at two starts while it tried this value`
+      refused.set(change.name, change)
+      configs.attempts.refused.add(entry)
+      configs.adoptGood(entry)
+      entry.report('rejected', reason, runtime.wallMs())
+    }
+    if (refused.size === 0) return changes
+    log.warn({ revision: position.revision }, `config r${position.revision} rejected: ${reason}`)
+    this.#withheld.push(refused)
+    this.#refusedAt = position
+    if (refused.size === changes.length) this.#report(position, 'rejected', reason, [])
+    else this.#report(position, 'received', '', [])
+    configs.attempts.retryLater((names) => this.#tryAgain(names))
+    return changes.filter(({ name }) => !refused.has(name))
+  }
+
+  /** Applies the withheld changes of these configs. After a lost stream the keeper sends them again. */
+  #tryAgain(names: readonly string[]): void {
+    if (this.#refusedAt) this.#applyFresh(this.#refusedAt, [], names)
   }
 
   #validateAndSwap(
@@ -187,7 +232,13 @@ export class Applier {
       ...(syntax && { syntax }),
       ...(isWayBack && { isWayBack }),
     })
-    entry.validate(held.value)
+    const isAttempt = !entry.held && !entry.validators.isEmpty
+    const endAttempt = isAttempt ? this.#deps.configs.attempts.begin([[entry, held]]) : undefined
+    try {
+      entry.validate(held.value)
+    } finally {
+      endAttempt?.()
+    }
     return [{ entry, late, held, startOnly }]
   }
 
@@ -289,6 +340,12 @@ export class Applier {
   }
 
   #report(position: Omit<Position, 'clusterId'>, reported: Reported, reason: string, entries: readonly Entry[]): void {
+    // An ack covers its whole push, so it must list the configs that were refused while the rest went on.
+    const refused = [...this.#deps.configs.attempts.refused].filter((one) => one.wanted > 0 && !entries.includes(one))
+    this.#ack(position, reported, reason, [...entries, ...refused])
+  }
+
+  #ack(position: Omit<Position, 'clusterId'>, reported: Reported, reason: string, entries: readonly Entry[]): void {
     this.#deps.ack({
       storeEpoch: position.storeEpoch,
       revision: position.revision,
@@ -319,6 +376,8 @@ const positionOf = (change: ConfigChange__Output, push: Position): Position => (
   storeEpoch: push.storeEpoch,
   revision: toSafe(change.revision),
 })
+
+const idOf = ({ name, revision, hash }: ConfigChange__Output): ValueId => ({ name, revision: toSafe(revision), hash })
 
 function readValue(change: ConfigChange__Output, isChecked: boolean): unknown {
   try {

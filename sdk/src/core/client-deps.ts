@@ -10,6 +10,7 @@ import type { Runtime } from '../runtime.js'
 import type { CaptureProfile } from '../telemetry/profiler.js'
 import type { Usage } from '../telemetry/sampler.js'
 import type { Transport } from '../transport.js'
+import type { SuspectsFile } from './attempts.js'
 import type { ConfigVersion } from './config-version.js'
 import type { Fill } from './process-values.js'
 
@@ -45,6 +46,7 @@ export interface ClientDeps {
   readonly endpoints: readonly string[]
   readonly ttlMs: number
   readonly memory: Memory
+  readonly suspects?: SuspectsFile | undefined
   /** Fills in the values of the process. Default: every value stays as it is. */
   readonly fill?: Fill | undefined
   /** As `MaskingLogger.shown`. */

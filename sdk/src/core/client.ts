@@ -94,6 +94,7 @@ export class Client {
       runtime,
       log,
       good: memory.good,
+      suspects: deps.suspects,
       isOwn: (version) => this.#origin.isOwn(version),
       goodChanged,
       subscriptionsChanged,
@@ -187,7 +188,7 @@ export class Client {
     const round = initialRound(entries)
     if (round.changes.size === 0) return
     const withValue = entries.filter((entry) => entry.held)
-    listener.enqueue(round, this.applier.track(withValue))
+    listener.enqueue(round, this.configs.attempted(round, this.applier.track(withValue)))
     const reopened = this.applier.trials.reopen(withValue)
     const call = (): void => this.#deps.runtime.defer(() => listener.drain())
     // The callback may end the process, so the file must lose the value first.
@@ -294,7 +295,7 @@ export class Client {
     this.#goodEndpoint = endpoint
     this.requests.welcomed(welcome.resumed)
     this.configs.live()
-    this.configs.answered(welcome)
+    this.applier.answered(welcome)
     this.#connection.enter('live', undefined)
     this.control.welcomed(serves)
     this.#outbox.flushSoon()
@@ -329,7 +330,7 @@ export class Client {
   #receive(frame: ServerFrame__Output): void {
     this.control.receive(frame)
     if (this.#origin.select(frame.subscribed?.selectors ?? [])) this.#deps.goodChanged()
-    if (frame.subscribed) this.configs.answered(frame.subscribed)
+    if (frame.subscribed) this.applier.answered(frame.subscribed)
     for (const reply of frame.replies?.replies ?? []) this.requests.onReply(reply)
   }
 }

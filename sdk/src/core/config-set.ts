@@ -3,6 +3,7 @@ import { errorOfStatus, KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
+import { Attempts, type SuspectsFile } from './attempts.js'
 import { type ConfigVersion, withinFrame } from './config-version.js'
 import { Entry } from './entry.js'
 import type { Done, Listener, Round } from './listener.js'
@@ -20,6 +21,7 @@ export interface ConfigSetDeps {
   readonly runtime: Runtime
   /** The values from the last-good file, as read when the process started. */
   readonly good: ReadonlyMap<string, ConfigVersion>
+  readonly suspects?: SuspectsFile | undefined
   readonly log: Logger
   readonly fill?: Fill | undefined
   /** As `MaskingLogger.shown`. Default: the error itself. */
@@ -32,6 +34,7 @@ export interface ConfigSetDeps {
 
 /** The configs of one process: its subscriptions, their values, and their listeners. */
 export class ConfigSet {
+  readonly attempts: Attempts
   readonly #deps: ConfigSetDeps
   readonly #entries = new Map<string, Entry>()
   readonly #listeners = new Set<Listener>()
@@ -41,6 +44,7 @@ export class ConfigSet {
   constructor(deps: ConfigSetDeps) {
     this.#deps = deps
     this.#good = new Map(deps.good)
+    this.attempts = new Attempts(deps.runtime, deps.suspects)
   }
 
   /** A version as the program gets it. Throws E_REJECTED if it names a value that the process lacks. */
@@ -120,6 +124,7 @@ export class ConfigSet {
   close(reason: KeeperClientError): void {
     for (const listener of this.#listeners) listener.close(reason)
     this.#listeners.clear()
+    this.attempts.close()
     this.failWaiting(reason)
   }
 
@@ -202,7 +207,22 @@ export class ConfigSet {
   deliver(round: Round, add: () => Done = () => this.#warn): void {
     for (const listener of [...this.#listeners]) {
       const part = listener.concerns(round)
-      if (part) listener.offer(part, add())
+      if (part) listener.offer(part, this.attempted(part, add()))
+    }
+  }
+
+  /** Begins the attempt of the first values in `round`. Returns `done`, which then also ends that attempt. */
+  attempted(round: Round, done: Done): Done {
+    const first: [Entry, ConfigVersion][] = []
+    for (const [name, { previous }] of round.changes) {
+      const entry = previous === undefined ? this.#entries.get(name) : undefined
+      if (entry?.held) first.push([entry, entry.held])
+    }
+    if (first.length === 0) return done
+    const end = this.attempts.begin(first)
+    return (outcome) => {
+      end()
+      done(outcome)
     }
   }
 

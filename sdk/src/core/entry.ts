@@ -25,6 +25,8 @@ export class Entry {
   held: ConfigVersion | undefined
   /** The value for the last-good file: the last one whose callbacks completed. See `Trials`. */
   good: ConfigVersion | undefined
+  /** The hash of the last good value that an earlier run has left. See `Attempts`. */
+  readonly goodHashAtStart: string | undefined
   from: 'live' | 'last-good' = 'last-good'
   /** The config no longer exists, and `held` is its last value. */
   removed = false
@@ -52,6 +54,7 @@ export class Entry {
   constructor(name: string, good: ConfigVersion | undefined) {
     this.name = name
     this.good = good
+    this.goodHashAtStart = good?.hash
   }
 
   /** Throws E_REJECTED when a validator refuses `value`. */

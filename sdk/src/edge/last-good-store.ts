@@ -3,6 +3,7 @@ import { type FileHandle, mkdir, open, readFile, rename, rm, stat } from 'node:f
 import { dirname, join } from 'node:path'
 import type { RememberedPeers } from '../control/peer-list.js'
 import type { RolePolicy } from '../control/role-policy.js'
+import type { SuspectsFile } from '../core/attempts.js'
 import type { Memory, Origin } from '../core/client-deps.js'
 import type { ConfigVersion } from '../core/config-version.js'
 import { hashOf, parseValue } from '../core/values.js'
@@ -13,6 +14,7 @@ import type { ProgramMemory } from '../program-link.js'
 import { isSealed, type LastGoodKey, openText, sealText } from './last-good-seal.js'
 import { platform, syncFile } from './platform.js'
 import { programMemory } from './program-memory.js'
+import { openSuspects } from './suspects-file.js'
 
 /** Where a process' last good values are kept between its runs. */
 export interface LastGoodStore {
@@ -20,6 +22,8 @@ export interface LastGoodStore {
   load(): Promise<Memory | undefined>
   /** Saves atomically, and resolves when the data is durable. */
   save(memory: Memory): Promise<void>
+  /** Opens the suspects of this version of the program. Never throws. */
+  suspects?(version: string): Promise<SuspectsFile>
   readonly program?: ProgramMemory
 }
 
@@ -37,6 +41,7 @@ export interface FileIdentity {
  */
 export function fileStore(folder: string, identity: FileIdentity, log: Logger, key?: LastGoodKey): LastGoodStore {
   const file = join(folder, fileName(identity))
+  const suspectsFile = `${file}.suspects`
   const warned = new Set<string>()
   return {
     program: programMemory({
@@ -44,6 +49,8 @@ export function fileStore(folder: string, identity: FileIdentity, log: Logger, k
       save: (text) => saveFile(`${file}.program`, key ? sealText(text, key) : text),
       isSealed: key !== undefined,
     }),
+    suspects: (version) =>
+      openSuspects(suspectsFile, (decode) => loadFile(suspectsFile, decode, log, key), version, log),
     load: () => loadFile(file, decodeMemory, log, key),
     async save(memory) {
       const text = key ? sealText(encodeMemory(memory), key) : encodeMemory(withoutSecrets(memory, log, warned))

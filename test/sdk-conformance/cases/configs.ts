@@ -247,6 +247,94 @@ each('values whose first callback ends a start are not last good ones', async ({
   expect(await lastGood(scene, sdk, noKeeper)).toEqual([{ n: 1 }, { n: 2 }])
 })
 
+/** Starts the process again, with a callback for the current value of `room`. */
+async function restarted(scene, sdk, env = {}) {
+  const room = (await scene.join(sdk, 'room/a', env)).block('value')
+  for (const name of ['common', 'room']) await room.ask('watch', { name: scene.name(name) })
+  room.ask('onValue', { name: scene.name('room') })
+  return room
+}
+
+/** Publishes a change set while the process is down, and lets two starts die of it. Gives its revision. */
+async function diedTwice({ scene, sdk, expect }) {
+  const { room } = await watching(scene, sdk, { common: { n: 1 }, room: { n: 2 } })
+  await room.kill('SIGTERM')
+  const revision = await scene.publish({ common: { n: 3 }, room: { text: 'deadly' } })
+  for (const _start of [1, 2]) await expect((await restarted(scene, sdk)).next('value')).rejects.toThrow('ended before')
+  return revision
+}
+
+each('a change set that ended two starts is rejected until it is mended', async (given) => {
+  const { scene, sdk, expect } = given
+  const revision = await diedTwice(given)
+  const startsWithGoodValues = async () => {
+    const room = await restarted(scene, sdk)
+    const first = await room.next('value')
+    expect(first.value).toEqual({ n: 2 })
+    await first.end({})
+    expect(await room.ask('read', { name: scene.name('common') })).toMatchObject({ value: { n: 1 } })
+    for (const name of ['common', 'room']) {
+      const row = await scene.ledger(name, 'rejected', revision)
+      expect(row.reason).toBe(`${scene.name('room')}: the process ended at two starts while it tried this value`)
+      expect(Number(row.revision)).toBeLessThan(revision)
+    }
+    return room
+  }
+  await (await startsWithGoodValues()).kill('SIGTERM')
+  const room = await startsWithGoodValues()
+  room.blocking.clear()
+  const mended = await scene.publish({ room: { n: 4 } })
+  expect((await room.next('update')).all).toEqual({ [scene.name('common')]: { n: 3 }, [scene.name('room')]: { n: 4 } })
+  await scene.ledger('room', 'applied', mended)
+  await scene.ledger('common', 'applied', revision)
+})
+
+each('the rest of a deadly change set arrives if the culprit went back while the process was down', async (given) => {
+  const { scene, sdk } = given
+  const revision = await diedTwice(given)
+  await scene.publish({ room: { n: 2 } })
+  await restarted(scene, sdk)
+  await scene.ledger('common', 'applied', revision)
+})
+
+each('another version of the program tries a value that ended two starts', async (given) => {
+  const { scene, sdk, expect } = given
+  await diedTwice(given)
+  await expect((await restarted(scene, sdk, { KEEPER_VERSION: '2' })).next('value')).rejects.toThrow('ended before')
+})
+
+/** Publishes a good value while the process is down. Gives the value with which each start was ended by its signal. */
+async function interrupted({ scene, sdk }, signals) {
+  const { room } = await watching(scene, sdk, { common: { n: 0 }, room: { n: 1 } })
+  await room.kill('SIGTERM')
+  const revision = await scene.publish({ room: { n: 2 } })
+  const tried = []
+  for (const signal of signals) {
+    const room = await restarted(scene, sdk)
+    tried.push((await room.next('value')).value.n)
+    await room.kill(signal)
+  }
+  return { revision, tried }
+}
+
+each('one kill and any orderly exit in a callback refuse no value', async (given) => {
+  const { tried } = await interrupted(given, ['SIGTERM', 'SIGKILL', 'SIGTERM', 'SIGKILL'])
+  given.expect(tried).toEqual([2, 2, 2, 2])
+})
+
+each('a new value gets another attempt if starts have ended with the last good value too', async (given) => {
+  const { scene, sdk, expect } = given
+  const { revision, tried } = await interrupted(given, Array(4).fill('SIGKILL'))
+  expect(tried).toEqual([2, 2, 1, 2])
+  const room = await restarted(scene, sdk)
+  const first = await room.next('value')
+  expect(first.value).toEqual({ n: 1 })
+  room.blocking.clear()
+  await first.end({})
+  await scene.ledger('room', 'applied', revision)
+  expect(await room.ask('read', { name: scene.name('room') })).toMatchObject({ value: { n: 2 } })
+})
+
 each('a damaged last-good file is ignored', async ({ scene, sdk, expect }) => {
   const [reaching, noKeeper] = await twoRuns(scene)
   const { room } = await watching(scene, sdk, { room: { n: 1, text: 'x'.repeat(2_000) } }, reaching)

@@ -123,6 +123,8 @@ type Store struct {
 	seal     cipher.AEAD // nil without a key
 	log      *slog.Logger
 
+	warnOfSuspects sync.Once
+
 	writing        sync.Mutex
 	warned, failed bool              // an unsaved secret has been logged; the last write failed
 	written        map[string]*Value // the configs that the file has, under writing
@@ -181,11 +183,15 @@ func fileName(s *settings.Settings) string {
 	return fmt.Sprintf("%.100s-%x.go-state", readable, sum[:8])
 }
 
-func (s *Store) read() error {
-	if info, err := os.Stat(s.path); err == nil && info.Size() > limits.StateFile {
-		return fmt.Errorf("it has more than %d bytes", limits.StateFile)
+func readBounded(path string) ([]byte, error) {
+	if info, err := os.Stat(path); err == nil && info.Size() > limits.StateFile {
+		return nil, fmt.Errorf("it has more than %d bytes", limits.StateFile)
 	}
-	data, err := os.ReadFile(s.path)
+	return os.ReadFile(path)
+}
+
+func (s *Store) read() error {
+	data, err := readBounded(s.path)
 	if err != nil {
 		return err
 	}
@@ -331,19 +337,7 @@ func (s *Store) write(data []byte) error {
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		return err
 	}
-	// The temporary file has a fixed name, so that crashes leave at most one. O_EXCL does not follow a symbolic link.
-	draft := s.path + ".draft"
-	_ = os.Remove(draft)
-	file, err := os.OpenFile(draft, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-	if err != nil {
-		return err
-	}
-	_, err = file.Write(data)
-	if err = errors.Join(err, file.Sync(), file.Close()); err != nil {
-		_ = os.Remove(draft)
-		return err
-	}
-	if err := os.Rename(draft, s.path); err != nil {
+	if err := replace(s.path, data, (*os.File).Sync); err != nil {
 		return err
 	}
 	// Not every system can sync a folder. Without it, a crash at worst brings the previous file back.
@@ -352,4 +346,21 @@ func (s *Store) write(data []byte) error {
 		_ = parent.Close()
 	}
 	return nil
+}
+
+// replace writes a file atomically. It calls finish with the draft before that takes the file's place.
+func replace(path string, data []byte, finish func(*os.File) error) error {
+	// The temporary file has a fixed name, so that crashes leave at most one. O_EXCL does not follow a symbolic link.
+	draft := path + ".draft"
+	_ = os.Remove(draft)
+	file, err := os.OpenFile(draft, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = file.Write(data)
+	if err = errors.Join(err, finish(file), file.Close()); err != nil {
+		_ = os.Remove(draft)
+		return err
+	}
+	return os.Rename(draft, path)
 }

@@ -88,6 +88,7 @@ const (
 	WarningsLogged    = 1024                   // from decoding all values of one watch
 	SaveDelay         = 100 * time.Millisecond
 	Opening           = time.Minute      // after a config's first value; OnValue must then complete before the value is good
+	RetrySuspect      = 10 * time.Second // after its refusal, a value that may not have ended the earlier starts is tried again
 	CatchUp           = 2 * time.Second  // the longest that OnValue waits for a write of the last-good file
 	SecretPiece       = 6                // bytes in a row that a log line may not share with a secret
 	FormerSecrets     = 64               // replaced strings of a config that are still masked
