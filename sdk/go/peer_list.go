@@ -18,8 +18,6 @@ type listed struct {
 	number uint32
 	hash   uint32 // of the name
 	wire   lastgood.Peer
-
-	fromSnapshot bool // restored keepers know it only from their snapshot
 }
 
 func newListed(role string, number uint32, peer lastgood.Peer) *listed {
@@ -91,11 +89,6 @@ func (l *peerList) apply(slots uint32, peers []*pb.Peer) int {
 			peer.Load = sent.Load
 		}
 		next := newListed(l.role, sent.Number, peer)
-		if sent.Fields&(all|state) != 0 {
-			next.fromSnapshot = sent.FromSnapshot
-		} else {
-			next.fromSnapshot = old.fromSnapshot
-		}
 		l.byNumber[sent.Number] = next
 		l.reorder(old, next)
 	}
@@ -125,7 +118,7 @@ func (l *peerList) keep(kept map[string]*listed) map[string]*listed {
 		return nil
 	}
 	for _, one := range l.byNumber {
-		if !one.fromSnapshot && one.State != Joined {
+		if one.State != Joined {
 			delete(l.kept, one.Name)
 		}
 	}
@@ -139,7 +132,7 @@ func (l *peerList) shown() iter.Seq[*listed] {
 	}
 	all := slices.Collect(maps.Values(l.kept))
 	for _, one := range l.byNumber {
-		if !one.fromSnapshot && l.kept[one.Name] == nil {
+		if l.kept[one.Name] == nil {
 			all = append(all, one)
 		}
 	}

@@ -118,19 +118,18 @@ func TestAListOutlastsARestoreUntilItsInstancesReturn(t *testing.T) {
 			t.Fatalf("got %v, want %v", got, want)
 		}
 	}
-	in := func(state pb.LifeState, number uint32, fromSnapshot bool) *pb.Peer {
+	in := func(state pb.LifeState, number uint32) *pb.Peer {
 		peer := roomPeer(number, 4)
-		peer.State, peer.FromSnapshot = state, fromSnapshot
+		peer.State = state
 		return peer
 	}
 	const joined, active, draining = pb.LifeState_LIFE_STATE_JOINED, pb.LifeState_LIFE_STATE_ACTIVE, pb.LifeState_LIFE_STATE_DRAINING
 
-	snapshot := []*pb.Peer{in(draining, 0, true), in(active, 7, true)}
-	expect(&pb.Presence{Whole: true, Incomplete: true, Peers: snapshot}, "room-0", "room-1", "room-2")
-	returning := []*pb.Peer{in(active, 0, false), in(joined, 1, false), in(active, 3, false), roomPeer(7, 2)}
+	expect(&pb.Presence{Whole: true, Incomplete: true}, "room-0", "room-1", "room-2")
+	returning := []*pb.Peer{in(active, 0), in(joined, 1), in(active, 3)}
 	expect(&pb.Presence{Incomplete: true, Peers: returning}, "room-0", "room-1", "room-2", "room-3")
 	// Another keeper sends the whole list.
-	moved := []*pb.Peer{in(active, 0, false), in(draining, 1, false)}
+	moved := []*pb.Peer{in(active, 0), in(draining, 1)}
 	expect(&pb.Presence{Whole: true, Incomplete: true, Peers: moved}, "room-0", "room-2")
 	expect(&pb.Presence{}, "room-0")
 }

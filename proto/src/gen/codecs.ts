@@ -4465,10 +4465,6 @@ function readOperationResult(reader: WireReader, end: number): OperationResult__
 }
 
 function writePeer(writer: WireWriter, message: Peer): void {
-  if (message.fromSnapshot) {
-    writer.byte(message.fromSnapshot ? 1 : 0)
-    writer.byte(120)
-  }
   if (message.unknown) {
     writer.byte(message.unknown ? 1 : 0)
     writer.byte(112)
@@ -4557,7 +4553,6 @@ function readPeer(reader: WireReader, end: number): Peer__Output {
   const metadata: Mutable<Peer__Output['metadata']> = {}
   let weight: Peer__Output['weight'] | undefined = undefined
   let unknown = false
-  let fromSnapshot = false
   let _weight: Peer__Output['_weight'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
@@ -4576,12 +4571,11 @@ function readPeer(reader: WireReader, end: number): Peer__Output {
       case 98: readEntry(reader, reader.inner(end), metadata); break
       case 104: weight = reader.varint(); _weight = 'weight'; break
       case 112: unknown = reader.boolean(); break
-      case 120: fromSnapshot = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { number, name, labels, addresses, state, away, load, slot, epoch, fields, firstAddress, metadata, weight, unknown, fromSnapshot, _weight } as Peer__Output
+  return { number, name, labels, addresses, state, away, load, slot, epoch, fields, firstAddress, metadata, weight, unknown, _weight } as Peer__Output
 }
 
 function writePresence(writer: WireWriter, message: Presence): void {

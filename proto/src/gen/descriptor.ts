@@ -690,10 +690,6 @@ export const descriptor: object = {
         "unknown": {
          "type": "bool",
          "id": 14
-        },
-        "fromSnapshot": {
-         "type": "bool",
-         "id": 15
         }
        }
       },

@@ -14,9 +14,6 @@ export interface RememberedPeers {
   readonly known: readonly Known[]
 }
 
-/** An instance as the keeper sent it. `isFromSnapshot` is as `Peer.from_snapshot`. */
-type Sent = Known & { readonly isFromSnapshot?: boolean }
-
 interface PeerListEvents {
   needsLoadChanged(): void
   listenerFailed(error: unknown): void
@@ -26,9 +23,9 @@ interface PeerListEvents {
 export class PeerList {
   readonly role: string
   /** The instances, by the number that the keeper gave each. */
-  #known = new Map<number, Sent>()
+  #known = new Map<number, Known>()
   /** A new complete list that is still arriving. The old list is used until it is complete. */
-  #staged: Map<number, Sent> | undefined
+  #staged: Map<number, Known> | undefined
   #isIncomplete = false
   /** While restored keepers send an incomplete list: the instances of the list before that have not returned, by name. */
   #kept: Map<string, Known> | undefined
@@ -75,10 +72,7 @@ export class PeerList {
     const sent = [...this.#known.values()]
     const kept = this.#kept
     if (!kept) return sent
-    return [
-      ...kept.values(),
-      ...sent.filter(({ instance, isFromSnapshot }) => !isFromSnapshot && !kept.has(instance.name)),
-    ]
+    return [...kept.values(), ...sent.filter(({ instance }) => !kept.has(instance.name))]
   }
 
   /** False for a list that was only used to pick by key. The keepers then send no loads. */
@@ -123,14 +117,13 @@ export class PeerList {
   }
 
   /** The list from before a restore is newer than the snapshot, so each instance stays until it reports its state. */
-  #keepThroughRestore(next: ReadonlyMap<number, Sent>, isIncomplete: boolean): void {
+  #keepThroughRestore(next: ReadonlyMap<number, Known>, isIncomplete: boolean): void {
     if (!isIncomplete) this.#kept = undefined
     else if (!this.#isIncomplete && this.#known.size > 0)
       this.#kept = new Map(Array.from(this.#known.values(), (one) => [one.instance.name, one]))
     this.#isIncomplete = isIncomplete
     if (!this.#kept) return
-    for (const { instance, isFromSnapshot } of next.values())
-      if (!isFromSnapshot && instance.state !== 'joined') this.#kept.delete(instance.name)
+    for (const { instance } of next.values()) if (instance.state !== 'joined') this.#kept.delete(instance.name)
   }
 
   clear(): void {
@@ -138,7 +131,7 @@ export class PeerList {
     this.#publish(new Map())
   }
 
-  #publish(known: Map<number, Sent>): void {
+  #publish(known: Map<number, Known>): void {
     this.#known = known
     this.#staged = undefined
     this.#all = undefined
@@ -159,7 +152,7 @@ export class PeerList {
     }
   }
 
-  #updateOne(known: Map<number, Sent>, peer: Peer__Output): void {
+  #updateOne(known: Map<number, Known>, peer: Peer__Output): void {
     const { number, fields } = peer
     if (fields & Fields.gone) {
       known.delete(number)
@@ -177,12 +170,12 @@ export class PeerList {
         load: loadOf(peer),
         ...advertOf(peer),
       }
-      known.set(number, { instance, ...connectionOf(peer) })
+      known.set(number, { instance, away: peer.away })
     } else if (before) {
       const { load, slot, unknown, ...rest } = before.instance
       const base = fields & Fields.state ? { ...rest, ...stateOf(peer) } : before.instance
       const instance = { ...base, load: fields & Fields.load ? loadOf(peer) : load }
-      known.set(number, fields & Fields.state ? { instance, ...connectionOf(peer) } : { ...before, instance })
+      known.set(number, fields & Fields.state ? { instance, away: peer.away } : { ...before, instance })
     }
   }
 }
@@ -191,11 +184,6 @@ const stateOf = ({ state, slot, epoch, unknown }: Peer__Output): Pick<Instance, 
   state: String(state).replace('LIFE_STATE_', '').toLowerCase() as LifeState,
   ...(epoch !== '0' && { slot: { number: slot, epoch: toSafe(epoch) } }),
   ...(unknown && { unknown }),
-})
-
-const connectionOf = ({ away, fromSnapshot }: Peer__Output): Omit<Sent, 'instance'> => ({
-  away,
-  ...(fromSnapshot && { isFromSnapshot: true }),
 })
 
 /** Decodes `Peer.load`: 1 to 21 stands for 0 to 1, and 0 for not reported. */

@@ -675,13 +675,12 @@ type Peer struct {
 	Load      uint32                 `protobuf:"varint,7,opt,name=load,proto3" json:"load,omitempty"` // encoded as Life.load
 	Slot      uint32                 `protobuf:"varint,8,opt,name=slot,proto3" json:"slot,omitempty"`
 	Epoch     uint64                 `protobuf:"varint,9,opt,name=epoch,proto3" json:"epoch,omitempty"` // 0: no slot
-	// A bit mask of what is set. 1: state, away, unknown, from_snapshot, slot and epoch. 2: load. 4: all. 8: it is gone.
+	// A bit mask of what is set. 1: state, away, unknown, slot and epoch. 2: load. 4: all. 8: it is gone.
 	Fields        uint32            `protobuf:"varint,10,opt,name=fields,proto3" json:"fields,omitempty"`
 	FirstAddress  string            `protobuf:"bytes,11,opt,name=first_address,json=firstAddress,proto3" json:"first_address,omitempty"`                                               // with bit 4 and several addresses: the name of the process's first address
 	Metadata      map[string]string `protobuf:"bytes,12,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // with bit 4
 	Weight        *uint32           `protobuf:"varint,13,opt,name=weight,proto3,oneof" json:"weight,omitempty"`                                                                        // with bit 4; if absent, 100
 	Unknown       bool              `protobuf:"varint,14,opt,name=unknown,proto3" json:"unknown,omitempty"`                                                                            // its session ended in silence, as did most of its role's. It is `away` too.
-	FromSnapshot  bool              `protobuf:"varint,15,opt,name=from_snapshot,json=fromSnapshot,proto3" json:"from_snapshot,omitempty"`                                              // in an incomplete list: the keepers know it only from their snapshot
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -814,13 +813,6 @@ func (x *Peer) GetUnknown() bool {
 	return false
 }
 
-func (x *Peer) GetFromSnapshot() bool {
-	if x != nil {
-		return x.FromSnapshot
-	}
-	return false
-}
-
 var File_keeper_v1_life_proto protoreflect.FileDescriptor
 
 const file_keeper_v1_life_proto_rawDesc = "" +
@@ -886,7 +878,7 @@ const file_keeper_v1_life_proto_rawDesc = "" +
 	"\x05slots\x18\x06 \x01(\rR\x05slots\x12\x1e\n" +
 	"\n" +
 	"incomplete\x18\b \x01(\bR\n" +
-	"incomplete\"\xb8\x05\n" +
+	"incomplete\"\x93\x05\n" +
 	"\x04Peer\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\rR\x06number\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x123\n" +
@@ -902,8 +894,7 @@ const file_keeper_v1_life_proto_rawDesc = "" +
 	"\rfirst_address\x18\v \x01(\tR\ffirstAddress\x129\n" +
 	"\bmetadata\x18\f \x03(\v2\x1d.keeper.v1.Peer.MetadataEntryR\bmetadata\x12\x1b\n" +
 	"\x06weight\x18\r \x01(\rH\x00R\x06weight\x88\x01\x01\x12\x18\n" +
-	"\aunknown\x18\x0e \x01(\bR\aunknown\x12#\n" +
-	"\rfrom_snapshot\x18\x0f \x01(\bR\ffromSnapshot\x1a9\n" +
+	"\aunknown\x18\x0e \x01(\bR\aunknown\x1a9\n" +
 	"\vLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +

@@ -18,7 +18,6 @@ export interface Peer {
   'metadata'?: ({[key: string]: string});
   'weight'?: (number);
   'unknown'?: (boolean);
-  'fromSnapshot'?: (boolean);
   '_weight'?: "weight";
 }
 
@@ -37,6 +36,5 @@ export interface Peer__Output {
   'metadata': ({[key: string]: string});
   'weight'?: (number);
   'unknown': (boolean);
-  'fromSnapshot': (boolean);
   '_weight'?: "weight";
 }
