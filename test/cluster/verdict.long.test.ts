@@ -118,7 +118,11 @@ test.concurrent.for([
         `${count} ${state}`,
         async () => {
           const { processes } = await site.client.call('operations', 'List', { target })
-          return processes.filter(({ health }) => health.state === state).length === count
+          // `keeper exec` joins before it starts its command, and a process that has only joined is healthy.
+          const isEarly =
+            role === 'exec' &&
+            processes.some(({ life }) => (life?.state ?? 'LIFE_STATE_JOINED') === 'LIFE_STATE_JOINED')
+          return !isEarly && processes.filter(({ health }) => health.state === state).length === count
         },
         PATIENCE_MS,
         500,
