@@ -31,7 +31,8 @@ export async function filesOfProcess(
     mayStandBy: launch.order.hasSlots,
     memory,
     isJob: launch.order.isJob,
-    followsCrash: !adopted && saved.report.restarts > 0,
+    // The keepers may give a crashing process a new generation, which resets `restarts`.
+    followsCrash: !adopted && (saved.report.restarts > 0 || saved.report.ended?.wasAsked === false),
     isAlive() {
       const program = running()
       return program !== undefined && !program.exit && !program.started.stop

@@ -116,4 +116,6 @@ export const sinceVersion = {
   restored: 14,
   /** The problem `crowded`. */
   crowded: 14,
+  /** The records `refused`. */
+  refused: 14,
 } as const

@@ -122,6 +122,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   // The lifecycle state of a process.
   life: { whenFull: 'allow', retention: LEASE },
   restart: { whenFull: 'allow', retention: LEASE },
+  refused: { whenFull: 'allow', retention: LEASE },
   unlisted: { whenFull: 'allow', retention: LEASE },
   serves: { whenFull: 'allow', retention: LEASE },
   // The final state of an ended session.

@@ -44,6 +44,7 @@ import type {
   FilesRecord,
   FinalStateRecord,
   InstanceRecord,
+  RefusedRecord,
   RestartRecord,
   RestoredRecord,
   SessionRecord,
@@ -160,6 +161,7 @@ export interface RecordTypes {
   /** The lifecycle state of a process. */
   life: LifeRecord
   restart: RestartRecord
+  refused: RefusedRecord
   files: FilesRecord
   unlisted: UnlistedRecord
   slot: SlotRecord

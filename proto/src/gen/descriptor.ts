@@ -9090,6 +9090,10 @@ export const descriptor: object = {
         "to": {
          "type": "string",
          "id": 3
+        },
+        "hasRefused": {
+         "type": "bool",
+         "id": 4
         }
        }
       },

@@ -70,6 +70,10 @@ async function change(
   const request = { namespace, name, action, host, empty, reason, author: await authorOf() }
   // The dry run resolves the instance and the hosts, so that the real call does exactly what the user confirmed.
   const planned = await client.call('deploy', 'ChangeData', { ...request, dryRun: true })
+  if (planned.hasRefused)
+    output.error(
+      `warning: ${planned.path} has refused a config, and ${planned.to} lacks the values that it ran: mend or undo that change, or it may not start there`,
+    )
   const question =
     action === 'delete'
       ? `Delete the data of ${planned.path} on ${planned.from} for good?`

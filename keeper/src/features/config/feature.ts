@@ -173,7 +173,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
       resume: (id, guardedBy) => publisher.resume(id, guardedBy),
     },
     controllers: [
-      push.restartRequests,
+      push.schedulerRecords,
       push.fileReports,
       blobCollector(platform),
       new Sweeper({ ...platform, surplusEvents: options.surplusEvents }),

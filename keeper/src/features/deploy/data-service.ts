@@ -172,7 +172,8 @@ function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataR
       tx.set('placement', path, { ...placement, restart: `empty data folder by ${request.author}` })
     note(tx, request, path, `moves ${instance} to ${empty ? 'an empty' : 'the'} data folder on ${host}`)
   }
-  return { path, from: before?.host ?? '', to: host }
+  const hasRefused = placement?.host !== host && instanceAt(fleet, path)?.hasRefused === true
+  return { path, from: before?.host ?? '', to: host, hasRefused }
 }
 
 /** The host that the scheduler would choose among the hosts without a folder of the instance. */

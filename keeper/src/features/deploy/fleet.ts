@@ -18,6 +18,7 @@ import {
 } from '../../model/records/placing.js'
 import type { FinalStateRecord, InstanceRecord, ProcessIdentity } from '../../model/records/process.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace, type RecordKind, type RecordTypes } from '../../model/records.js'
+import { hasRefusedValues } from '../../model/refused.js'
 import { deployedPaths, isProxied, roleDefaults, roleFileName, roleOfFile } from '../../model/role.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
@@ -35,6 +36,8 @@ export interface DeployedInstance extends Process {
   readonly pin?: PinRecord | undefined
   /** How the instance's last session ended. Set only while it has no session. */
   readonly ended?: FinalStateRecord | undefined
+  /** As `hasRefusedValues`. */
+  readonly hasRefused?: boolean
 }
 
 export type Placed = DeployedInstance & { readonly placement: PlacementRecord }
@@ -213,6 +216,7 @@ export function readInstance(store: StoreReader, path: string, role: Role | unde
     stopped: stopped?.byAgent ? undefined : stopped,
     pin: readRecord(store, namespace, 'pin', path)?.record,
     ended: live ? undefined : readRecord(store, namespace, 'lastword', path)?.record,
+    hasRefused: hasRefusedValues(store, process),
   }
 }
 

@@ -22,6 +22,7 @@ export class Scheduler implements Reconciler {
   static readonly watches = [
     ...processKinds,
     'lastword', // how an instance's last session ended
+    'refused', // a process runs its last good values
     'config',
     'changeset',
     'rollout',

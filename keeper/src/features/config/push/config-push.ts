@@ -29,7 +29,7 @@ import { applyAckBatch } from '../ledger/acks.js'
 import { ClusterLedger } from '../ledger/cluster-ledger.js'
 import { FileReports } from '../ledger/file-reports.js'
 import type { Readers } from '../ledger/http-readers.js'
-import { RestartRequests } from '../ledger/restart-requests.js'
+import { SchedulerRecords } from '../ledger/scheduler-records.js'
 import { Ahead } from './ahead.js'
 import type { Masks } from './masks.js'
 import { startOnlyFinder } from './older-sdks.js'
@@ -93,7 +93,7 @@ export class ConfigPush implements SessionFeature {
   readonly cluster: ClusterLedger
   /** Which keys the processes of all members take. */
   readonly keys: TakenKeys
-  readonly restartRequests: RestartRequests
+  readonly schedulerRecords: SchedulerRecords
   readonly fileReports: FileReports
   readonly wentBack: WentBack
   readonly #ahead: Ahead
@@ -108,8 +108,8 @@ export class ConfigPush implements SessionFeature {
     this.#changes = new ValueChanges(parts, () => this.#outboxes())
     this.cluster = new ClusterLedger(parts)
     this.keys = new TakenKeys(parts)
-    this.restartRequests = new RestartRequests(parts.member.store, parts.hub.sessions)
-    this.fileReports = new FileReports(parts, (session) => this.restartRequests.check(session))
+    this.schedulerRecords = new SchedulerRecords(parts.member.store, parts.hub.sessions)
+    this.fileReports = new FileReports(parts, (session) => this.schedulerRecords.check(session))
     this.wentBack = new WentBack(parts.member.store, parts.clock, parts.logger)
     this.#ahead = new Ahead(parts, this.wentBack)
     this.#findStartOnly = startOnlyFinder(parts.member.store)
@@ -200,7 +200,7 @@ export class ConfigPush implements SessionFeature {
     })
     this.keys.record(outbox, hello.types)
     this.fileReports.opened(session)
-    this.restartRequests.check(session)
+    this.schedulerRecords.check(session)
     this.#parts.ledger.changedAll()
     return subscribed
   }
@@ -256,7 +256,7 @@ export class ConfigPush implements SessionFeature {
     const refused = (row: Subscription) => onRefused(row.entry(), session.namespace)
     this.#acksIgnored += applyAckBatch(outbox, batch, clock.wall(), limits.reasonBytesMax, refused)
     if (this.#ahead.acks(outbox, batch)) this.#changes.pump(outbox)
-    this.restartRequests.check(session)
+    this.schedulerRecords.check(session)
     this.fileReports.check(session)
     ledger.changed()
   }
@@ -275,7 +275,7 @@ export class ConfigPush implements SessionFeature {
     const held = readHeld(frame.held, limits)
     const subscribed = subscribe(this.#parts, outbox, frame.names, held, () => this.#ahead.subscribe(outbox, held))
     this.keys.record(outbox, frame.types)
-    this.restartRequests.check(session)
+    this.schedulerRecords.check(session)
     this.fileReports.check(session)
     session.stream?.control({ subscribed: { id: frame.id, ...subscribed } })
     this.#changes.pump(outbox)

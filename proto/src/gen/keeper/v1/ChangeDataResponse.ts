@@ -5,10 +5,12 @@ export interface ChangeDataResponse {
   'path'?: (string);
   'from'?: (string);
   'to'?: (string);
+  'hasRefused'?: (boolean);
 }
 
 export interface ChangeDataResponse__Output {
   'path': (string);
   'from': (string);
   'to': (string);
+  'hasRefused': (boolean);
 }

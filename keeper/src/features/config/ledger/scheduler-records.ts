@@ -1,31 +1,52 @@
-/** Tells the scheduler which deployed processes of this member need a restart for a start-only key. */
+/**
+ * Tells the scheduler which deployed processes of this member need a restart for a start-only key, and which have
+ * refused a value.
+ */
 
+import { isDeepStrictEqual } from 'node:util'
 import { sinceVersion } from '../../../base/cluster-versions.js'
 import { limits } from '../../../base/limits.js'
 import { batchesOf } from '../../../base/lists.js'
 import { readRecord } from '../../../model/read.js'
 import { DEPLOYED_LABEL } from '../../../model/records/deploy.js'
-import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { DEFAULT_NAMESPACE, type RecordTypes } from '../../../model/records.js'
 import type { Controller, Reconciler, Scope } from '../../../runtime/controller.js'
 import type { Tx } from '../../../runtime/transact.js'
 import type { LocalSessions, Session } from '../../../session/stream/session.js'
+import { isRefusal } from '../../../session/types.js'
 import type { StoreReader } from '../../../store/types.js'
-import { outboxOf } from '../push/outbox.js'
+import { outboxOf, type Subscription } from '../push/outbox.js'
 
-function reasonOf(session: Session): string | undefined {
-  for (const { interest, restartReason } of outboxOf(session)?.rows ?? [])
-    if (restartReason !== undefined) return `${interest.name}: ${restartReason}`
+const kinds = ['restart', 'refused'] as const
+type Kind = (typeof kinds)[number]
+
+const since: Readonly<Record<Kind, number>> = { restart: sinceVersion.startOnly, refused: sinceVersion.refused }
+
+const makers: { readonly [One in Kind]: (row: Subscription, session: string) => RecordTypes[One] | undefined } = {
+  restart: ({ interest, restartReason }, session) =>
+    restartReason === undefined ? undefined : { v: 1, session, reason: `${interest.name}: ${restartReason}` },
+  refused: ({ state, runHash }, session) => (isRefusal(state) && runHash !== '' ? { v: 1, session } : undefined),
+}
+
+/** The record for the first row that calls for one. */
+function recordOf<One extends Kind>(kind: One, session: Session): RecordTypes[One] | undefined {
+  const id = String(session.id)
+  for (const row of outboxOf(session)?.rows ?? []) {
+    const record = makers[kind](row, id)
+    if (record) return record
+  }
   return undefined
 }
 
-/** Keeps the `restart` record of each process equal to its ledger rows. The next write repairs a failed one. */
-export class RestartRequests implements Controller {
+/** Keeps those records of each process equal to its ledger rows. The next write repairs a failed one. */
+export class SchedulerRecords implements Controller {
+  /** Released metrics have this name. */
   readonly name = 'restart-requests'
   readonly runsOn = 'every-member'
-  readonly watches = ['restart'] as const
+  readonly watches = kinds
   readonly #store: StoreReader
   readonly #sessions: LocalSessions
-  /** The processes whose record may differ from their rows. */
+  /** The processes whose records may differ from their rows. */
   readonly #due = new Set<Session>()
   #wake = (): void => {}
 
@@ -58,12 +79,18 @@ export class RestartRequests implements Controller {
   }
 
   #differs(session: Session): boolean {
-    const stored = readRecord(this.#store, DEFAULT_NAMESPACE, 'restart', session.path)?.record
-    return reasonOf(session) !== (stored?.session === String(session.id) ? stored.reason : undefined)
+    return this.#outdatedKinds(session).length > 0
+  }
+
+  #outdatedKinds(session: Session): Kind[] {
+    return kinds.filter((kind) => {
+      if (this.#store.clusterVersion() < since[kind]) return false
+      const stored = readRecord(this.#store, DEFAULT_NAMESPACE, kind, session.path)?.record
+      return !isDeepStrictEqual(recordOf(kind, session), stored?.session === String(session.id) ? stored : undefined)
+    })
   }
 
   async #write({ transact }: Scope): Promise<undefined> {
-    if (this.#store.clusterVersion() < sinceVersion.startOnly) this.#due.clear()
     for (const batch of batchesOf([...this.#due], limits.holdersPerTxnMax)) {
       await transact((tx) => {
         for (const session of batch) this.#plan(tx, session)
@@ -79,11 +106,12 @@ export class RestartRequests implements Controller {
   }
 
   #plan(tx: Tx, session: Session): void {
-    if (!this.#isNewest(session) || !this.#differs(session)) return
+    if (!this.#isNewest(session)) return
     const { id, path } = session
-    const reason = reasonOf(session)
-    tx.dependOn('session', String(id))
-    if (reason === undefined) tx.set('restart', path, undefined)
-    else tx.set('restart', path, { v: 1, session: String(id), reason }, id)
+    for (const kind of this.#outdatedKinds(session)) {
+      const record = recordOf(kind, session)
+      tx.dependOn('session', String(id))
+      tx.set(kind, path, record, record && id)
+    }
   }
 }
