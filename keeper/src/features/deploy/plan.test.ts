@@ -111,6 +111,20 @@ describe('placing', () => {
     expect(step()).toEqual([])
     expect(plan(fleet).waits.get('push/room/room-0').why).toContain('cannot leave h0')
   })
+
+  test.each([
+    ['stays if its whole role has', () => {}, []],
+    ['leaves if another runs the value', (_, other) => (other.hasRefused = false), [0]],
+    ['stays if that other one is unhealthy', (_, other) => (hang(other).hasRefused = false), []],
+    ['leaves if it is unhealthy', (one) => hang(one), [0]],
+    ['leaves if it is stopped', (one) => (one.stopped = { author: 'li', reason: '' }), [0]],
+  ])('a drained process that has refused a config %s', (_, change, moved) => {
+    const { names, hosts, step } = world('abc', { count: 2, away: 2 })
+    for (const name of names) name.hasRefused = true
+    change(...names)
+    hosts.get(names[0].placement.host).drained = {}
+    expect(step()).toEqual(moved)
+  })
 })
 
 describe('the budget', () => {
