@@ -108,6 +108,8 @@ func (v *Value[T]) OnUpdate(fn func(ctx context.Context, next, previous *T) erro
 }
 
 // OnValue is [Value.OnUpdate] with a first call for the current value, in which previous is nil.
+// If that call fails at a start, the change set goes back to its last good values, and fn is called for them.
+// [Client.Settled] waits for both calls.
 func (v *Value[T]) OnValue(fn func(ctx context.Context, next, previous *T) error) (remove func()) {
 	return v.listen(fn, true)
 }

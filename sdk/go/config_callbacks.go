@@ -14,10 +14,11 @@ import (
 
 // changeSet is a push whose values are swapped in. It is acked when its callbacks have ended.
 type changeSet struct {
-	stream               *session.Stream // nil for the first call of OnValue, which answers no push
+	stream               *session.Stream // nil for the first call of OnValue and for takeBack, which answer no push
 	storeEpoch, revision uint64
 	values               map[*entry]uint64 // entry.swaps of each config when this set was swapped in
 	named                []*entry          // an ack covers the whole push; these configs are listed as exceptions
+	untried              []*entry          // the configs whose first value this is, and that had another in the last run
 	waiting              int               // listeners that have not finished
 	failure              string
 	givenUp              bool // a callback did not complete because the client ended
@@ -46,6 +47,36 @@ func (c *configs) done(set *changeSet, failure string) {
 		set.slow.Stop()
 	}
 	c.endTrial(set)
+	if len(set.untried) == 0 || set.failure != "" || set.givenUp {
+		c.ackOutcome(set)
+		return
+	}
+	if c.stream == set.stream {
+		c.ack(set.storeEpoch, set.revision, ackReceived, "", nil)
+	}
+	c.ackAfterFirstCalls(set)
+}
+
+// ackAfterFirstCalls waits for OnValue, which a service registers only after it has the values.
+func (c *configs) ackAfterFirstCalls(set *changeSet) {
+	time.AfterFunc(limits.FirstCall, func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if c.k.ctx.Err() != nil {
+			return
+		}
+		owed := c.owed()
+		isInCall := func(e *entry) bool { return e.state == ackReceived && e.isOpening() && owed[e.name] }
+		if slices.ContainsFunc(set.untried, isInCall) {
+			c.ackAfterFirstCalls(set)
+		} else {
+			c.ackOutcome(set)
+		}
+	})
+}
+
+// ackOutcome reports a set as applied or failed.
+func (c *configs) ackOutcome(set *changeSet) {
 	kept, replaced := set.split()
 	// No ack is sent if later sets replaced every value, or if the first call of OnValue succeeded.
 	// A set that was given up has neither applied nor failed.
@@ -59,7 +90,7 @@ func (c *configs) done(set *changeSet, failure string) {
 	for _, e := range kept {
 		// Meanwhile the first call of an OnValue may have failed, or a newer value may have been rejected. That report stays.
 		if e.state != ackRejected && (e.state != ackFailed || state == ackFailed) {
-			e.report(state, set.failure)
+			e.report(state, e.reasonOf(set.failure))
 		}
 		// The ack lists each config that is not applied, or needs a restart.
 		// After a reconnect it lists all configs, because the new stream did not send the push.
@@ -230,6 +261,11 @@ func (c *configs) run(l *listener) {
 		e := c.entries[names[0]]
 		first = c.beginAttempt(e, e.held)
 	}
+	// starting is the config of an OnValue that has applied no value since the start.
+	var starting *entry
+	if e := c.entries[names[0]]; previous.values == nil && e.isOpening() {
+		starting = e
+	}
 	ctx, cancel := context.WithCancelCause(c.k.ctx)
 	l.seen, l.cancel = l.own(next), cancel
 	call, given, reopened := l.call, slices.Clone(names), l.reopened
@@ -260,17 +296,35 @@ func (c *configs) run(l *listener) {
 		case l.removed && c.k.ctx.Err() == nil:
 			failure = fault.Reason("the callback was removed before it completed: " + reason)
 		}
-		// A removed listener gets no further run, so the sets that wait share the outcome of this one.
-		if l.removed {
-			l.running, l.queued = append(l.running, l.queued...), nil
+		if starting == nil || failure == "" {
+			c.endRun(l, failure, err != nil && c.k.ctx.Err() != nil)
+			return
 		}
-		c.finish(l, failure, err != nil && c.k.ctx.Err() != nil)
-		if l.removed {
-			c.removeListener(l)
-		} else if len(l.queued) > 0 {
-			c.run(l)
-		}
+		c.enqueue(func() {
+			isOvertaken := len(l.changedSince(l.seen, c.snapshot())) > 0
+			if !isOvertaken && !l.removed && !starting.hasFailedAtStart {
+				starting.hasFailedAtStart = true
+				if c.takeBack(starting, failure) {
+					failure = "" // The run for the last good value is queued, and the ledger has the reason.
+				}
+			}
+			c.endRun(l, failure, false)
+		})
 	})
+}
+
+// endRun reports the outcome of a listener's run, and begins the next one.
+func (c *configs) endRun(l *listener, failure string, givenUp bool) {
+	// A removed listener gets no further run, so the sets that wait share the outcome of this one.
+	if l.removed {
+		l.running, l.queued = append(l.running, l.queued...), nil
+	}
+	c.finish(l, failure, givenUp)
+	if l.removed {
+		c.removeListener(l)
+	} else if len(l.queued) > 0 {
+		c.run(l)
+	}
 }
 
 // finish ends the current run of a listener.

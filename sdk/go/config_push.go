@@ -32,6 +32,16 @@ type change struct {
 	removed bool
 	// startOnly has the rules for start-only keys that came with the value.
 	startOnly []string
+	// takenBack is set if value is the last good one, in place of another.
+	takenBack *takenBack
+}
+
+func entriesOf(changes []*change) []*entry {
+	entries := make([]*entry, len(changes))
+	for at, one := range changes {
+		entries[at] = one.entry
+	}
+	return entries
 }
 
 func (c *configs) chunk(chunk *pb.PushChunk) error {
@@ -96,7 +106,10 @@ func (c *configs) offer(stream *session.Stream, push *pb.Push, changes []*change
 		return
 	}
 	decoded := map[*watcher]any{}
-	for _, one := range changes {
+	var taken []*change
+	for _, sent := range changes {
+		one := c.orLastGood(sent, changes)
+		taken = append(taken, one)
 		err := c.check(one, decoded)
 		// After a lost stream nothing is swapped in, because the next hello may already have listed the current values.
 		if c.stream != stream {
@@ -107,7 +120,7 @@ func (c *configs) offer(stream *session.Stream, push *pb.Push, changes []*change
 			return
 		}
 	}
-	c.swap(&changeSet{stream: stream, storeEpoch: push.StoreEpoch, revision: push.Revision, named: named}, changes, decoded)
+	c.swap(&changeSet{stream: stream, storeEpoch: push.StoreEpoch, revision: push.Revision, named: named}, taken, decoded)
 }
 
 // resolve expands the deltas of a push. changes are the values that are newer than the current ones.
@@ -123,7 +136,7 @@ func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err
 			continue
 		}
 		// held is the value in use, and stored is the last good value from the disk.
-		base := cmp.Or(e.held, e.stored, new(lastgood.Value))
+		base := cmp.Or(e.newest(), e.stored, new(lastgood.Value))
 		whole, err := delta.Resolve(sent, push.Revision, base.Bytes)
 		if err != nil {
 			return nil, nil, err
@@ -132,8 +145,8 @@ func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err
 			Bytes: whole.Value, Hash: whole.Hash, Secret: whole.Secret, ShortSecrets: sent.ShortSecrets,
 			ClusterID: c.clusterID, StoreEpoch: push.StoreEpoch, Revision: whole.Revision,
 		}
-		if value.IsLater(e.held) {
-			changes = append(changes, &change{e, value, whole.Removed, sent.StartOnly})
+		if value.IsLater(e.newest()) {
+			changes = append(changes, &change{entry: e, value: value, removed: whole.Removed, startOnly: sent.StartOnly})
 		} else {
 			stale = append(stale, e)
 		}
@@ -141,7 +154,8 @@ func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err
 	return changes, stale, nil
 }
 
-// addWithheld adds each rejected set that shares a config with changes or forgiven, so that a set is applied only as a whole.
+// addWithheld adds each set, rejected or taken back, that shares a config with changes or forgiven.
+// So a set is applied only as a whole.
 func (c *configs) addWithheld(changes []*change, forgiven []*entry) (all []*change, added []*entry) {
 	has := map[*entry]bool{}
 	for _, one := range changes {
@@ -158,7 +172,8 @@ func (c *configs) addWithheld(changes []*change, forgiven []*entry) (all []*chan
 		}
 		return true
 	})
-	return changes, added
+	others := c.takenBackWith(changes)
+	return append(changes, others...), append(added, entriesOf(others)...)
 }
 
 // dropWithheld takes the values of an entry out of the rejected sets.
@@ -203,10 +218,9 @@ func (c *configs) reject(push *pb.Push, changes []*change, rejected *change, cau
 	reason := fault.Reason(rejected.entry.name + ": " + fault.ReasonOf(cause))
 	c.k.log.Error("rejected a change of configs", "revision", push.Revision, "error", err)
 	c.withheld = append(c.withheld, changes)
-	entries := make([]*entry, len(changes))
-	for at, one := range changes {
-		entries[at] = one.entry
-		one.entry.report(ackRejected, reason)
+	entries := entriesOf(changes)
+	for _, e := range entries {
+		e.report(ackRejected, reason)
 	}
 	// The ack goes first, because a program whose Watch fails is about to leave.
 	c.ack(push.StoreEpoch, push.Revision, ackRejected, reason, entries)
@@ -227,6 +241,9 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]a
 				e.held, e.fromDisk = e.stored, true
 			}
 		} else {
+			if e.stored != nil && e.stored.Hash != one.value.Hash {
+				set.untried = append(set.untried, e)
+			}
 			if e.held == nil || e.held.Hash != one.value.Hash {
 				e.version++
 			}
@@ -241,7 +258,12 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]a
 		e.stored = nil
 		e.swaps, e.running = e.swaps+1, 0
 		set.values[e] = e.swaps
+		e.arrival, e.takenBack = one, one.takenBack
 		e.report(ackReceived, "")
+		if one.takenBack != nil {
+			e.arrival, e.fromDisk = nil, true
+			e.report(ackFailed, one.takenBack.failure.reason)
+		}
 	}
 	c.publish(slices.Collect(maps.Keys(set.values))...)
 	c.beginTrial(set)
@@ -320,7 +342,7 @@ func fitReasons(configs []*pb.HeldConfig) {
 
 // ackValue reports on a config outside a push.
 func (c *configs) ackValue(e *entry) {
-	c.ack(e.held.StoreEpoch, e.held.Revision, e.state, e.reason, []*entry{e})
+	c.ack(e.newest().StoreEpoch, e.newest().Revision, e.state, e.reason, []*entry{e})
 }
 
 func (e *entry) report(state pb.AckState, reason string) {
@@ -330,6 +352,9 @@ func (e *entry) report(state pb.AckState, reason string) {
 // describe builds the HeldConfig of a config: the version of value, which may be nil, and the last ack state.
 func (e *entry) describe(value *lastgood.Value) *pb.HeldConfig {
 	held := &pb.HeldConfig{Name: e.name, State: e.state, Reason: e.reason, RestartFor: e.restartFor, AtUnixMs: uint64(max(0, e.at.UnixMilli()))}
+	if e.takenBack != nil {
+		held.RunningRevision, held.RunningHash, value = e.held.Revision, e.held.Hash, e.newest()
+	}
 	if value != nil {
 		held.StoreEpoch, held.Revision, held.Hash = value.StoreEpoch, value.Revision, value.Hash
 	}
@@ -338,7 +363,7 @@ func (e *entry) describe(value *lastgood.Value) *pb.HeldConfig {
 
 // named describes the value that the process has, for a hello or a subscribe. It is nil if there is none to report.
 func (c *configs) named(e *entry) *pb.HeldConfig {
-	value := cmp.Or(e.held, e.stored)
+	value := cmp.Or(e.newest(), e.stored)
 	if value == nil {
 		return nil
 	}

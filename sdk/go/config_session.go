@@ -92,7 +92,7 @@ func (c *configs) answer(result *pb.SubscribeResult) {
 	}
 	var current []*entry
 	for _, name := range result.Current {
-		if e := asked(name); e != nil && cmp.Or(e.held, e.stored) != nil {
+		if e := asked(name); e != nil && e.takenBack == nil && cmp.Or(e.held, e.stored) != nil {
 			confirmed := *cmp.Or(e.held, e.stored)
 			confirmed.ClusterID = c.clusterID
 			e.held, e.stored, e.fromDisk, e.removed = &confirmed, nil, false, false

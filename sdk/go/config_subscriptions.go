@@ -53,6 +53,11 @@ type entry struct {
 	swaps    uint64          // counts the change sets that included this config
 	fromDisk bool            // held is a last good value that no keeper has confirmed
 	removed  bool
+	// arrival is the change that brought held; nil for a last good value.
+	arrival   *change
+	takenBack *takenBack
+	// hasFailedAtStart says that a first call of OnValue has failed. Further failures are those of later pushes.
+	hasFailedAtStart bool
 	proof
 	// goodHashAtStart is that of the last good value that an earlier run has left, or "".
 	goodHashAtStart string
@@ -75,6 +80,14 @@ type entry struct {
 	inHello bool
 	// typesDue says that the keeper lacks the types of the current watchers.
 	typesDue bool
+}
+
+// newest returns the value that the keepers know the process to have, from which the order of pushes and their deltas count.
+func (e *entry) newest() *lastgood.Value {
+	if e.takenBack != nil {
+		return e.takenBack.change.value
+	}
+	return e.held
 }
 
 func (c *configs) init(k *Client) {

@@ -37,6 +37,8 @@ export const limits = {
   openingMs: 60_000,
   /** A value that may not have caused the end of earlier starts is tried again this long after its refusal. */
   retrySuspectAfterMs: 10_000,
+  /** How long the ack of a new value at a start waits for the service to register an `initial` callback. */
+  firstCallWithinMs: 100,
   /** The longest that an `initial` callback waits for a write of the last-good file. */
   catchUpMsMax: 2_000,
   /** How many processes of one role on a host can get a numbered default name. */

@@ -172,6 +172,50 @@ describe('an `initial` callback', () => {
   })
 })
 
+describe('a callback that throws for the first values of a start', () => {
+  test.each([true, false])('gets the last good set before `ready`, as do the others (initial: %s)', async (initial) => {
+    const instance = new Instance()
+    const keeper = await instance.restarted()
+    const names = ['push/a', 'push/b']
+    if (initial) await Promise.all(names.map((name) => keeper.config(name)))
+    const applied: Record<string, unknown> = {}
+    const picky = ({ values }: { values: Record<string, unknown> }): void => {
+      if (values['push/b'] === 2) throw new Error('no')
+      applied.picky = Object.values(values)
+    }
+    keeper.onChange(names, picky, { initial })
+    keeper.onChange(names, ({ values }) => (applied.other = Object.values(values)), { initial })
+    const ready = keeper.config('push/b').then(async () => {
+      await keeper.ready()
+      return { ...applied }
+    })
+    await instance.pass()
+    expect(await ready).toEqual({ picky: [1, 1], other: [1, 1] })
+    expect([instance.saved, instance.notes.at(-1)]).toEqual([{ a: 1, b: 1 }, []])
+  })
+
+  test('leaves the configs of another change set as they are', async () => {
+    const instance = new Instance()
+    const keeper = await instance.restarted()
+    await instance.publish({ a: 3 })
+    const [a, b] = await Promise.all([keeper.config('push/a'), keeper.config('push/b')])
+    b.onUpdate((next) => (next === 2 ? Promise.reject(new Error('no')) : undefined), { initial: true })
+    await instance.pass()
+    expect([a.value, b.value, instance.saved]).toEqual([3, 1, { a: 3, b: 1 }])
+  })
+
+  test('takes nothing back if it is registered after the opening', async () => {
+    const instance = new Instance()
+    const { b } = await instance.running()
+    await instance.pass(limits.openingMs)
+    b.onUpdate(() => Promise.reject(new Error('restart me')))
+    await instance.publish({ b: 2 })
+    b.onUpdate(() => Promise.reject(new Error('no')), { initial: true })
+    await instance.pass()
+    expect(b.value).toBe(2)
+  })
+})
+
 describe('the file of suspects', () => {
   test('is not written at a first start, for a push, or for a value that no code of the service tries', async () => {
     const instance = new Instance()

@@ -8,19 +8,10 @@ import { type ConfigVersion, isLater, type Position, type Reported, wireState, w
 import { ofBrief, ofDelta } from './delta.js'
 import type { Entry } from './entry.js'
 import { Feed, type FeedDeps } from './feed.js'
-import { type Change, type Done, GIVEN_UP, type Outcome } from './listener.js'
+import { type Change, type Done, GIVEN_UP, type Listener, type Outcome } from './listener.js'
+import { type Prepared, takenBackWith, wayBack, wayBackOfLate } from './take-back.js'
 import { Trials, type Verdict } from './trials.js'
 import { parseValue } from './values.js'
-
-/** One validated change of a subscribed config. `held` is the new value, or undefined if the config was removed. */
-interface Prepared {
-  readonly entry: Entry
-  readonly held: ConfigVersion | undefined
-  /** The change came with an earlier push that was rejected, and was withheld until this one. */
-  readonly late: boolean
-  /** The rules for start-only keys that came with the value. */
-  readonly startOnly?: readonly string[]
-}
 
 /**
  * Applies pushes: it runs all validators, swaps all values at once, runs the callbacks, and sends one ack. The changes
@@ -40,6 +31,7 @@ export class Applier {
   readonly #timers = new Set<CancelTimer>()
   /** Changes whose hash was already verified when their delta was expanded. */
   readonly #checked = new WeakSet<ConfigChange__Output>()
+  readonly #entries = (): Entry[] => this.#deps.configs.entries()
 
   constructor(deps: FeedDeps) {
     this.feed = new Feed(deps)
@@ -70,7 +62,7 @@ export class Applier {
   }
 
   #applyOrAckAgain(position: Position, subscribed: readonly ConfigChange__Output[]): void {
-    const fresh = subscribed.filter((change) => isLater(positionOf(change, position), this.#entryOf(change)?.held))
+    const fresh = subscribed.filter((change) => isLater(positionOf(change, position), this.#entryOf(change)?.newest))
     // The keeper must learn of values from a greater epoch, which no hello names, or it counts their changes as applied.
     const ahead = subscribed
       .flatMap((change) => this.#entryOf(change) ?? [])
@@ -86,6 +78,11 @@ export class Applier {
   answered(outcome: SubscribeOutcome): void {
     const { configs } = this.#deps
     configs.answered(outcome)
+    // The hello may be older than the failure.
+    for (const name of outcome.current) {
+      const entry = configs.entry(name)
+      if (entry?.takenBack) this.#report(entry.takenBack.version, 'received', '', [entry])
+    }
     if ([...outcome.current, ...outcome.absent].some((name) => configs.attempts.isSuspected(name)))
       this.#tryAgain(configs.attempts.forgive())
   }
@@ -111,16 +108,60 @@ export class Applier {
    * Tracks an `initial` callback, which runs without a push, so that `idle` waits for it. Returns its completion
    * callback, which acks the current values as failed if the `initial` callback failed.
    */
-  track(entries: readonly Entry[]): Done {
+  track(listener: Listener, entries: readonly Entry[]): Done {
     const done = this.#begin()
     const swaps = entries.map((entry) => ({ entry, held: entry.held, late: false }))
     const endTrial = this.trials.begin(entries)
-    return (failure) => {
+    return this.#orTakeBack(listener, entries, (failure) => {
       endTrial(verdictOf(typeof failure === 'string', failure === GIVEN_UP))
       done()
       if (typeof failure !== 'string') return
       for (const swap of swaps) if (swap.held) this.#ackOutcome(swap.held, [swap], [failure])
+    })
+  }
+
+  /**
+   * Wraps the completion callback of a call. If `listener` fails for the first value that it gets at a start, the last
+   * good values come back, and `done` gets the outcome of their callbacks.
+   */
+  #orTakeBack(listener: Listener, entries: readonly Entry[], done: Done): Done {
+    const opening = entries.filter((entry) => this.trials.isOpening(entry))
+    if (opening.length === 0) return done
+    return (outcome) => {
+      const first = opening.filter(({ name, held }) => listener.hasFailedFirst(name, held?.revision))
+      if (typeof outcome !== 'string' || first.length === 0) return done(outcome)
+      const values = new Map(first.map((entry) => [entry, entry.held]))
+      // Other listeners may have yet to get the failed values, which must not arrive after the good ones.
+      this.#deps.runtime.defer(() => {
+        const culprits = first.filter((entry) => entry.held === values.get(entry) && !entry.hasFailedAtStart)
+        this.#takeBack(culprits, outcome, done)
+      })
     }
+  }
+
+  #takeBack(culprits: readonly Entry[], reason: string, done: Done): void {
+    for (const entry of culprits) entry.hasFailedAtStart = true
+    this.trials.reopen(culprits)
+    const swaps = wayBack(this.#entries(), culprits, { reason: cutReason(reason) })
+    const failed = swaps[0]?.takenBack?.version
+    if (!failed) {
+      done(reason)
+      return
+    }
+    this.#warnFailed(failed, `going back to the last good values after: ${reason}`)
+    const entries = swaps.map(({ entry }) => entry)
+    const changes = this.#move(failed, swaps)
+    // Any other state could pass for the answer to another push of this revision.
+    this.#report(failed, 'received', '', entries)
+    const endTrial = this.trials.begin(entries)
+    const progress = new Progress((failures, isGivenUp) => {
+      endTrial(verdictOf(failures.length > 0, isGivenUp))
+      if (failures.length > 0) this.#ackOutcome(failed, swaps, failures)
+      done(isGivenUp ? GIVEN_UP : failures[0])
+    })
+    const revision = Math.max(...swaps.map(({ held }) => held?.revision ?? 0))
+    this.#deps.configs.deliver({ revision, changes }, () => progress.add())
+    progress.started()
   }
 
   /** Expands a delta to the full value. Throws E_FRAME_GARBAGE, which reconnects and so resyncs the base. */
@@ -128,7 +169,7 @@ export class Applier {
     if (change.delta.length === 0) return change
     const entry = this.#entryOf(change)
     // The base may be a last good value that the hello reported, and that the process does not use yet.
-    const held = entry?.held ?? entry?.good
+    const held = entry?.newest ?? entry?.good
     // A brief delta has `check`, the first bytes of the new hash, in place of the two whole hashes.
     const whole = change.check.length > 0 ? ofBrief(change, held, push.revision) : ofDelta(change, held)
     this.#checked.add(whole)
@@ -156,7 +197,7 @@ export class Applier {
     else this.#validateAndSwap(position, together, own, alone)
   }
 
-  /** Returns `fresh` plus the withheld changes of every rejected push that shares a config with it or `forgiven`. */
+  /** Returns `fresh` plus the changes of every set, rejected or taken back, that shares a config with it or `forgiven`. */
   #withWithheld(fresh: readonly ConfigChange__Output[], forgiven: readonly string[]): ConfigChange__Output[] {
     const together = new Map<string, ConfigChange__Output>()
     const touches = (set: ReadonlyMap<string, unknown>) =>
@@ -164,6 +205,9 @@ export class Applier {
     for (const set of this.#withheld.filter(touches)) for (const [name, change] of set) together.set(name, change)
     this.#withheld = this.#withheld.filter((set) => !touches(set))
     for (const change of fresh) together.set(change.name, change)
+    const changed = [...together.values()].flatMap((change) => this.#entryOf(change) ?? [])
+    for (const change of takenBackWith(this.#entries, changed))
+      if (!together.has(change.name)) together.set(change.name, change)
     return [...together.values()]
   }
 
@@ -203,9 +247,11 @@ export class Applier {
     fresh: ReadonlySet<ConfigChange__Output>,
     refused: (reason: string) => void,
   ): void {
+    const takenBack = (): Entry[] =>
+      this.#entries().filter((entry) => entry.takenBack && !changes.some(({ name }) => name === entry.name))
     let prepared: Prepared[]
     try {
-      prepared = changes.flatMap((change) => this.#prepare(change, position, !fresh.has(change)))
+      prepared = changes.flatMap((change) => this.#prepare(change, position, !fresh.has(change), takenBack))
     } catch (error) {
       refused(messageOf(error))
       return
@@ -215,12 +261,12 @@ export class Applier {
     )
   }
 
-  #prepare(change: ConfigChange__Output, position: Position, late: boolean): Prepared[] {
+  #prepare(change: ConfigChange__Output, position: Position, late: boolean, others: () => Entry[]): Prepared[] {
     const entry = this.#entryOf(change)
     if (!entry) return []
     if (change.removed) return [{ entry, held: undefined, late }]
     const value = readValue(change, this.#checked.has(change))
-    const { name, hash, value: bytes, secret, shortSecrets, startOnly, syntax, isWayBack } = change
+    const { name, hash, value: bytes, secret, shortSecrets, syntax, isWayBack } = change
     const held = this.#deps.configs.fill({
       name,
       ...positionOf(change, position),
@@ -232,6 +278,8 @@ export class Applier {
       ...(syntax && { syntax }),
       ...(isWayBack && { isWayBack }),
     })
+    const back = wayBackOfLate(others, entry, held, change)
+    if (back.length > 0) return back
     const isAttempt = !entry.held && !entry.validators.isEmpty
     const endAttempt = isAttempt ? this.#deps.configs.attempts.begin([[entry, held]]) : undefined
     try {
@@ -239,7 +287,7 @@ export class Applier {
     } finally {
       endAttempt?.()
     }
-    return [{ entry, late, held, startOnly }]
+    return [{ entry, late, held, change }]
   }
 
   #reject(position: Position, changes: readonly ConfigChange__Output[], reason: string): void {
@@ -258,41 +306,76 @@ export class Applier {
       entry.fail(this.#deps.configs.shown(new KeeperClientError('E_REJECTED', reason, { revision: position.revision })))
   }
 
-  #swap(position: Position, prepared: readonly Prepared[]): void {
+  /** Makes the prepared values current, and returns the changes for the listeners. */
+  #move(position: Position, prepared: readonly Prepared[]): Map<string, Change> {
     const nowMs = this.#deps.runtime.wallMs()
     const changes = new Map<string, Change>()
-    this.#withheld = this.#withheld.filter((set) => !prepared.some(({ entry }) => set.has(entry.name)))
-    const swaps = prepared.map(({ entry, held, late, startOnly = [] }) => {
-      if (held) entry.noteStartOnly(held, startOnly)
+    for (const { entry, held, change, takenBack } of prepared) {
+      if (held) entry.noteStartOnly(held, change?.startOnly ?? [])
       const moved = held ? moveTo(entry, held) : removeFrom(entry, this.#deps.configs)
       if (moved) changes.set(entry.name, moved)
-      entry.report('received', '', nowMs)
+      entry.change = change
+      entry.takenBack = takenBack
+      if (takenBack) entry.from = 'last-good'
+      entry.report(takenBack ? 'failed' : 'received', takenBack?.failure.reason ?? '', nowMs)
       entry.onFed?.(position)
-      return { entry, held: entry.held, late }
-    })
+    }
+    return changes
+  }
+
+  #swap(position: Position, prepared: readonly Prepared[]): void {
+    this.#withheld = this.#withheld.filter((set) => !prepared.some(({ entry }) => set.has(entry.name)))
+    const untried = prepared.filter(replacesLastRun).map(({ entry }) => entry)
+    const changes = this.#move(position, prepared)
+    const swaps = prepared.map(({ entry, late }) => ({ entry, held: entry.held, late }))
     // `onFed` is set for a config that a `Feed` delivers to another program. The feed sends the final ack later.
     if (prepared.some(({ entry }) => entry.onFed)) this.#report(position, 'received', '', [])
     for (const { entry } of prepared) if (entry.held) entry.wake()
-    this.#callBack(position, swaps, changes)
+    this.#callBack(position, swaps, changes, untried)
   }
 
-  #callBack(position: Position, swaps: readonly Prepared[], changes: ReadonlyMap<string, Change>): void {
+  #callBack(
+    position: Position,
+    swaps: readonly Prepared[],
+    changes: ReadonlyMap<string, Change>,
+    untried: readonly Entry[],
+  ): void {
     const done = this.#begin()
-    const endTrial = this.trials.begin(swaps.map(({ entry }) => entry))
+    const entries = swaps.map(({ entry }) => entry)
+    const endTrial = this.trials.begin(entries)
     let cancelReceived: CancelTimer = () => {}
     const progress = new Progress((failures, isGivenUp) => {
       cancelReceived()
       this.#timers.delete(cancelReceived)
       endTrial(verdictOf(failures.length > 0, isGivenUp))
-      if (failures.length > 0 || !isGivenUp) this.#ackOutcome(position, swaps, failures)
+      if (failures.length > 0) this.#ackOutcome(position, swaps, failures)
+      else if (!isGivenUp && untried.length === 0) this.#ackOutcome(position, swaps, [])
+      else if (!isGivenUp) {
+        this.#report(position, 'received', '', [])
+        this.#afterFirstCalls(untried, () => this.#ackOutcome(position, swaps, []))
+      }
       done()
     })
-    this.#deps.configs.deliver({ revision: position.revision, changes }, () => progress.add())
+    this.#deps.configs.deliver({ revision: position.revision, changes }, (listener) =>
+      this.#orTakeBack(listener, entries, progress.add()),
+    )
     if (progress.started() || position.revision === this.#announced) return
     cancelReceived = this.#deps.runtime.setTimer(limits.receivedAfterMs, () =>
       this.#report(position, 'received', '', []),
     )
     this.#timers.add(cancelReceived)
+  }
+
+  /** A service registers its `initial` callbacks only after it has the values, which are not applied before these end. */
+  #afterFirstCalls(entries: readonly Entry[], then: () => void): void {
+    const isInCall = (entry: Entry): boolean =>
+      entry.reported === 'received' && this.trials.isOpening(entry) && this.#deps.configs.isOwed(entry.name)
+    const cancel = this.#deps.runtime.setTimer(limits.firstCallWithinMs, () => {
+      this.#timers.delete(cancel)
+      if (entries.some(isInCall)) this.#afterFirstCalls(entries, then)
+      else then()
+    })
+    this.#timers.add(cancel)
   }
 
   /** Acks a push as applied or failed, unless later pushes have replaced all its values. */
@@ -304,7 +387,7 @@ export class Applier {
     for (const { entry } of current) {
       // Meanwhile an `initial` callback may have failed, or a newer value may have been rejected. That report stays.
       const stays = entry.reported === 'rejected' || (entry.reported === 'failed' && reported === 'applied')
-      if (!stays) entry.report(reported, reason, this.#deps.runtime.wallMs())
+      if (!stays) entry.report(reported, reasonOf(entry, reason), this.#deps.runtime.wallMs())
     }
     if (reported === 'failed') this.#warnFailed(position, failures.join('; '))
     // An ack lists a config only if its state differs from the push's: it was withheld, replaced since, is being
@@ -365,6 +448,14 @@ export class Applier {
     }
   }
 }
+
+/** Completes the failure of a callback for the current value of `entry`. */
+const reasonOf = ({ takenBack }: Entry, failure: string): string =>
+  takenBack ? cutReason(`${takenBack.failure.reason}; the last good value failed too: ${failure}`) : failure
+
+/** True for a first value that differs from the last good one. */
+const replacesLastRun = ({ entry, held }: Prepared): boolean =>
+  !entry.held && !entry.onFed && held !== undefined && entry.good !== undefined && entry.good.hash !== held.hash
 
 function verdictOf(hasFailed: boolean, isGivenUp: boolean): Verdict {
   if (isGivenUp) return 'given up'

@@ -188,7 +188,7 @@ export class Client {
     const round = initialRound(entries)
     if (round.changes.size === 0) return
     const withValue = entries.filter((entry) => entry.held)
-    listener.enqueue(round, this.configs.attempted(round, this.applier.track(withValue)))
+    listener.enqueue(round, this.configs.attempted(round, this.applier.track(listener, withValue)))
     const reopened = this.applier.trials.reopen(withValue)
     const call = (): void => this.#deps.runtime.defer(() => listener.drain())
     // The callback may end the process, so the file must lose the value first.

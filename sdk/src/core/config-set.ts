@@ -204,10 +204,10 @@ export class ConfigSet {
   }
 
   /** Passes each listener its part of `round`. `add` supplies the completion callback for each listener that runs. */
-  deliver(round: Round, add: () => Done = () => this.#warn): void {
+  deliver(round: Round, add: (listener: Listener) => Done = () => this.#warn): void {
     for (const listener of [...this.#listeners]) {
       const part = listener.concerns(round)
-      if (part) listener.offer(part, this.attempted(part, add()))
+      if (part) listener.offer(part, this.attempted(part, add(listener)))
     }
   }
 
@@ -286,7 +286,7 @@ export class ConfigSet {
   /** Handles a keeper's confirmation that the version which the process reported is the live one. */
   #markCurrent(entry: Entry): void {
     this.adoptGood(entry)
-    if (!entry.held) return
+    if (!entry.held || entry.takenBack) return
     entry.from = 'live'
     entry.absent = false
     if (!entry.removed) return

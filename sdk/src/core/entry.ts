@@ -1,4 +1,10 @@
-import { type HeldConfig, keysWithin, RESTART_KEYS_MAX, startOnlyChanges } from '@keeper/proto/wire'
+import {
+  type ConfigChange__Output,
+  type HeldConfig,
+  keysWithin,
+  RESTART_KEYS_MAX,
+  startOnlyChanges,
+} from '@keeper/proto/wire'
 import type { KeeperClientError } from '../errors.js'
 import { type ConfigVersion, heldConfig, type Position, type Reported } from './config-version.js'
 import { Validators } from './validators.js'
@@ -6,6 +12,18 @@ import { Validators } from './validators.js'
 export interface Waiter {
   resolve(): void
   reject(error: KeeperClientError): void
+}
+
+/** The failure of a callback at a start. The values that were taken back together share one. */
+export interface StartFailure {
+  readonly reason: string
+}
+
+/** A value that a start has replaced by the last good one. No file has it, so the next start tries it again. */
+interface TakenBack {
+  readonly version: ConfigVersion
+  readonly change: ConfigChange__Output
+  readonly failure: StartFailure
 }
 
 let nextSubscription = 1
@@ -23,6 +41,11 @@ export class Entry {
   refusal: KeeperClientError | undefined
   /** The value that the process runs with. */
   held: ConfigVersion | undefined
+  /** The change that brought `held`; undefined for a last good value. */
+  change: ConfigChange__Output | undefined
+  takenBack: TakenBack | undefined
+  /** A callback has failed for its first value. Its further failures are those of later pushes. */
+  hasFailedAtStart = false
   /** The value for the last-good file: the last one whose callbacks completed. See `Trials`. */
   good: ConfigVersion | undefined
   /** The hash of the last good value that an earlier run has left. See `Attempts`. */
@@ -55,6 +78,11 @@ export class Entry {
     this.name = name
     this.good = good
     this.goodHashAtStart = good?.hash
+  }
+
+  /** The value that the keepers know the process to have, from which the order of pushes and their deltas count. */
+  get newest(): ConfigVersion | undefined {
+    return this.takenBack?.version ?? this.held
   }
 
   /** Throws E_REJECTED when a validator refuses `value`. */
@@ -104,7 +132,7 @@ export class Entry {
    * another keeper cluster is not reported, because its revision means nothing to these keepers.
    */
   claim(nowMs: number, isOfThisCluster: (held: ConfigVersion) => boolean): HeldConfig | undefined {
-    if (this.held) return isOfThisCluster(this.held) ? this.asHeld() : undefined
+    if (this.newest) return isOfThisCluster(this.newest) ? this.asHeld() : undefined
     const good = this.acceptableGood()
     // Another program has not applied a value that a `Feed` has yet to deliver.
     const state = this.onFed ? 'received' : 'applied'
@@ -112,8 +140,9 @@ export class Entry {
   }
 
   asHeld(): HeldConfig {
-    const held = heldConfig(this.name, this.held, this.reported, this.reason, this.reportedAtMs)
-    const { taken, restartFor, running } = this
+    const held = heldConfig(this.name, this.newest, this.reported, this.reason, this.reportedAtMs)
+    const { taken, restartFor } = this
+    const running = this.takenBack ? this.held : this.running
     return {
       ...held,
       ...(running && { runningRevision: running.revision, runningHash: running.hash }),

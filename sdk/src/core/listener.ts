@@ -67,6 +67,12 @@ export class Listener {
     return [this.#unfinished, this.#running?.round, this.#pending?.round].some((round) => round?.changes.has(name))
   }
 
+  /** Whether the last run threw for this revision of a config, and no run has completed for that config. */
+  hasFailedFirst(name: string, revision: number | undefined): boolean {
+    const change = this.#state === 'open' ? this.#unfinished?.changes.get(name) : undefined
+    return change !== undefined && change.previous === undefined && change.revision === revision
+  }
+
   /** Runs the callback now, or after the run in progress. */
   offer(round: Round, done: Done): void {
     this.enqueue(round, done)

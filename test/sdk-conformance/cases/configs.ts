@@ -335,6 +335,145 @@ each('a new value gets another attempt if starts have ended with the last good v
   expect(await room.ask('read', { name: scene.name('room') })).toMatchObject({ value: { n: 2 } })
 })
 
+/** Publishes a change set while the process is down. Gives the revisions before and after. */
+async function changedWhileDown({ scene, sdk }, env = {}) {
+  const { room, revision: good } = await watching(scene, sdk, { common: { n: 1 }, room: { n: 2 } }, env)
+  await room.kill('SIGTERM')
+  return { good, revision: await scene.publish({ common: { n: 3 }, room: { n: 4 } }) }
+}
+
+/** Waits for the next call of the callback `value`, which must be for `n`, and ends it. */
+async function called({ expect }, room, n, how = {}) {
+  const call = await room.next('value')
+  expect(call.value).toEqual({ n })
+  await call.end(how)
+}
+
+/** Waits until the ledger shows both configs as failed, with `good` as the revision that runs. */
+async function failedWith({ scene, expect }, { good, revision }, reason) {
+  for (const name of ['common', 'room'])
+    await expect
+      .poll(() => scene.ledger(name, 'failed', revision), eventually)
+      .toMatchObject({ revision: String(good), current: false, reason: expect.stringMatching(reason) })
+}
+
+for (const how of ['error', 'panic'])
+  each(`a start whose first callback ends in ${how} runs the last good set, until it is mended`, async (given) => {
+    const { scene, sdk, expect } = given
+    const link = await scene.link()
+    const revisions = await changedWhileDown(given, link.env)
+    const room = await restarted(scene, sdk, link.env)
+    const failing = await room.next('value')
+    const order = []
+    const settled = room.ask('settled').then(() => order.push('settled'))
+    await failing.end({ [how]: 'no such port' })
+    const second = await room.next('value')
+    expect(second.value).toEqual({ n: 2 })
+    await failedWith(given, revisions, /no such port/)
+    order.push('applied')
+    await second.end()
+    await settled
+    expect(order).toEqual(['applied', 'settled'])
+
+    link.reset()
+    await room.ask('get', { key: 'on the next stream' })
+    await failedWith(given, revisions, /no such port/)
+    const common = await room.ask('read', { name: scene.name('common') })
+    expect(common).toMatchObject({ value: { n: 1 }, revision: revisions.good, from: 'last-good' })
+    const mended = await scene.publish({ room: { n: 5 } })
+    await called(given, room, 5)
+    await scene.ledger('room', 'applied', mended)
+    expect(await scene.ledger('common', 'applied', revisions.revision)).toMatchObject({ current: true })
+    expect(await room.ask('read', { name: scene.name('common') })).toMatchObject({ value: { n: 3 }, from: 'live' })
+  })
+
+each('each start tries a value whose first callback failed, and the file keeps the good set', async (given) => {
+  const { scene, sdk, expect } = given
+  const [reaching, noKeeper] = await twoRuns(scene)
+  const { revision } = await changedWhileDown(given, reaching)
+  for (const signal of ['SIGKILL', 'SIGKILL', 'SIGTERM']) {
+    const room = await restarted(scene, sdk, reaching)
+    await called(given, room, 4, { error: 'the database is down' })
+    await called(given, room, 2)
+    await room.ask('settled')
+    await room.kill(signal)
+  }
+  expect(await lastGood(scene, sdk, noKeeper)).toEqual([{ n: 1 }, { n: 2 }])
+  const room = await restarted(scene, sdk, reaching)
+  await called(given, room, 4)
+  for (const name of ['common', 'room']) await scene.ledger(name, 'applied', revision)
+})
+
+each('a config that is read after its change set was taken back starts with its last good value', async (given) => {
+  const { scene, sdk, expect } = given
+  const revisions = await changedWhileDown(given)
+  const room = (await scene.join(sdk, 'room/a')).block('value')
+  await room.ask('watch', { name: scene.name('room') })
+  await room.ask('onValue', { name: scene.name('room') })
+  await called(given, room, 4, { error: 'no such port' })
+  await called(given, room, 2)
+  expect(await room.ask('watch', { name: scene.name('common') })).toMatchObject({ value: { n: 1 } })
+  await failedWith(given, revisions, /^no such port$/)
+  const undone = await scene.publish({ room: { n: 2 } })
+  await scene.ledger('room', 'applied', undone)
+  await scene.ledger('common', 'applied', revisions.revision)
+})
+
+each('a start whose last good value fails too reports both errors, and takes the next change', async (given) => {
+  const { scene, sdk } = given
+  const revisions = await changedWhileDown(given)
+  const room = await restarted(scene, sdk)
+  await called(given, room, 4, { error: 'no such port' })
+  await called(given, room, 2, { error: 'no disk' })
+  await room.ask('settled')
+  await failedWith(given, revisions, /^no such port; the last good value failed too: no disk$/)
+  const mended = await scene.publish({ room: { n: 5 } })
+  await called(given, room, 5)
+  await scene.ledger('room', 'applied', mended)
+})
+
+timed.each('a new value at a start is not applied while its first callback runs', async (given) => {
+  const { scene, sdk, expect } = given
+  const { revision } = await changedWhileDown(given)
+  const room = (await scene.join(sdk, 'room/a')).block('value')
+  await room.ask('watch', { name: scene.name('room'), onValue: true })
+  // The ack of a later push has come, so that of the first one has had its time.
+  const later = await scene.publish({ 'room/other': { n: 6 } })
+  await room.ask('watch', { name: scene.name('room/other') })
+  await scene.ledger('room/other', 'applied', later)
+  const { rows } = await scene.client.call('configs', 'Ledger', { name: scene.name('room') })
+  expect(rows).toMatchObject([{ standing: 'not yet' }])
+  await called(given, room, 4)
+  await scene.ledger('room', 'applied', revision)
+})
+
+each('a value that overtakes the first one of a start, and fails, is taken back', async (given) => {
+  const { scene, sdk, expect } = given
+  const { good } = await changedWhileDown(given)
+  const room = await restarted(scene, sdk)
+  const overtaken = await room.next('value')
+  const revision = await scene.publish({ room: { n: 5 } })
+  await overtaken.cancelled()
+  await overtaken.end({ error: 'it was overtaken' })
+  await called(given, room, 5, { error: 'no such port' })
+  await called(given, room, 2)
+  expect(await scene.ledger('room', 'failed', revision)).toMatchObject({ revision: String(good) })
+})
+
+each('a value that fails at a later push stays, and the next start runs it', async (given) => {
+  const { scene, sdk, expect } = given
+  await changedWhileDown(given)
+  const room = await restarted(scene, sdk)
+  await called(given, room, 4)
+  await room.ask('settled')
+  const revision = await scene.publish({ room: { n: 5 } })
+  await called(given, room, 5, { error: 'restart me' })
+  expect(await scene.ledger('room', 'failed', revision)).toMatchObject({ revision: String(revision) })
+  await room.kill()
+  await called(given, await restarted(scene, sdk), 5)
+  await scene.ledger('room', 'applied', revision)
+})
+
 each('a damaged last-good file is ignored', async ({ scene, sdk, expect }) => {
   const [reaching, noKeeper] = await twoRuns(scene)
   const { room } = await watching(scene, sdk, { room: { n: 1, text: 'x'.repeat(2_000) } }, reaching)

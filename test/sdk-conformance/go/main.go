@@ -30,6 +30,7 @@ type request struct {
 	Epoch, Version, FromRevision                   uint64
 	Share, Load, Errors                            float64
 	NeedsSlot                                      bool
+	OnValue                                        bool
 }
 
 // callback is a call of the SDK that the test answers.

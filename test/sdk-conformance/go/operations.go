@@ -43,9 +43,13 @@ func (d *driver) do(ctx context.Context, r request) (result any, err error) {
 	case "check":
 		err = d.callback(r.N).check(r.Epoch)
 	case "watch":
-		return d.watch(ctx, r.Name)
+		if result, err = d.watch(ctx, r.Name); err == nil && r.OnValue {
+			d.onValue(r.Name)
+		}
 	case "onValue":
 		d.onValue(r.Name)
+	case "settled":
+		err = d.k.Settled(ctx)
 	case "read":
 		result = d.config(r.Name)
 	case "run":

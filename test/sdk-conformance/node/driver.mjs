@@ -61,13 +61,14 @@ const operations = {
   progress: ({ n, share, text }) => callbacks[n - 1].task.progress(share, text),
   check: ({ n, epoch }) => callbacks[n - 1].task.slot.check(epoch),
 
-  async watch({ name, timeoutMs }) {
+  async watch({ name, timeoutMs, onValue }) {
     const config = await keeper.config(name, { validate, timeoutMs })
     configs.set(name, config)
     config.onUpdate((value, previous, task) => {
       const all = Object.fromEntries([...configs].map(([name, { value }]) => [name, value]))
       return callBack('update', { name, value, previous, all }, task)
     })
+    if (onValue) operations.onValue({ name })
     return operations.read({ name })
   },
   onValue({ name }) {
@@ -75,6 +76,7 @@ const operations = {
       value.text === 'deadly' ? process.exit(1) : callBack('value', { name, value }, task)
     configs.get(name).onUpdate(callback, { initial: true })
   },
+  settled: () => keeper.ready(),
   read: ({ name }) => ({ value: configs.get(name).value, secret: false, ...configs.get(name).status }),
 
   run: ({ needsSlot }) =>
