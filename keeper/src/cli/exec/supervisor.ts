@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto'
-import { readFile } from 'node:fs/promises'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import {
   ConfigFiles,
@@ -15,7 +14,7 @@ import type { ConfigReader, ProgramLink } from '@keeper/sdk'
 import { platform } from '../../base/platform.js'
 import { Child, type ChildOptions } from './child.js'
 import { renderedByExec } from './render.js'
-import { type Target, withDraft, withFolder, writeAll } from './targets.js'
+import { readTarget, type Target, withDraft, withFolder, writeAll } from './targets.js'
 import { untilUp } from './up.js'
 
 export interface SupervisorOptions {
@@ -216,7 +215,7 @@ export class Supervisor {
           ),
         ),
       write: (files) => writeAll(files, mode),
-      read: (file) => readFile(file, 'utf8').catch(() => undefined),
+      read: readTarget,
       withDraft,
       ...(platform.hasSymlinks && { withFolder: (use) => withFolder(targets, use) }),
       settle: async (revision) => this.#child && this.#settled(this.#child, revision, true),

@@ -6,6 +6,7 @@ import {
   mkdir,
   open,
   readdir,
+  readFile,
   readlink,
   realpath,
   rename,
@@ -196,6 +197,9 @@ async function resolveLinks(
     throw new Error(`it is a link of a user who does not own ${path}: name that file itself`)
   return { path, old }
 }
+
+/** Undefined for a file that is missing or cannot be read. */
+export const readTarget = (file: string): Promise<string | undefined> => readFile(file, 'utf8').catch(() => undefined)
 
 const temporaryPrefixOf = (file: string): string => `.${basename(file).slice(0, 100)}.keeper-`
 

@@ -37,6 +37,17 @@ export async function writeAll(files: readonly Rendering[]): Promise<void> {
 export const withDrafts = (_host: unknown, _launch: unknown, files: readonly Rendering[]): Promise<void> =>
   writeAll(files)
 
+export const readTarget = async (file: string): Promise<string | undefined> => system().files.get(file)
+
+export async function readOnDisk(
+  _host: unknown,
+  _launch: unknown,
+  file: string,
+): Promise<{ text: string } | undefined> {
+  const text = await readTarget(file)
+  return text === undefined ? undefined : { text }
+}
+
 export async function readDirectory(dir: string): Promise<SourceTree> {
   const below = [...system().files].filter(([path]) => path.startsWith(`${dir}/`))
   return tree(Object.fromEntries(below.map(([path, text]) => [path.slice(dir.length + 1), text])))
