@@ -34,7 +34,7 @@ export type DataFolder = Pick<DataFolders, 'list' | 'open' | 'remove' | 'sweep'>
 export interface Machine {
   /** The pid of the agent itself. */
   readonly pid: number
-  readonly proc: Pick<typeof proc, 'exists' | 'seemsAlive' | 'isAlive' | 'signal'>
+  readonly proc: Pick<typeof proc, 'bootId' | 'exists' | 'seemsAlive' | 'isAlive' | 'signal'>
   treeOf(leader: proc.ProcessId | undefined, marker: string): ProcessTree
   readEnding(started: Started): Ending | undefined
   watchEnding(started: Started, onChange: () => void): () => void

@@ -142,7 +142,7 @@ export class ProcessWatch {
     void file.save()
   }
 
-  /** Keeps the exit, and reports it as a requested stop, a finished job or a crash. */
+  /** Keeps the exit, and reports it as a requested stop, an end with the host, a finished job or a crash. */
   #recordEnd(started: Started, exit: ProcessExit): void {
     const instance = this.#instance
     const { host, saved, log } = instance
@@ -153,6 +153,9 @@ export class ProcessWatch {
     const { session, report } = saved
     const isDone = isJob && !stop && exit.code === 0
     const wasAsked = stop !== undefined && !stop.isFault
+    // A job counts every attempt, because its work may be half done.
+    const wasWithHost = exit.wasWithHost && !stop && !isJob
+    const isBlameless = wasAsked || wasWithHost
     const reason = [stop?.why ?? exit.reason, this.forced].filter(Boolean).join(' · ').slice(0, limits.reasonChars)
     const { wallMs, ageMs } = exit
     const { peakBytes } = exit.cause
@@ -162,9 +165,10 @@ export class ProcessWatch {
 
     saved.session = undefined
     saved.started = undefined
-    if (wasAsked) this.#backoff.reset()
+    if (isBlameless) this.#backoff.reset()
     else this.#backoff.countFailure()
     instance.tell(exit.reason)
+    if (wasWithHost) instance.tell('it ended with its host, which counts as no crash')
     if (this.forced && !exit.wasKilled) instance.tell(this.forced)
     if (isDone) saved.done = generation
     const isLetGo = !stop && !isJob && saved.order.want === 'leave'
@@ -179,12 +183,12 @@ export class ProcessWatch {
       slotHeir: undefined,
       ...(session && { ended: { session, wasAsked: wasAsked || isDone, reason, cause } }),
     }
-    if (wasAsked) {
+    if (isBlameless) {
       // A stop after a steady run resets `restarts`. Otherwise the keepers would link the next start to the last crash.
       const wasStable = !isJob && last.ageMs >= limits.steadyMs
       instance.setState('stopping', last, {
         ...gone,
-        ...(stop.wantsStack && { exits }),
+        ...(stop?.wantsStack && { exits }),
         ...(wasStable && { restarts: 0 }),
       })
     } else if (isDone) instance.setState('done', '', { ...gone, exits })

@@ -25,6 +25,8 @@ export interface ProcessExit {
   readonly wallMs: number
   /** True if the agent killed it. */
   readonly wasKilled: boolean
+  /** True if it ended with its whole host, which says nothing about the program. */
+  readonly wasWithHost: boolean
 }
 
 const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6)} MB`
@@ -62,6 +64,7 @@ export class Running {
   #measured: { readonly cpuSeconds?: number; readonly atMs: number }
   #measuring: Promise<void> | undefined
   #isGone = false
+  #hasEndedWithHost = false
   #polls = 0
   /** The age at which the process was first found dead. */
   #missedAtMs: number | undefined
@@ -97,7 +100,10 @@ export class Running {
       if (machine.readEnding(started) && !machine.proc.isAlive(started.id)) this.#end()
     })
     void this.ended.then(unwatch)
-    if (this.#hasEnded()) this.#end()
+    if (!this.#hasEnded()) return
+    // In the same boot, as in a container, the sign is that its parent shell has ended with it and with the agent.
+    this.#hasEndedWithHost = started.id.bootId !== machine.proc.bootId || !machine.readEnding(started)
+    this.#end()
   }
 
   get pid(): number {
@@ -261,6 +267,7 @@ export class Running {
       ageMs,
       wallMs: this.#machine.wallMs() - Math.round(agoMs),
       wasKilled: killed !== undefined,
+      wasWithHost: this.#hasEndedWithHost,
     }
     this.#resolveEnded(this.exit)
   }

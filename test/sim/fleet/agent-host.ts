@@ -184,6 +184,7 @@ export class AgentHost {
     const { processes } = this.computer
     const exists = (pid: number): boolean => processes.has(pid)
     return {
+      bootId: '',
       exists,
       seemsAlive: exists,
       isAlive: ({ pid }) => exists(pid),
