@@ -131,7 +131,9 @@ describe.concurrent('a role with data', () => {
     await site.keeper('start', 'db-0')
     await site.until('shop/db', (one) => one.up && one.host === other)
     expect([await redis('get', 'key'), await redis('save')]).toEqual(['kept', 'OK'])
-    expect(await run('data', 'list')).toMatch(new RegExp(`${other} +in use.*${host} +left`, 's'))
+    expect(await run('data', 'list')).toMatch(
+      new RegExp(`${other} +in use.*${host} +left +its process is pinned to another host`, 's'),
+    )
     expect(await run('data', 'remove', 'db-0', '--host', host, '--yes')).toMatch(/^0 /)
     expect([existsSync(folderOn(host)), existsSync(folderOn(other))]).toEqual([false, true])
     await expect.poll(() => readdirSync(join(site.folder, host, 'data'))).toEqual([])

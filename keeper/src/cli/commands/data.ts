@@ -94,7 +94,7 @@ async function change(
 
 const notes: Readonly<Record<string, (folder: DataFolderView__Output) => string>> = {
   unused: ({ name }) => `no role uses it · keeper data remove ${name}`,
-  left: ({ name, host }) => `its process has moved · keeper data remove ${name} --host ${host}`,
+  left: ({ name, host }) => `its process is pinned to another host · keeper data remove ${name} --host ${host}`,
   missing: ({ name }) => `put it back, or keeper data move ${name} --help`,
 }
 

@@ -191,8 +191,8 @@ function whyNotWorking({ live, used, placed, health, status }: Row): string {
     ? `${health?.state === 'healthy' ? `${status.condition}: ` : ''}${status.reason}`
     : ofHealth
   // The health reason and the notes may contain each other. Only the longer text is kept.
-  if (reason === '' || notes.some((text) => text.includes(reason))) return notes.join(' · ')
-  return [reason, ...notes.filter((text) => !reason.includes(text))].join(' · ')
+  const news = reason.split(' · ').filter((part) => part !== '' && !notes.some((text) => text.includes(part)))
+  return [...news, ...notes.filter((text) => !news.some((part) => part.includes(text)))].join(' · ')
 }
 
 /** Returns CPU and memory use. It prefers the agent's figures, which are newer and include child processes. */

@@ -53,6 +53,12 @@ export function statusOf(evidence: Evidence): ProcessStatus {
   return { ...known, level, condition: worst.kind, reason: worst.text ?? worst.reason }
 }
 
+/** Adds the configs that it refuses or fails on, because they may cause a worse fault. A refusal may quote its config. */
+export function reasonWithRefusals({ level, condition, reason, faults }: ProcessStatus): string {
+  const refusals = faults.filter(({ kind }) => kind !== condition && (kind === 'failed' || kind === 'rejected'))
+  return level === 'wrong' ? [reason, ...refusals.map((one) => one.text ?? one.reason)].join(' · ') : reason
+}
+
 function expectedOf({ process, health, role, rows, nowMs }: Evidence): readonly ExpectedMetric[] {
   const reported = rows.find((row) => row.expected)?.expected
   if (reported || health.state !== 'healthy' || process.placement?.job) return reported ?? []
