@@ -149,13 +149,20 @@ function crashHealth(
     // A late program was killed `startMs` after its start, so the fault dates from that start.
     return state === 'running' ? undefined : reported('late', last, failingSinceWallMs - role.startMs)
   // A crash loop: the process has exited repeatedly or crashed before, and its last two exits were close together.
+  const isLoop = (restarts > 1 || wasCrashing) && isCrashLoop(run.exits, state === 'running' ? nowMs - sinceWallMs : 0)
+  return isLoop ? reported('crashing', last, failingSinceWallMs) : undefined
+}
+
+/** A process has clearly outlived its predecessor once it has run this many times as long. */
+export const OUTLIVED_FACTOR = 1.5
+
+/** True if the last two exits were close together, and a process that is up for `upMs` has not clearly outlived them. */
+export function isCrashLoop(exits: RunRecord['exits'], upMs: number): boolean {
+  const { wallMs = 0, ageMs = 0 } = exits.at(-1) ?? {}
+  const earlier = exits.at(-2)
   // The host's clock may have stepped back between them, but they are at least the last process's age apart.
-  const gapMs = Math.max(last.wallMs - (run.exits.at(-2)?.wallMs ?? 0), last.ageMs ?? 0)
-  const isLoop = (restarts > 1 || wasCrashing) && gapMs <= limits.crashLoopMs
-  // It has recovered once it has clearly outlived its previous run.
-  const hasRecovered =
-    state === 'running' && nowMs - sinceWallMs > Math.max(limits.crashLoopRecoveredMs, 1.5 * (last.ageMs ?? 0))
-  return isLoop && !hasRecovered ? reported('crashing', last, failingSinceWallMs) : undefined
+  const isClose = earlier !== undefined && Math.max(wallMs - earlier.wallMs, ageMs) <= limits.crashLoopMs
+  return isClose && upMs <= Math.max(limits.crashLoopRecoveredMs, OUTLIVED_FACTOR * ageMs)
 }
 
 function launchingHealth(process: Process, run: RunRecord, context: HealthContext): Health {

@@ -2,7 +2,7 @@
 
 import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
-import type { Health, Moment } from '../../model/health.js'
+import { type Health, type Moment, OUTLIVED_FACTOR } from '../../model/health.js'
 import type { Process } from '../../model/process.js'
 import { instanceOf, processKinds, readProcess, roleOf } from '../../model/process.js'
 import { readPaths, readRecord } from '../../model/read.js'
@@ -15,7 +15,6 @@ import { deployedPaths, readRole, readRoleNames, roleOfFile } from '../../model/
 import { causeOf } from '../../model/sentences.js'
 import type { Fault } from '../../model/status/fault.js'
 import { StatusReader } from '../../model/status/read.js'
-import { OUTLIVED_FACTOR } from '../../model/status/record-faults.js'
 import type { LiveRow } from '../../model/status/row.js'
 import { faultsOfRow, refusedFault } from '../../model/status/row-faults.js'
 import type { ProcessStatus } from '../../model/status/status.js'

@@ -1,7 +1,7 @@
 /** The faults of a process that the log shows. */
 
 import { limits } from '../../base/limits.js'
-import type { Health } from '../health.js'
+import { type Health, OUTLIVED_FACTOR } from '../health.js'
 import { jobFaultOf } from '../job.js'
 import { kindsByCause } from '../problems/list.js'
 import { currentRun, isFenced, keysCheckOf, type Process, roleOf } from '../process.js'
@@ -62,9 +62,6 @@ function loopSince(process: Process, failingSinceMs: number): number {
   const gapMs = second - first
   return gapMs > 3 * (third - second) && gapMs <= limits.crashLoopMs ? failingSinceMs + gapMs : failingSinceMs
 }
-
-/** A process has clearly outlived its predecessor once it has run this many times as long. */
-export const OUTLIVED_FACTOR = 1.5
 
 /** A kill for memory counts until the next process has clearly outlived it, because a slow leak is no crash loop. */
 function memoryKill({ process, nowMs }: Records): Fault | undefined {

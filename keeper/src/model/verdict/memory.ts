@@ -9,6 +9,7 @@ import type { LiveRow } from '../status/row.js'
 import { isCrash, isLoss } from '../timeline/folding.js'
 import type { OldProblems } from './harm.js'
 import { isServing } from './outcome.js'
+import { isNewWay, type Past, pastOf } from './past.js'
 import { type Facts, hasChange, OVERDUE_MS, runsNothing, type Sighting } from './types.js'
 
 /** One process at one look. */
@@ -37,6 +38,10 @@ export class Memory {
   /** True if it was sick at its first look already. */
   #isChronic = false
   #isUnrecovered = false
+  /** How it was when the change could first reach it. */
+  #past: Past | undefined
+  /** Its first failure since then: `familiar` if its older sickness may explain it. */
+  #relapse: 'none' | 'familiar' | 'new' = 'none'
   /** The time of a handover that had another cause. */
   #forgivenHandover: number | undefined
   /** The time of the last recorded failure that came before the change, or that the others have shared. */
@@ -90,7 +95,10 @@ export class Memory {
     const last = this.#last
     const isChanged = hasChange(look) && look.isConcerned
     if (!look.isReached) this.#excuseRecords(look)
+    if (!this.#past || !last?.isReached) this.#past = pastOf(look.process, look.health, look.reachedMs)
+    const past = this.#past
     this.#recallSickness(look, isChanged && this.#changedAt === undefined)
+    if (isChanged) this.#noteRelapse(look, past)
     if (isChanged) this.#changedAt ??= now
     if (!isChanged) this.#errorsBefore = row?.errors ?? 0
     const changedMs = now - (this.#changedAt ?? now)
@@ -118,6 +126,8 @@ export class Memory {
       harm,
       changedMs,
       wasSick: this.#before !== 'well',
+      hasRelapsed: this.#relapse === 'new' || (this.#relapse === 'familiar' && past.wasUp),
+      oldTrouble: past.trouble,
       isUnrecovered: this.#isUnrecovered,
       isNewcomer: this.#isNewcomer,
       wasSent: this.#wasSent,
@@ -171,6 +181,22 @@ export class Memory {
     if (health.state === 'healthy') this.#oldStart = undefined
     else if (run?.state === 'launching' && run.sinceWallMs < reachedMs) this.#oldStart = run.generation
     if (health.cause === 'late' && run && run.generation === this.#oldStart) this.#before = 'sick'
+  }
+
+  /** A process that was up, and then crashes as it never did before, gives evidence like one that was well. */
+  #noteRelapse(look: Look, past: Past): void {
+    if (this.#relapse !== 'none') return
+    const { health, process, reachedMs } = look
+    const hasExited = newExits(look, this.#last) > 0
+    const exit = pastOf(process, health, reachedMs).since[0] ?? (hasExited ? process.run?.exits.at(-1) : undefined)
+    // `crashing` outlasts its last exit, so it is no sign of a new failure.
+    const isFailing = health.state === 'unhealthy' && health.cause !== 'crashing'
+    if (!exit && !(isFailing && past.wasUp)) return
+    this.#relapse = exit && isNewWay(exit, past) ? 'new' : 'familiar'
+    if (this.#relapse !== 'new' || !past.wasUp || this.#before === 'well') return
+    this.#before = 'well'
+    this.#isChronic = false
+    this.#troubledAt = undefined
   }
 
   #time(look: Look, harm: Fault | undefined, hasExited: boolean, now: number): void {
@@ -281,7 +307,9 @@ function newExits({ process, health, reachedMs }: Look, last: Look | undefined):
   const run = currentRun(process)
   if (!run) return 0
   const sinceMs = run.failingSinceWallMs ?? 0
-  if (!last) return health.state !== 'healthy' && sinceMs >= reachedMs ? run.restarts : 0
+  if (!last && health.state === 'healthy') return 0
+  if (!last)
+    return sinceMs >= reachedMs ? run.restarts : Math.min(run.restarts, pastOf(process, health, reachedMs).since.length)
   const before = last.process.run
   return Math.max(0, run.restarts - (before?.generation === run.generation ? before.restarts : 0))
 }
@@ -298,13 +326,15 @@ function wasMute({ health, row, reachedMs, reachedAgoMs, process }: Look): boole
   return health.state === 'unknown' && health.sinceMs > 0 && sinceMs < reachedMs
 }
 
-function wasSickByRecords({ process: { placement, live }, health, presence, final, reachedMs, old }: Look): boolean {
+function wasSickByRecords({ process, health, presence, final, reachedMs, old }: Look): boolean {
+  const { placement, live } = process
   // Without an agent, only the last two ends show a crash loop. The last may have come between the change and this look.
   const isRecent = (endedMs = 0): boolean => endedMs < reachedMs && reachedMs - endedMs < limits.verdictCrashedMs
   const isSameProcess = final?.identity.incarnation === live?.identity.incarnation
   if (final && !isSameProcess && isLoss(final) && isRecent(final.endedWallMs) && !old.isCured(final)) return true
   const hasEndedSince = final !== undefined && !placement && isLoss(final) && final.endedWallMs >= reachedMs
   if (hasEndedSince && isRecent(final.lostBeforeWallMs) && !isRecent(old.wentBackMs)) return true
+  if (pastOf(process, health, reachedMs).isVictim) return false
   if (placement?.unhealthySinceMs !== undefined && (placement.wallMs >= reachedMs || health.state !== 'healthy'))
     return placement.unhealthySinceMs < reachedMs
   // An instance between two hosts is unhealthy, but its program is not.

@@ -71,7 +71,11 @@ export function settledOf(witness: Witness, circumstances: Circumstances): Settl
   return as('broken', isUnmet ? 'unmet' : 'no-metric', metrics.reason)
 }
 
-function whyUndecided({ health: { cause }, wasSick }: Witness): string {
+/** True if a fault from before the change explains why the process fails a wait. */
+export const clearsChange = ({ wasSick, hasRelapsed, hasMissedBefore, says }: Witness): boolean =>
+  (wasSick && !hasRelapsed) || (hasMissedBefore && says === 'well')
+
+function whyUndecided({ health: { cause, reason }, wasSick, oldTrouble }: Witness): string {
   if (cause === 'hung') return 'it hangs, and takes the change only by a restart'
-  return wasSick ? 'the change may still cure it; before the change' : 'it may still recover'
+  return wasSick && reason === oldTrouble ? 'the change may still cure it; before the change' : 'it may still recover'
 }

@@ -48,6 +48,10 @@ export interface Facts extends Sighting {
   readonly presence: 'here' | 'idle' | 'left' | 'crashed' | 'silent'
   readonly isStandby: boolean
   readonly wasSick: boolean
+  /** True if it was up when the change came and has failed since, or crashes in a new way. No older sickness clears that. */
+  readonly hasRelapsed: boolean
+  /** Why it was unhealthy before the change, if that is known. */
+  readonly oldTrouble: string | undefined
   /** True if it fell ill with the others, without the change, and has not been well since. Its failure is only a doubt. */
   readonly isUnrecovered: boolean
   /** True once the change was sent to it, and once it has shown that it got it. */

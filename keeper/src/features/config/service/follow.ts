@@ -8,7 +8,7 @@ import { instanceOf, roleOf } from '../../../model/process.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { isMajority } from '../../../model/verdict/goal.js'
 import { idleMetricsOf } from '../../../model/verdict/outcome.js'
-import type { Settled } from '../../../model/verdict/settled.js'
+import { clearsChange, type Settled } from '../../../model/verdict/settled.js'
 import { verdictOnWire } from '../../../model/verdict/trial.js'
 import { type Caller, type Sink, uint } from '../../../session/grpc/calls.js'
 import { type LedgerStatus, worse } from '../../../session/ledger-status.js'
@@ -291,7 +291,7 @@ function wireSettling({ unsettled, unknownRoles, unchecked, idleMetrics }: Progr
       instance: instanceOf(path),
       state,
       reason,
-      wasSick: witness.wasSick || (witness.hasMissedBefore && witness.says === 'well'),
+      wasSick: clearsChange(witness),
     }))
   return {
     unhealthy: inState('broken').length,

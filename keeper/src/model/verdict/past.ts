@@ -1,0 +1,62 @@
+/** Tells from the records how a process was when a change came, though it may have exited since. Pure. */
+
+import { type Health, isCrashLoop } from '../health.js'
+import { type Process, probeFaultOf } from '../process.js'
+import type { RunRecord } from '../records/deploy.js'
+import { causeOf } from '../sentences.js'
+
+type Exit = RunRecord['exits'][number]
+
+export interface Past {
+  /** True if its program was up, and passed its checks. It may still have counted as `crashing`. */
+  readonly wasUp: boolean
+  /** True if it had exited before, but was in no crash loop, and has crashed since. Its health then dates from the old exit. */
+  readonly isVictim: boolean
+  /** The exits that its agent has reported, before the change and since. The oldest first. */
+  readonly before: readonly Exit[]
+  readonly since: readonly Exit[]
+  /** Why it is unhealthy, if that reason is from before the change. */
+  readonly trouble: string | undefined
+}
+
+export function pastOf(process: Process, health: Health, changeMs: number): Past {
+  const { run, live } = process
+  const exits = exitsOf(run)
+  const before = exits.filter(({ wallMs }) => wallMs <= changeMs)
+  const since = exits.slice(before.length)
+  const upMs = ageAt(since[0], changeMs)
+  const upSinceMs = run ? (run.state === 'running' ? run.sinceWallMs : undefined) : live?.startedWallMs
+  const passesChecks = health.state === 'healthy' || (health.cause === 'crashing' && !probeFaultOf(process))
+  const isStillUp = passesChecks && upSinceMs !== undefined && upSinceMs < changeMs
+  const isOld = health.state === 'unhealthy' && health.sinceMs < changeMs && since.length === 0
+  return {
+    wasUp: isStillUp || upMs > 0,
+    isVictim: upMs > 0 && before.length > 0 && !isCrashLoop(before, upMs),
+    before,
+    since,
+    trouble: isOld ? health.reason : undefined,
+  }
+}
+
+/** The exits of all generations. A host's clock may be ahead, but the last exit came before the present state began. */
+function exitsOf(run: RunRecord | undefined): Exit[] {
+  if (!run) return []
+  const aheadMs = Math.max(0, (run.exits.at(-1)?.wallMs ?? 0) - run.sinceWallMs)
+  return run.exits.map((exit) => ({ ...exit, wallMs: exit.wallMs - aheadMs }))
+}
+
+/** How long the process that ended so had run at `atMs`. 0 if it began later, or was ended for its ill health. */
+function ageAt(exit: Exit | undefined, atMs: number): number {
+  const { kind } = causeOf(exit)
+  if (!exit || kind === 'late' || kind === 'unhealthy') return 0
+  return Math.max(0, atMs - (exit.wallMs - (exit.ageMs ?? 0)))
+}
+
+/** True if it crashed before the change, but never like this. */
+export const isNewWay = (exit: Exit, { before }: Past): boolean =>
+  before.length > 0 && !before.some((old) => wayOf(old) === wayOf(exit))
+
+function wayOf(exit: Exit): string {
+  const { kind, exitCode, signal } = causeOf(exit)
+  return [kind, exitCode, signal].join(' ')
+}

@@ -1,0 +1,48 @@
+/** What `--wait` and `keeper ps` say of a program under an agent that has ended before. */
+
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { test } from 'vitest'
+import { until } from '../harness/keeper-process.js'
+import { scene } from './files-scene.js'
+
+test.concurrent('a crashing program that served and dies of a change does not clear it', async ({ expect }) => {
+  const { site, base, change, crash, answer, eventually } = await scene(expect)
+  expect(await change({ text: 'one' }, { deploy: { ...base, signal: 'HUP' } })).toMatchObject({ code: 0 })
+  await crash()
+  await eventually(answer).toBe('one')
+  await crash()
+  await eventually(answer).toBe('one')
+  const { code, text } = await change({ text: 'fatal' })
+  expect([code, text]).toEqual([5, expect.stringContaining('exit code 3')])
+  expect(text).not.toMatch(/not to blame|sick before|before the change: exit code 3/)
+  await eventually(async () => (await site.keeper('ps')).stdout).toMatch(
+    /unhealthy .*it (failed on|refuses) shop\/app r\d+.*last exit/,
+  )
+})
+
+test.concurrent('an end with the host is no crash, and an end without the agent alone is one', async ({ expect }) => {
+  const { site, base, change, state, answer, eventually } = await scene(expect)
+  expect(await change({ text: 'one' }, { deploy: base })).toMatchObject({ code: 0 })
+  const restartsAfter = async (end: (saved) => void) => {
+    await site.killAgent('h1')
+    const saved = state()
+    end(saved)
+    await site.startAgent('h1')
+    await until('the next process', () => state().report.state === 'running' && state().report.pid !== saved.report.pid)
+    await eventually(answer).toBe('one')
+    return state().report.restarts
+  }
+  const killWithParent = ({ started }) => {
+    for (const { pid } of [started.parent, started.id]) process.kill(pid, 'SIGKILL')
+  }
+  // An init system signals each process before a reboot, and the parent records that.
+  const reboot = (saved) => {
+    process.kill(saved.started.id.pid, 'SIGTERM')
+    saved.started.id.bootId = 'an earlier boot'
+    writeFileSync(join(site.folder, 'h1/processes/shop,app,app-0/state.json'), JSON.stringify(saved))
+  }
+  expect([await restartsAfter(killWithParent), await restartsAfter(reboot)]).toEqual([0, 0])
+  await eventually(async () => (await site.keeper('ps')).stdout).toMatch(/app-0 .* healthy /)
+  expect(await restartsAfter(({ started }) => process.kill(started.id.pid, 'SIGKILL'))).toBe(1)
+})
