@@ -17,7 +17,11 @@ let cluster
 const ends = []
 
 const keeper = (...args) => keeperCommand(args, { KEEPER_ENDPOINTS: cluster.endpoints[0] })
-const json = async (...args) => JSON.parse((await keeper(...args, '--output', 'json')).stdout.split('\n')[0])
+async function json(...args) {
+  const { stdout, stderr } = await keeper(...args, '--output', 'json')
+  expect(stdout, stderr).not.toBe('')
+  return JSON.parse(stdout.split('\n')[0])
+}
 const identity = (instance) => ({
   cluster: 'push',
   role: 'room',
