@@ -2698,6 +2698,12 @@ function readCompare(reader: WireReader, end: number): Compare__Output {
 }
 
 function writeConfigChange(writer: WireWriter, message: ConfigChange): void {
+  if (message.lastRun != null) {
+    const before = writer.size
+    writeConfigChange(writer, message.lastRun)
+    writer.varint(writer.size - before)
+    writer.byte(122)
+  }
   if (message.shortSecrets) for (let at = message.shortSecrets.length - 1; at >= 0; at--) {
     const item = message.shortSecrets[at] as NonNullable<(typeof message.shortSecrets)[number]>
     writer.string(item)
@@ -2767,6 +2773,7 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
   let syntax = ''
   let isWayBack = false
   const shortSecrets: Mutable<ConfigChange__Output['shortSecrets']> = []
+  let lastRun: ConfigChange__Output['lastRun'] | undefined = null
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2784,11 +2791,12 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
       case 98: syntax = reader.string(); break
       case 104: isWayBack = reader.boolean(); break
       case 114: shortSecrets.push(reader.string()); break
+      case 122: lastRun = readConfigChange(reader, reader.inner(end)) as ConfigChange__Output['lastRun']; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly, syntax, isWayBack, shortSecrets } as ConfigChange__Output
+  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly, syntax, isWayBack, shortSecrets, lastRun } as ConfigChange__Output
 }
 
 function writeConfigSelectors(writer: WireWriter, message: ConfigSelectors): void {

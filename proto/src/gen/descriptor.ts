@@ -3952,6 +3952,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 14
+        },
+        "lastRun": {
+         "type": "ConfigChange",
+         "id": 15
         }
        }
       },

@@ -1,5 +1,6 @@
 // Original file: proto/keeper/v1/session.proto
 
+import type { ConfigChange as _keeper_v1_ConfigChange, ConfigChange__Output as _keeper_v1_ConfigChange__Output } from '../../keeper/v1/ConfigChange.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface ConfigChange {
@@ -17,6 +18,7 @@ export interface ConfigChange {
   'syntax'?: (string);
   'isWayBack'?: (boolean);
   'shortSecrets'?: (string)[];
+  'lastRun'?: (_keeper_v1_ConfigChange | null);
 }
 
 export interface ConfigChange__Output {
@@ -34,4 +36,5 @@ export interface ConfigChange__Output {
   'syntax': (string);
   'isWayBack': (boolean);
   'shortSecrets': (string)[];
+  'lastRun': (_keeper_v1_ConfigChange__Output | null);
 }
