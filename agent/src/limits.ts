@@ -8,6 +8,8 @@ export const limits = {
   steadyMs: 10_000,
   /** A process that has joined gets this long to call `run`. After that it counts as one that never does. */
   joinedMs: 2_000,
+  /** It gets this share of its role's `start` time, if the process before it has called `run`. */
+  runAwaitedShare: 0.75,
   /** The polling interval. Polling detects the exit of a process whose parent shell is gone. */
   pollMs: 250,
   /** Once in this many polls the agent checks that the pid was not reused, and that the log relay is alive. */

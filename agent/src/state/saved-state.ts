@@ -89,6 +89,8 @@ export interface Saved {
   sessions?: readonly string[]
   /** The last command whose process joined by itself, as JSON. */
   sdkCommand?: string
+  /** True if the last process that was up with the SDK had called `run`. */
+  hadLifecycle?: boolean
   /** True after `keeper agent stop`. */
   isStoppedHere?: boolean
   /** The generation of a job whose run has ended. */

@@ -139,6 +139,7 @@ export class ProcessWatch {
     if (started.hasLifecycle || !started.hasSdk || holder?.session !== saved.session || holder?.state === 'joined')
       return
     started.hasLifecycle = true
+    saved.hadLifecycle = true
     void file.save()
   }
 

@@ -129,9 +129,12 @@ async function whyNotUp(running: Running, saved: Saved): Promise<string | undefi
     if (holder && holder.session === saved.session) {
       saved.sdkCommand = command
       running.joinedAtMs ??= running.ageMs
-      // A process that has joined but never calls the SDK's `run` counts as up after a short wait.
-      const neverRuns = holder.state === 'joined' && running.ageMs - running.joinedAtMs >= limits.joinedMs
-      return holder.state === 'ready' || neverRuns ? undefined : ''
+      // A process that never calls the SDK's `run` is up after a wait, which is long if its predecessor has called it.
+      const patienceMs = saved.hadLifecycle ? order.startMs * limits.runAwaitedShare : 0
+      const hasWaited = running.ageMs >= Math.max(running.joinedAtMs + limits.joinedMs, patienceMs)
+      if (holder.state !== 'ready' && !(holder.state === 'joined' && hasWaited)) return ''
+      saved.hadLifecycle = holder.state === 'ready'
+      return undefined
     }
     // A new version that hangs before it joins must not pass for a program without the SDK.
     if (saved.sdkCommand === command) return 'it has not joined'
