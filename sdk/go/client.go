@@ -71,7 +71,7 @@ func Join(ctx context.Context, with ...Option) (*Client, error) {
 	k := newClient(resolved)
 	k.warnOfUndialable()
 	if err := k.join(ctx); err != nil {
-		_ = k.Close()
+		_ = k.close(exitSuccess)
 		return nil, err
 	}
 	return k, nil
@@ -173,7 +173,11 @@ func serve(ctx context.Context, service func(context.Context, *Client) error, wi
 		if k.Status().State == Fenced && errors.Is(err, ErrFenced) {
 			<-ctx.Done()
 		}
-		_ = k.Close()
+		how := exitSuccess
+		if err != nil && ctx.Err() == nil {
+			how = exitFailure
+		}
+		_ = k.close(how)
 	} else if errors.Is(err, ErrInvalidArgument) {
 		failure = 2
 	}
@@ -201,8 +205,11 @@ func logFailure(log *slog.Logger, message string, err error, attributes ...any) 
 // commands and holders of locks, and waits up to 3 s for each of them and for event handlers. Configs keep their last values.
 //
 // No goroutine of the SDK is left when Close returns. It may be called more than once, and its error is always nil.
-func (k *Client) Close() error {
+func (k *Client) Close() error { return k.close(exitUnknown) }
+
+func (k *Client) close(how exit) error {
 	k.closed.Do(func() {
+		k.configs.closeStart(how)
 		k.commands.admit(false)
 		k.life.end(nil)
 		k.life.runs.Wait(context.Background())
@@ -215,7 +222,6 @@ func (k *Client) Close() error {
 		holdersReturned := settle(&k.locks.working)
 		k.session.Close(ErrClosed, holdersReturned)
 		k.cancel(ErrClosed)
-		k.configs.closeAttempts()
 		settle(&k.configs.busy)
 		k.group.Wait(context.Background())
 		k.store.Close()

@@ -14,11 +14,12 @@ import (
 
 // changeSet is a push whose values are swapped in. It is acked when its callbacks have ended.
 type changeSet struct {
-	stream               *session.Stream // nil for the first call of OnValue and for takeBack, which answer no push
+	stream               *session.Stream // nil for the first call of OnValue and for a replacement, which answer no push
 	storeEpoch, revision uint64
 	values               map[*entry]uint64 // entry.swaps of each config when this set was swapped in
 	named                []*entry          // an ack covers the whole push; these configs are listed as exceptions
-	untried              []*entry          // the configs whose first value this is, and that had another in the last run
+	isReplacement        bool              // a start has chosen its values
+	then                 func()            // called when its callbacks have ended; may be nil
 	waiting              int               // listeners that have not finished
 	failure              string
 	givenUp              bool // a callback did not complete because the client ended
@@ -47,32 +48,27 @@ func (c *configs) done(set *changeSet, failure string) {
 		set.slow.Stop()
 	}
 	c.endTrial(set)
-	if len(set.untried) == 0 || set.failure != "" || set.givenUp {
-		c.ackOutcome(set)
-		return
+	c.ackOutcome(set)
+	if set.then != nil {
+		c.busy.Go(set.then)
 	}
-	if c.stream == set.stream {
-		c.ack(set.storeEpoch, set.revision, ackReceived, "", nil)
-	}
-	c.ackAfterFirstCalls(set)
 }
 
-// ackAfterFirstCalls waits for OnValue, which a service registers only after it has the values.
-func (c *configs) ackAfterFirstCalls(set *changeSet) {
-	time.AfterFunc(limits.FirstCall, func() {
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		if c.k.ctx.Err() != nil {
-			return
-		}
-		owed := c.owed()
-		isInCall := func(e *entry) bool { return e.state == ackReceived && e.isOpening() && owed[e.name] }
-		if slices.ContainsFunc(set.untried, isInCall) {
-			c.ackAfterFirstCalls(set)
-		} else {
-			c.ackOutcome(set)
-		}
-	})
+// record notes the outcome of the callbacks for the current value of a config.
+func (c *configs) record(e *entry, failure string) {
+	lacks := func(l *listener) bool { return !l.removed && l.completed.values == nil && l.watchers[0].name == e.name }
+	e.isLacking = (e.isLacking || failure != "" && e.isStarting()) && slices.ContainsFunc(c.listeners, lacks)
+	switch {
+	// Meanwhile the first call of an OnValue may have failed, or a newer value may have been rejected. That report stays.
+	case e.state == ackRejected:
+	case failure != "":
+		e.report(ackFailed, e.reasonOf(failure))
+	case e.state == ackFailed || e.takenBack != nil:
+	case e.isUntried:
+		e.awaitsStart = true
+	default:
+		e.report(ackApplied, "")
+	}
 }
 
 // ackOutcome reports a set as applied or failed.
@@ -80,7 +76,7 @@ func (c *configs) ackOutcome(set *changeSet) {
 	kept, replaced := set.split()
 	// No ack is sent if later sets replaced every value, or if the first call of OnValue succeeded.
 	// A set that was given up has neither applied nor failed.
-	if len(kept) == 0 || (set.stream == nil || set.givenUp) && set.failure == "" {
+	if len(kept) == 0 || (set.stream == nil && !set.isReplacement || set.givenUp) && set.failure == "" {
 		return
 	}
 	state, named := ackApplied, slices.Concat(set.named, replaced)
@@ -88,15 +84,16 @@ func (c *configs) ackOutcome(set *changeSet) {
 		state = ackFailed
 	}
 	for _, e := range kept {
-		// Meanwhile the first call of an OnValue may have failed, or a newer value may have been rejected. That report stays.
-		if e.state != ackRejected && (e.state != ackFailed || state == ackFailed) {
-			e.report(state, e.reasonOf(set.failure))
-		}
+		c.record(e, set.failure)
 		// The ack lists each config that is not applied, or needs a restart.
 		// After a reconnect it lists all configs, because the new stream did not send the push.
-		if (e.state != ackApplied || len(e.restartFor) > 0 || c.stream != set.stream) && !slices.Contains(named, e) {
+		if (e.state != ackApplied || len(e.restartFor) > 0 || c.stream != set.stream || c.openPushes[set.revision]) && !slices.Contains(named, e) {
 			named = append(named, e)
 		}
+	}
+	if set.isReplacement {
+		c.reportValues(kept)
+		return
 	}
 	c.ack(set.storeEpoch, set.revision, state, set.failure, named)
 }
@@ -255,16 +252,11 @@ func (c *configs) run(l *listener) {
 	for _, w := range l.changed {
 		names = append(names, w.name)
 	}
-	var first *attempt
-	// Only the first call of OnValue has seen no value.
-	if l.seen.values == nil {
-		e := c.entries[names[0]]
-		first = c.beginAttempt(e, e.held)
-	}
 	// starting is the config of an OnValue that has applied no value since the start.
 	var starting *entry
-	if e := c.entries[names[0]]; previous.values == nil && e.isOpening() {
-		starting = e
+	var first *firstCall
+	if e := c.entries[names[0]]; previous.values == nil && e.isStarting() {
+		starting, first = e, c.beginCallback(e)
 	}
 	ctx, cancel := context.WithCancelCause(c.k.ctx)
 	l.seen, l.cancel = l.own(next), cancel
@@ -286,7 +278,7 @@ func (c *configs) run(l *listener) {
 		cancel(nil)
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		c.endAttempt(first)
+		c.endCall(first)
 		failure := ""
 		switch {
 		case err == nil:
@@ -302,11 +294,8 @@ func (c *configs) run(l *listener) {
 		}
 		c.enqueue(func() {
 			isOvertaken := len(l.changedSince(l.seen, c.snapshot())) > 0
-			if !isOvertaken && !l.removed && !starting.hasFailedAtStart {
-				starting.hasFailedAtStart = true
-				if c.takeBack(starting, failure) {
-					failure = "" // The run for the last good value is queued, and the ledger has the reason.
-				}
+			if !isOvertaken && !l.removed && c.callFailed(starting, failure) {
+				failure = "" // The run for the earlier value is queued, and the ledger has the reason.
 			}
 			c.endRun(l, failure, false)
 		})

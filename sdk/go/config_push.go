@@ -5,9 +5,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"time"
-
-	"google.golang.org/protobuf/proto"
 
 	"example.com/keeper/internal/delta"
 	"example.com/keeper/internal/fault"
@@ -18,13 +15,6 @@ import (
 	"example.com/keeper/internal/startonly"
 )
 
-const (
-	ackReceived = pb.AckState_ACK_STATE_RECEIVED
-	ackApplied  = pb.AckState_ACK_STATE_APPLIED
-	ackRejected = pb.AckState_ACK_STATE_REJECTED
-	ackFailed   = pb.AckState_ACK_STATE_FAILED
-)
-
 // change is a new value of a config, or its removal.
 type change struct {
 	entry   *entry
@@ -32,8 +22,12 @@ type change struct {
 	removed bool
 	// startOnly has the rules for start-only keys that came with the value.
 	startOnly []string
-	// takenBack is set if value is the last good one, in place of another.
+	// lastRun is as in pb.ConfigChange.
+	lastRun *lastgood.Value
+	// takenBack is set if value is an earlier one, in place of the newest.
 	takenBack *takenBack
+	// isFromDisk says that no push has brought the newest value.
+	isFromDisk bool
 }
 
 func entriesOf(changes []*change) []*entry {
@@ -96,19 +90,26 @@ func (c *configs) apply(stream *session.Stream, push *pb.Push) {
 		c.ack(push.StoreEpoch, push.Revision, state, reason, stale)
 		return
 	}
-	changes, added := c.addWithheld(changes, c.forgiveIfMended(changes))
+	changes, added := c.addWithheld(changes)
 	c.offer(stream, push, changes, slices.Concat(added, stale))
 }
 
 // offer swaps the changes in if they pass. named are the configs that the ack must list.
 func (c *configs) offer(stream *session.Stream, push *pb.Push, changes []*change, named []*entry) {
-	if changes = c.withoutRefused(push, changes); len(changes) == 0 {
-		return
+	isMended := false
+	for _, sent := range changes {
+		c.inherit(sent)
+		isMended = c.forgiveIfMended(sent.entry, sent.value) || isMended
 	}
 	decoded := map[*watcher]any{}
 	var taken []*change
+	// The rest of a set that a start has taken back comes with the change that may mend it.
+	if isMended {
+		taken = c.dueSwaps(entriesOf(changes), decoded)
+		named = append(named, entriesOf(taken)...)
+	}
 	for _, sent := range changes {
-		one := c.orLastGood(sent, changes)
+		one := c.orEarlier(sent)
 		taken = append(taken, one)
 		err := c.check(one, decoded)
 		// After a lost stream nothing is swapped in, because the next hello may already have listed the current values.
@@ -135,18 +136,15 @@ func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err
 			stale = append(stale, e)
 			continue
 		}
-		// held is the value in use, and stored is the last good value from the disk.
-		base := cmp.Or(e.newest(), e.stored, new(lastgood.Value))
+		base := cmp.Or(e.claimed(), new(lastgood.Value))
 		whole, err := delta.Resolve(sent, push.Revision, base.Bytes)
 		if err != nil {
 			return nil, nil, err
 		}
-		value := &lastgood.Value{
-			Bytes: whole.Value, Hash: whole.Hash, Secret: whole.Secret, ShortSecrets: sent.ShortSecrets,
-			ClusterID: c.clusterID, StoreEpoch: push.StoreEpoch, Revision: whole.Revision,
-		}
+		value := c.valueOf(push, whole)
+		value.ShortSecrets = sent.ShortSecrets
 		if value.IsLater(e.newest()) {
-			changes = append(changes, &change{entry: e, value: value, removed: whole.Removed, startOnly: sent.StartOnly})
+			changes = append(changes, &change{entry: e, value: value, removed: whole.Removed, startOnly: sent.StartOnly, lastRun: c.valueOf(push, sent.LastRun)})
 		} else {
 			stale = append(stale, e)
 		}
@@ -154,15 +152,26 @@ func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err
 	return changes, stale, nil
 }
 
-// addWithheld adds each set, rejected or taken back, that shares a config with changes or forgiven.
+// valueOf returns the value of a change that is no delta, and nil for nil.
+func (c *configs) valueOf(push *pb.Push, whole *pb.ConfigChange) *lastgood.Value {
+	if whole == nil {
+		return nil
+	}
+	return &lastgood.Value{
+		Bytes: whole.Value, Hash: whole.Hash, Secret: whole.Secret, ShortSecrets: whole.ShortSecrets,
+		ClusterID: c.clusterID, StoreEpoch: push.StoreEpoch, Revision: whole.Revision,
+	}
+}
+
+// addWithheld adds each rejected set that shares a config with changes.
 // So a set is applied only as a whole.
-func (c *configs) addWithheld(changes []*change, forgiven []*entry) (all []*change, added []*entry) {
+func (c *configs) addWithheld(changes []*change) (all []*change, added []*entry) {
 	has := map[*entry]bool{}
 	for _, one := range changes {
 		has[one.entry] = true
 	}
 	c.withheld = slices.DeleteFunc(c.withheld, func(set []*change) bool {
-		if !slices.ContainsFunc(set, func(one *change) bool { return has[one.entry] || slices.Contains(forgiven, one.entry) }) {
+		if !slices.ContainsFunc(set, func(one *change) bool { return has[one.entry] }) {
 			return false
 		}
 		for _, one := range set {
@@ -172,8 +181,7 @@ func (c *configs) addWithheld(changes []*change, forgiven []*entry) (all []*chan
 		}
 		return true
 	})
-	others := c.takenBackWith(changes)
-	return append(changes, others...), append(added, entriesOf(others)...)
+	return changes, added
 }
 
 // dropWithheld takes the values of an entry out of the rejected sets.
@@ -197,8 +205,8 @@ func (c *configs) check(one *change, decoded map[*watcher]any) (err error) {
 	if known := cmp.Or(e.held, e.stored); known != nil && known.Hash == one.value.Hash {
 		return nil
 	}
-	if e.held == nil {
-		defer c.endAttempt(c.beginAttempt(e, one.value))
+	if e.held == nil && one.takenBack == nil && len(e.earlierThan(one.value)) > 0 {
+		defer c.endCall(c.beginCall(e, one.value))
 	}
 	for _, w := range e.watchers {
 		if decoded[w], err = c.validate(w, one.value); err != nil {
@@ -234,40 +242,54 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]a
 	set.values = map[*entry]uint64{}
 	for _, one := range changes {
 		e := one.entry
-		e.removed = one.removed
-		if one.removed {
-			// A removed config keeps its last value. If it has none in use yet, it takes the one from the disk.
-			if e.held == nil && e.stored != nil {
-				e.held, e.fromDisk = e.stored, true
-			}
-		} else {
-			if e.stored != nil && e.stored.Hash != one.value.Hash {
-				set.untried = append(set.untried, e)
-			}
-			if e.held == nil || e.held.Hash != one.value.Hash {
-				e.version++
-			}
-			e.noteStartOnly(one)
-			e.held, e.fromDisk = one.value, false
-		}
+		// Without a push, the rejection of a newer value stays.
+		staysRejected := set.isReplacement && e.state == ackRejected && (e.takenBack == nil || e.takenBack.state != ackRejected)
+		c.move(one)
 		for _, w := range e.watchers {
 			if value, has := decoded[w]; has {
 				w.value = value
 			}
 		}
-		e.stored = nil
 		e.swaps, e.running = e.swaps+1, 0
 		set.values[e] = e.swaps
-		e.arrival, e.takenBack = one, one.takenBack
-		e.report(ackReceived, "")
-		if one.takenBack != nil {
-			e.arrival, e.fromDisk = nil, true
-			e.report(ackFailed, one.takenBack.failure.reason)
+		switch {
+		case staysRejected:
+		case e.takenBack != nil:
+			e.report(e.takenBack.state, e.takenBack.reason)
+		default:
+			e.report(ackReceived, "")
+		}
+		if !set.isReplacement && (e.isUntried || e.takenBack != nil) {
+			c.openPushes[set.revision] = true
 		}
 	}
 	c.publish(slices.Collect(maps.Keys(set.values))...)
 	c.beginTrial(set)
 	c.notify(set)
+}
+
+// move makes the value of a change current.
+func (c *configs) move(one *change) {
+	e := one.entry
+	if e.removed = one.removed; one.removed {
+		// A removed config keeps its last value. If it has none in use yet, it takes the one from the disk.
+		c.holdStored(e)
+		e.takenBack, e.isUntried = nil, false
+		return
+	}
+	isFirst := e.held == nil
+	if !e.held.Equals(one.value) {
+		e.version++
+	}
+	e.noteStartOnly(one)
+	e.held, e.stored, e.fromDisk = one.value, nil, false
+	e.isPushed, e.startOnly = !one.isFromDisk, one.startOnly
+	e.noteSwap()
+	if c.takeBack(e, one.takenBack); isFirst {
+		c.opened(e)
+	} else {
+		c.pushed(e)
+	}
 }
 
 // noteStartOnly updates restartFor for a value that is about to replace the current one.
@@ -285,21 +307,11 @@ func (e *entry) noteStartOnly(next *change) {
 	}
 }
 
-// noteRun is called before the function of Run, which may read the start-only keys again.
-func (c *configs) noteRun() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for _, e := range c.entries {
-		e.uncertain = e.restartFor
-	}
-}
-
 // release drops what the configs hold for an entry that is no longer subscribed. Its last good value stays in the file.
 func (c *configs) release(e *entry) {
 	e.swaps++ // No ack follows for the sets that are still open.
 	e.leaveTrial()
 	c.dropWithheld(e)
-	delete(c.attempts.refused, e)
 	c.k.store.Change(limits.SaveDelay, func(state *lastgood.State) {
 		if !c.k.store.HasFile() {
 			delete(state.Configs, e.name)
@@ -309,69 +321,4 @@ func (c *configs) release(e *entry) {
 			return state.Configs[name] == nil && c.entries[name] == nil
 		})
 	})
-}
-
-// ack answers a push. entries are the configs that the ack lists explicitly.
-func (c *configs) ack(storeEpoch, revision uint64, state pb.AckState, reason string, entries []*entry) {
-	ack := &pb.Ack{StoreEpoch: storeEpoch, Revision: revision, State: state, Reason: reason, AtUnixMs: uint64(time.Now().UnixMilli())}
-	for _, e := range entries {
-		ack.Configs = append(ack.Configs, e.describe(cmp.Or(e.held, e.stored)))
-	}
-	// An ack covers its whole push, so it must list the configs that were refused while the rest went on.
-	for e := range c.attempts.refused {
-		if !slices.Contains(entries, e) {
-			ack.Configs = append(ack.Configs, e.describe(e.held))
-		}
-	}
-	fitReasons(ack.Configs)
-	c.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Acks{Acks: &pb.AckBatch{Acks: []*pb.Ack{ack}}}})
-}
-
-// fitReasons drops the reasons and shortens the lists of keys that would make a frame too large. A thousand configs can share one long reason.
-func fitReasons(configs []*pb.HeldConfig) {
-	total := 0
-	for _, held := range configs {
-		if total += proto.Size(held); total > limits.FrameOut/2 {
-			held.Reason = ""
-			if len(held.RestartFor) > 0 {
-				held.RestartFor = []string{""} // The empty pointer stands for the whole value.
-			}
-		}
-	}
-}
-
-// ackValue reports on a config outside a push.
-func (c *configs) ackValue(e *entry) {
-	c.ack(e.newest().StoreEpoch, e.newest().Revision, e.state, e.reason, []*entry{e})
-}
-
-func (e *entry) report(state pb.AckState, reason string) {
-	e.state, e.reason, e.at = state, reason, time.Now()
-}
-
-// describe builds the HeldConfig of a config: the version of value, which may be nil, and the last ack state.
-func (e *entry) describe(value *lastgood.Value) *pb.HeldConfig {
-	held := &pb.HeldConfig{Name: e.name, State: e.state, Reason: e.reason, RestartFor: e.restartFor, AtUnixMs: uint64(max(0, e.at.UnixMilli()))}
-	if e.takenBack != nil {
-		held.RunningRevision, held.RunningHash, value = e.held.Revision, e.held.Hash, e.newest()
-	}
-	if value != nil {
-		held.StoreEpoch, held.Revision, held.Hash = value.StoreEpoch, value.Revision, value.Hash
-	}
-	return held
-}
-
-// named describes the value that the process has, for a hello or a subscribe. It is nil if there is none to report.
-func (c *configs) named(e *entry) *pb.HeldConfig {
-	value := cmp.Or(e.newest(), e.stored)
-	if value == nil {
-		return nil
-	}
-	// A value from another keeper cluster is not reported. The exception is a deployed process whose value predates
-	// a restore from a snapshot.
-	_, isDeployed := c.k.settings.Identity.Labels["deployed"]
-	if value.ClusterID != c.clusterID && !(isDeployed && value.StoreEpoch < c.storeEpoch) {
-		return nil
-	}
-	return e.describe(value)
 }

@@ -1,9 +1,6 @@
 package keeper
 
 import (
-	"cmp"
-	"slices"
-
 	"example.com/keeper/internal/delta"
 	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/lastgood"
@@ -64,7 +61,8 @@ func (c *configs) forgetDropped() {
 	c.k.store.Read(func(state *lastgood.State) {
 		for name, e := range c.entries {
 			if state.Configs[name] == nil {
-				e.stored, e.saved, e.atOpening = nil, nil, nil
+				e.restore(nil)
+				e.stored, e.atOpening = nil, nil
 			}
 		}
 	})
@@ -91,23 +89,28 @@ func (c *configs) answer(result *pb.SubscribeResult) {
 		return nil
 	}
 	var current []*entry
+	isMended := false
 	for _, name := range result.Current {
-		if e := asked(name); e != nil && e.takenBack == nil && cmp.Or(e.held, e.stored) != nil {
-			confirmed := *cmp.Or(e.held, e.stored)
-			confirmed.ClusterID = c.clusterID
-			e.held, e.stored, e.fromDisk, e.removed = &confirmed, nil, false, false
-			current = append(current, e)
+		if e := asked(name); e != nil && e.claimed() != nil {
+			if c.holdStored(e); e.takenBack == nil {
+				confirmed := *e.held
+				confirmed.ClusterID = c.clusterID
+				e.held, e.fromDisk, e.removed = &confirmed, false, false
+			}
+			current, isMended = append(current, e), c.forgiveIfMended(e, e.newest()) || isMended
 		}
 	}
 	for _, name := range result.Absent {
 		if e := asked(name); e != nil {
 			e.removed = true
 			c.takeStored(e)
-			current = append(current, e)
+			current, isMended = append(current, e), c.forgiveIfMended(e, nil) || isMended
 		}
 	}
 	c.publish(current...)
-	c.forgiveIfSettled(slices.Concat(result.Current, result.Absent))
+	if isMended {
+		c.enqueue(func() { c.swapDue(nil) })
+	}
 	for _, refusal := range result.Refused {
 		e, err := asked(refusal.Name), fault.Of(refusal.Status)
 		if e == nil {

@@ -27,40 +27,42 @@ type configs struct {
 	current atomic.Pointer[Snapshot]
 	busy    work.Group // the queue and the callbacks
 
-	mu              sync.Mutex
-	entries         map[string]*entry
-	listeners       []*listener
-	queue           []func()
-	working         bool
-	stream          *session.Stream
-	offline         bool // every endpoint has failed since the last welcome
-	clusterID       string
-	storeEpoch      uint64
-	chunks          delta.Chunks
-	withheld        [][]*change // the sets that were rejected on this stream
-	attempts        attempts
+	mu         sync.Mutex
+	entries    map[string]*entry
+	listeners  []*listener
+	queue      []func()
+	working    bool
+	stream     *session.Stream
+	offline    bool // every endpoint has failed since the last welcome
+	clusterID  string
+	storeEpoch uint64
+	chunks     delta.Chunks
+	withheld   [][]*change // the sets that were rejected on this stream
+	start      start
+	// openPushes has the revisions of the pushes that wait for the start. The keeper would take the outcome of any other push
+	// of such a revision for their answer, so these acks say RECEIVED, and must list all their configs.
+	openPushes      map[uint64]bool
 	lastSubscribeID uint64
 	helloNames      []string // the subscriptions of the newest hello
 }
 
 // entry is one subscribed config.
 type entry struct {
-	name     string
-	watchers []*watcher
-	held     *lastgood.Value // the current value, which the process runs with
-	stored   *lastgood.Value // a last good value that has passed the validators; set only while held is nil
-	version  int             // grows each time that the content of held changes
-	swaps    uint64          // counts the change sets that included this config
-	fromDisk bool            // held is a last good value that no keeper has confirmed
-	removed  bool
-	// arrival is the change that brought held; nil for a last good value.
-	arrival   *change
+	name      string
+	watchers  []*watcher
+	held      *lastgood.Value // the current value, which the process runs with
+	stored    *lastgood.Value // a last good value that has passed the validators; set only while held is nil
+	version   int             // grows each time that the content of held changes
+	swaps     uint64          // counts the change sets that included this config
+	fromDisk  bool            // held is a last good value that no keeper has confirmed
+	removed   bool
+	isPushed  bool     // a push has brought the newest value
+	startOnly []string // the rules that came with it
 	takenBack *takenBack
-	// hasFailedAtStart says that a first call of OnValue has failed. Further failures are those of later pushes.
-	hasFailedAtStart bool
+	// storedInstead becomes takenBack when stored becomes current.
+	storedInstead *takenBack
 	proof
-	// goodHashAtStart is that of the last good value that an earlier run has left, or "".
-	goodHashAtStart string
+	startValues
 
 	// first is the value from before the first change that came with start-only rules. restartFor has the start-only keys
 	// in which held differs from it.
@@ -85,16 +87,25 @@ type entry struct {
 // newest returns the value that the keepers know the process to have, from which the order of pushes and their deltas count.
 func (e *entry) newest() *lastgood.Value {
 	if e.takenBack != nil {
-		return e.takenBack.change.value
+		return e.takenBack.newest
 	}
 	return e.held
 }
 
+// claimed returns newest, or else the last good value that a hello names.
+func (e *entry) claimed() *lastgood.Value {
+	if e.stored != nil && e.storedInstead != nil {
+		return e.storedInstead.newest
+	}
+	return cmp.Or(e.newest(), e.stored)
+}
+
 func (c *configs) init(k *Client) {
 	c.k, c.entries = k, map[string]*entry{}
-	c.attempts = attempts{suspects: k.store.ReadSuspects(), running: map[*attempt]bool{}, refused: map[*entry]bool{}}
+	c.openPushes = map[uint64]bool{}
 	c.current.Store(&Snapshot{map[*watcher]*loaded{}})
 	k.store.Read(func(state *lastgood.State) { c.clusterID = state.ClusterID })
+	c.initStart()
 }
 
 func (c *configs) snapshot() Snapshot { return *c.current.Load() }
@@ -187,10 +198,7 @@ func (c *configs) add(w *watcher) {
 				return
 			}
 			e = &entry{name: w.name}
-			c.k.store.Read(func(state *lastgood.State) { e.stored = state.Configs[w.name] })
-			if e.saved = e.stored; e.stored != nil {
-				e.goodHashAtStart = e.stored.Hash
-			}
+			c.load(e, w)
 		}
 		var err error
 		if value := cmp.Or(e.held, e.stored); value != nil {
@@ -230,11 +238,20 @@ func (c *configs) subscribe(e *entry) {
 	if old := c.entries[e.name]; old != nil && old != e {
 		frame.Cancel = frame.Names
 		c.dropWithheld(old)
+	} else if e.held != nil {
+		frame.Cancel = frame.Names // Only a new subscription takes its report.
 	}
 	c.entries[e.name] = e
-	// A last good value that has passed the validators is reported as applied.
+	// A last good value that has passed the validators is reported as applied, unless it has yet to pass a start.
 	if e.state == pb.AckState_ACK_STATE_UNSPECIFIED && e.stored != nil {
-		e.report(ackApplied, "")
+		switch {
+		case e.storedInstead != nil:
+			e.report(e.storedInstead.state, e.storedInstead.reason)
+		case e.isNew(e.stored):
+			e.report(ackReceived, "")
+		default:
+			e.report(ackApplied, "")
+		}
 	}
 	if held := c.named(e); held != nil {
 		frame.Held = []*pb.HeldConfig{held}
@@ -308,8 +325,18 @@ func (c *configs) publish(entries ...*entry) {
 // takeStored makes the last good value current, if the config has no value yet.
 func (c *configs) takeStored(e *entry) {
 	if e.held == nil && e.stored != nil {
-		e.held, e.stored, e.fromDisk = e.stored, nil, true
+		c.holdStored(e)
 		c.publish(e)
+	}
+}
+
+// holdStored is takeStored, without showing the value to readers.
+func (c *configs) holdStored(e *entry) {
+	if e.held == nil && e.stored != nil {
+		e.held, e.stored, e.fromDisk = e.stored, nil, true
+		c.takeBack(e, e.storedInstead)
+		c.opened(e)
+		e.awaitsStart = e.isUntried && e.takenBack == nil
 	}
 }
 

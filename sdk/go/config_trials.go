@@ -165,7 +165,13 @@ func (c *configs) owed() map[string]bool {
 
 // save makes value, which may be nil, the last good value of a config.
 func (c *configs) save(e *entry, value *lastgood.Value) {
-	e.saved = value
+	e.setGood(value)
+	c.store(e)
+}
+
+// store has the last good values of a config written.
+func (c *configs) store(e *entry) {
+	value := e.saved.WithEarlier(e.ran, e.started)
 	c.k.store.Change(limits.SaveDelay, func(state *lastgood.State) {
 		if state.Configs[e.name] = value; value == nil || !state.Owns(value) {
 			delete(state.Configs, e.name)

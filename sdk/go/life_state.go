@@ -95,10 +95,38 @@ func (l *life) enter(next state) {
 	l.state = next
 	l.update()
 	l.followHealth()
+	l.k.configs.follow(l.stage())
 	if !l.refuseSlot() && l.isPassing() {
 		l.reportPassing()
 	} else {
 		l.report()
+	}
+}
+
+func (l *life) stage() stage {
+	switch s := l.state.(type) {
+	case joined, retired:
+		return stageJoined
+	case starting:
+		return stageStarting
+	case active:
+		return stageActive
+	case standby:
+		if s.reason != "" && !l.takesSlots() {
+			return stageStarting
+		}
+	}
+	return stageIdle
+}
+
+// skipPause calls the function again at once, because it has other values. The less time passes, the surer they are what cures it.
+func (l *life) skipPause() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if s, ok := l.state.(standby); ok && s.retry != nil {
+		l.caller.failures--
+		l.state = standby{reason: s.reason}
+		l.changed.Fire()
 	}
 }
 
@@ -117,7 +145,7 @@ func (l *life) becomeStarting(g goal) {
 	// This also starts the holds.
 	l.enter(starting{working{r}})
 	r.returned = work.Start(func() error {
-		l.k.configs.noteRun()
+		l.k.configs.beforeRun()
 		return fn(inner, r)
 	})
 }

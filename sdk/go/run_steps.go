@@ -206,6 +206,7 @@ func (l *life) finish(r *Run, e ending) {
 	case !e.asked && err != nil:
 		retry := time.After(work.Doubled(limits.RestartFirst, c.failures, limits.RestartMax))
 		l.becomeStandby(c.failed(err), retry)
+		l.k.configs.runFailed(fault.ReasonOf(err), l.skipPause)
 	default:
 		l.becomeStandby("", nil)
 	}

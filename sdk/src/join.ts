@@ -106,7 +106,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
   })
   const goodChanged = store === noStore ? () => {} : () => saver.changed()
   const fill = fillOf(options)
-  const suspects = await store.suspects?.(options.version)
+  const startFile = options.program ? undefined : await store.startFile?.(options.version)
   const client: Client = new Client({
     takeUsage,
     captureProfile,
@@ -114,7 +114,8 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     transport,
     log,
     memory,
-    suspects: suspects && { ...suspects, write: (next) => (client.fencedOut ? undefined : suspects.write(next)) },
+    startFile,
+    runsAs: options.runsAs,
     fill: (version) => log.learn(fill?.(version) ?? version),
     shown: (error) => log.shown(error),
     goodChanged,

@@ -35,10 +35,14 @@ export const limits = {
   saveAfterMs: 100,
   /** For this long after a config's first value, an `initial` callback must complete before the value is good. */
   openingMs: 60_000,
-  /** A value that may not have caused the end of earlier starts is tried again this long after its refusal. */
-  retrySuspectAfterMs: 10_000,
-  /** How long the ack of a new value at a start waits for the service to register an `initial` callback. */
-  firstCallWithinMs: 100,
+  /** A process is up this long after `start` has returned, because a server reports a taken port only afterwards. */
+  upAfterStartMs: 1_000,
+  /** A process that does not call `run` is up this long after its first callbacks. */
+  upWithoutRunMs: 2_000,
+  /** A start waits this long, and twice the time of the last one, for the steps which that one took. */
+  routineSlackMs: 10_000,
+  /** The values that failed starts count against: two for each config. */
+  suspectsMax: 2_048,
   /** The longest that an `initial` callback waits for a write of the last-good file. */
   catchUpMsMax: 2_000,
   /** How many processes of one role on a host can get a numbered default name. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Suspect } from './core/attempts.js'
 import type { Memory } from './core/client-deps.js'
+import type { StartNotes } from './core/start/notes.js'
 import { join } from './join.js'
 import { Keeper } from './keeper.js'
 import { limits } from './limits.js'
@@ -16,8 +16,8 @@ const never = (): Promise<void> => new Promise(() => {})
 class Instance {
   readonly keepers = new MemoryKeeper()
   readonly runtime = Object.assign(new VirtualRuntime(), { defer: queueMicrotask })
-  /** Each content that the file of suspects has had. */
-  readonly notes: (readonly Suspect[])[] = []
+  /** Each content that the notes of its starts have had. */
+  readonly notes: StartNotes[] = []
   #file: Memory | undefined
 
   /** The values that a start without keepers would get. */
@@ -33,11 +33,12 @@ class Instance {
       this.#file = memory
     }
     const transport = memoryTransport((peer) => this.keepers.attach(peer), runtime.defer)
-    const suspects = async () => ({
-      found: this.notes.at(-1) ?? [],
-      write: (next: readonly Suspect[]) => void this.notes.push(next),
+    const startFile = async () => ({
+      found: this.notes.at(-1),
+      write: (next: StartNotes) => void this.notes.push(next),
+      release() {},
     })
-    const store = { load: async () => this.#file, save, suspects }
+    const store = { load: async () => this.#file, save, startFile }
     return new Keeper(await join(options, { runtime, transport, store }))
   }
 
@@ -191,7 +192,7 @@ describe('a callback that throws for the first values of a start', () => {
     })
     await instance.pass()
     expect(await ready).toEqual({ picky: [1, 1], other: [1, 1] })
-    expect([instance.saved, instance.notes.at(-1)]).toEqual([{ a: 1, b: 1 }, []])
+    expect([instance.saved, instance.notes.at(-1)?.suspects]).toEqual([{ a: 1, b: 1 }, []])
   })
 
   test('leaves the configs of another change set as they are', async () => {
@@ -213,28 +214,5 @@ describe('a callback that throws for the first values of a start', () => {
     b.onUpdate(() => Promise.reject(new Error('no')), { initial: true })
     await instance.pass()
     expect(b.value).toBe(2)
-  })
-})
-
-describe('the file of suspects', () => {
-  test('is not written at a first start, for a push, or for a value that no code of the service tries', async () => {
-    const instance = new Instance()
-    const keeper = await instance.restarted()
-    await keeper.config('push/a')
-    const b = await keeper.config('push/b')
-    b.onUpdate(never)
-    await instance.publish({ a: 3, b: 3 })
-    expect([b.value, instance.notes]).toEqual([3, []])
-  })
-
-  test('names a new value while its callback runs at a start, and no longer than the opening', async () => {
-    const instance = new Instance()
-    const keeper = await instance.restarted()
-    const a = await keeper.config('push/a')
-    a.onUpdate(never, { initial: true })
-    await instance.pass()
-    expect(instance.notes.at(-1)).toMatchObject([{ name: 'push/a', blame: 'suspected' }])
-    await instance.pass(limits.openingMs)
-    expect(instance.notes.at(-1)).toEqual([])
   })
 })

@@ -120,7 +120,12 @@ test('a change from an ended subscription is not taken for the first list of the
 
 test('the last good values of configs that were let go are bounded', () => {
   const nothing = () => {}
-  const configs = new ConfigSet({ isOwn: () => true, good: new Map(), subscriptionsChanged: nothing } as never)
+  const configs = new ConfigSet({
+    runtime: { monotonicMs: () => 0 },
+    isOwn: () => true,
+    good: new Map(),
+    subscriptionsChanged: nothing,
+  } as never)
   for (let at = 0; at <= limits.subscriptionsMax; at++) {
     const entry = configs.want(`push/c${at}`)
     entry.good = { name: entry.name } as never

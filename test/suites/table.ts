@@ -151,7 +151,7 @@ const table = {
   scenarios: {
     about: 'policies, crowds and sick keepers in virtual time',
     onlyComputes: true,
-    files: long('test/sim/{ailing,changes,crowd,files,fleet}/**/*'),
+    files: long('test/sim/{ailing,changes,crowd,files,fleet,starts}/**/*'),
   },
   fleet: {
     about: 'random worlds with all features, in virtual time',

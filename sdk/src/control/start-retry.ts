@@ -39,6 +39,14 @@ export class StartRetry {
     return reason === this.#firstReason ? reason : `${reason} (the first try: ${this.#firstReason})`
   }
 
+  /** Ends the pause, because `start` has other values. The less time passes, the surer they are what cures it. */
+  skip(): void {
+    if (!this.isPending) return
+    this.#failures--
+    this.cancel()
+    this.#onDue()
+  }
+
   /** Makes the next pause the shortest again. */
   succeeded(): void {
     this.#failures = 0

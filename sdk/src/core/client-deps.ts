@@ -10,9 +10,9 @@ import type { Runtime } from '../runtime.js'
 import type { CaptureProfile } from '../telemetry/profiler.js'
 import type { Usage } from '../telemetry/sampler.js'
 import type { Transport } from '../transport.js'
-import type { SuspectsFile } from './attempts.js'
-import type { ConfigVersion } from './config-version.js'
+import type { SavedVersion } from './config-version.js'
 import type { Fill } from './process-values.js'
+import type { RunsAs, StartFile } from './start/notes.js'
 
 /** Where the content of a last-good file came from. Files of releases up to 0.12.0 lack it. */
 export interface Origin {
@@ -28,7 +28,7 @@ export interface Origin {
 export interface Memory {
   readonly clusterId: string
   readonly endpoint: string | undefined
-  readonly good: ReadonlyMap<string, ConfigVersion>
+  readonly good: ReadonlyMap<string, SavedVersion>
   /** The discovery lists by role; absent if there are none. */
   readonly lists?: ReadonlyMap<string, RememberedPeers>
   /** Absent in files of earlier versions. */
@@ -46,7 +46,8 @@ export interface ClientDeps {
   readonly endpoints: readonly string[]
   readonly ttlMs: number
   readonly memory: Memory
-  readonly suspects?: SuspectsFile | undefined
+  readonly startFile?: StartFile | undefined
+  readonly runsAs?: RunsAs | undefined
   /** Fills in the values of the process. Default: every value stays as it is. */
   readonly fill?: Fill | undefined
   /** As `MaskingLogger.shown`. */

@@ -94,7 +94,8 @@ export class Client {
       runtime,
       log,
       good: memory.good,
-      suspects: deps.suspects,
+      startFile: deps.startFile,
+      runsAs: deps.runsAs,
       isOwn: (version) => this.#origin.isOwn(version),
       goodChanged,
       subscriptionsChanged,
@@ -125,6 +126,7 @@ export class Client {
       lease: this.session,
       holdingChanged: () => this.session.holdingChanged(),
       starting: () => this.configs.noteStart(),
+      start: this.configs.start,
       takeUsage: deps.takeUsage,
       captureProfile: deps.captureProfile,
       remembered: memory.lists ?? new Map(),
@@ -188,8 +190,9 @@ export class Client {
     const round = initialRound(entries)
     if (round.changes.size === 0) return
     const withValue = entries.filter((entry) => entry.held)
-    listener.enqueue(round, this.configs.attempted(round, this.applier.track(listener, withValue)))
-    const reopened = this.applier.trials.reopen(withValue)
+    const { swapper } = this.applier
+    listener.enqueue(round, this.configs.start.watch(listener, round, withValue, swapper.track(withValue)))
+    const reopened = swapper.trials.reopen(withValue)
     const call = (): void => this.#deps.runtime.defer(() => listener.drain())
     // The callback may end the process, so the file must lose the value first.
     if (this.#deps.catchUp) this.#deps.catchUp(reopened, call)
@@ -221,6 +224,7 @@ export class Client {
   #leave(reason: string): Promise<void> {
     const error = new KeeperClientError('E_STOPPED', 'this process left its keepers')
     this.#calls.close(error)
+    this.configs.start.close()
     this.#outbox.flush()
     this.configs.close(error)
     this.applier.close()
@@ -320,6 +324,7 @@ export class Client {
       : 'a newer process took this one’s place: it has the same cluster, role and instance'
     const error = new KeeperClientError(cause.code, why, cause.details, { cause })
     this.#fencedOut = true
+    this.configs.start.abandon()
     this.control.fenced(error)
     this.configs.disconnected()
     this.configs.failWaiting(error)

@@ -3,11 +3,12 @@ import { errorOfStatus, KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
-import { Attempts, type SuspectsFile } from './attempts.js'
-import { type ConfigVersion, withinFrame } from './config-version.js'
-import { Entry } from './entry.js'
+import { type ConfigVersion, mapEarlier, type SavedVersion, withinFrame } from './config-version.js'
+import { Entry, type Prepared, type TakenBack } from './entry.js'
 import type { Done, Listener, Round } from './listener.js'
 import type { Fill } from './process-values.js'
+import type { RunsAs, StartFile } from './start/notes.js'
+import { Start } from './start/start.js'
 import { runValidate, type Validate } from './validators.js'
 
 /** The keeper's response to subscriptions, in a Welcome or a SubscribeResult. */
@@ -20,8 +21,9 @@ export interface SubscribeOutcome {
 export interface ConfigSetDeps {
   readonly runtime: Runtime
   /** The values from the last-good file, as read when the process started. */
-  readonly good: ReadonlyMap<string, ConfigVersion>
-  readonly suspects?: SuspectsFile | undefined
+  readonly good: ReadonlyMap<string, SavedVersion>
+  readonly startFile?: StartFile | undefined
+  readonly runsAs?: RunsAs | undefined
   readonly log: Logger
   readonly fill?: Fill | undefined
   /** As `MaskingLogger.shown`. Default: the error itself. */
@@ -32,19 +34,43 @@ export interface ConfigSetDeps {
   goodChanged(): void
 }
 
+/** What the configs need of the `Swapper`. */
+export interface Swapping {
+  /** Swaps values in without a push. `done` gets the outcome of their callbacks. */
+  replace(swaps: readonly Prepared[], done?: Done): void
+  /** As `Acks.values`. */
+  report(entries: readonly Entry[]): void
+  /** Call it before a callback gets current values, so that `ready` waits. The result reports a failure. */
+  track(entries: readonly Entry[]): Done
+}
+
 /** The configs of one process: its subscriptions, their values, and their listeners. */
 export class ConfigSet {
-  readonly attempts: Attempts
+  readonly start: Start
   readonly #deps: ConfigSetDeps
   readonly #entries = new Map<string, Entry>()
   readonly #listeners = new Set<Listener>()
-  readonly #good: Map<string, ConfigVersion>
+  readonly #good: Map<string, SavedVersion>
+  #swapping: Swapping | undefined
   #isDisconnected = false
 
   constructor(deps: ConfigSetDeps) {
     this.#deps = deps
     this.#good = new Map(deps.good)
-    this.attempts = new Attempts(deps.runtime, deps.suspects)
+    this.start = new Start({
+      runtime: deps.runtime,
+      file: deps.startFile,
+      runsAs: deps.runsAs,
+      entries: () => this.entries().filter(({ onFed }) => !onFed),
+      hasCallbacks: () => this.#listeners.size > 0,
+      replace: (swaps, done) => this.#swapping?.replace(swaps, done),
+      report: (entries) => this.#swapping?.report(entries),
+      goodChanged: deps.goodChanged,
+    })
+  }
+
+  connect(swapping: Swapping): void {
+    this.#swapping = swapping
   }
 
   /** A version as the program gets it. Throws E_REJECTED if it names a value that the process lacks. */
@@ -95,7 +121,8 @@ export class ConfigSet {
   /** Drops a reference to a config, and unsubscribes at the last one. */
   unsubscribe(entry: Entry): void {
     if (--entry.wanted > 0 || this.#entries.get(entry.name) !== entry) return
-    if (entry.good && this.#deps.isOwn(entry.good)) this.#keepUnwanted(entry.good)
+    const { saved } = entry
+    if (saved && this.#deps.isOwn(saved)) this.#keepUnwanted(saved)
     this.#entries.delete(entry.name)
     this.#deps.subscriptionsChanged()
   }
@@ -120,11 +147,15 @@ export class ConfigSet {
     return false
   }
 
+  /** Whether any callback has completed no call for a config, as `Listener.lacks`. */
+  isLacking(name: string): boolean {
+    return [...this.#listeners].some((listener) => listener.lacks(name))
+  }
+
   /** Aborts and removes all listeners, and fails the calls that wait for a value. */
   close(reason: KeeperClientError): void {
     for (const listener of this.#listeners) listener.close(reason)
     this.#listeners.clear()
-    this.attempts.close()
     this.failWaiting(reason)
   }
 
@@ -155,16 +186,20 @@ export class ConfigSet {
   }
 
   /** The values for the last-good file. It keeps the configs of earlier runs that this run has not requested. */
-  goodValues(): ConfigVersion[] {
+  goodValues(): SavedVersion[] {
     const values = new Map(this.#good)
-    for (const { name, good } of this.#entries.values()) if (good) values.set(name, good)
+    for (const { name, saved } of this.#entries.values()) if (saved) values.set(name, saved)
     return [...values.values()].filter(this.#deps.isOwn).slice(-limits.subscriptionsMax)
   }
 
   /** Drops the last good values, because they are of another keeper cluster. Values in use stay until a push. */
   forgetGood(): void {
     this.#good.clear()
-    for (const entry of this.#entries.values()) if (!entry.held) entry.good = undefined
+    for (const entry of this.#entries.values()) {
+      const { good, held } = entry
+      entry.restore(undefined)
+      entry.good = held && good
+    }
   }
 
   /** The newest revision the process runs with, or would start with; undefined when there is none. */
@@ -194,35 +229,40 @@ export class ConfigSet {
   adoptGood(entry: Entry): boolean {
     const good = entry.held ? undefined : entry.acceptableGood()
     if (!good) return entry.held !== undefined
-    entry.held = good
+    const { held, takenBack } = this.start.choose(entry, good)
+    entry.held = held
     entry.from = 'last-good'
-    entry.report('applied', '', this.#deps.runtime.wallMs())
+    entry.takenBack = takenBack
+    if (!entry.onFed) this.start.opened([entry])
+    entry.awaitsStart = entry.isUntried && !takenBack
+    entry.report(entry.isUntried ? 'received' : 'applied', '', this.#deps.runtime.wallMs())
+    this.takeBack(entry, takenBack)
     entry.onFed?.()
     entry.wake()
-    this.deliver({ revision: good.revision, changes: new Map([[entry.name, firstValue(good)]]) })
+    this.deliver(initialRound([entry]), () => this.#swapping?.track([entry]) ?? this.#warn)
     return true
   }
 
-  /** Passes each listener its part of `round`. `add` supplies the completion callback for each listener that runs. */
-  deliver(round: Round, add: (listener: Listener) => Done = () => this.#warn): void {
-    for (const listener of [...this.#listeners]) {
-      const part = listener.concerns(round)
-      if (part) listener.offer(part, this.attempted(part, add(listener)))
-    }
+  /** Records whether `entry.held` stands in for a newer value. */
+  takeBack(entry: Entry, takenBack: TakenBack | undefined): void {
+    entry.takenBack = takenBack
+    if (!takenBack) return
+    const { newest, started, state, reason } = takenBack
+    entry.from = 'last-good'
+    entry.report(state, reason, this.#deps.runtime.wallMs())
+    entry.setGood(entry.ran)
+    this.#deps.goodChanged()
+    const what = `keeper: starts with r${started.revision} of ${entry.name}, because r${newest.revision} has failed`
+    this.#deps.log.warn({ config: entry.name, ...(reason && { reason }) }, reason ? `${what}: ${reason}` : what)
   }
 
-  /** Begins the attempt of the first values in `round`. Returns `done`, which then also ends that attempt. */
-  attempted(round: Round, done: Done): Done {
-    const first: [Entry, ConfigVersion][] = []
-    for (const [name, { previous }] of round.changes) {
-      const entry = previous === undefined ? this.#entries.get(name) : undefined
-      if (entry?.held) first.push([entry, entry.held])
-    }
-    if (first.length === 0) return done
-    const end = this.attempts.begin(first)
-    return (outcome) => {
-      end()
-      done(outcome)
+  /** Passes each listener its part of `round`. `add` supplies the completion callback for each listener that runs. */
+  deliver(round: Round, add: () => Done = () => this.#warn): void {
+    for (const listener of [...this.#listeners]) {
+      const part = listener.concerns(round)
+      if (!part) continue
+      const entries = [...part.changes.keys()].flatMap((name) => this.#entries.get(name) ?? [])
+      listener.offer(part, this.start.watch(listener, part, entries, add()))
     }
   }
 
@@ -248,10 +288,17 @@ export class ConfigSet {
     return entry
   }
 
-  #filledGood(name: string): ConfigVersion | undefined {
-    const good = this.#good.get(name)
+  #filledGood(name: string): SavedVersion | undefined {
+    const saved = this.#good.get(name)
+    const good = saved && this.#filled(saved)
+    return (
+      good && mapEarlier({ ...saved, ...good }, (one) => (this.start.usesEarlierValues ? this.#filled(one) : undefined))
+    )
+  }
+
+  #filled(version: ConfigVersion): ConfigVersion | undefined {
     try {
-      return good && this.fill(good)
+      return this.fill(version)
     } catch {
       return undefined
     }

@@ -24,6 +24,25 @@ export interface ConfigVersion {
   readonly isWayBack?: boolean
 }
 
+/** A last good value, with the values on which a start can fall back. */
+export interface SavedVersion extends ConfigVersion {
+  /** The last value that was in use with all its keys while the process was up. Default: this one. */
+  readonly ran?: ConfigVersion | undefined
+  /** The last value with which the process came up. Default: `ran`. */
+  readonly started?: ConfigVersion | undefined
+}
+
+export const withoutEarlier = ({ ran: _ran, started: _started, ...good }: SavedVersion): ConfigVersion => good
+
+/** Replaces or drops the earlier values. */
+export function mapEarlier(
+  saved: SavedVersion,
+  map: (earlier: ConfigVersion) => ConfigVersion | undefined,
+): SavedVersion {
+  const { ran, started } = saved
+  return ran || started ? { ...saved, ran: ran && map(ran), started: started && map(started) } : saved
+}
+
 /** The state that the process last reported for a config. */
 export type Reported = 'received' | 'applied' | 'rejected' | 'failed'
 

@@ -6,7 +6,14 @@ import {
   startOnlyChanges,
 } from '@keeper/proto/wire'
 import type { KeeperClientError } from '../errors.js'
-import { type ConfigVersion, heldConfig, type Position, type Reported } from './config-version.js'
+import {
+  type ConfigVersion,
+  heldConfig,
+  type Position,
+  type Reported,
+  type SavedVersion,
+  withoutEarlier,
+} from './config-version.js'
 import { Validators } from './validators.js'
 
 export interface Waiter {
@@ -14,17 +21,33 @@ export interface Waiter {
   reject(error: KeeperClientError): void
 }
 
-/** The failure of a callback at a start. The values that were taken back together share one. */
-export interface StartFailure {
+/** What the process reports of a value that it does not start with. */
+export interface Refusal {
+  readonly state: Exclude<Reported, 'applied'>
   readonly reason: string
 }
 
-/** A value that a start has replaced by the last good one. No file has it, so the next start tries it again. */
-interface TakenBack {
-  readonly version: ConfigVersion
-  readonly change: ConfigChange__Output
-  readonly failure: StartFailure
+/** Says that the process starts with an earlier value, in place of the newest one. */
+export interface TakenBack extends Refusal {
+  readonly newest: ConfigVersion
+  readonly started: ConfigVersion
 }
+
+/** One validated change of a subscribed config. `held` is the new value, or undefined if the config was removed. */
+export interface Prepared {
+  readonly entry: Entry
+  readonly held: ConfigVersion | undefined
+  /** The change came with an earlier push, and was withheld or taken back until this one. */
+  readonly late: boolean
+  /** Absent if no push has brought the newest value. */
+  readonly change?: ConfigChange__Output | undefined
+  readonly takenBack?: TakenBack | undefined
+  /** All keys count as start-only. */
+  readonly needsRestart?: boolean
+}
+
+/** Stands for no value in `HeldConfig.running_hash`. */
+const noValue = { revision: 0, hash: '-' } as const
 
 let nextSubscription = 1
 
@@ -41,15 +64,23 @@ export class Entry {
   refusal: KeeperClientError | undefined
   /** The value that the process runs with. */
   held: ConfigVersion | undefined
-  /** The change that brought `held`; undefined for a last good value. */
+  /** The change that brought `newest`; undefined for a last good value. */
   change: ConfigChange__Output | undefined
   takenBack: TakenBack | undefined
-  /** A callback has failed for its first value. Its further failures are those of later pushes. */
-  hasFailedAtStart = false
-  /** The value for the last-good file: the last one whose callbacks completed. See `Trials`. */
+  /** The value for a start without keepers: the last one whose callbacks completed. See `Trials`. */
   good: ConfigVersion | undefined
-  /** The hash of the last good value that an earlier run has left. See `Attempts`. */
-  readonly goodHashAtStart: string | undefined
+  /** As `SavedVersion.ran`. */
+  ran: ConfigVersion | undefined
+  /** As `SavedVersion.started`. */
+  started: ConfigVersion | undefined
+  /** The process has begun with a value that it has never run, and is not up yet. */
+  isUntried = false
+  /** The callbacks of `held` have completed, so it is applied when the process is up. */
+  awaitsStart = false
+  /** A callback has failed for every value since the start. */
+  isLacking = false
+  /** The state in the last hello or subscription. */
+  claimed: Reported | undefined
   from: 'live' | 'last-good' = 'last-good'
   /** The config no longer exists, and `held` is its last value. */
   removed = false
@@ -73,16 +104,91 @@ export class Entry {
   #first: ConfigVersion | undefined
   /** The keys that differed at a `start`. The program may have read either value, so none is known to be in use. */
   #uncertain: readonly string[] = []
+  /** The value that becomes `started` when the process serves. */
+  #startsWith: ConfigVersion | undefined
+  /** What an earlier run has left. */
+  #saved: SavedVersion | undefined
 
-  constructor(name: string, good: ConfigVersion | undefined) {
+  constructor(name: string, saved: SavedVersion | undefined) {
     this.name = name
+    this.restore(saved)
+  }
+
+  /** The content of the last-good file. */
+  get saved(): SavedVersion | undefined {
+    const { good, ran, started } = this
+    if (!good || this.onFed) return good
+    return {
+      ...good,
+      ...(ran && ran.hash !== good.hash && { ran }),
+      ...(started && started.hash !== ran?.hash && { started }),
+    }
+  }
+
+  /** Takes the values of an earlier run. */
+  restore(saved: SavedVersion | undefined): void {
+    this.#saved = saved
+    this.#startsWith = undefined
+    this.good = saved && withoutEarlier(saved)
+    this.ran = saved?.ran ?? this.good
+    this.started = saved?.started ?? this.ran
+  }
+
+  /** Records the value whose callbacks have completed last. */
+  setGood(good: ConfigVersion | undefined): void {
+    this.good = this.takenBack ? this.ran : good
+    if (!this.good || (!this.isUntried && this.restartFor.length === 0)) this.ran = this.good
+    this.started = this.ran && (this.started ?? this.ran)
+  }
+
+  /** The values that a start can use in place of `value`, newest first. */
+  earlierThan(value: ConfigVersion): ConfigVersion[] {
+    const { ran, started } = this
+    if (!ran || !started || this.onFed) return []
+    return (ran.hash === started.hash ? [ran] : [ran, started]).filter(({ hash }) => hash !== value.hash)
+  }
+
+  /** The process starts with `held`. */
+  beginStart(): void {
+    this.#startsWith = this.held
+    this.noteUntried()
+  }
+
+  noteUntried(): void {
+    this.isUntried = this.#isNew(this.newest)
+  }
+
+  /** Call it when `held` has changed. Parts of the start may have read either value, so it proves neither. */
+  noteSwap(): void {
+    if (this.#startsWith?.hash !== this.held?.hash) this.#startsWith = undefined
+    this.awaitsStart = false
+  }
+
+  /** The process is up. A standby proves no start, because it has not called `start`. */
+  endStart(isServing: boolean): void {
+    if (isServing && !this.isLacking) this.started = this.#startsWith ?? this.started
+    if (isServing) this.#startsWith = undefined
+    this.isUntried = false
+    this.awaitsStart = false
+    if (this.good?.hash === this.held?.hash) this.setGood(this.good)
+  }
+
+  /** Undoes `endStart`, unless a push has come since. */
+  resumeStart(): void {
+    const { good, held } = this
+    if (!this.#saved || this.started?.hash !== held?.hash) return
+    this.restore(this.#saved)
     this.good = good
-    this.goodHashAtStart = good?.hash
+    this.beginStart()
+  }
+
+  #isNew(value: ConfigVersion | undefined): boolean {
+    return this.ran !== undefined && this.ran.hash !== value?.hash
   }
 
   /** The value that the keepers know the process to have, from which the order of pushes and their deltas count. */
   get newest(): ConfigVersion | undefined {
-    return this.takenBack?.version ?? this.held
+    return this.takenBack?.newest ?? this.held
   }
 
   /** Throws E_REJECTED when a validator refuses `value`. */
@@ -92,12 +198,15 @@ export class Entry {
 
   /** The last good value, if all current validators accept it. */
   acceptableGood(): ConfigVersion | undefined {
-    if (!this.good) return undefined
+    return this.good && this.accepts(this.good) ? this.good : undefined
+  }
+
+  accepts({ value }: ConfigVersion): boolean {
     try {
-      this.validate(this.good.value)
-      return this.good
+      this.validate(value)
+      return true
     } catch {
-      return undefined
+      return false
     }
   }
 
@@ -132,22 +241,24 @@ export class Entry {
    * another keeper cluster is not reported, because its revision means nothing to these keepers.
    */
   claim(nowMs: number, isOfThisCluster: (held: ConfigVersion) => boolean): HeldConfig | undefined {
+    this.claimed = this.reported
     if (this.newest) return isOfThisCluster(this.newest) ? this.asHeld() : undefined
     const good = this.acceptableGood()
-    // Another program has not applied a value that a `Feed` has yet to deliver.
-    const state = this.onFed ? 'received' : 'applied'
+    // Another program has not applied a value that a `Feed` has yet to deliver, nor this one a value that is new to its start.
+    const state = this.onFed || this.#isNew(good) ? 'received' : 'applied'
+    this.claimed = state
     return good && isOfThisCluster(good) ? heldConfig(this.name, good, state, '', nowMs) : undefined
   }
 
   asHeld(): HeldConfig {
     const held = heldConfig(this.name, this.newest, this.reported, this.reason, this.reportedAtMs)
     const { taken, restartFor } = this
-    const running = this.takenBack ? this.held : this.running
+    const running = this.isLacking ? noValue : (this.takenBack?.started ?? this.running)
     return {
       ...held,
       ...(running && { runningRevision: running.revision, runningHash: running.hash }),
       ...(taken !== '' && { taken }),
-      ...(restartFor.length > 0 && { restartFor: [...restartFor] }),
+      ...(restartFor.length > 0 && !this.takenBack && { restartFor: [...restartFor] }),
     }
   }
 

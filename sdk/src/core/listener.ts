@@ -67,10 +67,11 @@ export class Listener {
     return [this.#unfinished, this.#running?.round, this.#pending?.round].some((round) => round?.changes.has(name))
   }
 
-  /** Whether the last run threw for this revision of a config, and no run has completed for that config. */
-  hasFailedFirst(name: string, revision: number | undefined): boolean {
-    const change = this.#state === 'open' ? this.#unfinished?.changes.get(name) : undefined
-    return change !== undefined && change.previous === undefined && change.revision === revision
+  /** Whether the callback has been offered the first value of a config, and has completed no call for that config. */
+  lacks(name: string): boolean {
+    if (this.#state !== 'open') return false
+    const changes = [this.#unfinished, this.#running?.round, this.#pending?.round].map((one) => one?.changes.get(name))
+    return changes.some((change) => change !== undefined && change.previous === undefined)
   }
 
   /** Runs the callback now, or after the run in progress. */

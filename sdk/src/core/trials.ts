@@ -76,11 +76,6 @@ export class Trials {
     return [...trial.entries].map(({ name }) => name)
   }
 
-  /** Whether the service is still starting with this config. */
-  isOpening(entry: Entry): boolean {
-    return this.#openingOf(entry) !== undefined
-  }
-
   #openingOf(entry: Entry): Opening | undefined {
     const opening = entry.onFed ? undefined : this.#openings.get(entry)
     return opening && this.#deps.runtime.monotonicMs() < opening.endsAtMs ? opening : undefined
@@ -127,7 +122,7 @@ export class Trials {
 
   #setGood(entry: Entry, good: ConfigVersion | undefined): void {
     if (entry.good === good) return
-    entry.good = good
+    entry.setGood(good)
     this.#deps.goodChanged()
   }
 }

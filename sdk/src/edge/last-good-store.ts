@@ -3,9 +3,9 @@ import { type FileHandle, mkdir, open, readFile, rename, rm, stat } from 'node:f
 import { dirname, join } from 'node:path'
 import type { RememberedPeers } from '../control/peer-list.js'
 import type { RolePolicy } from '../control/role-policy.js'
-import type { SuspectsFile } from '../core/attempts.js'
 import type { Memory, Origin } from '../core/client-deps.js'
-import type { ConfigVersion } from '../core/config-version.js'
+import { type ConfigVersion, mapEarlier, type SavedVersion } from '../core/config-version.js'
+import type { StartFile } from '../core/start/notes.js'
 import { hashOf, parseValue } from '../core/values.js'
 import { codeOf, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
@@ -14,7 +14,7 @@ import type { ProgramMemory } from '../program-link.js'
 import { isSealed, type LastGoodKey, openText, sealText } from './last-good-seal.js'
 import { platform, syncFile } from './platform.js'
 import { programMemory } from './program-memory.js'
-import { openSuspects } from './suspects-file.js'
+import { openStartFile } from './start-file.js'
 
 /** Where a process' last good values are kept between its runs. */
 export interface LastGoodStore {
@@ -22,8 +22,8 @@ export interface LastGoodStore {
   load(): Promise<Memory | undefined>
   /** Saves atomically, and resolves when the data is durable. */
   save(memory: Memory): Promise<void>
-  /** Opens the suspects of this version of the program. Never throws. */
-  suspects?(version: string): Promise<SuspectsFile>
+  /** Opens the notes on the starts of this version of the program. Never throws. */
+  startFile?(version: string): Promise<StartFile>
   readonly program?: ProgramMemory
 }
 
@@ -41,7 +41,7 @@ export interface FileIdentity {
  */
 export function fileStore(folder: string, identity: FileIdentity, log: Logger, key?: LastGoodKey): LastGoodStore {
   const file = join(folder, fileName(identity))
-  const suspectsFile = `${file}.suspects`
+  const notesFile = `${file}.start`
   const warned = new Set<string>()
   return {
     program: programMemory({
@@ -49,12 +49,15 @@ export function fileStore(folder: string, identity: FileIdentity, log: Logger, k
       save: (text) => saveFile(`${file}.program`, key ? sealText(text, key) : text),
       isSealed: key !== undefined,
     }),
-    suspects: (version) =>
-      openSuspects(suspectsFile, (decode) => loadFile(suspectsFile, decode, log, key), version, log),
+    startFile: (version) => openStartFile(notesFile, (decode) => loadFile(notesFile, decode, log, key), version, log),
     load: () => loadFile(file, decodeMemory, log, key),
     async save(memory) {
-      const text = key ? sealText(encodeMemory(memory), key) : encodeMemory(withoutSecrets(memory, log, warned))
-      await saveFile(file, text)
+      const encode = (some: Memory): string =>
+        key ? sealText(encodeMemory(some), key) : encodeMemory(withoutSecrets(some, log, warned))
+      const text = encode(memory)
+      // The earlier values must not make the file too large to be read.
+      const fits = Buffer.byteLength(text) <= limits.lastGoodFileBytesMax
+      await saveFile(file, fits ? text : encode(withEarlier(memory, () => false)))
     },
   }
 }
@@ -68,7 +71,14 @@ function withoutSecrets(memory: Memory, log: Logger, warned: Set<string>): Memor
       { configs: fresh },
       `keeper: the last good value of ${fresh.join(', ')} holds secrets and is not kept: set KEEPER_LAST_GOOD_KEY`,
     )
-  return { ...memory, good: new Map([...memory.good].filter(([, { secret }]) => !secret)) }
+  const good = new Map([...memory.good].filter(([, { secret }]) => !secret))
+  return withEarlier({ ...memory, good }, ({ secret }) => !secret)
+}
+
+/** Keeps the earlier values that pass. */
+function withEarlier(memory: Memory, passes: (earlier: ConfigVersion) => boolean): Memory {
+  const kept = (saved: SavedVersion): SavedVersion => mapEarlier(saved, (one) => (passes(one) ? one : undefined))
+  return { ...memory, good: new Map([...memory.good].map(([name, saved]) => [name, kept(saved)])) }
 }
 
 /** A store that saves nothing. */
@@ -160,10 +170,16 @@ const isMissing = (error: unknown) => codeOf(error) === 'ENOENT'
  */
 const format = 'keeper last-good 1'
 
+interface StoredValue extends Omit<ConfigVersion, 'value' | 'bytes' | 'clusterId'> {
+  readonly text: string
+  readonly ran?: StoredValue
+  readonly started?: StoredValue
+}
+
 interface Body {
   readonly clusterId: string
   readonly endpoint: string
-  readonly configs: readonly (Omit<ConfigVersion, 'value' | 'bytes' | 'clusterId'> & { readonly text: string })[]
+  readonly configs: readonly StoredValue[]
   /** Absent in files of earlier versions. */
   readonly lists?: readonly (RememberedPeers & { readonly role: string })[]
   readonly policy?: RolePolicy
@@ -171,20 +187,7 @@ interface Body {
 }
 
 function encodeMemory(memory: Memory): string {
-  const configs = [...memory.good.values()].map(
-    ({ name, storeEpoch, revision, hash, bytes, secret, shortSecrets, syntax }) => {
-      return {
-        name,
-        storeEpoch,
-        revision,
-        hash,
-        text: bytes.toString('utf8'),
-        ...(secret && { secret }),
-        ...(shortSecrets && { shortSecrets }),
-        ...(syntax && { syntax }),
-      }
-    },
-  )
+  const configs = [...memory.good.values()].map(encodeValue)
   const lists = [...(memory.lists ?? [])].map(([role, list]) => ({ role, ...list }))
   const { clusterId, endpoint = '', policy, origin } = memory
   const body = JSON.stringify({
@@ -217,7 +220,30 @@ function decodeMemory(text: string): Memory {
   }
 }
 
-function heldOf({ text, ...position }: Body['configs'][number], clusterId: string): ConfigVersion {
+function encodeValue(saved: SavedVersion): StoredValue {
+  const { name, storeEpoch, revision, hash, bytes, secret, shortSecrets, syntax, ran, started } = saved
+  return {
+    name,
+    storeEpoch,
+    revision,
+    hash,
+    text: bytes.toString('utf8'),
+    ...(secret && { secret }),
+    ...(shortSecrets && { shortSecrets }),
+    ...(syntax && { syntax }),
+    ...(ran && { ran: encodeValue(ran) }),
+    ...(started && { started: encodeValue(started) }),
+  }
+}
+
+function heldOf({ text, ran, started, ...position }: StoredValue, clusterId: string): SavedVersion {
   const bytes = Buffer.from(text)
-  return { ...position, clusterId, bytes, value: parseValue(bytes, position.hash) }
+  return {
+    ...position,
+    clusterId,
+    bytes,
+    value: parseValue(bytes, position.hash),
+    ...(ran && { ran: heldOf(ran, clusterId) }),
+    ...(started && { started: heldOf(started, clusterId) }),
+  }
 }

@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import type { StartFile, StartNotes } from '../core/start/notes.js'
+import { hashOf } from '../core/values.js'
+import { silentLogger } from '../logger.js'
 import { fileName, fileStore } from './last-good-store.js'
 
 const identity = { namespace: '', cluster: 'push', role: 'room', instance: 'room-1' }
@@ -40,4 +42,17 @@ test('a damaged file is ignored, and writes that fail warn once', async () => {
   opened?.write(notes)
   opened?.write(notes)
   expect(warnings).toEqual([expect.stringContaining('ignoring'), expect.stringContaining('cannot note')])
+})
+
+test('an earlier value with a secret is not written without a key', async () => {
+  const { folder } = await stateFolder()
+  const store = fileStore(folder, identity, silentLogger)
+  const version = (value: string, secret = false) => {
+    const bytes = Buffer.from(JSON.stringify(value))
+    return { name: 'push/room', clusterId: 'c', storeEpoch: 1, revision: 1, hash: hashOf(bytes), value, bytes, secret }
+  }
+  const saved = { ...version('new'), ran: version('plain'), started: version('hunter2', true) }
+  await store.save({ clusterId: 'c', endpoint: undefined, good: new Map([[saved.name, saved]]) })
+  const loaded = (await store.load())?.good.get(saved.name)
+  expect([loaded?.value, loaded?.ran?.value, loaded?.started]).toEqual(['new', 'plain', undefined])
 })

@@ -7,14 +7,22 @@ import type { LedgerEntry } from '../../session/types.js'
 
 const nobody: ReadonlySet<number> = new Set()
 
-/** For each status, the config with the newest wanted revision. Undefined if the process runs every live value. */
+type Lag = Pick<UnappliedConfig, 'status' | 'wanted' | 'runs'>
+
+const hasNoValue = ({ status, runs }: Lag): boolean => status === 'failed' && runs === 0
+
+const isWorse = (one: Lag, other: Lag): boolean =>
+  hasNoValue(one) === hasNoValue(other) ? one.wanted > other.wanted : hasNoValue(one)
+
+/** As `LiveRow.unapplied`. Undefined if the process runs every live value. */
 export function unappliedOf(entries: readonly LedgerEntry[]): UnappliedConfig[] | undefined {
   if (entries.length === 0) return undefined
   const newest = new Map<string, UnappliedConfig>()
   for (const entry of entries) {
     const status = ledgerStatusOf(entry, nobody)
     const { name, wantedRevision: wanted, revision: runs, reason, atUnixMs } = entry
-    if (status === 'applied' || (newest.get(status)?.wanted ?? -1) >= wanted) continue
+    const known = newest.get(status)
+    if (status === 'applied' || (known && !isWorse({ status, wanted, runs }, known))) continue
     newest.set(status, { name, status, wanted, runs, reason: reason.slice(0, limits.eventTextChars), atUnixMs })
   }
   return [...newest.values()]

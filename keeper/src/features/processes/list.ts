@@ -18,7 +18,7 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { parseSelector, selects } from '../../model/selector.js'
 import { StatusReader } from '../../model/status/read.js'
 import type { LiveRow, RowFilter } from '../../model/status/row.js'
-import { reasonWithRefusals } from '../../model/status/status.js'
+import { reasonWithRefusals, shownHealth } from '../../model/status/status.js'
 import { fencedProcesses } from '../../session/fenced.js'
 import type { Caller } from '../../session/grpc/calls.js'
 import type { SessionHub } from '../../session/hub/hub.js'
@@ -124,10 +124,13 @@ function withStatus(
   const isRegistered = !process.live && entry.life?.labels?.via === registeredLabels.via
   const given = isRegistered && hasQuorum(quorum.moment()) ? uncheckedHealth(Number(entry.life?.startedMs)) : undefined
   const status = statuses.of(process, given)
-  const { health, level, condition, warnings } = status
+  const { level, condition, warnings } = status
   return {
     ...entry,
-    health: { ...health, wantedProgram: isRegistered || runsWantedProgram(process, statuses.roleAt(process.path)) },
+    health: {
+      ...shownHealth(status),
+      wantedProgram: isRegistered || runsWantedProgram(process, statuses.roleAt(process.path)),
+    },
     status: {
       level,
       condition: given ? 'active' : condition,

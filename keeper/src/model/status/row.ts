@@ -93,7 +93,7 @@ export interface LiveRow {
   readonly errors?: number | undefined
   /** The sample that shows it to be slow. */
   readonly slow?: { readonly lagMs: number; readonly stallMs: number; readonly agoMs: number } | undefined
-  /** For each status, the config with the newest wanted revision. */
+  /** For each status, the config with the newest wanted revision. One that has failed with every value comes first. */
   readonly unapplied?: readonly UnappliedConfig[] | undefined
   /** The metrics of its role's `expect`. Empty while the process does not work, as on standby. */
   readonly expected?: readonly ExpectedMetric[] | undefined

@@ -59,6 +59,13 @@ export function reasonWithRefusals({ level, condition, reason, faults }: Process
   return level === 'wrong' ? [reason, ...refusals.map((one) => one.text ?? one.reason)].join(' · ') : reason
 }
 
+/** Heartbeats are no evidence for a process that has applied no value of a config. It may still serve, so it stays listed. */
+export function shownHealth({ health, faults }: ProcessStatus): Health {
+  const lacking = faults.find(({ kind, facts }) => kind === 'failed' && facts?.config?.runs === 0)
+  if (!lacking || health.state !== 'healthy') return health
+  return { state: 'unknown', reason: `it has applied no value of ${lacking.subject}`, sinceMs: lacking.sinceMs ?? 0 }
+}
+
 function expectedOf({ process, health, role, rows, nowMs }: Evidence): readonly ExpectedMetric[] {
   const reported = rows.find((row) => row.expected)?.expected
   if (reported || health.state !== 'healthy' || process.placement?.job) return reported ?? []

@@ -75,6 +75,38 @@ type Value struct {
 	Secret     bool   `json:"secret"`
 	// ShortSecrets is as in pb.ConfigChange.
 	ShortSecrets []string `json:"shortSecrets,omitempty"`
+	// Ran is the last value that was in use with all its keys while the process was up; nil for this one.
+	Ran *Value `json:"ran,omitempty"`
+	// Started is the last value with which the process came up; nil for Ran.
+	Started *Value `json:"started,omitempty"`
+}
+
+// Equals reports whether both values have the same content, or both are nil.
+func (v *Value) Equals(other *Value) bool {
+	return v == other || v != nil && other != nil && v.Hash == other.Hash
+}
+
+// WithEarlier returns v, which may be nil, with the values on which a start can fall back.
+func (v *Value) WithEarlier(ran, started *Value) *Value {
+	if started.Equals(cmp.Or(ran, v)) {
+		started = nil
+	}
+	if ran.Equals(v) {
+		ran = nil
+	}
+	if v == nil || v.Ran == ran && v.Started == started {
+		return v
+	}
+	with := *v
+	with.Ran, with.Started = ran, started
+	return &with
+}
+
+func (v *Value) unlessSecret() *Value {
+	if v == nil || v.Secret {
+		return nil
+	}
+	return v.WithEarlier(v.Ran.unlessSecret(), v.Started.unlessSecret())
 }
 
 // IsLater reports whether v comes after held, which may be nil.
@@ -123,7 +155,8 @@ type Store struct {
 	seal     cipher.AEAD // nil without a key
 	log      *slog.Logger
 
-	warnOfSuspects sync.Once
+	notes       []byte // the content of their file
+	warnOfNotes sync.Once
 
 	writing        sync.Mutex
 	warned, failed bool              // an unsaved secret has been logged; the last write failed
@@ -280,7 +313,7 @@ func (s *Store) CatchUp(names []string) {
 	s.writing.Lock()
 	s.mu.Lock()
 	isOutdated := slices.ContainsFunc(names, func(name string) bool {
-		return s.written[name] != nil && s.written[name] != s.state.Configs[name]
+		return s.written[name] != nil && !s.written[name].Equals(s.state.Configs[name])
 	})
 	s.mu.Unlock()
 	s.writing.Unlock()
@@ -302,7 +335,15 @@ func (s *Store) flush() {
 	if !isDue {
 		return
 	}
-	err := s.write(s.encode(state))
+	data := s.encode(state)
+	// The earlier values must not make the file too large to be read.
+	if len(data) > limits.StateFile {
+		for name, value := range state.Configs {
+			state.Configs[name] = value.WithEarlier(nil, nil)
+		}
+		data = s.encode(state)
+	}
+	err := s.write(data)
 	if err != nil && !s.failed {
 		s.log.Warn("cannot save the last good values", "file", s.path, "error", err)
 	}
@@ -314,7 +355,10 @@ func (s *Store) flush() {
 // encode returns the file's content. Without a key it leaves out the configs that hold secrets.
 func (s *Store) encode(state State) []byte {
 	for name, value := range state.Configs {
-		if value == nil || !value.Secret || s.seal != nil {
+		if value == nil || s.seal != nil {
+			continue
+		}
+		if state.Configs[name] = value.unlessSecret(); !value.Secret {
 			continue
 		}
 		delete(state.Configs, name)

@@ -87,15 +87,17 @@ const (
 	WarningsOfAKind   = 32                     // from decoding one value
 	WarningsLogged    = 1024                   // from decoding all values of one watch
 	SaveDelay         = 100 * time.Millisecond
-	Opening           = time.Minute            // after a config's first value; OnValue must then complete before the value is good
-	RetrySuspect      = 10 * time.Second       // after its refusal, a value that may not have ended the earlier starts is tried again
-	FirstCall         = 100 * time.Millisecond // how long the ack of a new value at a start waits for the service to register OnValue
-	CatchUp           = 2 * time.Second        // the longest that OnValue waits for a write of the last-good file
-	SecretPiece       = 6                      // bytes in a row that a log line may not share with a secret
-	FormerSecrets     = 64                     // replaced strings of a config that are still masked
-	FormerSecretBytes = 1 << 20                // of these together
-	MaskedBytes       = 16 << 10               // of an error's text that are masked; the rest is dropped
-	SavePeers         = 10 * time.Second       // the delay before discovered instances are saved
+	Opening           = time.Minute       // after a config's first value; OnValue must then complete before the value is good
+	UpAfterReady      = time.Second       // a process is up this long after Ready, because a server may report a taken port only afterwards
+	UpWithoutRun      = 2 * time.Second   // a process that does not call Run is up this long after its first callbacks
+	RoutineSlack      = 10 * time.Second  // a start waits this long, and twice the time of the last one, for the steps which that one took
+	Suspects          = 2 * Subscriptions // the values that failed starts count against
+	CatchUp           = 2 * time.Second   // the longest that OnValue waits for a write of the last-good file
+	SecretPiece       = 6                 // bytes in a row that a log line may not share with a secret
+	FormerSecrets     = 64                // replaced strings of a config that are still masked
+	FormerSecretBytes = 1 << 20           // of these together
+	MaskedBytes       = 16 << 10          // of an error's text that are masked; the rest is dropped
+	SavePeers         = 10 * time.Second  // the delay before discovered instances are saved
 	StateFile         = 512 << 20
 )
 

@@ -30,6 +30,7 @@ const (
 	takesQueued    = 8        // a bit of Hello.features
 	knowsStartOnly = 32       // a bit of Hello.features
 	takesSelectors = 64       // a bit of Hello.features
+	takesLastRun   = 256      // a bit of Hello.features
 	typedCalls     = 8        // a bit of Welcome.serves
 	typedSince     = "0.12.0" // the first release with typedCalls
 )

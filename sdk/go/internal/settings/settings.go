@@ -54,12 +54,22 @@ type Settings struct {
 	StateDir    string // empty: keep nothing
 	LastGoodKey []byte
 	Profiles    bool
+	RunsAs      RunsAs
 	// ProcessValues is nil if ${ref:process#/…} stays text.
 	ProcessValues *processvalues.Values
 	Log           *slog.Logger
 	// Release frees the instance name for another process, if Resolve picked that name. Otherwise it does nothing.
 	Release func()
 }
+
+// RunsAs is the value of KEEPER_RUNS_AS. The early end of a service is a failure, and that of a job is none.
+type RunsAs string
+
+// The known values. With any other, the SDK finds out by itself.
+const (
+	AsService RunsAs = "service"
+	AsJob     RunsAs = "job"
+)
 
 // environment returns the value of an environment variable, or "" if it is unset.
 type environment func(name string) string
@@ -75,6 +85,7 @@ func Resolve(given Given) (*Settings, error) {
 	s := &Settings{
 		Namespace: cmp.Or(given.Namespace, env("KEEPER_NAMESPACE")),
 		Log:       cmp.Or(given.Log, slog.Default()),
+		RunsAs:    RunsAs(env("KEEPER_RUNS_AS")),
 		Release:   func() {},
 	}
 	for _, step := range []func(Given, environment) error{s.identity, s.endpoints, s.times, s.credentials, s.state} {

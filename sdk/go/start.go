@@ -1,0 +1,296 @@
+package keeper
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"example.com/keeper/internal/lastgood"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/settings"
+)
+
+// phase says whether the process is up.
+type phase int
+
+const (
+	phaseServing phase = iota
+	phaseStandby       // it is up, and the function of Run has proved nothing
+	phaseStarting
+	phaseLeft
+)
+
+// exit is what the SDK knows of the reason for Close.
+type exit int
+
+const (
+	exitUnknown exit = iota
+	exitSuccess
+	exitFailure
+)
+
+// start follows a process until it is up. A start that works proves its values, and one that fails gets earlier values.
+//
+// Meanwhile a file says what the next start must believe if this one ends. A later push costs no write, and a program
+// may exit there on purpose, to be restarted with the new value.
+type start struct {
+	fallback
+	readiness     readiness
+	phase         phase
+	routine       *lastgood.Routine // nil until the program has been up as a service
+	running       map[*firstCall]bool
+	upTimer       *time.Timer
+	hasBeenActive bool
+	// usesEarlier is false for a program that may never be up, such as a script. The values of its last start may be of any age.
+	usesEarlier bool
+}
+
+// firstCall is a call of validators or of OnValue for the first value of a config.
+type firstCall struct {
+	entry   *entry
+	value   *lastgood.Value
+	timeout *time.Timer
+}
+
+func (c *configs) initStart() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	notes := c.k.store.ReadNotes()
+	c.start = start{
+		fallback:  fallback{ends: notes.Blame, calls: map[uint64]failedCall{}},
+		readiness: readiness{expected: *cmp.Or(notes.Routine, new(lastgood.Routine)), joined: time.Now(), calls: map[string]bool{}},
+		routine:   notes.Routine,
+		running:   map[*firstCall]bool{},
+	}
+	if c.start.usesEarlier = c.isService() || !notes.IsEmpty(); c.k.store.HasFile() {
+		c.reopenStart()
+	}
+}
+
+func (c *configs) isJob() bool { return c.k.settings.RunsAs == settings.AsJob }
+
+func (c *configs) isService() bool {
+	return c.k.settings.RunsAs == settings.AsService || !c.isJob() && c.start.routine != nil
+}
+
+func (c *configs) anyEntry(is func(*entry) bool) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(c.entries)), is)
+}
+
+// opened is called when a config has got its first value, before the service sees it.
+func (c *configs) opened(e *entry) {
+	e.startEnds = time.Now().Add(limits.Opening)
+	if e.beginStart(); e.hasEarlier() {
+		c.reopenStart()
+	}
+}
+
+// pushed is called when a push has replaced a value. That belongs to the start if the service has yet to read it.
+func (c *configs) pushed(e *entry) {
+	if c.start.phase == phaseStarting && !c.start.readiness.isComplete() {
+		e.isUntried = e.isNew(e.newest())
+		c.writeNotes(exitFailure)
+	}
+}
+
+// beginCallback is beginCall for an OnValue that has applied no value yet.
+func (c *configs) beginCallback(e *entry) *firstCall {
+	if !c.start.hasBeenActive {
+		if c.start.readiness.called(e.name); c.start.phase == phaseServing {
+			c.resumeStart()
+		}
+	}
+	return c.beginCall(e, e.held)
+}
+
+// beginCall is called before code of the service gets a value as its first. The result is nil if there is nothing to note.
+func (c *configs) beginCall(e *entry, value *lastgood.Value) *firstCall {
+	if at := c.start.phase; at == phaseLeft || at != phaseStarting && len(e.earlierThan(cmp.Or(e.newest(), value))) == 0 {
+		return nil
+	}
+	call := &firstCall{entry: e, value: value}
+	// A process that has lived this long has started, though a callback may run for good.
+	call.timeout = time.AfterFunc(limits.Opening, func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		c.endCall(call)
+	})
+	c.start.running[call] = true
+	c.reopenStart()
+	return call
+}
+
+func (c *configs) endCall(call *firstCall) {
+	if c.start.running[call] {
+		call.timeout.Stop()
+		delete(c.start.running, call)
+		c.updateStart()
+	}
+}
+
+// follow is called at each change of the lifecycle.
+func (c *configs) follow(next stage) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	isLate := c.start.phase == phaseServing && !c.start.readiness.runs
+	if c.start.readiness.enter(next); isLate {
+		c.resumeStart()
+	}
+	c.updateStart()
+}
+
+// beforeRun returns when the function of Run has the values that it must start with. It may read the start-only keys again.
+func (c *configs) beforeRun() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.anyEntry((*entry).hasEarlier) {
+		c.reopenStart()
+	}
+	if c.start.ends.Refuses() || c.start.runs.Refuses() {
+		swapped := make(chan struct{})
+		c.enqueue(func() { c.swapDue(nil); close(swapped) })
+		c.mu.Unlock()
+		<-swapped
+		c.mu.Lock()
+	}
+	for _, e := range c.entries {
+		e.uncertain = e.restartFor
+	}
+}
+
+// runFailed counts a failure of the function of Run. If that brings earlier values back, retry is called after their callbacks.
+func (c *configs) runFailed(reason string, retry func()) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.isJob() || c.start.phase != phaseStarting {
+		return
+	}
+	if !c.start.runFailed(c.entries, reason) {
+		retry = nil
+	}
+	c.enqueue(func() { c.swapDue(retry) })
+}
+
+// forgiveIfMended is as that of fallback.
+func (c *configs) forgiveIfMended(e *entry, live *lastgood.Value) bool {
+	isMended := c.start.forgiveIfMended(e, live)
+	if isMended {
+		c.writeNotes(exitFailure)
+	}
+	return isMended
+}
+
+// resumeStart goes on with a start that was taken for over. The next start knows better.
+func (c *configs) resumeStart() {
+	if !c.k.store.HasFile() {
+		return
+	}
+	for _, e := range c.entries {
+		if e.isStarting() {
+			e.resumeStart()
+			c.store(e)
+		}
+	}
+	if c.start.routine != nil {
+		c.start.routine = c.start.readiness.routine()
+	}
+	c.reopenStart()
+}
+
+func (c *configs) reopenStart() {
+	if c.start.phase != phaseLeft {
+		c.start.phase = phaseStarting
+	}
+	c.updateStart()
+}
+
+func (c *configs) updateStart() {
+	s := &c.start
+	if s.upTimer != nil {
+		s.upTimer.Stop()
+	}
+	if s.upTimer = nil; s.phase != phaseStarting {
+		return
+	}
+	if c.writeNotes(exitFailure); len(s.running) > 0 || s.readiness.stage == stageStarting {
+		return
+	}
+	var timer *time.Timer
+	timer = time.AfterFunc(s.readiness.upIn(), func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if s.upTimer == timer && c.k.ctx.Err() == nil {
+			c.becomeUp()
+		}
+	})
+	s.upTimer = timer
+}
+
+func (c *configs) becomeUp() {
+	s := &c.start
+	if s.phase = phaseServing; s.readiness.stage == stageIdle {
+		s.phase = phaseStandby
+	}
+	s.hasBeenActive = s.hasBeenActive || s.readiness.stage == stageActive
+	if c.isService() || s.readiness.runs || len(c.listeners) > 0 {
+		s.routine = s.readiness.routine()
+	}
+	s.up(s.phase)
+	c.writeNotes(exitSuccess)
+	c.reportTried()
+	for _, e := range c.entries {
+		isChanged := e.hasEarlier()
+		if e.endStart(s.phase == phaseServing); isChanged {
+			c.store(e)
+		}
+	}
+	c.enqueue(c.swapAtUp)
+}
+
+// reportTried reports the new values as applied, unless their callbacks still run or have failed.
+func (c *configs) reportTried() {
+	for _, e := range c.entries {
+		if e.awaitsStart && e.state == ackReceived {
+			e.report(ackApplied, "")
+			c.reportValues([]*entry{e})
+		}
+	}
+}
+
+// closeStart is called when the process leaves in order. A service that closes before its usual Run has given up.
+func (c *configs) closeStart(how exit) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	s := &c.start
+	if how == exitUnknown && len(s.running) == 0 && s.readiness.lacksRun() {
+		how = exitFailure
+	}
+	if !c.isService() && len(s.running) == 0 {
+		c.reportTried()
+	}
+	c.writeNotes(how)
+	s.phase = phaseLeft
+	c.updateStart()
+	for call := range s.running {
+		c.endCall(call)
+	}
+}
+
+// writeNotes tells the next start what it must believe if this process ends in that way.
+func (c *configs) writeNotes(how exit) {
+	s := &c.start
+	if s.phase == phaseLeft || !c.k.store.HasFile() {
+		return
+	}
+	counts, inCall := c.isService(), map[*entry]*lastgood.Value{}
+	for call := range s.running {
+		inCall[call.entry] = call.value
+		counts = counts || !c.isJob() && (call.entry.held == nil || call.entry.hasEarlier())
+	}
+	notes := lastgood.Notes{Routine: s.routine, Blame: s.endsSoFar(c.entries, s.phase)}
+	if how == exitFailure && s.phase == phaseStarting && counts {
+		notes.Blame = s.endsAfterDeath(c.entries, inCall)
+	}
+	c.k.store.WriteNotes(notes)
+}

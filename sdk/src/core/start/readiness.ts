@@ -1,0 +1,67 @@
+/** Finds out when a service is up. It cannot say what it has yet to do, so its last start stands in for that. */
+
+import type { LifeState } from '../../control/types.js'
+import { limits } from '../../limits.js'
+import type { Runtime } from '../../runtime.js'
+import type { Routine } from './notes.js'
+
+/** `retrying`: `start` has failed, and is called again without a wait for a slot. */
+export type Stage = LifeState | 'retrying'
+
+export class Readiness {
+  readonly #runtime: Runtime
+  readonly #expected: Routine | undefined
+  readonly #joinedAtMs: number
+  readonly #calls = new Set<string>()
+  #stage: Stage = 'joined'
+  #runs = false
+  #tookMs = 0
+
+  constructor(runtime: Runtime, expected: Routine | undefined) {
+    this.#runtime = runtime
+    this.#expected = expected
+    this.#joinedAtMs = runtime.monotonicMs()
+  }
+
+  get stage(): Stage {
+    return this.#stage
+  }
+
+  /** What this run has done. */
+  get routine(): Routine {
+    return { runs: this.#runs, calls: [...this.#calls], tookMs: this.#tookMs }
+  }
+
+  /** True once this run has begun all that the last start did. */
+  get isComplete(): boolean {
+    const { runs = false, calls = [] } = this.#expected ?? {}
+    return (this.#runs || !runs) && calls.every((name) => this.#calls.has(name))
+  }
+
+  /** How long the process must live on to be up, if no first callback runs. Undefined while `start` decides. */
+  get upInMs(): number | undefined {
+    if (this.#stage === 'starting' || this.#stage === 'retrying') return undefined
+    // The program may have changed under the same version, so the wait has an end.
+    const patienceMs = this.isComplete ? 0 : limits.routineSlackMs + 2 * (this.#expected?.tookMs ?? 0) - this.#ageMs
+    return Math.max(patienceMs, this.#runs ? limits.upAfterStartMs : limits.upWithoutRunMs)
+  }
+
+  enter(stage: Stage): void {
+    this.#stage = stage
+    if (this.#runs || stage === 'joined') return
+    this.#runs = true
+    this.#tookMs = this.#ageMs
+  }
+
+  /** A callback gets the first value of this config. */
+  called(name: string): void {
+    // A serving process opens configs on demand, and the next start must not wait for those.
+    if (this.#calls.has(name) || this.#ageMs > limits.openingMs || this.#calls.size >= limits.subscriptionsMax) return
+    this.#calls.add(name)
+    this.#tookMs = this.#ageMs
+  }
+
+  get #ageMs(): number {
+    return Math.round(this.#runtime.monotonicMs() - this.#joinedAtMs)
+  }
+}

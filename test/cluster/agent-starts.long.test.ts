@@ -1,0 +1,60 @@
+/** A service with the SDK comes up again under its agent, whatever part of its start a value breaks. */
+
+import { describe, test } from 'vitest'
+import { writeTree } from '../harness/tree.js'
+import { scene } from './files-scene.js'
+
+// It reads its config once, outside any callback. Its argument is the time that it needs before `run`.
+const service = `import { Keeper } from '@keeper/sdk'
+  import http from 'node:http'
+  const keeper = await Keeper.join({ handleSignals: true })
+  const { text } = (await keeper.config('shop/app')).value
+  await new Promise((resolve) => setTimeout(resolve, Number(process.argv[2])))
+  if (text === 'throws') throw new Error('no such store')
+  if (text === 'gives up') await keeper.leave().then(() => process.exit(1))
+  const host = text === 'listens badly' ? '192.0.2.1' : '127.0.0.1'
+  keeper.run({ start() { http.createServer((_, answer) => answer.end(text)).listen(process.env.KEEPER_PORT_HTTP, host) } })`
+
+async function serving(expect, initMs, more = {}) {
+  const given = await scene(expect)
+  await writeTree(given.site.folder, { 'srv/service.mjs': service })
+  const deploy = { command: ['node', 'service.mjs', String(initMs)], ports: given.base.ports }
+  expect(await given.change({ text: 'one' }, { ...more, deploy })).toMatchObject({ code: 0 })
+  await given.eventually(given.answer).toBe('one')
+  return { ...given, deploy }
+}
+
+describe.concurrent('a service with the SDK', () => {
+  test.for(['throws', 'gives up', 'listens badly'])(
+    'that %s for a pushed value starts again without keepers',
+    async (text, { expect }) => {
+      const { site, change, crash, eventually, answer, ledger } = await serving(expect, 0)
+      expect(await change({ text })).toMatchObject({ code: 0 })
+      await site.cluster.kill('n1', 'SIGKILL')
+      await crash()
+      await eventually(answer).toBe('one')
+      await site.cluster.start('n1')
+      await eventually(ledger).toMatch(/failed.*ended at two starts/)
+      expect((await site.keeper('ps', 'shop/app')).stdout).toContain('ended at two starts')
+    },
+  )
+
+  test('fails `--wait` for a start-only key that ends its slow start, and takes a good one', async ({ expect }) => {
+    const { change, eventually, answer, ledger } = await serving(expect, 4_000, {
+      onChange: 'restart',
+      rollout: { watch: '1s' },
+    })
+    expect(await change({ text: 'two' })).toMatchObject({ code: 0 })
+    expect(await answer()).toBe('two')
+    expect(await change({ text: 'throws' })).toMatchObject({ code: 5 })
+    await eventually(answer).toBe('two')
+    await eventually(ledger).toContain('1/1 applied')
+  })
+
+  test('is not up in a new version before the `run` that the old one has called', async ({ expect }) => {
+    const { change, answer, deploy } = await serving(expect, 0)
+    const slow = { ...deploy, command: ['node', 'service.mjs', '8000'] }
+    expect(await change({ text: 'two' }, { rollout: { watch: '1s' }, deploy: slow })).toMatchObject({ code: 0 })
+    expect(await answer()).toBe('two')
+  })
+})
