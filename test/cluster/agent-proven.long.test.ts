@@ -144,9 +144,11 @@ listen shop\n bind 127.0.0.1:${port}\n monitor-uri /healthz
     }
     expect(await change(conf(), { deploy })).toMatchObject({ code: 0 })
     const request = () => ask(port)
-    // For a port that is taken, HAProxy itself closes its listeners for 2 s.
     const refused = conf(`global\n stats socket ${srv('missing/admin.sock')}\n`)
     const answers = await answersDuring(request, async () => {
+      const taken = await takenPort()
+      expect((await change(conf(` bind :${taken}\n`))).text).toContain(`${taken}: another program listens there`)
+      expect(await change(conf(` bind 127.0.0.2:${taken}\n`))).toMatchObject({ code: 0 })
       expect(await change(refused)).toMatchObject({ code: 5 })
       expect(await site.keeper('snapshot', 'save', srv('backup'))).toMatchObject({ code: 0 })
     })

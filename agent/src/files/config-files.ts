@@ -12,6 +12,7 @@ import { endsProgram, NotUp } from '../proxy/probe.js'
 import { CheckReasons } from '../secrets/check-reasons.js'
 import type { FileRules } from './file-rules.js'
 import { type FileSet, type Hashes, hasTexts, revisionOf } from './file-set.js'
+import { whyHaproxyCannotBind } from './haproxy-binds.js'
 import { type Failure, ProvenFiles, type ProvenOptions } from './proven.js'
 import { type ProgramFiles, Reader, type ReaderOptions } from './reader.js'
 import { Recoverable } from './recoverable.js'
@@ -156,6 +157,7 @@ export class ConfigFiles {
         set = await this.#sets.render(rules, configs, 'delivery')
         await this.#admit(set)
         await this.#sets.check(rules, set, signal)
+        await this.#checkBinds(rules, set)
         await this.#place(rules, set, signal)
         return set
       })
@@ -192,6 +194,18 @@ export class ConfigFiles {
       await this.#reader.awaitSteady(signal)
       this.#mayRetry = set.source
     })
+  }
+
+  /** Declines a set on behalf of a program that would drop requests while it declines it. */
+  async #checkBinds(rules: FileRules, set: FileSet): Promise<void> {
+    const running = this.#working ?? this.#proven.set
+    const reloader = rules.onChange === 'signal' && this.#reader.lacking(set.hashes).length > 0 && rules.reloader()
+    if (!running || !reloader || this.#isListUpdate(set)) return
+    const reason = await whyHaproxyCannotBind(reloader.pid, running.files, set.files)
+    if (!reason) return
+    this.#mayRetry = undefined
+    this.#proven.refuse(set, 'declined', reason, false)
+    throw new Error(reason)
   }
 
   /** Puts a set on disk. With `onChange: restart` the old files stay until the restart. */

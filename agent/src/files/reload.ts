@@ -18,13 +18,18 @@ export interface ReloadWatch {
   outcome(signal: AbortSignal, untilMs?: number): Promise<ReloadOutcome | undefined>
 }
 
+export const isHaproxy = (pid: number): boolean => statOf(pid)?.name === 'haproxy'
+
+/** True if the process, or one that it has started, is a master of HAProxy. */
+export const runsHaproxy = (pid: number): boolean => [...new ProcessTree(pid).workers().values()].some(isHaproxy)
+
 /**
  * The masters that are known to replace their workers at a signal. Any other program shows that by its first reload:
  * until then it may be like PostgreSQL, which keeps its workers.
  */
 const replacers: readonly { readonly signals: readonly string[]; matches(pid: number): boolean }[] = [
   { signals: ['SIGHUP'], matches: (pid) => titleOf(pid).startsWith('nginx: master process') },
-  { signals: ['SIGUSR2', 'SIGHUP'], matches: (pid) => statOf(pid)?.name === 'haproxy' },
+  { signals: ['SIGUSR2', 'SIGHUP'], matches: isHaproxy },
 ]
 
 /** Watches the reloads of one running program. */
