@@ -22,6 +22,7 @@ export {
   push,
   serverFrame,
   status,
+  withLastRun,
 } from './frames.js'
 export type * from './gen/messages.js'
 export type * as Plain from './gen/plain.js'

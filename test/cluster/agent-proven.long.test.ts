@@ -280,37 +280,6 @@ test.concurrent('a standby starts the copy of the newest version of a switched l
 })
 
 describe.concurrent('a program that has refused a config', () => {
-  const check = ['sh', '-c', '! grep -q wrong {file}']
-
-  test('stays on a drained host, also through a crash, until the change is mended', async ({ expect }) => {
-    const { site, base, change, answer, crash, eventually } = await scene(expect)
-    expect(await change({ text: 'one' }, { deploy: { ...base, check, signal: 'HUP' } })).toMatchObject({ code: 0 })
-    await site.startAgent('h2')
-    expect(await change({ text: 'wrong' })).toMatchObject({ code: 5 })
-    await site.keeper('host', 'drain', 'h1', '--no-wait')
-    const waits = ({ reason, up }) => up && /cannot leave h1: it has refused a config/.test(reason)
-    await site.until('shop/app', waits)
-    await crash()
-    await site.until('shop/app', waits)
-    expect(await answer()).toBe('one')
-    await change({ text: 'two' })
-    await site.until('shop/app', ({ up, host }) => up && host === 'h2')
-    await eventually(answer).toBe('two')
-  })
-
-  test('gets a warning from data move, until the change is mended', async ({ expect }) => {
-    const { site, base, change, publish } = await scene(expect)
-    const deploy = { ...base, check, signal: 'HUP', data: true }
-    expect(await change({ text: 'one' }, { deploy })).toMatchObject({ code: 0 })
-    await Promise.all([site.startAgent('h2'), site.startAgent('h3')])
-    expect(await change({ text: 'wrong' })).toMatchObject({ code: 5 })
-    expect(await site.keeper('stop', 'app-0', '--wait')).toMatchObject({ code: 0 })
-    const move = (host) => site.keeper('data', 'move', 'app-0', '--to', host, '--empty', '--yes')
-    expect(await move('h2')).toMatchObject({ code: 0, stderr: expect.stringContaining('has refused a config') })
-    await publish({ text: 'two' })
-    expect(await move('h3')).toMatchObject({ code: 0, stderr: '' })
-  })
-
   test('gets no second reload after a crash that the keepers answer with a restart', async ({ expect }) => {
     const { base, change, crash, state, log, eventually, answer } = await scene(expect)
     const verify = ['sh', '-c', '! grep -q ignored {file}']

@@ -42,12 +42,16 @@ export async function scene(expect: ExpectStatic, agentOptions: string[] = []) {
   ends.push(() => rm(keys, { recursive: true }))
   await writeFile(join(keys, 'key'), `${Buffer.alloc(32, 7).toString('base64')}\n`, { mode: 0o600 })
   const site = await Deployment.begin(1, { extra: ['--secret-key-file', join(keys, 'key')] })
-  ends.push(async () => {
-    await site.killAgent('h1')
+  /** Kills the agent of a host, and its process `app-0`. */
+  const loseHost = async (host: string) => {
+    await site.killAgent(host)
     // nginx and Redis overwrite their environment, by which the harness finds processes.
-    const folder = join(site.folder, 'h1/processes/shop,app,app-0')
+    const folder = join(site.folder, host, 'processes/shop,app,app-0')
     const started = existsSync(join(folder, 'state.json')) ? readState(folder).started : undefined
     if (started) await new Tree(started.id, folder).end()
+  }
+  ends.push(async () => {
+    for (const host of new Set(['h1', ...site.agents.keys()])) await loseHost(host)
     await site.end()
   })
   await writeTree(site.folder, { 'srv/app.cjs': app, 'srv/sdk.mjs': sdkApp })
@@ -83,7 +87,7 @@ export async function scene(expect: ExpectStatic, agentOptions: string[] = []) {
     expect(await site.keeper('snapshot', 'restore', snapshot, ...into)).toMatchObject({ code: 0 })
     await cluster.start('n1')
   }
-  return { restore, site, port, srv, publish, change, ledger, state, log, answer, eventually, base, crash }
+  return { restore, site, port, srv, publish, change, ledger, state, log, answer, eventually, base, crash, loseHost }
 }
 
 export const nginxConf = (folder: string, port: number | string, text: string, directive = 'return') => ({

@@ -44,13 +44,13 @@ import type {
   FilesRecord,
   FinalStateRecord,
   InstanceRecord,
-  RefusedRecord,
   RestartRecord,
   RestoredRecord,
   SessionRecord,
   SilentRecord,
   UnlistedRecord,
 } from './records/process.js'
+import type { RefusedRecord } from './records/refused.js'
 import type { RequestRecord } from './records/request.js'
 import type { RolloutRecord } from './records/rollout.js'
 import type { RetiredRecord, SecretRecord } from './records/secret.js'

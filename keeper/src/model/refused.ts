@@ -1,22 +1,46 @@
-/** Finds the deployed processes that run their last good values, because they have refused the published ones. */
+/** Names the records of refused values, and says when they end. */
 
+import { hash } from 'node:crypto'
 import type { StoreReader } from '../store/types.js'
-import { currentRun, type Process } from './process.js'
-import { readRecord } from './read.js'
-import { DEFAULT_NAMESPACE } from './records.js'
+import { historyAt } from './history.js'
+import { pathOf, roleOf } from './process.js'
+import { readPaths, readRecord } from './read.js'
+import { DEPLOYED_LABEL } from './records/deploy.js'
+import type { ProcessIdentity } from './records/process.js'
+import type { RefusedRecord, RunValue, ValueReader } from './records/refused.js'
+import { DEFAULT_NAMESPACE as namespace } from './records.js'
+import { decodeRole, programOf, roleFileName } from './role.js'
 
-/** True if the instance depends on last good values or proven files, which only its host has. */
-export function hasRefusedValues(store: StoreReader, process: Process): boolean {
-  const { path, live } = process
-  if (live && readRecord(store, DEFAULT_NAMESPACE, 'refused', path)?.record.session === live.session) return true
-  if (live && currentRun(process)?.state === 'running') return false
-  // It is stopped, or has not reported since a crash. Its last session counts, unless the config has changed since.
-  const last = readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)
-  if (!last) return false
-  return Object.entries(last.record.applied).some(
-    ([name, { state, hash }]) =>
-      (state === 'rejected' || state === 'failed') &&
-      hash !== '' &&
-      (readRecord(store, DEFAULT_NAMESPACE, 'config', name)?.modRevision ?? last.modRevision) < last.modRevision,
+/** One config, as one process gets it. */
+export interface ConfigUse {
+  readonly identity: ProcessIdentity
+  readonly config: string
+  readonly reader: ValueReader
+}
+
+/** The path of the record of a published value. */
+export function refusedPath(store: StoreReader, { identity, config, reader }: ConfigUse, value: RunValue): string {
+  const id = JSON.stringify([value.revision, value.hash, reader, identity.version, startedProgramOf(store, identity)])
+  return `${roleOf(pathOf(identity))}/${config}/${hash('sha256', id, 'hex')}`
+}
+
+/** The program that an agent has started. The placement is only a fallback, because it may name the next one. */
+function startedProgramOf(store: StoreReader, identity: ProcessIdentity): string | undefined {
+  const revision = Number(identity.labels[DEPLOYED_LABEL])
+  if (!Number.isSafeInteger(revision)) return undefined
+  const path = pathOf(identity)
+  const file = historyAt(store, namespace, roleFileName(roleOf(path)), revision)?.config
+  const { deploy } = decodeRole(file, (blob) => store.blob(blob))
+  return programOf((deploy ?? readRecord(store, namespace, 'placement', path)?.record)?.program)
+}
+
+/** The configs of which a role has refused a value. It decodes no record. */
+export const readRefusedConfigs = (store: StoreReader, role: string): Set<string> =>
+  new Set(
+    readPaths(store, namespace, 'refused', role).map((path) => path.slice(role.length + 1, path.lastIndexOf('/'))),
   )
+
+export function isStillPublished(store: StoreReader, { config, revision }: RefusedRecord): boolean {
+  const live = readRecord(store, namespace, 'config', config)
+  return live?.record.variants.some((variant) => (variant.revision || live.modRevision) === revision) === true
 }

@@ -17,6 +17,7 @@ import { ConfigSet, initialRound } from './config-set.js'
 import { type Connection, type ConnectionCallback, ConnectionTracker } from './connection.js'
 import { EndpointRing } from './endpoints.js'
 import type { Entry } from './entry.js'
+import { takeLastRuns } from './last-run.js'
 import type { Listener } from './listener.js'
 import { OriginTracker } from './origin.js'
 import { Outbox } from './outbox.js'
@@ -25,8 +26,11 @@ import { Requests } from './requests.js'
 import { Session } from './session.js'
 import { Subscriptions } from './subscriptions.js'
 
-/** `Hello.features`: deltas (1), their brief form (2), `queued` (8), int64 (16), start-only keys (32), selectors (64). */
-const FEATURES = 1 | 2 | 8 | 16 | 32 | 64
+/**
+ * `Hello.features`: deltas (1), their brief form (2), `queued` (8), int64 (16), start-only keys (32), selectors (64),
+ * `last_run` (256).
+ */
+const FEATURES = 1 | 2 | 8 | 16 | 32 | 64 | 256
 /** The feature bit of a client that writes values to files. */
 const TAKES_SPELLINGS = 128
 
@@ -245,7 +249,10 @@ export class Client {
       onFailed: (error) => this.#connection.attemptFailed(error),
       onFenced: (error) => this.#fenced(error),
       beforePush: (push) => this.#sendReceipt(push),
-      onPush: (push, clusterId) => this.applier.receive(push, clusterId),
+      onPush: (push, clusterId) => {
+        takeLastRuns(this.configs, push, clusterId, this.#deps)
+        this.applier.receive(push, clusterId)
+      },
       onFrame: (frame) => this.#receive(frame),
       hasPendingRequest: () => this.requests.waiting || this.#calls.waiting,
       isHolding: () => this.control.isHolding,

@@ -241,10 +241,12 @@ export class Feed {
   async #apply(signal: AbortSignal): Promise<void> {
     const configs = this.#configs(({ held }) => held)
     if (signal.aborted || !configs || !this.#reader) return
-    const good = this.#configs((entry) => entry.good)
+    const firsts = this.#entries.filter((entry) => !entry.good)
     // A first value has no better one, and lets the program start again without keepers.
-    if (!good) this.#deps.goodChanged()
-    for (const entry of this.#entries) entry.good ??= entry.held
+    if (firsts.length > 0) this.#deps.goodChanged()
+    for (const entry of firsts) entry.good = entry.held
+    // On a new host only the refused configs have an earlier value. The others complete its set.
+    const good = firsts.length < this.#entries.length ? this.#configs((entry) => entry.good) : undefined
     const isNewest = this.#entries.every(({ from, reported }) => from === 'live' && reported !== 'rejected')
     try {
       const taken = await this.#reader.apply(configs, { revision: this.#revision, signal, good, isNewest })

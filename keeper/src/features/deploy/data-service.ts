@@ -19,6 +19,7 @@ import { HostChecks } from './checks.js'
 import { type DeployedInstance, type Fleet, isBarred, readAll, readFleet } from './fleet.js'
 import { hostsWithFolder, whyHostRefuses } from './pins.js'
 import type { Questions } from './questions.js'
+import { startRisksOf } from './refused-values.js'
 import { loadsOf, Spread } from './spread.js'
 import type { Deploying } from './types.js'
 
@@ -172,7 +173,8 @@ function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataR
       tx.set('placement', path, { ...placement, restart: `empty data folder by ${request.author}` })
     note(tx, request, path, `moves ${instance} to ${empty ? 'an empty' : 'the'} data folder on ${host}`)
   }
-  const hasRefused = placement?.host !== host && instanceAt(fleet, path)?.hasRefused === true
+  const moving = placement?.host === host ? undefined : instanceAt(fleet, path)
+  const hasRefused = moving !== undefined && startRisksOf(fleet, moving).some((risk) => !risk.isCoveredOn(host))
   return { path, from: before?.host ?? '', to: host, hasRefused }
 }
 

@@ -2,7 +2,6 @@
 
 import type { ProcessCause, Program } from '@keeper/agent'
 import type { Health } from '../../model/health.js'
-import { instanceOf } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
 import type { Crowding } from '../../model/records/problem.js'
 import type { Wait } from '../../model/verdict/types.js'
@@ -33,8 +32,6 @@ export class Draft {
   readonly healths: ReadonlyMap<DeployedInstance, Health>
   readonly #plan: Plan
   readonly #disruptions: Disruption[] = []
-  /** Whether a healthy process of the role has refused nothing. Computed on first use. */
-  #worksElsewhere: boolean | undefined
 
   constructor(fleet: Fleet, role: Role, healths: ReadonlyMap<DeployedInstance, Health>, plan: Plan) {
     this.fleet = fleet
@@ -81,19 +78,6 @@ export class Draft {
   /** Proposes that the process stops in order to leave its host, within the restart budget. */
   move(instance: Placed, { why, ...more }: Pick<PlacementRecord, 'why' | 'movesTo' | 'failedOn'>): void {
     this.#disruptions.push({ instance, next: { ...this.nextGeneration(instance, why), ...more, leaving: true } })
-  }
-
-  /**
-   * Why a move would leave the instance without a process: no other host has the values that it runs. That does not
-   * hold back a process that does not serve, or one whose refusal seems to be its host's fault.
-   */
-  whyMoveHarms(instance: Placed): string | undefined {
-    const state = this.healths.get(instance)?.state
-    if (!instance.hasRefused || instance.stopped || instance.placement.job || state === 'unhealthy') return undefined
-    this.#worksElsewhere ??= [...this.healths].some(([one, health]) => health.state === 'healthy' && !one.hasRefused)
-    if (this.#worksElsewhere) return undefined
-    const name = instanceOf(instance.path)
-    return `it has refused a config, and only its host has the values that it runs: mend or undo that change, or keeper stop ${name}`
   }
 
   /** Turns each proposed restart and move into a step or a wait. Call it last. */

@@ -18,13 +18,12 @@ import {
 } from '../../model/records/placing.js'
 import type { FinalStateRecord, InstanceRecord, ProcessIdentity } from '../../model/records/process.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace, type RecordKind, type RecordTypes } from '../../model/records.js'
-import { hasRefusedValues } from '../../model/refused.js'
 import { deployedPaths, isProxied, roleDefaults, roleFileName, roleOfFile } from '../../model/role.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
 import type { HostRights, HostRule } from '../access/types.js'
 import { type Role, readDeployedRoles } from './roles.js'
-import type { Deploying } from './types.js'
+import type { Deploying, RefusedValuesOf } from './types.js'
 
 /** One instance of a deployed role. It exists with or without a running process. */
 export interface DeployedInstance extends Process {
@@ -36,8 +35,6 @@ export interface DeployedInstance extends Process {
   readonly pin?: PinRecord | undefined
   /** How the instance's last session ended. Set only while it has no session. */
   readonly ended?: FinalStateRecord | undefined
-  /** As `hasRefusedValues`. */
-  readonly hasRefused?: boolean
 }
 
 export type Placed = DeployedInstance & { readonly placement: PlacementRecord }
@@ -63,6 +60,7 @@ export interface Fleet extends Moment {
   /** The access file's limits on a host. Default: none. */
   rightsOf?(host: string): HostRights
   readonly roles: ReadonlyMap<string, Role>
+  readonly refusedValuesOf?: RefusedValuesOf
   /** True if a take-back wrote the role's file. */
   isTakenBack?(role: string): boolean
   /** By role: its wanted instances in order, then surplus instances that are still placed. */
@@ -92,13 +90,14 @@ export const readHosts = (store: StoreReader): Map<string, HostRecord> => readAl
 export const readBrake = (store: StoreReader): PausedRecord | undefined =>
   readRecord(store, namespace, 'paused', 'brake')?.record
 
-export const readFleet = ({ member, quorum, hostRule }: Deploying): Fleet =>
-  new FleetCache(member.store, hostRule).read(quorum.moment())
+export const readFleet = ({ member, quorum, hostRule, refusedValuesOf }: Deploying): Fleet =>
+  new FleetCache(member.store, hostRule, refusedValuesOf).read(quorum.moment())
 
 /** Caches the fleet, and rereads only changed records. To reuse the cache, pass every record change to `changed`. */
 export class FleetCache {
   readonly #store: StoreReader
   readonly #hostRule: HostRule
+  readonly #refusedValuesOf: RefusedValuesOf
   readonly #instances = new Map<string, DeployedInstance>()
   readonly #instancesByRole = new Map<string, readonly DeployedInstance[]>()
   #roles: ReadonlyMap<string, Role> | undefined
@@ -108,7 +107,8 @@ export class FleetCache {
   #abilities: Map<string, AbilityRecord> | undefined
   #preflights: Map<string, PreflightRecord> | undefined
 
-  constructor(store: StoreReader, hostRule: HostRule) {
+  constructor(store: StoreReader, hostRule: HostRule, refusedValuesOf: RefusedValuesOf) {
+    this.#refusedValuesOf = refusedValuesOf
     this.#hostRule = hostRule
     this.#store = store
   }
@@ -168,6 +168,7 @@ export class FleetCache {
       preflights: this.#preflights,
       agents: this.#agents,
       roles: this.#roles,
+      refusedValuesOf: this.#refusedValuesOf,
       isTakenBack: (role) => readRecord(store, namespace, 'config', roleFileName(role))?.record.stopsRole === true,
       instances: new Map(Array.from(roles, (role) => [role, this.#instancesOf(role)])),
       brake: readBrake(store),
@@ -216,7 +217,6 @@ export function readInstance(store: StoreReader, path: string, role: Role | unde
     stopped: stopped?.byAgent ? undefined : stopped,
     pin: readRecord(store, namespace, 'pin', path)?.record,
     ended: live ? undefined : readRecord(store, namespace, 'lastword', path)?.record,
-    hasRefused: hasRefusedValues(store, process),
   }
 }
 

@@ -10,6 +10,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Program } from '@keeper/agent'
+import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import type { Health } from '../../model/health.js'
 import { currentRun, instanceOf } from '../../model/process.js'
@@ -18,6 +19,8 @@ import type { HostChecks, Verdict } from './checks.js'
 import { Evidence, failureOf, hostsLeft } from './failing.js'
 import type { DeployedInstance, Fleet, Placed } from './fleet.js'
 import { findFolder, moveAdvice, pinOf, whyHostRefuses } from './pins.js'
+import { startRisksOf } from './refused-values.js'
+import { healthForPlan } from './restarts.js'
 import { fits, type Release, type Role } from './roles.js'
 import type { Choice, Spread } from './spread.js'
 
@@ -123,6 +126,20 @@ export class Moves {
     return this.#spread.choose({ instance, release: this.#releaseOf(instance), among: isOther })
   }
 
+  /** As `elsewhere`, but while its role refuses a config, a process that serves needs a host on which it can start. */
+  safelyElsewhere(instance: Placed, among: (host: string) => boolean = () => true): Choice {
+    const isOutOfService = instance.stopped || healthForPlan(this.#fleet, this.#role, instance).state === 'unhealthy'
+    // A process with data stays for that reason, or follows its data.
+    const risks = isOutOfService || this.pinOf(instance) !== undefined ? [] : startRisksOf(this.#fleet, instance)
+    const isSafe = (host: string): boolean => among(host) && risks.every((risk) => risk.isCoveredOn(host))
+    const { candidates } = this.#spread
+    if (risks.length === 0 || candidates.length === 0 || candidates.some(([host]) => isSafe(host)))
+      return this.elsewhere(instance, isSafe)
+    const configs = briefList([...new Set(risks.map(({ config }) => config))])
+    const advice = `mend or undo that change, or keeper stop ${instanceOf(instance.path)}`
+    return { host: '', why: `its role has refused ${configs}, and no other host can get what it runs: ${advice}` }
+  }
+
   /** A host that may run the instance, and on which it would be further apart from the others of its role. */
   lessCrowdedHost(instance: Placed): string | undefined {
     if (!this.#role.isApartStated) return undefined
@@ -138,7 +155,7 @@ export class Moves {
       return undefined
     if (this.#spread.isExhausted) return this.#spread.postponed
     const hosts = this.#spread.lessCrowdedThan(instance.placement.host)
-    return this.elsewhere(instance, (host) => hosts.has(host) && this.#mayMoveTo(instance, host))
+    return this.safelyElsewhere(instance, (host) => hosts.has(host) && this.#mayMoveTo(instance, host))
   }
 
   #mayMoveTo(instance: Placed, host: string): boolean {

@@ -111,19 +111,34 @@ describe('placing', () => {
     expect(step()).toEqual([])
     expect(plan(fleet).waits.get('push/room/room-0').why).toContain('cannot leave h0')
   })
+})
+
+describe('a drained process whose role has refused a config', () => {
+  const other = 'push/room/room-1'
+  const handed = { hasLastRunFor: () => true }
+  const stop = ({ names }) => (names[0].stopped = { author: 'li', reason: '' })
 
   test.each([
-    ['stays if its whole role has', () => {}, []],
-    ['leaves if another runs the value', (_, other) => (other.hasRefused = false), [0]],
-    ['stays if that other one is unhealthy', (_, other) => (hang(other).hasRefused = false), []],
-    ['leaves if it is unhealthy', (one) => hang(one), [0]],
-    ['leaves if it is stopped', (one) => (one.stopped = { author: 'li', reason: '' }), [0]],
-  ])('a drained process that has refused a config %s', (_, change, moved) => {
-    const { names, hosts, step } = world('abc', { count: 2, away: 2 })
-    for (const name of names) name.hasRefused = true
-    change(...names)
-    hosts.get(names[0].placement.host).drained = {}
-    expect(step()).toEqual(moved)
+    ['stays, though another one is healthy', {}, undefined],
+    ['leaves if another has served with the value', { appliedBy: [other] }, 'h2'],
+    ['stays if that one is unhealthy', { appliedBy: [other] }, undefined, ({ names }) => hang(names[1])],
+    ['leaves if the keepers hand its value over', handed, 'h2'],
+    ['goes to the host whose overlays fit', { hasLastRunFor: ({ zone }) => zone === 'b' }, 'h1'],
+    ['stays if its SDK would not take the value', { ...handed, takesLastRun: false }, undefined],
+    ['stays if no agent would take it', { ...handed, reader: 'agent' }, undefined],
+    ['stays if its next process has another version', handed, undefined, ({ update }) => update()],
+    ['leaves if it is unhealthy', {}, 'h2', ({ names }) => hang(names[0])],
+    ['leaves if it is stopped', {}, 'h2', stop],
+  ])('%s', (_, value, movesTo, change = () => {}) => {
+    const all = world('abc', { count: 2, away: 2 })
+    const { fleet, names, hosts, step } = all
+    const refused = { config: 'push/room', reader: 'process', takesLastRun: true, appliedBy: [] }
+    fleet.refusedValuesOf = () => [{ ...refused, hasLastRunFor: () => false, ...value }]
+    for (const name of names) name.live = live
+    change(all)
+    hosts.get('h0').drained = {}
+    step()
+    expect(names[0].placement.movesTo).toBe(movesTo)
   })
 })
 

@@ -13,7 +13,7 @@ import { Moves } from './moves.js'
 import { moveAdvice } from './pins.js'
 import { healthForPlan } from './restarts.js'
 import type { Role } from './roles.js'
-import { type Choice, type Load, Spread } from './spread.js'
+import { type Load, Spread } from './spread.js'
 import { Updates } from './updates.js'
 
 /** What the roles of one plan share. */
@@ -149,9 +149,7 @@ export class RolePlanner {
 
   /** Moves an instance to another host. If none can take it, it stays and is updated where it is. */
   #leaveHost(instance: Placed, why: string): void {
-    // A process with data stays for that reason, or follows its data.
-    const harm = this.#moves.pinOf(instance) === undefined && this.#draft.whyMoveHarms(instance)
-    const choice: Choice = harm ? { host: '', why: harm } : this.#moves.elsewhere(instance)
+    const choice = this.#moves.safelyElsewhere(instance)
     if (!('why' in choice)) this.#draft.move(instance, { why, movesTo: choice.host })
     else if (choice.isPending) this.#draft.wait(instance, `${why}: ${choice.why}`)
     else {

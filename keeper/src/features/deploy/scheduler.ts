@@ -22,7 +22,6 @@ export class Scheduler implements Reconciler {
   static readonly watches = [
     ...processKinds,
     'lastword', // how an instance's last session ended
-    'refused', // a process runs its last good values
     'config',
     'changeset',
     'rollout',
@@ -43,11 +42,11 @@ export class Scheduler implements Reconciler {
   /** The roles to plan in the next round; undefined means all. */
   #due: Set<string> | undefined
 
-  constructor(platform: Pick<Deploying, 'member' | 'clock' | 'quorum' | 'hostRule'>, scope: Scope) {
+  constructor(platform: Pick<Deploying, 'member' | 'clock' | 'quorum' | 'hostRule' | 'refusedValuesOf'>, scope: Scope) {
     this.#platform = platform
     this.#scope = scope
     this.#electedMs = platform.clock.monotonic()
-    this.#cache = new FleetCache(platform.member.store, platform.hostRule)
+    this.#cache = new FleetCache(platform.member.store, platform.hostRule, platform.refusedValuesOf)
   }
 
   changed(change: RecordChange): boolean {

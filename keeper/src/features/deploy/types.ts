@@ -2,6 +2,8 @@
 
 import type { Question } from '@keeper/agent'
 import type { SealingKeys } from '../../base/sealing.js'
+import type { ProcessIdentity } from '../../model/records/process.js'
+import type { RefusedRecord, ValueReader } from '../../model/records/refused.js'
 import type { Session } from '../../session/stream/session.js'
 import type { Masking } from '../../session/wire/free-text.js'
 import type { HostRule } from '../access/types.js'
@@ -17,10 +19,21 @@ export interface ProcessSecrets {
   present(namespace: string, labels: Labels, sinceWallMs?: number): readonly string[]
 }
 
+/** A published value that a role has refused. */
+export interface RefusedValue extends Pick<RefusedRecord, 'config' | 'takesLastRun' | 'appliedBy'> {
+  readonly reader: ValueReader
+  /** True if the keepers have a `ConfigChange.last_run` for a process of the same version with these labels. */
+  hasLastRunFor(labels: Labels): boolean
+}
+
+/** Returns those of a process's published values that its role has refused. */
+export type RefusedValuesOf = (identity: ProcessIdentity) => readonly RefusedValue[]
+
 export interface DeployOptions {
   /** Replaces the secret references in a text with their values. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
   fillSecrets(text: string): string
   readonly masks: ProcessSecrets
+  readonly refusedValuesOf: RefusedValuesOf
   readonly hostRule: HostRule
   readonly sealingKeys?: SealingKeys | undefined
 }

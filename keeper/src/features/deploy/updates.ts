@@ -68,7 +68,7 @@ export class Updates {
 
   /** Turns an operator's restart into a move, if that spreads the role. Returns false if it restarts where it is. */
   #movesApart(instance: Placed, restart: string): boolean {
-    const choice = !this.#draft.whyMoveHarms(instance) && this.#moves.apart(instance)
+    const choice = this.#moves.apart(instance)
     if (!choice) return false
     const why = `${restart}, for place.apart`
     if (!('why' in choice)) this.#draft.move(instance, { why, movesTo: choice.host })

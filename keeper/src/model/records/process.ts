@@ -148,15 +148,6 @@ export interface RestartRecord {
   readonly reason: string
 }
 
-/**
- * `/<ns>/refused/<cluster>/<role>/<instance>`: a deployed process has refused a value, and runs an older one; bound to
- * its session's lease.
- */
-export interface RefusedRecord {
-  readonly v: 1
-  readonly session: string
-}
-
 /** How a rendered config has fared: the value that was sent last, and the one that the program runs. */
 export interface FileRow {
   readonly name: string

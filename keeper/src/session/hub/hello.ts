@@ -33,7 +33,10 @@ export const KNOWS_START_ONLY = 32n
 export const TAKES_SELECTORS = 64n
 /** The client writes values to files, and so takes their spelling in `ConfigChange.syntax`. */
 export const TAKES_SPELLINGS = 128n
-export const FEATURES = TAKES_DELTAS | TAKES_BRIEF | TAKES_QUEUED | KNOWS_START_ONLY | TAKES_SELECTORS | TAKES_SPELLINGS
+/** The client takes `ConfigChange.last_run`. */
+export const TAKES_LAST_RUN = 256n
+export const FEATURES =
+  TAKES_DELTAS | TAKES_BRIEF | TAKES_QUEUED | KNOWS_START_ONLY | TAKES_SELECTORS | TAKES_SPELLINGS | TAKES_LAST_RUN
 /** Only the SDK of Keeper 0.1.0 sets this bit. That SDK reports the same version string as 0.2.0. */
 const LISTENS_FOR_BEACONS = 4n
 const SECRET_BYTES = 16

@@ -12,6 +12,7 @@ import {
   readHeld,
   TAKES_BRIEF,
   TAKES_DELTAS,
+  TAKES_LAST_RUN,
   TAKES_SELECTORS,
   TAKES_SPELLINGS,
 } from '../../../session/hub/hello.js'
@@ -29,11 +30,13 @@ import { applyAckBatch } from '../ledger/acks.js'
 import { ClusterLedger } from '../ledger/cluster-ledger.js'
 import { FileReports } from '../ledger/file-reports.js'
 import type { Readers } from '../ledger/http-readers.js'
-import { SchedulerRecords } from '../ledger/scheduler-records.js'
+import { Refusals } from '../ledger/refusals.js'
+import { RestartRequests } from '../ledger/restart-requests.js'
 import { Ahead } from './ahead.js'
+import type { LastRuns } from './last-runs.js'
 import type { Masks } from './masks.js'
 import { startOnlyFinder } from './older-sdks.js'
-import type { Subscription } from './outbox.js'
+import type { LastRunTargets, Subscription } from './outbox.js'
 import { Outbox, outboxOf } from './outbox.js'
 import { type ConfigPushOptions, makeParts, type PushParts } from './parts.js'
 import { subscribe, unsubscribe } from './subscribing.js'
@@ -93,11 +96,13 @@ export class ConfigPush implements SessionFeature {
   readonly cluster: ClusterLedger
   /** Which keys the processes of all members take. */
   readonly keys: TakenKeys
-  readonly schedulerRecords: SchedulerRecords
+  readonly restartRequests: RestartRequests
+  readonly refusals: Refusals
   readonly fileReports: FileReports
   readonly wentBack: WentBack
   readonly #ahead: Ahead
   readonly #findStartOnly: ReturnType<typeof startOnlyFinder>
+  readonly #findLastRuns = (outbox: Outbox): LastRunTargets => this.lastRuns.targetsFor(outbox)
   readonly #parts: PushParts
   readonly #changes: ValueChanges
   #acksIgnored = 0
@@ -108,8 +113,9 @@ export class ConfigPush implements SessionFeature {
     this.#changes = new ValueChanges(parts, () => this.#outboxes())
     this.cluster = new ClusterLedger(parts)
     this.keys = new TakenKeys(parts)
-    this.schedulerRecords = new SchedulerRecords(parts.member.store, parts.hub.sessions)
-    this.fileReports = new FileReports(parts, (session) => this.schedulerRecords.check(session))
+    this.restartRequests = new RestartRequests(parts.member.store, parts.hub.sessions)
+    this.refusals = new Refusals(parts.member.store, parts.hub.sessions)
+    this.fileReports = new FileReports(parts, (session) => this.#reported(session))
     this.wentBack = new WentBack(parts.member.store, parts.clock, parts.logger)
     this.#ahead = new Ahead(parts, this.wentBack)
     this.#findStartOnly = startOnlyFinder(parts.member.store)
@@ -118,6 +124,10 @@ export class ConfigPush implements SessionFeature {
   /** Processes that read by HTTP. */
   get readers(): Readers {
     return this.#parts.readers
+  }
+
+  get lastRuns(): LastRuns {
+    return this.#parts.lastRuns
   }
 
   get masks(): Masks {
@@ -181,6 +191,7 @@ export class ConfigPush implements SessionFeature {
       findStartOnly: takes(KNOWS_START_ONLY) ? undefined : this.#findStartOnly,
       takesSelectors: takes(TAKES_SELECTORS),
       takesSpellings: takes(TAKES_SPELLINGS),
+      findLastRuns: takes(TAKES_LAST_RUN) ? this.#findLastRuns : undefined,
     }
     const outbox = new Outbox(session, support, this.#parts.storeEpoch)
     session.configs = outbox
@@ -200,7 +211,7 @@ export class ConfigPush implements SessionFeature {
     })
     this.keys.record(outbox, hello.types)
     this.fileReports.opened(session)
-    this.schedulerRecords.check(session)
+    this.#reported(session)
     this.#parts.ledger.changedAll()
     return subscribed
   }
@@ -238,6 +249,12 @@ export class ConfigPush implements SessionFeature {
     this.masks.close()
   }
 
+  /** Updates the records that follow from the rows of a process. */
+  #reported(session: Session): void {
+    this.restartRequests.check(session)
+    this.refusals.check(session)
+  }
+
   *#outboxes(): Iterable<Outbox> {
     for (const session of this.#parts.hub.streamed()) {
       const outbox = outboxOf(session)
@@ -256,7 +273,7 @@ export class ConfigPush implements SessionFeature {
     const refused = (row: Subscription) => onRefused(row.entry(), session.namespace)
     this.#acksIgnored += applyAckBatch(outbox, batch, clock.wall(), limits.reasonBytesMax, refused)
     if (this.#ahead.acks(outbox, batch)) this.#changes.pump(outbox)
-    this.schedulerRecords.check(session)
+    this.#reported(session)
     this.fileReports.check(session)
     ledger.changed()
   }
@@ -275,7 +292,7 @@ export class ConfigPush implements SessionFeature {
     const held = readHeld(frame.held, limits)
     const subscribed = subscribe(this.#parts, outbox, frame.names, held, () => this.#ahead.subscribe(outbox, held))
     this.keys.record(outbox, frame.types)
-    this.schedulerRecords.check(session)
+    this.#reported(session)
     this.fileReports.check(session)
     session.stream?.control({ subscribed: { id: frame.id, ...subscribed } })
     this.#changes.pump(outbox)

@@ -6,7 +6,9 @@
 import { RESTART_KEYS_MAX } from '@keeper/proto/wire'
 import type { MonotonicMs } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
+import { isAgentsSession } from '../../../model/process.js'
 import { DEPLOYED_LABEL } from '../../../model/records/deploy.js'
+import type { ConfigUse } from '../../../model/refused.js'
 import { startOnlyText } from '../../../model/start-only.js'
 import { noKeys } from '../../../session/hub/hello.js'
 import type { RowConfigs } from '../../../session/stream/row.js'
@@ -33,6 +35,17 @@ export interface PushSupport {
   readonly takesSpellings?: boolean
   /** For an SDK that does not know start-only keys: finds those that differ between a value and a target. */
   readonly findStartOnly?: ((hash: string, target: Target) => readonly string[]) | undefined
+  /** Set if it takes `ConfigChange.last_run`. */
+  readonly findLastRuns?: ((outbox: Outbox) => LastRunTargets) | undefined
+}
+
+export type LastRunTargets = ReadonlyMap<Subscription, Target>
+
+/** Which subscriptions get `ConfigChange.last_run`, and whether the next push has them. */
+interface Handover {
+  readonly lastRuns: LastRunTargets
+  /** They follow in a push of their own, because a process that rejects a push has none of its other values. */
+  readonly isDeferred: boolean
 }
 
 export const wouldRoundReason =
@@ -63,19 +76,21 @@ export class Outbox implements RowConfigs {
   /** The keepers' store epoch, and the one of this stream's pushes, which is greater for a process that is ahead. */
   readonly storeEpoch: number
   pushEpoch: number
-  readonly #support: PushSupport
+  readonly support: PushSupport
   /** The rest of a chunked push; no other push may start before it is through. */
   #chunks: { readonly frames: Frames; next: number } | undefined
   #pushes = 0
+  /** True from a new subscription until its push. No other push looks for a `Handover`. */
+  #hasSubscribed = false
 
   constructor(session: Session, support: PushSupport, storeEpoch: number) {
     this.storeEpoch = this.pushEpoch = storeEpoch
     this.session = session
-    this.#support = support
+    this.support = support
   }
 
   get takesSelectors(): boolean {
-    return this.#support.takesSelectors === true
+    return this.support.takesSelectors === true
   }
 
   /** True if a push of this stream may have had this store epoch. */
@@ -120,10 +135,11 @@ export class Outbox implements RowConfigs {
 
   /** True if the process would round an integer of the value that it should get. */
   wouldRound({ interest, group }: Subscription): boolean {
-    return this.#support.roundsIntegers === true && interest.hasExactIntegers(group.target)
+    return this.support.roundsIntegers === true && interest.hasExactIntegers(group.target)
   }
 
   insert(subscription: Subscription): void {
+    this.#hasSubscribed = true
     this.subscriptions.splice(this.#indexOf(subscription.interest.name), 0, subscription)
   }
 
@@ -142,18 +158,32 @@ export class Outbox implements RowConfigs {
     this.dueAt = (dueAt > now && dueAt < Number.POSITIVE_INFINITY ? dueAt : 0) as MonotonicMs
     this.dueUnixMs = this.dueAt === 0 ? 0 : Math.round(nowUnixMs + dueAt - now)
     if (this.dueAt > 0) return
-    const node = this.#missing(cache, now)
+    const handover = this.#hasSubscribed ? this.#handover() : undefined
+    const node = this.#missing(cache, now, handover)
+    if (node && !handover?.isDeferred) this.#hasSubscribed = false
     this.waitsSince = (node ? 0 : this.waitsSince || now) as MonotonicMs
     // No node means that a delta is still being computed. The root is the empty set: the process lacks nothing.
     if (!node || node === cache.root) return
     const frames = cache.frames(node)
-    this.#markSent(node.revision, nowUnixMs)
+    this.#markSent(node.revision, nowUnixMs, handover)
     const only = frames.length === 1 ? frames.at(0) : undefined
     if (only) this.session.send(only)
     else {
       this.#chunks = { frames, next: 0 }
       this.#sendChunks()
     }
+    if (handover?.isDeferred && !this.#chunks) this.pump(cache, nowUnixMs, now)
+  }
+
+  #handover(): Handover | undefined {
+    const lastRuns = this.support.findLastRuns?.(this)
+    if (!lastRuns?.size) return undefined
+    const isOtherFirstValue = (row: Subscription): boolean => row.hash === '' && this.isDue(row) && !lastRuns.has(row)
+    return { lastRuns, isDeferred: this.subscriptions.some(isOtherFirstValue) }
+  }
+
+  #isInNextPush(row: Subscription, handover: Handover | undefined): boolean {
+    return this.isDue(row) && (!handover?.isDeferred || (row.hash === '' && !handover.lastRuns.has(row)))
   }
 
   /** The earliest delivery time of any missing value; the others are sent with it. Infinity if none is missing. */
@@ -178,28 +208,29 @@ export class Outbox implements RowConfigs {
   }
 
   /** The set of changes that the process lacks. Undefined while a delta for it is being computed. */
-  #missing(cache: PushCache, now: MonotonicMs): PushNode | undefined {
-    const { takesDeltas, takesBrief } = this.#support
+  #missing(cache: PushCache, now: MonotonicMs, handover: Handover | undefined): PushNode | undefined {
+    const { takesDeltas, takesBrief } = this.support
     const mayWaitForDelta = this.waitsSince === 0 || now - this.waitsSince < limits.deltaTimeoutMs
     let node: PushNode | undefined = cache.root
     for (const subscription of this.subscriptions) {
-      if (!this.isDue(subscription)) continue
+      if (!this.#isInNextPush(subscription, handover)) continue
       const { hash, state, runHash } = subscription
       const target = this.#dueTarget(subscription)
       // Only an applied value can be the base of a delta, because one in flight may still be refused.
       const hasBase = takesDeltas && mayWaitForDelta && state === State.applied && runHash === hash
 
       const sent = hasBase ? cache.from(runHash, target, takesBrief) : target
+      const lastRun = handover?.lastRuns.get(subscription)
 
-      node = sent && node?.with(sent)
+      node = sent && node?.with(lastRun ? { ...sent, lastRun } : sent)
     }
     return node
   }
 
-  #markSent(pushRevision: number, nowUnixMs: number): void {
+  #markSent(pushRevision: number, nowUnixMs: number, handover: Handover | undefined): void {
     const push = ++this.#pushes
     for (const subscription of this.subscriptions) {
-      if (!this.isDue(subscription)) continue
+      if (!this.#isInNextPush(subscription, handover)) continue
       const target = this.#dueTarget(subscription)
       this.#findStartOnly(subscription, target)
       subscription.hash = target.hash
@@ -216,7 +247,7 @@ export class Outbox implements RowConfigs {
 
   #dueTarget({ interest, group, revision, runRevision, isAhead }: Subscription): Target {
     const plain = dueTarget(group.target, revision)
-    const due = this.#support.takesSpellings ? interest.spelled(group, plain) : plain
+    const due = this.support.takesSpellings ? interest.spelled(group, plain) : plain
     const target = this.isAllStartOnly ? withAllStartOnly(due) : due
     const leastRevision = isAhead ? Math.max(revision, runRevision) + 1 : 0
     if (target.revision >= leastRevision && this.pushEpoch === this.storeEpoch) return target
@@ -225,7 +256,7 @@ export class Outbox implements RowConfigs {
 
   /** Compares the values on behalf of an older SDK. The result lasts as long as this stream. */
   #findStartOnly(subscription: Subscription, target: Target): void {
-    const find = this.#support.findStartOnly
+    const find = this.support.findStartOnly
     if (!find || target.kind !== 'value') return
     // A value that a new process has only named may be one from its disk, which the program has never read.
     const isInUse = subscription.hash !== '' && (subscription.push > 0 || subscription.isHeldInUse)
@@ -301,6 +332,12 @@ export class Subscription implements Subscriber {
 
   get labels(): Readonly<Record<string, string>> {
     return this.outbox.session.labels
+  }
+
+  get use(): ConfigUse {
+    const { identity } = this.outbox.session
+    const isRendered = isAgentsSession(identity) || this.outbox.files.includes(this)
+    return { identity, config: this.interest.name, reader: isRendered ? 'agent' : 'process' }
   }
 
   /** Lets the process keep its value until the config, or a secret in it, changes. */

@@ -13,6 +13,7 @@ import {
   type Parts,
   partsOfChange,
   partsOfPush,
+  withLastRun,
 } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import type { BlobPiece } from '../../../store/types.js'
@@ -51,7 +52,7 @@ export class PushNode {
   constructor(parent?: PushNode, target?: Target) {
     this.parent = parent
     this.target = target
-    this.isPrivate = parent?.isPrivate === true || target?.raised !== undefined
+    this.isPrivate = parent?.isPrivate === true || target?.raised !== undefined || target?.lastRun !== undefined
     this.revision = Math.max(parent?.revision ?? 0, target?.revision ?? 0)
   }
 
@@ -160,7 +161,10 @@ export class PushCache {
 
   #change(target: Target, pushRevision: number): Parts {
     if (target.delta?.brief) return [this.#encodeBrief(target, target.delta.bytes, pushRevision)]
-    if (target.raised) return this.#encode({ ...target, revision: target.raised.revision })
+    if (target.raised || target.lastRun) {
+      const own = this.#encode({ ...target, revision: (target.raised ?? target).revision })
+      return target.lastRun ? withLastRun(own, this.#encode(target.lastRun)) : own
+    }
     const known = this.#changes.get(target)
     if (known) return known
     const parts = this.#encode(target)

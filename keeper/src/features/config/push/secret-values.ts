@@ -20,6 +20,8 @@ export interface Filled {
   readonly hash: string
   /** As `ConfigChange.short_secrets`. */
   readonly shortSecrets: readonly string[]
+  /** The names of its secrets. */
+  readonly names: readonly string[]
   readonly error?: KeeperError
 }
 
@@ -50,11 +52,12 @@ export class SecretValues {
     const value: Json = parseExact(decodeText(blob))
     const names = [...namesIn(value)].sort()
     if (names.length === 0) return undefined
-    const nothing = { revision: 0, bytes: new Uint8Array(), hash: '', shortSecrets: [] }
+    const nothing = { revision: 0, bytes: new Uint8Array(), hash: '', shortSecrets: [], names }
     try {
       const secrets = new Map(names.map((name) => [name, this.#decrypt(namespace, name, awaited)]))
       return {
         ...filled(value, secrets),
+        names,
         shortSecrets: shortSecretsOf([...secrets.values()].map(({ text }) => text)),
         revision: Math.max(...[...secrets.values()].map(({ revision }) => revision)),
       }

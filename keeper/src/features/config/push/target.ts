@@ -41,6 +41,8 @@ export interface Target {
   readonly delta?: Delta
   /** Why the value is missing: a secret cannot be decrypted. */
   readonly refusal?: KeeperError
+  /** Set on a copy for one process, as `ConfigChange.last_run`. */
+  readonly lastRun?: Target
   /** Set on a copy for one process that is ahead of the keepers: the numbers under which that process takes it. */
   readonly raised?: { readonly storeEpoch: number; readonly revision: number }
 }

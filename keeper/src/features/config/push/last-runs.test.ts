@@ -1,0 +1,154 @@
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { sinceVersion } from '../../../base/cluster-versions.js'
+import { limits } from '../../../base/limits.js'
+import { silentLogger } from '../../../base/logger.js'
+import { systemRandom } from '../../../base/random.js'
+import { newSealingKey, readSealingKeys } from '../../../base/sealing.js'
+import { readRecords } from '../../../model/read.js'
+import { isStillPublished } from '../../../model/refused.js'
+import { Controllers } from '../../../runtime/controller.js'
+import { bySystem, transact } from '../../../runtime/transact.js'
+import { TAKES_LAST_RUN } from '../../../session/hub/hello.js'
+import { holding, room, settled, TestClient } from '../../../session/testing/test-client.js'
+import { makeHub, makeHubAndLog } from '../../../session/testing/test-hub.js'
+import { revisionSuffix } from '../../../store/keys/key-range.js'
+import { Secrets } from '../../secrets/secrets.js'
+
+const sealingKeys = readSealingKeys(newSealingKey(systemRandom), systemRandom)
+const by = { namespace: 'default', principal: 'ops', author: 'ops', reason: '' }
+const features = Number(TAKES_LAST_RUN)
+const one = (value, more = {}) => ({ 'push/room': { value, ...more } })
+const secret = '${secret:pw}'
+
+/** `room-0` has applied the configs `good`, and has rejected the change `bad`. */
+async function refusing(good, bad, clusterVersion: number = sinceVersion.refused) {
+  const { hub, log, member, clock } = makeHubAndLog({ sealingKeys }, ['n1', 'n2'])
+  for (const { store } of log.members) store.clusterVersion = () => clusterVersion
+  onTestFinished(new Controllers({ member, clock, logger: silentLogger }).run(hub.configs.refusals))
+  const settle = () =>
+    settled()
+      .then(() => clock.advance(100))
+      .then(settled)
+  const write = async (plan) => {
+    await transact({ member, clock }, bySystem, plan)
+    await settle()
+  }
+  const secrets = new Secrets({ member, clock, random: systemRandom, keys: sealingKeys })
+  const put = (text) => secrets.put('pw', Buffer.from(text), by)
+  const publish = (configs) => {
+    const suffix = revisionSuffix(log.publish(configs))
+    return write((tx) => {
+      for (const name of Object.keys(configs))
+        tx.set('history', `${name}/${suffix}`, { v: 1, config: tx.get('config', name), wallMs: tx.wallMs })
+    })
+  }
+  const join = async (instance, hello = {}, at = hub) => {
+    const client = await TestClient.join(at, instance, { subscriptions: Object.keys(good), features, ...hello })
+    await settle()
+    return client
+  }
+  await put('first-password')
+  await publish(good)
+  const first = await join('room-0')
+  await settle()
+  first.ack(first.pushes[0])
+  const reject = () => {
+    first.ack(first.pushes.at(-1), { state: 'ACK_STATE_REJECTED' })
+    return settle()
+  }
+  await publish(bad)
+  await reject()
+  const other = makeHub(log.members[1], clock, { sealingKeys })
+  /** The earlier values that a new process gets from another keeper. */
+  const handed = async (hello = {}) =>
+    (await join('room-9', hello, other)).pushes
+      .flatMap(({ changes }) => changes.flatMap(({ lastRun }) => lastRun ?? []))
+      .map(({ value }) => JSON.parse(value.toString()))
+  const records = () => readRecords(member.store, 'default', 'refused').map(({ record }) => record)
+  return { member, first, put, publish, reject, join, write, handed, records }
+}
+
+describe('a new process', () => {
+  test.each([
+    ['a small value', 'good', 'good'],
+    ['a value of several chunks', 'x'.repeat(3 * limits.pushChunkBytes), 'x'.repeat(3 * limits.pushChunkBytes)],
+    ['a secret', secret, 'first-password'],
+  ])('gets what its role last ran: %s', async (_, value, sent) => {
+    const { handed } = await refusing(one(value), one(`bad ${secret}`))
+    expect(await handed()).toEqual([sent])
+  })
+
+  test('gets its other configs in an earlier push', async () => {
+    const { join } = await refusing({ ...one(1), 'push/room/spare': { value: 3 } }, one(2))
+    expect((await join('room-1')).values).toEqual([['push/room/spare=3'], ['push/room=2']])
+  })
+
+  test.each([
+    ['it lacks the feature bit', { features: 0 }],
+    ['it holds a value', { held: [holding('push/room', 1, 'a'.repeat(64))] }],
+    ['it has another role', { identity: room('gate-1', {}, 'gate') }],
+    ['it has another version', { identity: { ...room('room-1'), version: '2' } }],
+  ])('gets no earlier value if %s', async (_, hello) => {
+    const { handed } = await refusing(one(1), one(2))
+    expect(await handed(hello)).toEqual([])
+  })
+
+  const overlaid = {
+    overlays: [{ file: 'room@instance=room-9.json', when: { instance: 'room-9' } }],
+    variants: [
+      { overlays: [], value: 1 },
+      { overlays: [0], value: 9 },
+    ],
+  }
+  test.each([
+    ['it was outside its audience', one(1, { audience: { labels: { instance: 'room-0' } } }), one(2)],
+    ['it had another overlay', { 'push/room': overlaid }, one(2)],
+    ['it has another overlay', one(0), { 'push/room': overlaid }],
+    ['its secret was taken out of the config', one(secret), one(2)],
+    [
+      'a part of the set cannot be sent',
+      { ...one(1), 'push/room/key': { value: secret } },
+      { ...one(2), 'push/room/key': { value: 2 } },
+    ],
+  ])('gets no earlier value if %s', async (_, good, bad) => {
+    const { handed, records } = await refusing(good, bad)
+    expect(records()).not.toEqual([])
+    expect(await handed()).toEqual([])
+  })
+
+  test('gets no earlier value whose secret was replaced', async () => {
+    const { put, reject, handed } = await refusing(one(secret), one(`bad ${secret}`))
+    await put('second-password')
+    await reject()
+    expect(await handed()).toEqual([])
+  })
+})
+
+describe('the record of a refused value', () => {
+  test('ends with the next value', async () => {
+    const { member, publish, handed, records } = await refusing(one(1), one(2))
+    expect(isStillPublished(member.store, records()[0])).toBe(true)
+    await publish(one(3))
+    expect([isStillPublished(member.store, records()[0]), await handed()]).toEqual([false, []])
+  })
+
+  test('waits for its cluster version', async () => {
+    expect((await refusing(one(1), one(2), sinceVersion.refused - 1)).records()).toEqual([])
+  })
+
+  test.each([
+    ['an active process', 'active', '', ['push/room/room-1']],
+    ['no standby', 'standby', '', []],
+    ['no process whose file is only written', 'active', 'written', []],
+  ])('counts as evidence %s', async (_, state, taken, appliedBy) => {
+    const { first, join, write, records } = await refusing(one(1), one(2))
+    const [{ name, revision, hash }] = first.pushes.at(-1).changes
+    await join('room-1', { held: [holding(name, revision, hash, { taken })] })
+    const path = 'push/room/room-1'
+    await write((tx) => {
+      tx.set('run', path, { v: 1, state: 'running' })
+      tx.set('life', path, { v: 1, state, session: tx.get('instance', path).session })
+    })
+    expect(records()).toMatchObject([{ appliedBy }])
+  })
+})
