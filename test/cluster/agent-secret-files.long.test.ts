@@ -51,16 +51,50 @@ describe.concurrent('a rendered file with a secret', () => {
     await eventually(() => existsSync(srv('app.json'))).toBe(false)
   })
 
-  test('stays for the next supervisor of a program that Keeper has let go', async ({ expect }) => {
+  /** Its role loses `deploy`, and then its program ends. */
+  async function letGo(expect, end = ({ state }) => process.kill(state().report.pid, 'SIGTERM')) {
     const all = await withSecret(expect)
-    const { srv, change, deploy, eventually, state, log } = all
+    const { site, srv, change, publish, deploy, eventually, state } = all
+    const onHost = (...args) => site.keeper('agent', ...args, '--data-dir', srv('../h1'))
+    const listed = async () => (await onHost('ps')).stdout
     expect(await change(secret, { deploy })).toMatchObject({ code: 0 })
-    await undeploy(all, expect)
+    const { text } = await publish(secret, {})
+    const { stdout, stderr } = await site.keeper('plan', srv('../config'))
+    for (const said of [text, stdout + stderr]) expect(said).toContain('files with secrets stay on h1: app.json. ')
+    await approve(site, text, expect)
     await eventually(() => state().order.want).toBe('leave')
-    process.kill(state().report.pid, 'SIGTERM')
-    await eventually(log).toMatch(/app.json holds secrets, and stays/)
-    await eventually(() => existsSync(srv('../h1/processes/shop,app,app-0/state.json'))).toBe(false)
+    await end({ ...all, onHost })
+    await eventually(() => site.placements('')).toEqual([])
+    await site.killAgent('h1', 'SIGTERM')
+    await site.startAgent('h1')
+    await eventually(listed).toMatch(/app-0 +stopped .*files with secrets stay.*app.json/)
     expect(readFileSync(srv('app.json'), 'utf8')).toContain('horse')
+    return { ...all, onHost, listed }
+  }
+
+  test('stays for the next supervisor, until keeper agent stop', async ({ expect }) => {
+    const { srv, eventually, onHost, listed } = await letGo(expect)
+    expect(await onHost('stop', 'app-0')).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining('leaves this host'),
+    })
+    await eventually(listed).toContain('no processes')
+    expect([existsSync(srv('app.json')), existsSync(srv('plain.json'))]).toEqual([false, true])
+  })
+
+  test('stays for the next supervisor through a shutdown, and is given up once rewritten', async ({ expect }) => {
+    const { site, srv, eventually, listed } = await letGo(expect, ({ onHost }) => onHost('shutdown'))
+    await writeTree(site.folder, { 'srv/app.json': 'theirs' })
+    await eventually(listed).toContain('no processes')
+    expect(readFileSync(srv('app.json'), 'utf8')).toBe('theirs')
+  })
+
+  test('stays for the next supervisor, which may be the agent again', async ({ expect }) => {
+    const { site, srv, change, deploy, eventually } = await letGo(expect)
+    expect(await change(secret, { deploy })).toMatchObject({ code: 0 })
+    const { stdout, stderr } = await site.keeper('scale', 'shop/app', '0')
+    await approve(site, stdout + stderr, expect)
+    await eventually(() => existsSync(srv('app.json'))).toBe(false)
   })
 
   test('leaves no draft behind when its agent is killed in a check', async ({ expect }) => {

@@ -42,11 +42,15 @@ export function removeSecretFiles(left: Saved, staying: readonly Saved[]): strin
   })
 }
 
-/** Gives up the files of a process that has outlived its role's `deploy`. Returns a line for each. */
-export function disownSecretFiles(saved: Saved): string[] {
-  const files = Object.keys(saved.secretFiles ?? {})
-  saved.secretFiles = undefined
-  return files.map((file) => `${file} holds secrets, and stays for whatever starts the program next`)
+/** The files that are still as the agent has written them. One that cannot be examined counts too. */
+export function unchangedSecretFiles({ secretFiles = {} }: Saved): string[] {
+  return Object.keys(secretFiles).filter((file) => {
+    try {
+      return stampOf(lstatSync(file)) === secretFiles[file]
+    } catch (error) {
+      return codeOf(error) !== 'ENOENT'
+    }
+  })
 }
 
 /** The path goes through a descriptor, because a program may swap the folder for a link between two calls. */

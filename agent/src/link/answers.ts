@@ -5,7 +5,7 @@ import { maskLog } from '../logs/log-masking.js'
 import { cautiousClock } from '../machine.js'
 import type { LogPage, LogQuestion, Question } from '../protocol.js'
 import type { Supervisors } from '../supervise/supervisors.js'
-import { type LocalExits, type LocalProcess, type LocalRequest, pathNamed } from './local.js'
+import { type LocalExits, type LocalOrder, type LocalProcess, type LocalRequest, pathNamed } from './local.js'
 
 /** Answers the requests of the keepers and of the command line on this host. */
 export class Answers {
@@ -34,7 +34,7 @@ export class Answers {
     maskLog(this.#host, supervisor)
     await supervisor.setStoppedHere(request.kind === 'stop')
     if (request.kind === 'stop') await supervisor.untilGone()
-    return supervisor.saved.order
+    return { ...supervisor.saved.order, isDismissed: supervisor.isDismissed } satisfies LocalOrder
   }
 
   /** Never rejects: the answer has the reason of a failure as `error`. */

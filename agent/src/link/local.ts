@@ -8,7 +8,7 @@ import { takeHostLock } from '@keeper/sdk/host-lock'
 import { AgentError, codeOf, reasonOf } from '../errors.js'
 import { pathOf } from '../permissions/allow-list.js'
 import { requireLinux } from '../platform.js'
-import type { KeptExit, LogQuestion, Report, Used } from '../protocol.js'
+import type { KeptExit, LogQuestion, Order, Report, Used } from '../protocol.js'
 
 /** A request to the local agent. `path` is `cluster/role/instance`, or the instance alone. */
 export type LocalRequest =
@@ -21,6 +21,9 @@ export type LocalRequest =
 
 /** One row of the answer to `ps`. */
 export type LocalProcess = Omit<Report, 'ended' | 'credential'> & Partial<Used>
+
+/** The answer to `stop` and `start`. `isDismissed`: the keepers no longer place the instance on this host. */
+export type LocalOrder = Order & { readonly isDismissed?: boolean }
 
 /** Whether the agent has a session with the keepers, and has got their orders. */
 export interface LocalLink {

@@ -1,4 +1,3 @@
-import { disownSecretFiles } from '../files/secret-files.js'
 import type { Child } from '../launch/parent.js'
 import { limits } from '../limits.js'
 import type { InstanceProxy } from '../proxy/instance-proxy.js'
@@ -172,8 +171,8 @@ export class ProcessWatch {
     if (wasWithHost) instance.tell('it ended with its host, which counts as no crash')
     if (this.forced && !exit.wasKilled) instance.tell(this.forced)
     if (isDone) saved.done = generation
-    const isLetGo = !stop && !isJob && saved.order.want === 'leave'
-    if (isLetGo) for (const line of disownSecretFiles(saved)) instance.tell(line)
+    const isRetired = stop !== undefined && stop.cause.kind !== 'host-shutdown'
+    if (!isRetired && !isJob && saved.order.want === 'leave') saved.isLetGo = true
 
     const exits = [...report.exits, last].slice(-limits.reportedExitsMax)
     const gone = {

@@ -1,11 +1,13 @@
 import { reasonOf } from '../errors.js'
 import { checkMarkerOf, verifyMarkerOf } from '../files/rendered.js'
+import { unchangedSecretFiles } from '../files/secret-files.js'
 import type { Host } from '../host.js'
 import { Init } from '../launch/init.js'
 import { addressesOf, versionOf } from '../launch/launch.js'
 import type { Child } from '../launch/parent.js'
 import { Ports } from '../launch/ports.js'
 import { prepare } from '../launch/prepare.js'
+import { limits } from '../limits.js'
 import type { ProgramLog } from '../logs/log.js'
 import type { SavedFile } from '../machine.js'
 import type { Order } from '../protocol.js'
@@ -103,10 +105,20 @@ export class Supervisor {
     return this.file.save()
   }
 
-  /** Runs the loop. Calls `onEnd` when the instance is dismissed and its process is gone. */
+  /** Runs the loop. Calls `onEnd` when the instance is dismissed, its process is gone, and no file must stay. */
   async run(onEnd: () => void): Promise<void> {
     await this.#adopt()
     await this.#host.firstOrders
+    do {
+      await this.#followOrders()
+      this.#ports.close()
+      await this.#keepLeftFiles()
+    } while (!this.isDismissed)
+    this.file.remove()
+    onEnd()
+  }
+
+  async #followOrders(): Promise<void> {
     while (!this.isDismissed) {
       const { order, report } = this.saved
       if (order.generation !== report.generation) this.#beginGeneration(order.generation)
@@ -119,9 +131,23 @@ export class Supervisor {
         await this.#instance.wakeups.next()
       } else await this.#attempt(workingOrder(this.saved))
     }
-    this.#ports.close()
-    this.file.remove()
-    onEnd()
+  }
+
+  /** Keeps a dismissed instance listed while its files with secrets stay for another supervisor, such as systemd. */
+  async #keepLeftFiles(): Promise<void> {
+    const { saved } = this
+    while (this.isDismissed && saved.isLetGo && !saved.isStoppedHere) {
+      const files = unchangedSecretFiles(saved)
+      if (files.length === 0) return
+      const before = saved.report.reason
+      const advice = `until keeper agent stop ${saved.order.path}`
+      this.#instance.setState(
+        'stopped',
+        `files with secrets stay for its next supervisor, ${advice}: ${files.join(', ')}`,
+      )
+      if (saved.report.reason !== before) this.#instance.tell(saved.report.reason)
+      await this.#instance.wakeups.next(limits.leftFilesMs)
+    }
   }
 
   /** Watches the process that an earlier agent has left, until it is gone. Kills its other leftovers. */
@@ -209,6 +235,7 @@ export class Supervisor {
     const times = { wallMs: machine.wallMs(), monotonicMs: machine.monotonicMs() }
     const started = { id, parent, relay, launch, files, stopSignal: program.stopSignal, ...times }
     this.saved.started = started
+    this.saved.isLetGo = undefined
     this.#instance.setState('launching', '', {
       pid: id.pid,
       version: versionOf(program),

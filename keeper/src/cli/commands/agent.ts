@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { readdir } from 'node:fs/promises'
 import { homedir, hostname } from 'node:os'
 import { join } from 'node:path'
-import type { AgentOptions, LocalExits, LocalProcess, LocalRequest, LogPage, Order } from '@keeper/agent'
+import type { AgentOptions, LocalExits, LocalOrder, LocalProcess, LocalRequest, LogPage } from '@keeper/agent'
 import { TOKEN_PREFIX } from '@keeper/proto/wire'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
@@ -238,12 +238,13 @@ const switchCommand = (kind: 'stop' | 'start', description: string): Command =>
     .action(
       withContext<Options, [string]>(async (context, [name], options) => {
         const { output } = context
-        const { path, want, why, program } = await askAgent<Order>(options, { kind, path: name })
+        const { path, want, why, program, isDismissed } = await askAgent<LocalOrder>(options, { kind, path: name })
         const code = kind === 'stop' && program.init ? await untilIdle(context, options, path) : ExitCode.done
         if (code !== ExitCode.done) return code
         if (kind === 'start' && want !== 'run')
           throw new KeeperError('E_CONFLICT', `the keepers do not want ${name} to run: ${why}`)
         if (output.json) output.value({ path, stopped: kind === 'stop' })
+        else if (isDismissed) output.line(`${name} is stopped, and leaves this host with its secret files`)
         else
           output.line(
             kind === 'stop'

@@ -1,13 +1,15 @@
-/** Warnings of `plan` and `apply` for a change after which a role has no host, or must leave one. */
+/** Warnings of `plan` and `apply` for a change after which a role has no host, must leave one, or leaves secrets there. */
 
 import { bindingFault } from '@keeper/agent/programs'
 import { briefList } from '../../base/brief-list.js'
 import { groupBy } from '../../base/lists.js'
-import { roleOf } from '../../model/process.js'
+import { readStop, roleOf } from '../../model/process.js'
+import { readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
+import type { ConfigRecord } from '../../model/records/config.js'
 import { NOT_ADMITTED } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { decodeRole, roleOfFile } from '../../model/role.js'
+import { decodeRole, readRole, roleOfFile } from '../../model/role.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Change, HostRights, HostRule } from '../access/types.js'
 import { readAll, readHosts } from './fleet.js'
@@ -36,7 +38,28 @@ export function hostWarnings(store: StoreReader, rule: HostRule, { namespace, re
     if (fitting.length === 0 || faults.includes(undefined)) return []
     return [`${role} has no host: ${faults[0] ?? NOT_ADMITTED}`]
   })
-  return [...withoutHost, ...(access ? evictions(store, rights) : [])]
+  return [
+    ...withoutHost,
+    ...files.flatMap((file) => leftSecrets(store, file, blob)),
+    ...(access ? evictions(store, rights) : []),
+  ]
+}
+
+/** Warns of the rendered files with secrets of a role that loses `deploy` while its processes run. */
+function leftSecrets(store: StoreReader, file: ConfigRecord, blob: Change['blob']): string[] {
+  const role = roleOfFile(file.name) ?? ''
+  const before = readRole(store, role).deploy
+  if (!before || before.schedule || file.stopsRole || decodeRole(file, blob).deploy) return []
+  const paths = Object.entries(before.program.render ?? {}).flatMap(([what, path]) =>
+    readRecord(store, DEFAULT_NAMESPACE, 'config', what.split('#')[0] ?? '')?.record.secrets ? path : [],
+  )
+  const hosts = readRecords(store, DEFAULT_NAMESPACE, 'placement', role).flatMap(({ path, record }) =>
+    record.host === '' || readStop(store, path) ? [] : record.host,
+  )
+  if (paths.length === 0 || hosts.length === 0) return []
+  return [
+    `${role} loses \`deploy\`, and its files with secrets stay on ${briefList([...new Set(hosts)])}: ${briefList(paths)}. To remove them, run \`keeper stop ${role}\` first, or \`keeper agent stop\` on each host later`,
+  ]
 }
 
 function evictions(store: StoreReader, rights: ReadonlyMap<string, HostRights>): string[] {
