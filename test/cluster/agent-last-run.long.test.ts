@@ -75,6 +75,30 @@ describe.concurrent('the value that a role last ran', () => {
     await site.until('app-1', isUpOn('h2'))
   })
 
+  test('follows a service with the SDK, with its secret, through a stop and a drain', async ({ expect }) => {
+    const { site, srv, change, ledger, eventually } = await scene(expect)
+    const service = `import { Keeper } from '@keeper/sdk'
+      const keeper = await Keeper.join()
+      const validate = ({ text }) => { if (text === 'wrong') throw new Error('no') }
+      const { value } = await keeper.config('shop/app', { validate })
+      console.log('has', value.text, value.password)
+      keeper.run()`
+    await writeTree(site.folder, { 'srv/service.mjs': service, 'srv/password': 'first-password' })
+    await site.keeper('secret', 'put', 'shop/password', '--from-file', srv('password'))
+    const password = '${secret:shop/password}'
+    const deploy = { command: ['node', 'service.mjs'] }
+    expect(await change({ text: 'one', password }, { deploy })).toMatchObject({ code: 0 })
+    await eventually(ledger).toContain('1/1 applied')
+    await site.startAgent('h2')
+    expect(await change({ text: 'wrong', password })).toMatchObject({ code: 5 })
+    await site.keeper('stop', 'app-0', '--wait')
+    await site.keeper('host', 'drain', 'h1')
+    await site.keeper('start', 'app-0')
+    await site.until('shop/app', isUpOn('h2'))
+    await eventually(async () => (await site.keeper('logs', 'app-0')).stdout).toContain('has one ***')
+    await eventually(ledger).toContain('1 rejected')
+  })
+
   test('starts a command of keeper exec that has no state', async ({ expect }) => {
     const { site, srv, publish, change, ledger, eventually } = await scene(expect)
     const exec = (name) => {

@@ -4,7 +4,7 @@ import { limits } from '../../../base/limits.js'
 import { silentLogger } from '../../../base/logger.js'
 import { systemRandom } from '../../../base/random.js'
 import { newSealingKey, readSealingKeys } from '../../../base/sealing.js'
-import { readRecords } from '../../../model/read.js'
+import { readRecord, readRecords } from '../../../model/read.js'
 import { isStillPublished } from '../../../model/refused.js'
 import { Controllers } from '../../../runtime/controller.js'
 import { bySystem, transact } from '../../../runtime/transact.js'
@@ -114,6 +114,23 @@ describe('a new process', () => {
     const { handed, records } = await refusing(good, bad)
     expect(records()).not.toEqual([])
     expect(await handed()).toEqual([])
+  })
+
+  test.each([
+    ['the same command', 'one', [1]],
+    ['no other command', 'two', []],
+  ])('under an agent gets the earlier value of %s', async (_, command, values) => {
+    const { member, first, publish, join, handed } = await refusing(one(1), one(2))
+    const file = '_keeper/roles/push/room'
+    const identityWith = async (instance, deploy) => {
+      await publish({ [file]: { value: { deploy } } })
+      return room(instance, { deployed: String(readRecord(member.store, 'default', 'config', file).modRevision) })
+    }
+    const [ran, bad] = first.pushes.map(({ changes }) => changes[0])
+    const failed = { state: 'ACK_STATE_FAILED', runningRevision: ran.revision, runningHash: ran.hash }
+    const held = [holding(bad.name, bad.revision, bad.hash, failed)]
+    await join('room-1', { identity: await identityWith('room-1', { command: ['one'] }), held })
+    expect(await handed({ identity: await identityWith('room-9', { command: [command], count: 9 }) })).toEqual(values)
   })
 
   test('gets no earlier value whose secret was replaced', async () => {
