@@ -17,7 +17,7 @@ export function takeLastRuns(
     if (!lastRun || !entry || entry.held || entry.good) continue
     const { hash, value: bytes, secret, shortSecrets, syntax } = lastRun
     try {
-      entry.good = configs.fill({
+      const version = configs.fill({
         name,
         clusterId,
         storeEpoch: toSafe(push.storeEpoch),
@@ -29,6 +29,7 @@ export function takeLastRuns(
         ...(shortSecrets.length > 0 && { shortSecrets }),
         ...(syntax && { syntax }),
       })
+      entry.restore(version)
       goodChanged()
     } catch (error) {
       log.warn({ config: name }, `keeper: the value of ${name} that its role last ran is not used: ${messageOf(error)}`)

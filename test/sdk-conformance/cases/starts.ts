@@ -444,3 +444,30 @@ timed.each(
     expect(await scene.ledger('room', 'failed', revision)).toMatchObject({ revision: String(good) })
   },
 )
+
+each('a process without state gets the value that its role ran before a callback failed', async (given) => {
+  const { scene, sdk, expect } = given
+  const { room, revision: good } = await watching(scene, sdk, { common: { n: 0 }, room: { n: 1 } })
+  room.block('update')
+  const revision = await scene.publish({ room: { n: 2 } })
+  await (await room.next('update')).end({ error: 'no such port' })
+  await scene.ledger('room', 'failed', revision)
+  await room.kill('SIGTERM')
+  const next = await restarted(scene, sdk, { KEEPER_STATE_DIR: `${scene.stateDir}-next` })
+  await called(given, next, 2, { error: 'no such port' })
+  await called(given, next, 1)
+  expect(await scene.ledger('room', 'failed', revision)).toMatchObject({ revision: String(good) })
+})
+
+each('a service on a new host comes up with the value that its role starts with', async (given) => {
+  const { scene } = given
+  const { revision } = await stoppedAndChanged(given)
+  for (const KEEPER_STATE_DIR of [scene.stateDir, `${scene.stateDir}-next`]) {
+    const env = { KEEPER_STATE_DIR, KEEPER_RUNS_AS: 'service' }
+    await endsWith(given, [2, 2], env)
+    const room = await service(given, env)
+    await (await startsWith(given, room, 1)).end()
+    await scene.ledger('room', 'rejected', revision)
+    await room.kill('SIGTERM')
+  }
+})

@@ -23,7 +23,7 @@ interface ValueReport extends Pick<RefusedRecord, 'config' | 'revision' | 'takes
   readonly recordPath: string
   readonly process: string
   readonly outcome: 'refused' | 'applied'
-  /** The value that it runs, if that is another one. */
+  /** The value that it runs or has applied last, if that is another one. */
   readonly runs: RunValue | undefined
 }
 
@@ -131,13 +131,16 @@ export class Refusals implements Controller {
     const variant = live && variantFor(live.record, row.labels)
     if (!live || variant?.hash !== storedHash) return
     const revision = variant.revision || live.modRevision
+    const ran = runHash === hash ? row.appliedBefore : { revision: runRevision, hash: runHash }
+    // A process without a value reports no real hash.
+    const isEarlier = ran?.hash !== hash && ran?.hash.length === hash.length
     const report: ValueReport = {
       recordPath: refusedPath(this.#store, use, { revision, hash }),
       config: use.config,
       revision,
       process: outbox.session.path,
       outcome,
-      runs: runHash === hash || runHash.length !== hash.length ? undefined : { revision: runRevision, hash: runHash },
+      runs: isEarlier ? ran : undefined,
       takesLastRun: outbox.support.findLastRuns !== undefined,
     }
     const key = `${report.process} ${report.recordPath}`

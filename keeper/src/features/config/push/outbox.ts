@@ -8,6 +8,7 @@ import type { MonotonicMs } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
 import { isAgentsSession } from '../../../model/process.js'
 import { DEPLOYED_LABEL } from '../../../model/records/deploy.js'
+import type { RunValue } from '../../../model/records/refused.js'
 import type { ConfigUse } from '../../../model/refused.js'
 import { startOnlyText } from '../../../model/start-only.js'
 import { noKeys } from '../../../session/hub/hello.js'
@@ -302,6 +303,8 @@ export class Subscription implements Subscriber {
   revision = 0
   /** Hash and revision of the value that the process reported to run with. */
   runHash = ''
+  /** The last value that the process applied, while its callbacks fail for newer ones. */
+  appliedBefore: RunValue | undefined
   runRevision = 0
   /** The number of the session's push that carried the value, and its revision and store epoch; 0 if none did. */
   push = 0
