@@ -13,6 +13,8 @@ export interface Failure {
   readonly isAtStart: boolean
   /** True if the process has failed often and long enough to try another host. */
   readonly isPersistent: boolean
+  /** True if a new process lives. It may have recovered, as with earlier values that only its host has. */
+  readonly runsAgain?: boolean
 }
 
 /** Describes an instance's failure. Undefined for a working process, and for a failure that needs only a restart. */
@@ -29,7 +31,8 @@ export function failureOf(
   const exits = { 'cannot-start': 0, late: 2, crashing: limits.exitsBeforeMove }
   if (cause !== 'cannot-start' && cause !== 'late' && cause !== 'crashing') return undefined
   const isPersistent = run.restarts >= exits[cause] && nowMs - sinceMs >= limits.failingMoveMs
-  return { reason, sinceMs, isAtStart: cause === 'cannot-start', isPersistent }
+  const runsAgain = cause === 'crashing' && run.pid > 0
+  return { reason, sinceMs, isAtStart: cause === 'cannot-start', isPersistent, runsAgain }
 }
 
 /** The hosts that an instance has already left because of this failure. A failure long after the last move is new. */

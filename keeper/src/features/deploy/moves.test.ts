@@ -242,6 +242,14 @@ describe('a process that keeps failing', () => {
     expect(moves).toEqual(['h0>h1'])
   })
 
+  test('stays while its next process lives', () => {
+    const { failing, deploy, pass, moves } = world(3)
+    failing.h1 = (wallMs) => ({ ...crashing(wallMs), state: 'launching', pid: 7 })
+    deploy('room', {}, { count: 3 })
+    pass(30)
+    expect(moves).toEqual([])
+  })
+
   test('leaves the one host on which it crashes, but not at once', () => {
     const { failing, deploy, pass, moves, named } = world(3)
     failing.h1 = crashing

@@ -238,6 +238,8 @@ export class Moves {
     if (stay) return { wait: stay }
     const choice = this.elsewhere(instance, (one) => !left.includes(one) && !evidence.isBad(one))
     if ('why' in choice) return { wait: choice.why }
+    // This follows the choice, so that the next host's preflight is ready at the next exit.
+    if (failure.runsAgain) return { wait: undefined }
     const failedOn = { hosts: [...left, host], wallMs: nowMs }
     return { why: `it keeps failing on ${host}: ${failure.reason}`, movesTo: choice.host, failedOn }
   }
