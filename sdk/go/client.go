@@ -205,7 +205,7 @@ func logFailure(log *slog.Logger, message string, err error, attributes ...any) 
 // commands and holders of locks, and waits up to 3 s for each of them and for event handlers. Configs keep their last values.
 //
 // No goroutine of the SDK is left when Close returns. It may be called more than once, and its error is always nil.
-func (k *Client) Close() error { return k.close(exitUnknown) }
+func (k *Client) Close() error { return k.close(exitClosed) }
 
 func (k *Client) close(how exit) error {
 	k.closed.Do(func() {

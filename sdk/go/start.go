@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"example.com/keeper/internal/blame"
 	"example.com/keeper/internal/lastgood"
 	"example.com/keeper/internal/limits"
 	"example.com/keeper/internal/settings"
@@ -21,11 +22,12 @@ const (
 	phaseLeft
 )
 
-// exit is what the SDK knows of the reason for Close.
+// exit is what the SDK knows of how a process ends.
 type exit int
 
 const (
-	exitUnknown exit = iota
+	exitUnseen exit = iota // without Close
+	exitClosed             // by Close, for any reason
 	exitSuccess
 	exitFailure
 )
@@ -40,7 +42,8 @@ type start struct {
 	phase         phase
 	routine       *lastgood.Routine // nil until the program has been up as a service
 	running       map[*firstCall]bool
-	upTimer       *time.Timer
+	timer         *time.Timer  // ends the start or the probation
+	ifCrashed     *blame.Blame // as in lastgood.Notes
 	hasBeenActive bool
 	// usesEarlier is false for a program that may never be up, such as a script. The values of its last start may be of any age.
 	usesEarlier bool
@@ -56,12 +59,15 @@ type firstCall struct {
 func (c *configs) initStart() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	notes := c.k.store.ReadNotes()
+	notes := c.k.store.ReadNotes().AfterCrash(c.k.settings.CrashedAfter)
 	c.start = start{
-		fallback:  fallback{ends: notes.Blame, calls: map[uint64]failedCall{}},
-		readiness: readiness{expected: *cmp.Or(notes.Routine, new(lastgood.Routine)), joined: time.Now(), calls: map[string]bool{}},
-		routine:   notes.Routine,
-		running:   map[*firstCall]bool{},
+		fallback: fallback{ends: notes.Blame, calls: map[uint64]failedCall{}},
+		readiness: readiness{
+			expected: *cmp.Or(notes.Routine, new(lastgood.Routine)), crashedAfterMs: notes.CrashedAfterMs,
+			joined: time.Now(), calls: map[string]bool{},
+		},
+		routine: notes.Routine,
+		running: map[*firstCall]bool{},
 	}
 	if c.start.usesEarlier = c.isService() || !notes.IsEmpty(); c.k.store.HasFile() {
 		c.reopenStart()
@@ -88,9 +94,10 @@ func (c *configs) opened(e *entry) {
 
 // pushed is called when a push has replaced a value. That belongs to the start if the service has yet to read it.
 func (c *configs) pushed(e *entry) {
+	c.forgetIfCrashed() // From here on, the push is the likelier cause of a crash.
 	if c.start.phase == phaseStarting && !c.start.readiness.isComplete() {
 		e.isUntried = e.isNew(e.newest())
-		c.writeNotes(exitFailure)
+		c.writeNotes(exitUnseen)
 	}
 }
 
@@ -176,7 +183,7 @@ func (c *configs) runFailed(reason string, retry func()) {
 func (c *configs) forgiveIfMended(e *entry, live *lastgood.Value) bool {
 	isMended := c.start.forgiveIfMended(e, live)
 	if isMended {
-		c.writeNotes(exitFailure)
+		c.writeNotes(exitUnseen)
 	}
 	return isMended
 }
@@ -207,24 +214,33 @@ func (c *configs) reopenStart() {
 
 func (c *configs) updateStart() {
 	s := &c.start
-	if s.upTimer != nil {
-		s.upTimer.Stop()
-	}
-	if s.upTimer = nil; s.phase != phaseStarting {
+	if s.phase != phaseStarting {
 		return
 	}
-	if c.writeNotes(exitFailure); len(s.running) > 0 || s.readiness.stage == stageStarting {
-		return
+	c.stopStartTimer()
+	if c.writeNotes(exitUnseen); len(s.running) == 0 && s.readiness.stage != stageStarting {
+		c.setStartTimer(s.readiness.upIn(), c.becomeUp)
 	}
+}
+
+// setStartTimer calls fire with the mutex, unless stopStartTimer comes first.
+func (c *configs) setStartTimer(delay time.Duration, fire func()) {
 	var timer *time.Timer
-	timer = time.AfterFunc(s.readiness.upIn(), func() {
+	timer = time.AfterFunc(delay, func() {
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		if s.upTimer == timer && c.k.ctx.Err() == nil {
-			c.becomeUp()
+		if c.start.timer == timer && c.k.ctx.Err() == nil {
+			fire()
 		}
 	})
-	s.upTimer = timer
+	c.start.timer = timer
+}
+
+func (c *configs) stopStartTimer() {
+	if c.start.timer != nil {
+		c.start.timer.Stop()
+	}
+	c.start.timer = nil
 }
 
 func (c *configs) becomeUp() {
@@ -236,16 +252,37 @@ func (c *configs) becomeUp() {
 	if c.isService() || s.readiness.runs || len(c.listeners) > 0 {
 		s.routine = s.readiness.routine()
 	}
+	// Without Run, the service may still be connecting. So its values are proven only after a probation.
+	s.ifCrashed = nil
+	if !s.readiness.runs && c.isService() && c.anyEntry((*entry).hasEarlier) && !c.anyEntry(func(e *entry) bool { return e.takenBack != nil }) {
+		ifCrashed := s.endsAfterDeath(c.entries, nil)
+		s.ifCrashed = &ifCrashed
+		c.setStartTimer(limits.Opening, func() {
+			c.endStart(true)
+			c.forgetIfCrashed()
+		})
+	}
 	s.up(s.phase)
-	c.writeNotes(exitSuccess)
+	c.writeNotes(exitUnseen)
 	c.reportTried()
+	c.endStart(s.phase == phaseServing && s.ifCrashed == nil)
+	c.enqueue(c.swapAtUp)
+}
+
+func (c *configs) endStart(isProven bool) {
 	for _, e := range c.entries {
 		isChanged := e.hasEarlier()
-		if e.endStart(s.phase == phaseServing); isChanged {
+		if e.endStart(isProven); isChanged {
 			c.store(e)
 		}
 	}
-	c.enqueue(c.swapAtUp)
+}
+
+func (c *configs) forgetIfCrashed() {
+	if c.start.ifCrashed != nil {
+		c.start.ifCrashed = nil
+		c.writeNotes(exitUnseen)
+	}
 }
 
 // reportTried reports the new values as applied, unless their callbacks still run or have failed.
@@ -263,7 +300,7 @@ func (c *configs) closeStart(how exit) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	s := &c.start
-	if how == exitUnknown && len(s.running) == 0 && s.readiness.lacksRun() {
+	if how == exitClosed && len(s.running) == 0 && s.readiness.lacksRun() {
 		how = exitFailure
 	}
 	if !c.isService() && len(s.running) == 0 {
@@ -271,7 +308,7 @@ func (c *configs) closeStart(how exit) {
 	}
 	c.writeNotes(how)
 	s.phase = phaseLeft
-	c.updateStart()
+	c.stopStartTimer()
 	for call := range s.running {
 		c.endCall(call)
 	}
@@ -289,8 +326,16 @@ func (c *configs) writeNotes(how exit) {
 		counts = counts || !c.isJob() && (call.entry.held == nil || call.entry.hasEarlier())
 	}
 	notes := lastgood.Notes{Routine: s.routine, Blame: s.endsSoFar(c.entries, s.phase)}
-	if how == exitFailure && s.phase == phaseStarting && counts {
+	if s.phase != phaseStarting {
+		notes.IfCrashed = s.ifCrashed
+	} else if counts && (how == exitFailure || how == exitUnseen) {
 		notes.Blame = s.endsAfterDeath(c.entries, inCall)
+	}
+	if len(notes.Suspects) > 0 {
+		notes.CrashedAfterMs = s.readiness.crashedAfterMs
+	}
+	if how == exitFailure {
+		notes = notes.AfterCrash(time.Since(s.readiness.joined))
 	}
 	c.k.store.WriteNotes(notes)
 }

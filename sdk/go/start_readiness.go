@@ -21,12 +21,13 @@ const (
 
 // readiness finds out when a service is up. A service cannot say what it has yet to do, so its last start stands in for that.
 type readiness struct {
-	expected lastgood.Routine
-	joined   time.Time
-	stage    stage
-	runs     bool
-	calls    map[string]bool
-	took     time.Duration
+	crashedAfterMs int64 // as in lastgood.Notes
+	expected       lastgood.Routine
+	joined         time.Time
+	stage          stage
+	runs           bool
+	calls          map[string]bool
+	took           time.Duration
 }
 
 // routine returns what this run has done.
@@ -44,7 +45,8 @@ func (r *readiness) isComplete() bool {
 
 // upIn returns how long the process must live on to be up, if neither a first callback runs nor the function of Run starts.
 func (r *readiness) upIn() time.Duration {
-	wait := limits.UpWithoutRun
+	outlive := time.Duration(limits.OutliveFactor*float64(r.crashedAfterMs)) * time.Millisecond
+	wait := limits.UpWithoutRun + max(0, outlive-time.Since(r.joined))
 	if r.runs {
 		wait = limits.UpAfterReady
 	}

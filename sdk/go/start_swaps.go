@@ -100,7 +100,7 @@ func (c *configs) swapAtUp() {
 	for _, one := range changes {
 		// Code outside callbacks has read the earlier value, so only a restart applies one that was refused in doubt.
 		e := one.entry
-		if c.start.phase == phaseServing && one.takenBack == nil && e.isNew(one.value) && !c.start.readiness.calls[e.name] {
+		if c.start.phase == phaseServing && one.takenBack == nil && !c.start.readiness.calls[e.name] {
 			one.startOnly = allKeys
 		}
 	}

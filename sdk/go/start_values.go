@@ -64,12 +64,12 @@ func (e *entry) noteSwap() {
 	}
 }
 
-// endStart is called when the process is up. A standby proves no start, because the function of Run was not called.
-func (e *entry) endStart(isServing bool) {
-	if isServing && !e.isLacking {
+// endStart is called when the process is up. isProven is false on probation, and for a standby.
+func (e *entry) endStart(isProven bool) {
+	if isProven && !e.isLacking {
 		e.started = cmp.Or(e.startsWith, e.started)
 	}
-	if isServing {
+	if isProven {
 		e.startsWith = nil
 	}
 	if e.isUntried, e.awaitsStart = false, false; e.saved.Equals(e.held) {
@@ -79,7 +79,7 @@ func (e *entry) endStart(isServing bool) {
 
 // resumeStart undoes endStart, unless a push has come since.
 func (e *entry) resumeStart() {
-	if good := e.saved; e.inherited != nil && e.started.Equals(e.held) {
+	if good := e.saved; e.inherited != nil && cmp.Or(e.startsWith, e.started).Equals(e.held) {
 		e.restore(e.inherited)
 		e.saved = good
 		e.beginStart()

@@ -115,7 +115,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     log,
     memory,
     startFile,
-    runsAs: options.runsAs,
+    supervision: options.supervision,
     fill: (version) => log.learn(fill?.(version) ?? version),
     shown: (error) => log.shown(error),
     goodChanged,

@@ -39,6 +39,8 @@ export const limits = {
   upAfterStartMs: 1_000,
   /** A process that does not call `run` is up this long after its first callbacks. */
   upWithoutRunMs: 2_000,
+  /** It must also live this many times as long as one that has crashed within `openingMs` of being up. */
+  outliveFactor: 1.5,
   /** A start waits this long, and twice the time of the last one, for the steps which that one took. */
   routineSlackMs: 10_000,
   /** The values that failed starts count against: two for each config. */

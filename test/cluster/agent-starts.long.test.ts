@@ -5,12 +5,14 @@ import { writeTree } from '../harness/tree.js'
 import { scene } from './files-scene.js'
 
 // It reads its config once, outside any callback. Its argument is the time that it needs before `run`.
+// Only its agent sees the exit code of `aborts`, as that of a Go program.
 const service = `import { Keeper } from '@keeper/sdk'
   import http from 'node:http'
   const keeper = await Keeper.join({ handleSignals: true })
   const { text } = (await keeper.config('shop/app')).value
   await new Promise((resolve) => setTimeout(resolve, Number(process.argv[2])))
   if (text === 'throws') throw new Error('no such store')
+  if (text === 'aborts') process.removeAllListeners('exit').exit(1)
   if (text === 'gives up') await keeper.leave().then(() => process.exit(1))
   const host = text === 'listens badly' ? '192.0.2.1' : '127.0.0.1'
   keeper.run({ start() { http.createServer((_, answer) => answer.end(text)).listen(process.env.KEEPER_PORT_HTTP, host) } })`
@@ -49,6 +51,18 @@ describe.concurrent('a service with the SDK', () => {
     expect(await change({ text: 'throws' })).toMatchObject({ code: 5 })
     await eventually(answer).toBe('two')
     await eventually(ledger).toContain('1/1 applied')
+  })
+
+  test('comes up on the next host, which does not know that its start is slow', async ({ expect }) => {
+    const { site, change, crash, eventually, answer, ledger } = await serving(expect, 4_000)
+    await site.startAgent('h2')
+    expect(await change({ text: 'aborts' })).toMatchObject({ code: 0 })
+    await crash()
+    await eventually(ledger).toMatch(/failed.*ended at two starts/)
+    await site.keeper('host', 'drain', 'h1')
+    await site.until('shop/app', ({ host }) => host === 'h2')
+    await eventually(answer).toBe('one')
+    await eventually(ledger).toMatch(/ended at two starts/)
   })
 
   test('is not up in a new version before the `run` that the old one has called', async ({ expect }) => {

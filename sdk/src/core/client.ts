@@ -99,7 +99,7 @@ export class Client {
       log,
       good: memory.good,
       startFile: deps.startFile,
-      runsAs: deps.runsAs,
+      supervision: deps.supervision,
       isOwn: (version) => this.#origin.isOwn(version),
       goodChanged,
       subscriptionsChanged,

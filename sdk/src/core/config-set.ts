@@ -7,7 +7,7 @@ import { type ConfigVersion, mapEarlier, type SavedVersion, withinFrame } from '
 import { Entry, type Prepared, type TakenBack } from './entry.js'
 import type { Done, Listener, Round } from './listener.js'
 import type { Fill } from './process-values.js'
-import type { RunsAs, StartFile } from './start/notes.js'
+import type { StartFile, Supervision } from './start/notes.js'
 import { Start } from './start/start.js'
 import { runValidate, type Validate } from './validators.js'
 
@@ -23,7 +23,7 @@ export interface ConfigSetDeps {
   /** The values from the last-good file, as read when the process started. */
   readonly good: ReadonlyMap<string, SavedVersion>
   readonly startFile?: StartFile | undefined
-  readonly runsAs?: RunsAs | undefined
+  readonly supervision?: Supervision | undefined
   readonly log: Logger
   readonly fill?: Fill | undefined
   /** As `MaskingLogger.shown`. Default: the error itself. */
@@ -60,7 +60,7 @@ export class ConfigSet {
     this.start = new Start({
       runtime: deps.runtime,
       file: deps.startFile,
-      runsAs: deps.runsAs,
+      ...deps.supervision,
       entries: () => this.entries().filter(({ onFed }) => !onFed),
       hasCallbacks: () => this.#listeners.size > 0,
       replace: (swaps, done) => this.#swapping?.replace(swaps, done),

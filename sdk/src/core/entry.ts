@@ -164,10 +164,10 @@ export class Entry {
     this.awaitsStart = false
   }
 
-  /** The process is up. A standby proves no start, because it has not called `start`. */
-  endStart(isServing: boolean): void {
-    if (isServing && !this.isLacking) this.started = this.#startsWith ?? this.started
-    if (isServing) this.#startsWith = undefined
+  /** The process is up. `isProven` is false on probation, and for a standby, which has not called `start`. */
+  endStart(isProven: boolean): void {
+    if (isProven && !this.isLacking) this.started = this.#startsWith ?? this.started
+    if (isProven) this.#startsWith = undefined
     this.isUntried = false
     this.awaitsStart = false
     if (this.good?.hash === this.held?.hash) this.setGood(this.good)
@@ -176,7 +176,7 @@ export class Entry {
   /** Undoes `endStart`, unless a push has come since. */
   resumeStart(): void {
     const { good, held } = this
-    if (!this.#saved || this.started?.hash !== held?.hash) return
+    if (!this.#saved || (this.#startsWith ?? this.started)?.hash !== held?.hash) return
     this.restore(this.#saved)
     this.good = good
     this.beginStart()

@@ -42,9 +42,10 @@ export class Swapper implements Swapping {
   swap(position: Position, prepared: readonly Prepared[], isAnnounced: boolean): void {
     const own = prepared.filter(({ entry, held }) => held && !entry.onFed).map(({ entry }) => entry)
     const first = own.filter(({ held }) => !held)
+    const later = own.filter(({ held }) => held)
     const changes = this.#move(prepared)
     this.#deps.configs.start.opened(first)
-    this.#deps.configs.start.pushed(own)
+    this.#deps.configs.start.pushed(later)
     if (prepared.some(({ entry }) => entry.isUntried || entry.takenBack)) this.#acks.leaveOpen(position.revision)
     for (const { entry } of prepared) entry.onFed?.(position)
     // `onFed` is set for a config that a `Feed` delivers to another program. The feed sends the final ack later.

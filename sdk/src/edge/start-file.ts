@@ -3,6 +3,7 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { constants } from 'node:os'
 import { dirname } from 'node:path'
+import type { Blame } from '../core/start/blame.js'
 import type { StartFile, StartNotes } from '../core/start/notes.js'
 import { messageOf } from '../errors.js'
 import type { Logger } from '../logger.js'
@@ -61,7 +62,7 @@ export async function openStartFile(
   }
   const write: StartFile['write'] = (notes, atExit) => {
     store(notes)
-    writeAtExit(file, atExit && ((code) => store(isFailure(code) ? atExit.failure : atExit.success)))
+    writeAtExit(file, atExit && ((code) => store(isFailure(code) ? atExit.failure() : atExit.success)))
   }
   return { found, write, release: () => writeAtExit(file, undefined) }
 }
@@ -71,14 +72,20 @@ const isFailure = (code: number): boolean =>
 
 /** Throws if the text has another shape. */
 function decode(text: string, version: string): StartNotes | undefined {
-  const { routine, suspects, isDoubtful, ...body } = JSON.parse(text) as Body
+  const { routine, ifCrashed, crashedAfterMs, ...body } = JSON.parse(text) as Body
   if (body.version !== version) return undefined
   return {
     routine: routine && { runs: routine.runs, calls: [...routine.calls], tookMs: Number(routine.tookMs) || 0 },
-    suspects: suspects.map((one) => ({ ...one })),
-    isDoubtful,
+    ...blameOf(body),
+    ifCrashed: ifCrashed && blameOf(ifCrashed),
+    crashedAfterMs: Number(crashedAfterMs) || undefined,
   }
 }
+
+const blameOf = ({ suspects, isDoubtful }: Blame): Blame => ({
+  suspects: suspects.map((one) => ({ ...one })),
+  isDoubtful,
+})
 
 function replace(file: string, text: string): void {
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 })

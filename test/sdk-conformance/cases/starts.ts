@@ -297,14 +297,15 @@ async function startsWith(given, room, n) {
   return start
 }
 
+async function notesOf(scene) {
+  const file = (await stateFiles(scene)).find((one) => one.endsWith('.start'))
+  return JSON.parse(await readFile(file, 'utf8'))
+}
+
 /** Waits until the process has noted that it is up, with this routine. Both SDKs write one format. */
 async function noted({ scene, expect }, routine) {
-  const notes = async () => {
-    const file = (await stateFiles(scene)).find((one) => one.endsWith('.start'))
-    return JSON.parse(await readFile(file, 'utf8'))
-  }
   const expected = { version: '', routine: { ...routine, tookMs: expect.any(Number) }, suspects: [], isDoubtful: false }
-  await expect.poll(notes, eventually).toEqual(expected)
+  await expect.poll(() => notesOf(scene), eventually).toEqual(expected)
 }
 
 /** Gives a service that is up with the value 1. */
@@ -470,4 +471,26 @@ each('a service on a new host comes up with the value that its role starts with'
     await scene.ledger('room', 'rejected', revision)
     await room.kill('SIGTERM')
   }
+})
+
+each('a crash that its supervisor reports counts against a value that only time had passed', async (given) => {
+  const { scene, sdk, expect } = given
+  const { room, revision: good } = await watching(scene, sdk, { room: { n: 1 } })
+  await noted(given, { runs: false, calls: [] })
+  await room.kill('SIGTERM')
+  const revision = await scene.publish({ room: { n: 2 } })
+  const crashed = { KEEPER_CRASHED_AFTER_MS: '100' }
+  for (const [env, n] of [
+    [{}, 2],
+    [{}, 2],
+    [crashed, 2],
+    [crashed, 1],
+  ]) {
+    const next = await scene.join(sdk, 'room/a', env)
+    expect(await next.ask('watch', { name: scene.name('room') })).toMatchObject({ value: { n } })
+    if (n === 1) break
+    await expect.poll(() => notesOf(scene), eventually).toHaveProperty('ifCrashed')
+    await next.kill('SIGTERM')
+  }
+  expect(await scene.ledger('room', 'failed', revision)).toMatchObject({ revision: String(good) })
 })

@@ -11,8 +11,8 @@ test.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
     const random = seededRandom(seed)
     const pick = (items) => items[Math.floor(random.unit() * items.length)]
     const runs = pick([true, true, false])
-    const hasCallbacks = !runs || pick([true, false])
-    const service = new Service({ runs, hasCallbacks, initMs: pick([0, 300, 4_000]) })
+    const hasCallbacks = pick([true, false])
+    const service = new Service({ runs, hasCallbacks, runsAs: 'service', initMs: pick([0, 300, 4_000]) })
     const story = [JSON.stringify(service.program)]
     let count = 0
     const publish = (word, names) => {

@@ -25,6 +25,7 @@ export interface Program {
 
 interface Run {
   state: 'starting' | 'serving' | 'ended'
+  readonly bornMs?: number
   parts?: KeeperParts
   keeper?: Keeper
   /** The values with which it began to serve. */
@@ -43,6 +44,7 @@ export class Service {
   /** How often the notes have been written. */
   writes = 0
   run: Run = { state: 'ended' }
+  #crashedAfterMs = 0
   #memory: Memory | undefined
   #notes: StartNotes | undefined
   #cancelRestart = (): void => {}
@@ -75,6 +77,7 @@ export class Service {
   /** Ends the process at once. Nothing restarts it. */
   kill(): void {
     this.#cancelRestart()
+    this.#crashedAfterMs = 0
     this.run.state = 'ended'
     void this.run.parts?.client.leave('killed')
   }
@@ -91,7 +94,7 @@ export class Service {
   }
 
   #launch(): void {
-    const run: Run = { state: 'starting' }
+    const run: Run = { state: 'starting', bornMs: this.runtime.monotonicMs() }
     this.run = run
     this.#main(run).catch(() => this.#crash(run))
   }
@@ -100,6 +103,7 @@ export class Service {
     if (run.state === 'ended') return
     this.kill()
     this.crashes++
+    this.#crashedAfterMs = this.runtime.monotonicMs() - (run.bornMs ?? 0)
     this.#cancelRestart = this.runtime.setTimer(RESTART_MS, () => this.#launch())
   }
 
@@ -153,7 +157,8 @@ export class Service {
       this.#notes = notes.routine || notes.isDoubtful || notes.suspects.length > 0 ? notes : undefined
     }
     const startFile = async (): Promise<StartFile> => ({ found: this.#notes, write, release() {} })
-    return join(resolveOptions(identity, { KEEPER_RUNS_AS: this.program.runsAs }), {
+    const env = { KEEPER_RUNS_AS: this.program.runsAs, KEEPER_CRASHED_AFTER_MS: String(this.#crashedAfterMs) }
+    return join(resolveOptions(identity, env), {
       runtime,
       transport: memoryTransport((peer) => this.keepers.attach(peer), runtime.defer),
       store: { load: async () => this.#memory, save, startFile },

@@ -127,6 +127,35 @@ describe('a pushed value', () => {
     expect(seen(service)).toEqual(['serving', ['a2', 'b1'], ['applied', 'applied']])
   })
 
+  test('that ends a slow program without `run` gives way, but is not blamed for kills', async () => {
+    const service = await served({ runs: false, hasCallbacks: false, runsAs: 'service', initMs: 10_000 })
+    for (const [value, startedWith] of [
+      ['a2', 'a2'],
+      ['ends-main', 'a2'],
+    ]) {
+      await service.publish({ a: value })
+      for (const livesMs of [5_000, 5_000, 120_000]) {
+        service.kill()
+        await service.start(livesMs)
+      }
+      expect([service.run.state, service.run.startedWith]).toEqual(['serving', [startedWith, 'b1']])
+    }
+    expect([service.crashes, service.states]).toEqual([2, ['failed', 'applied']])
+  })
+
+  test('needs a restart if the process has outlasted an outage on the value of its last start', async () => {
+    const service = await served({ hasCallbacks: false })
+    await service.publish({ a: 'a2' })
+    for (const livesMs of [100, 100, 100, 100, 5_000]) {
+      service.kill()
+      await service.start(livesMs)
+    }
+    expect([service.run.startedWith, service.states]).toEqual([
+      ['a1', 'b1'],
+      ['needs restart', 'applied'],
+    ])
+  })
+
   test('costs no write of the notes', async () => {
     const service = await served()
     const { writes } = service

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"time"
 
 	"example.com/keeper/internal/blame"
 )
@@ -26,6 +27,18 @@ type Notes struct {
 	// Routine is set once the program has been up as a service.
 	Routine *Routine `json:"routine,omitempty"`
 	blame.Blame
+	// IfCrashed is the blame if the process is known to have crashed. It is set while only time says that the process is up.
+	IfCrashed *blame.Blame `json:"ifCrashed,omitempty"`
+	// CrashedAfterMs is the age at which such a process has crashed. Later ones must outlive it while there are suspects.
+	CrashedAfterMs int64 `json:"crashedAfterMs,omitempty"`
+}
+
+// AfterCrash returns the notes of a process that has crashed at this age; 0 means that it has not.
+func (n Notes) AfterCrash(age time.Duration) Notes {
+	if n.IfCrashed == nil || age <= 0 {
+		return n
+	}
+	return Notes{Routine: n.Routine, Blame: *n.IfCrashed, CrashedAfterMs: age.Milliseconds()}
 }
 
 // IsEmpty reports whether the notes say nothing, and so need no file.

@@ -55,6 +55,8 @@ type Settings struct {
 	LastGoodKey []byte
 	Profiles    bool
 	RunsAs      RunsAs
+	// CrashedAfter is how long the process before this one has lived, if its supervisor has seen it fail by itself.
+	CrashedAfter time.Duration
 	// ProcessValues is nil if ${ref:process#/…} stays text.
 	ProcessValues *processvalues.Values
 	Log           *slog.Logger
@@ -101,6 +103,7 @@ func Resolve(given Given) (*Settings, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.CrashedAfter, _ = time.ParseDuration(env("KEEPER_CRASHED_AFTER_MS") + "ms") // Any other text means no crash.
 	s.Profiles = profiles && !given.NoProfiles
 	if s.Identity.Instance == "" {
 		s.Identity.Instance, s.Release = defaultName(s.Namespace, s.Identity)

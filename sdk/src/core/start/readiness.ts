@@ -3,12 +3,14 @@
 import type { LifeState } from '../../control/types.js'
 import { limits } from '../../limits.js'
 import type { Runtime } from '../../runtime.js'
-import type { Routine } from './notes.js'
+import type { Routine, StartNotes } from './notes.js'
 
 /** `retrying`: `start` has failed, and is called again without a wait for a slot. */
 export type Stage = LifeState | 'retrying'
 
 export class Readiness {
+  /** As `StartNotes.crashedAfterMs`. */
+  readonly crashedAfterMs: number | undefined
   readonly #runtime: Runtime
   readonly #expected: Routine | undefined
   readonly #joinedAtMs: number
@@ -17,9 +19,10 @@ export class Readiness {
   #runs = false
   #tookMs = 0
 
-  constructor(runtime: Runtime, expected: Routine | undefined) {
+  constructor(runtime: Runtime, { routine, crashedAfterMs }: StartNotes) {
     this.#runtime = runtime
-    this.#expected = expected
+    this.#expected = routine
+    this.crashedAfterMs = crashedAfterMs
     this.#joinedAtMs = runtime.monotonicMs()
   }
 
@@ -42,26 +45,27 @@ export class Readiness {
   get upInMs(): number | undefined {
     if (this.#stage === 'starting' || this.#stage === 'retrying') return undefined
     // The program may have changed under the same version, so the wait has an end.
-    const patienceMs = this.isComplete ? 0 : limits.routineSlackMs + 2 * (this.#expected?.tookMs ?? 0) - this.#ageMs
-    return Math.max(patienceMs, this.#runs ? limits.upAfterStartMs : limits.upWithoutRunMs)
+    const patienceMs = this.isComplete ? 0 : limits.routineSlackMs + 2 * (this.#expected?.tookMs ?? 0) - this.ageMs
+    const outliveMs = Math.max(0, limits.outliveFactor * (this.crashedAfterMs ?? 0) - this.ageMs)
+    return Math.max(patienceMs, this.#runs ? limits.upAfterStartMs : limits.upWithoutRunMs + outliveMs)
   }
 
   enter(stage: Stage): void {
     this.#stage = stage
     if (this.#runs || stage === 'joined') return
     this.#runs = true
-    this.#tookMs = this.#ageMs
+    this.#tookMs = this.ageMs
   }
 
   /** A callback gets the first value of this config. */
   called(name: string): void {
     // A serving process opens configs on demand, and the next start must not wait for those.
-    if (this.#calls.has(name) || this.#ageMs > limits.openingMs || this.#calls.size >= limits.subscriptionsMax) return
+    if (this.#calls.has(name) || this.ageMs > limits.openingMs || this.#calls.size >= limits.subscriptionsMax) return
     this.#calls.add(name)
-    this.#tookMs = this.#ageMs
+    this.#tookMs = this.ageMs
   }
 
-  get #ageMs(): number {
+  get ageMs(): number {
     return Math.round(this.#runtime.monotonicMs() - this.#joinedAtMs)
   }
 }

@@ -5,16 +5,15 @@ import type { CancelTimer, Runtime } from '../../runtime.js'
 import type { ConfigVersion } from '../config-version.js'
 import type { Entry, Prepared } from '../entry.js'
 import type { Done, Listener, Round } from '../listener.js'
-import { noBlame, type ValueId } from './blame.js'
+import { type Blame, noBlame, type ValueId } from './blame.js'
 import { type Choice, Fallback, type Phase } from './fallback.js'
-import type { Routine, RunsAs, StartFile } from './notes.js'
+import { afterCrash, type Routine, type StartFile, type StartNotes, type Supervision } from './notes.js'
 import { Readiness, type Stage } from './readiness.js'
 
-export interface StartDeps {
+export interface StartDeps extends Supervision {
   readonly runtime: Runtime
   /** Without it, no end of the process counts. */
   readonly file: StartFile | undefined
-  readonly runsAs: RunsAs | undefined
   /** The configs that the process uses itself. */
   entries(): Entry[]
   hasCallbacks(): boolean
@@ -43,14 +42,17 @@ export class Start {
   #phase: Phase | 'left'
   #routine: Routine | undefined
   #hasBeenActive = false
+  /** As `StartNotes.ifCrashed`. */
+  #ifCrashed: Blame | undefined
   #cancelUp: CancelTimer | undefined
 
   constructor(deps: StartDeps) {
-    const { routine, ...ends } = deps.file?.found ?? { ...noBlame, routine: undefined }
+    const found: StartNotes = deps.file?.found ?? noBlame
+    const notes = deps.crashedAfterMs ? afterCrash(found, deps.crashedAfterMs) : found
     this.#deps = deps
-    this.#routine = routine
-    this.#fallback = new Fallback(ends)
-    this.#readiness = new Readiness(deps.runtime, routine)
+    this.#routine = notes.routine
+    this.#fallback = new Fallback({ suspects: notes.suspects, isDoubtful: notes.isDoubtful })
+    this.#readiness = new Readiness(deps.runtime, notes)
     this.#phase = deps.file ? 'starting' : 'serving'
     if (deps.file) this.#update()
   }
@@ -91,6 +93,9 @@ export class Start {
 
   /** Call it when a push has replaced values. It belongs to the start if the service has yet to read them. */
   pushed(entries: readonly Entry[]): void {
+    if (entries.length === 0) return
+    // From here on, the push is the likelier cause of a crash.
+    this.#forgetIfCrashed()
     if (this.#phase !== 'starting' || this.#readiness.isComplete) return
     for (const entry of entries) entry.noteUntried()
     this.#write()
@@ -238,15 +243,32 @@ export class Start {
     this.#phase = phase
     this.#hasBeenActive ||= stage === 'active'
     if (this.#isService || routine.runs || this.#deps.hasCallbacks()) this.#routine = routine
+    // Without `run`, the service may still be connecting. So its values are proven only after a probation.
+    const isPresumed =
+      !routine.runs && this.#isService && entries.some(hasEarlier) && !entries.some((one) => one.takenBack)
+    this.#ifCrashed = isPresumed ? this.#fallback.endsAfterDeath(entries, new Map()) : undefined
+    if (isPresumed) this.#cancelUp = this.#deps.runtime.setTimer(limits.openingMs, () => this.#endProbation())
     this.#fallback.up(phase)
     this.#write()
     if (entries.some(hasEarlier)) this.#deps.goodChanged()
     this.#reportTried()
-    for (const entry of entries) entry.endStart(phase === 'serving')
+    for (const entry of entries) entry.endStart(phase === 'serving' && !isPresumed)
     // Code outside callbacks has read the earlier value, so only a restart applies one that was refused in doubt.
-    const needsRestart = ({ entry, held, takenBack }: Prepared): boolean =>
-      phase === 'serving' && !takenBack && held?.hash !== entry.ran?.hash && !routine.calls.includes(entry.name)
+    const needsRestart = ({ entry, takenBack }: Prepared): boolean =>
+      phase === 'serving' && !takenBack && !routine.calls.includes(entry.name)
     this.#replace(this.swaps().map((swap) => ({ ...swap, needsRestart: needsRestart(swap) })))
+  }
+
+  #endProbation(): void {
+    for (const entry of this.#deps.entries()) entry.endStart(true)
+    this.#deps.goodChanged()
+    this.#forgetIfCrashed()
+  }
+
+  #forgetIfCrashed(): void {
+    if (!this.#ifCrashed) return
+    this.#ifCrashed = undefined
+    this.#write()
   }
 
   /** Reports the new values as applied, unless their callbacks still run or have failed. */
@@ -259,14 +281,23 @@ export class Start {
   #write(next: Phase | 'left' = this.#phase): void {
     const { file, runsAs } = this.#deps
     if (!file || this.#phase === 'left') return
-    const success = { routine: this.#routine, ...this.#fallback.ends(this.#deps.entries(), this.#phase) }
+    const readiness = this.#readiness
+    const notesOf = (blame: Blame): StartNotes => ({
+      routine: this.#routine,
+      ...blame,
+      ...(blame.suspects.length > 0 && { crashedAfterMs: readiness.crashedAfterMs }),
+    })
+    const success = notesOf(this.#fallback.ends(this.#deps.entries(), this.#phase))
     const inCall = new Map([...this.#calls.keys()].flatMap((call) => [...call]))
     const counts =
       this.#isService || (runsAs !== 'job' && [...inCall.keys()].some((one) => !one.held || hasEarlier(one)))
-    const isAtRisk = this.#phase === 'starting' && counts
-    const failure = isAtRisk && { ...success, ...this.#fallback.endsAfterDeath(this.#deps.entries(), inCall) }
-    if (failure) file.write(next === 'left' ? success : failure, { success, failure })
-    else file.write(success)
+    if (this.#phase === 'starting' && counts) {
+      const failure = notesOf(this.#fallback.endsAfterDeath(this.#deps.entries(), inCall))
+      file.write(next === 'left' ? success : failure, { success, failure: () => failure })
+    } else if (this.#ifCrashed) {
+      const open = { ...success, ifCrashed: this.#ifCrashed }
+      file.write(open, { success, failure: () => afterCrash(open, readiness.ageMs) })
+    } else file.write(success)
   }
 }
 
