@@ -110,6 +110,9 @@ func (c *configs) offer(stream *session.Stream, push *pb.Push, changes []*change
 	}
 	for _, sent := range changes {
 		one := c.orEarlier(sent)
+		if one.entry.held != nil && c.hasEndedStarts(sent.value) {
+			c.demandRestart(one)
+		}
 		taken = append(taken, one)
 		err := c.check(one, decoded)
 		// After a lost stream nothing is swapped in, because the next hello may already have listed the current values.

@@ -38,6 +38,7 @@ const (
 // may exit there on purpose, to be restarted with the new value.
 type start struct {
 	fallback
+	found         []blame.Suspect // what the last run has left
 	readiness     readiness
 	phase         phase
 	routine       *lastgood.Routine // nil until the program has been up as a service
@@ -61,6 +62,7 @@ func (c *configs) initStart() {
 	defer c.mu.Unlock()
 	notes := c.k.store.ReadNotes().AfterCrash(c.k.settings.CrashedAfter)
 	c.start = start{
+		found:    notes.Suspects,
 		fallback: fallback{ends: notes.Blame, calls: map[uint64]failedCall{}},
 		readiness: readiness{
 			expected: *cmp.Or(notes.Routine, new(lastgood.Routine)), crashedAfterMs: notes.CrashedAfterMs,

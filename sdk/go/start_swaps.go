@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"example.com/keeper/internal/blame"
 	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/lastgood"
 )
@@ -98,13 +99,21 @@ func (c *configs) swapAtUp() {
 	decoded := map[*watcher]any{}
 	changes := c.dueSwaps(nil, decoded)
 	for _, one := range changes {
-		// Code outside callbacks has read the earlier value, so only a restart applies one that was refused in doubt.
-		e := one.entry
-		if c.start.phase == phaseServing && one.takenBack == nil && !c.start.readiness.calls[e.name] {
-			one.startOnly = allKeys
-		}
+		c.demandRestart(one)
 	}
 	c.replace(changes, decoded, nil)
+}
+
+// demandRestart is for a value that was refused in doubt. Code outside callbacks has read the earlier one, so only a restart applies it.
+func (c *configs) demandRestart(one *change) {
+	if c.start.phase != phaseStandby && one.takenBack == nil && !c.start.readiness.calls[one.entry.name] {
+		one.startOnly = allKeys
+	}
+}
+
+// hasEndedStarts reports whether the last run has left a suspect of this change set. After a start without keepers, it comes as a push.
+func (c *configs) hasEndedStarts(value *lastgood.Value) bool {
+	return slices.ContainsFunc(c.start.found, func(one blame.Suspect) bool { return one.Revision == value.Revision })
 }
 
 // callFailed brings earlier values back after a first call of OnValue has failed. It reports false if the config has none.

@@ -494,3 +494,21 @@ each('a crash that its supervisor reports counts against a value that only time 
   }
   expect(await scene.ledger('room', 'failed', revision)).toMatchObject({ revision: String(good) })
 })
+
+each('a value that has ended starts is not applied by its push after an outage without keepers', async (given) => {
+  const { scene } = given
+  const link = await scene.link()
+  const { revision } = await stoppedAndChanged(given, link.env)
+  await endsWith(given, [2, 2], link.env)
+  const refusing = await service(given, link.env)
+  await (await startsWith(given, refusing, 1)).end()
+  await scene.ledger('room', 'rejected', revision)
+  await refusing.kill('SIGTERM')
+  link.cut()
+  const alone = { ...link.env, KEEPER_JOIN_TIMEOUT_MS: '300' }
+  await endsWith(given, [1], alone)
+  await (await startsWith(given, await service(given, alone), 1)).end()
+  await noted(given, { runs: true, calls: [] })
+  link.heal()
+  await scene.ledger('room', 'needs restart', revision)
+})

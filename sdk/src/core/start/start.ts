@@ -67,8 +67,11 @@ export class Start {
   }
 
   /** As `Fallback.choose`. The first value of a config belongs to a start, however late it is requested. */
-  choose(entry: Entry, newest: ConfigVersion): Choice {
-    return this.#fallback.choose(entry, newest, entry.held && this.#phase !== 'left' ? this.#phase : 'starting')
+  choose(entry: Entry, newest: ConfigVersion): Choice & Pick<Prepared, 'needsRestart'> {
+    const choice = this.#fallback.choose(entry, newest, entry.held && this.#phase !== 'left' ? this.#phase : 'starting')
+    // After a start without keepers, such a value comes as a push.
+    const hasEndedStarts = this.#deps.file?.found?.suspects.some(({ revision }) => revision === newest.revision)
+    return hasEndedStarts && entry.held ? { ...choice, needsRestart: this.#needsRestart(entry, choice) } : choice
   }
 
   /** Validates a value. If it is the first of its config and ends the process, that counts against it. */
@@ -253,10 +256,12 @@ export class Start {
     if (entries.some(hasEarlier)) this.#deps.goodChanged()
     this.#reportTried()
     for (const entry of entries) entry.endStart(phase === 'serving' && !isPresumed)
-    // Code outside callbacks has read the earlier value, so only a restart applies one that was refused in doubt.
-    const needsRestart = ({ entry, takenBack }: Prepared): boolean =>
-      phase === 'serving' && !takenBack && !routine.calls.includes(entry.name)
-    this.#replace(this.swaps().map((swap) => ({ ...swap, needsRestart: needsRestart(swap) })))
+    this.#replace(this.swaps().map((swap) => ({ ...swap, needsRestart: this.#needsRestart(swap.entry, swap) })))
+  }
+
+  /** Code outside callbacks has read the earlier value, so only a restart applies one that was refused in doubt. */
+  #needsRestart({ name }: Entry, { takenBack }: Pick<Choice, 'takenBack'>): boolean {
+    return this.#phase !== 'standby' && !takenBack && !this.#readiness.routine.calls.includes(name)
   }
 
   #endProbation(): void {
