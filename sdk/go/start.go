@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"example.com/keeper/internal/blame"
+	"example.com/keeper/internal/clock"
 	"example.com/keeper/internal/lastgood"
 	"example.com/keeper/internal/limits"
 	"example.com/keeper/internal/settings"
@@ -45,6 +46,7 @@ type start struct {
 	running       map[*firstCall]bool
 	timer         *time.Timer  // ends the start or the probation
 	ifCrashed     *blame.Blame // as in lastgood.Notes
+	overdue       *time.Timer
 	hasBeenActive bool
 	// usesEarlier is false for a program that may never be up, such as a script. The values of its last start may be of any age.
 	usesEarlier bool
@@ -71,7 +73,7 @@ func (c *configs) initStart() {
 		routine: notes.Routine,
 		running: map[*firstCall]bool{},
 	}
-	if c.start.usesEarlier = c.isService() || !notes.IsEmpty(); c.k.store.HasFile() {
+	if c.start.usesEarlier = c.isService() || !c.isJob() && !notes.IsEmpty(); c.k.store.HasFile() {
 		c.reopenStart()
 	}
 }
@@ -91,6 +93,7 @@ func (c *configs) opened(e *entry) {
 	e.startEnds = time.Now().Add(limits.Opening)
 	if e.beginStart(); e.hasEarlier() {
 		c.reopenStart()
+		c.reportWhenOverdue()
 	}
 }
 
@@ -99,13 +102,15 @@ func (c *configs) pushed(e *entry) {
 	c.forgetIfCrashed() // From here on, the push is the likelier cause of a crash.
 	if c.start.phase == phaseStarting && !c.start.readiness.isComplete() {
 		e.isUntried = e.isNew(e.newest())
+		c.reportWhenOverdue()
 		c.writeNotes(exitUnseen)
 	}
 }
 
 // beginCallback is beginCall for an OnValue that has applied no value yet.
 func (c *configs) beginCallback(e *entry) *firstCall {
-	if !c.start.hasBeenActive {
+	// A serving process opens configs on demand, and the next start must not wait for those.
+	if !c.start.hasBeenActive && time.Since(c.start.readiness.joined) <= limits.Opening {
 		if c.start.readiness.called(e.name); c.start.phase == phaseServing {
 			c.resumeStart()
 		}
@@ -285,6 +290,27 @@ func (c *configs) forgetIfCrashed() {
 		c.start.ifCrashed = nil
 		c.writeNotes(exitUnseen)
 	}
+}
+
+// reportWhenOverdue exists because a start with progress may outlast its role's limit, but a rollout goes back for a report that does.
+func (c *configs) reportWhenOverdue() {
+	s := &c.start
+	if s.overdue != nil {
+		return
+	}
+	var limit time.Duration
+	c.k.store.Read(func(state *lastgood.State) { limit = cmp.Or(clock.Millis(state.Policy.StartMs), limits.Start) })
+	s.overdue = time.AfterFunc(time.Duration(float64(limit)*limits.ReportWithinStart), func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if s.phase != phaseStarting || c.k.ctx.Err() != nil {
+			s.overdue = nil
+			return
+		}
+		if s.overdue.Reset(limits.UpAfterReady); len(s.running) == 0 {
+			c.reportTried()
+		}
+	})
 }
 
 // reportTried reports the new values as applied, unless their callbacks still run or have failed.

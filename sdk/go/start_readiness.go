@@ -59,14 +59,13 @@ func (r *readiness) upIn() time.Duration {
 
 func (r *readiness) enter(next stage) {
 	if r.stage = next; !r.runs && next != stageJoined {
-		r.runs, r.took = true, time.Since(r.joined)
+		r.runs, r.took = true, min(time.Since(r.joined), limits.Opening)
 	}
 }
 
 // called notes that a callback gets the first value of a config.
 func (r *readiness) called(name string) {
-	// A serving process opens configs on demand, and the next start must not wait for those.
-	if age := time.Since(r.joined); !r.calls[name] && age <= limits.Opening && len(r.calls) < limits.Subscriptions {
-		r.calls[name], r.took = true, age
+	if !r.calls[name] && len(r.calls) < limits.Subscriptions {
+		r.calls[name], r.took = true, time.Since(r.joined)
 	}
 }

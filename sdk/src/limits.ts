@@ -43,6 +43,8 @@ export const limits = {
   outliveFactor: 1.5,
   /** A start waits this long, and twice the time of the last one, for the steps which that one took. */
   routineSlackMs: 10_000,
+  /** The report of a new value waits for the start during this share of the role's `start` time. */
+  reportWithinStartShare: 0.75,
   /** The values that failed starts count against: two for each config. */
   suspectsMax: 2_048,
   /** The longest that an `initial` callback waits for a write of the last-good file. */

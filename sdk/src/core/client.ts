@@ -99,6 +99,7 @@ export class Client {
       log,
       good: memory.good,
       startFile: deps.startFile,
+      startMs: () => this.control.lifecycle.policy.startMs,
       supervision: deps.supervision,
       isOwn: (version) => this.#origin.isOwn(version),
       goodChanged,

@@ -24,6 +24,8 @@ export interface ConfigSetDeps {
   readonly good: ReadonlyMap<string, SavedVersion>
   readonly startFile?: StartFile | undefined
   readonly supervision?: Supervision | undefined
+  /** The role's time limit for a start. */
+  startMs(): number
   readonly log: Logger
   readonly fill?: Fill | undefined
   /** As `MaskingLogger.shown`. Default: the error itself. */
@@ -62,6 +64,7 @@ export class ConfigSet {
       file: deps.startFile,
       ...deps.supervision,
       entries: () => this.entries().filter(({ onFed }) => !onFed),
+      startMs: deps.startMs,
       hasCallbacks: () => this.#listeners.size > 0,
       replace: (swaps, done) => this.#swapping?.replace(swaps, done),
       report: (entries) => this.#swapping?.report(entries),

@@ -512,3 +512,18 @@ each('a value that has ended starts is not applied by its push after an outage w
   link.heal()
   await scene.ledger('room', 'needs restart', revision)
 })
+
+timed.each('a new value is reported within the time limit of a start that goes on by progress', async (given) => {
+  const { scene } = given
+  await scene.setRole('room', { start: '3s' })
+  await stoppedAndChanged(given)
+  const room = await service(given)
+  const { n } = await startsWith(given, room, 2)
+  let share = 0
+  await scene.until('the report', async () => {
+    share += 0.0001
+    await room.ask('progress', { n, share })
+    return (await standingOf(given)).includes('applied')
+  })
+  given.expect([room.callbacks, (await scene.health('room/a')).state]).toEqual([['start'], 'starting'])
+})

@@ -54,13 +54,12 @@ export class Readiness {
     this.#stage = stage
     if (this.#runs || stage === 'joined') return
     this.#runs = true
-    this.#tookMs = this.ageMs
+    this.#tookMs = Math.min(this.ageMs, limits.openingMs)
   }
 
   /** A callback gets the first value of this config. */
   called(name: string): void {
-    // A serving process opens configs on demand, and the next start must not wait for those.
-    if (this.#calls.has(name) || this.ageMs > limits.openingMs || this.#calls.size >= limits.subscriptionsMax) return
+    if (this.#calls.has(name) || this.#calls.size >= limits.subscriptionsMax) return
     this.#calls.add(name)
     this.#tookMs = this.ageMs
   }

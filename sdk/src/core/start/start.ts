@@ -17,6 +17,8 @@ export interface StartDeps extends Supervision {
   /** The configs that the process uses itself. */
   entries(): Entry[]
   hasCallbacks(): boolean
+  /** The role's time limit for a start. */
+  startMs(): number
   /** As `Swapper.replace`. */
   replace(swaps: readonly Prepared[], done?: Done): void
   /** As `Acks.values`. */
@@ -45,6 +47,7 @@ export class Start {
   /** As `StartNotes.ifCrashed`. */
   #ifCrashed: Blame | undefined
   #cancelUp: CancelTimer | undefined
+  #cancelOverdue: CancelTimer | undefined
 
   constructor(deps: StartDeps) {
     const found: StartNotes = deps.file?.found ?? noBlame
@@ -59,7 +62,7 @@ export class Start {
 
   /** False for a program that may never be up, such as a script. The values of its last start may be of any age. */
   get usesEarlierValues(): boolean {
-    return this.#isService || this.#deps.file?.found !== undefined
+    return this.#isService || (this.#deps.runsAs !== 'job' && this.#deps.file?.found !== undefined)
   }
 
   isOpening(entry: Entry): boolean {
@@ -91,7 +94,9 @@ export class Start {
       this.#opensUntilMs.set(entry, this.#deps.runtime.monotonicMs() + limits.openingMs)
       entry.beginStart()
     }
-    if (entries.some(hasEarlier)) this.#reopen()
+    if (!entries.some(hasEarlier)) return
+    this.#reopen()
+    this.#reportWhenOverdue()
   }
 
   /** Call it when a push has replaced values. It belongs to the start if the service has yet to read them. */
@@ -101,6 +106,7 @@ export class Start {
     this.#forgetIfCrashed()
     if (this.#phase !== 'starting' || this.#readiness.isComplete) return
     for (const entry of entries) entry.noteUntried()
+    this.#reportWhenOverdue()
     this.#write()
   }
 
@@ -113,8 +119,10 @@ export class Start {
     if (opening.length === 0) return done
     const first = opening.filter(({ name }) => round.changes.get(name)?.previous === undefined || listener.lacks(name))
     if (first.length === 0) return done
-    if (!this.#hasBeenActive) for (const { name } of first) this.#readiness.called(name)
-    if (this.#phase === 'serving' && !this.#hasBeenActive) this.#resume()
+    // A serving process opens configs on demand, and the next start must not wait for those.
+    const isRoutine = !this.#hasBeenActive && this.#readiness.ageMs <= limits.openingMs
+    if (isRoutine) for (const { name } of first) this.#readiness.called(name)
+    if (this.#phase === 'serving' && isRoutine) this.#resume()
     const call = new Map(first.flatMap((entry) => (entry.held ? [[entry, entry.held] as const] : [])))
     const end = this.#beginCall(call)
     return (outcome) => {
@@ -182,6 +190,7 @@ export class Start {
 
   #end(): void {
     this.#phase = 'left'
+    this.#cancelOverdue?.()
     this.#cancelUp?.()
     for (const cancel of this.#calls.values()) cancel()
   }
@@ -274,6 +283,16 @@ export class Start {
     if (!this.#ifCrashed) return
     this.#ifCrashed = undefined
     this.#write()
+  }
+
+  /** A start with progress may outlast its role's limit, but a rollout goes back for a report that does. */
+  #reportWhenOverdue(delayMs = this.#deps.startMs() * limits.reportWithinStartShare): void {
+    this.#cancelOverdue ??= this.#deps.runtime.setTimer(delayMs, () => {
+      this.#cancelOverdue = undefined
+      if (this.#phase !== 'starting') return
+      if (this.#calls.size === 0) this.#reportTried()
+      this.#reportWhenOverdue(limits.upAfterStartMs)
+    })
   }
 
   /** Reports the new values as applied, unless their callbacks still run or have failed. */
