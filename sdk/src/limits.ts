@@ -47,6 +47,8 @@ export const limits = {
   reportWithinStartShare: 0.75,
   /** The values that failed starts count against: two for each config. */
   suspectsMax: 2_048,
+  /** One failure counts against this many, newest first, because each step of a start writes them. */
+  suspectsAtOnceMax: 32,
   /** The longest that an `initial` callback waits for a write of the last-good file. */
   catchUpMsMax: 2_000,
   /** How many processes of one role on a host can get a numbered default name. */

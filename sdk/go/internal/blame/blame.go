@@ -2,6 +2,7 @@
 package blame
 
 import (
+	"cmp"
 	"slices"
 
 	"example.com/keeper/internal/limits"
@@ -62,8 +63,10 @@ func (b Blame) AfterFailure(candidates []Candidate) Blame {
 		return Blame{b.Suspects, true}.Retrying(func(Value) bool { return true })
 	}
 	candidates = narrowed(candidates, func(one Candidate) bool { return one.IsNew })
+	candidates = narrowed(candidates, func(one Candidate) bool { return one.IsInCall })
+	slices.SortStableFunc(candidates, func(a, b Candidate) int { return cmp.Compare(b.Revision, a.Revision) })
 	suspects := slices.Clone(b.Suspects)
-	for _, one := range narrowed(candidates, func(one Candidate) bool { return one.IsInCall }) {
+	for _, one := range candidates[:min(len(candidates), limits.SuspectsAtOnce)] {
 		if at := slices.IndexFunc(b.Suspects, func(known Suspect) bool { return known.Value == one.Value }); at >= 0 {
 			suspects[at].State = Refused
 		} else {

@@ -92,6 +92,7 @@ const (
 	UpWithoutRun      = 2 * time.Second   // a process that does not call Run is up this long after its first callbacks
 	OutliveFactor     = 1.5               // it must also live this many times as long as one that has crashed within Opening of being up
 	ReportWithinStart = 0.75              // the report of a new value waits for the start during this share of the role's start time
+	SuspectsAtOnce    = 32                // one failed start counts against this many values, newest first, because each of its steps writes them
 	RoutineSlack      = 10 * time.Second  // a start waits this long, and twice the time of the last one, for the steps which that one took
 	Suspects          = 2 * Subscriptions // the values that failed starts count against
 	CatchUp           = 2 * time.Second   // the longest that OnValue waits for a write of the last-good file

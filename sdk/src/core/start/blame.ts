@@ -35,6 +35,8 @@ export const culpritOf = ({ suspects }: Blame, { revision }: ValueId): Suspect |
 export function afterFailure(blame: Blame, candidates: readonly Candidate[]): Blame {
   if (candidates.length === 0) return { suspects: blame.suspects.map(suspected), isDoubtful: true }
   const likeliest = narrowed(narrowed(candidates, 'isNew'), 'isInCall')
+    .toSorted((a, b) => b.revision - a.revision)
+    .slice(0, limits.suspectsAtOnceMax)
   const known = new Map(blame.suspects.map((one) => [keyOf(one), one]))
   for (const { name, revision, hash } of likeliest) {
     const value = { name, revision, hash }

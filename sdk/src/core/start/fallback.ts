@@ -119,10 +119,15 @@ function candidatesOf(
   inCall: ReadonlyMap<Entry, ConfigVersion>,
   isRefused: (value: ValueId) => boolean,
 ): Candidate[] {
-  return entries.flatMap((entry) => {
+  const candidates: Candidate[] = []
+  for (const entry of entries) {
     const newest = entry.newest ?? inCall.get(entry)
-    const replaceable = newest ? [newest, ...entry.earlierThan(newest)].slice(0, -1) : []
-    const value = replaceable.find((one) => !isRefused(one))
-    return value ? { ...value, isNew: value.hash !== entry.ran?.hash, isInCall: inCall.has(entry) } : []
-  })
+    if (!newest) continue
+    const earlier = entry.earlierThan(newest)
+    const value = [newest, ...earlier].find((one, at) => at < earlier.length && !isRefused(one))
+    if (!value) continue
+    const { name, revision, hash } = value
+    candidates.push({ name, revision, hash, isNew: hash !== entry.ran?.hash, isInCall: inCall.has(entry) })
+  }
+  return candidates
 }
