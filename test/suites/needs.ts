@@ -44,6 +44,7 @@ const table = {
   releases: { prepare: 'if [ "$(git rev-parse --is-shallow-repository)" = true ]; then git fetch --unshallow; fi' },
   shellcheck: { packages: ['shellcheck'] },
   shells: { packages: ['fish', 'zsh'] },
+  ssh: { packages: ['openssh-client'] },
   systemd: { packages: ['dbus', 'systemd'] },
   toolSets: { packages: ['busybox', 'rust-coreutils'] },
   zookeeper: { packages: ['libcurator-discovery-java', 'libcurator-recipes-java', 'python3-kazoo', 'zookeeper'] },

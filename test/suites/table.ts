@@ -48,7 +48,7 @@ const table = {
   },
   modules: {
     about: 'the slow tests of single modules of the keeper and the SDK',
-    needs: ['java', 'python', 'shells'],
+    needs: ['java', 'python', 'redis', 'shells', 'ssh'],
     files: long('{proto,keeper,sdk}/src/**/*', `!${randomWalks}`),
   },
   storage: {
