@@ -92,7 +92,7 @@ export function partsOfChange({
   return [configChange.encode({ name, revision, hash }), begin, value, configChange.encode(tail)]
 }
 
-/** Adds `last_run`, which is the last field, to an encoded change. */
+/** Adds `last_run` to an encoded change. */
 export const withLastRun = (change: Parts, lastRun: Parts): Parts => [
   ...change,
   Buffer.from([CHANGE_LAST_RUN, ...varint(lengthOf(lastRun))]),

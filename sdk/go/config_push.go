@@ -22,8 +22,9 @@ type change struct {
 	removed bool
 	// startOnly has the rules for start-only keys that came with the value.
 	startOnly []string
-	// lastRun is as in pb.ConfigChange.
-	lastRun *lastgood.Value
+	// lastRun and isLastStart are as in pb.ConfigChange.
+	lastRun     *lastgood.Value
+	isLastStart bool
 	// takenBack is set if value is an earlier one, in place of the newest.
 	takenBack *takenBack
 	// isFromDisk says that no push has brought the newest value.
@@ -147,7 +148,10 @@ func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err
 		value := c.valueOf(push, whole)
 		value.ShortSecrets = sent.ShortSecrets
 		if value.IsLater(e.newest()) {
-			changes = append(changes, &change{entry: e, value: value, removed: whole.Removed, startOnly: sent.StartOnly, lastRun: c.valueOf(push, sent.LastRun)})
+			changes = append(changes, &change{
+				entry: e, value: value, removed: whole.Removed, startOnly: sent.StartOnly,
+				lastRun: c.valueOf(push, sent.LastRun), isLastStart: sent.LastRun.GetIsLastStart(),
+			})
 		} else {
 			stale = append(stale, e)
 		}

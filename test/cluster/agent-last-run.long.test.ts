@@ -1,6 +1,6 @@
 /** While a role refuses a published value, its next process on another host gets the value that the role last ran. */
 
-import { rm } from 'node:fs/promises'
+import { rm, writeFile } from 'node:fs/promises'
 import { describe, test } from 'vitest'
 import { RunningCommand } from '../harness/running-command.js'
 import { writeTree } from '../harness/tree.js'
@@ -117,6 +117,34 @@ describe.concurrent('the value that a role last ran', () => {
     await old.kill()
     const next = exec('next')
     await eventually(() => next.stdout).toContain('first')
+  })
+})
+
+describe.concurrent('a file that no start has tried', () => {
+  async function moved(expect, text, before = async (_srv) => {}) {
+    const all = await scene(expect)
+    const { site, srv, base, change } = all
+    const script = 'if grep -q wrong app.json || rm fails-once; then exit 3; fi; exec node app.cjs'
+    const deploy = { ...base, command: ['sh', '-c', script], signal: 'HUP' }
+    expect(await change({ text: 'one' }, { deploy })).toMatchObject({ code: 0 })
+    await site.startAgent('h2')
+    expect(await change({ text })).toMatchObject({ code: 0 })
+    await before(srv)
+    await site.keeper('host', 'drain', 'h1', '--no-wait')
+    await site.until('shop/app', isUpOn('h2'))
+    return all
+  }
+
+  test('gives way on the next host to the one of the last start', async ({ expect }) => {
+    const { answer, ledger, eventually } = await moved(expect, 'wrong')
+    expect(await answer()).toBe('one')
+    await eventually(ledger).toMatch(/failed.*before it was up/)
+  })
+
+  test('comes back if the first start on that host has failed for another cause', async ({ expect }) => {
+    const { answer, ledger, eventually } = await moved(expect, 'two', (srv) => writeFile(srv('fails-once'), ''))
+    await eventually(answer).toBe('two')
+    await eventually(ledger).toContain('signalled')
   })
 })
 

@@ -117,7 +117,7 @@ export class ConfigFiles {
   async crashed(how: string, wasKilled: boolean): Promise<boolean> {
     if (!this.#trial) return false
     const when = this.#trial.by === 'start' ? 'before it was up' : 'after the change'
-    this.#refuse(wasKilled ? 'killed' : 'harmed', `the program ended ${when}: ${how}`)
+    this.#refuse(wasKilled ? 'doubtful' : 'harmed', `the program ended ${when}: ${how}`)
     this.#reader.crashed()
     await this.#serialized(() => this.#goBack())
     await this.#proven.saved
@@ -294,7 +294,11 @@ export class ConfigFiles {
     const trial = this.#trial
     this.#trial = undefined
     this.#mayRetry = undefined
-    if (trial) this.#proven.refuse(trial.set, failure, reason, trial.by === 'reload' && this.#isListUpdate(trial.set))
+    if (!trial) return
+    // The instance may have run this set on its last host, so the new host may be the cause.
+    const hasMoved = !this.#proven.set && Object.values(this.#last?.good ?? {}).some((one) => one.isLastStart)
+    const isListUpdate = trial.by === 'reload' && this.#isListUpdate(trial.set)
+    this.#proven.refuse(trial.set, hasMoved && failure === 'harmed' ? 'doubtful' : failure, reason, isListUpdate)
   }
 
   /** Puts a set that works on disk, in place of `failed`. Without one, the disk stays as it is. */

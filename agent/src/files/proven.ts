@@ -6,10 +6,10 @@ import { limits } from '../limits.js'
 import { type FileSet, hashesOf, hashOf, hasTexts, revisionOf } from './file-set.js'
 
 /**
- * How a set has failed. `declined`: the program has kept its old files. `killed`: it has ended by SIGKILL, which may
- * have come from outside. `harmed`: it has ended by itself, or is not up.
+ * How a set has failed. `declined`: the program has kept its old files. `harmed`: it has ended by itself, or is not
+ * up. `doubtful`: it has ended, but maybe for another cause, such as a SIGKILL or a new host.
  */
-export type Failure = 'declined' | 'killed' | 'harmed'
+export type Failure = 'declined' | 'doubtful' | 'harmed'
 
 /**
  * How sure it is that a refused set was the cause.
@@ -45,7 +45,7 @@ const isWayBack = ({ configs }: FileSet): boolean =>
 function blameFor(failure: Failure, before: Blame | undefined, isList: boolean): Blame {
   if (failure === 'declined') return 'declined'
   if (before === 'retried') return 'firm'
-  return before === 'open' || failure === 'killed' || isList ? 'tentative' : 'firm'
+  return before === 'open' || failure === 'doubtful' || isList ? 'tentative' : 'firm'
 }
 
 export interface ProvenOptions {

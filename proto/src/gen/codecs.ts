@@ -2698,6 +2698,10 @@ function readCompare(reader: WireReader, end: number): Compare__Output {
 }
 
 function writeConfigChange(writer: WireWriter, message: ConfigChange): void {
+  if (message.isLastStart) {
+    writer.byte(message.isLastStart ? 1 : 0)
+    writer.varint(128)
+  }
   if (message.lastRun != null) {
     const before = writer.size
     writeConfigChange(writer, message.lastRun)
@@ -2774,6 +2778,7 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
   let isWayBack = false
   const shortSecrets: Mutable<ConfigChange__Output['shortSecrets']> = []
   let lastRun: ConfigChange__Output['lastRun'] | undefined = null
+  let isLastStart = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2792,11 +2797,12 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
       case 104: isWayBack = reader.boolean(); break
       case 114: shortSecrets.push(reader.string()); break
       case 122: lastRun = readConfigChange(reader, reader.inner(end)) as ConfigChange__Output['lastRun']; break
+      case 128: isLastStart = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly, syntax, isWayBack, shortSecrets, lastRun } as ConfigChange__Output
+  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly, syntax, isWayBack, shortSecrets, lastRun, isLastStart } as ConfigChange__Output
 }
 
 function writeConfigSelectors(writer: WireWriter, message: ConfigSelectors): void {

@@ -3956,6 +3956,10 @@ export const descriptor: object = {
         "lastRun": {
          "type": "ConfigChange",
          "id": 15
+        },
+        "isLastStart": {
+         "type": "bool",
+         "id": 16
         }
        }
       },

@@ -22,6 +22,8 @@ export interface ConfigVersion {
   readonly syntax?: string
   /** As `ConfigChange.is_way_back`. */
   readonly isWayBack?: boolean
+  /** As `ConfigChange.is_last_start`. */
+  readonly isLastStart?: boolean
 }
 
 /** A last good value, with the values on which a start can fall back. */

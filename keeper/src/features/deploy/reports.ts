@@ -8,7 +8,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { heldSlotOf, instanceOf, readProcess, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
-import type { PlacementRecord, RunRecord } from '../../model/records/deploy.js'
+import { lastUpOf, type PlacementRecord, type RunRecord } from '../../model/records/deploy.js'
 import { unknownConfigs } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { isFromSnapshot } from '../../model/restored.js'
@@ -75,10 +75,16 @@ export function writePlacement(
   { isAdopted = false } = {},
 ): void {
   const before = tx.get('placement', path)
-  const credential = readRecord(tx.store, namespace, 'run', path)?.record.credential
+  const run = readRecord(tx.store, namespace, 'run', path)?.record
+  const credential = run?.credential
+  const lastUpAtMs = (next?.host === before?.host ? undefined : lastUpOf(run)) ?? before?.lastUpAtMs
   // An older leader would keep the cause when it changes `why`.
   const keepsCause = tx.store.clusterVersion() >= sinceVersion.status
-  tx.set('placement', path, next && !keepsCause ? { ...next, cause: undefined } : next)
+  tx.set(
+    'placement',
+    path,
+    next && { ...next, ...(lastUpAtMs && { lastUpAtMs }), ...(!keepsCause && { cause: undefined }) },
+  )
   const cause = next && causeOfPlacement(next)
   // Log the restart here, because a hung process has no session whose end would log it.
   if (next && cause?.kind === 'unhealthy' && next.generation !== before?.generation) {
@@ -114,7 +120,9 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
     before?.state === report.state && before.pid === report.pid && before.generation === report.generation
   const sinceWallMs = isSameState ? before.sinceWallMs : wallMs
   const probed = report.probeFault && { probeFaultWallMs: (isSameState && before.probeFaultWallMs) || wallMs }
-  const run: RunRecord = { ...report, v: 1, sinceWallMs, ...failingSince(report, before, wallMs), ...probed }
+  const lastUpAtMs = report.state === 'running' ? undefined : lastUpOf(before)
+  const times = { sinceWallMs, ...failingSince(report, before, wallMs), ...probed, ...(lastUpAtMs && { lastUpAtMs }) }
+  const run: RunRecord = { ...report, v: 1, ...times }
   const { stray } = tx.get('placement', path) ?? {}
   if (!isDeepStrictEqual(run, before)) tx.set('run', path, run)
   if (run.credential !== before?.credential) {

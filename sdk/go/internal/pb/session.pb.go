@@ -1878,9 +1878,11 @@ type ConfigChange struct {
 	// The secrets in `value` that have fewer than 6 bytes without the white space around them. A client cannot find these
 	// by their pieces, and masks them as words. Empty from keepers before 0.14.0.
 	ShortSecrets []string `protobuf:"bytes,14,rep,name=short_secrets,json=shortSecrets,proto3" json:"short_secrets,omitempty"`
-	// With feature bit 256, for a process without a value: its role has refused this value, and last ran that one. It is
+	// With feature bit 256, for a process without a value: an earlier value, on which its start can fall back. It is
 	// whole, never a delta. The client takes it as its last good value, and still tries this one first.
-	LastRun       *ConfigChange `protobuf:"bytes,15,opt,name=last_run,json=lastRun,proto3" json:"last_run,omitempty"`
+	LastRun *ConfigChange `protobuf:"bytes,15,opt,name=last_run,json=lastRun,proto3" json:"last_run,omitempty"`
+	// Only in `last_run`: nobody has refused the outer value, but no start has tried it. The instance last came up with this one.
+	IsLastStart   bool `protobuf:"varint,16,opt,name=is_last_start,json=isLastStart,proto3" json:"is_last_start,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2018,6 +2020,13 @@ func (x *ConfigChange) GetLastRun() *ConfigChange {
 		return x.LastRun
 	}
 	return nil
+}
+
+func (x *ConfigChange) GetIsLastStart() bool {
+	if x != nil {
+		return x.IsLastStart
+	}
+	return false
 }
 
 // A push larger than one chunk: the serialized Push in pieces, in order, not interleaved with another push.
@@ -4379,7 +4388,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\vstore_epoch\x18\x01 \x01(\x04R\n" +
 	"storeEpoch\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x121\n" +
-	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\xbf\x03\n" +
+	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\xe3\x03\n" +
 	"\fConfigChange\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x12\x12\n" +
@@ -4397,7 +4406,8 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x06syntax\x18\f \x01(\tR\x06syntax\x12\x1e\n" +
 	"\vis_way_back\x18\r \x01(\bR\tisWayBack\x12#\n" +
 	"\rshort_secrets\x18\x0e \x03(\tR\fshortSecrets\x122\n" +
-	"\blast_run\x18\x0f \x01(\v2\x17.keeper.v1.ConfigChangeR\alastRun\"Z\n" +
+	"\blast_run\x18\x0f \x01(\v2\x17.keeper.v1.ConfigChangeR\alastRun\x12\"\n" +
+	"\ris_last_start\x18\x10 \x01(\bR\visLastStart\"Z\n" +
 	"\tPushChunk\x12\x1f\n" +
 	"\vtotal_bytes\x18\x01 \x01(\x04R\n" +
 	"totalBytes\x12\x16\n" +

@@ -20,8 +20,8 @@ const features = Number(TAKES_LAST_RUN)
 const one = (value, more = {}) => ({ 'push/room': { value, ...more } })
 const secret = '${secret:pw}'
 
-/** `room-0` has applied the configs `good`, and has rejected the change `bad`. */
-async function refusing(good, bad, clusterVersion: number = sinceVersion.refused) {
+/** `room-0` has applied the configs `good`. */
+async function running(good, clusterVersion: number = sinceVersion.refused) {
   const { hub, log, member, clock } = makeHubAndLog({ sealingKeys }, ['n1', 'n2'])
   for (const { store } of log.members) store.clusterVersion = () => clusterVersion
   onTestFinished(new Controllers({ member, clock, logger: silentLogger }).run(hub.configs.refusals))
@@ -35,11 +35,11 @@ async function refusing(good, bad, clusterVersion: number = sinceVersion.refused
   }
   const secrets = new Secrets({ member, clock, random: systemRandom, keys: sealingKeys })
   const put = (text) => secrets.put('pw', Buffer.from(text), by)
-  const publish = (configs) => {
+  const publish = (configs, action = 'apply') => {
     const suffix = revisionSuffix(log.publish(configs))
     return write((tx) => {
       for (const name of Object.keys(configs))
-        tx.set('history', `${name}/${suffix}`, { v: 1, config: tx.get('config', name), wallMs: tx.wallMs })
+        tx.set('history', `${name}/${suffix}`, { v: 1, config: tx.get('config', name), action, wallMs: tx.wallMs })
     })
   }
   const join = async (instance, hello = {}, at = hub) => {
@@ -56,8 +56,6 @@ async function refusing(good, bad, clusterVersion: number = sinceVersion.refused
     first.ack(first.pushes.at(-1), { state: 'ACK_STATE_REJECTED' })
     return settle()
   }
-  await publish(bad)
-  await reject()
   const other = makeHub(log.members[1], clock, { sealingKeys })
   /** The earlier values that a new process gets from another keeper. */
   const handed = async (hello = {}) =>
@@ -65,7 +63,15 @@ async function refusing(good, bad, clusterVersion: number = sinceVersion.refused
       .flatMap(({ changes }) => changes.flatMap(({ lastRun }) => lastRun ?? []))
       .map(({ value }) => JSON.parse(value.toString()))
   const records = () => readRecords(member.store, 'default', 'refused').map(({ record }) => record)
-  return { member, first, put, publish, reject, join, write, handed, records }
+  return { member, first, put, publish, reject, join, write, handed, records, clock }
+}
+
+/** `room-0` has then rejected the change `bad`. */
+async function refusing(good, bad, clusterVersion?: number) {
+  const scene = await running(good, clusterVersion)
+  await scene.publish(bad)
+  await scene.reject()
+  return scene
 }
 
 describe('a new process', () => {
@@ -138,6 +144,39 @@ describe('a new process', () => {
     await put('second-password')
     await reject()
     expect(await handed()).toEqual([])
+  })
+})
+
+describe('an instance that has moved', () => {
+  const path = 'push/room/room-9'
+  /** The earlier values of its first process, if the last one came up with `good`. */
+  async function handedAfter(good, since) {
+    const scene = await running(good)
+    const lastUpAtMs = scene.clock.wall()
+    await scene.write((tx) => tx.set('placement', path, { v: 1, host: 'h2', lastUpAtMs }))
+    await since(scene)
+    return scene.handed({ identity: room('room-9', { deployed: '1' }) })
+  }
+
+  test('gets the value of its last start, with its secret', async () => {
+    const since = async ({ publish }) => {
+      for (const n of [2, 3]) await publish(one(`${n} ${secret}`))
+    }
+    expect(await handedAfter(one(secret), since)).toEqual(['first-password'])
+  })
+
+  test.each([
+    ['nothing has changed', async () => {}],
+    ['that value was undone', ({ publish }) => publish(one(`0 ${secret}`), 'undo')],
+    ['its secret was taken out', ({ publish }) => publish(one(2))],
+    ['its secret was replaced', ({ publish, put }) => publish(one(`2 ${secret}`)).then(() => put('second-password'))],
+    [
+      'it has been up on this host',
+      ({ publish, write }) =>
+        publish(one(`2 ${secret}`)).then(() => write((tx) => tx.set('run', path, { v: 1, lastUpAtMs: 1 }))),
+    ],
+  ])('gets no earlier value if %s', async (_, since) => {
+    expect(await handedAfter(one(secret), since)).toEqual([])
   })
 })
 

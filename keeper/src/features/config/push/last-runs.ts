@@ -1,10 +1,14 @@
-/** Finds the value that a role runs in place of a published one which it has refused. Pushes and moves both ask here. */
+/**
+ * Finds the earlier value for a process without state: the one that its role runs in place of a refused one, or else the
+ * one with which its instance came up on its last host. Pushes and moves both ask here.
+ */
 
 import { hashFor, variantFor } from '../../../model/audience.js'
-import { historyAt, historyRevisions } from '../../../model/history.js'
+import { changeSetAt, historyAt, historyRevisions } from '../../../model/history.js'
 import { pathOf, roleOf } from '../../../model/process.js'
 import { readRecord } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
+import { DEPLOYED_LABEL, lastUpOf } from '../../../model/records/deploy.js'
 import { labelsOf, type ProcessIdentity } from '../../../model/records/process.js'
 import type { RefusedRecord, RunValue } from '../../../model/records/refused.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../../model/records.js'
@@ -25,6 +29,8 @@ interface Resolved {
   /** Its revision is that of the publish, whatever has happened to its secrets since. */
   readonly target: Target
   readonly secrets: readonly string[]
+  /** The newest revision of these secrets; 0 without any. */
+  readonly secretsRevision: number
 }
 
 interface Found {
@@ -34,8 +40,17 @@ interface Found {
   readonly lastRun: Resolved | undefined
 }
 
+/** A subscription that needs an earlier value, with that value if it may be sent. */
+type Need = readonly [Subscription, Resolved | undefined]
+
 const isFor = ({ record, target }: Resolved, labels: Labels): boolean =>
   hashFor(record, labels) === (target.storedHash ?? target.hash)
+
+/** A secret that the config no longer names is withdrawn from this role, and a new host would not mask it. */
+const keepsSecrets = (published: Resolved, earlier: Resolved): boolean =>
+  earlier.secrets.every((secret) => published.secrets.includes(secret))
+
+const takingBack: ReadonlySet<string> = new Set(['undo', 'rollback'])
 
 export class LastRuns {
   readonly #store: StoreReader
@@ -47,17 +62,15 @@ export class LastRuns {
   }
 
   /** `ConfigChange.last_run` for the subscriptions of a process that have no value. */
-  targetsFor({ session, subscriptions, support }: Outbox): LastRunTargets {
+  targetsFor(outbox: Outbox): LastRunTargets {
+    const { session, subscriptions, support } = outbox
+    const rows = session.namespace === namespace ? subscriptions.filter(({ hash }) => hash === '') : []
+    const refused = rows.length > 0 ? this.#inPlaceOfRefused(roleOf(session.path), rows) : []
     const targets = new Map<Subscription, Target>()
-    if (session.namespace !== namespace) return targets
-    const configs = readRefusedConfigs(this.#store, roleOf(session.path))
-    for (const row of subscriptions) {
-      const found = row.hash === '' && configs.has(row.interest.name) ? this.#find(row.use) : undefined
-      // During a rollout the process may get another value than the newest.
-      if (!found || found.published.target.hash !== row.group.target.hash) continue
+    for (const [row, earlier] of refused.length > 0 ? refused : this.#ofLastStart(outbox, rows)) {
       // A part would make a set that has never run, such as the old certificate with the new key.
-      if (!found.lastRun) return new Map()
-      targets.set(row, support.takesSpellings ? this.#spelled(found.lastRun, row.labels) : found.lastRun.target)
+      if (!earlier) return new Map()
+      targets.set(row, support.takesSpellings ? this.#spelled(earlier, row.labels) : earlier.target)
     }
     return targets
   }
@@ -77,11 +90,60 @@ export class LastRuns {
     })
   }
 
+  #inPlaceOfRefused(role: string, rows: readonly Subscription[]): Need[] {
+    const configs = readRefusedConfigs(this.#store, role)
+    return rows.flatMap((row): Need[] => {
+      const found = configs.has(row.interest.name) ? this.#find(row.use) : undefined
+      // During a rollout the process may get another value than the newest.
+      return found && found.published.target.hash === row.group.target.hash ? [[row, found.lastRun]] : []
+    })
+  }
+
+  /** For an instance that has moved, and has not been up since: the configs that have changed since it last came up. */
+  #ofLastStart({ session: { path, labels } }: Outbox, rows: readonly Subscription[]): Need[] {
+    const store = this.#store
+    if (rows.length === 0 || !(DEPLOYED_LABEL in labels)) return []
+    const { lastUpAtMs, job } = readRecord(store, namespace, 'placement', path)?.record ?? {}
+    if (!lastUpAtMs || job || lastUpOf(readRecord(store, namespace, 'run', path)?.record)) return []
+    return rows.flatMap((row): Need[] => {
+      const { target } = row.group
+      const published = target.kind === 'value' ? this.#published(row.interest.name, labels) : undefined
+      if (!published) return []
+      const earlier = this.#asOf(lastUpAtMs, published, labels)
+      if (earlier?.target.hash === target.hash) return []
+      // A rollout may have kept the process on a value from before that time.
+      if (!earlier || earlier.target.revision >= target.revision) return [[row, undefined]]
+      return [[row, { ...earlier, target: { ...earlier.target, isLastStart: true } }]]
+    })
+  }
+
+  /** The value that was published at that time. Undefined if somebody has taken it back, or replaced a secret in it. */
+  #asOf(wallMs: number, published: Resolved, labels: Labels): Resolved | undefined {
+    const store = this.#store
+    const { name } = published.record
+    let nextAction = ''
+    for (const at of historyRevisions(store, namespace, name).reverse()) {
+      const entry = historyAt(store, namespace, name, at)
+      if (!entry || entry.wallMs > wallMs) {
+        nextAction = entry?.action ?? ''
+        continue
+      }
+      const earlier = takingBack.has(nextAction) ? undefined : this.#resolve(entry.config, at, labels)
+      if (!earlier || !keepsSecrets(published, earlier)) return undefined
+      return (changeSetAt(store, earlier.secretsRevision)?.wallMs ?? 0) > wallMs ? undefined : earlier
+    }
+    return undefined
+  }
+
+  #published(name: string, labels: Labels): Resolved | undefined {
+    const live = readRecord(this.#store, namespace, 'config', name)
+    return live && this.#resolve(live.record, live.modRevision, labels)
+  }
+
   #find(use: ConfigUse): Found | undefined {
     const store = this.#store
     const labels = labelsOf(use.identity)
-    const live = readRecord(store, namespace, 'config', use.config)
-    const published = live && this.#resolve(live.record, live.modRevision, labels)
+    const published = this.#published(use.config, labels)
     if (!published) return undefined
     const refused = readRecord(store, namespace, 'refused', refusedPath(store, use, published.target))?.record
     return refused && { refused, published, lastRun: this.#firstSendable(refused.ran, published, labels) }
@@ -95,8 +157,7 @@ export class LastRuns {
       const at = revisions.findLast((one) => one <= revision) ?? 0
       const record = historyAt(this.#store, namespace, name, at)?.config
       const earlier = record && this.#resolve(record, at, labels)
-      // A secret that the config no longer names is withdrawn from this role, and a new host would not mask it.
-      if (earlier?.target.hash === hash && earlier.secrets.every((secret) => published.secrets.includes(secret)))
+      if (earlier?.target.hash === hash && keepsSecrets(published, earlier))
         return { ...earlier, target: { ...earlier.target, revision } }
     }
     return undefined
@@ -108,7 +169,7 @@ export class LastRuns {
     const filled = record.secrets && this.#secrets.fill(namespace, bare.hash)
     if (filled?.error) return undefined
     const target = { ...withSecrets(bare, filled, 0), revision: bare.revision }
-    return { record, target, secrets: filled?.names ?? [] }
+    return { record, target, secrets: filled?.names ?? [], secretsRevision: filled?.revision ?? 0 }
   }
 
   #spelled({ record, target }: Resolved, labels: Labels): Target {

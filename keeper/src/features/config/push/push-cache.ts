@@ -206,7 +206,8 @@ export class PushCache {
     }
     const value = target.opened ?? this.#valueOf(hash)
     const secrets = { secret: target.opened !== undefined, shortSecrets: [...(target.shortSecrets ?? [])] }
-    return partsOfChange({ name, revision, hash, value, committedUnixMs, ...secrets, startOnly, syntax, isWayBack })
+    const marks = { isWayBack, isLastStart: target.isLastStart === true }
+    return partsOfChange({ name, revision, hash, value, committedUnixMs, ...secrets, startOnly, syntax, ...marks })
   }
 
   /** A large value is read from the store while it is sent. */

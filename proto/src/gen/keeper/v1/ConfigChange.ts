@@ -19,6 +19,7 @@ export interface ConfigChange {
   'isWayBack'?: (boolean);
   'shortSecrets'?: (string)[];
   'lastRun'?: (_keeper_v1_ConfigChange | null);
+  'isLastStart'?: (boolean);
 }
 
 export interface ConfigChange__Output {
@@ -37,4 +38,5 @@ export interface ConfigChange__Output {
   'isWayBack': (boolean);
   'shortSecrets': (string)[];
   'lastRun': (_keeper_v1_ConfigChange__Output | null);
+  'isLastStart': (boolean);
 }
