@@ -93,8 +93,7 @@ func (c *configs) named(e *entry) *pb.HeldConfig {
 	}
 	// A value from another keeper cluster is not reported. The exception is a deployed process whose value predates
 	// a restore from a snapshot.
-	_, isDeployed := c.k.settings.Identity.Labels["deployed"]
-	if value.ClusterID != c.clusterID && !(isDeployed && value.StoreEpoch < c.storeEpoch) {
+	if value.ClusterID != c.clusterID && !(c.k.settings.IsDeployed() && value.StoreEpoch < c.storeEpoch) {
 		return nil
 	}
 	return e.describe(value)

@@ -3,7 +3,9 @@ package keeper
 import (
 	"cmp"
 	"maps"
+	"os"
 	"slices"
+	"syscall"
 	"time"
 
 	"example.com/keeper/internal/blame"
@@ -39,13 +41,14 @@ const (
 // may exit there on purpose, to be restarted with the new value.
 type start struct {
 	fallback
-	found         []blame.Suspect // what the last run has left
 	readiness     readiness
 	phase         phase
 	routine       *lastgood.Routine // nil until the program has been up as a service
 	running       map[*firstCall]bool
 	timer         *time.Timer  // ends the start or the probation
 	ifCrashed     *blame.Blame // as in lastgood.Notes
+	failedRounds  int          // how often the function of Run has failed with all values
+	givenUp       *blame.Blame // the blame for the next start, once this process has asked for it
 	overdue       *time.Timer
 	hasBeenActive bool
 	// usesEarlier is false for a program that may never be up, such as a script. The values of its last start may be of any age.
@@ -64,8 +67,7 @@ func (c *configs) initStart() {
 	defer c.mu.Unlock()
 	notes := c.k.store.ReadNotes().AfterCrash(c.k.settings.CrashedAfter)
 	c.start = start{
-		found:    notes.Suspects,
-		fallback: fallback{ends: notes.Blame, calls: map[uint64]failedCall{}},
+		fallback: fallback{ends: notes.Blame, found: notes.Blame, calls: map[uint64]failedCall{}},
 		readiness: readiness{
 			expected: *cmp.Or(notes.Routine, new(lastgood.Routine)), crashedAfterMs: notes.CrashedAfterMs,
 			joined: time.Now(), calls: map[string]bool{},
@@ -182,8 +184,31 @@ func (c *configs) runFailed(reason string, retry func()) {
 	}
 	if !c.start.runFailed(c.entries, reason) {
 		retry = nil
+		if c.start.failedRounds++; c.start.failedRounds >= limits.FailedRoundsBeforeRestart {
+			c.giveUp()
+		}
 	}
 	c.enqueue(func() { c.swapDue(retry) })
+}
+
+// giveUp exists because the service may have read its values before Run. Then only a new process can try the other ones.
+func (c *configs) giveUp() {
+	const why = "the run keeps failing, and code outside it may still use the first value of a config: "
+	s := &c.start
+	if s.hasBeenActive || s.givenUp != nil || !c.anyEntry((*entry).hasChanged) {
+		return
+	}
+	if c.k.settings.RunsAs != settings.AsService || !c.k.settings.IsDeployed() {
+		c.k.log.Warn(why + "restart the process")
+		return
+	}
+	c.k.log.Warn(why + "the process ends for a restart")
+	givenUp := s.endsAfterGivingUp(c.entries)
+	s.givenUp = &givenUp
+	c.writeNotes(exitUnseen)
+	if self, err := os.FindProcess(os.Getpid()); err == nil {
+		_ = self.Signal(syscall.SIGTERM) // If it fails, the function is called again as before.
+	}
 }
 
 // forgiveIfMended is as that of fallback.
@@ -255,6 +280,10 @@ func (c *configs) becomeUp() {
 	if s.phase = phaseServing; s.readiness.stage == stageIdle {
 		s.phase = phaseStandby
 	}
+	// A process that has given its slot back is a standby while it leaves.
+	if s.phase == phaseServing {
+		s.givenUp = nil
+	}
 	s.hasBeenActive = s.hasBeenActive || s.readiness.stage == stageActive
 	if c.isService() || s.readiness.runs || len(c.listeners) > 0 {
 		s.routine = s.readiness.routine()
@@ -323,12 +352,14 @@ func (c *configs) reportTried() {
 	}
 }
 
-// closeStart is called when the process leaves in order. A service that closes before its usual Run has given up.
+// closeStart is called when the process leaves in order. A deferred Close also runs at a panic and before log.Fatal. So a
+// start has failed if it closes before its usual Run, or if its supervisor expects a service and it closes without a Run.
 func (c *configs) closeStart(how exit) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	s := &c.start
-	if how == exitClosed && len(s.running) == 0 && s.readiness.lacksRun() {
+	isEarly := s.readiness.lacksRun() || c.k.settings.RunsAs == settings.AsService && !s.readiness.runs && s.phase == phaseStarting
+	if how == exitClosed && len(s.running) == 0 && isEarly {
 		how = exitFailure
 	}
 	if !c.isService() && len(s.running) == 0 {
@@ -354,7 +385,9 @@ func (c *configs) writeNotes(how exit) {
 		counts = counts || !c.isJob() && (call.entry.held == nil || call.entry.hasEarlier())
 	}
 	notes := lastgood.Notes{Routine: s.routine, Blame: s.endsSoFar(c.entries, s.phase)}
-	if s.phase != phaseStarting {
+	if s.givenUp != nil {
+		notes.Blame = *s.givenUp
+	} else if s.phase != phaseStarting {
 		notes.IfCrashed = s.ifCrashed
 	} else if counts && (how == exitFailure || how == exitUnseen) {
 		notes.Blame = s.endsAfterDeath(c.entries, inCall)

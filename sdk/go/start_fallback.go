@@ -16,6 +16,7 @@ import (
 // Only ends outlast the process. It lives to see the other failures, so the next start may as well try again.
 type fallback struct {
 	ends      blame.Blame // the ends of earlier starts
+	found     blame.Blame // ends as the process found it
 	runs      blame.Blame // the failures of the function of Run
 	runReason string
 	calls     map[uint64]failedCall // by revision
@@ -48,7 +49,7 @@ func (f *fallback) refusalOf(value *lastgood.Value, at phase) *startRefusal {
 	case at == phaseStarting:
 		return &startRefusal{state: ackReceived}
 	case ended != "":
-		return &startRefusal{ackRejected, ended + ": the process ended at two starts while it tried this value"}
+		return &startRefusal{ackRejected, ended + ": two starts have failed with this value"}
 	}
 	return &startRefusal{ackFailed, fault.Reason("its start fails with this value: " + f.runReason)}
 }
@@ -97,6 +98,15 @@ func candidatesOf(entries map[string]*entry, inCall map[*entry]*lastgood.Value, 
 // endsAfterDeath returns what ends becomes if the process ends now. inCall has the first values for which its code runs.
 func (f *fallback) endsAfterDeath(entries map[string]*entry, inCall map[*entry]*lastgood.Value) blame.Blame {
 	return f.ends.AfterFailure(candidatesOf(entries, inCall, func(one *lastgood.Value) bool { return f.ends.CulpritOf(one.Revision) != "" }))
+}
+
+// endsAfterGivingUp returns what the next start must believe if this process gives up, because the function of Run has failed with all values.
+func (f *fallback) endsAfterGivingUp(entries map[string]*entry) blame.Blame {
+	candidates := candidatesOf(entries, nil, func(one *lastgood.Value) bool { return f.found.CulpritOf(one.Revision) != "" })
+	return f.found.AfterGivingUp(slices.DeleteFunc(candidates, func(one blame.Candidate) bool {
+		first := entries[one.Name].firstHeld
+		return first == nil || first.Hash != one.Hash
+	}))
 }
 
 // endsSoFar returns what the next start must believe. Once the process serves, a value that it has run gets another

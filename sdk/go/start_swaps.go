@@ -35,16 +35,20 @@ func (c *configs) load(e *entry, w *watcher) {
 	}
 }
 
-// inherit takes the value that the role last ran as the last good one, if the process has none.
+// inherit takes the earlier value of the role or instance, if the process has no last good one.
 func (c *configs) inherit(one *change) {
-	e, decoded := one.entry, map[*watcher]any{}
-	if one.lastRun == nil || e.held != nil || e.saved != nil || c.check(&change{entry: e, value: one.lastRun}, decoded) != nil {
+	e, good, decoded := one.entry, one.lastRun, map[*watcher]any{}
+	if good == nil || e.held != nil || e.saved != nil || c.check(&change{entry: e, value: good}, decoded) != nil {
 		return
+	}
+	// The instance has run the published value, and only a start needs the earlier one.
+	if published := (map[*watcher]any{}); one.isLastStart && c.check(&change{entry: e, value: one.value}, published) == nil {
+		good, decoded = one.value.WithEarlier(nil, one.lastRun), published
 	}
 	for w, value := range decoded {
 		w.value = value
 	}
-	e.restore(one.lastRun)
+	e.restore(good)
 	e.stored = e.saved
 	c.store(e)
 }
@@ -113,7 +117,7 @@ func (c *configs) demandRestart(one *change) {
 
 // hasEndedStarts reports whether the last run has left a suspect of this change set. After a start without keepers, it comes as a push.
 func (c *configs) hasEndedStarts(value *lastgood.Value) bool {
-	return slices.ContainsFunc(c.start.found, func(one blame.Suspect) bool { return one.Revision == value.Revision })
+	return slices.ContainsFunc(c.start.found.Suspects, func(one blame.Suspect) bool { return one.Revision == value.Revision })
 }
 
 // callFailed brings earlier values back after a first call of OnValue has failed. It reports false if the config has none.

@@ -15,6 +15,8 @@ type startValues struct {
 	startsWith   *lastgood.Value // becomes started when the process serves
 	startEnds    time.Time       // until then, a first call of OnValue belongs to the start
 
+	firstHeld, firstNewest *lastgood.Value // the first values of held and newest in this process
+
 	isUntried   bool // the process has begun with a value that it has never run, and is not up yet
 	awaitsStart bool // the callbacks of the current value have completed, so it is applied when the process is up
 	isLacking   bool // a callback has failed for every value since the start
@@ -55,7 +57,16 @@ func (e *entry) isNew(value *lastgood.Value) bool { return e.ran != nil && !e.ra
 
 func (e *entry) isStarting() bool { return time.Now().Before(e.startEnds) }
 
-func (e *entry) beginStart() { e.startsWith, e.isUntried = e.held, e.isNew(e.newest()) }
+func (e *entry) beginStart() {
+	if e.startsWith, e.isUntried = e.held, e.isNew(e.newest()); e.firstHeld == nil {
+		e.firstHeld, e.firstNewest = e.held, e.newest()
+	}
+}
+
+// hasChanged reports whether code that has read the first value has missed a change.
+func (e *entry) hasChanged() bool {
+	return e.firstHeld != nil && !(e.firstHeld.Equals(e.held) && e.firstNewest.Equals(e.newest()))
+}
 
 // noteSwap is called when the current value has changed. Parts of the start may have read either value, so it proves neither.
 func (e *entry) noteSwap() {

@@ -2,7 +2,7 @@ import { hostname } from 'node:os'
 import { Client } from './core/client.js'
 import type { Memory } from './core/client-deps.js'
 import type { Connection } from './core/connection.js'
-import { forLabels, isOfEndpoints } from './core/origin.js'
+import { forLabels, isDeployed, isOfEndpoints } from './core/origin.js'
 import { type Fill, processValues, withoutProcessValues } from './core/process-values.js'
 import { Saver } from './core/saver.js'
 import { waitWhileResponsive } from './core/timeouts.js'
@@ -37,6 +37,8 @@ export interface JoinParts {
   readonly takeUsage?: () => Usage | undefined
   readonly captureProfile?: CaptureProfile
   readonly offersStacks?: boolean
+  /** Ends the process as its supervisor would. */
+  readonly endProcess?: () => void
 }
 
 /** Joins with the machine's clock, files and sockets. */
@@ -70,6 +72,7 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
       store,
       takeUsage: usage.take,
       offersStacks: stacks !== undefined,
+      endProcess: () => process.kill(process.pid, 'SIGTERM'),
       ...(profiling && capture && { captureProfile: capture }),
     })
     if (stacks) {
@@ -107,6 +110,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
   const goodChanged = store === noStore ? () => {} : () => saver.changed()
   const fill = fillOf(options)
   const startFile = options.program ? undefined : await store.startFile?.(options.version)
+  const isRestarted = options.supervision.runsAs === 'service' && isDeployed(options.labels)
   const client: Client = new Client({
     takeUsage,
     captureProfile,
@@ -115,7 +119,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     log,
     memory,
     startFile,
-    supervision: options.supervision,
+    supervision: { ...options.supervision, restart: isRestarted ? parts.endProcess : undefined },
     fill: (version) => log.learn(fill?.(version) ?? version),
     shown: (error) => log.shown(error),
     goodChanged,

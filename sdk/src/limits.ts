@@ -45,6 +45,8 @@ export const limits = {
   routineSlackMs: 10_000,
   /** The report of a new value waits for the start during this share of the role's `start` time. */
   reportWithinStartShare: 0.75,
+  /** A process gives up when `start` has failed this often with all values, which takes about seven seconds. */
+  failedRoundsBeforeRestart: 3,
   /** The values that failed starts count against: two for each config. */
   suspectsMax: 2_048,
   /** One failure counts against this many, newest first, because each step of a start writes them. */

@@ -15,12 +15,16 @@ const service = `import { Keeper } from '@keeper/sdk'
   if (text === 'aborts') process.removeAllListeners('exit').exit(1)
   if (text === 'gives up') await keeper.leave().then(() => process.exit(1))
   const host = text === 'listens badly' ? '192.0.2.1' : '127.0.0.1'
-  keeper.run({ start() { http.createServer((_, answer) => answer.end(text)).listen(process.env.KEEPER_PORT_HTTP, host) } })`
+  keeper.run({ start() { if (text === 'fails') throw new Error('no such port'); http.createServer((_, answer) => answer.end(text)).listen(process.env.KEEPER_PORT_HTTP, host) } })`
 
 async function serving(expect, initMs, more = {}) {
   const given = await scene(expect)
   await writeTree(given.site.folder, { 'srv/service.mjs': service })
-  const deploy = { command: ['node', 'service.mjs', String(initMs)], ports: given.base.ports }
+  const deploy = {
+    command: ['node', 'service.mjs', String(initMs)],
+    ports: given.base.ports,
+    place: { hostLost: '1s' },
+  }
   expect(await given.change({ text: 'one' }, { ...more, deploy })).toMatchObject({ code: 0 })
   await given.eventually(given.answer).toBe('one')
   return { ...given, deploy }
@@ -36,8 +40,8 @@ describe.concurrent('a service with the SDK', () => {
       await crash()
       await eventually(answer).toBe('one')
       await site.cluster.start('n1')
-      await eventually(ledger).toMatch(/failed.*ended at two starts/)
-      expect((await site.keeper('ps', 'shop/app')).stdout).toContain('ended at two starts')
+      await eventually(ledger).toMatch(/failed.*two starts have failed/)
+      expect((await site.keeper('ps', 'shop/app')).stdout).toContain('two starts have failed')
     },
   )
 
@@ -58,12 +62,34 @@ describe.concurrent('a service with the SDK', () => {
     await site.startAgent('h2')
     expect(await change({ text: 'aborts' })).toMatchObject({ code: 0 })
     await crash()
-    await eventually(ledger).toMatch(/failed.*ended at two starts/)
+    await eventually(ledger).toMatch(/failed.*two starts have failed/)
     await site.keeper('host', 'drain', 'h1')
     await site.until('shop/app', ({ host }) => host === 'h2')
     await eventually(answer).toBe('one')
-    await eventually(ledger).toMatch(/ended at two starts/)
+    await eventually(ledger).toMatch(/two starts have failed/)
   })
+
+  test('whose `start` keeps failing with the value from before `run` comes up in a new process', async ({ expect }) => {
+    const { change, crash, eventually, answer, ledger } = await serving(expect, 0)
+    expect(await change({ text: 'fails' })).toMatchObject({ code: 0 })
+    await crash()
+    await eventually(answer).toBe('one')
+    await eventually(ledger).toMatch(/failed.*two starts have failed/)
+  })
+
+  test.for(['drained', 'lost'])(
+    'whose host is %s comes up, though no start has tried its value',
+    async (how, { expect }) => {
+      const { site, change, eventually, answer, ledger, loseHost } = await serving(expect, 0)
+      await site.startAgent('h2')
+      expect(await change({ text: 'throws' })).toMatchObject({ code: 0 })
+      if (how === 'lost') await loseHost('h1')
+      else expect(await site.keeper('host', 'drain', 'h1')).toMatchObject({ code: 0 })
+      await site.until('shop/app', ({ host }) => host === 'h2')
+      await eventually(answer).toBe('one')
+      await eventually(ledger).toMatch(/failed.*it starts with r\d+, and then gets/)
+    },
+  )
 
   test('is not up in a new version before the `run` that the old one has called', async ({ expect }) => {
     const { change, answer, deploy } = await serving(expect, 0)

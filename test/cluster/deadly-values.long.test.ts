@@ -19,7 +19,7 @@ const program = `import { Keeper } from '@keeper/sdk'
   await keeper.run({})`
 
 const eventually = { timeout: PATIENCE_MS, interval: 500 }
-const cause = 'the process ended at two starts while it tried this value'
+const cause = 'two starts have failed with this value'
 
 let site: Deployment
 let applying: Promise<unknown> = Promise.resolve()

@@ -61,6 +61,7 @@ export class ConfigSet {
     this.#good = new Map(deps.good)
     this.start = new Start({
       runtime: deps.runtime,
+      log: deps.log,
       file: deps.startFile,
       ...deps.supervision,
       entries: () => this.entries().filter(({ onFed }) => !onFed),

@@ -79,6 +79,8 @@ export class Entry {
   awaitsStart = false
   /** A callback has failed for every value since the start. */
   isLacking = false
+  /** The first values of `held` and `newest` in this process. */
+  opening: { readonly held: ConfigVersion; readonly newest: ConfigVersion } | undefined
   /** The state in the last hello or subscription. */
   claimed: Reported | undefined
   from: 'live' | 'last-good' = 'last-good'
@@ -150,8 +152,16 @@ export class Entry {
 
   /** The process starts with `held`. */
   beginStart(): void {
-    this.#startsWith = this.held
+    const { held, newest } = this
+    this.opening ??= held && newest && { held, newest }
+    this.#startsWith = held
     this.noteUntried()
+  }
+
+  /** True if code that has read the first value has missed a change. */
+  get hasChanged(): boolean {
+    const { opening, held, newest } = this
+    return opening !== undefined && (opening.held.hash !== held?.hash || opening.newest.hash !== newest?.hash)
   }
 
   noteUntried(): void {

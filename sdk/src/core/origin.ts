@@ -10,6 +10,9 @@ type Labels = Origin['labels']
 const overlap = (some: readonly string[], others: readonly string[]): boolean =>
   some.some((one) => others.includes(one))
 
+/** True for a process that an agent has started. */
+export const isDeployed = (labels: Readonly<Record<string, string>>): boolean => 'deployed' in labels
+
 /** True if the file may be used before a keeper has said which cluster it belongs to. */
 export const isOfEndpoints = ({ clusterId, origin }: Memory, endpoints: readonly string[]): boolean =>
   clusterId !== '' && (!origin || overlap(origin.endpoints, endpoints))
@@ -58,7 +61,7 @@ export class OriginTracker {
     if (this.#lineage[0] === clusterId) return false
     // A restore gives a new id and a greater epoch. A process under an agent may need its values at new addresses, too.
     const isRestored =
-      storeEpoch > before.storeEpoch && ('deployed' in this.#labels || overlap(before.endpoints, endpoints))
+      storeEpoch > before.storeEpoch && (isDeployed(this.#labels) || overlap(before.endpoints, endpoints))
     this.#lineage = isRestored ? [clusterId, ...this.#lineage] : [clusterId]
     return !isRestored
   }

@@ -74,7 +74,7 @@ each('a change set that ended two starts is rejected until it is mended', async 
     expect(await room.ask('read', { name: scene.name('common') })).toMatchObject({ value: { n: 1 } })
     for (const name of ['common', 'room']) {
       const row = await scene.ledger(name, 'rejected', revision)
-      expect(row.reason).toBe(`${scene.name('room')}: the process ended at two starts while it tried this value`)
+      expect(row.reason).toBe(`${scene.name('room')}: two starts have failed with this value`)
       expect(Number(row.revision)).toBeLessThan(revision)
     }
     return room
@@ -372,6 +372,22 @@ each('a `start` that fails with the last good value too gets the new one again',
   await (await startsWith(given, room, 2)).end()
   await given.scene.ledger('room', 'applied', revision)
 })
+
+each(
+  'a deployed service whose `start` keeps failing ends, and the next one begins with the earlier value',
+  async (given) => {
+    const { scene } = given
+    const env = { KEEPER_RUNS_AS: 'service', KEEPER_LABELS: 'deployed=1' }
+    const { room } = await served(given, env)
+    await saved(scene, await scene.publish({ room: { n: 2 } }))
+    await room.kill()
+    const failing = await service(given, env)
+    for (const n of [2, 2, 1, 2, 1, 2, 1]) await (await startsWith(given, failing, n)).end({ error: 'no such port' })
+    await given.expect(failing.next('start')).rejects.toThrow('ended before')
+    const next = await scene.join(given.sdk, 'room/a', env)
+    given.expect(await next.ask('watch', { name: scene.name('room') })).toMatchObject({ value: { n: 1 } })
+  },
+)
 
 each('a process that outlasts an outage on its old value asks for a restart, and blames nothing', async (given) => {
   const { revision } = await stoppedAndChanged(given)

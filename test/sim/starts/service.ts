@@ -21,6 +21,9 @@ export interface Program {
   /** The time from its values to its callbacks and `run`. */
   readonly initMs: number
   readonly runsAs?: RunsAs
+  /** Its `start` uses the values from before `run`. */
+  readonly readsEarly?: boolean
+  readonly hasAgent?: boolean
 }
 
 interface Run {
@@ -108,7 +111,7 @@ export class Service {
   }
 
   async #main(run: Run): Promise<void> {
-    const { runs, hasCallbacks, initMs } = this.program
+    const { runs, hasCallbacks, initMs, readsEarly } = this.program
     run.parts = await this.#join(run)
     const keeper = new Keeper(run.parts)
     run.keeper = keeper
@@ -132,8 +135,9 @@ export class Service {
     if (hasCallbacks) for (const config of configs) config.onUpdate(callback, { initial: true })
     await keeper.ready()
     if (!runs) return serve(read())
+    const early = read()
     const start = async (): Promise<void> => {
-      const values = read()
+      const values = readsEarly ? early : read()
       await this.#sleep(200)
       meet('ends-start', values)
       meet('fails-start', values)
@@ -147,7 +151,8 @@ export class Service {
 
   #join(run: Run): Promise<KeeperParts> {
     const { runtime } = this
-    const identity = { cluster: 'push', role: 'room', instance: 'room-1', logger: silentLogger }
+    const labels = this.program.hasAgent ? { deployed: '1' } : {}
+    const identity = { cluster: 'push', role: 'room', instance: 'room-1', labels, logger: silentLogger }
     const save = async (memory: Memory): Promise<void> => {
       if (run.state !== 'ended') this.#memory = memory
     }
@@ -161,6 +166,7 @@ export class Service {
     return join(resolveOptions(identity, env), {
       runtime,
       transport: memoryTransport((peer) => this.keepers.attach(peer), runtime.defer),
+      endProcess: () => this.#crash(run),
       store: { load: async () => this.#memory, save, startFile },
     })
   }

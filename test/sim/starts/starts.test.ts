@@ -174,3 +174,52 @@ describe('a pushed value', () => {
     expect([service.run.state, service.run.startedWith]).toEqual(['serving', ['a1', 'b1']])
   })
 })
+
+describe('a service whose `start` uses the values from before `run`', () => {
+  const early = { hasCallbacks: false, readsEarly: true, runsAs: 'service', hasAgent: true }
+
+  test('comes up in a new process after a pushed value, also without keepers', async () => {
+    const service = await served(early)
+    await service.publish({ a: 'fails-start' })
+    service.kill()
+    service.keepers.goDown()
+    await service.start()
+    expect([service.crashes, service.run.startedWith]).toEqual([1, ['a1', 'b1']])
+  })
+
+  test('rejects a new value only after a second process has failed with it', async () => {
+    const service = await changedWhileDown({ a: 'fails-start' }, early)
+    await service.start()
+    expect([service.run.startedWith, service.states[0]]).toEqual([['a1', 'b1'], 'needs restart'])
+    await service.stop()
+    await service.start()
+    expect([service.crashes, ...seen(service)]).toEqual([2, 'serving', ['a1', 'b1'], ['rejected', 'applied']])
+  })
+
+  test('takes the cure of its very first value', async () => {
+    const service = new Service({ runs: true, initMs: 0, ...early })
+    await service.publish({ a: 'fails-start', b: 'b1' })
+    await service.start()
+    expect(service.crashes).toBe(0)
+    await service.publish({ a: 'a2' }, 120_000)
+    expect([service.crashes, service.run.startedWith]).toEqual([1, ['a2', 'b1']])
+  })
+
+  test('restarts once at most in an outage, and blames no new value for it', async () => {
+    for (const lastsMs of [3_000, 6_000, 7_000, 8_000, 8_500, 9_000, 10_000, 12_000, 600_000]) {
+      const service = await changedWhileDown({ a: 'a2' }, early)
+      service.outage = 'fails-start'
+      await service.start(lastsMs)
+      service.outage = undefined
+      await service.pass(60_000)
+      expect([service.run.state, service.values, service.crashes <= 1]).toEqual(['serving', ['a2', 'b1'], true])
+      expect(service.keepers.configs.acks.filter((ack) => ['rejected', 'failed'].includes(ack.state))).toEqual([])
+    }
+  })
+
+  test('is never ended without an agent', async () => {
+    const service = await changedWhileDown({ a: 'fails-start' }, { ...early, hasAgent: false })
+    await service.start()
+    expect([service.crashes, service.run.state]).toEqual([0, 'starting'])
+  })
+})

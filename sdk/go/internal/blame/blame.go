@@ -76,6 +76,17 @@ func (b Blame) AfterFailure(candidates []Candidate) Blame {
 	return Blame{suspects[max(0, len(suspects)-limits.Suspects):], b.IsDoubtful}
 }
 
+// AfterGivingUp returns the blame after a process has given up on the values that it began with. An outage may end during
+// its restart, so a new value is refused for good only at the second time.
+func (b Blame) AfterGivingUp(candidates []Candidate) Blame {
+	if len(candidates) == 0 {
+		return b
+	}
+	once := b.AfterFailure(candidates)
+	isFirst := slices.ContainsFunc(candidates, func(one Candidate) bool { return one.IsNew && once.CulpritOf(one.Revision) == "" })
+	return Blame{once.AfterFailure(candidates).Suspects, b.IsDoubtful || isFirst}
+}
+
 // AfterSuccess clears the values that a working start has tried, and confirms the refusals unless there is doubt.
 func (b Blame) AfterSuccess() Blame {
 	return Blame{Suspects: filtered(b.Suspects, isRefused)}.Retrying(func(Value) bool { return b.IsDoubtful })

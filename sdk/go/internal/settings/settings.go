@@ -64,6 +64,12 @@ type Settings struct {
 	Release func()
 }
 
+// IsDeployed reports whether an agent has started the process.
+func (s *Settings) IsDeployed() bool {
+	_, has := s.Identity.GetLabels()["deployed"]
+	return has
+}
+
 // RunsAs is the value of KEEPER_RUNS_AS. The early end of a service is a failure, and that of a job is none.
 type RunsAs string
 

@@ -45,6 +45,17 @@ export function afterFailure(blame: Blame, candidates: readonly Candidate[]): Bl
   return { ...blame, suspects: [...known.values()].slice(-limits.suspectsMax) }
 }
 
+/**
+ * The blame after a process has given up on the values that it began with. An outage may end during its restart, so
+ * a new value is refused for good only at the second time.
+ */
+export function afterGivingUp(blame: Blame, candidates: readonly Candidate[]): Blame {
+  if (candidates.length === 0) return blame
+  const once = afterFailure(blame, candidates)
+  const isDoubtful = blame.isDoubtful || candidates.some((one) => one.isNew && !culpritOf(once, one))
+  return { ...afterFailure(once, candidates), isDoubtful }
+}
+
 /** A start has worked. That clears the values which it has tried, and confirms the refusals unless there is doubt. */
 export function afterSuccess({ suspects, isDoubtful }: Blame): Blame {
   const refused = suspects.filter(({ state }) => state === 'refused')

@@ -5,6 +5,7 @@ import type { ConfigVersion } from '../config-version.js'
 import type { Entry, Refusal, TakenBack } from '../entry.js'
 import {
   afterFailure,
+  afterGivingUp,
   afterSuccess,
   type Blame,
   type Candidate,
@@ -26,6 +27,8 @@ export interface Choice {
 export class Fallback {
   /** The ends of earlier starts. */
   #ends: Blame
+  /** `#ends` as the process found it. */
+  readonly #found: Blame
   /** The failures of `start`. */
   #starts = noBlame
   #startReason = ''
@@ -34,6 +37,7 @@ export class Fallback {
 
   constructor(ends: Blame) {
     this.#ends = ends
+    this.#found = ends
   }
 
   /**
@@ -51,6 +55,16 @@ export class Fallback {
     return afterFailure(
       this.#ends,
       candidatesOf(entries, inCall, (value) => culpritOf(this.#ends, value) !== undefined),
+    )
+  }
+
+  /** What the next start must believe if this process gives up, because `start` has failed with all values. */
+  endsAfterGivingUp(entries: readonly Entry[]): Blame {
+    const firsts = new Map(entries.map(({ name, opening }) => [name, opening?.held.hash]))
+    const candidates = candidatesOf(entries, new Map(), (value) => culpritOf(this.#found, value) !== undefined)
+    return afterGivingUp(
+      this.#found,
+      candidates.filter(({ name, hash }) => firsts.get(name) === hash),
     )
   }
 
@@ -108,7 +122,7 @@ export class Fallback {
     if (!ended && (phase === 'standby' || !culpritOf(this.#starts, value))) return undefined
     if (phase === 'starting') return { state: 'received', reason: '' }
     return ended
-      ? { state: 'rejected', reason: `${ended.name}: the process ended at two starts while it tried this value` }
+      ? { state: 'rejected', reason: `${ended.name}: two starts have failed with this value` }
       : { state: 'failed', reason: cutReason(`its start fails with this value: ${this.#startReason}`) }
   }
 }

@@ -42,6 +42,8 @@ export interface Supervision {
   readonly runsAs?: RunsAs | undefined
   /** How long the process before this one has lived, if it has failed by itself. */
   readonly crashedAfterMs?: number | undefined
+  /** Ends the process. It is set only if a supervisor is sure to start another. */
+  readonly restart?: (() => void) | undefined
 }
 
 export const supervisionOf = (env: Readonly<Record<string, string | undefined>>): Supervision => ({

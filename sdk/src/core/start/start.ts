@@ -1,6 +1,7 @@
 /** Follows a process until it is up. A start that works proves its values, and one that fails gets earlier values. */
 
 import { limits } from '../../limits.js'
+import type { Logger } from '../../logger.js'
 import type { CancelTimer, Runtime } from '../../runtime.js'
 import type { ConfigVersion } from '../config-version.js'
 import type { Entry, Prepared } from '../entry.js'
@@ -12,6 +13,7 @@ import { Readiness, type Stage } from './readiness.js'
 
 export interface StartDeps extends Supervision {
   readonly runtime: Runtime
+  readonly log: Logger
   /** Without it, no end of the process counts. */
   readonly file: StartFile | undefined
   /** The configs that the process uses itself. */
@@ -46,6 +48,10 @@ export class Start {
   #hasBeenActive = false
   /** As `StartNotes.ifCrashed`. */
   #ifCrashed: Blame | undefined
+  /** How often `start` has failed with all values. */
+  #failedRounds = 0
+  /** The blame for the next start, once this process has asked for it. */
+  #givenUp: Blame | undefined
   #cancelUp: CancelTimer | undefined
   #cancelOverdue: CancelTimer | undefined
 
@@ -152,6 +158,7 @@ export class Start {
   failed(reason: string, retry: () => void): void {
     if (this.#deps.runsAs === 'job' || this.#phase !== 'starting') return
     const hasMore = this.#fallback.startFailed(this.#deps.entries(), reason)
+    if (!hasMore && ++this.#failedRounds >= limits.failedRoundsBeforeRestart) this.#giveUp()
     this.#replace(this.swaps(), hasMore ? retry : undefined)
   }
 
@@ -197,6 +204,20 @@ export class Start {
 
   get #isService(): boolean {
     return this.#deps.runsAs ? this.#deps.runsAs === 'service' : this.#routine !== undefined
+  }
+
+  /** The service may have read its values before `run`. Then only a new process can try the other ones. */
+  #giveUp(): void {
+    const { log, restart } = this.#deps
+    const entries = this.#deps.entries()
+    const changed = entries.find(({ hasChanged }) => hasChanged)
+    if (!changed || this.#hasBeenActive || this.#givenUp) return
+    const why = `keeper: start keeps failing, and code outside it may still use the first value of ${changed.name}`
+    log.warn({ config: changed.name }, `${why}: ${restart ? 'the process ends for a restart' : 'restart the process'}`)
+    if (!restart) return
+    this.#givenUp = this.#fallback.endsAfterGivingUp(entries)
+    this.#write()
+    restart()
   }
 
   #callFailed(call: Call, reason: string, done: Done): void {
@@ -253,6 +274,8 @@ export class Start {
     const entries = this.#deps.entries()
     const phase = stage === 'active' || stage === 'joined' ? 'serving' : 'standby'
     this.#phase = phase
+    // A process that has given its slot back is a standby while it leaves.
+    if (phase === 'serving') this.#givenUp = undefined
     this.#hasBeenActive ||= stage === 'active'
     if (this.#isService || routine.runs || this.#deps.hasCallbacks()) this.#routine = routine
     // Without `run`, the service may still be connecting. So its values are proven only after a probation.
@@ -315,7 +338,8 @@ export class Start {
     const inCall = new Map([...this.#calls.keys()].flatMap((call) => [...call]))
     const counts =
       this.#isService || (runsAs !== 'job' && [...inCall.keys()].some((one) => !one.held || hasEarlier(one)))
-    if (this.#phase === 'starting' && counts) {
+    if (this.#givenUp) file.write(notesOf(this.#givenUp))
+    else if (this.#phase === 'starting' && counts) {
       const failure = notesOf(this.#fallback.endsAfterDeath(this.#deps.entries(), inCall))
       file.write(next === 'left' ? success : failure, { success, failure: () => failure })
     } else if (this.#ifCrashed) {
