@@ -91,6 +91,9 @@ export const limits = {
   stageEntriesMax: 2_000,
   /** How many descriptors of a worker are searched for its listening sockets. */
   listenerDescriptorsMax: 256,
+  /** How many new ports of HAProxy the agent tries before a reload, and the time for resolving their host names. */
+  bindPortsMax: 1_000,
+  bindLookupMs: 1_000,
   /** A larger file of an adopted program is not read, and counts as changed. */
   renderedBytesMax: 64 * MiB,
   /** How long a program that cannot start on last good values waits for a keeper. */

@@ -147,7 +147,8 @@ listen shop\n bind 127.0.0.1:${port}\n monitor-uri /healthz
     const refused = conf(`global\n stats socket ${srv('missing/admin.sock')}\n`)
     const answers = await answersDuring(request, async () => {
       const taken = await takenPort()
-      expect((await change(conf(` bind :${taken}\n`))).text).toContain(`${taken}: another program listens there`)
+      for (const address of [`:${taken}`, `ipv4@localhost:${taken}`, `tcp@127.0.0.1:${taken}-${taken}`])
+        expect((await change(conf(` bind ${address}\n`))).text).toContain(`${taken}: another program listens there`)
       expect(await change(conf(` bind 127.0.0.2:${taken}\n`))).toMatchObject({ code: 0 })
       expect(await change(refused)).toMatchObject({ code: 5 })
       expect(await site.keeper('snapshot', 'save', srv('backup'))).toMatchObject({ code: 0 })

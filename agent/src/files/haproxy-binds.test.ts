@@ -1,15 +1,51 @@
-import { expect, test } from 'vitest'
-import { bindsIn } from './haproxy-binds.js'
+import { lookup } from 'node:dns/promises'
+import { once } from 'node:events'
+import { createServer } from 'node:net'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { limits } from '../limits.js'
+import { bindsIn, newPorts, whyCannotBind } from './haproxy-binds.js'
+
+vi.mock('node:dns/promises', { spy: true })
+
+const bindsOf = (addresses) => bindsIn(`listen a\n bind ${addresses}`)
+const why = (addresses) => whyCannotBind(newPorts([], bindsOf(addresses)))
+
+async function takenPort() {
+  const server = createServer().listen(0, '127.0.0.1')
+  onTestFinished(() => void server.close())
+  await once(server, 'listening')
+  return server.address().port
+}
 
 test.each([
   ['frontend a\r\n\tbind :80,*:81 ssl crt x # interface\r\n', ['0.0.0.0 80', '0.0.0.0 81']],
   ['listen a\n bind 10.0.0.1:80\n bind [::1]:81\n bind :::82 v4v6', ['10.0.0.1 80', '::1 81', ':: 82']],
   ['listen a\n bind :80\n disabled\nlisten b\n bind :81', ['0.0.0.0 81']],
+  ['listen a\n bind lb-1.example:80,:8-9', ['lb-1.example 80', '0.0.0.0 8', '0.0.0.0 9']],
+  ['listen a\n bind ipv4@:80,ipv6@:81,tcp6@::1:82,stream+ip@db:83', ['0.0.0.0 80', ':: 81', '::1 82', 'db 83']],
   ['.if defined(A)\nlisten a\n bind :80\n.endif', []],
-  [
-    'listen a\n # bind :80\n bind :81 transparent\n bind quic4@:82\n bind /a.sock\n bind db:83\n bind :8-9\n bind :99999',
-    [],
-  ],
+  ['peers a\n bind :80', []],
+  ['listen a\n # bind :80\n bind :81 transparent\n bind quic4@:82,udp@:83,abns@a:84,dgram+ipv4@:85', []],
+  ['listen a\n bind /a.sock,fd@3,$HOST:80,:9-8,:99999', []],
 ])('HAProxy is sure to bind, for %j, the addresses %j', (text, binds) => {
-  expect(bindsIn(text).map(({ host, port }) => `${host} ${port}`)).toEqual(binds)
+  expect(newPorts([], bindsIn(text)).map(({ bind, port }) => `${bind.host} ${port}`)).toEqual(binds)
+})
+
+test('the limit bounds the new ports, and not those that HAProxy has already', () => {
+  expect(newPorts([], bindsOf(':1-65535'))).toHaveLength(limits.bindPortsMax)
+  expect(newPorts(bindsOf(':1-65534'), bindsOf(':1-65535'))).toMatchObject([{ port: 65_535 }])
+})
+
+test('a taken port is found behind a host name', async () => {
+  const port = await takenPort()
+  expect(await why(`ipv4@localhost:${port}`)).toContain(`${port}: another program listens there`)
+})
+
+test.each([
+  ['has another address that is free', async () => [{ address: '127.0.0.1' }, { address: '127.0.0.2' }]],
+  ['does not resolve', () => Promise.reject(new Error('ENOTFOUND'))],
+  ['resolves too slowly', () => new Promise(() => {})],
+])('a name that %s is left to HAProxy', async (_, answer) => {
+  vi.mocked(lookup).mockImplementationOnce(answer)
+  expect(await why(`localhost:${await takenPort()}`)).toBeUndefined()
 })

@@ -1,17 +1,32 @@
 /**
  * Finds a new address that HAProxy could not bind. Its check binds nothing, and a reload closes all its listeners for
- * 2 s while it tries such an address. An address that is not plain is left to HAProxy.
+ * 2 s while it tries such an address. In doubt an address is left to HAProxy.
  */
 
+import { lookup } from 'node:dns/promises'
+import { once } from 'node:events'
 import { createServer, isIP } from 'node:net'
 import { codeOf } from '../errors.js'
+import { limits } from '../limits.js'
 import { otherPids } from '../system/proc.js'
 import { portsOf } from '../system/sockets.js'
 import type { Rendering } from './file-set.js'
 import { isHaproxy, runsHaproxy } from './reload.js'
 
+/** As in `dns.lookup`: 0 allows both versions of IP. */
+type IpFamily = 0 | 4 | 6
+
+/** One address of a `bind` line. */
 export interface Bind {
+  /** An IP address or a name. */
   readonly host: string
+  readonly family: IpFamily
+  readonly firstPort: number
+  readonly lastPort: number
+}
+
+interface NewPort {
+  readonly bind: Bind
   readonly port: number
 }
 
@@ -21,7 +36,21 @@ const bindLine = /^[ \t]*bind[ \t]+([^\s#]+)([^#\n]*)/gm
 const specialOption = /\b(?:transparent|interface|namespace|v6only)\b/
 const condition = /^[ \t]*\.if\b/m
 const sectionStart = /^(?=[ \t]*(?:frontend|listen|backend|defaults|peers)\b)/m
-const disabled = /^[ \t]*disabled\b/m
+/** HAProxy binds the address of a `peers` section only if a table uses that section. */
+const mayBeUnused = /^[ \t]*(?:disabled|peers)\b/m
+const addressParts = /^(?:stream\+)?(\w+@)?\[?([\w.:*-]*?)\]?:(\d{1,5})(?:-(\d{1,5}))?$/
+const hostName = /^[\w.-]+$/
+
+/** The prefixes of a TCP address. */
+const families: Readonly<Record<string, IpFamily>> = {
+  '': 0,
+  'ip@': 0,
+  'tcp@': 0,
+  'ipv4@': 4,
+  'tcp4@': 4,
+  'ipv6@': 6,
+  'tcp6@': 6,
+}
 
 const faults: Readonly<Record<string, string>> = {
   EADDRINUSE: 'another program listens there',
@@ -30,7 +59,7 @@ const faults: Readonly<Record<string, string>> = {
 
 /** The TCP addresses that HAProxy is sure to bind for this text. */
 export function bindsIn(text: string): Bind[] {
-  const sections = condition.test(text) ? [] : text.split(sectionStart).filter((one) => !disabled.test(one))
+  const sections = condition.test(text) ? [] : text.split(sectionStart).filter((one) => !mayBeUnused.test(one))
   const lines = sections.flatMap((one) => [...one.matchAll(bindLine)])
   return lines.flatMap(([, list = '', options = '']) =>
     specialOption.test(options) ? [] : list.split(',').flatMap(bindOf),
@@ -38,10 +67,24 @@ export function bindsIn(text: string): Bind[] {
 }
 
 function bindOf(address: string): Bind[] {
-  const [, given, digits] = /^\[?([\da-fA-F.:*]*?)\]?:(\d{1,5})$/.exec(address) ?? []
-  const host = given === '' || given === '*' ? '0.0.0.0' : given
-  const port = Number(digits)
-  return host !== undefined && isIP(host) !== 0 && port <= PORT_MAX ? [{ host, port }] : []
+  const [, prefix = '', given, first, last = first] = addressParts.exec(address) ?? []
+  const family = families[prefix]
+  if (given === undefined || family === undefined) return []
+  const anyAddress = family === 6 ? '::' : '0.0.0.0'
+  const host = given === '' || given === '*' ? anyAddress : given
+  const firstPort = Number(first)
+  const lastPort = Number(last)
+  const isValid = (isIP(host) !== 0 || hostName.test(host)) && firstPort <= lastPort && lastPort <= PORT_MAX
+  return isValid ? [{ host, family, firstPort, lastPort }] : []
+}
+
+/** The first ports of `next` that `running` lacks, up to the limit. */
+export function newPorts(running: readonly Bind[], next: readonly Bind[]): NewPort[] {
+  const found: NewPort[] = []
+  for (const bind of next)
+    for (let port = bind.firstPort; port <= bind.lastPort && found.length < limits.bindPortsMax; port++)
+      if (!running.some(({ firstPort, lastPort }) => firstPort <= port && port <= lastPort)) found.push({ bind, port })
+  return found
 }
 
 /** Why the program of `pid` must not reload with `next`; undefined if it may, or is no HAProxy. */
@@ -50,22 +93,58 @@ export async function whyHaproxyCannotBind(
   running: readonly Rendering[],
   next: readonly Rendering[],
 ): Promise<string | undefined> {
-  const known = new Set(running.flatMap(({ text }) => bindsIn(text)).map(({ port }) => port))
-  const added = next.flatMap(({ text }) => bindsIn(text)).filter(({ port }) => !known.has(port))
+  const bindsOf = (files: readonly Rendering[]): Bind[] => files.flatMap(({ text }) => bindsIn(text))
+  const added = newPorts(bindsOf(running), bindsOf(next))
   if (added.length === 0 || !runsHaproxy(pid)) return undefined
   // Processes of HAProxy can share a port.
   const shared = await portsOf(otherPids().filter(isHaproxy))
-  for (const bind of added.filter(({ port }) => !shared.has(port))) {
-    const fault = faults[await errorOfBinding(bind)]
-    if (fault) return `haproxy gets no reload, because it cannot bind the port ${bind.port}: ${fault}`
+  return whyCannotBind(added.filter(({ port }) => !shared.has(port)))
+}
+
+/** The fault of the first port that cannot be bound; undefined if none is sure to fail. */
+export async function whyCannotBind(ports: readonly NewPort[]): Promise<string | undefined> {
+  const addresses = await resolveAll(new Set(ports.map(({ bind }) => bind)))
+  for (const { bind, port } of ports) {
+    const fault = await faultOfAll(addresses.get(bind) ?? [], port)
+    if (fault) return `haproxy gets no reload, because it cannot bind the port ${port}: ${fault}`
   }
   return undefined
 }
 
+/** The IP addresses of each bind. A name that does not resolve in time has none. */
+async function resolveAll(binds: ReadonlySet<Bind>): Promise<Map<Bind, string[]>> {
+  const timeout = AbortSignal.timeout(limits.bindLookupMs)
+  const timedOut = once(timeout, 'abort').then(() => [])
+  const addresses = new Map<Bind, string[]>()
+  // One at a time, because a lookup cannot be cancelled, and holds a thread of Node's pool.
+  for (const bind of binds) {
+    const { host, family } = bind
+    if (isIP(host) !== 0) addresses.set(bind, [host])
+    else if (!timeout.aborted) {
+      const found = await Promise.race([lookup(host, { family, all: true }).catch(() => []), timedOut])
+      addresses.set(
+        bind,
+        found.map(({ address }) => address),
+      )
+    }
+  }
+  return addresses
+}
+
+/** HAProxy binds one address of a name, and its build decides which. So only a fault of all is certain. */
+async function faultOfAll(hosts: readonly string[], port: number): Promise<string | undefined> {
+  const codes: string[] = []
+  for (const host of hosts) codes.push(await errorOfBinding(host, port))
+  if (!codes.every((code) => faults[code])) return undefined
+  // A name may also have an IPv6 address on a host without IPv6.
+  return faults[codes.includes('EADDRINUSE') ? 'EADDRINUSE' : (codes[0] ?? '')]
+}
+
 /** Resolves with the error's code, or with '' once the address is free again. */
-function errorOfBinding(bind: Bind): Promise<string> {
+function errorOfBinding(host: string, port: number): Promise<string> {
   return new Promise((resolve) => {
     const server = createServer((socket) => socket.destroy())
-    server.on('error', (error) => resolve(String(codeOf(error)))).listen(bind, () => server.close(() => resolve('')))
+    server.on('error', (error) => resolve(String(codeOf(error))))
+    server.listen({ host, port }, () => server.close(() => resolve('')))
   })
 }
