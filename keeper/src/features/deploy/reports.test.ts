@@ -86,3 +86,21 @@ test('each text of an agent is masked with the secrets of its own role, and coun
   expect(roles.map((role) => read('trial', `h1/${role}/1`).result?.fault)).toEqual([...shown, undefined])
   expect(read('fetched', 'h1').artefacts.map(({ error }) => error)).toEqual(shown)
 })
+
+test('an exit keeps the time of its first report, by the keepers’ clock', async () => {
+  const [member] = new SharedLog(systemClock, ['n1']).members
+  const actor = { member, clock: systemClock, masks: { of: () => undefined } }
+  await transact(actor, bySystem, (tx) => {
+    tx.set('placement', path, { v: 1, host: 'h1' })
+    tx.set('session', '2', { v: 1, attachment: 1 })
+  })
+  const report = async (state: string, exits) => {
+    const runs = [{ ...nothing, path, generation: 1, state, exits }]
+    await takeReports(actor, agent, { id: 2n, attachment: 1 }, { runs, fetched: [], trials: [] })
+    return readRecord(member.store, 'default', 'run', path).record
+  }
+  const exits = [{ wallMs: 5, reason: 'exit code 1' }]
+  await report('running', [])
+  const { sinceWallMs, lastExitWallMs } = await report('backoff', exits)
+  expect([lastExitWallMs, (await report('running', exits)).lastExitWallMs]).toEqual([sinceWallMs, sinceWallMs])
+})

@@ -121,8 +121,8 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
   const sinceWallMs = isSameState ? before.sinceWallMs : wallMs
   const probed = report.probeFault && { probeFaultWallMs: (isSameState && before.probeFaultWallMs) || wallMs }
   const lastUpAtMs = report.state === 'running' ? undefined : lastUpOf(before)
-  const times = { sinceWallMs, ...failingSince(report, before, wallMs), ...probed, ...(lastUpAtMs && { lastUpAtMs }) }
-  const run: RunRecord = { ...report, v: 1, ...times }
+  const exitTimes = { ...failingSince(report, before, wallMs), ...lastExitTime(report, before, wallMs) }
+  const run: RunRecord = { ...report, v: 1, sinceWallMs, ...exitTimes, ...probed, ...(lastUpAtMs && { lastUpAtMs }) }
   const { stray } = tx.get('placement', path) ?? {}
   if (!isDeepStrictEqual(run, before)) tx.set('run', path, run)
   if (run.credential !== before?.credential) {
@@ -188,6 +188,18 @@ function failingSince(
   const isSameCrashLoop =
     before?.generation === generation && (before.restarts === restarts || gapMs <= limits.crashLoopMs)
   return { failingSinceWallMs: (isSameCrashLoop && before.failingSinceWallMs) || nowMs }
+}
+
+/** Dates an exit that is reported as it happens. One in an instance's first report may be of any age. */
+function lastExitTime(
+  { exits }: Omit<Report, 'path'>,
+  before: RunRecord | undefined,
+  nowMs: number,
+): Pick<RunRecord, 'lastExitWallMs'> {
+  const last = exits.at(-1)
+  if (!last || !before) return {}
+  const lastExitWallMs = last.wallMs === before.exits.at(-1)?.wallMs ? before.lastExitWallMs : nowMs
+  return lastExitWallMs === undefined ? {} : { lastExitWallMs }
 }
 
 /** Frees the slot of an exited session. The next process may have replaced that session before the report arrived. */

@@ -103,6 +103,8 @@ export interface RunRecord extends Omit<Report, 'path' | 'ended'> {
   readonly v: 1
   /** When the current series of closely spaced exits began, by the keeper's clock. */
   readonly failingSinceWallMs?: number
+  /** When the last of `exits` was first reported, by the keeper's clock. An older leader leaves it out. */
+  readonly lastExitWallMs?: number
   /** When its `probeFault` was first reported, by the keeper's clock. */
   readonly probeFaultWallMs?: number
   /** Read it with `lastUpOf`. */

@@ -334,8 +334,11 @@ function wasSickByRecords({ process, health, presence, final, reachedMs, old }: 
   if (final && !isSameProcess && isLoss(final) && isRecent(final.endedWallMs) && !old.isCured(final)) return true
   const hasEndedSince = final !== undefined && !placement && isLoss(final) && final.endedWallMs >= reachedMs
   if (hasEndedSince && isRecent(final.lostBeforeWallMs) && !isRecent(old.wentBackMs)) return true
-  if (pastOf(process, health, reachedMs).isVictim) return false
-  if (placement?.unhealthySinceMs !== undefined && (placement.wallMs >= reachedMs || health.state !== 'healthy'))
+  const { isVictim, ranMs } = pastOf(process, health, reachedMs)
+  if (isVictim) return false
+  // A placement keeps the sickness of the generation before, also after a cure. A program that has run for long has its own health.
+  const mayBeUncured = health.state !== 'healthy' && ranMs < limits.verdictCrashedMs
+  if (placement?.unhealthySinceMs !== undefined && (placement.wallMs >= reachedMs || mayBeUncured))
     return placement.unhealthySinceMs < reachedMs
   // An instance between two hosts is unhealthy, but its program is not.
   return (

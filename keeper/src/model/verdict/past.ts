@@ -10,6 +10,8 @@ type Exit = RunRecord['exits'][number]
 export interface Past {
   /** True if its program was up, and passed its checks. It may still have counted as `crashing`. */
   readonly wasUp: boolean
+  /** For how long its program had run by then, whatever its health. 0 if that is not known. */
+  readonly ranMs: number
   /** True if it had exited before, but was in no crash loop, and has crashed since. Its health then dates from the old exit. */
   readonly isVictim: boolean
   /** The exits that its agent has reported, before the change and since. The oldest first. */
@@ -31,6 +33,7 @@ export function pastOf(process: Process, health: Health, changeMs: number): Past
   const isOld = health.state === 'unhealthy' && health.sinceMs < changeMs && since.length === 0
   return {
     wasUp: isStillUp || upMs > 0,
+    ranMs: Math.max(upMs, changeMs - (upSinceMs ?? changeMs)),
     isVictim: upMs > 0 && before.length > 0 && !isCrashLoop(before, upMs),
     before,
     since,
@@ -38,10 +41,14 @@ export function pastOf(process: Process, health: Health, changeMs: number): Past
   }
 }
 
-/** The exits of all generations. A host's clock may be ahead, but the last exit came before the present state began. */
+/**
+ * The exits of all generations, by the keepers' clock. A change can end a process within milliseconds, so a host's clock
+ * cannot tell which came first. Without the keepers' time, the last exit at least came before the present state began.
+ */
 function exitsOf(run: RunRecord | undefined): Exit[] {
   if (!run) return []
-  const aheadMs = Math.max(0, (run.exits.at(-1)?.wallMs ?? 0) - run.sinceWallMs)
+  const byHostMs = run.exits.at(-1)?.wallMs ?? 0
+  const aheadMs = byHostMs - (run.lastExitWallMs ?? Math.min(byHostMs, run.sinceWallMs))
   return run.exits.map((exit) => ({ ...exit, wallMs: exit.wallMs - aheadMs }))
 }
 
