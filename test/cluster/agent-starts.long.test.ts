@@ -63,7 +63,7 @@ describe.concurrent('a service with the SDK', () => {
     expect(await change({ text: 'aborts' })).toMatchObject({ code: 0 })
     await crash()
     await eventually(ledger).toMatch(/failed.*two starts have failed/)
-    await site.keeper('host', 'drain', 'h1')
+    expect(await site.keeper('host', 'drain', 'h1')).toMatchObject({ code: 0 })
     await site.until('shop/app', ({ host }) => host === 'h2')
     await eventually(answer).toBe('one')
     await eventually(ledger).toMatch(/two starts have failed/)

@@ -1,6 +1,6 @@
 /** Waits for the processes that `keeper restart` restarts. */
 
-import type { PlacementView__Output, ProcessHealth__Output } from '@keeper/proto'
+import type { PlacementView__Output, ProcessHealth__Output, ProcessList__Output } from '@keeper/proto'
 import { asKeeperError, ExitCode } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
@@ -9,11 +9,15 @@ import { olderFault } from './older-keepers.js'
 import { untilFinished } from './placements.js'
 import { listProcesses } from './processes.js'
 
-interface Restarting {
+/** An instance that an agent runs. */
+export interface Deployed {
   readonly placed: PlacementView__Output
   /** Null from an older keeper. */
   readonly health: ProcessHealth__Output | null
 }
+
+export const deployedIn = ({ processes }: ProcessList__Output): Deployed[] =>
+  processes.flatMap(({ placement: placed, health }) => (placed ? { placed, health } : []))
 
 /** Waits until the processes with these paths have restarted and are healthy. Resolves with the exit code. */
 export async function untilRestarted(
@@ -22,14 +26,12 @@ export async function untilRestarted(
   paths: ReadonlySet<string>,
   timeoutMs: number | undefined,
 ): Promise<number> {
-  let broken: Restarting | undefined
+  let broken: Deployed | undefined
   // The jobs whose run has ended, so that they wait for their next scheduled run.
   const ended = new Set<string>()
   const unfinished = async (): Promise<PlacementView__Output[]> => {
-    const all = (await listProcesses(context, { target })).processes.flatMap(
-      ({ role, name, placement: placed, health }) =>
-        placed && paths.has(`${role}/${name}`) ? [{ placed, health }] : [],
-    )
+    const list = await listProcesses(context, { target })
+    const all = deployedIn(list).filter(({ placed }) => paths.has(`${placed.role}/${placed.name}`))
     for (const { placed } of all) if (placed.state === 'scheduled') ended.add(`${placed.role}/${placed.name}`)
     const left = all.filter((one) => one.placed.restartDue || !isBack(one))
     broken = left.find((one) => !one.placed.restartDue && faultOf(one) !== undefined)
@@ -69,8 +71,10 @@ async function exitCodeOfJobs(
   return ExitCode.failed
 }
 
-const isBack = ({ placed, health }: Restarting): boolean =>
+/** True if it is up and healthy, or is a job between runs. */
+export const isBack = ({ placed, health }: Deployed): boolean =>
   placed.state === 'scheduled' || (placed.up && (health?.state ?? 'healthy') === 'healthy')
 
-const faultOf = ({ placed, health }: Restarting): string | undefined =>
+/** Why it is unhealthy; undefined if it is not. */
+export const faultOf = ({ placed, health }: Deployed): string | undefined =>
   health ? (health.state === 'unhealthy' ? health.reason : undefined) : olderFault(placed)

@@ -1,12 +1,11 @@
-import type { HostsResponse__Output, HostView__Output, PlacementView__Output } from '@keeper/proto'
+import type { HostsResponse__Output, HostView__Output } from '@keeper/proto'
 import { Command } from 'commander'
-import { briefList } from '../../base/brief-list.js'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { versionGroups } from '../../model/versions.js'
 import { type Context, withContext } from '../client/context.js'
+import { departuresFrom, untilDrained } from '../client/draining.js'
 import { membersIfKnown } from '../client/fleet.js'
-import { placementsOf, untilFinished } from '../client/placements.js'
 import { parseDuration } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { ago, paint } from '../output/output.js'
@@ -41,7 +40,10 @@ export const hostCommand = (): Command =>
         'Move a host’s processes to other hosts, within each role’s `away` budget. Fails if processes with data still run there',
         'takes no processes until `keeper host resume`',
       )
-        .option('--wait', 'wait until the host is empty (default)')
+        .option(
+          '--wait',
+          'wait until the host is empty and the moved processes are up; exit code 5 if one does not come up (default)',
+        )
         .option('--no-wait', 'return at once; the keepers continue')
         .option('--timeout <duration>', 'stop waiting after this time, with exit code 6'),
     )
@@ -62,38 +64,13 @@ const changeCommand = (verb: string, description: string, result: string): Comma
         // The API and the JSON output call a removal `forget`.
         const action = verb === 'remove' ? 'forget' : verb
         const request = { namespace, name, action, reason, author: await authorOf() }
+        const departures = verb === 'drain' && wait !== false ? await departuresFrom(context, name) : undefined
         const { processes } = await client.call('deploy', 'ChangeHost', request)
         if (output.json) output.value({ host: name, action, processes })
         else output.line(`${name} ${result}`)
-        return verb === 'drain' && wait !== false ? awaitDrain(context, name, timeoutMs) : ExitCode.done
+        return departures ? untilDrained(context, name, departures, timeoutMs) : ExitCode.done
       }),
     )
-
-/** Waits until the host is empty. Processes with data on the host never move, so it fails if one still runs. */
-async function awaitDrain(context: Context, host: string, timeoutMs: number | undefined): Promise<number> {
-  let pinned: PlacementView__Output[] = []
-  const unfinished = async (): Promise<PlacementView__Output[]> => {
-    const all = await placementsOf(context, `host=${host}`)
-    pinned = all.filter(({ dataHost }) => dataHost === host)
-    // The wait is for those that can move. The others are named beside them, because they keep the host busy too.
-    return pinned.length < all.length ? all.filter((one) => !pinned.includes(one) || one.state !== 'stopped') : []
-  }
-  const code = await untilFinished(context, unfinished, timeoutMs)
-  if (code !== ExitCode.done) return code
-  const namesOf = (some: readonly PlacementView__Output[]): string => briefList(some.map(({ name }) => name))
-  const running = pinned.filter(({ state }) => state !== 'stopped')
-  const one = running[0]?.name
-  if (one)
-    throw new KeeperError(
-      'E_CONFLICT',
-      `${host} is not empty: it has the data of ${namesOf(running)}. For maintenance: keeper stop ${one}${running.length > 1 ? ', and the others' : ''}. To leave for good: keeper data move ${one} --help`,
-    )
-  if (!context.output.json)
-    context.output.line(
-      pinned.length > 0 ? `${host} runs nothing, and keeps the data of ${namesOf(pinned)}` : `${host} is empty`,
-    )
-  return code
-}
 
 const drainedText = (host: HostView__Output): string =>
   host.drainedBy &&

@@ -1,0 +1,179 @@
+/** Waits until `keeper host drain` has emptied a host, and the moved processes are up on their new hosts. */
+
+import type { PlacementView__Output } from '@keeper/proto'
+import { briefList } from '../../base/brief-list.js'
+import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { oneLine } from '../../base/one-line.js'
+import { roleOf } from '../../model/process.js'
+import type { Context } from './context.js'
+import { placementsOf, untilFinished } from './placements.js'
+import { listProcesses } from './processes.js'
+import { type Deployed, deployedIn, faultOf, isBack } from './restarting.js'
+
+/** `coming`: it is not up yet, has only just come up, or may still recover. */
+type Arrival = 'up' | 'coming' | 'broken' | 'stopped'
+
+const pathOf = ({ role, name }: PlacementView__Output): string => `${role}/${name}`
+const namesOf = (some: readonly PlacementView__Output[]): string => briefList(some.map(({ name }) => name))
+const isStopped = ({ placed, health }: Deployed): boolean => (health?.state ?? placed.state) === 'stopped'
+const isSick = (one: Deployed): boolean => faultOf(one) !== undefined || one.placed.state === 'backoff'
+
+/** A process that ran on the host before the drain. It has the times that one look does not give. */
+export class Departure {
+  readonly wasSick: boolean
+  #pid: number | undefined
+  #upAt: number | undefined
+  #failingAt: number | undefined
+
+  constructor(before: Deployed) {
+    this.wasSick = isSick(before)
+  }
+
+  /** Takes a look at it after it has left the host. `now` is by the monotonic clock. */
+  see(seen: Deployed, now: number): Arrival {
+    if (seen.placed.pid !== this.#pid) this.#upAt = undefined
+    this.#pid = seen.placed.pid
+    this.#upAt = isBack(seen) ? (this.#upAt ?? now) : undefined
+    if (faultOf(seen) !== undefined) this.#failingAt ??= now
+    const arrival = this.#arrivalOf(seen, now)
+    if (arrival === 'up') this.#failingAt = undefined
+    return arrival
+  }
+
+  #arrivalOf(seen: Deployed, now: number): Arrival {
+    if (isStopped(seen)) return 'stopped'
+    // A program with the SDK is healthy as soon as it joins, but may still exit on its first config.
+    if (now - (this.#upAt ?? now) >= limits.waitSteadyMs) return 'up'
+    // A start that fails on a refused value gets the earlier one, and counts as crashing for a while after that.
+    const isTrying = seen.health?.cause === 'crashing' && seen.placed.state === 'running'
+    const isOverdue = now - (this.#failingAt ?? now) >= limits.waitRecoveryMs
+    return isOverdue && !isTrying && faultOf(seen) !== undefined ? 'broken' : 'coming'
+  }
+}
+
+/** A process that has left the host. */
+interface Moved extends Deployed {
+  readonly wasSick: boolean
+  readonly arrival: Arrival
+}
+
+interface DrainProgress {
+  /** On the host: the processes that can move, and those whose data is there. */
+  readonly staying: readonly PlacementView__Output[]
+  readonly pinned: readonly PlacementView__Output[]
+  readonly moved: readonly Moved[]
+}
+
+/** By path: the host's processes, without jobs and stopped ones. Call it before the drain, which hides their health. */
+export async function departuresFrom(context: Context, host: string): Promise<Map<string, Departure>> {
+  const list = await listProcesses(context, { target: `host=${host}` })
+  const jobs = new Set(list.roles.flatMap(({ role, job }) => (job ? role : [])))
+  const running = deployedIn(list).filter(
+    (one) => one.placed.host === host && !jobs.has(one.placed.role) && !isStopped(one),
+  )
+  return new Map(running.map((one) => [pathOf(one.placed), new Departure(one)]))
+}
+
+async function look(
+  context: Context,
+  host: string,
+  departures: ReadonlyMap<string, Departure>,
+): Promise<DrainProgress> {
+  const here = await placementsOf(context, `host=${host}`)
+  const paths = new Set(here.map(pathOf))
+  const gone = [...departures].filter(([path]) => !paths.has(path))
+  const lists = await Promise.all(
+    Array.from(new Set(gone.map(([path]) => roleOf(path))), (target) => listProcesses(context, { target })),
+  )
+  const found = new Map(lists.flatMap(deployedIn).map((one) => [pathOf(one.placed), one]))
+  const moved = gone.flatMap(([path, departure]): Moved[] => {
+    // An instance has no placement once its role's count is smaller.
+    const seen = found.get(path)
+    return seen ? [{ ...seen, wasSick: departure.wasSick, arrival: departure.see(seen, performance.now()) }] : []
+  })
+  return {
+    staying: here.filter(({ dataHost }) => dataHost !== host),
+    pinned: here.filter(({ dataHost }) => dataHost === host),
+    moved,
+  }
+}
+
+/** The moved processes that the drain answers for. */
+const movedThatAre = ({ moved }: DrainProgress, arrival: Arrival): Moved[] =>
+  moved.filter((one) => !one.wasSick && one.arrival === arrival)
+
+const runningWithData = ({ pinned }: DrainProgress): PlacementView__Output[] =>
+  pinned.filter(({ state }) => state !== 'stopped')
+
+function awaitedIn(progress: DrainProgress): PlacementView__Output[] {
+  // The restart budget holds the other processes of a role back while a moved one is down.
+  const blocked = new Set(movedThatAre(progress, 'broken').map(({ placed }) => placed.role))
+  const leaving = progress.staying.filter(({ role }) => !blocked.has(role))
+  const coming = movedThatAre(progress, 'coming').map(({ placed }) => placed)
+  // Those with data are named beside those that can move, because they keep the host busy too.
+  return [...leaving, ...(leaving.length > 0 ? runningWithData(progress) : []), ...coming]
+}
+
+function hostText(host: string, progress: DrainProgress): string {
+  const left = [...progress.staying, ...runningWithData(progress)]
+  if (left.length > 0) return `${host} still has ${namesOf(left)}`
+  return progress.pinned.length > 0
+    ? `${host} runs nothing, and keeps the data of ${namesOf(progress.pinned)}`
+    : `${host} is empty`
+}
+
+function reasonLines(some: readonly Moved[]): string[] {
+  const lines = some.slice(0, limits.waitsShownMax).map((one) => {
+    const { name, role, host, state, reason } = one.placed
+    const why = faultOf(one) ?? (isBack(one) ? 'it has just come up' : reason || one.health?.reason || state)
+    return oneLine(`${name} on ${host || 'no host'}: ${why} · keeper logs ${name} · keeper ps ${role}`)
+  })
+  const more = some.length - lines.length
+  return [...lines, ...(more > 0 ? [`and ${more} more: keeper ps`] : [])].map((line) => `  ${line}`)
+}
+
+/** Names the moved processes that are not up. */
+function reportMoved({ output }: Context, host: string, progress: DrainProgress): void {
+  const sick = progress.moved.filter((one) => one.wasSick && !isBack(one) && !isStopped(one))
+  const down = [...movedThatAre(progress, 'broken'), ...movedThatAre(progress, 'coming')]
+  const sections = [
+    ['sick before the drain, and not up:', sick],
+    [`${hostText(host, progress)}, and moved processes are not up:`, down],
+  ] as const
+  for (const [heading, some] of sections)
+    if (some.length > 0) for (const line of [heading, ...reasonLines(some)]) output.error(line)
+}
+
+/**
+ * Resolves with the exit code: `rejected` if a moved process does not come up. Rejects with E_TIMEOUT, or with
+ * E_CONFLICT if a process with data still runs on the host, because those never move.
+ */
+export async function untilDrained(
+  context: Context,
+  host: string,
+  departures: ReadonlyMap<string, Departure>,
+  timeoutMs: number | undefined,
+): Promise<number> {
+  let progress: DrainProgress = { staying: [], pinned: [], moved: [] }
+  const unfinished = async (): Promise<PlacementView__Output[]> => {
+    progress = await look(context, host, departures)
+    return awaitedIn(progress)
+  }
+  const code = await untilFinished(context, unfinished, timeoutMs).catch((thrown: unknown) => {
+    if (asKeeperError(thrown).code === 'E_TIMEOUT') reportMoved(context, host, progress)
+    throw thrown
+  })
+  if (code !== ExitCode.done) return code
+  reportMoved(context, host, progress)
+  if (movedThatAre(progress, 'broken').length > 0) return ExitCode.rejected
+  const running = runningWithData(progress)
+  const one = running[0]?.name
+  if (one)
+    throw new KeeperError(
+      'E_CONFLICT',
+      `${host} is not empty: it has the data of ${namesOf(running)}. For maintenance: keeper stop ${one}${running.length > 1 ? ', and the others' : ''}. To leave for good: keeper data move ${one} --help`,
+    )
+  if (!context.output.json) context.output.line(hostText(host, progress))
+  return code
+}
