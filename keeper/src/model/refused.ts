@@ -1,10 +1,12 @@
 /** Names the records of refused values, and says when they end. */
 
 import { hash } from 'node:crypto'
+import type { Program } from '@keeper/agent'
 import type { StoreReader } from '../store/types.js'
-import { historyAt } from './history.js'
+import { historyAt, historyRevisions } from './history.js'
 import { pathOf, roleOf } from './process.js'
-import { readPaths, readRecord } from './read.js'
+import { readPaths, readRecord, readRecords } from './read.js'
+import type { ConfigRecord, ConfigVariant } from './records/config.js'
 import { DEPLOYED_LABEL } from './records/deploy.js'
 import type { ProcessIdentity } from './records/process.js'
 import type { RefusedRecord, RunValue, ValueReader } from './records/refused.js'
@@ -40,7 +42,31 @@ export const readRefusedConfigs = (store: StoreReader, role: string): Set<string
     readPaths(store, namespace, 'refused', role).map((path) => path.slice(role.length + 1, path.lastIndexOf('/'))),
   )
 
-export function isStillPublished(store: StoreReader, { config, revision }: RefusedRecord): boolean {
+/**
+ * The refusals that were recorded while the role file had this program, or whose role file the history has lost. A
+ * record outlasts its program, and the next one may accept the value.
+ */
+export function readRefusalsOfProgram(store: StoreReader, role: string, program: Program): RefusedRecord[] {
+  const name = roleFileName(role)
+  return readRecords(store, namespace, 'refused', role).flatMap(({ record, kv }) => {
+    const revision = historyRevisions(store, namespace, name).findLast((one) => one <= kv.createRevision)
+    const file = revision === undefined ? undefined : historyAt(store, namespace, name, revision)?.config
+    const { deploy } = decodeRole(file, (blob) => store.blob(blob))
+    return !deploy || programOf(deploy.program) === programOf(program) ? record : []
+  })
+}
+
+/** The variants of the live config that have the refused value. */
+function refusedVariants(store: StoreReader, { config, revision }: RefusedRecord): ConfigVariant[] {
   const live = readRecord(store, namespace, 'config', config)
-  return live?.record.variants.some((variant) => (variant.revision || live.modRevision) === revision) === true
+  return live?.record.variants.filter((variant) => (variant.revision || live.modRevision) === revision) ?? []
+}
+
+export const isStillPublished = (store: StoreReader, refused: RefusedRecord): boolean =>
+  refusedVariants(store, refused).length > 0
+
+/** True if the refused value is still published after a change with these records. */
+export function staysPublished(store: StoreReader, refused: RefusedRecord, records: readonly ConfigRecord[]): boolean {
+  const next = records.find(({ name }) => name === refused.config)
+  return refusedVariants(store, refused).some(({ hash }) => !next || next.variants.some((one) => one.hash === hash))
 }
