@@ -41,8 +41,13 @@ test('a taken port is found behind a host name', async () => {
   expect(await why(`ipv4@localhost:${port}`)).toContain(`${port}: another program listens there`)
 })
 
+test('a name counts as taken if its first address is', async () => {
+  vi.mocked(lookup).mockImplementationOnce(async () => [{ address: '127.0.0.1' }, { address: '127.0.0.2' }])
+  expect(await why(`localhost:${await takenPort()}`)).toContain('another program listens there')
+})
+
 test.each([
-  ['has another address that is free', async () => [{ address: '127.0.0.1' }, { address: '127.0.0.2' }]],
+  ['is free at its first address', async () => [{ address: '127.0.0.2' }, { address: '127.0.0.1' }]],
   ['does not resolve', () => Promise.reject(new Error('ENOTFOUND'))],
   ['resolves too slowly', () => new Promise(() => {})],
 ])('a name that %s is left to HAProxy', async (_, answer) => {

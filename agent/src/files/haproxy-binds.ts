@@ -131,13 +131,11 @@ async function resolveAll(binds: ReadonlySet<Bind>): Promise<Map<Bind, string[]>
   return addresses
 }
 
-/** HAProxy binds one address of a name, and its build decides which. So only a fault of all is certain. */
+/** HAProxy binds the first address of a name. Its build may skip a version of IP that the host lacks. */
 async function faultOfAll(hosts: readonly string[], port: number): Promise<string | undefined> {
   const codes: string[] = []
   for (const host of hosts) codes.push(await errorOfBinding(host, port))
-  if (!codes.every((code) => faults[code])) return undefined
-  // A name may also have an IPv6 address on a host without IPv6.
-  return faults[codes.includes('EADDRINUSE') ? 'EADDRINUSE' : (codes[0] ?? '')]
+  return faults[codes.find((code) => code !== 'EADDRNOTAVAIL') ?? codes[0] ?? '']
 }
 
 /** Resolves with the error's code, or with '' once the address is free again. */
