@@ -1,7 +1,9 @@
 /** A plan, and the draft through which the rules for one role write into it. */
 
 import type { ProcessCause, Program } from '@keeper/agent'
+import { limits } from '../../base/limits.js'
 import type { Health } from '../../model/health.js'
+import { currentRun } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
 import type { Crowding } from '../../model/records/problem.js'
 import type { Wait } from '../../model/verdict/types.js'
@@ -95,6 +97,10 @@ export class Draft {
     const { placement } = instance
     const { nowMs } = this.fleet
     const health = this.healths.get(instance)
+    const run = currentRun(instance)
+    // A program that was well for long has left the sickness of the generation before behind.
+    const wellMs = health?.cause && run?.state === 'running' ? health.sinceMs - run.sinceWallMs : 0
+    const uncuredSinceMs = wellMs < limits.verdictCrashedMs ? placement.unhealthySinceMs : undefined
     return {
       ...placement,
       generation: generationAfter(placement, nowMs),
@@ -108,9 +114,7 @@ export class Draft {
       // A restart for ill health must not make the victim of a change look as if it had been sick before.
       // Nor does the loss of its host cure a process.
       unhealthySinceMs:
-        cause.kind === 'unhealthy' || health?.state === 'unknown'
-          ? placement.unhealthySinceMs
-          : health?.cause && health.sinceMs,
+        cause.kind === 'unhealthy' || health?.state === 'unknown' ? uncuredSinceMs : health?.cause && health.sinceMs,
     }
   }
 }

@@ -241,6 +241,15 @@ describe('the budget', () => {
     expect([step(), step()]).toEqual([restarted, []])
   })
 
+  test.each([
+    ['keeps the sickness that the last restart has not cured', 1_000, 5],
+    ['forgets a sickness after which the process was well', 10 * MINUTE, undefined],
+  ])('restartAfter %s', (_, wellMs, unhealthySinceMs) => {
+    const { names, step } = world('a', { count: 3, restartAfterMs: MINUTE })
+    hang(names[0], wellMs).placement.unhealthySinceMs = 5
+    expect([step(), names[0].placement.unhealthySinceMs]).toEqual([[0], unhealthySinceMs])
+  })
+
   test('restartAfter does not restart the first of a role that fails together', () => {
     const { fleet, names, step } = world('a', { count: 3, restartAfterMs: 1_000 })
     hang(names[0], fleet.nowMs - 3_000)
