@@ -79,6 +79,12 @@ test.each([
     'starting',
   ],
   [
+    'has left a crash loop on another host, and exits again',
+    { placement: { ...placement, wasCrashing: true }, live, run: run('running', 1, exits('exit code 1', 700, 2)) },
+    {},
+    'crashing',
+  ],
+  [
     'fails its probes',
     { placement: probed, live, life: { probeFault: 'no answer' }, run: run('running', 90) },
     {},

@@ -149,7 +149,9 @@ function crashHealth(
     // A late program was killed `startMs` after its start, so the fault dates from that start.
     return state === 'running' ? undefined : reported('late', last, failingSinceWallMs - role.startMs)
   // A crash loop: the process has exited repeatedly or crashed before, and its last two exits were close together.
-  const isLoop = (restarts > 1 || wasCrashing) && isCrashLoop(run.exits, state === 'running' ? nowMs - sinceWallMs : 0)
+  // The exit before the first one on a new host is not in this report.
+  const exits = wasCrashing && run.exits.length === 1 ? [last, last] : run.exits
+  const isLoop = (restarts > 1 || wasCrashing) && isCrashLoop(exits, state === 'running' ? nowMs - sinceWallMs : 0)
   return isLoop ? reported('crashing', last, failingSinceWallMs) : undefined
 }
 
