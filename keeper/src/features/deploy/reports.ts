@@ -12,6 +12,7 @@ import { lastUpOf, type PlacementRecord, type RunRecord } from '../../model/reco
 import { unknownConfigs } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { isFromSnapshot } from '../../model/restored.js'
+import { programOf } from '../../model/role.js'
 import { causeOf, causeOfPlacement } from '../../model/sentences.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import { onEachChange } from '../../runtime/record-watch.js'
@@ -77,14 +78,10 @@ export function writePlacement(
   const before = tx.get('placement', path)
   const run = readRecord(tx.store, namespace, 'run', path)?.record
   const credential = run?.credential
-  const lastUpAtMs = (next?.host === before?.host ? undefined : lastUpOf(run)) ?? before?.lastUpAtMs
+  const lastUpAtMs = lastUpOfProgram(next, before, run)
   // An older leader would keep the cause when it changes `why`.
   const keepsCause = tx.store.clusterVersion() >= sinceVersion.status
-  tx.set(
-    'placement',
-    path,
-    next && { ...next, ...(lastUpAtMs && { lastUpAtMs }), ...(!keepsCause && { cause: undefined }) },
-  )
+  tx.set('placement', path, next && { ...next, lastUpAtMs, ...(!keepsCause && { cause: undefined }) })
   const cause = next && causeOfPlacement(next)
   // Log the restart here, because a hung process has no session whose end would log it.
   if (next && cause?.kind === 'unhealthy' && next.generation !== before?.generation) {
@@ -112,6 +109,16 @@ export function writePlacement(
     tx.set('credential', credential, { v: 1, process: path })
 }
 
+/** `PlacementRecord.lastUpAtMs`. Another program may not fit the values of that time. */
+function lastUpOfProgram(
+  next: PlacementRecord | undefined,
+  before: PlacementRecord | undefined,
+  run: RunRecord | undefined,
+): number | undefined {
+  if (!before || programOf(next?.program) !== programOf(before.program)) return undefined
+  return (run?.generation === before.generation ? lastUpOf(run) : undefined) ?? before.lastUpAtMs
+}
+
 function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): void {
   const { store, wallMs } = tx
   const before = readRecord(store, namespace, 'run', path)?.record
@@ -120,7 +127,7 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
     before?.state === report.state && before.pid === report.pid && before.generation === report.generation
   const sinceWallMs = isSameState ? before.sinceWallMs : wallMs
   const probed = report.probeFault && { probeFaultWallMs: (isSameState && before.probeFaultWallMs) || wallMs }
-  const lastUpAtMs = report.state === 'running' ? undefined : lastUpOf(before)
+  const lastUpAtMs = report.state !== 'running' && before?.generation === report.generation && lastUpOf(before)
   const exitTimes = { ...failingSince(report, before, wallMs), ...lastExitTime(report, before, wallMs) }
   const run: RunRecord = { ...report, v: 1, sinceWallMs, ...exitTimes, ...probed, ...(lastUpAtMs && { lastUpAtMs }) }
   const { stray } = tx.get('placement', path) ?? {}

@@ -70,7 +70,7 @@ export interface PlacementRecord {
   readonly movesTo?: string | undefined
   /** The hosts that the instance left because this program kept failing there, and when it left the last one. */
   readonly failedOn?: { readonly hosts: readonly string[]; readonly wallMs: number } | undefined
-  /** When its process last came up on an earlier host. A step of the clock leaves it, as it does the history. */
+  /** When this program last came up before this record. A step of the clock leaves it, as it does the history. */
   readonly lastUpAtMs?: number | undefined
   /** Who requested a restart, and why. Set until that restart begins. */
   readonly restart?: string | undefined
@@ -111,7 +111,7 @@ export interface RunRecord extends Omit<Report, 'path' | 'ended'> {
   readonly lastUpAtMs?: number | undefined
 }
 
-/** When a process of the instance last came up on the host of this report; undefined if none has. */
+/** When a process of this report's generation last came up; undefined if none has. */
 export const lastUpOf = (run: RunRecord | undefined): number | undefined =>
   run?.state === 'running' ? run.sinceWallMs : run?.lastUpAtMs
 
