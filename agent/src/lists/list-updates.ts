@@ -135,9 +135,10 @@ export class ListUpdates {
     if (!base) return
     const delivered = this.#deliver(base, limits.listRetryMs)
     const own = this.#running
-    const outcome = await delivered.catch(
-      (error: unknown) => new Error(`its list of instances is out of date: ${reasonOf(error)}`),
-    )
+    const outcome = await delivered.catch((error: unknown) => {
+      const what = this.lists.isFollowing ? 'its list of instances is out of date' : 'its earlier files have failed too'
+      return new Error(`${what}: ${reasonOf(error)}`)
+    })
     const text = outcome instanceof Error ? outcome.message : outcome
     if (own?.signal.aborted || text === this.#reported) return
     this.#reported = text

@@ -27,6 +27,7 @@ export async function untilRestarted(
   timeoutMs: number | undefined,
 ): Promise<number> {
   let broken: Deployed | undefined
+  let isQueued = false
   // The jobs whose run has ended, so that they wait for their next scheduled run.
   const ended = new Set<string>()
   const unfinished = async (): Promise<PlacementView__Output[]> => {
@@ -35,6 +36,7 @@ export async function untilRestarted(
     for (const { placed } of all) if (placed.state === 'scheduled') ended.add(`${placed.role}/${placed.name}`)
     const left = all.filter((one) => one.placed.restartDue || !isBack(one))
     broken = left.find((one) => !one.placed.restartDue && faultOf(one) !== undefined)
+    isQueued = left.some(({ placed }) => placed.restartDue)
     // An empty list ends the wait as soon as one restarted process is broken.
     return broken ? [] : left.map(({ placed }) => placed)
   }
@@ -44,7 +46,7 @@ export async function untilRestarted(
   context.output.error(
     oneLine(`${name} does not come up, and its agent keeps trying: ${faultOf(broken)} · keeper logs ${name}`),
   )
-  if (paths.size > 1) context.output.error('the other restarts stay queued, and follow when it is up')
+  if (isQueued) context.output.error('the other restarts stay queued, and follow when it is up')
   return ExitCode.failed
 }
 
