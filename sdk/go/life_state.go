@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/limits"
 	"example.com/keeper/internal/pb"
 	"example.com/keeper/internal/work"
 )
@@ -67,6 +68,7 @@ type caller struct {
 	needsSlot bool
 	failures  int    // consecutive runs that failed
 	first     string // the reason of the first of them
+	firstAt   time.Time
 }
 
 // failed counts a failed run, and returns the reason to report. That names the first failure too, because a later one may
@@ -74,12 +76,21 @@ type caller struct {
 func (c *caller) failed(err error) string {
 	reason := fault.ReasonOf(err)
 	if c.failures++; c.failures == 1 {
-		c.first = reason
+		c.first, c.firstAt = reason, time.Now()
 	}
 	if reason == c.first {
 		return reason
 	}
 	return fault.Reason(fmt.Sprintf("%s (the first try: %s)", reason, c.first))
+}
+
+// pause returns the time from the last failure to the next run. A rollout goes back at limit, so one run comes shortly before it.
+func (c *caller) pause(limit time.Duration) time.Duration {
+	doubled := work.Doubled(limits.RestartFirst, c.failures-1, limits.RestartMax)
+	if untilLast := time.Duration(float64(limit)*limits.LastRestartShare) - time.Since(c.firstAt); untilLast >= limits.RestartFirst {
+		return min(doubled, untilLast)
+	}
+	return doubled
 }
 
 // current returns the run in progress, or nil.

@@ -8,7 +8,6 @@ import (
 
 	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/limits"
-	"example.com/keeper/internal/work"
 )
 
 var errStopped = fmt.Errorf("the process was stopped: %w", context.Canceled)
@@ -204,8 +203,9 @@ func (l *life) finish(r *Run, e ending) {
 	case l.fenced == nil && (l.isEnding() || !e.asked && err == nil):
 		l.becomeRetired(err)
 	case !e.asked && err != nil:
-		retry := time.After(work.Doubled(limits.RestartFirst, c.failures, limits.RestartMax))
-		l.becomeStandby(c.failed(err), retry)
+		reason := c.failed(err)
+		limit, _, _ := l.timeLimits()
+		l.becomeStandby(reason, time.After(c.pause(limit)))
 		l.k.configs.runFailed(fault.ReasonOf(err), l.skipPause)
 	default:
 		l.becomeStandby("", nil)

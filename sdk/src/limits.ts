@@ -183,6 +183,8 @@ export const limits = {
   /** The backoff before `start` is retried. It doubles from the first value to the second. */
   startRetryFirstMs: 1_000,
   startRetryMsMax: 30_000,
+  /** One retry comes when this share of the role's `start` time has passed since the first failure. */
+  lastStartRetryShare: 0.85,
   /** A hung process gives an assigned slot back after this time, which limits how often it is assigned one. */
   refuseSlotAfterMs: 1_000,
   /** The interval and the timeout of the health function. They are those of an agent's probes. */

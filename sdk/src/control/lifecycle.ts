@@ -265,7 +265,7 @@ export class Lifecycle {
     if (outcome.kind === 'late') await this.#stopLateStart(working, outcome)
     if (this.#desired.isStopped) return this.#becomeStandby(callbacks)
     this.#warn('start', outcome)
-    this.#becomeStandby(callbacks, this.#retry.failed(outcome.reason))
+    this.#becomeStandby(callbacks, this.#retry.failed(outcome.reason, this.policy.startMs))
     this.#deps.startFailed?.(outcome.reason, () => this.#retry.skip())
   }
 

@@ -9,6 +9,7 @@ export class StartRetry {
   readonly #onDue: () => void
   #failures = 0
   #firstReason = ''
+  #firstAtMs = 0
   #cancelTimer: CancelTimer | undefined
 
   /** `onDue` is called at the end of each pause. */
@@ -24,12 +25,19 @@ export class StartRetry {
 
   /**
    * Counts a failure, and begins its pause. Returns the reason to report. That names the first failure too, because
-   * a later one may only follow from it, as when a lock was left behind.
+   * a later one may only follow from it, as when a lock was left behind. `startMs` is the role's time limit.
    */
-  failed(reason: string): string {
-    if (this.#failures === 0) this.#firstReason = reason
+  failed(reason: string, startMs: number): string {
+    const nowMs = this.#runtime.monotonicMs()
+    if (this.#failures === 0) {
+      this.#firstReason = reason
+      this.#firstAtMs = nowMs
+    }
     const doublings = Math.min(this.#failures, DOUBLINGS_MAX)
-    const delayMs = Math.min(limits.startRetryMsMax, limits.startRetryFirstMs * 2 ** doublings)
+    const doubledMs = Math.min(limits.startRetryMsMax, limits.startRetryFirstMs * 2 ** doublings)
+    // A rollout goes back at that limit, so one attempt comes shortly before it.
+    const untilLastMs = this.#firstAtMs + startMs * limits.lastStartRetryShare - nowMs
+    const delayMs = untilLastMs >= limits.startRetryFirstMs ? Math.min(doubledMs, untilLastMs) : doubledMs
     this.#failures++
     this.cancel()
     this.#cancelTimer = this.#runtime.setTimer(delayMs, () => {

@@ -205,9 +205,12 @@ describe('a service whose `start` uses the values from before `run`', () => {
     expect([service.crashes, service.run.startedWith]).toEqual([1, ['a2', 'b1']])
   })
 
-  test('restarts once at most in an outage, and blames no new value for it', async () => {
+  test.each(['new', 'pushed'])('restarts once at most in an outage, and blames no %s value for it', async (how) => {
     for (const lastsMs of [3_000, 6_000, 7_000, 8_000, 8_500, 9_000, 10_000, 12_000, 600_000]) {
-      const service = await changedWhileDown({ a: 'a2' }, early)
+      const service = await served(early)
+      if (how === 'new') await service.stop()
+      await service.publish({ a: 'a2' })
+      service.kill()
       service.outage = 'fails-start'
       await service.start(lastsMs)
       service.outage = undefined
@@ -222,4 +225,13 @@ describe('a service whose `start` uses the values from before `run`', () => {
     await service.start()
     expect([service.crashes, service.run.state]).toEqual([0, 'starting'])
   })
+})
+
+test('a service is up within its start time if an outage ends well before that', async () => {
+  const service = await changedWhileDown({})
+  service.outage = 'fails-start'
+  await service.start(45_000)
+  service.outage = undefined
+  await service.pass(10_000)
+  expect(service.run.state).toBe('serving')
 })

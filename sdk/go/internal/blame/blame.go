@@ -77,13 +77,13 @@ func (b Blame) AfterFailure(candidates []Candidate) Blame {
 }
 
 // AfterGivingUp returns the blame after a process has given up on the values that it began with. An outage may end during
-// its restart, so a new value is refused for good only at the second time.
+// its restart, so a value is refused for good only at the second time.
 func (b Blame) AfterGivingUp(candidates []Candidate) Blame {
 	if len(candidates) == 0 {
 		return b
 	}
 	once := b.AfterFailure(candidates)
-	isFirst := slices.ContainsFunc(candidates, func(one Candidate) bool { return one.IsNew && once.CulpritOf(one.Revision) == "" })
+	isFirst := slices.ContainsFunc(candidates, func(one Candidate) bool { return once.CulpritOf(one.Revision) == "" })
 	return Blame{once.AfterFailure(candidates).Suspects, b.IsDoubtful || isFirst}
 }
 

@@ -107,17 +107,18 @@ const (
 
 // Lifecycle.
 const (
-	Start        = time.Minute // these three are defaults until the keepers send the role's own
-	Drain        = 30 * time.Second
-	Stop         = 15 * time.Second
-	Hidden       = 25 * time.Second // the wait for discovery to stop listing a draining process
-	HiddenOutage = 5 * time.Second  // that wait ends sooner when the process has had no stream for this long
-	RestartFirst = time.Second
-	RestartMax   = 30 * time.Second
-	RefuseSlot   = time.Second           // a hung process gives an assigned slot back after this, which limits how often it is assigned one
-	PassingState = 50 * time.Millisecond // a joining process reports standby and starting only if they last this long
-	CloseWait    = 3 * time.Second       // for commands, event handlers and holders of locks
-	Roles        = 256                   // that a process follows
+	Start            = time.Minute // these three are defaults until the keepers send the role's own
+	Drain            = 30 * time.Second
+	Stop             = 15 * time.Second
+	Hidden           = 25 * time.Second // the wait for discovery to stop listing a draining process
+	HiddenOutage     = 5 * time.Second  // that wait ends sooner when the process has had no stream for this long
+	RestartFirst     = time.Second
+	RestartMax       = 30 * time.Second
+	LastRestartShare = 0.85                  // one run comes when this share of the role's start time has passed since the first failure
+	RefuseSlot       = time.Second           // a hung process gives an assigned slot back after this, which limits how often it is assigned one
+	PassingState     = 50 * time.Millisecond // a joining process reports standby and starting only if they last this long
+	CloseWait        = 3 * time.Second       // for commands, event handlers and holders of locks
+	Roles            = 256                   // that a process follows
 )
 
 // Metadata and weight. The values are the keepers'.

@@ -47,12 +47,12 @@ export function afterFailure(blame: Blame, candidates: readonly Candidate[]): Bl
 
 /**
  * The blame after a process has given up on the values that it began with. An outage may end during its restart, so
- * a new value is refused for good only at the second time.
+ * a value is refused for good only at the second time.
  */
 export function afterGivingUp(blame: Blame, candidates: readonly Candidate[]): Blame {
   if (candidates.length === 0) return blame
   const once = afterFailure(blame, candidates)
-  const isDoubtful = blame.isDoubtful || candidates.some((one) => one.isNew && !culpritOf(once, one))
+  const isDoubtful = blame.isDoubtful || candidates.some((one) => !culpritOf(once, one))
   return { ...afterFailure(once, candidates), isDoubtful }
 }
 
