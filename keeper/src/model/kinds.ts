@@ -126,7 +126,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   refused: {
     whenFull: 'allow',
     retention: [
-      { unused: (store) => (refused) => !isStillPublished(store, refused), keptMax: 0 },
+      { unused: (store) => (refused) => !isStillPublished(store, refused), keptMax: limits.pastRefusalsMax },
       { keptMax: limits.refusedValuesMax },
     ],
   },

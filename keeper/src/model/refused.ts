@@ -36,7 +36,22 @@ function startedProgramOf(store: StoreReader, identity: ProcessIdentity): string
   return programOf((deploy ?? readRecord(store, namespace, 'placement', path)?.record)?.program)
 }
 
-/** The configs of which a role has refused a value. It decodes no record. */
+/** The revision that a role ran while it refused this one of a config; undefined if it has not refused it. */
+export const readRanInstead = (
+  store: StoreReader,
+  role: string,
+  config: string,
+  revision: number,
+): number | undefined =>
+  readRecords(store, namespace, 'refused', `${role}/${config}`).find(
+    ({ record }) => record.config === config && record.revision === revision && record.ran.length > 0,
+  )?.record.ran[0]?.revision
+
+/** True if a role has refused a value that is still published. */
+export const isRefusing = (store: StoreReader, role: string): boolean =>
+  readRecords(store, namespace, 'refused', role).some(({ record }) => isStillPublished(store, record))
+
+/** The configs of which a role has refused a value, maybe an earlier one. It decodes no record. */
 export const readRefusedConfigs = (store: StoreReader, role: string): Set<string> =>
   new Set(
     readPaths(store, namespace, 'refused', role).map((path) => path.slice(role.length + 1, path.lastIndexOf('/'))),

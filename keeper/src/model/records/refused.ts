@@ -11,7 +11,7 @@ export interface RunValue {
 
 /**
  * `/default/refused/<cluster>/<role>/<config>/<id>`. The id stands for the value, its reader and the version of the
- * program. The record outlasts sessions and hosts, and ends when the value is no longer published.
+ * program. The record outlasts sessions and hosts. The newest ones also outlast their value.
  */
 export interface RefusedRecord {
   readonly v: 1

@@ -6,10 +6,10 @@ import { limits } from '../../../base/limits.js'
 import { batchesOf, groupBy } from '../../../base/lists.js'
 import { variantFor } from '../../../model/audience.js'
 import { isAgentsSession, lifeStateOf, readProcess, roleOf } from '../../../model/process.js'
-import { countRecords, readPaths, readRecord } from '../../../model/read.js'
+import { readPaths, readRecord } from '../../../model/read.js'
 import type { RefusedRecord, RunValue } from '../../../model/records/refused.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../../model/records.js'
-import { readRefusedConfigs, refusedPath } from '../../../model/refused.js'
+import { isRefusing, readRefusedConfigs, refusedPath } from '../../../model/refused.js'
 import { readRole } from '../../../model/role.js'
 import type { Controller, Reconciler, Scope } from '../../../runtime/controller.js'
 import type { Tx } from '../../../runtime/transact.js'
@@ -29,8 +29,8 @@ interface ValueReport extends Pick<RefusedRecord, 'config' | 'revision' | 'takes
 
 function hasRefused({ state, hash, runHash, group }: Subscription): boolean {
   // A hello may say `rejected` beside the published value. It then means a value that was undone.
-  const isRefusing = state === State.failed || (state === State.rejected && runHash !== hash)
-  return isRefusing && hash === group.target.hash && runHash !== ''
+  const isRefusal = state === State.failed || (state === State.rejected && runHash !== hash)
+  return isRefusal && hash === group.target.hash && runHash !== ''
 }
 
 function withReport(record: RefusedRecord | undefined, report: ValueReport): RefusedRecord | undefined {
@@ -65,7 +65,7 @@ export class Refusals implements Controller {
   readonly watches = ['refused', 'life', 'run'] as const
   readonly #store: StoreReader
   readonly #sessions: LocalSessions
-  /** The roles that have a record. The acks of all others need no read of the store. */
+  /** The roles that may refuse a published value. The acks of all others need no read of the store. */
   #roles = new Set<string>()
   /** The reports that are not written yet, by process and record. */
   readonly #pending = new Map<string, ValueReport>()
@@ -85,7 +85,6 @@ export class Refusals implements Controller {
       changed: ({ kind, path, kv }) => {
         const role = roleOf(path)
         if (kind === 'refused' && kv) changedRoles.add(role)
-        else if (kind === 'refused' && countRecords(this.#store, namespace, kind, role) === 0) this.#roles.delete(role)
         // A process may begin to serve after its ack.
         const session = this.#roles.has(role) ? this.#sessions.at(path) : undefined
         if (session) due.add(session)
@@ -109,8 +108,11 @@ export class Refusals implements Controller {
     const rows = outboxOf(session)?.rows
     if (!rows || session.isCompanion || session.namespace !== namespace) return
     for (const row of rows) if (hasRefused(row)) this.#note(row, 'refused')
-    if (this.#roles.size === 0 || !this.#roles.has(roleOf(session.path)) || !this.#serves(session)) return
-    const configs = readRefusedConfigs(this.#store, roleOf(session.path))
+    if (this.#roles.size === 0) return
+    const role = roleOf(session.path)
+    if (this.#roles.has(role) && !isRefusing(this.#store, role)) this.#roles.delete(role)
+    if (!this.#roles.has(role) || !this.#serves(session)) return
+    const configs = readRefusedConfigs(this.#store, role)
     // A file that is only written or signalled is no evidence.
     for (const row of rows) if (configs.has(row.interest.name) && row.current && !row.taken) this.#note(row, 'applied')
   }

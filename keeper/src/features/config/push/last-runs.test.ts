@@ -165,11 +165,23 @@ describe('an instance that has moved', () => {
     expect(await handedAfter(one(secret), since)).toEqual(['first-password'])
   })
 
+  test('gets it with the secret of today', async () => {
+    const since = ({ publish, put }) => put('second-password').then(() => publish(one(`2 ${secret}`)))
+    expect(await handedAfter(one(secret), since)).toEqual(['second-password'])
+  })
+
+  test('gets the value that it started with, and not the one that its role refused then', async () => {
+    const { publish, write, handed, clock } = await refusing(one('good'), one('refused'))
+    const lastUpAtMs = clock.wall()
+    await write((tx) => tx.set('placement', path, { v: 1, host: 'h2', lastUpAtMs }))
+    await publish(one('untried'))
+    expect(await handed({ identity: room('room-9', { deployed: '1' }) })).toEqual(['good'])
+  })
+
   test.each([
     ['nothing has changed', async () => {}],
     ['that value was undone', ({ publish }) => publish(one(`0 ${secret}`), 'undo')],
     ['its secret was taken out', ({ publish }) => publish(one(2))],
-    ['its secret was replaced', ({ publish, put }) => publish(one(`2 ${secret}`)).then(() => put('second-password'))],
     [
       'it has been up on this host',
       ({ publish, write }) =>
@@ -181,7 +193,7 @@ describe('an instance that has moved', () => {
 })
 
 describe('the record of a refused value', () => {
-  test('ends with the next value', async () => {
+  test('hands nothing over after the next value', async () => {
     const { member, publish, handed, records } = await refusing(one(1), one(2))
     expect(isStillPublished(member.store, records()[0])).toBe(true)
     await publish(one(3))

@@ -4,7 +4,7 @@
  */
 
 import { hashFor, variantFor } from '../../../model/audience.js'
-import { changeSetAt, historyAt, historyRevisions } from '../../../model/history.js'
+import { historyAt, historyRevisions } from '../../../model/history.js'
 import { pathOf, roleOf } from '../../../model/process.js'
 import { readRecord } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
@@ -12,7 +12,7 @@ import { DEPLOYED_LABEL, lastUpOf } from '../../../model/records/deploy.js'
 import { labelsOf, type ProcessIdentity } from '../../../model/records/process.js'
 import type { RefusedRecord, RunValue } from '../../../model/records/refused.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../../model/records.js'
-import { type ConfigUse, readRefusedConfigs, refusedPath } from '../../../model/refused.js'
+import { type ConfigUse, readRanInstead, readRefusedConfigs, refusedPath } from '../../../model/refused.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { RefusedValue } from '../../deploy/types.js'
 import { Spellings } from '../compile/formats/spelling.js'
@@ -29,8 +29,6 @@ interface Resolved {
   /** Its revision is that of the publish, whatever has happened to its secrets since. */
   readonly target: Target
   readonly secrets: readonly string[]
-  /** The newest revision of these secrets; 0 without any. */
-  readonly secretsRevision: number
 }
 
 interface Found {
@@ -109,7 +107,7 @@ export class LastRuns {
       const { target } = row.group
       const published = target.kind === 'value' ? this.#published(row.interest.name, labels) : undefined
       if (!published) return []
-      const earlier = this.#asOf(lastUpAtMs, published, labels)
+      const earlier = this.#asOf(lastUpAtMs, roleOf(path), published, labels)
       if (earlier?.target.hash === target.hash) return []
       // A rollout may have kept the process on a value from before that time.
       if (!earlier || earlier.target.revision >= target.revision) return [[row, undefined]]
@@ -117,20 +115,22 @@ export class LastRuns {
     })
   }
 
-  /** The value that was published at that time. Undefined if somebody has taken it back, or replaced a secret in it. */
-  #asOf(wallMs: number, published: Resolved, labels: Labels): Resolved | undefined {
+  /** The value that a role ran at that time, with today's secrets. Undefined if somebody has taken it back. */
+  #asOf(wallMs: number, role: string, published: Resolved, labels: Labels): Resolved | undefined {
     const store = this.#store
     const { name } = published.record
+    let newestRevision = Number.POSITIVE_INFINITY
     let nextAction = ''
     for (const at of historyRevisions(store, namespace, name).reverse()) {
       const entry = historyAt(store, namespace, name, at)
-      if (!entry || entry.wallMs > wallMs) {
-        nextAction = entry?.action ?? ''
-        continue
+      if (entry && entry.wallMs <= wallMs && at <= newestRevision) {
+        const earlier = this.#resolve(entry.config, at, labels)
+        const ran = earlier && readRanInstead(store, role, name, earlier.target.revision)
+        if (ran === undefined)
+          return earlier && !takingBack.has(nextAction) && keepsSecrets(published, earlier) ? earlier : undefined
+        newestRevision = ran
       }
-      const earlier = takingBack.has(nextAction) ? undefined : this.#resolve(entry.config, at, labels)
-      if (!earlier || !keepsSecrets(published, earlier)) return undefined
-      return (changeSetAt(store, earlier.secretsRevision)?.wallMs ?? 0) > wallMs ? undefined : earlier
+      nextAction = entry?.action ?? ''
     }
     return undefined
   }
@@ -169,7 +169,7 @@ export class LastRuns {
     const filled = record.secrets && this.#secrets.fill(namespace, bare.hash)
     if (filled?.error) return undefined
     const target = { ...withSecrets(bare, filled, 0), revision: bare.revision }
-    return { record, target, secrets: filled?.names ?? [], secretsRevision: filled?.revision ?? 0 }
+    return { record, target, secrets: filled?.names ?? [] }
   }
 
   #spelled({ record, target }: Resolved, labels: Labels): Target {
