@@ -78,8 +78,8 @@ describe.concurrent('a rendered config', () => {
       signal: 'USR2',
     }
     expect(await change(conf('one'), { deploy })).toMatchObject({ code: 0 })
-    // Keeper leaves an address with a prefix to HAProxy.
-    const refused = await change(conf('two', ` bind ipv4@127.0.0.1:${other.address().port}`))
+    // Keeper leaves a file with a condition to HAProxy.
+    const refused = await change(conf('two', `.if 1\n bind 127.0.0.1:${other.address().port}\n.endif`))
     expect(refused).toEqual({ code: 5, text: expect.stringMatching(/failed: .*haproxy keeps its old file/) })
     expect(await answer()).toBe('one')
     expect((await change(conf('three'))).text).toContain('1/1 applied')

@@ -310,6 +310,9 @@ describe.concurrent('a program with the SDK', () => {
     const verify = ['sh', '-c', `grep -q "\\"$(curl -s 127.0.0.1:${port})\\"" app.json`]
     const deploy = { ...base, command: ['node', 'both.mjs', ...args], signal: 'HUP', verify }
     expect(await change({ text: 'one' }, { ...more, deploy })).toMatchObject({ code: 0 })
+    // With a slot, it stands by for a moment before its program starts.
+    await eventually(answer).toBe('one')
+    await eventually(() => state().report.pid).not.toBe(0)
     const { pid } = state().report
     expect((await change({ text: 'two' })).text).toContain('1/1 applied')
     expect(await answer()).toBe('two')
