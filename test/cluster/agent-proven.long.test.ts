@@ -15,6 +15,8 @@ import { ends, nginx, nginxConf, scene } from './files-scene.js'
 
 const read = (file) => readFileSync(file, 'utf8')
 
+const isUpAfter = (oldPid, { state, pid }) => state === 'running' && pid !== oldPid
+
 async function takenPort() {
   const port = await freePort()
   const server = createServer().listen(port, '127.0.0.1')
@@ -110,7 +112,7 @@ describe.concurrent('after a refusal', () => {
 
     const { pid } = state().report
     process.kill(-pid, 'SIGKILL')
-    await eventually(() => state().report.state === 'running' && state().report.pid !== pid).toBe(true)
+    await eventually(() => isUpAfter(pid, state().report)).toBe(true)
     const afterKill = await answersDuring(request, async () => {
       await site.cluster.kill('n1', 'SIGKILL')
       await restore(srv('backup'))
@@ -158,7 +160,7 @@ listen shop\n bind 127.0.0.1:${port}\n monitor-uri /healthz
     await site.cluster.kill('n1', 'SIGKILL')
     const { pid } = state().report
     process.kill(-pid, 'SIGKILL')
-    await eventually(() => state().report.state === 'running' && state().report.pid !== pid).toBe(true)
+    await eventually(() => isUpAfter(pid, state().report)).toBe(true)
     const afterKill = await answersDuring(request, async () => {
       await restore(srv('backup'))
       await eventually(ledger).toMatch(/failed .*no new worker/)
