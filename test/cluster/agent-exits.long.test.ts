@@ -29,7 +29,10 @@ test.concurrent('an end with the host is no crash, and an end without the agent 
     const saved = state()
     end(saved)
     await site.startAgent('h1')
-    await until('the next process', () => state().report.state === 'running' && state().report.pid !== saved.report.pid)
+    await until('the next process', () => {
+      const { report } = state()
+      return report.state === 'running' && report.pid !== saved.report.pid
+    })
     await eventually(answer).toBe('one')
     return state().report.restarts
   }
