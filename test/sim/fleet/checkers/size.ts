@@ -3,7 +3,7 @@ import type { RecordKind } from '../../../../keeper/src/model/records.js'
 import type { Fleet } from '../fleet.js'
 
 /** A keeper leaves hundreds of unused records of these kinds in its store. */
-const lowered = ['lastword', 'host', 'stopped', 'command'] as const
+const lowered = ['lastword', 'host', 'stopped', 'command', 'refused'] as const
 
 /**
  * The past that users ask for stays for days, a role that died as a whole for an hour, the slots beyond a role's number
@@ -20,7 +20,7 @@ const lasting: ReadonlySet<string> = new Set([
   'problem',
 ])
 
-/** Keepers that start while `work` runs keep no unused final state, host, stop or command. */
+/** Keepers that start while `work` runs keep no unused final state, host, stop, command or refusal. */
 export async function withoutSpareRecords(work: () => Promise<void>): Promise<void> {
   const before = lowered.map((kind) => [kind, kinds[kind]] as const)
   for (const [kind, policy] of before) {
