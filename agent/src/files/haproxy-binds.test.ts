@@ -1,14 +1,11 @@
-import { lookup } from 'node:dns/promises'
 import { once } from 'node:events'
 import { createServer } from 'node:net'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { limits } from '../limits.js'
 import { bindsIn, newPorts, whyCannotBind } from './haproxy-binds.js'
 
-vi.mock('node:dns/promises', { spy: true })
-
 const bindsOf = (addresses) => bindsIn(`listen a\n bind ${addresses}`)
-const why = (addresses) => whyCannotBind(newPorts([], bindsOf(addresses)))
+const why = (addresses, resolve?) => whyCannotBind(newPorts([], bindsOf(addresses)), resolve)
 
 async function takenPort() {
   const server = createServer().listen(0, '127.0.0.1')
@@ -42,8 +39,8 @@ test('a taken port is found behind a host name', async () => {
 })
 
 test('a name counts as taken if its first address is', async () => {
-  vi.mocked(lookup).mockImplementationOnce(async () => [{ address: '127.0.0.1' }, { address: '127.0.0.2' }])
-  expect(await why(`localhost:${await takenPort()}`)).toContain('another program listens there')
+  const answer = async () => [{ address: '127.0.0.1' }, { address: '127.0.0.2' }]
+  expect(await why(`localhost:${await takenPort()}`, answer)).toContain('another program listens there')
 })
 
 test.each([
@@ -51,6 +48,5 @@ test.each([
   ['does not resolve', () => Promise.reject(new Error('ENOTFOUND'))],
   ['resolves too slowly', () => new Promise(() => {})],
 ])('a name that %s is left to HAProxy', async (_, answer) => {
-  vi.mocked(lookup).mockImplementationOnce(answer)
-  expect(await why(`localhost:${await takenPort()}`)).toBeUndefined()
+  expect(await why(`localhost:${await takenPort()}`, answer)).toBeUndefined()
 })

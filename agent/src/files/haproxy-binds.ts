@@ -25,6 +25,8 @@ export interface Bind {
   readonly lastPort: number
 }
 
+type Resolve = (host: string, options: { family: IpFamily; all: true }) => Promise<{ address: string }[]>
+
 interface NewPort {
   readonly bind: Bind
   readonly port: number
@@ -102,8 +104,8 @@ export async function whyHaproxyCannotBind(
 }
 
 /** The fault of the first port that cannot be bound; undefined if none is sure to fail. */
-export async function whyCannotBind(ports: readonly NewPort[]): Promise<string | undefined> {
-  const addresses = await resolveAll(new Set(ports.map(({ bind }) => bind)))
+export async function whyCannotBind(ports: readonly NewPort[], resolve: Resolve = lookup): Promise<string | undefined> {
+  const addresses = await resolveAll(new Set(ports.map(({ bind }) => bind)), resolve)
   for (const { bind, port } of ports) {
     const fault = await faultOfAll(addresses.get(bind) ?? [], port)
     if (fault) return `haproxy gets no reload, because it cannot bind the port ${port}: ${fault}`
@@ -112,7 +114,7 @@ export async function whyCannotBind(ports: readonly NewPort[]): Promise<string |
 }
 
 /** The IP addresses of each bind. A name that does not resolve in time has none. */
-async function resolveAll(binds: ReadonlySet<Bind>): Promise<Map<Bind, string[]>> {
+async function resolveAll(binds: ReadonlySet<Bind>, resolve: Resolve): Promise<Map<Bind, string[]>> {
   const timeout = AbortSignal.timeout(limits.bindLookupMs)
   const timedOut = once(timeout, 'abort').then(() => [])
   const addresses = new Map<Bind, string[]>()
@@ -121,7 +123,7 @@ async function resolveAll(binds: ReadonlySet<Bind>): Promise<Map<Bind, string[]>
     const { host, family } = bind
     if (isIP(host) !== 0) addresses.set(bind, [host])
     else if (!timeout.aborted) {
-      const found = await Promise.race([lookup(host, { family, all: true }).catch(() => []), timedOut])
+      const found = await Promise.race([resolve(host, { family, all: true }).catch(() => []), timedOut])
       addresses.set(
         bind,
         found.map(({ address }) => address),
