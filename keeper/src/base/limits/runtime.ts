@@ -4,7 +4,7 @@ export const runtimeLimits = {
   finalStatesKeptMax: 1_000, // final states of ended processes that no view lists
   finalStateKeptMs: 86_400_000, // time after which such a final state is deleted
   refusedValuesMax: 10_000, // refused values for which the keepers remember what ran instead
-  pastRefusalsMax: 1_000, // those of them that are no longer published; a process may still run since it started in place of one
+  pastRefusalsMax: 1_000, // kept refusals of replaced values, which show what a running process has started with
   lastRunsMax: 8,
   refusedWitnessesMax: 8,
   finalStatesMax: 10_000, // final states in all, with the silent and fenced processes that views list
