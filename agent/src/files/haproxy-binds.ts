@@ -36,7 +36,8 @@ const PORT_MAX = 65_535
 const bindLine = /^[ \t]*bind[ \t]+([^\s#]+)([^#\n]*)/gm
 /** With these, the kernel may allow a bind that it refuses here. */
 const specialOption = /\b(?:transparent|interface|namespace|v6only)\b/
-const condition = /^[ \t]*\.if\b/m
+const conditionStart = /^[ \t]*\.if\b/
+const conditionEnd = /^[ \t]*\.endif\b/
 const sectionStart = /^(?=[ \t]*(?:frontend|listen|backend|defaults|peers)\b)/m
 /** HAProxy binds the address of a `peers` section only if a table uses that section. */
 const mayBeUnused = /^[ \t]*(?:disabled|peers)\b/m
@@ -61,11 +62,25 @@ const faults: Readonly<Record<string, string>> = {
 
 /** The TCP addresses that HAProxy is sure to bind for this text. */
 export function bindsIn(text: string): Bind[] {
-  const sections = condition.test(text) ? [] : text.split(sectionStart).filter((one) => !mayBeUnused.test(one))
+  const sections = withoutConditions(text)
+    .split(sectionStart)
+    .filter((one) => !mayBeUnused.test(one))
   const lines = sections.flatMap((one) => [...one.matchAll(bindLine)])
   return lines.flatMap(([, list = '', options = '']) =>
     specialOption.test(options) ? [] : list.split(',').flatMap(bindOf),
   )
+}
+
+/** Drops the lines between `.if` and `.endif`. One that may decide whether later lines count becomes `disabled`. */
+function withoutConditions(text: string): string {
+  let depth = 0
+  const lines = text.split('\n').flatMap((line) => {
+    if (conditionStart.test(line)) depth++
+    if (depth === 0) return line
+    if (conditionEnd.test(line)) depth--
+    return sectionStart.test(line) || mayBeUnused.test(line) ? 'disabled' : []
+  })
+  return lines.join('\n')
 }
 
 function bindOf(address: string): Bind[] {
