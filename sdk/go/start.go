@@ -198,14 +198,17 @@ func (c *configs) giveUp() {
 	if s.hasBeenActive || s.givenUp != nil || !c.anyEntry((*entry).hasChanged) {
 		return
 	}
-	if c.k.settings.RunsAs != settings.AsService || !c.k.settings.IsDeployed() {
-		c.k.log.Warn(why + "restart the process")
-		return
-	}
-	c.k.log.Warn(why + "the process ends for a restart")
 	givenUp := s.endsAfterGivingUp(c.entries)
 	s.givenUp = &givenUp
 	c.writeNotes(exitUnseen)
+	if c.k.settings.RunsAs != settings.AsService {
+		c.k.log.Warn(why + "restart the process. With KEEPER_RUNS_AS=service it exits by itself, for its supervisor to restart it")
+		return
+	}
+	c.k.log.Warn(why + "the process ends for a restart")
+	if !c.k.settings.IsDeployed() {
+		os.Exit(1) // Other supervisors may take SIGTERM or exit code 0 for an end on purpose.
+	}
 	if self, err := os.FindProcess(os.Getpid()); err == nil {
 		_ = self.Signal(syscall.SIGTERM) // If it fails, the function is called again as before.
 	}

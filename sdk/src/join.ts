@@ -72,7 +72,8 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
       store,
       takeUsage: usage.take,
       offersStacks: stacks !== undefined,
-      endProcess: () => process.kill(process.pid, 'SIGTERM'),
+      // Other supervisors may take SIGTERM or exit code 0 for an end on purpose.
+      endProcess: () => (isDeployed(options.labels) ? process.kill(process.pid, 'SIGTERM') : process.exit(1)),
       ...(profiling && capture && { captureProfile: capture }),
     })
     if (stacks) {
@@ -110,7 +111,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
   const goodChanged = store === noStore ? () => {} : () => saver.changed()
   const fill = fillOf(options)
   const startFile = options.program ? undefined : await store.startFile?.(options.version)
-  const isRestarted = options.supervision.runsAs === 'service' && isDeployed(options.labels)
+  const isRestarted = options.supervision.runsAs === 'service'
   const client: Client = new Client({
     takeUsage,
     captureProfile,

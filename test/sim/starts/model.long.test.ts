@@ -12,7 +12,7 @@ test.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
     const pick = (items) => items[Math.floor(random.unit() * items.length)]
     const runs = pick([true, true, false])
     const hasCallbacks = pick([true, false])
-    const deployed = pick([{}, { hasAgent: true }, { hasAgent: true, readsEarly: true }])
+    const deployed = { hasAgent: pick([true, false]), readsEarly: pick([true, false, false]) }
     const service = new Service({ runs, hasCallbacks, runsAs: 'service', initMs: pick([0, 300, 4_000]), ...deployed })
     const story = [JSON.stringify(service.program)]
     let count = 0

@@ -220,10 +220,19 @@ describe('a service whose `start` uses the values from before `run`', () => {
     }
   })
 
-  test('is never ended without an agent', async () => {
+  test('comes up under another supervisor too', async () => {
     const service = await changedWhileDown({ a: 'fails-start' }, { ...early, hasAgent: false })
     await service.start()
+    expect([service.crashes, service.run.startedWith]).toEqual([1, ['a1', 'b1']])
+  })
+
+  test('is not ended without a supervisor, and comes up after an orderly restart', async () => {
+    const service = await changedWhileDown({ a: 'fails-start' }, { ...early, hasAgent: false, runsAs: undefined })
+    await service.start()
     expect([service.crashes, service.run.state]).toEqual([0, 'starting'])
+    await service.stop()
+    await service.start()
+    expect([service.run.state, service.run.startedWith]).toEqual(['serving', ['a1', 'b1']])
   })
 })
 

@@ -213,11 +213,13 @@ export class Start {
     const changed = entries.find(({ hasChanged }) => hasChanged)
     if (!changed || this.#hasBeenActive || this.#givenUp) return
     const why = `keeper: start keeps failing, and code outside it may still use the first value of ${changed.name}`
-    log.warn({ config: changed.name }, `${why}: ${restart ? 'the process ends for a restart' : 'restart the process'}`)
-    if (!restart) return
+    const next = restart
+      ? 'the process ends for a restart'
+      : 'restart the process. With KEEPER_RUNS_AS=service it exits by itself, for its supervisor to restart it'
+    log.warn({ config: changed.name }, `${why}: ${next}`)
     this.#givenUp = this.#fallback.endsAfterGivingUp(entries)
     this.#write()
-    restart()
+    restart?.()
   }
 
   #callFailed(call: Call, reason: string, done: Done): void {
