@@ -139,7 +139,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
   const deploy = deployFeature(platform, {
     fillSecrets: config.fillSecrets,
     masks: config.masks,
-    refusedValuesOf: config.refusedValuesOf,
+    startValues: config.startValues,
     hostRule: access.hostRule,
     sealingKeys: options.sealingKeys,
   })

@@ -98,3 +98,52 @@ describe.concurrent('a service with the SDK', () => {
     expect(await answer()).toBe('two')
   })
 })
+
+describe.concurrent('a drain after a secret was replaced by one that no start has tried', () => {
+  const reader = `const { text } = JSON.parse(require('fs').readFileSync('app.json', 'utf8'))
+    if (text === 'throws') process.exit(1)
+    require('http').createServer((_, answer) => answer.end(text)).listen(process.env.KEEPER_PORT_HTTP, '127.0.0.1')`
+
+  async function replaced(expect, way, text) {
+    const given = await scene(expect)
+    const { site, srv, base, change, eventually, answer } = given
+    const put = async (secret) => {
+      await writeTree(site.folder, { 'srv/password': secret })
+      const args = ['shop/password', '--from-file', srv('password'), '--wait', '100%']
+      expect(await site.keeper('secret', 'put', ...args)).toMatchObject({ code: 0 })
+    }
+    await writeTree(site.folder, { 'srv/service.mjs': service, 'srv/reader.cjs': reader, 'srv/password': 'first' })
+    await site.keeper('secret', 'put', 'shop/password', '--from-file', srv('password'))
+    const deploy =
+      way === 'the SDK'
+        ? { command: ['node', 'service.mjs', '0'], ports: base.ports }
+        : { ...base, command: ['node', 'reader.cjs'] }
+    expect(await change({ text: '${secret:shop/password}' }, { deploy })).toMatchObject({ code: 0 })
+    await eventually(answer).toBe('first')
+    await site.startAgent('h2')
+    await site.until('shop/app')
+    await put(text)
+    return { ...given, put }
+  }
+
+  test.for([
+    ['the SDK', 'throws'],
+    ['the SDK', 'fails'],
+    ['a file', 'throws'],
+  ])('leaves a program with %s in service if it %s', async ([way, text], { expect }) => {
+    const { site, put, eventually, answer } = await replaced(expect, way, text)
+    await site.keeper('host', 'drain', 'h1', '--no-wait')
+    await site.until('shop/app', ({ up, reason }) => up && reason.includes('cannot leave h1'))
+    expect(await answer()).toBe('first')
+    await put('second')
+    await site.until('shop/app', ({ up, host }) => up && host === 'h2')
+    await eventually(answer).toBe('second')
+  })
+
+  test('ends with 0 if the program starts with it', async ({ expect }) => {
+    const { site, answer } = await replaced(expect, 'the SDK', 'second')
+    const stderr = expect.stringContaining('it first restarts here, as no start has tried shop/app')
+    expect(await site.keeper('host', 'drain', 'h1')).toMatchObject({ code: 0, stderr })
+    expect(await answer()).toBe('second')
+  })
+})

@@ -11,7 +11,7 @@ import { watchRecords } from '../../runtime/record-watch.js'
 import type { SessionHub } from '../../session/hub/hub.js'
 import type { Masking } from '../../session/wire/free-text.js'
 import type { CheckChange, CollectChangeWarnings } from '../access/types.js'
-import type { ProcessSecrets, RefusedValuesOf } from '../deploy/types.js'
+import type { ProcessSecrets, StartValues } from '../deploy/types.js'
 import type { Feature, Platform } from '../feature.js'
 import type { ProblemSources } from '../problems/types.js'
 import { blobCollector } from './cleanup/blob-collector.js'
@@ -73,7 +73,7 @@ export interface ConfigFeature extends Feature {
   /** Fills the secrets into a string of a role file. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
   fillSecrets(text: string): string
   readonly masks: ProcessSecrets
-  readonly refusedValuesOf: RefusedValuesOf
+  readonly startValues: StartValues
   /** The secret mask for the process at `cluster/role/instance`, by the labels of its session if it has one. */
   maskOfProcess(path: string): Masking
   readonly forProblems: Pick<ProblemSources, 'sessionsOf' | 'readerRows' | 'undoState'>
@@ -151,7 +151,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     status: configStatus(context),
     fillSecrets: (text) => new SecretValues(platform.member.store, sealingKeys).fillText(DEFAULT_NAMESPACE, text),
     masks: push.masks,
-    refusedValuesOf: (identity) => push.lastRuns.refusedValuesOf(identity),
+    startValues: push.lastRuns,
     maskOfProcess: (path) =>
       push.masks.of(DEFAULT_NAMESPACE, labelsOfPath(path), ...readJoinedLabels(platform.member.store, path)),
     ledger: (query) => push.ledger(query),

@@ -13,6 +13,8 @@ export interface Disruption {
   readonly next: PlacementRecord
   /** Set if the process runs a change that was taken back: when that was. */
   readonly wentBackMs?: number | undefined
+  /** May return a step that must come before `next`. It reads many records, so it is asked only within the budget. */
+  readonly instead?: (() => PlacementRecord | undefined) | undefined
 }
 
 /** From this count on, a role without `away` restarts one process beside its chronic cases, up to this share of them. */

@@ -19,8 +19,8 @@ import { HostChecks } from './checks.js'
 import { type DeployedInstance, type Fleet, isBarred, readAll, readFleet } from './fleet.js'
 import { hostsWithFolder, whyHostRefuses } from './pins.js'
 import type { Questions } from './questions.js'
-import { startRisksOf } from './refused-values.js'
 import { loadsOf, Spread } from './spread.js'
+import { startRisksOf } from './start-risks.js'
 import type { Deploying } from './types.js'
 
 type Context = Deploying & { readonly questions: Questions }

@@ -26,6 +26,8 @@ export interface Plan {
   readonly preflights: ReadonlyMap<string, Program>
 }
 
+export type Move = Pick<PlacementRecord, 'why' | 'movesTo' | 'failedOn'>
+
 /** One role's part of a plan. A step that stops a process enters the plan only if the restart budget allows it. */
 export class Draft {
   readonly fleet: Fleet
@@ -78,17 +80,22 @@ export class Draft {
   }
 
   /** Proposes that the process stops in order to leave its host, within the restart budget. */
-  move(instance: Placed, { why, ...more }: Pick<PlacementRecord, 'why' | 'movesTo' | 'failedOn'>): void {
-    this.#disruptions.push({ instance, next: { ...this.nextGeneration(instance, why), ...more, leaving: true } })
+  move(instance: Placed, { why, ...more }: Move, instead?: Disruption['instead']): void {
+    const next = { ...this.nextGeneration(instance, why), ...more, leaving: true } as const
+    this.#disruptions.push({ instance, next, instead })
   }
 
   /** Turns each proposed restart and move into a step or a wait. Call it last. */
   finish(): void {
-    for (const [{ instance, next, wentBackMs }, wait] of spendBudget(this.role, this.healths, this.#disruptions)) {
+    for (const [{ instance, next, wentBackMs, instead }, wait] of spendBudget(
+      this.role,
+      this.healths,
+      this.#disruptions,
+    )) {
       const isWayBack = wentBackMs !== undefined && { isWayBack: true }
       if (wait)
         this.#plan.waits.set(instance.path, { ...wait, ...isWayBack, cause: wait.why, why: `${next.why}: ${wait.why}` })
-      else this.step(instance, next)
+      else this.step(instance, instead?.() ?? next)
     }
   }
 
@@ -110,6 +117,7 @@ export class Draft {
       restart: undefined,
       claimedWallMs: undefined,
       isRestartHeld: undefined,
+      isTestStart: undefined,
       wasCrashing: health?.cause === 'crashing' || undefined,
       // A restart for ill health must not make the victim of a change look as if it had been sick before.
       // Nor does the loss of its host cure a process.

@@ -23,7 +23,7 @@ import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
 import type { HostRights, HostRule } from '../access/types.js'
 import { type Role, readDeployedRoles } from './roles.js'
-import type { Deploying, RefusedValuesOf } from './types.js'
+import type { Deploying, StartValues } from './types.js'
 
 /** One instance of a deployed role. It exists with or without a running process. */
 export interface DeployedInstance extends Process {
@@ -60,7 +60,7 @@ export interface Fleet extends Moment {
   /** The access file's limits on a host. Default: none. */
   rightsOf?(host: string): HostRights
   readonly roles: ReadonlyMap<string, Role>
-  readonly refusedValuesOf?: RefusedValuesOf
+  readonly startValues?: StartValues
   /** True if a take-back wrote the role's file. */
   isTakenBack?(role: string): boolean
   /** By role: its wanted instances in order, then surplus instances that are still placed. */
@@ -90,14 +90,14 @@ export const readHosts = (store: StoreReader): Map<string, HostRecord> => readAl
 export const readBrake = (store: StoreReader): PausedRecord | undefined =>
   readRecord(store, namespace, 'paused', 'brake')?.record
 
-export const readFleet = ({ member, quorum, hostRule, refusedValuesOf }: Deploying): Fleet =>
-  new FleetCache(member.store, hostRule, refusedValuesOf).read(quorum.moment())
+export const readFleet = ({ member, quorum, hostRule, startValues }: Deploying): Fleet =>
+  new FleetCache(member.store, hostRule, startValues).read(quorum.moment())
 
 /** Caches the fleet, and rereads only changed records. To reuse the cache, pass every record change to `changed`. */
 export class FleetCache {
   readonly #store: StoreReader
   readonly #hostRule: HostRule
-  readonly #refusedValuesOf: RefusedValuesOf
+  readonly #startValues: StartValues
   readonly #instances = new Map<string, DeployedInstance>()
   readonly #instancesByRole = new Map<string, readonly DeployedInstance[]>()
   #roles: ReadonlyMap<string, Role> | undefined
@@ -107,8 +107,8 @@ export class FleetCache {
   #abilities: Map<string, AbilityRecord> | undefined
   #preflights: Map<string, PreflightRecord> | undefined
 
-  constructor(store: StoreReader, hostRule: HostRule, refusedValuesOf: RefusedValuesOf) {
-    this.#refusedValuesOf = refusedValuesOf
+  constructor(store: StoreReader, hostRule: HostRule, startValues: StartValues) {
+    this.#startValues = startValues
     this.#hostRule = hostRule
     this.#store = store
   }
@@ -168,7 +168,7 @@ export class FleetCache {
       preflights: this.#preflights,
       agents: this.#agents,
       roles: this.#roles,
-      refusedValuesOf: this.#refusedValuesOf,
+      startValues: this.#startValues,
       isTakenBack: (role) => readRecord(store, namespace, 'config', roleFileName(role))?.record.stopsRole === true,
       instances: new Map(Array.from(roles, (role) => [role, this.#instancesOf(role)])),
       brake: readBrake(store),

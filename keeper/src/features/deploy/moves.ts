@@ -19,10 +19,10 @@ import type { HostChecks, Verdict } from './checks.js'
 import { Evidence, failureOf, hostsLeft } from './failing.js'
 import type { DeployedInstance, Fleet, Placed } from './fleet.js'
 import { findFolder, moveAdvice, pinOf, whyHostRefuses } from './pins.js'
-import { startRisksOf } from './refused-values.js'
 import { healthForPlan } from './restarts.js'
 import { fits, type Release, type Role } from './roles.js'
 import type { Choice, Spread } from './spread.js'
+import { startRisksOf } from './start-risks.js'
 
 /**
  * The decision on a failing instance: it moves for the reason `why`, or stays for the reason `wait`. `wait` is
@@ -128,7 +128,10 @@ export class Moves {
 
   /** As `elsewhere`, but while its role refuses a config, a process that serves needs a host on which it can start. */
   safelyElsewhere(instance: Placed, among: (host: string) => boolean = () => true): Choice {
-    const isOutOfService = instance.stopped || healthForPlan(this.#fleet, this.#role, instance).state === 'unhealthy'
+    const { state, cause } = healthForPlan(this.#fleet, this.#role, instance)
+    // A process that has needed its earlier values to start counts as crashing for a while.
+    const runsAgain = cause === 'crashing' && currentRun(instance)?.state === 'running'
+    const isOutOfService = instance.stopped || (state === 'unhealthy' && !runsAgain)
     // A process with data stays for that reason, or follows its data.
     const risks = isOutOfService || this.pinOf(instance) !== undefined ? [] : startRisksOf(this.#fleet, instance)
     const isSafe = (host: string): boolean => among(host) && risks.every((risk) => risk.isCoveredOn(host))

@@ -1,82 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { deployedPaths } from '../../model/role.js'
 import { healthIn, isUp } from './fleet.js'
 import { brakeOf, changedHosts } from './hosts.js'
 import { plan } from './plan.js'
-
-const MINUTE = 60_000
-const live = { identity: { labels: {} }, startedWallMs: 0 }
-
-/** Its program runs, and has not answered its probe since `sinceWallMs`. */
-const hang = (name, sinceWallMs = 0) =>
-  Object.assign(name, { live, life: { state: 'active', probeFault: 'http/ does not answer', sinceWallMs } })
-
-/** One role on hosts h0, h1, … with these zones. All its processes run. */
-function world(zones, settings) {
-  let release = { program: { command: ['one'] }, revision: 1 }
-  const role = {
-    name: 'push/room',
-    away: 1,
-    hasSlots: false,
-    hosts: {},
-    apart: ['zone', 'host'],
-    hostLostMs: 10 * MINUTE,
-    startMs: MINUTE,
-    releaseFor: () => release,
-    isChangedSince: () => false,
-    isReachedByRollout: () => false,
-    ...settings,
-  }
-  const names = deployedPaths(role.name, role.count).map((path) => ({ path }))
-  const hosts = new Map(
-    [...zones].map((zone, at) => [
-      `h${at}`,
-      { v: 1, labels: { zone }, machine: `m${at}`, state: 'up', sinceWallMs: 0 },
-    ]),
-  )
-  const fleet = {
-    nowMs: 60 * MINUTE,
-    ledSinceMs: 0,
-    hosts,
-    agents: new Map(),
-    roles: new Map([[role.name, role]]),
-    instances: new Map([[role.name, names]]),
-  }
-  /** Writes the next steps, and gives the numbers of their names. */
-  const step = () =>
-    [...plan(fleet).steps].map(([path, placement]) => {
-      const at = names.findIndex((name) => name.path === path)
-      names[at].placement = placement
-      return at
-    })
-  const obey = (name) => {
-    const { generation, leaving, host } = name.placement
-    if (host)
-      name.run = { generation, state: leaving ? 'stopped' : 'running', sinceWallMs: 0, reason: '', exits: [], pid: 7 }
-  }
-  const settle = () => {
-    do names.filter(({ placement }) => placement).forEach(obey)
-    while (step().length > 0)
-  }
-  const update = () => {
-    release = { program: { command: ['two'] }, revision: 2 }
-  }
-  const silence = (name, minutes) =>
-    Object.assign(hosts.get(name), { state: 'silent', sinceWallMs: fleet.nowMs - minutes * MINUTE })
-  settle()
-  return {
-    fleet,
-    role,
-    names,
-    hosts,
-    step,
-    obey,
-    settle,
-    update,
-    silence,
-    places: () => names.map(({ placement }) => placement?.host),
-  }
-}
+import { hang, live, MINUTE, world } from './testing/plan-world.js'
 
 describe('placing', () => {
   test('processes are apart by zone, then by host', () => {
@@ -110,35 +36,6 @@ describe('placing', () => {
     hosts.get('h0').drained = {}
     expect(step()).toEqual([])
     expect(plan(fleet).waits.get('push/room/room-0').why).toContain('cannot leave h0')
-  })
-})
-
-describe('a drained process whose role has refused a config', () => {
-  const other = 'push/room/room-1'
-  const handed = { hasLastRunFor: () => true }
-  const stop = ({ names }) => (names[0].stopped = { author: 'li', reason: '' })
-
-  test.each([
-    ['stays, though another one is healthy', {}, undefined],
-    ['leaves if another has served with the value', { appliedBy: [other] }, 'h2'],
-    ['stays if that one is unhealthy', { appliedBy: [other] }, undefined, ({ names }) => hang(names[1])],
-    ['leaves if the keepers hand its value over', handed, 'h2'],
-    ['goes to the host whose overlays fit', { hasLastRunFor: ({ zone }) => zone === 'b' }, 'h1'],
-    ['stays if its SDK would not take the value', { ...handed, takesLastRun: false }, undefined],
-    ['stays if no agent would take it', { ...handed, reader: 'agent' }, undefined],
-    ['stays if its next process has another version', handed, undefined, ({ update }) => update()],
-    ['leaves if it is unhealthy', {}, 'h2', ({ names }) => hang(names[0])],
-    ['leaves if it is stopped', {}, 'h2', stop],
-  ])('%s', (_, value, movesTo, change = () => {}) => {
-    const all = world('abc', { count: 2, away: 2 })
-    const { fleet, names, hosts, step } = all
-    const refused = { config: 'push/room', reader: 'process', takesLastRun: true, appliedBy: [] }
-    fleet.refusedValuesOf = () => [{ ...refused, hasLastRunFor: () => false, ...value }]
-    for (const name of names) name.live = live
-    change(all)
-    hosts.get('h0').drained = {}
-    step()
-    expect(names[0].placement.movesTo).toBe(movesTo)
   })
 })
 

@@ -42,11 +42,11 @@ export class Scheduler implements Reconciler {
   /** The roles to plan in the next round; undefined means all. */
   #due: Set<string> | undefined
 
-  constructor(platform: Pick<Deploying, 'member' | 'clock' | 'quorum' | 'hostRule' | 'refusedValuesOf'>, scope: Scope) {
+  constructor(platform: Pick<Deploying, 'member' | 'clock' | 'quorum' | 'hostRule' | 'startValues'>, scope: Scope) {
     this.#platform = platform
     this.#scope = scope
     this.#electedMs = platform.clock.monotonic()
-    this.#cache = new FleetCache(platform.member.store, platform.hostRule, platform.refusedValuesOf)
+    this.#cache = new FleetCache(platform.member.store, platform.hostRule, platform.startValues)
   }
 
   changed(change: RecordChange): boolean {

@@ -19,21 +19,35 @@ export interface ProcessSecrets {
   present(namespace: string, labels: Labels, sinceWallMs?: number): readonly string[]
 }
 
+/** A published value that the next start of a process gets. */
+export interface ValueOfStart {
+  readonly config: string
+  /** When it was published, or a secret of it was replaced. */
+  readonly sinceWallMs: number
+  /** True if a process with these labels gets the same value. */
+  isFor(labels: Labels): boolean
+}
+
 /** A published value that a role has refused. */
-export interface RefusedValue extends Pick<RefusedRecord, 'config' | 'takesLastRun' | 'appliedBy'> {
+export interface RefusedValue extends ValueOfStart, Pick<RefusedRecord, 'takesLastRun' | 'appliedBy'> {
   readonly reader: ValueReader
   /** True if the keepers have a `ConfigChange.last_run` for a process of the same version with these labels. */
   hasLastRunFor(labels: Labels): boolean
 }
 
-/** Returns those of a process's published values that its role has refused. */
-export type RefusedValuesOf = (identity: ProcessIdentity) => readonly RefusedValue[]
+/** The published values that may keep a process from starting on another host. */
+export interface StartValues {
+  /** Those that its role has refused. */
+  refusedValuesOf(identity: ProcessIdentity): readonly RefusedValue[]
+  /** Those that it has got since it last came up. Empty if another host would get the values of that start. */
+  untriedValuesOf(identity: ProcessIdentity, lastUpAtMs: number): readonly ValueOfStart[]
+}
 
 export interface DeployOptions {
   /** Replaces the secret references in a text with their values. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
   fillSecrets(text: string): string
   readonly masks: ProcessSecrets
-  readonly refusedValuesOf: RefusedValuesOf
+  readonly startValues: StartValues
   readonly hostRule: HostRule
   readonly sealingKeys?: SealingKeys | undefined
 }

@@ -72,6 +72,8 @@ export interface PlacementRecord {
   readonly failedOn?: { readonly hosts: readonly string[]; readonly wallMs: number } | undefined
   /** When this program last came up before this record. A step of the clock leaves it, as it does the history. */
   readonly lastUpAtMs?: number | undefined
+  /** Set if this generation tries the newest values before the instance leaves its host. */
+  readonly isTestStart?: true | undefined
   /** Who requested a restart, and why. Set until that restart begins. */
   readonly restart?: string | undefined
   readonly job?: JobState | undefined

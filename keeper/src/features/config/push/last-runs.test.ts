@@ -4,6 +4,7 @@ import { limits } from '../../../base/limits.js'
 import { silentLogger } from '../../../base/logger.js'
 import { systemRandom } from '../../../base/random.js'
 import { newSealingKey, readSealingKeys } from '../../../base/sealing.js'
+import { historyKey, historyRevisions } from '../../../model/history.js'
 import { readRecord, readRecords } from '../../../model/read.js'
 import { isStillPublished } from '../../../model/refused.js'
 import { Controllers } from '../../../runtime/controller.js'
@@ -13,6 +14,8 @@ import { holding, room, settled, TestClient } from '../../../session/testing/tes
 import { makeHub, makeHubAndLog } from '../../../session/testing/test-hub.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import { Secrets } from '../../secrets/secrets.js'
+import { LastRuns } from './last-runs.js'
+import { SecretValues } from './secret-values.js'
 
 const sealingKeys = readSealingKeys(newSealingKey(systemRandom), systemRandom)
 const by = { namespace: 'default', principal: 'ops', author: 'ops', reason: '' }
@@ -63,7 +66,8 @@ async function running(good, clusterVersion: number = sinceVersion.refused) {
       .flatMap(({ changes }) => changes.flatMap(({ lastRun }) => lastRun ?? []))
       .map(({ value }) => JSON.parse(value.toString()))
   const records = () => readRecords(member.store, 'default', 'refused').map(({ record }) => record)
-  return { member, first, put, publish, reject, join, write, handed, records, clock }
+  const lastRuns = new LastRuns(member.store, new SecretValues(member.store, sealingKeys))
+  return { lastRuns, member, first, put, publish, reject, join, write, handed, records, clock }
 }
 
 /** `room-0` has then rejected the change `bad`. */
@@ -178,9 +182,21 @@ describe('an instance that has moved', () => {
     expect(await handed({ identity: room('room-9', { deployed: '1' }) })).toEqual(['good'])
   })
 
+  test('gets it after an undo, as it would on its last host', async () => {
+    expect(await handedAfter(one('started'), ({ publish }) => publish(one('undone to'), 'undo'))).toEqual(['started'])
+  })
+
+  test('gets it beside a config that is newer than its last start', async () => {
+    const { publish, write, handed, clock } = await running(one(1))
+    const lastUpAtMs = clock.wall()
+    await write((tx) => tx.set('placement', path, { v: 1, host: 'h2', lastUpAtMs }))
+    await publish({ ...one(2), 'push/room/new': { value: 3 } })
+    const subscriptions = ['push/room', 'push/room/new']
+    expect(await handed({ identity: room('room-9', { deployed: '1' }), subscriptions })).toEqual([1])
+  })
+
   test.each([
     ['nothing has changed', async () => {}],
-    ['that value was undone', ({ publish }) => publish(one(`0 ${secret}`), 'undo')],
     ['its secret was taken out', ({ publish }) => publish(one(2))],
     [
       'it has been up on this host',
@@ -189,6 +205,45 @@ describe('an instance that has moved', () => {
     ],
   ])('gets no earlier value if %s', async (_, since) => {
     expect(await handedAfter(one(secret), since)).toEqual([])
+  })
+})
+
+describe('the values that only a start where it is can try', () => {
+  const trim = ({ member, write }) => {
+    const [oldest] = historyRevisions(member.store, 'default', 'push/room')
+    return write((tx) => tx.delete(historyKey('default', 'push/room', oldest)))
+  }
+  const other = { 'push/room/other': { value: 1 } }
+
+  test.each([
+    ['nothing has changed', async () => {}, []],
+    ['the history has the last start', ({ publish }) => publish(one(`2 ${secret}`)), []],
+    ['a config is new', ({ publish }) => publish({ 'push/room/new': { value: secret } }), []],
+    ['a secret is replaced', ({ put }) => put('second-password'), ['push/room']],
+    ['a secret is taken out', ({ publish }) => publish(one(2)), ['push/room']],
+    ['the history is trimmed', (all) => all.publish(one(`2 ${secret}`)).then(() => trim(all)), ['push/room']],
+    [
+      'one value of two is lost',
+      ({ publish }) => publish({ ...one(2), 'push/room/other': { value: 2 } }),
+      ['push/room', 'push/room/other'],
+    ],
+    [
+      'a refusal hands over only its own config',
+      async ({ publish, reject }) => {
+        await publish({ 'push/room/other': { value: 2 } })
+        await publish(one(`bad ${secret}`))
+        await reject()
+      },
+      ['push/room', 'push/room/other'],
+    ],
+  ])('if %s', async (_, since, configs) => {
+    const scene = await running({ ...one(secret), ...other })
+    const lastUpAtMs = scene.clock.wall()
+    await scene.write(() => {})
+    await since(scene)
+    const untried = scene.lastRuns.untriedValuesOf(room('room-0'), lastUpAtMs)
+    expect(untried.map(({ config }) => config)).toEqual(configs)
+    for (const { sinceWallMs } of untried) expect(sinceWallMs).toBeGreaterThan(lastUpAtMs)
   })
 })
 

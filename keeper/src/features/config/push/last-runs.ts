@@ -3,18 +3,19 @@
  * one with which its instance came up on its last host. Pushes and moves both ask here.
  */
 
-import { hashFor, variantFor } from '../../../model/audience.js'
+import { hashFor, inAudience, variantFor } from '../../../model/audience.js'
 import { historyAt, historyRevisions } from '../../../model/history.js'
 import { pathOf, roleOf } from '../../../model/process.js'
-import { readRecord } from '../../../model/read.js'
+import { readConfigs, readRecord } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { DEPLOYED_LABEL, lastUpOf } from '../../../model/records/deploy.js'
 import { labelsOf, type ProcessIdentity } from '../../../model/records/process.js'
 import type { RefusedRecord, RunValue } from '../../../model/records/refused.js'
-import { DEFAULT_NAMESPACE as namespace } from '../../../model/records.js'
+import { DEFAULT_NAMESPACE as namespace, recordKey } from '../../../model/records.js'
 import { type ConfigUse, readRanInstead, readRefusedConfigs, refusedPath } from '../../../model/refused.js'
+import { readRollouts } from '../../../model/rollout/record.js'
 import type { StoreReader } from '../../../store/types.js'
-import type { RefusedValue } from '../../deploy/types.js'
+import type { RefusedValue, StartValues, ValueOfStart } from '../../deploy/types.js'
 import { Spellings } from '../compile/formats/spelling.js'
 import { groupKey } from './interest.js'
 import type { LastRunTargets, Outbox, Subscription } from './outbox.js'
@@ -48,11 +49,16 @@ const isFor = ({ record, target }: Resolved, labels: Labels): boolean =>
 const keepsSecrets = (published: Resolved, earlier: Resolved): boolean =>
   earlier.secrets.every((secret) => published.secrets.includes(secret))
 
-const takingBack: ReadonlySet<string> = new Set(['undo', 'rollback'])
+/** `none`: the process had no value of that config. `lost`: the keepers cannot send the one that it had. */
+type LastStart = Resolved | 'none' | 'lost'
 
-export class LastRuns {
+export class LastRuns implements StartValues {
   readonly #store: StoreReader
   readonly #secrets: SecretValues
+  /** One scan serves all moves of a plan. */
+  #audiences:
+    | { readonly revision: number; readonly all: readonly Pick<ConfigRecord, 'name' | 'audience'>[] }
+    | undefined
 
   constructor(store: StoreReader, secrets: SecretValues) {
     this.#store = store
@@ -73,7 +79,6 @@ export class LastRuns {
     return targets
   }
 
-  /** The published values of a process that its role has refused. */
   refusedValuesOf(identity: ProcessIdentity): RefusedValue[] {
     const uses = [...readRefusedConfigs(this.#store, roleOf(pathOf(identity)))].flatMap((config) =>
       (['agent', 'process'] as const).map((reader) => ({ identity, config, reader })),
@@ -84,8 +89,49 @@ export class LastRuns {
       const { refused, published, lastRun } = found
       const hasLastRunFor = (labels: Labels): boolean =>
         lastRun !== undefined && isFor(published, labels) && isFor(lastRun, labels)
-      return { ...refused, reader: use.reader, hasLastRunFor }
+      return { ...refused, ...this.#valueOfStart(published), reader: use.reader, hasLastRunFor }
     })
+  }
+
+  untriedValuesOf(identity: ProcessIdentity, lastUpAtMs: number): ValueOfStart[] {
+    const [role, labels] = [roleOf(pathOf(identity)), labelsOf(identity)]
+    const untried = this.#configsFor(labels).flatMap((name) => {
+      const published = this.#published(name, labels)
+      if (!published) return []
+      const earlier = this.#asOf(lastUpAtMs, role, published, labels)
+      if (earlier === 'none') return []
+      // The keepers hand no former secret over.
+      const isLost = earlier === 'lost' || this.#secretsWallMs(earlier) > lastUpAtMs
+      return isLost || earlier.target.hash !== published.target.hash ? { ...this.#valueOfStart(published), isLost } : []
+    })
+    // As in `targetsFor`, the values that replace refused ones come alone.
+    const refused = untried.length > 0 ? this.refusedValuesOf(identity) : []
+    const isHandedOver = ({ config, isLost }: (typeof untried)[number]): boolean =>
+      refused.length > 0 ? refused.some((one) => one.config === config && one.hasLastRunFor(labels)) : !isLost
+    return untried.every(isHandedOver) ? [] : untried
+  }
+
+  #configsFor(labels: Labels): string[] {
+    const revision = this.#store.revision('system')
+    if (this.#audiences?.revision !== revision) {
+      const all = readConfigs(this.#store, namespace).map(({ record: { name, audience } }) => ({ name, audience }))
+      this.#audiences = { revision, all }
+    }
+    return this.#audiences.all.flatMap(({ name, audience }) => (inAudience(audience, labels) ? name : []))
+  }
+
+  #valueOfStart(published: Resolved): ValueOfStart {
+    const { record, target } = published
+    // The history may have lost the revision of this variant, and the next one is the cautious guess.
+    const at = historyRevisions(this.#store, namespace, record.name).find((one) => one >= target.revision) ?? 0
+    const publishedWallMs = historyAt(this.#store, namespace, record.name, at)?.wallMs ?? 0
+    const sinceWallMs = Math.max(publishedWallMs, this.#secretsWallMs(published))
+    return { config: record.name, sinceWallMs, isFor: (labels) => isFor(published, labels) }
+  }
+
+  /** When the newest of its secrets was stored; 0 if it has none. */
+  #secretsWallMs({ secrets }: Resolved): number {
+    return Math.max(0, ...secrets.map((name) => readRecord(this.#store, namespace, 'secret', name)?.record.wallMs ?? 0))
   }
 
   #inPlaceOfRefused(role: string, rows: readonly Subscription[]): Need[] {
@@ -108,31 +154,41 @@ export class LastRuns {
       const published = target.kind === 'value' ? this.#published(row.interest.name, labels) : undefined
       if (!published) return []
       const earlier = this.#asOf(lastUpAtMs, roleOf(path), published, labels)
-      if (earlier?.target.hash === target.hash) return []
+      if (earlier === 'lost') return [[row, undefined]]
       // A rollout may have kept the process on a value from before that time.
-      if (!earlier || earlier.target.revision >= target.revision) return [[row, undefined]]
+      if (earlier === 'none' || earlier.target.hash === target.hash || earlier.target.revision >= target.revision)
+        return []
       return [[row, { ...earlier, target: { ...earlier.target, isLastStart: true } }]]
     })
   }
 
-  /** The value that a role ran at that time, with today's secrets. Undefined if somebody has taken it back. */
-  #asOf(wallMs: number, role: string, published: Resolved, labels: Labels): Resolved | undefined {
+  /** The value that a role ran at that time, with today's secrets. */
+  #asOf(wallMs: number, role: string, published: Resolved, labels: Labels): LastStart {
     const store = this.#store
     const { name } = published.record
+    const revisions = historyRevisions(store, namespace, name)
     let newestRevision = Number.POSITIVE_INFINITY
-    let nextAction = ''
-    for (const at of historyRevisions(store, namespace, name).reverse()) {
-      const entry = historyAt(store, namespace, name, at)
-      if (entry && entry.wallMs <= wallMs && at <= newestRevision) {
-        const earlier = this.#resolve(entry.config, at, labels)
-        const ran = earlier && readRanInstead(store, role, name, earlier.target.revision)
-        if (ran === undefined)
-          return earlier && !takingBack.has(nextAction) && keepsSecrets(published, earlier) ? earlier : undefined
-        newestRevision = ran
-      }
-      nextAction = entry?.action ?? ''
+    for (const at of revisions.toReversed()) {
+      const entry = at <= newestRevision ? historyAt(store, namespace, name, at) : undefined
+      if (!entry || entry.wallMs > wallMs || this.#wasOnItsWay(entry.config, at, role, wallMs)) continue
+      if (hashFor(entry.config, labels) === '') return 'none'
+      const earlier = this.#resolve(entry.config, at, labels)
+      if (!earlier) return 'lost'
+      const ran = readRanInstead(store, role, name, earlier.target.revision)
+      if (ran === undefined) return keepsSecrets(published, earlier) ? earlier : 'lost'
+      newestRevision = ran
     }
-    return undefined
+    const isWhole = revisions[0] === store.get('system', recordKey(namespace, 'config', name))?.createRevision
+    return isWhole ? 'none' : 'lost'
+  }
+
+  /** True if a process that came up at that time may have got this revision later, as a push of its rollout. */
+  #wasOnItsWay({ stagedFrom }: ConfigRecord, revision: number, role: string, wallMs: number): boolean {
+    if (stagedFrom === undefined) return false
+    const rollout = readRollouts(this.#store, namespace).find((one) => one.revision === revision)
+    const part = rollout?.part(role)
+    if (!part || part.restarts || part.hasStartOnly) return false
+    return wallMs < (rollout?.record.ended?.wallMs ?? Number.POSITIVE_INFINITY)
   }
 
   #published(name: string, labels: Labels): Resolved | undefined {

@@ -1,0 +1,89 @@
+/** Decides whether an instance could start on another host with a value that is refused, or that no start has tried. */
+
+import { limits } from '../../base/limits.js'
+import { currentRun, instanceOf, roleOf } from '../../model/process.js'
+import { labelsOf, type ProcessIdentity } from '../../model/records/process.js'
+import { programOf } from '../../model/role.js'
+import { type DeployedInstance, type Fleet, healthIn } from './fleet.js'
+import type { RefusedValue, ValueOfStart } from './types.js'
+
+/** A refused config, with which no healthy process has served. */
+export interface StartRisk {
+  readonly config: string
+  /** True if a process on this host would get the value that ran last. */
+  isCoveredOn(host: string): boolean
+}
+
+export function startRisksOf(fleet: Fleet, instance: DeployedInstance): StartRisk[] {
+  const identity = (instance.live ?? instance.ended)?.identity
+  // A job always gets the newest values.
+  if (!identity || instance.placement?.job) return []
+  const all = fleet.instances.get(roleOf(instance.path)) ?? []
+  // A push to others says nothing against a refusal at a start.
+  const isEvidence = (one: DeployedInstance, value: RefusedValue): boolean =>
+    hasStartedSince(instance, value) ? servesSinceItsStart(fleet, one, value) : healthIn(fleet, one).state === 'healthy'
+  const isProven = (value: RefusedValue): boolean =>
+    all.some((one) => value.appliedBy.includes(one.path) && isEvidence(one, value))
+  const unproven = (fleet.startValues?.refusedValuesOf(identity) ?? []).filter((value) => !isProven(value))
+  const isSameVersion = unproven.length > 0 && keepsVersion(fleet, instance, identity)
+  return unproven.map((value) => ({
+    config: value.config,
+    isCoveredOn: (host) =>
+      isSameVersion && takesLastRun(fleet, value, host) && value.hasLastRunFor(labelsAfterMove(fleet, identity, host)),
+  }))
+}
+
+/** The configs that a running process should start with where it is, because no other host could go back from them. */
+export function untriedConfigsOf(fleet: Fleet, instance: DeployedInstance): string[] {
+  const { startValues, abilities } = fleet
+  const { path, live, placement } = instance
+  const upAtMs = upSinceOf(instance)
+  if (!startValues || !live || !placement || placement.job || upAtMs === undefined) return []
+  // An older agent, or another program, has no values of the last start on this host either.
+  if (!abilities?.get(placement.host)?.features.includes('last-run') || !keepsVersion(fleet, instance, live.identity))
+    return []
+  const untried = startValues.untriedValuesOf(live.identity, upAtMs)
+  if (untried.length === 0) return []
+  const refused = startValues.refusedValuesOf(live.identity)
+  const hasTriedAll = (one: DeployedInstance): boolean =>
+    untried.every((value) => servesSinceItsStart(fleet, one, value)) &&
+    programOf(one.placement?.program) === programOf(placement.program) &&
+    refused.every(({ appliedBy }) => appliedBy.includes(one.path))
+  return fleet.instances.get(roleOf(path))?.some(hasTriedAll) ? [] : untried.map(({ config }) => config)
+}
+
+function upSinceOf(instance: DeployedInstance): number | undefined {
+  const run = currentRun(instance)
+  return run?.state === 'running' ? run.sinceWallMs : undefined
+}
+
+/** True once the keepers would know if its process had needed earlier values to come up. */
+export const isSettled = ({ nowMs }: Fleet, instance: DeployedInstance): boolean =>
+  nowMs - (upSinceOf(instance) ?? nowMs) >= limits.testStartSettleMs
+
+const hasStartedSince = (instance: DeployedInstance, { sinceWallMs }: ValueOfStart): boolean =>
+  (upSinceOf(instance) ?? 0) > sinceWallMs
+
+const servesSinceItsStart = (fleet: Fleet, one: DeployedInstance, value: ValueOfStart): boolean =>
+  hasStartedSince(one, value) &&
+  isSettled(fleet, one) &&
+  one.live !== undefined &&
+  value.isFor(labelsOf(one.live.identity)) &&
+  one.life?.state !== 'standby' &&
+  healthIn(fleet, one).state === 'healthy'
+
+/** True if the next process of the instance has the version of its last one. */
+function keepsVersion({ roles }: Fleet, { path, placement }: DeployedInstance, { version }: ProcessIdentity): boolean {
+  const next = roles.get(roleOf(path))?.releaseFor(instanceOf(path)).program
+  return programOf(next) === programOf(placement?.program) && (next?.version ?? version) === version
+}
+
+/** An SDK moves with its program, but each host has its own agent. */
+const takesLastRun = ({ abilities }: Fleet, value: RefusedValue, host: string): boolean =>
+  value.reader === 'agent' ? abilities?.get(host)?.features.includes('last-run') === true : value.takesLastRun
+
+function labelsAfterMove({ hosts }: Fleet, identity: ProcessIdentity, host: string): Record<string, string> {
+  const ofFormerHost = hosts.get(identity.labels.host ?? '')?.labels ?? {}
+  const own = Object.entries(identity.labels).filter(([label]) => !Object.hasOwn(ofFormerHost, label))
+  return labelsOf({ ...identity, labels: { ...Object.fromEntries(own), ...hosts.get(host)?.labels, host } })
+}

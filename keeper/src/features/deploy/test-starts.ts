@@ -1,0 +1,43 @@
+/**
+ * Restarts a process where it is before a move, if only its own host has the values of its last start. If the newest ones
+ * break that start, the process comes up with the earlier ones, and its refusal stops the move.
+ */
+
+import { briefList } from '../../base/brief-list.js'
+import { limits } from '../../base/limits.js'
+import { currentRun, restartReasonOf } from '../../model/process.js'
+import type { PlacementRecord } from '../../model/records/deploy.js'
+import type { Draft, Move } from './draft.js'
+import type { Placed } from './fleet.js'
+import { isSettled, untriedConfigsOf } from './start-risks.js'
+
+const testAgeMs = ({ fleet }: Draft, { placement }: Placed): number =>
+  placement.isTestStart ? fleet.nowMs - placement.wallMs : Number.POSITIVE_INFINITY
+
+/** As `Draft.move`, for a process that could as well serve where it is. */
+export function moveOnceTried(draft: Draft, instance: Placed, move: Move): void {
+  const isInTime = testAgeMs(draft, instance) <= limits.testStartTries * draft.role.startMs + limits.testStartSettleMs
+  if (instance.stopped) draft.move(instance, move)
+  else if (isInTime && !isSettled(draft.fleet, instance)) draft.wait(instance, instance.placement.why)
+  else draft.move(instance, move, () => testStartOf(draft, instance, move))
+}
+
+function testStartOf(draft: Draft, instance: Placed, move: Move): PlacementRecord | undefined {
+  const why = whyTest(draft, instance)
+  if (why === undefined) return undefined
+  const next = draft.nextGeneration(instance, `${move.why}: it first restarts here, as ${why}`)
+  // A move for `place.apart` is due only as long as the request for the restart.
+  return { ...next, restart: instance.placement.restart, isTestStart: true }
+}
+
+function whyTest(draft: Draft, instance: Placed): string | undefined {
+  const run = currentRun(instance)
+  const health = draft.healths.get(instance)
+  // The host may be what makes it sick, and a restart there would prove nothing.
+  if (run?.state !== 'running' || (health?.state === 'unhealthy' && health.cause !== 'crashing')) return undefined
+  // An SDK that has come up with earlier values, and doubts the cause, asks for a restart and refuses nothing yet.
+  if (run.restarts > 0 && instance.live && restartReasonOf(instance) !== undefined)
+    return 'it has exited, and has yet to start with its newest values'
+  const configs = testAgeMs(draft, instance) < limits.testStartCountsMs ? [] : untriedConfigsOf(draft.fleet, instance)
+  return configs.length > 0 ? `no start has tried ${briefList(configs)}` : undefined
+}
