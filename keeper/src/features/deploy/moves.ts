@@ -128,12 +128,9 @@ export class Moves {
 
   /** As `elsewhere`, but while its role refuses a config, a process that serves needs a host on which it can start. */
   safelyElsewhere(instance: Placed, among: (host: string) => boolean = () => true): Choice {
-    const { state, cause } = healthForPlan(this.#fleet, this.#role, instance)
-    // A process that has needed its earlier values to start counts as crashing for a while.
-    const runsAgain = cause === 'crashing' && currentRun(instance)?.state === 'running'
-    const isOutOfService = instance.stopped || (state === 'unhealthy' && !runsAgain)
     // A process with data stays for that reason, or follows its data.
-    const risks = isOutOfService || this.pinOf(instance) !== undefined ? [] : startRisksOf(this.#fleet, instance)
+    const risks =
+      this.#isOutOfService(instance) || this.pinOf(instance) !== undefined ? [] : startRisksOf(this.#fleet, instance)
     const isSafe = (host: string): boolean => among(host) && risks.every((risk) => risk.isCoveredOn(host))
     const { candidates } = this.#spread
     if (risks.length === 0 || candidates.length === 0 || candidates.some(([host]) => isSafe(host)))
@@ -141,6 +138,15 @@ export class Moves {
     const configs = briefList([...new Set(risks.map(({ config }) => config))])
     const advice = `mend or undo that change, or keeper stop ${instanceOf(instance.path)}`
     return { host: '', why: `its role has refused ${configs}, and no other host can get what it runs: ${advice}` }
+  }
+
+  #isOutOfService(instance: Placed): boolean {
+    const { state, cause, sinceMs } = healthForPlan(this.#fleet, this.#role, instance)
+    // A start fails a few times before it gets the earlier values, and counts as crashing for a while after that.
+    const runsAgain = cause === 'crashing' && currentRun(instance)?.state === 'running'
+    const mayRecover =
+      (cause === 'crashing' || cause === 'start-failed') && this.#fleet.nowMs - sinceMs < this.#role.startMs
+    return instance.stopped !== undefined || (state === 'unhealthy' && !runsAgain && !mayRecover)
   }
 
   /** A host that may run the instance, and on which it would be further apart from the others of its role. */

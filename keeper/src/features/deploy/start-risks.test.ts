@@ -11,6 +11,10 @@ describe('a drained process whose role has refused a config', () => {
     ({ names }) => {
       for (const at of some) names[at].run.sinceWallMs = MINUTE
     }
+  const crashingFor = (ms) => (all) => {
+    fallenBack(all)
+    Object.assign(all.names[0].run, { state: 'backoff', failingSinceWallMs: all.fleet.nowMs - ms })
+  }
   const fallenBack = ({ fleet: { nowMs }, names }) => {
     const exits = [nowMs - 2_000, nowMs - 1_000].map((wallMs) => ({ wallMs, reason: 'exit 1' }))
     Object.assign(names[0].run, { restarts: 2, exits, sinceWallMs: nowMs })
@@ -23,6 +27,8 @@ describe('a drained process whose role has refused a config', () => {
     ['stays if it has refused at a start what that one got as a push', { appliedBy: [other] }, undefined, started(0)],
     ['leaves if that one has started with it too', { appliedBy: [other] }, 'h2', started(0, 1)],
     ['stays while its fallback still counts as a crash loop', {}, undefined, fallenBack],
+    ['stays between the exits of its fallback', {}, undefined, crashingFor(2_000)],
+    ['leaves if it keeps crashing', {}, 'h2', crashingFor(MINUTE)],
     ['leaves if the keepers hand its value over', handed, 'h2'],
     ['goes to the host whose overlays fit', { hasLastRunFor: ({ zone }) => zone === 'b' }, 'h1'],
     ['stays if its SDK would not take the value', { ...handed, takesLastRun: false }, undefined],

@@ -22,7 +22,7 @@ export interface ProcessSecrets {
 /** A published value that the next start of a process gets. */
 export interface ValueOfStart {
   readonly config: string
-  /** When it was published, or a secret of it was replaced. */
+  /** Each start since this time has had it, with today's secrets. */
   readonly sinceWallMs: number
   /** True if a process with these labels gets the same value. */
   isFor(labels: Labels): boolean

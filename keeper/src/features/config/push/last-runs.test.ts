@@ -247,6 +247,46 @@ describe('the values that only a start where it is can try', () => {
   })
 })
 
+describe('a start during a rollout', () => {
+  /** Gives the values that only a start can try, for a process that has come up before the rollout reached it. */
+  async function untriedAfter(change, part) {
+    const scene = await running(one(secret))
+    const { write, clock, lastRuns } = scene
+    const id = await change(scene)
+    const lastUpAtMs = clock.wall()
+    await write(() => {})
+    const roles = [{ role: 'push/room', names: [], turns: [], step: 0, ...part }]
+    await write((tx) => tx.set('rollout', id, { v: 1, id, names: [], roles, ended: { wallMs: tx.wallMs } }))
+    return lastRuns.untriedValuesOf(room('room-0'), lastUpAtMs).map(({ config }) => config)
+  }
+  async function stageSecret({ member, put }) {
+    await put('second-password')
+    return readRecord(member.store, 'default', 'secret', 'pw').record.changeSet
+  }
+  async function stageValue({ member, publish, write }) {
+    const stagedFrom = readRecord(member.store, 'default', 'config', 'push/room').modRevision
+    await publish(one(2))
+    const path = `push/room/${revisionSuffix(historyRevisions(member.store, 'default', 'push/room').at(-1))}`
+    await write((tx) => {
+      const entry = tx.get('history', path)
+      tx.set('history', path, { ...entry, config: { ...entry.config, stagedFrom, changeSet: 'staged' } })
+    })
+    return 'staged'
+  }
+  const changes = [
+    ['secret', stageSecret],
+    ['value', stageValue],
+  ]
+
+  test.each(changes)('may have had the former %s', async (_, change) => {
+    expect(await untriedAfter(change, {})).toEqual(['push/room'])
+  })
+
+  test.each(changes)('has had the new %s if the rollout restarts each process', async (_, change) => {
+    expect(await untriedAfter(change, { hasStartOnly: true })).toEqual([])
+  })
+})
+
 describe('the record of a refused value', () => {
   test('hands nothing over after the next value', async () => {
     const { member, publish, handed, records } = await refusing(one(1), one(2))

@@ -7,13 +7,13 @@ import { hashFor, inAudience, variantFor } from '../../../model/audience.js'
 import { historyAt, historyRevisions } from '../../../model/history.js'
 import { pathOf, roleOf } from '../../../model/process.js'
 import { readConfigs, readRecord } from '../../../model/read.js'
-import type { ConfigRecord } from '../../../model/records/config.js'
+import type { ConfigRecord, HistoryRecord } from '../../../model/records/config.js'
 import { DEPLOYED_LABEL, lastUpOf } from '../../../model/records/deploy.js'
 import { labelsOf, type ProcessIdentity } from '../../../model/records/process.js'
 import type { RefusedRecord, RunValue } from '../../../model/records/refused.js'
 import { DEFAULT_NAMESPACE as namespace, recordKey } from '../../../model/records.js'
 import { type ConfigUse, readRanInstead, readRefusedConfigs, refusedPath } from '../../../model/refused.js'
-import { readRollouts } from '../../../model/rollout/record.js'
+import { readRollout, rolloutIdOf } from '../../../model/rollout/record.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { RefusedValue, StartValues, ValueOfStart } from '../../deploy/types.js'
 import { Spellings } from '../compile/formats/spelling.js'
@@ -80,7 +80,8 @@ export class LastRuns implements StartValues {
   }
 
   refusedValuesOf(identity: ProcessIdentity): RefusedValue[] {
-    const uses = [...readRefusedConfigs(this.#store, roleOf(pathOf(identity)))].flatMap((config) =>
+    const role = roleOf(pathOf(identity))
+    const uses = [...readRefusedConfigs(this.#store, role)].flatMap((config) =>
       (['agent', 'process'] as const).map((reader) => ({ identity, config, reader })),
     )
     return uses.flatMap((use) => {
@@ -89,7 +90,7 @@ export class LastRuns implements StartValues {
       const { refused, published, lastRun } = found
       const hasLastRunFor = (labels: Labels): boolean =>
         lastRun !== undefined && isFor(published, labels) && isFor(lastRun, labels)
-      return { ...refused, ...this.#valueOfStart(published), reader: use.reader, hasLastRunFor }
+      return { ...refused, ...this.#valueOfStart(published, role), reader: use.reader, hasLastRunFor }
     })
   }
 
@@ -101,8 +102,10 @@ export class LastRuns implements StartValues {
       const earlier = this.#asOf(lastUpAtMs, role, published, labels)
       if (earlier === 'none') return []
       // The keepers hand no former secret over.
-      const isLost = earlier === 'lost' || this.#secretsWallMs(earlier) > lastUpAtMs
-      return isLost || earlier.target.hash !== published.target.hash ? { ...this.#valueOfStart(published), isLost } : []
+      const isLost = earlier === 'lost' || this.#secretsWallMs(earlier, role) > lastUpAtMs
+      return isLost || earlier.target.hash !== published.target.hash
+        ? { ...this.#valueOfStart(published, role), isLost }
+        : []
     })
     // As in `targetsFor`, the values that replace refused ones come alone.
     const refused = untried.length > 0 ? this.refusedValuesOf(identity) : []
@@ -120,18 +123,31 @@ export class LastRuns implements StartValues {
     return this.#audiences.all.flatMap(({ name, audience }) => (inAudience(audience, labels) ? name : []))
   }
 
-  #valueOfStart(published: Resolved): ValueOfStart {
+  #valueOfStart(published: Resolved, role: string): ValueOfStart {
     const { record, target } = published
     // The history may have lost the revision of this variant, and the next one is the cautious guess.
     const at = historyRevisions(this.#store, namespace, record.name).find((one) => one >= target.revision) ?? 0
-    const publishedWallMs = historyAt(this.#store, namespace, record.name, at)?.wallMs ?? 0
-    const sinceWallMs = Math.max(publishedWallMs, this.#secretsWallMs(published))
+    const entry = historyAt(this.#store, namespace, record.name, at)
+    const sinceWallMs = Math.max(entry ? this.#publishedWallMs(entry, role) : 0, this.#secretsWallMs(published, role))
     return { config: record.name, sinceWallMs, isFor: (labels) => isFor(published, labels) }
   }
 
-  /** When the newest of its secrets was stored; 0 if it has none. */
-  #secretsWallMs({ secrets }: Resolved): number {
-    return Math.max(0, ...secrets.map((name) => readRecord(this.#store, namespace, 'secret', name)?.record.wallMs ?? 0))
+  #publishedWallMs({ config, wallMs }: HistoryRecord, role: string): number {
+    return this.#certainWallMs(wallMs, config.stagedFrom === undefined ? undefined : rolloutIdOf(config), role)
+  }
+
+  /** As `#certainWallMs`, for the newest of its secrets; 0 if it has none. */
+  #secretsWallMs({ secrets }: Resolved, role: string): number {
+    const records = secrets.flatMap((name) => readRecord(this.#store, namespace, 'secret', name)?.record ?? [])
+    return Math.max(0, ...records.map(({ wallMs, changeSet }) => this.#certainWallMs(wallMs, changeSet, role)))
+  }
+
+  /** The time from which each start in the role has had a change. During its rollout, a push may bring it later. */
+  #certainWallMs(storedWallMs: number, changeSet: string | undefined, role: string): number {
+    const rollout = changeSet === undefined ? undefined : readRollout(this.#store, namespace, changeSet)
+    const part = rollout?.part(role)
+    if (!part || part.restarts || part.hasStartOnly) return storedWallMs
+    return rollout?.record.ended?.wallMs ?? Number.POSITIVE_INFINITY
   }
 
   #inPlaceOfRefused(role: string, rows: readonly Subscription[]): Need[] {
@@ -170,7 +186,7 @@ export class LastRuns implements StartValues {
     let newestRevision = Number.POSITIVE_INFINITY
     for (const at of revisions.toReversed()) {
       const entry = at <= newestRevision ? historyAt(store, namespace, name, at) : undefined
-      if (!entry || entry.wallMs > wallMs || this.#wasOnItsWay(entry.config, at, role, wallMs)) continue
+      if (!entry || this.#publishedWallMs(entry, role) > wallMs) continue
       if (hashFor(entry.config, labels) === '') return 'none'
       const earlier = this.#resolve(entry.config, at, labels)
       if (!earlier) return 'lost'
@@ -180,15 +196,6 @@ export class LastRuns implements StartValues {
     }
     const isWhole = revisions[0] === store.get('system', recordKey(namespace, 'config', name))?.createRevision
     return isWhole ? 'none' : 'lost'
-  }
-
-  /** True if a process that came up at that time may have got this revision later, as a push of its rollout. */
-  #wasOnItsWay({ stagedFrom }: ConfigRecord, revision: number, role: string, wallMs: number): boolean {
-    if (stagedFrom === undefined) return false
-    const rollout = readRollouts(this.#store, namespace).find((one) => one.revision === revision)
-    const part = rollout?.part(role)
-    if (!part || part.restarts || part.hasStartOnly) return false
-    return wallMs < (rollout?.record.ended?.wallMs ?? Number.POSITIVE_INFINITY)
   }
 
   #published(name: string, labels: Labels): Resolved | undefined {
