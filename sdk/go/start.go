@@ -287,6 +287,12 @@ func (c *configs) becomeUp() {
 	if s.phase == phaseServing {
 		s.givenUp = nil
 	}
+	// The turns of an outage may have ended on the newest value, and code outside the function of Run has read an earlier one.
+	for _, e := range c.entries {
+		if !s.hasBeenActive && c.needsRestart(e, e.takenBack) && e.noteMissed() {
+			c.reportValues([]*entry{e})
+		}
+	}
 	s.hasBeenActive = s.hasBeenActive || s.readiness.stage == stageActive
 	if c.isService() || s.readiness.runs || len(c.listeners) > 0 {
 		s.routine = s.readiness.routine()

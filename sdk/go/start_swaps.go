@@ -110,9 +110,13 @@ func (c *configs) swapAtUp() {
 
 // demandRestart is for a value that was refused in doubt. Code outside callbacks has read the earlier one, so only a restart applies it.
 func (c *configs) demandRestart(one *change) {
-	if c.start.phase != phaseStandby && one.takenBack == nil && !c.start.readiness.calls[one.entry.name] {
+	if c.needsRestart(one.entry, one.takenBack) {
 		one.startOnly = allKeys
 	}
+}
+
+func (c *configs) needsRestart(e *entry, back *takenBack) bool {
+	return c.start.phase != phaseStandby && back == nil && !c.start.readiness.calls[e.name]
 }
 
 // hasEndedStarts reports whether the last run has left a suspect of this change set. After a start without keepers, it comes as a push.

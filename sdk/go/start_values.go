@@ -68,6 +68,16 @@ func (e *entry) hasChanged() bool {
 	return e.firstHeld != nil && !(e.firstHeld.Equals(e.held) && e.firstNewest.Equals(e.newest()))
 }
 
+// noteMissed asks for a restart for all keys that differ, if the process began with an earlier value in place of the current one.
+func (e *entry) noteMissed() bool {
+	if e.firstHeld == nil || !e.firstNewest.Equals(e.held) || e.firstHeld.Equals(e.held) {
+		return false
+	}
+	e.first = e.firstHeld
+	e.noteStartOnly(&change{value: e.held, startOnly: allKeys})
+	return true
+}
+
 // noteSwap is called when the current value has changed. Parts of the start may have read either value, so it proves neither.
 func (e *entry) noteSwap() {
 	if e.awaitsStart = false; !e.startsWith.Equals(e.held) {

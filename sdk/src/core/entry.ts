@@ -1,4 +1,5 @@
 import {
+  ALL_KEYS,
   type ConfigChange__Output,
   type HeldConfig,
   keysWithin,
@@ -162,6 +163,15 @@ export class Entry {
   get hasChanged(): boolean {
     const { opening, held, newest } = this
     return opening !== undefined && (opening.held.hash !== held?.hash || opening.newest.hash !== newest?.hash)
+  }
+
+  /** If the process began with an earlier value in place of `held`, all keys that differ need a restart. Returns true then. */
+  noteMissed(): boolean {
+    const { opening, held } = this
+    if (!opening || !held || held.hash !== opening.newest.hash || held.hash === opening.held.hash) return false
+    this.#first = opening.held
+    this.noteStartOnly(held, ALL_KEYS)
+    return true
   }
 
   noteUntried(): void {

@@ -133,6 +133,18 @@ each('a process that outlasts an outage on its old value asks for a restart, and
   await given.scene.ledger('room', 'applied', revision)
 })
 
+each(
+  'a process that began with its old value asks for a restart, though `start` has got the new one',
+  async (given) => {
+    const { revision } = await stoppedAndChanged(given)
+    await endsWith(given, [2, 2])
+    const room = await service(given)
+    await (await startsWith(given, room, 1)).end({ error: 'the database is down' })
+    await (await startsWith(given, room, 2)).end()
+    await given.scene.ledger('room', 'needs restart', revision)
+  },
+)
+
 each('a pushed value that ends each start comes again once the process is up as it last started', async (given) => {
   const { scene, expect } = given
   const { room, good } = await served(given)

@@ -206,7 +206,7 @@ describe('a service whose `start` uses the values from before `run`', () => {
   })
 
   test.each(['new', 'pushed'])('restarts once at most in an outage, and blames no %s value for it', async (how) => {
-    for (const lastsMs of [3_000, 6_000, 7_000, 8_000, 8_500, 9_000, 10_000, 12_000, 600_000]) {
+    for (const lastsMs of [3_000, 6_000, 7_000, 8_000, 8_500, 9_000, 10_000, 12_000, 15_000, 20_000, 30_000, 600_000]) {
       const service = await served(early)
       if (how === 'new') await service.stop()
       await service.publish({ a: 'a2' })
@@ -216,6 +216,7 @@ describe('a service whose `start` uses the values from before `run`', () => {
       service.outage = undefined
       await service.pass(60_000)
       expect([service.run.state, service.values, service.crashes <= 1]).toEqual(['serving', ['a2', 'b1'], true])
+      expect([service.run.startedWith[0], service.states[0]]).not.toEqual(['a1', 'applied'])
       expect(service.keepers.configs.acks.filter((ack) => ['rejected', 'failed'].includes(ack.state))).toEqual([])
     }
   })

@@ -278,6 +278,8 @@ export class Start {
     this.#phase = phase
     // A process that has given its slot back is a standby while it leaves.
     if (phase === 'serving') this.#givenUp = undefined
+    // The turns of an outage may have ended on the newest value, and code outside `start` has read an earlier one.
+    const missed = entries.filter((one) => !this.#hasBeenActive && this.#needsRestart(one, one) && one.noteMissed())
     this.#hasBeenActive ||= stage === 'active'
     if (this.#isService || routine.runs || this.#deps.hasCallbacks()) this.#routine = routine
     // Without `run`, the service may still be connecting. So its values are proven only after a probation.
@@ -289,6 +291,7 @@ export class Start {
     this.#write()
     if (entries.some(hasEarlier)) this.#deps.goodChanged()
     this.#reportTried()
+    this.#deps.report(missed)
     for (const entry of entries) entry.endStart(phase === 'serving' && !isPresumed)
     this.#replace(this.swaps().map((swap) => ({ ...swap, needsRestart: this.#needsRestart(swap.entry, swap) })))
   }
