@@ -45,10 +45,15 @@ export function claimSharedFolders(saved: Saved): void {
 /** Removes the folders of all versions except `program` and those that joined most recently. */
 export function removeOldFolders(machine: Machine, folder: string, saved: Saved, program: Program): Promise<void> {
   const kept = [keyOf(program), ...(saved.versions ?? [])]
+  return removeFolders(machine, folder, (key = saved.firstVersion) => kept.includes(key ?? ''))
+}
+
+/** Removes the folders of last good values that `isKept` does not name. Only that of an older agent has no key. */
+export function removeFolders(machine: Machine, folder: string, isKept: (key?: string) => boolean): Promise<void> {
   const isUsed = (path: string): boolean => {
-    const [found, key = saved.firstVersion] = /^(?:configs|state-.+?)(?:@(\w{16}))?$/.exec(basename(path)) ?? []
+    const [found, key] = /^(?:configs|state-.+?)(?:@(\w{16}))?$/.exec(basename(path)) ?? []
     // An entry that is no folder of last good values, such as the log, always stays.
-    return !found || kept.includes(key ?? '')
+    return !found || isKept(key)
   }
   return machine.removeLeftovers(folder, isUsed, 0).catch(() => {})
 }

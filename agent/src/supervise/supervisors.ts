@@ -5,8 +5,9 @@ import { pathNamed } from '../link/local.js'
 import type { ProgramLog } from '../logs/log.js'
 import { sleep } from '../machine.js'
 import type { Following, Inventory, Order, Report, Used } from '../protocol.js'
+import { removeFolders } from '../state/last-good.js'
 import type { Saved } from '../state/saved-state.js'
-import { newState } from '../state/state-file.js'
+import { folderOf, newState } from '../state/state-file.js'
 import { Supervisor } from './supervisor.js'
 
 /** The supervisors of this host, one for each instance, from its first order until it has left. */
@@ -124,6 +125,10 @@ export class Supervisors {
     secrets.forget(saved.order.path)
     this.#byPath.delete(saved.order.path)
     this.#removeFiles(saved, log)
+    // The key of the last good values has gone with the state, so an instance that returns could not open them.
+    void removeFolders(machine, folderOf(this.#host.dataDir, saved.order.path), () =>
+      this.#byPath.has(saved.order.path),
+    )
     while (mask && log.scrub(mask)) await sleep(machine, limits.pollMs)
   }
 
