@@ -44,6 +44,14 @@ describe.concurrent('a drain', () => {
     await site.until('shop/app', ({ host, up }) => up && host === 'h2')
   })
 
+  test('ends when its host is resumed', async ({ expect }) => {
+    const { site, eventually } = await serving(expect, { deploy: { command, place: { hosts: { host: 'h1' } } } })
+    const drain = site.keeper('host', 'drain', 'h1')
+    await eventually(async () => (await site.keeper('host', 'list')).stdout).toContain('drained')
+    await site.keeper('host', 'resume', 'h1')
+    expect(await drain).toMatchObject({ code: 4, stderr: expect.stringContaining('h1 was resumed') })
+  })
+
   test('names a process that is still starting when its timeout passes', async ({ expect }) => {
     const { site } = await serving(expect, { deploy: { command } })
     await writeTree(site.folder, { 'srv/slow': '' })

@@ -9,7 +9,7 @@ import { roleOf } from '../../model/process.js'
 import type { Context } from './context.js'
 import { placementsOf, untilFinished } from './placements.js'
 import { listProcesses } from './processes.js'
-import { type Deployed, deployedIn, faultOf, isBack } from './restarting.js'
+import { type Deployed, deployedIn, faultOf, isBack, Recovery } from './restarting.js'
 
 /** `coming`: it is not up yet, has only just come up, or may still recover. */
 type Arrival = 'up' | 'coming' | 'broken' | 'stopped'
@@ -24,7 +24,7 @@ export class Departure {
   readonly wasSick: boolean
   #pid: number | undefined
   #upAt: number | undefined
-  #failingAt: number | undefined
+  #recovery = new Recovery()
 
   constructor(before: Deployed) {
     this.wasSick = isSick(before)
@@ -35,9 +35,8 @@ export class Departure {
     if (seen.placed.pid !== this.#pid) this.#upAt = undefined
     this.#pid = seen.placed.pid
     this.#upAt = isBack(seen) ? (this.#upAt ?? now) : undefined
-    if (faultOf(seen) !== undefined) this.#failingAt ??= now
     const arrival = this.#arrivalOf(seen, now)
-    if (arrival === 'up') this.#failingAt = undefined
+    if (arrival === 'up') this.#recovery = new Recovery()
     return arrival
   }
 
@@ -45,10 +44,7 @@ export class Departure {
     if (isStopped(seen)) return 'stopped'
     // A program with the SDK is healthy as soon as it joins, but may still exit on its first config.
     if (now - (this.#upAt ?? now) >= limits.waitSteadyMs) return 'up'
-    // A start that fails on a refused value gets the earlier one, and counts as crashing for a while after that.
-    const isTrying = seen.health?.cause === 'crashing' && seen.placed.state === 'running'
-    const isOverdue = now - (this.#failingAt ?? now) >= limits.waitRecoveryMs
-    return isOverdue && !isTrying && faultOf(seen) !== undefined ? 'broken' : 'coming'
+    return this.#recovery.isOver(seen, now) ? 'broken' : 'coming'
   }
 }
 
@@ -99,6 +95,11 @@ async function look(
   }
 }
 
+async function isResumed({ client, namespace }: Context, host: string): Promise<boolean> {
+  const { hosts } = await client.call('deploy', 'Hosts', { namespace })
+  return hosts.some(({ name, drainedMs }) => name === host && Number(drainedMs) === 0)
+}
+
 /** The moved processes that the drain answers for. */
 const movedThatAre = ({ moved }: DrainProgress, arrival: Arrival): Moved[] =>
   moved.filter((one) => !one.wasSick && one.arrival === arrival)
@@ -147,7 +148,7 @@ function reportMoved({ output }: Context, host: string, progress: DrainProgress)
 
 /**
  * Resolves with the exit code: `rejected` if a moved process does not come up. Rejects with E_TIMEOUT, or with
- * E_CONFLICT if a process with data still runs on the host, because those never move.
+ * E_CONFLICT if the host is resumed, or if a process with data still runs on it, because those never move.
  */
 export async function untilDrained(
   context: Context,
@@ -156,9 +157,11 @@ export async function untilDrained(
   timeoutMs: number | undefined,
 ): Promise<number> {
   let progress: DrainProgress = { staying: [], pinned: [], moved: [] }
+  let isCancelled = false
   const unfinished = async (): Promise<PlacementView__Output[]> => {
     progress = await look(context, host, departures)
-    return awaitedIn(progress)
+    isCancelled = progress.staying.length > 0 && (await isResumed(context, host))
+    return isCancelled ? [] : awaitedIn(progress)
   }
   const code = await untilFinished(context, unfinished, timeoutMs).catch((thrown: unknown) => {
     if (asKeeperError(thrown).code === 'E_TIMEOUT') reportMoved(context, host, progress)
@@ -166,6 +169,8 @@ export async function untilDrained(
   })
   if (code !== ExitCode.done) return code
   reportMoved(context, host, progress)
+  if (isCancelled)
+    throw new KeeperError('E_CONFLICT', `${host} was resumed before it was empty: keeper events says by whom`)
   if (movedThatAre(progress, 'broken').length > 0) return ExitCode.rejected
   const running = runningWithData(progress)
   const one = running[0]?.name

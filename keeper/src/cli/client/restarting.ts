@@ -19,6 +19,20 @@ export interface Deployed {
 export const deployedIn = ({ processes }: ProcessList__Output): Deployed[] =>
   processes.flatMap(({ placement: placed, health }) => (placed ? { placed, health } : []))
 
+/** Gives a process whose start fails the time to come up with its earlier values. */
+export class Recovery {
+  #failingAt: number | undefined
+
+  /** Takes a look at the process. `now` is by the monotonic clock. */
+  isOver(seen: Deployed, now: number): boolean {
+    if (faultOf(seen) === undefined) return false
+    this.#failingAt ??= now
+    // A process that has got the earlier values counts as crashing for a while.
+    const isTrying = seen.health?.cause === 'crashing' && seen.placed.state === 'running'
+    return now - this.#failingAt >= limits.waitRecoveryMs && !isTrying
+  }
+}
+
 /** Waits until the processes with these paths have restarted and are healthy. Resolves with the exit code. */
 export async function untilRestarted(
   context: Context,
@@ -30,12 +44,15 @@ export async function untilRestarted(
   let isQueued = false
   // The jobs whose run has ended, so that they wait for their next scheduled run.
   const ended = new Set<string>()
+  const recoveries = new Map(Array.from(paths, (path) => [path, new Recovery()]))
+  const isBroken = (one: Deployed): boolean =>
+    recoveries.get(`${one.placed.role}/${one.placed.name}`)?.isOver(one, performance.now()) === true
   const unfinished = async (): Promise<PlacementView__Output[]> => {
     const list = await listProcesses(context, { target })
     const all = deployedIn(list).filter(({ placed }) => paths.has(`${placed.role}/${placed.name}`))
     for (const { placed } of all) if (placed.state === 'scheduled') ended.add(`${placed.role}/${placed.name}`)
     const left = all.filter((one) => one.placed.restartDue || !isBack(one))
-    broken = left.find((one) => !one.placed.restartDue && faultOf(one) !== undefined)
+    broken = left.find((one) => !one.placed.restartDue && isBroken(one))
     isQueued = left.some(({ placed }) => placed.restartDue)
     // An empty list ends the wait as soon as one restarted process is broken.
     return broken ? [] : left.map(({ placed }) => placed)
