@@ -1,6 +1,7 @@
 /** While a role refuses a published value, its next process on another host gets the value that the role last ran. */
 
-import { rm, writeFile } from 'node:fs/promises'
+import { readdir, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { describe, test } from 'vitest'
 import { RunningCommand } from '../harness/running-command.js'
 import { writeTree } from '../harness/tree.js'
@@ -63,10 +64,14 @@ describe.concurrent('the value that a role last ran', () => {
     ['a drain', {}, ['host', 'drain', 'h1']],
     ['data move', { data: true }, ['data', 'move', 'app-0', '--to', 'h2', '--empty', '--yes']],
   ])('follows %s', async ([, keys, command], { expect }) => {
-    const { site, answer } = await refusing(expect, keys)
+    const { site, answer, eventually } = await refusing(expect, keys)
+    const lastGoodOnH1 = async () =>
+      (await readdir(join(site.folder, 'h1/processes/shop,app,app-0'))).filter((name) => name.startsWith('configs'))
+    expect(await lastGoodOnH1()).toHaveLength(1)
     expect(await site.keeper(...command)).toMatchObject({ code: 0, stderr: expect.not.stringContaining('refused') })
     await site.until('shop/app', isUpOn('h2'))
     expect(await answer()).toBe('one')
+    await eventually(lastGoodOnH1).toEqual([])
   })
 
   test('starts a new instance', async ({ expect }) => {
@@ -191,7 +196,7 @@ describe.concurrent('a program that runs with a replaced secret', () => {
     await site.keeper('host', 'drain', 'h1', '--no-wait')
     await site.until('app-0', waits)
     await site.keeper('restart', 'app-1')
-    await site.until('shop/app', isUpOn('h2'))
+    await site.until('app-0', ({ host }) => host === 'h2')
   })
 
   test('gets a warning from data move, until the change is mended', async ({ expect }) => {

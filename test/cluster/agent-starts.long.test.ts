@@ -77,6 +77,13 @@ describe.concurrent('a service with the SDK', () => {
     await eventually(ledger).toMatch(/failed.*two starts have failed/)
   })
 
+  test('that needs its earlier value does not fail `keeper restart`', async ({ expect }) => {
+    const { site, change, answer } = await serving(expect, 0)
+    expect(await change({ text: 'throws' })).toMatchObject({ code: 0 })
+    expect(await site.keeper('restart', 'app-0')).toMatchObject({ code: 0 })
+    expect(await answer()).toBe('one')
+  })
+
   test.for(['drained', 'lost'])(
     'whose host is %s comes up, though no start has tried its value',
     async (how, { expect }) => {
@@ -112,14 +119,14 @@ describe.concurrent('a drain after a secret was replaced by one that no start ha
       const args = ['shop/password', '--from-file', srv('password'), '--wait', '100%']
       expect(await site.keeper('secret', 'put', ...args)).toMatchObject({ code: 0 })
     }
-    await writeTree(site.folder, { 'srv/service.mjs': service, 'srv/reader.cjs': reader, 'srv/password': 'first' })
+    await writeTree(site.folder, { 'srv/service.mjs': service, 'srv/reader.cjs': reader, 'srv/password': 'former' })
     await site.keeper('secret', 'put', 'shop/password', '--from-file', srv('password'))
     const deploy =
       way === 'the SDK'
         ? { command: ['node', 'service.mjs', '0'], ports: base.ports }
         : { ...base, command: ['node', 'reader.cjs'] }
     expect(await change({ text: '${secret:shop/password}' }, { deploy })).toMatchObject({ code: 0 })
-    await eventually(answer).toBe('first')
+    await eventually(answer).toBe('former')
     await site.startAgent('h2')
     await site.until('shop/app')
     await put(text)
@@ -134,7 +141,7 @@ describe.concurrent('a drain after a secret was replaced by one that no start ha
     const { site, put, eventually, answer } = await replaced(expect, way, text)
     await site.keeper('host', 'drain', 'h1', '--no-wait')
     await site.until('shop/app', ({ up, reason }) => up && reason.includes('cannot leave h1'))
-    expect(await answer()).toBe('first')
+    expect(await answer()).toBe('former')
     await put('second')
     await site.until('shop/app', ({ up, host }) => up && host === 'h2')
     await eventually(answer).toBe('second')

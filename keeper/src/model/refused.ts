@@ -36,7 +36,7 @@ function startedProgramOf(store: StoreReader, identity: ProcessIdentity): string
   return programOf((deploy ?? readRecord(store, namespace, 'placement', path)?.record)?.program)
 }
 
-/** The revision that a role ran while it refused this one of a config; undefined if it has not refused it. */
+/** The earlier revision that a role ran in place of this one of a config. Undefined if it has refused at most a secret. */
 export const readRanInstead = (
   store: StoreReader,
   role: string,
@@ -44,7 +44,8 @@ export const readRanInstead = (
   revision: number,
 ): number | undefined =>
   readRecords(store, namespace, 'refused', `${role}/${config}`).find(
-    ({ record }) => record.config === config && record.revision === revision && record.ran.length > 0,
+    ({ record }) =>
+      record.config === config && record.revision === revision && (record.ran[0]?.revision ?? revision) < revision,
   )?.record.ran[0]?.revision
 
 /** True if a role has refused a value that is still published. */

@@ -136,7 +136,7 @@ export class Moves {
     if (risks.length === 0 || candidates.length === 0 || candidates.some(([host]) => isSafe(host)))
       return this.elsewhere(instance, isSafe)
     const configs = briefList([...new Set(risks.map(({ config }) => config))])
-    const advice = `mend or undo that change, or keeper stop ${instanceOf(instance.path)}`
+    const advice = `mend or undo that change, or keeper stop ${instanceOf(instance.path)} until then`
     return { host: '', why: `its role has refused ${configs}, and no other host can get what it runs: ${advice}` }
   }
 

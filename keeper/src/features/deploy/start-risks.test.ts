@@ -25,6 +25,12 @@ describe('a drained process whose role has refused a config', () => {
     ['leaves if another has served with the value', { appliedBy: [other] }, 'h2'],
     ['stays if that one is unhealthy', { appliedBy: [other] }, undefined, ({ names }) => hang(names[1])],
     ['stays if it has refused at a start what that one got as a push', { appliedBy: [other] }, undefined, started(0)],
+    [
+      'stays if that one has only just come up',
+      { appliedBy: [other] },
+      undefined,
+      ({ names, fleet }) => (names[1].run.sinceWallMs = fleet.nowMs),
+    ],
     ['leaves if that one has started with it too', { appliedBy: [other] }, 'h2', started(0, 1)],
     ['stays while its fallback still counts as a crash loop', {}, undefined, fallenBack],
     ['stays between the exits of its fallback', {}, undefined, crashingFor(2_000)],

@@ -19,9 +19,11 @@ export function startRisksOf(fleet: Fleet, instance: DeployedInstance): StartRis
   // A job always gets the newest values.
   if (!identity || instance.placement?.job) return []
   const all = fleet.instances.get(roleOf(instance.path)) ?? []
-  // A push to others says nothing against a refusal at a start.
+  // A push says nothing against a refusal at a start, and a start is evidence only once it has settled.
   const isEvidence = (one: DeployedInstance, value: RefusedValue): boolean =>
-    hasStartedSince(instance, value) ? servesSinceItsStart(fleet, one, value) : healthIn(fleet, one).state === 'healthy'
+    hasStartedSince(instance, value) || hasStartedSince(one, value)
+      ? servesSinceItsStart(fleet, one, value)
+      : healthIn(fleet, one).state === 'healthy'
   const isProven = (value: RefusedValue): boolean =>
     all.some((one) => value.appliedBy.includes(one.path) && isEvidence(one, value))
   const unproven = (fleet.startValues?.refusedValuesOf(identity) ?? []).filter((value) => !isProven(value))

@@ -18,7 +18,8 @@ const testAgeMs = ({ fleet }: Draft, { placement }: Placed): number =>
 export function moveOnceTried(draft: Draft, instance: Placed, move: Move): void {
   const isInTime = testAgeMs(draft, instance) <= limits.testStartTries * draft.role.startMs + limits.testStartSettleMs
   if (instance.stopped) draft.move(instance, move)
-  else if (isInTime && !isSettled(draft.fleet, instance)) draft.wait(instance, instance.placement.why)
+  else if (isInTime && !isSettled(draft.fleet, instance))
+    draft.wait(instance, `it leaves ${instance.placement.host} once it has stayed up with its newest values`)
   else draft.move(instance, move, () => testStartOf(draft, instance, move))
 }
 

@@ -220,6 +220,7 @@ describe('the values that only a start where it is can try', () => {
     ['the history has the last start', ({ publish }) => publish(one(`2 ${secret}`)), []],
     ['a config is new', ({ publish }) => publish({ 'push/room/new': { value: secret } }), []],
     ['a secret is replaced', ({ put }) => put('second-password'), ['push/room']],
+    ['the role has refused that secret', ({ put, reject }) => put('wrong').then(reject), ['push/room']],
     ['a secret is taken out', ({ publish }) => publish(one(2)), ['push/room']],
     ['the history is trimmed', (all) => all.publish(one(`2 ${secret}`)).then(() => trim(all)), ['push/room']],
     [

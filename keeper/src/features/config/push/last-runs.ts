@@ -195,7 +195,7 @@ export class LastRuns implements StartValues {
       newestRevision = ran
     }
     const isWhole = revisions[0] === store.get('system', recordKey(namespace, 'config', name))?.createRevision
-    return isWhole ? 'none' : 'lost'
+    return isWhole && !Number.isFinite(newestRevision) ? 'none' : 'lost'
   }
 
   #published(name: string, labels: Labels): Resolved | undefined {
