@@ -95,8 +95,13 @@ export class Draft {
       const isWayBack = wentBackMs !== undefined && { isWayBack: true }
       if (wait)
         this.#plan.waits.set(instance.path, { ...wait, ...isWayBack, cause: wait.why, why: `${next.why}: ${wait.why}` })
-      else this.step(instance, instead?.() ?? next)
+      else this.#take(instance, instead?.() ?? next)
     }
+  }
+
+  #take(instance: DeployedInstance, next: PlacementRecord | Wait): void {
+    if ('host' in next) this.step(instance, next)
+    else this.#plan.waits.set(instance.path, next)
   }
 
   /** Returns the instance's placement in a new generation, which makes its agent replace the process. */

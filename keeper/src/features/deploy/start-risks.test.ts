@@ -31,6 +31,12 @@ describe('a drained process whose role has refused a config', () => {
       undefined,
       ({ names, fleet }) => (names[1].run.sinceWallMs = fleet.nowMs),
     ],
+    [
+      'stays if another has refused at a start what it got as a push',
+      { appliedBy: ['push/room/room-0'] },
+      undefined,
+      started(1),
+    ],
     ['leaves if that one has started with it too', { appliedBy: [other] }, 'h2', started(0, 1)],
     ['stays while its fallback still counts as a crash loop', {}, undefined, fallenBack],
     ['stays between the exits of its fallback', {}, undefined, crashingFor(2_000)],
@@ -113,7 +119,6 @@ describe('a drained process with a value that only its own host could go back fr
     ['another one has started with it', true, peerStarted],
     ['that one stands by', undefined, both(peerStarted, ({ names }) => (names[1].life = { state: 'standby' }))],
     ['that one has another overlay', undefined, both(peerStarted, ({ value }) => (value.isFor = () => false))],
-    ['that one has only just come up', undefined, ({ names, comeUp }) => comeUp(names[1])],
     ['it is unhealthy', true, ({ names }) => hang(names[0])],
     ['it is stopped', true, ({ names }) => (names[0].stopped = { author: 'li', reason: '' })],
     ['its agent is older', true, ({ fleet }) => fleet.abilities.clear()],
@@ -123,6 +128,14 @@ describe('a drained process with a value that only its own host could go back fr
     change(all)
     expect(all.step()).toContain(0)
     expect(all.names[0].placement.leaving).toBe(leaving)
+  })
+
+  test('waits for another one that has only just come up with it, and then leaves', () => {
+    const { fleet, names, step, comeUp } = drained()
+    comeUp(names[1])
+    expect(step()).toEqual([])
+    fleet.nowMs += limits.testStartSettleMs
+    expect([step(), names[0].placement.leaving]).toEqual([[0], true])
   })
 
   test('is still spread by one restart', () => {

@@ -19,13 +19,13 @@ export function startRisksOf(fleet: Fleet, instance: DeployedInstance): StartRis
   // A job always gets the newest values.
   if (!identity || instance.placement?.job) return []
   const all = fleet.instances.get(roleOf(instance.path)) ?? []
-  // A push says nothing against a refusal at a start, and a start is evidence only once it has settled.
-  const isEvidence = (one: DeployedInstance, value: RefusedValue): boolean =>
-    hasStartedSince(instance, value) || hasStartedSince(one, value)
-      ? servesSinceItsStart(fleet, one, value)
-      : healthIn(fleet, one).state === 'healthy'
-  const isProven = (value: RefusedValue): boolean =>
-    all.some((one) => value.appliedBy.includes(one.path) && isEvidence(one, value))
+  const isProven = (value: RefusedValue): boolean => {
+    const hasApplied = (one: DeployedInstance): boolean => value.appliedBy.includes(one.path)
+    // Once a start has met the value, a push says nothing against its refusal.
+    return all.some((one) => hasStartedSince(one, value))
+      ? all.some((one) => hasApplied(one) && servesSinceItsStart(fleet, one, value) && isSettled(fleet, one))
+      : all.some((one) => hasApplied(one) && healthIn(fleet, one).state === 'healthy')
+  }
   const unproven = (fleet.startValues?.refusedValuesOf(identity) ?? []).filter((value) => !isProven(value))
   const isSameVersion = unproven.length > 0 && keepsVersion(fleet, instance, identity)
   return unproven.map((value) => ({
@@ -35,23 +35,32 @@ export function startRisksOf(fleet: Fleet, instance: DeployedInstance): StartRis
   }))
 }
 
-/** The configs that a running process should start with where it is, because no other host could go back from them. */
-export function untriedConfigsOf(fleet: Fleet, instance: DeployedInstance): string[] {
+/** The values of a running process that no start has tried, and from which no other host could go back. */
+export interface Untried {
+  readonly configs: readonly string[]
+  /** Another process that has just come up with them. */
+  readonly triedBy: DeployedInstance | undefined
+}
+
+export function untriedOf(fleet: Fleet, instance: DeployedInstance): Untried | undefined {
   const { startValues, abilities } = fleet
   const { path, live, placement } = instance
   const upAtMs = upSinceOf(instance)
-  if (!startValues || !live || !placement || placement.job || upAtMs === undefined) return []
+  if (!startValues || !live || !placement || placement.job || upAtMs === undefined) return undefined
   // An older agent, or another program, has no values of the last start on this host either.
   if (!abilities?.get(placement.host)?.features.includes('last-run') || !keepsVersion(fleet, instance, live.identity))
-    return []
+    return undefined
   const untried = startValues.untriedValuesOf(live.identity, upAtMs)
-  if (untried.length === 0) return []
+  if (untried.length === 0) return undefined
   const refused = startValues.refusedValuesOf(live.identity)
-  const hasTriedAll = (one: DeployedInstance): boolean =>
-    untried.every((value) => servesSinceItsStart(fleet, one, value)) &&
-    programOf(one.placement?.program) === programOf(placement.program) &&
-    refused.every(({ appliedBy }) => appliedBy.includes(one.path))
-  return fleet.instances.get(roleOf(path))?.some(hasTriedAll) ? [] : untried.map(({ config }) => config)
+  const witnesses = (fleet.instances.get(roleOf(path)) ?? []).filter(
+    (one) =>
+      untried.every((value) => servesSinceItsStart(fleet, one, value)) &&
+      programOf(one.placement?.program) === programOf(placement.program) &&
+      refused.every(({ appliedBy }) => appliedBy.includes(one.path)),
+  )
+  if (witnesses.some((one) => isSettled(fleet, one))) return undefined
+  return { configs: untried.map(({ config }) => config), triedBy: witnesses[0] }
 }
 
 function upSinceOf(instance: DeployedInstance): number | undefined {
@@ -68,7 +77,6 @@ const hasStartedSince = (instance: DeployedInstance, { sinceWallMs }: ValueOfSta
 
 const servesSinceItsStart = (fleet: Fleet, one: DeployedInstance, value: ValueOfStart): boolean =>
   hasStartedSince(one, value) &&
-  isSettled(fleet, one) &&
   one.live !== undefined &&
   value.isFor(labelsOf(one.live.identity)) &&
   one.life?.state !== 'standby' &&

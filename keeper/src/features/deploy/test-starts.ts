@@ -5,11 +5,12 @@
 
 import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
-import { currentRun, restartReasonOf } from '../../model/process.js'
+import { currentRun, instanceOf, restartReasonOf } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
+import type { Wait } from '../../model/verdict/types.js'
 import type { Draft, Move } from './draft.js'
 import type { Placed } from './fleet.js'
-import { isSettled, untriedConfigsOf } from './start-risks.js'
+import { isSettled, untriedOf } from './start-risks.js'
 
 const testAgeMs = ({ fleet }: Draft, { placement }: Placed): number =>
   placement.isTestStart ? fleet.nowMs - placement.wallMs : Number.POSITIVE_INFINITY
@@ -20,25 +21,29 @@ export function moveOnceTried(draft: Draft, instance: Placed, move: Move): void 
   if (instance.stopped) draft.move(instance, move)
   else if (isInTime && !isSettled(draft.fleet, instance))
     draft.wait(instance, `it leaves ${instance.placement.host} once it has stayed up with its newest values`)
-  else draft.move(instance, move, () => testStartOf(draft, instance, move))
+  else draft.move(instance, move, () => beforeMove(draft, instance, move))
 }
 
-function testStartOf(draft: Draft, instance: Placed, move: Move): PlacementRecord | undefined {
-  const why = whyTest(draft, instance)
-  if (why === undefined) return undefined
-  const next = draft.nextGeneration(instance, `${move.why}: it first restarts here, as ${why}`)
-  // A move for `place.apart` is due only as long as the request for the restart.
-  return { ...next, restart: instance.placement.restart, isTestStart: true }
-}
-
-function whyTest(draft: Draft, instance: Placed): string | undefined {
+function beforeMove(draft: Draft, instance: Placed, move: Move): PlacementRecord | Wait | undefined {
   const run = currentRun(instance)
   const health = draft.healths.get(instance)
   // The host may be what makes it sick, and a restart there would prove nothing.
   if (run?.state !== 'running' || (health?.state === 'unhealthy' && health.cause !== 'crashing')) return undefined
+  const testStart = (why: string): PlacementRecord => ({
+    ...draft.nextGeneration(instance, `${move.why}: it first restarts here, as ${why}`),
+    // A move for `place.apart` is due only as long as the request for the restart.
+    restart: instance.placement.restart,
+    isTestStart: true,
+  })
   // An SDK that has come up with earlier values, and doubts the cause, asks for a restart and refuses nothing yet.
   if (run.restarts > 0 && instance.live && restartReasonOf(instance) !== undefined)
-    return 'it has exited, and has yet to start with its newest values'
-  const configs = testAgeMs(draft, instance) < limits.testStartCountsMs ? [] : untriedConfigsOf(draft.fleet, instance)
-  return configs.length > 0 ? `no start has tried ${briefList(configs)}` : undefined
+    return testStart('it has exited, and has yet to start with its newest values')
+  const untried = testAgeMs(draft, instance) < limits.testStartCountsMs ? undefined : untriedOf(draft.fleet, instance)
+  if (!untried) return undefined
+  const configs = briefList(untried.configs)
+  if (!untried.triedBy) return testStart(`no start has tried ${configs}`)
+  return {
+    why: `${move.why}: waits for ${instanceOf(untried.triedBy.path)} to stay up with ${configs}`,
+    isBlocked: false,
+  }
 }
