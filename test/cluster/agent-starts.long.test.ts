@@ -108,8 +108,10 @@ describe.concurrent('a service with the SDK', () => {
 
 describe.concurrent('a drain after a secret was replaced by one that no start has tried', () => {
   const reader = `const { text } = JSON.parse(require('fs').readFileSync('app.json', 'utf8'))
-    if (text === 'throws') process.exit(1)
+    if (text.startsWith('throws')) process.exit(1)
     require('http').createServer((_, answer) => answer.end(text)).listen(process.env.KEEPER_PORT_HTTP, '127.0.0.1')`
+
+  const isKept = ({ up, reason }) => up && reason.includes('cannot leave h1: its role has refused')
 
   async function replaced(expect, way, text) {
     const given = await scene(expect)
@@ -140,11 +142,20 @@ describe.concurrent('a drain after a secret was replaced by one that no start ha
   ])('leaves a program with %s in service if it %s', async ([way, text], { expect }) => {
     const { site, put, eventually, answer } = await replaced(expect, way, text)
     await site.keeper('host', 'drain', 'h1', '--no-wait')
-    await site.until('shop/app', ({ up, reason }) => up && reason.includes('cannot leave h1'))
+    await site.until('shop/app', isKept)
     expect(await answer()).toBe('former')
     await put('second')
     await site.until('shop/app', ({ up, host }) => up && host === 'h2')
     await eventually(answer).toBe('second')
+  })
+
+  test('leaves it in service if the next secret is wrong too', async ({ expect }) => {
+    const { site, put, answer } = await replaced(expect, 'a file', 'throws')
+    await site.keeper('host', 'drain', 'h1', '--no-wait')
+    const [first] = await site.until('shop/app', isKept)
+    await put('throws again')
+    await site.until('shop/app', (one) => isKept(one) && one.pid !== first.pid)
+    expect(await answer()).toBe('former')
   })
 
   test('ends with 0 if the program starts with it', async ({ expect }) => {

@@ -54,7 +54,6 @@ export const deployLimits = {
   failingMoveMs: 20_000, // time for which a process fails without a known cause, before it is tried on another host
   testStartSettleMs: 10_000, // time for which a process is up, before its start counts as a test of its values
   testStartTries: 4, // times its role’s `start` time that a move waits for a test start
-  testStartCountsMs: 3600_000, // time after a test start in which a process moves without another
   exitsBeforeMove: 5,
   failingMovesMax: 2, // hosts that a process leaves for one failure without a known cause
   jobRunsKept: 50, // runs that `keeper runs` keeps for each name of a job

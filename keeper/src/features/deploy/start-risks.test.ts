@@ -103,6 +103,19 @@ describe('a drained process with a value that only its own host could go back fr
     expect([step(), names[0].placement.leaving]).toEqual([[0], undefined])
   })
 
+  test.each([
+    ['a further secret', true, { isLost: true }],
+    ['a value that changes often', undefined, { isLost: false }],
+    ['a running rollout', undefined, { isLost: true, sinceWallMs: Number.POSITIVE_INFINITY }],
+  ])('after %s, `isTestStart` is %s once more', (_, isTestStart, more) => {
+    const { fleet, names, value, step, comeUp } = drained()
+    step()
+    comeUp(names[0])
+    fleet.nowMs += limits.testStartSettleMs
+    Object.assign(value, { sinceWallMs: fleet.nowMs }, more)
+    expect([step(), names[0].placement.isTestStart]).toEqual([[0], isTestStart])
+  })
+
   test('has time for the exits of its fallback, and leaves if it never comes up', () => {
     const { fleet, role, names, step, obey } = drained()
     step()

@@ -5,7 +5,7 @@ import { currentRun, instanceOf, roleOf } from '../../model/process.js'
 import { labelsOf, type ProcessIdentity } from '../../model/records/process.js'
 import { programOf } from '../../model/role.js'
 import { type DeployedInstance, type Fleet, healthIn } from './fleet.js'
-import type { RefusedValue, ValueOfStart } from './types.js'
+import type { RefusedValue, UntriedValue, ValueOfStart } from './types.js'
 
 /** A refused config, with which no healthy process has served. */
 export interface StartRisk {
@@ -51,7 +51,10 @@ export function untriedOf(fleet: Fleet, instance: DeployedInstance): Untried | u
   if (!abilities?.get(placement.host)?.features.includes('last-run') || !keepsVersion(fleet, instance, live.identity))
     return undefined
   const untried = startValues.untriedValuesOf(live.identity, upAtMs)
-  if (untried.length === 0) return undefined
+  // Frequent pushes or a running rollout must not repeat a test start for ever.
+  const isNews = ({ isLost, sinceWallMs }: UntriedValue): boolean =>
+    !placement.isTestStart || (isLost && Number.isFinite(sinceWallMs))
+  if (!untried.some(isNews)) return undefined
   const refused = startValues.refusedValuesOf(live.identity)
   const witnesses = (fleet.instances.get(roleOf(path)) ?? []).filter(
     (one) =>

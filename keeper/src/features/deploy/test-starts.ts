@@ -12,12 +12,11 @@ import type { Draft, Move } from './draft.js'
 import type { Placed } from './fleet.js'
 import { isSettled, untriedOf } from './start-risks.js'
 
-const testAgeMs = ({ fleet }: Draft, { placement }: Placed): number =>
-  placement.isTestStart ? fleet.nowMs - placement.wallMs : Number.POSITIVE_INFINITY
-
 /** As `Draft.move`, for a process that could as well serve where it is. */
 export function moveOnceTried(draft: Draft, instance: Placed, move: Move): void {
-  const isInTime = testAgeMs(draft, instance) <= limits.testStartTries * draft.role.startMs + limits.testStartSettleMs
+  const { isTestStart, wallMs } = instance.placement
+  const patienceMs = limits.testStartTries * draft.role.startMs + limits.testStartSettleMs
+  const isInTime = isTestStart && draft.fleet.nowMs - wallMs <= patienceMs
   if (instance.stopped) draft.move(instance, move)
   else if (isInTime && !isSettled(draft.fleet, instance))
     draft.wait(instance, `it leaves ${instance.placement.host} once it has stayed up with its newest values`)
@@ -38,7 +37,7 @@ function beforeMove(draft: Draft, instance: Placed, move: Move): PlacementRecord
   // An SDK that has come up with earlier values, and doubts the cause, asks for a restart and refuses nothing yet.
   if (run.restarts > 0 && instance.live && restartReasonOf(instance) !== undefined)
     return testStart('it has exited, and has yet to start with its newest values')
-  const untried = testAgeMs(draft, instance) < limits.testStartCountsMs ? undefined : untriedOf(draft.fleet, instance)
+  const untried = untriedOf(draft.fleet, instance)
   if (!untried) return undefined
   const configs = briefList(untried.configs)
   if (!untried.triedBy) return testStart(`no start has tried ${configs}`)

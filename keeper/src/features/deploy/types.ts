@@ -22,7 +22,7 @@ export interface ProcessSecrets {
 /** A published value that the next start of a process gets. */
 export interface ValueOfStart {
   readonly config: string
-  /** Each start since this time has had it, with today's secrets. */
+  /** Each start since this time has had it, with today's secrets. Infinite during a rollout without restarts. */
   readonly sinceWallMs: number
   /** True if a process with these labels gets the same value. */
   isFor(labels: Labels): boolean
@@ -35,12 +35,17 @@ export interface RefusedValue extends ValueOfStart, Pick<RefusedRecord, 'takesLa
   hasLastRunFor(labels: Labels): boolean
 }
 
+export interface UntriedValue extends ValueOfStart {
+  /** False if the keepers could send the value of the last start, but not the rest of its set. */
+  readonly isLost: boolean
+}
+
 /** The published values that may keep a process from starting on another host. */
 export interface StartValues {
   /** Those that its role has refused. */
   refusedValuesOf(identity: ProcessIdentity): readonly RefusedValue[]
   /** Those that it has got since it last came up. Empty if another host would get the values of that start. */
-  untriedValuesOf(identity: ProcessIdentity, lastUpAtMs: number): readonly ValueOfStart[]
+  untriedValuesOf(identity: ProcessIdentity, lastUpAtMs: number): readonly UntriedValue[]
 }
 
 export interface DeployOptions {

@@ -15,7 +15,7 @@ import { DEFAULT_NAMESPACE as namespace, recordKey } from '../../../model/record
 import { type ConfigUse, readRanInstead, readRefusedConfigs, refusedPath } from '../../../model/refused.js'
 import { readRollout, rolloutIdOf } from '../../../model/rollout/record.js'
 import type { StoreReader } from '../../../store/types.js'
-import type { RefusedValue, StartValues, ValueOfStart } from '../../deploy/types.js'
+import type { RefusedValue, StartValues, UntriedValue, ValueOfStart } from '../../deploy/types.js'
 import { Spellings } from '../compile/formats/spelling.js'
 import { groupKey } from './interest.js'
 import type { LastRunTargets, Outbox, Subscription } from './outbox.js'
@@ -94,7 +94,7 @@ export class LastRuns implements StartValues {
     })
   }
 
-  untriedValuesOf(identity: ProcessIdentity, lastUpAtMs: number): ValueOfStart[] {
+  untriedValuesOf(identity: ProcessIdentity, lastUpAtMs: number): UntriedValue[] {
     const [role, labels] = [roleOf(pathOf(identity)), labelsOf(identity)]
     const untried = this.#configsFor(labels).flatMap((name) => {
       const published = this.#published(name, labels)
@@ -109,7 +109,7 @@ export class LastRuns implements StartValues {
     })
     // As in `targetsFor`, the values that replace refused ones come alone.
     const refused = untried.length > 0 ? this.refusedValuesOf(identity) : []
-    const isHandedOver = ({ config, isLost }: (typeof untried)[number]): boolean =>
+    const isHandedOver = ({ config, isLost }: UntriedValue): boolean =>
       refused.length > 0 ? refused.some((one) => one.config === config && one.hasLastRunFor(labels)) : !isLost
     return untried.every(isHandedOver) ? [] : untried
   }
