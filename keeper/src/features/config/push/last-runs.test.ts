@@ -248,6 +248,16 @@ describe('the values that only a start where it is can try', () => {
   })
 })
 
+test('a start that has refused a secret has not tried it for the next value', async () => {
+  const { put, reject, publish, write, clock, lastRuns } = await running(one(secret))
+  await put('wrong')
+  await reject()
+  const lastUpAtMs = clock.wall()
+  await write(() => {})
+  await publish(one(`2 ${secret}`))
+  expect(lastRuns.untriedValuesOf(room('room-0'), lastUpAtMs)).toMatchObject([{ config: 'push/room', isLost: true }])
+})
+
 describe('a start during a rollout', () => {
   /** Gives the values that only a start can try, for a process that has come up before the rollout reached it. */
   async function untriedAfter(change, part) {

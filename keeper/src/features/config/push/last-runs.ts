@@ -6,7 +6,7 @@
 import { hashFor, inAudience, variantFor } from '../../../model/audience.js'
 import { historyAt, historyRevisions } from '../../../model/history.js'
 import { pathOf, roleOf } from '../../../model/process.js'
-import { readConfigs, readRecord } from '../../../model/read.js'
+import { readConfigs, readRecord, readRecords } from '../../../model/read.js'
 import type { ConfigRecord, HistoryRecord } from '../../../model/records/config.js'
 import { DEPLOYED_LABEL, lastUpOf } from '../../../model/records/deploy.js'
 import { labelsOf, type ProcessIdentity } from '../../../model/records/process.js'
@@ -101,17 +101,30 @@ export class LastRuns implements StartValues {
       if (!published) return []
       const earlier = this.#asOf(lastUpAtMs, role, published, labels)
       if (earlier === 'none') return []
-      // The keepers hand no former secret over.
-      const isLost = earlier === 'lost' || this.#secretsWallMs(earlier, role) > lastUpAtMs
-      return isLost || earlier.target.hash !== published.target.hash
-        ? { ...this.#valueOfStart(published, role), isLost }
-        : []
+      const isChanged = earlier === 'lost' || earlier.target.hash !== published.target.hash
+      // The keepers hand no former secret over. A start that needed its earlier values has had one, too.
+      const isLost =
+        earlier === 'lost' ||
+        this.#secretsWallMs(earlier, role) > lastUpAtMs ||
+        (isChanged && this.#mayHaveRefusedSecrets(earlier, role))
+      return isChanged || isLost ? { ...this.#valueOfStart(published, role), isLost } : []
     })
     // As in `targetsFor`, the values that replace refused ones come alone.
     const refused = untried.length > 0 ? this.refusedValuesOf(identity) : []
     const isHandedOver = ({ config, isLost }: UntriedValue): boolean =>
       refused.length > 0 ? refused.some((one) => one.config === config && one.hasLastRunFor(labels)) : !isLost
     return untried.every(isHandedOver) ? [] : untried
+  }
+
+  /** True if the role has refused a value of this config since today's secrets were stored. */
+  #mayHaveRefusedSecrets({ record: { name }, secrets }: Resolved, role: string): boolean {
+    if (secrets.length === 0) return false
+    const stored = Math.max(
+      ...secrets.map((one) => readRecord(this.#store, namespace, 'secret', one)?.modRevision ?? 0),
+    )
+    return readRecords(this.#store, namespace, 'refused', `${role}/${name}`).some(
+      ({ record, kv }) => record.config === name && kv.createRevision > stored,
+    )
   }
 
   #configsFor(labels: Labels): string[] {
