@@ -289,7 +289,7 @@ func (c *configs) becomeUp() {
 	}
 	// The turns of an outage may have ended on the newest value, and code outside the function of Run has read an earlier one.
 	for _, e := range c.entries {
-		if !s.hasBeenActive && c.needsRestart(e, e.takenBack) && e.noteMissed() {
+		if s.failedRounds > 0 && !s.hasBeenActive && c.needsRestart(e, e.takenBack) && e.noteMissed() {
 			c.reportValues([]*entry{e})
 		}
 	}

@@ -279,7 +279,8 @@ export class Start {
     // A process that has given its slot back is a standby while it leaves.
     if (phase === 'serving') this.#givenUp = undefined
     // The turns of an outage may have ended on the newest value, and code outside `start` has read an earlier one.
-    const missed = entries.filter((one) => !this.#hasBeenActive && this.#needsRestart(one, one) && one.noteMissed())
+    const hasTakenTurns = this.#failedRounds > 0 && !this.#hasBeenActive
+    const missed = entries.filter((one) => hasTakenTurns && this.#needsRestart(one, one) && one.noteMissed())
     this.#hasBeenActive ||= stage === 'active'
     if (this.#isService || routine.runs || this.#deps.hasCallbacks()) this.#routine = routine
     // Without `run`, the service may still be connecting. So its values are proven only after a probation.
