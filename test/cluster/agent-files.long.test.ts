@@ -64,8 +64,6 @@ describe.concurrent('a rendered config', () => {
 
   test('that HAProxy refuses at its first reload has failed, and a good one is applied', async ({ expect }) => {
     const { port, base, change, answer } = await scene(expect)
-    const other = createServer().listen(await freePort(), '127.0.0.1')
-    ends.push(async () => other.close())
     const conf = (text, more = '') => ({
       conf: `global\n maxconn 50\nfrontend f\n mode http\n timeout client 5s\n bind 127.0.0.1:${port}\n${more}
         http-request return status 200 content-type text/plain string ${text}\n`,
@@ -78,8 +76,7 @@ describe.concurrent('a rendered config', () => {
       signal: 'USR2',
     }
     expect(await change(conf('one'), { deploy })).toMatchObject({ code: 0 })
-    // Keeper leaves a file with a condition to HAProxy.
-    const refused = await change(conf('two', `.if 1\n bind 127.0.0.1:${other.address().port}\n.endif`))
+    const refused = await change(conf('two', ' bind /missing/folder/lb.sock'))
     expect(refused).toEqual({ code: 5, text: expect.stringMatching(/failed: .*haproxy keeps its old file/) })
     expect(await answer()).toBe('one')
     expect((await change(conf('three'))).text).toContain('1/1 applied')

@@ -137,8 +137,9 @@ listen shop\n bind 127.0.0.1:${port}\n monitor-uri /healthz
  {{#instances shop/api}}\n server {{name}} {{addresses.http}}\n {{/instances}}\n${more}`,
     })
     const deploy = {
-      command: ['/usr/sbin/haproxy', '-W', '-db', '-f', 'lb.cfg'],
-      check: ['/usr/sbin/haproxy', '-c', '-q', '-f', '{file}'],
+      command: ['/usr/sbin/haproxy', '-W', '-db', '-L', 'me', '-f', 'lb.cfg'],
+      env: { SITE: 'east' },
+      check: ['/usr/sbin/haproxy', '-c', '-q', '-L', 'me', '-f', '{file}'],
       render: { 'shop/app#/conf': 'lb.cfg' },
       ports: { http: port },
       up: 'http/healthz',
@@ -149,9 +150,17 @@ listen shop\n bind 127.0.0.1:${port}\n monitor-uri /healthz
     const refused = conf(`global\n stats socket ${srv('missing/admin.sock')}\n`)
     const answers = await answersDuring(request, async () => {
       const taken = await takenPort()
-      for (const address of [`:${taken}`, `ipv4@localhost:${taken}`, `tcp@127.0.0.1:${taken}-${taken}`])
-        expect((await change(conf(` bind ${address}\n`))).text).toContain(`${taken}: another program listens there`)
+      const atSite = (name) => `.if streq("$SITE",${name})\n bind :${taken}\n.endif\n`
+      const peer = (name) => `peers p\n peer ${name} 127.0.0.1:${taken}\n`
       expect(await change(conf(` bind 127.0.0.2:${taken}\n`))).toMatchObject({ code: 0 })
+      expect(await change(conf(atSite('west') + peer('other')))).toMatchObject({ code: 0 })
+      for (const lines of [
+        ...[`:${taken}`, `ipv4@localhost:${taken}`, `tcp@127.0.0.1:${taken}-${taken}`].map((one) => ` bind ${one}\n`),
+        atSite('east'),
+        peer('me'),
+        `global\n setenv PORT ${taken}\nlisten more\n bind ":$PORT"\n`,
+      ])
+        expect((await change(conf(lines))).text).toContain(`${taken}: another program listens there`)
       expect(await change(refused)).toMatchObject({ code: 5 })
       expect(await site.keeper('snapshot', 'save', srv('backup'))).toMatchObject({ code: 0 })
     })

@@ -25,6 +25,9 @@ test.each([
   ['listen a\n bind :80\n .if A\n disabled\n .endif\nlisten b\n bind :81', ['0.0.0.0 81']],
   ['listen a\n.if A\npeers b\n.endif\n bind :80', []],
   ['peers a\n bind :80', []],
+  ['peers a\n bind :80\n server me\n server you :81\nlocalpeer me', ['0.0.0.0 80']],
+  ['peers a\n peer you :81\n peer me :80\nlocalpeer me', ['0.0.0.0 80']],
+  ['peers a\n bind :80\n server you\nlocalpeer me', []],
   ['listen a\n # bind :80\n bind :81 transparent\n bind quic4@:82,udp@:83,abns@a:84,dgram+ipv4@:85', []],
   ['listen a\n bind /a.sock,fd@3,$HOST:80,:9-8,:99999', []],
 ])('HAProxy is sure to bind, for %j, the addresses %j', (text, binds) => {

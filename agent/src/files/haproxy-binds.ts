@@ -11,7 +11,8 @@ import { limits } from '../limits.js'
 import { otherPids } from '../system/proc.js'
 import { portsOf } from '../system/sockets.js'
 import type { Rendering } from './file-set.js'
-import { isHaproxy, runsHaproxy } from './reload.js'
+import { effectiveLines } from './haproxy-lines.js'
+import { haproxyMasterOf, isHaproxy } from './reload.js'
 
 /** As in `dns.lookup`: 0 allows both versions of IP. */
 type IpFamily = 0 | 4 | 6
@@ -39,8 +40,12 @@ const specialOption = /\b(?:transparent|interface|namespace|v6only)\b/
 const conditionStart = /^[ \t]*\.if\b/
 const conditionEnd = /^[ \t]*\.endif\b/
 const sectionStart = /^(?=[ \t]*(?:frontend|listen|backend|defaults|peers)\b)/m
-/** HAProxy binds the address of a `peers` section only if a table uses that section. */
-const mayBeUnused = /^[ \t]*(?:disabled|peers)\b/m
+const disabledLine = /^[ \t]*disabled\b/m
+const peersStart = /^[ \t]*peers\b/
+const peerLine = /^[ \t]*(?:peer|server)[ \t]+(\S+)[ \t]*([^\s#]*)([^#\n]*)/gm
+const localPeerLine = /^localpeer (\S+)$/m
+/** Only HAProxy knows what such a line means. */
+const needsHaproxy = /^[ \t]*(?:\.if\b|peers\b|bind\b[^#\n]*["'])/m
 const addressParts = /^(?:stream\+)?(\w+@)?\[?([\w.:*-]*?)\]?:(\d{1,5})(?:-(\d{1,5}))?$/
 const hostName = /^[\w.-]+$/
 
@@ -62,14 +67,20 @@ const faults: Readonly<Record<string, string>> = {
 
 /** The TCP addresses that HAProxy is sure to bind for this text. */
 export function bindsIn(text: string): Bind[] {
-  const sections = withoutConditions(text)
-    .split(sectionStart)
-    .filter((one) => !mayBeUnused.test(one))
-  const lines = sections.flatMap((one) => [...one.matchAll(bindLine)])
-  return lines.flatMap(([, list = '', options = '']) =>
-    specialOption.test(options) ? [] : list.split(',').flatMap(bindOf),
-  )
+  const certain = withoutConditions(text)
+  const localPeer = localPeerLine.exec(certain)?.[1]
+  return certain.split(sectionStart).flatMap((section) => {
+    if (disabledLine.test(section)) return []
+    const binds = [...section.matchAll(bindLine)].flatMap(([, list, options]) => bindsOf(list, options))
+    if (!peersStart.test(section)) return binds
+    // HAProxy drops a `peers` section that lacks this host.
+    const own = [...section.matchAll(peerLine)].find(([, name]) => name === localPeer)
+    return own ? [...binds, ...bindsOf(own[2], own[3])] : []
+  })
 }
+
+const bindsOf = (list = '', options = ''): Bind[] =>
+  specialOption.test(options) ? [] : list.split(',').flatMap(bindOf)
 
 /** Drops the lines between `.if` and `.endif`. One that may decide whether later lines count becomes `disabled`. */
 function withoutConditions(text: string): string {
@@ -78,7 +89,7 @@ function withoutConditions(text: string): string {
     if (conditionStart.test(line)) depth++
     if (depth === 0) return line
     if (conditionEnd.test(line)) depth--
-    return sectionStart.test(line) || mayBeUnused.test(line) ? 'disabled' : []
+    return sectionStart.test(line) || disabledLine.test(line) ? 'disabled' : []
   })
   return lines.join('\n')
 }
@@ -110,9 +121,15 @@ export async function whyHaproxyCannotBind(
   running: readonly Rendering[],
   next: readonly Rendering[],
 ): Promise<string | undefined> {
-  const bindsOf = (files: readonly Rendering[]): Bind[] => files.flatMap(({ text }) => bindsIn(text))
-  const added = newPorts(bindsOf(running), bindsOf(next))
-  if (added.length === 0 || !runsHaproxy(pid)) return undefined
+  const texts = [running, next].map((files) => files.map(({ text }) => text).join('\n'))
+  const addedIn = ([before = '', after = '']: readonly (string | undefined)[]): NewPort[] =>
+    newPorts(bindsIn(before), bindsIn(after))
+  const mustAsk = texts.some((text) => needsHaproxy.test(text))
+  const master = mustAsk || addedIn(texts).length > 0 ? haproxyMasterOf(pid) : undefined
+  if (master === undefined) return undefined
+  const answers = mustAsk ? await Promise.all(texts.map((text) => effectiveLines(master, text))) : texts
+  const added = addedIn(answers.includes(undefined) ? texts : answers)
+  if (added.length === 0) return undefined
   // Processes of HAProxy can share a port.
   const shared = await portsOf(otherPids().filter(isHaproxy))
   return whyCannotBind(added.filter(({ port }) => !shared.has(port)))

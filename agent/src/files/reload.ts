@@ -20,8 +20,9 @@ export interface ReloadWatch {
 
 export const isHaproxy = (pid: number): boolean => statOf(pid)?.name === 'haproxy'
 
-/** True if the process, or one that it has started, is a master of HAProxy. */
-export const runsHaproxy = (pid: number): boolean => [...new ProcessTree(pid).workers().values()].some(isHaproxy)
+/** The master of HAProxy that the process is, or has started. */
+export const haproxyMasterOf = (pid: number): number | undefined =>
+  [...new ProcessTree(pid).workers().values()].find(isHaproxy)
 
 /**
  * The masters that are known to replace their workers at a signal. Any other program shows that by its first reload:
