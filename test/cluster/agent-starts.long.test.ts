@@ -158,6 +158,18 @@ describe.concurrent('a drain after a secret was replaced by one that no start ha
     expect(await answer()).toBe('former')
   })
 
+  test('restarts it for no further push, but at `keeper restart`', async ({ expect }) => {
+    const { site, change, answer } = await replaced(expect, 'the SDK', 'throws')
+    await site.keeper('host', 'drain', 'h1', '--no-wait')
+    const [first] = await site.until('shop/app', isKept)
+    expect(await change({ text: '${secret:shop/password}', more: 1 })).toMatchObject({ code: 0 })
+    await site.until('shop/app', ({ reason }) => reason.includes('has needed a former secret of shop/app'))
+    expect(await site.until('shop/app')).toMatchObject([{ host: 'h1', pid: first.pid }])
+    await site.keeper('restart', 'app-0')
+    await site.until('shop/app', (one) => isKept(one) && one.pid !== first.pid)
+    expect(await answer()).toBe('former')
+  })
+
   test('ends with 0 if the program starts with it', async ({ expect }) => {
     const { site, answer } = await replaced(expect, 'the SDK', 'second')
     const stderr = expect.stringContaining('it first restarts here, as no start has tried shop/app')

@@ -22,7 +22,7 @@ import { findFolder, moveAdvice, pinOf, whyHostRefuses } from './pins.js'
 import { healthForPlan } from './restarts.js'
 import { fits, type Release, type Role } from './roles.js'
 import type { Choice, Spread } from './spread.js'
-import { startRisksOf } from './start-risks.js'
+import { failedTestOf, startRisksOf } from './start-risks.js'
 
 /**
  * The decision on a failing instance: it moves for the reason `why`, or stays for the reason `wait`. `wait` is
@@ -129,14 +129,20 @@ export class Moves {
   /** As `elsewhere`, but while its role refuses a config, a process that serves needs a host on which it can start. */
   safelyElsewhere(instance: Placed, among: (host: string) => boolean = () => true): Choice {
     // A process with data stays for that reason, or follows its data.
-    const risks =
-      this.#isOutOfService(instance) || this.pinOf(instance) !== undefined ? [] : startRisksOf(this.#fleet, instance)
+    if (this.#isOutOfService(instance) || this.pinOf(instance) !== undefined) return this.elsewhere(instance, among)
+    const name = instanceOf(instance.path)
+    const risks = startRisksOf(this.#fleet, instance)
+    const failed = risks.length === 0 ? failedTestOf(this.#fleet, instance) : []
+    if (failed.length > 0) {
+      const advice = `mend the secret, or keeper restart ${name} to try again, or keeper stop ${name}`
+      return { host: '', why: `its last start has needed a former secret of ${briefList(failed)}: ${advice}` }
+    }
     const isSafe = (host: string): boolean => among(host) && risks.every((risk) => risk.isCoveredOn(host))
     const { candidates } = this.#spread
     if (risks.length === 0 || candidates.length === 0 || candidates.some(([host]) => isSafe(host)))
       return this.elsewhere(instance, isSafe)
     const configs = briefList([...new Set(risks.map(({ config }) => config))])
-    const advice = `mend or undo that change, or keeper stop ${instanceOf(instance.path)} until then`
+    const advice = `mend or undo that change, or keeper stop ${name} until then`
     return { host: '', why: `its role has refused ${configs}, and no other host can get what it runs: ${advice}` }
   }
 

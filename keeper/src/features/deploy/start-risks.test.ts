@@ -116,6 +116,24 @@ describe('a drained process with a value that only its own host could go back fr
     expect([step(), names[0].placement.isTestStart]).toEqual([[0], isTestStart])
   })
 
+  test.each([
+    ['`keeper restart`', ({ names }) => (names[0].placement.restart = 'by li')],
+    ['another secret', ({ value }) => (value.neededFormerSecrets = false)],
+  ])('waits after a test start that has needed a former secret, until %s', (_, change) => {
+    const all = drained()
+    const { fleet, names, value, step, comeUp } = all
+    step()
+    comeUp(names[0])
+    for (const sinceWallMs of [fleet.nowMs + 1, Number.POSITIVE_INFINITY, fleet.nowMs + 2]) {
+      fleet.nowMs += 10 * MINUTE
+      Object.assign(value, { sinceWallMs, isLost: true, neededFormerSecrets: true })
+      expect(step()).toEqual([])
+    }
+    change(all)
+    expect(step()).toEqual([0])
+    expect(names[0].placement).toMatchObject({ host: 'h0', isTestStart: true, restart: undefined })
+  })
+
   test('has time for the exits of its fallback, and leaves if it never comes up', () => {
     const { fleet, role, names, step, obey } = drained()
     step()

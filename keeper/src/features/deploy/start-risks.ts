@@ -1,10 +1,10 @@
 /** Decides whether an instance could start on another host with a value that is refused, or that no start has tried. */
 
 import { limits } from '../../base/limits.js'
-import { currentRun, instanceOf, roleOf } from '../../model/process.js'
+import { currentRun, instanceOf, restartReasonOf, roleOf } from '../../model/process.js'
 import { labelsOf, type ProcessIdentity } from '../../model/records/process.js'
 import { programOf } from '../../model/role.js'
-import { type DeployedInstance, type Fleet, healthIn } from './fleet.js'
+import { type DeployedInstance, type Fleet, healthIn, type Placed } from './fleet.js'
 import type { RefusedValue, UntriedValue, ValueOfStart } from './types.js'
 
 /** A refused config, with which no healthy process has served. */
@@ -40,6 +40,8 @@ export interface Untried {
   readonly configs: readonly string[]
   /** Another process that has just come up with them. */
   readonly triedBy: DeployedInstance | undefined
+  /** As in `UntriedValue`, for all values that call for a test start. */
+  readonly neededFormerSecrets: boolean
 }
 
 export function untriedOf(fleet: Fleet, instance: DeployedInstance): Untried | undefined {
@@ -52,9 +54,10 @@ export function untriedOf(fleet: Fleet, instance: DeployedInstance): Untried | u
     return undefined
   const untried = startValues.untriedValuesOf(live.identity, upAtMs)
   // Frequent pushes or a running rollout must not repeat a test start for ever.
-  const isNews = ({ isLost, sinceWallMs }: UntriedValue): boolean =>
-    !placement.isTestStart || (isLost && Number.isFinite(sinceWallMs))
-  if (!untried.some(isNews)) return undefined
+  const isNews = ({ isLost, sinceWallMs, neededFormerSecrets }: UntriedValue): boolean =>
+    !placement.isTestStart || neededFormerSecrets || (isLost && Number.isFinite(sinceWallMs))
+  const news = untried.filter(isNews)
+  if (news.length === 0) return undefined
   const refused = startValues.refusedValuesOf(live.identity)
   const witnesses = (fleet.instances.get(roleOf(path)) ?? []).filter(
     (one) =>
@@ -63,7 +66,16 @@ export function untriedOf(fleet: Fleet, instance: DeployedInstance): Untried | u
       refused.every(({ appliedBy }) => appliedBy.includes(one.path)),
   )
   if (witnesses.some((one) => isSettled(fleet, one))) return undefined
-  return { configs: untried.map(({ config }) => config), triedBy: witnesses[0] }
+  const neededFormerSecrets = news.every((one) => one.neededFormerSecrets)
+  return { configs: untried.map(({ config }) => config), triedBy: witnesses[0], neededFormerSecrets }
+}
+
+/** The configs with whose secrets a test start has failed. A push ends their refusal, but is no reason for another test. */
+export function failedTestOf(fleet: Fleet, instance: Placed): readonly string[] {
+  const { isTestStart, restart } = instance.placement
+  if (!isTestStart || restart !== undefined || restartReasonOf(instance) !== undefined) return []
+  const untried = untriedOf(fleet, instance)
+  return untried?.neededFormerSecrets && !untried.triedBy ? untried.configs : []
 }
 
 function upSinceOf(instance: DeployedInstance): number | undefined {

@@ -12,26 +12,28 @@ import type { Draft, Move } from './draft.js'
 import type { Placed } from './fleet.js'
 import { isSettled, untriedOf } from './start-risks.js'
 
-/** As `Draft.move`, for a process that could as well serve where it is. */
-export function moveOnceTried(draft: Draft, instance: Placed, move: Move): void {
+/**
+ * As `Draft.move`, for a process that could as well serve where it is. `restart` is the request that makes the move due,
+ * and so outlasts a test start.
+ */
+export function moveOnceTried(draft: Draft, instance: Placed, move: Move, restart?: string): void {
   const { isTestStart, wallMs } = instance.placement
   const patienceMs = limits.testStartTries * draft.role.startMs + limits.testStartSettleMs
   const isInTime = isTestStart && draft.fleet.nowMs - wallMs <= patienceMs
   if (instance.stopped) draft.move(instance, move)
   else if (isInTime && !isSettled(draft.fleet, instance))
     draft.wait(instance, `it leaves ${instance.placement.host} once it has stayed up with its newest values`)
-  else draft.move(instance, move, () => beforeMove(draft, instance, move))
+  else draft.move(instance, move, () => beforeMove(draft, instance, move, restart))
 }
 
-function beforeMove(draft: Draft, instance: Placed, move: Move): PlacementRecord | Wait | undefined {
+function beforeMove(draft: Draft, instance: Placed, move: Move, restart?: string): PlacementRecord | Wait | undefined {
   const run = currentRun(instance)
   const health = draft.healths.get(instance)
   // The host may be what makes it sick, and a restart there would prove nothing.
   if (run?.state !== 'running' || (health?.state === 'unhealthy' && health.cause !== 'crashing')) return undefined
   const testStart = (why: string): PlacementRecord => ({
     ...draft.nextGeneration(instance, `${move.why}: it first restarts here, as ${why}`),
-    // A move for `place.apart` is due only as long as the request for the restart.
-    restart: instance.placement.restart,
+    restart,
     isTestStart: true,
   })
   // An SDK that has come up with earlier values, and doubts the cause, asks for a restart and refuses nothing yet.

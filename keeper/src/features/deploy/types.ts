@@ -38,6 +38,8 @@ export interface RefusedValue extends ValueOfStart, Pick<RefusedRecord, 'takesLa
 export interface UntriedValue extends ValueOfStart {
   /** False if the keepers could send the value of the last start, but not the rest of its set. */
   readonly isLost: boolean
+  /** The last start has failed with today's secrets of this config, and has worked with former ones. */
+  readonly neededFormerSecrets: boolean
 }
 
 /** The published values that may keep a process from starting on another host. */

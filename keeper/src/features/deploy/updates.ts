@@ -72,7 +72,7 @@ export class Updates {
     const choice = this.#moves.apart(instance)
     if (!choice) return false
     const why = `${restart}, for place.apart`
-    if (!('why' in choice)) moveOnceTried(this.#draft, instance, { why, movesTo: choice.host })
+    if (!('why' in choice)) moveOnceTried(this.#draft, instance, { why, movesTo: choice.host }, restart)
     else if (choice.isPending) this.#draft.wait(instance, `${why}: ${choice.why}`)
     else return false
     return true

@@ -248,14 +248,34 @@ describe('the values that only a start where it is can try', () => {
   })
 })
 
-test('a start that has refused a secret has not tried it for the next value', async () => {
-  const { put, reject, publish, write, clock, lastRuns } = await running(one(secret))
-  await put('wrong')
-  await reject()
-  const lastUpAtMs = clock.wall()
-  await write(() => {})
-  await publish(one(`2 ${secret}`))
-  expect(lastRuns.untriedValuesOf(room('room-0'), lastUpAtMs)).toMatchObject([{ config: 'push/room', isLost: true }])
+describe('a start that has refused a secret', () => {
+  const failed = [{ config: 'push/room', isLost: true, neededFormerSecrets: true }]
+  const second = one(`2 ${secret}`)
+
+  test.each([
+    ['a push', async () => {}, ({ publish }) => publish(second), failed],
+    ['an undo of its value', ({ publish }) => publish(second), ({ publish }) => publish(one(secret)), failed],
+    ['another secret', async () => {}, ({ put }) => put('third'), [{ isLost: true, neededFormerSecrets: false }]],
+  ])('has not tried the value after %s', async (_, before, after, untried) => {
+    const scene = await running(one(secret))
+    await before(scene)
+    await scene.put('wrong')
+    await scene.reject()
+    const lastUpAtMs = scene.clock.wall()
+    await scene.write(() => {})
+    await after(scene)
+    expect(scene.lastRuns.untriedValuesOf(room('room-0'), lastUpAtMs)).toMatchObject(untried)
+  })
+
+  test('counts until a start with a later value', async () => {
+    const { put, reject, publish, write, clock, lastRuns } = await running(one(secret))
+    await put('wrong').then(reject)
+    await publish(second)
+    const lastUpAtMs = clock.wall()
+    await write(() => {})
+    await publish(one(`3 ${secret}`))
+    expect(lastRuns.untriedValuesOf(room('room-0'), lastUpAtMs)).toEqual([])
+  })
 })
 
 describe('a start during a rollout', () => {

@@ -10,7 +10,7 @@ import { readConfigs, readRecord, readRecords } from '../../../model/read.js'
 import type { ConfigRecord, HistoryRecord } from '../../../model/records/config.js'
 import { DEPLOYED_LABEL, lastUpOf } from '../../../model/records/deploy.js'
 import { labelsOf, type ProcessIdentity } from '../../../model/records/process.js'
-import type { RefusedRecord, RunValue } from '../../../model/records/refused.js'
+import type { RefusedRecord, RunValue, ValueReader } from '../../../model/records/refused.js'
 import { DEFAULT_NAMESPACE as namespace, recordKey } from '../../../model/records.js'
 import { type ConfigUse, readRanInstead, readRefusedConfigs, refusedPath } from '../../../model/refused.js'
 import { readRollout, rolloutIdOf } from '../../../model/rollout/record.js'
@@ -38,6 +38,8 @@ interface Found {
   /** Undefined if none of the values that ran may be sent. */
   readonly lastRun: Resolved | undefined
 }
+
+const readers: readonly ValueReader[] = ['agent', 'process']
 
 /** A subscription that needs an earlier value, with that value if it may be sent. */
 type Need = readonly [Subscription, Resolved | undefined]
@@ -82,7 +84,7 @@ export class LastRuns implements StartValues {
   refusedValuesOf(identity: ProcessIdentity): RefusedValue[] {
     const role = roleOf(pathOf(identity))
     const uses = [...readRefusedConfigs(this.#store, role)].flatMap((config) =>
-      (['agent', 'process'] as const).map((reader) => ({ identity, config, reader })),
+      readers.map((reader) => ({ identity, config, reader })),
     )
     return uses.flatMap((use) => {
       const found = this.#find(use)
@@ -101,13 +103,11 @@ export class LastRuns implements StartValues {
       if (!published) return []
       const earlier = this.#asOf(lastUpAtMs, role, published, labels)
       if (earlier === 'none') return []
-      const isChanged = earlier === 'lost' || earlier.target.hash !== published.target.hash
-      // The keepers hand no former secret over. A start that needed its earlier values has had one, too.
-      const isLost =
-        earlier === 'lost' ||
-        this.#secretsWallMs(earlier, role) > lastUpAtMs ||
-        (isChanged && this.#mayHaveRefusedSecrets(earlier, role))
-      return isChanged || isLost ? { ...this.#valueOfStart(published, role), isLost } : []
+      // The keepers hand no former secret over.
+      const neededFormerSecrets = this.#neededFormerSecrets(identity, lastUpAtMs, published)
+      const isLost = earlier === 'lost' || this.#secretsWallMs(earlier, role) > lastUpAtMs || neededFormerSecrets
+      const isUntried = isLost || earlier.target.hash !== published.target.hash
+      return isUntried ? { ...this.#valueOfStart(published, role), isLost, neededFormerSecrets } : []
     })
     // As in `targetsFor`, the values that replace refused ones come alone.
     const refused = untried.length > 0 ? this.refusedValuesOf(identity) : []
@@ -116,15 +116,25 @@ export class LastRuns implements StartValues {
     return untried.every(isHandedOver) ? [] : untried
   }
 
-  /** True if the role has refused a value of this config since today's secrets were stored. */
-  #mayHaveRefusedSecrets({ record: { name }, secrets }: Resolved, role: string): boolean {
-    if (secrets.length === 0) return false
-    const stored = Math.max(
-      ...secrets.map((one) => readRecord(this.#store, namespace, 'secret', one)?.modRevision ?? 0),
-    )
-    return readRecords(this.#store, namespace, 'refused', `${role}/${name}`).some(
-      ({ record, kv }) => record.config === name && kv.createRevision > stored,
-    )
+  /** As `UntriedValue.neededFormerSecrets`, for a start at that time. */
+  #neededFormerSecrets(identity: ProcessIdentity, wallMs: number, published: Resolved): boolean {
+    const [path, labels, { name }] = [pathOf(identity), labelsOf(identity), published.record]
+    const role = roleOf(path)
+    if (published.secrets.length === 0 || this.#secretsWallMs(published, role) > wallMs) return false
+    const [first] = this.#historyUntil(wallMs, role, name)
+    if (!first) return false
+    // A push may have reached the process during its start.
+    const later = readRecords(this.#store, namespace, 'refused', `${role}/${name}`)
+      .map(({ record }) => record.revision)
+      .filter((revision) => revision > first.revision)
+    return [first.revision, ...later].some((revision) => {
+      const config = historyAt(this.#store, namespace, name, revision)?.config
+      const value = config && this.#resolve(config, revision, labels)
+      return readers.some((reader) => {
+        const found = value && this.#refusalOf({ identity, config: name, reader }, value)
+        return found !== undefined && !found.lastRun && !found.refused.appliedBy.includes(path)
+      })
+    })
   }
 
   #configsFor(labels: Labels): string[] {
@@ -195,20 +205,27 @@ export class LastRuns implements StartValues {
   #asOf(wallMs: number, role: string, published: Resolved, labels: Labels): LastStart {
     const store = this.#store
     const { name } = published.record
-    const revisions = historyRevisions(store, namespace, name)
     let newestRevision = Number.POSITIVE_INFINITY
-    for (const at of revisions.toReversed()) {
-      const entry = at <= newestRevision ? historyAt(store, namespace, name, at) : undefined
-      if (!entry || this.#publishedWallMs(entry, role) > wallMs) continue
-      if (hashFor(entry.config, labels) === '') return 'none'
-      const earlier = this.#resolve(entry.config, at, labels)
+    for (const { config, revision } of this.#historyUntil(wallMs, role, name)) {
+      if (revision > newestRevision) continue
+      if (hashFor(config, labels) === '') return 'none'
+      const earlier = this.#resolve(config, revision, labels)
       if (!earlier) return 'lost'
       const ran = readRanInstead(store, role, name, earlier.target.revision)
       if (ran === undefined) return keepsSecrets(published, earlier) ? earlier : 'lost'
       newestRevision = ran
     }
-    const isWhole = revisions[0] === store.get('system', recordKey(namespace, 'config', name))?.createRevision
+    const [oldest] = historyRevisions(store, namespace, name)
+    const isWhole = oldest === store.get('system', recordKey(namespace, 'config', name))?.createRevision
     return isWhole && !Number.isFinite(newestRevision) ? 'none' : 'lost'
+  }
+
+  /** The revisions of a config that a role had at that time or before, newest first. */
+  *#historyUntil(wallMs: number, role: string, name: string): Generator<{ config: ConfigRecord; revision: number }> {
+    for (const revision of historyRevisions(this.#store, namespace, name).toReversed()) {
+      const entry = historyAt(this.#store, namespace, name, revision)
+      if (entry && this.#publishedWallMs(entry, role) <= wallMs) yield { config: entry.config, revision }
+    }
   }
 
   #published(name: string, labels: Labels): Resolved | undefined {
@@ -217,10 +234,13 @@ export class LastRuns implements StartValues {
   }
 
   #find(use: ConfigUse): Found | undefined {
+    const published = this.#published(use.config, labelsOf(use.identity))
+    return published && this.#refusalOf(use, published)
+  }
+
+  #refusalOf(use: ConfigUse, published: Resolved): Found | undefined {
     const store = this.#store
     const labels = labelsOf(use.identity)
-    const published = this.#published(use.config, labels)
-    if (!published) return undefined
     const refused = readRecord(store, namespace, 'refused', refusedPath(store, use, published.target))?.record
     return refused && { refused, published, lastRun: this.#firstSendable(refused.ran, published, labels) }
   }
