@@ -72,6 +72,9 @@ func (e *entry) report(state pb.AckState, reason string) {
 // describe builds the HeldConfig of a config: the version of value, which may be nil, and the last ack state.
 func (e *entry) describe(value *lastgood.Value) *pb.HeldConfig {
 	held := &pb.HeldConfig{Name: e.name, State: e.state, Reason: e.reason, RestartFor: e.restartFor, AtUnixMs: uint64(max(0, e.at.UnixMilli()))}
+	if e.isBehind && e.state == ackApplied {
+		held.RunningRevision, held.RunningHash = e.first.Revision, e.first.Hash
+	}
 	if e.takenBack != nil {
 		held.RunningRevision, held.RunningHash, held.RestartFor = e.takenBack.started.Revision, e.takenBack.started.Hash, nil
 		value = e.newest()

@@ -22,6 +22,8 @@ type change struct {
 	removed bool
 	// startOnly has the rules for start-only keys that came with the value.
 	startOnly []string
+	// needsRestart makes all keys start-only, until a value equals the one that the program has read.
+	needsRestart bool
 	// lastRun and isLastStart are as in pb.ConfigChange.
 	lastRun     *lastgood.Value
 	isLastStart bool
@@ -301,17 +303,21 @@ func (c *configs) move(one *change) {
 
 // noteStartOnly updates restartFor for a value that is about to replace the current one.
 func (e *entry) noteStartOnly(next *change) {
-	e.restartFor = nil
-	if len(next.startOnly) == 0 {
+	isBehind, rules := next.needsRestart || e.isBehind, next.startOnly
+	if e.restartFor = nil; isBehind {
+		rules = allKeys
+	}
+	if len(rules) == 0 {
 		return
 	}
 	if e.first = cmp.Or(e.first, e.held); e.first != nil {
-		for _, key := range slices.Concat(e.uncertain, startonly.Changes(e.first.Bytes, next.value.Bytes, next.startOnly)) {
+		for _, key := range slices.Concat(e.uncertain, startonly.Changes(e.first.Bytes, next.value.Bytes, rules)) {
 			if len(e.restartFor) < limits.RestartKeys && !slices.Contains(e.restartFor, key) {
 				e.restartFor = append(e.restartFor, key)
 			}
 		}
 	}
+	e.isBehind = isBehind && len(e.restartFor) > 0
 }
 
 // release drops what the configs hold for an entry that is no longer subscribed. Its last good value stays in the file.

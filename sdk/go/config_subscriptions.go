@@ -68,6 +68,8 @@ type entry struct {
 	// in which held differs from it.
 	first      *lastgood.Value
 	restartFor []string
+	// isBehind is true if the program runs with first in all keys, because it has read that value in place of a newer one.
+	isBehind bool
 	// uncertain has the keys that differed when a run began. The program may have read either value of them.
 	uncertain []string
 

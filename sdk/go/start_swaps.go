@@ -110,9 +110,7 @@ func (c *configs) swapAtUp() {
 
 // demandRestart is for a value that was refused in doubt. Code outside callbacks has read the earlier one, so only a restart applies it.
 func (c *configs) demandRestart(one *change) {
-	if c.needsRestart(one.entry, one.takenBack) {
-		one.startOnly = allKeys
-	}
+	one.needsRestart = c.needsRestart(one.entry, one.takenBack)
 }
 
 func (c *configs) needsRestart(e *entry, back *takenBack) bool {

@@ -74,7 +74,7 @@ func (e *entry) noteMissed() bool {
 		return false
 	}
 	e.first = e.firstHeld
-	e.noteStartOnly(&change{value: e.held, startOnly: allKeys})
+	e.noteStartOnly(&change{value: e.held, needsRestart: true})
 	return true
 }
 

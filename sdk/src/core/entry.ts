@@ -43,7 +43,7 @@ export interface Prepared {
   /** Absent if no push has brought the newest value. */
   readonly change?: ConfigChange__Output | undefined
   readonly takenBack?: TakenBack | undefined
-  /** All keys count as start-only. */
+  /** As in `Entry.noteStartOnly`. */
   readonly needsRestart?: boolean
 }
 
@@ -105,6 +105,8 @@ export class Entry {
   parts: readonly string[] | undefined
   /** The value from before the first change that came with start-only rules. */
   #first: ConfigVersion | undefined
+  /** The program runs with `#first` in all keys, because it has read that value in place of a newer one. */
+  #isBehind = false
   /** The keys that differed at a `start`. The program may have read either value, so none is known to be in use. */
   #uncertain: readonly string[] = []
   /** The value that becomes `started` when the process serves. */
@@ -170,7 +172,7 @@ export class Entry {
     const { opening, held } = this
     if (!opening || !held || held.hash !== opening.newest.hash || held.hash === opening.held.hash) return false
     this.#first = opening.held
-    this.noteStartOnly(held, ALL_KEYS)
+    this.noteStartOnly(held, [], true)
     return true
   }
 
@@ -230,12 +232,18 @@ export class Entry {
     }
   }
 
-  /** Updates `restartFor` for a value that is about to replace the current one. `rules` came with that value. */
-  noteStartOnly(next: ConfigVersion, rules: readonly string[]): void {
+  /**
+   * Updates `restartFor` for a value that is about to replace the current one. `given` are the rules that came with it.
+   * With `needsRestart` all keys are start-only, until a value equals the one that the program has read.
+   */
+  noteStartOnly(next: ConfigVersion, given: readonly string[], needsRestart = false): void {
+    const isBehind = needsRestart || this.#isBehind
+    const rules = isBehind ? ALL_KEYS : given
     if (rules.length > 0) this.#first ??= this.held
     const keys = this.#first ? startOnlyChanges(this.#first.value, next.value, rules) : []
     const own = this.parts ? keysWithin(keys, this.parts) : keys
     this.restartFor = rules.length > 0 ? [...new Set([...this.#uncertain, ...own])].slice(0, RESTART_KEYS_MAX) : []
+    this.#isBehind = isBehind && this.restartFor.length > 0
   }
 
   /** Call it when the lifecycle calls `start`, which may read the start-only keys again. */
@@ -273,7 +281,8 @@ export class Entry {
   asHeld(): HeldConfig {
     const held = heldConfig(this.name, this.newest, this.reported, this.reason, this.reportedAtMs)
     const { taken, restartFor } = this
-    const running = this.isLacking ? noValue : (this.takenBack?.started ?? this.running)
+    const read = this.#isBehind && this.reported === 'applied' ? this.#first : this.running
+    const running = this.isLacking ? noValue : (this.takenBack?.started ?? read)
     return {
       ...held,
       ...(running && { runningRevision: running.revision, runningHash: running.hash }),

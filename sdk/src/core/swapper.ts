@@ -1,6 +1,5 @@
 /** Makes validated values current, runs their callbacks, and reports the outcome. */
 
-import { ALL_KEYS } from '@keeper/proto/wire'
 import { cutReason } from '../errors.js'
 import { limits } from '../limits.js'
 import type { CancelTimer } from '../runtime.js'
@@ -104,7 +103,7 @@ export class Swapper implements Swapping {
     const nowMs = runtime.wallMs()
     const changes = new Map<string, Change>()
     for (const { entry, held, change, takenBack, needsRestart } of prepared) {
-      if (held) entry.noteStartOnly(held, needsRestart ? ALL_KEYS : (change?.startOnly ?? []))
+      if (held) entry.noteStartOnly(held, change?.startOnly ?? [], needsRestart)
       const moved = held ? moveTo(entry, held) : removeFrom(entry, configs)
       if (moved) changes.set(entry.name, moved)
       entry.change = change

@@ -145,6 +145,20 @@ each(
   },
 )
 
+each('that demand outlasts a push, and ends with the value that the process has read', async (given) => {
+  const { scene, expect } = given
+  const { good, revision } = await stoppedAndChanged(given)
+  await endsWith(given, [2, 2, 1, 2])
+  await (await startsWith(given, await service(given), 1)).end()
+  const runs = async (standing, wanted) => Number((await scene.ledger('room', standing, wanted)).revision)
+  expect(await runs('needs restart', revision)).toBe(good)
+  expect(await runs('needs restart', await scene.publish({ room: { n: 3 } }))).toBe(good)
+  for (const n of [1, 4]) {
+    const next = await scene.publish({ room: { n } })
+    expect(await runs('applied', next)).toBe(next)
+  }
+})
+
 each('a pushed value that ends each start comes again once the process is up as it last started', async (given) => {
   const { scene, expect } = given
   const { room, good } = await served(given)

@@ -12,7 +12,7 @@ import { KeeperError } from '../../base/errors.js'
 import { DEPLOYED_LABEL } from '../../model/records/deploy.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { type StateNumber, stateOfAck, type Taken, takenOf } from '../types.js'
+import { State, type StateNumber, stateOfAck, type Taken, takenOf } from '../types.js'
 import { checkMap, checkNamespace, checkSegment, checkText, cutReason, shortKey } from '../wire/names.js'
 import type { SessionLimits } from '../wire/options.js'
 
@@ -54,8 +54,10 @@ export interface ReportedVersion {
   readonly taken: Taken | undefined
   /** The start-only keys that have changed since the program read them. */
   readonly restartFor: readonly string[]
-  /** The value in the program's files, if they were put back after this one had failed. */
+  /** The value that the program runs, if this one has failed. */
   readonly running?: Pick<ReportedVersion, 'revision' | 'hash'> | undefined
+  /** The value that the program runs in all keys, if it needs a restart for this one. */
+  readonly untilRestart?: Pick<ReportedVersion, 'revision' | 'hash'> | undefined
 }
 
 export interface CheckedHello {
@@ -155,7 +157,7 @@ export function readHeld(list: readonly HeldConfig__Output[], limits: SessionLim
         atUnixMs: toSafe(held.atUnixMs),
         taken: takenOf(held.taken),
         restartFor: restartKeysOf(held),
-        running: runningOf(held),
+        ...runningOf(held),
       },
     ]),
   )
@@ -164,8 +166,12 @@ export function readHeld(list: readonly HeldConfig__Output[], limits: SessionLim
 /** A SHA-256 has 64 hex digits. The placeholder bounds memory, and matches no real hash. */
 const hashOrNone = (hash: string): string => (hash.length <= 64 ? hash : 'not a hash')
 
-export const runningOf = ({ runningHash, runningRevision }: HeldConfig__Output): ReportedVersion['running'] =>
-  runningHash ? { hash: hashOrNone(runningHash), revision: toSafe(runningRevision) } : undefined
+export function runningOf(held: HeldConfig__Output): Pick<ReportedVersion, 'running' | 'untilRestart'> {
+  if (!held.runningHash) return {}
+  const value = { hash: hashOrNone(held.runningHash), revision: toSafe(held.runningRevision) }
+  const needsRestart = stateOfAck(held.state) === State.applied && held.restartFor.length > 0
+  return needsRestart ? { untilRestart: value } : { running: value }
+}
 
 export const noKeys: readonly string[] = []
 

@@ -912,7 +912,7 @@ type HeldConfig struct {
 	Taken    string   `protobuf:"bytes,8,opt,name=taken,proto3" json:"taken,omitempty"` // written | signalled, if an agent delivered a file and no ack is possible
 	// The start-only keys whose value differs from the one that the program has read, as JSON Pointers; at most 100.
 	RestartFor []string `protobuf:"bytes,9,rep,name=restart_for,json=restartFor,proto3" json:"restart_for,omitempty"`
-	// The value in the program's files, if they were put back after this one had failed.
+	// The value that the program runs in place of this one: after a failure, or, beside APPLIED and `restart_for`, until its restart.
 	RunningRevision uint64 `protobuf:"varint,10,opt,name=running_revision,json=runningRevision,proto3" json:"running_revision,omitempty"`
 	RunningHash     string `protobuf:"bytes,11,opt,name=running_hash,json=runningHash,proto3" json:"running_hash,omitempty"`
 	unknownFields   protoimpl.UnknownFields

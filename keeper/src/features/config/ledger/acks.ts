@@ -112,10 +112,11 @@ function applyConfigReport(
   if (!subscription) return false
   const isOfThisPush = isAnswer && subscription.pushRevision === revision
   if (!isOfThisPush && !isLastSent(subscription, held)) return false
-  const running = runningOf(held)
+  const { running, untilRestart } = runningOf(held)
   subscription.runHash = running?.hash ?? held.hash
   subscription.taken = takenOf(held.taken)
   subscription.restartFor = restartKeysOf(held)
+  subscription.untilRestart = untilRestart
   subscription.runRevision = running?.revision ?? toSafe(held.revision)
   const state = stateOfAck(held.state)
   if (state !== State.unknown) subscription.state = state

@@ -319,6 +319,8 @@ export class Subscription implements Subscriber {
   taken: Taken | undefined
   /** The changed start-only keys that the process has reported. */
   restartFor = noKeys
+  /** As `ReportedVersion.untilRestart`. */
+  untilRestart: RunValue | undefined
   /** For an older SDK: the hash of the value before the first change, and the start-only keys that differ from it. */
   found: { readonly first: string; readonly keys: readonly string[] } | undefined
   /** True if the program has certainly read the value that the process named when it subscribed. */
@@ -413,6 +415,7 @@ export class Subscription implements Subscriber {
       ...(restartReason !== undefined && {
         state: 'received',
         reason: restartReason,
+        ...this.untilRestart,
         restartBy: DEPLOYED_LABEL in this.labels ? 'agent' : 'operator',
       }),
       connected,

@@ -106,6 +106,7 @@ function recordHeld(subscription: Subscription, held: ReportedVersion, storeEpoc
   subscription.state = held.state
   subscription.taken = held.taken
   subscription.restartFor = held.restartFor
+  subscription.untilRestart = held.untilRestart
   subscription.isHeldInUse = hash === target.hash || subscription.outbox.session.attachment > 1
   subscription.reason = held.reason
   subscription.atUnixMs = held.atUnixMs
