@@ -24,11 +24,13 @@ test.each([
   ['listen a\n .if A\n .if B\n bind :80\n .endif\n .else\n bind :81\n .endif\n bind :82', ['0.0.0.0 82']],
   ['listen a\n bind :80\n .if A\n disabled\n .endif\nlisten b\n bind :81', ['0.0.0.0 81']],
   ['listen a\n.if A\npeers b\n.endif\n bind :80', []],
+  ['listen a\n disabled\nglobal\n stats socket ipv4@:80 level admin\n stats socket /a.sock', ['0.0.0.0 80']],
+  ['listen a\n bind ":80" interface eth0', ['0.0.0.0 80']],
   ['peers a\n bind :80', []],
   ['peers a\n bind :80\n server me\n server you :81\nlocalpeer me', ['0.0.0.0 80']],
   ['peers a\n peer you :81\n peer me :80\nlocalpeer me', ['0.0.0.0 80']],
   ['peers a\n bind :80\n server you\nlocalpeer me', []],
-  ['listen a\n # bind :80\n bind :81 transparent\n bind quic4@:82,udp@:83,abns@a:84,dgram+ipv4@:85', []],
+  ['listen a\n # bind :80\n bind :81 namespace other\n bind quic4@:82,udp@:83,abns@a:84,dgram+ipv4@:85', []],
   ['listen a\n bind /a.sock,fd@3,$HOST:80,:9-8,:99999', []],
 ])('HAProxy is sure to bind, for %j, the addresses %j', (text, binds) => {
   expect(newPorts([], bindsIn(text)).map(({ bind, port }) => `${bind.host} ${port}`)).toEqual(binds)
@@ -42,6 +44,13 @@ test('the limit bounds the new ports, and not those that HAProxy has already', (
 test('a taken port is found behind a host name', async () => {
   const port = await takenPort()
   expect(await why(`ipv4@localhost:${port}`)).toContain(`${port}: another program listens there`)
+})
+
+test('`transparent` needs a free port, but no address of this host, and `v6only` shares a port with IPv4', async () => {
+  const port = await takenPort()
+  expect(await why(`:${port} transparent`)).toContain('another program listens there')
+  expect(await why(`192.0.2.1:${port} transparent`)).toBeUndefined()
+  expect(await why(`:::${port} v6only`)).toBeUndefined()
 })
 
 test('a name counts as taken if its first address is', async () => {

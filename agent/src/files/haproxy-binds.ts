@@ -5,7 +5,7 @@
 
 import { lookup } from 'node:dns/promises'
 import { once } from 'node:events'
-import { createServer, isIP } from 'node:net'
+import { createServer, isIP, type ListenOptions } from 'node:net'
 import { codeOf } from '../errors.js'
 import { limits } from '../limits.js'
 import { otherPids } from '../system/proc.js'
@@ -17,13 +17,15 @@ import { haproxyMasterOf, isHaproxy } from './reload.js'
 /** As in `dns.lookup`: 0 allows both versions of IP. */
 type IpFamily = 0 | 4 | 6
 
-/** One address of a `bind` line. */
+/** One address on which HAProxy listens. */
 export interface Bind {
   /** An IP address or a name. */
   readonly host: string
   readonly family: IpFamily
   readonly firstPort: number
   readonly lastPort: number
+  /** The words after the address. */
+  readonly options: readonly string[]
 }
 
 type Resolve = (host: string, options: { family: IpFamily; all: true }) => Promise<{ address: string }[]>
@@ -34,18 +36,16 @@ interface NewPort {
 }
 
 const PORT_MAX = 65_535
-const bindLine = /^[ \t]*bind[ \t]+([^\s#]+)([^#\n]*)/gm
-/** With these, the kernel may allow a bind that it refuses here. */
-const specialOption = /\b(?:transparent|interface|namespace|v6only)\b/
+const bindLine = /^[ \t]*(?:bind|stats[ \t]+socket)[ \t]+([^\s#]+)([^#\n]*)/gm
 const conditionStart = /^[ \t]*\.if\b/
 const conditionEnd = /^[ \t]*\.endif\b/
-const sectionStart = /^(?=[ \t]*(?:frontend|listen|backend|defaults|peers)\b)/m
+const sectionStart = /^(?=[ \t]*(?:global|frontend|listen|backend|defaults|peers|log-forward)\b)/m
 const disabledLine = /^[ \t]*disabled\b/m
 const peersStart = /^[ \t]*peers\b/
 const peerLine = /^[ \t]*(?:peer|server)[ \t]+(\S+)[ \t]*([^\s#]*)([^#\n]*)/gm
 const localPeerLine = /^localpeer (\S+)$/m
 /** Only HAProxy knows what such a line means. */
-const needsHaproxy = /^[ \t]*(?:\.if\b|peers\b|bind\b[^#\n]*["'])/m
+const needsHaproxy = /^[ \t]*(?:\.if\b|peers\b|(?:bind|stats[ \t]+socket)\b[^#\n]*\$)/m
 const addressParts = /^(?:stream\+)?(\w+@)?\[?([\w.:*-]*?)\]?:(\d{1,5})(?:-(\d{1,5}))?$/
 const hostName = /^[\w.-]+$/
 
@@ -79,8 +79,11 @@ export function bindsIn(text: string): Bind[] {
   })
 }
 
-const bindsOf = (list = '', options = ''): Bind[] =>
-  specialOption.test(options) ? [] : list.split(',').flatMap(bindOf)
+function bindsOf(list = '', words = ''): Bind[] {
+  const options = words.trim().split(/\s+/)
+  // Another network namespace has ports of its own.
+  return options.includes('namespace') ? [] : list.split(',').flatMap((address) => bindOf(address, options))
+}
 
 /** Drops the lines between `.if` and `.endif`. One that may decide whether later lines count becomes `disabled`. */
 function withoutConditions(text: string): string {
@@ -94,8 +97,8 @@ function withoutConditions(text: string): string {
   return lines.join('\n')
 }
 
-function bindOf(address: string): Bind[] {
-  const [, prefix = '', given, first, last = first] = addressParts.exec(address) ?? []
+function bindOf(address: string, options: readonly string[]): Bind[] {
+  const [, prefix = '', given, first, last = first] = addressParts.exec(address.replace(/["']/g, '')) ?? []
   const family = families[prefix]
   if (given === undefined || family === undefined) return []
   const anyAddress = family === 6 ? '::' : '0.0.0.0'
@@ -103,7 +106,7 @@ function bindOf(address: string): Bind[] {
   const firstPort = Number(first)
   const lastPort = Number(last)
   const isValid = (isIP(host) !== 0 || hostName.test(host)) && firstPort <= lastPort && lastPort <= PORT_MAX
-  return isValid ? [{ host, family, firstPort, lastPort }] : []
+  return isValid ? [{ host, family, firstPort, lastPort, options }] : []
 }
 
 /** The first ports of `next` that `running` lacks, up to the limit. */
@@ -139,7 +142,7 @@ export async function whyHaproxyCannotBind(
 export async function whyCannotBind(ports: readonly NewPort[], resolve: Resolve = lookup): Promise<string | undefined> {
   const addresses = await resolveAll(new Set(ports.map(({ bind }) => bind)), resolve)
   for (const { bind, port } of ports) {
-    const fault = await faultOfAll(addresses.get(bind) ?? [], port)
+    const fault = await faultOfAll(addresses.get(bind) ?? [], port, bind)
     if (fault) return `haproxy gets no reload, because it cannot bind the port ${port}: ${fault}`
   }
   return undefined
@@ -166,17 +169,18 @@ async function resolveAll(binds: ReadonlySet<Bind>, resolve: Resolve): Promise<M
 }
 
 /** HAProxy binds the first address of a name. Its build may skip a version of IP that the host lacks. */
-async function faultOfAll(hosts: readonly string[], port: number): Promise<string | undefined> {
+async function faultOfAll(hosts: readonly string[], port: number, { options }: Bind): Promise<string | undefined> {
   const codes: string[] = []
-  for (const host of hosts) codes.push(await errorOfBinding(host, port))
-  return faults[codes.find((code) => code !== 'EADDRNOTAVAIL') ?? codes[0] ?? '']
+  for (const host of hosts) codes.push(await errorOfBinding({ host, port, ipv6Only: options.includes('v6only') }))
+  const mayBeForeign = options.includes('transparent')
+  return faults[codes.find((code) => code !== 'EADDRNOTAVAIL') ?? (mayBeForeign ? '' : (codes[0] ?? ''))]
 }
 
 /** Resolves with the error's code, or with '' once the address is free again. */
-function errorOfBinding(host: string, port: number): Promise<string> {
+function errorOfBinding(address: ListenOptions): Promise<string> {
   return new Promise((resolve) => {
     const server = createServer((socket) => socket.destroy())
     server.on('error', (error) => resolve(String(codeOf(error))))
-    server.listen({ host, port }, () => server.close(() => resolve('')))
+    server.listen(address, () => server.close(() => resolve('')))
   })
 }

@@ -11,7 +11,8 @@ import { titleOf } from '../system/proc.js'
 
 const MARK = 'keeper-line'
 const decidesLines = /^\s*(?:\.(?:if|elif|else|endif)|setenv|presetenv|unsetenv|resetenv|localpeer)\b/
-const decidesBinds = /^\s*(?:frontend|listen|backend|defaults|peers|disabled|bind|peer|server)\b/
+const decidesBinds =
+  /^\s*(?:global|frontend|listen|backend|defaults|peers|log-forward|disabled|bind|stats|peer|server)\b/
 /** One word with its quotes and escapes. The matches end at a comment. */
 const word = /\s*((?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s#"'\\])+)/gy
 const echoedLine = new RegExp(`'${MARK} (.*)'\\.$`, 'gm')
