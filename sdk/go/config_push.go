@@ -113,7 +113,7 @@ func (c *configs) offer(stream *session.Stream, push *pb.Push, changes []*change
 	}
 	for _, sent := range changes {
 		one := c.orEarlier(sent)
-		if one.entry.held != nil && c.hasEndedStarts(sent.value) {
+		if one.entry.held != nil && c.start.hasEndedStarts(sent.value) {
 			c.demandRestart(one)
 		}
 		taken = append(taken, one)

@@ -17,6 +17,7 @@ import (
 type fallback struct {
 	ends      blame.Blame // the ends of earlier starts
 	found     blame.Blame // ends as the process found it
+	isMended  bool
 	runs      blame.Blame // the failures of the function of Run
 	runReason string
 	calls     map[uint64]failedCall // by revision
@@ -160,6 +161,12 @@ func (f *fallback) forgiveIfMended(e *entry, live *lastgood.Value) bool {
 	for _, one := range own {
 		delete(f.calls, one.Revision)
 	}
-	f.ends.Suspects, f.runs.Suspects = nil, nil
+	f.ends.Suspects, f.runs.Suspects, f.isMended = nil, nil, true
 	return true
+}
+
+// hasEndedStarts reports whether the last run has left a suspect of this change set, and no change has mended it.
+// After a start without keepers, it comes as a push.
+func (f *fallback) hasEndedStarts(value *lastgood.Value) bool {
+	return !f.isMended && slices.ContainsFunc(f.found.Suspects, func(one blame.Suspect) bool { return one.Revision == value.Revision })
 }

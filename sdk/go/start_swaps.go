@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 
-	"example.com/keeper/internal/blame"
 	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/lastgood"
 )
@@ -115,11 +114,6 @@ func (c *configs) demandRestart(one *change) {
 
 func (c *configs) needsRestart(e *entry, back *takenBack) bool {
 	return c.start.phase != phaseStandby && back == nil && !c.start.readiness.calls[e.name]
-}
-
-// hasEndedStarts reports whether the last run has left a suspect of this change set. After a start without keepers, it comes as a push.
-func (c *configs) hasEndedStarts(value *lastgood.Value) bool {
-	return slices.ContainsFunc(c.start.found.Suspects, func(one blame.Suspect) bool { return one.Revision == value.Revision })
 }
 
 // callFailed brings earlier values back after a first call of OnValue has failed. It reports false if the config has none.

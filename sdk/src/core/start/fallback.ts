@@ -29,6 +29,7 @@ export class Fallback {
   #ends: Blame
   /** `#ends` as the process found it. */
   readonly #found: Blame
+  #isMended = false
   /** The failures of `start`. */
   #starts = noBlame
   #startReason = ''
@@ -81,6 +82,11 @@ export class Fallback {
     return { held: ran, takenBack: { newest, started, state: 'failed', reason } }
   }
 
+  /** True if the last run has left a suspect of this change set, and no change has mended it. */
+  hasEndedStarts({ revision }: ValueId): boolean {
+    return !this.#isMended && this.#found.suspects.some((one) => one.revision === revision)
+  }
+
   callFailed({ name, revision, hash }: ValueId, reason: string): void {
     if (!this.#calls.has(revision)) this.#calls.set(revision, { name, revision, hash, reason: cutReason(reason) })
   }
@@ -111,6 +117,7 @@ export class Fallback {
     for (const { revision } of own) this.#calls.delete(revision)
     this.#ends = { ...this.#ends, suspects: [] }
     this.#starts = { ...this.#starts, suspects: [] }
+    this.#isMended = true
     return true
   }
 

@@ -79,7 +79,7 @@ export class Start {
   choose(entry: Entry, newest: ConfigVersion): Choice & Pick<Prepared, 'needsRestart'> {
     const choice = this.#fallback.choose(entry, newest, entry.held && this.#phase !== 'left' ? this.#phase : 'starting')
     // After a start without keepers, such a value comes as a push.
-    const hasEndedStarts = this.#deps.file?.found?.suspects.some(({ revision }) => revision === newest.revision)
+    const hasEndedStarts = this.#fallback.hasEndedStarts(newest)
     return hasEndedStarts && entry.held ? { ...choice, needsRestart: this.#needsRestart(entry, choice) } : choice
   }
 
