@@ -158,7 +158,7 @@ listen shop\n bind 127.0.0.1:${port}\n monitor-uri /healthz
         ...[`:${taken}`, `ipv4@localhost:${taken}`, `tcp@127.0.0.1:${taken}-${taken}`].map((one) => ` bind ${one}\n`),
         atSite('east'),
         peer('me'),
-        `global\n setenv PORT ${taken}\nlisten more\n bind ":$PORT"\n`,
+        `global\n setenv MORE ":${taken} name more"\nlisten more\n bind "$\{MORE[*]}"\n`,
       ])
         expect((await change(conf(lines))).text).toContain(`${taken}: another program listens there`)
       expect(await change(refused)).toMatchObject({ code: 5 })

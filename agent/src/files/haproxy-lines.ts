@@ -34,9 +34,9 @@ export async function effectiveLines(pid: number, text: string): Promise<string 
   return echoed.at(-1)?.startsWith('localpeer ') ? echoed.join('\n') : undefined
 }
 
-/** A notice takes one word, so the spaces between the words of the line are escaped. */
+/** A notice takes one word. So the spaces of the line are escaped, and `[*]` must not split the value of a variable. */
 const noticeOf = (line: string): string =>
-  `.notice ${[MARK, ...[...line.matchAll(word)].map(([, one]) => one)].join('\\ ')}`
+  `.notice ${[MARK, ...[...line.replaceAll('[*]}', '}').matchAll(word)].map(([, one]) => one)].join('\\ ')}`
 
 /** Checks a config with the program, user and environment of a master, and resolves with the messages. */
 async function checkLike(pid: number, config: string): Promise<string> {
