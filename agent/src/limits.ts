@@ -91,6 +91,9 @@ export const limits = {
   stageEntriesMax: 2_000,
   /** How many descriptors of a worker are searched for its listening sockets. */
   listenerDescriptorsMax: 256,
+  /** The starts that fail with the proven set before one uses the set of the last start, and how often that comes again. */
+  startsBeforeSpare: 2,
+  startsPerSpareTurn: 6,
   /** How many new ports of HAProxy the agent tries before a reload, and the time for resolving their host names. */
   bindPortsMax: 1_000,
   bindLookupMs: 1_000,

@@ -13,7 +13,7 @@ import { CheckReasons } from '../secrets/check-reasons.js'
 import type { FileRules } from './file-rules.js'
 import { type FileSet, type Hashes, hasTexts, revisionOf } from './file-set.js'
 import { whyHaproxyCannotBind } from './haproxy-binds.js'
-import { type Failure, ProvenFiles, type ProvenOptions } from './proven.js'
+import { type Failure, type Proof, ProvenFiles, type ProvenOptions } from './proven.js'
 import { type ProgramFiles, Reader, type ReaderOptions } from './reader.js'
 import { Recoverable } from './recoverable.js'
 import { tryDrafts } from './set-check.js'
@@ -39,7 +39,7 @@ type DeliveryContext = Parameters<ConfigReader['apply']>[1]
 /** A set that the program has been given, and has neither taken nor refused. */
 interface Trial {
   readonly set: FileSet
-  readonly by: 'start' | 'reload'
+  readonly by: Proof
 }
 
 export class ConfigFiles {
@@ -99,7 +99,7 @@ export class ConfigFiles {
   /** Records that the program is up, which proves the set that it has started with. */
   up(): void {
     if (this.#trial?.by === 'start') {
-      this.#proven.prove(this.#trial.set)
+      this.#proven.prove(this.#trial.set, 'start')
       this.#trial = undefined
     }
     this.#reader.up()
@@ -280,7 +280,7 @@ export class ConfigFiles {
     this.#mayRetry = undefined
     if (this.#trial?.by === 'reload') this.#trial = undefined
     if (!this.#reader.files || this.#trial) return
-    if (taken === 'applied' && this.#options.isAlive()) this.#proven.prove(set)
+    if (taken === 'applied' && this.#options.isAlive()) this.#proven.prove(set, 'reload')
     this.#proven.forgive(set)
     if (isNewest) this.#proven.supersedeRefusals()
     await this.#proven.saved

@@ -1,6 +1,6 @@
 /** Remembers the last set of files that a program has run with, and the sets that it has refused since. */
 
-import type { ProgramMemory } from '@keeper/sdk'
+import type { FedConfigs, ProgramMemory } from '@keeper/sdk'
 import { reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
 import { type FileSet, hashesOf, hashOf, hasTexts, revisionOf } from './file-set.js'
@@ -21,6 +21,9 @@ export type Failure = 'declined' | 'doubtful' | 'harmed'
  */
 export type Blame = 'firm' | 'declined' | 'tentative' | 'retried' | 'open'
 
+/** How a program has got a set. */
+export type Proof = 'start' | 'reload'
+
 export interface Refusal {
   /** The `source` of the set, or a hash of its texts if only its lists were new. */
   readonly key: string
@@ -30,12 +33,25 @@ export interface Refusal {
   readonly isSuperseded?: true
 }
 
+type StoredSet = Pick<FileSet, 'files' | 'source' | 'place'>
+
 /** Later releases read this, so its keys must not change. */
 interface Stored {
-  readonly proven?: Pick<FileSet, 'files' | 'source' | 'place'> | undefined
+  readonly proven?: StoredSet | undefined
+  /** The names of its configs are saved with `SPARE` in front. */
+  readonly spare?: StoredSet | undefined
+  readonly failedStarts?: number
   readonly refusals: readonly Refusal[]
   readonly isJob?: boolean
 }
+
+const SPARE = 'spare:'
+
+const storedOf = (set: FileSet | undefined): StoredSet | undefined =>
+  set && { files: set.files, source: set.source, place: set.place }
+
+const setOf = (stored: StoredSet | undefined, configs: [string, FedConfigs[string]][]): FileSet | undefined =>
+  stored && { ...stored, hashes: hashesOf(stored.files), configs: Object.fromEntries(configs) }
 
 const textsKeyOf = ({ hashes }: FileSet): string => hashOf(JSON.stringify(hashes))
 
@@ -64,6 +80,13 @@ export class ProvenFiles {
   readonly #isJobByRole: boolean
   readonly #tell: (line: string) => void
   #set: FileSet | undefined
+  /**
+   * The set of the last start, if a reload has proven other configs since. A reload may skip what only a start reads.
+   * For its turn it changes places with the proven set.
+   */
+  #spare: FileSet | undefined
+  /** The starts in a row that have failed with either of the two. */
+  #failedStarts = 0
   #refusals: readonly Refusal[] = []
   #isJob = false
   #saved: Promise<void> = Promise.resolve()
@@ -103,10 +126,15 @@ export class ProvenFiles {
   }
 
   /** The program has run with `set`. */
-  prove(set: FileSet): void {
+  prove(set: FileSet, by: Proof): void {
     this.forgive(set)
-    if (hasTexts(this.#set?.hashes, set) && this.#set?.source === set.source) return
+    const started = this.#isTurnOfSpare ? this.#set : (this.#spare ?? this.#set)
+    const spare = by === 'reload' && started?.source !== set.source ? started : undefined
+    const isKnown = hasTexts(this.#set?.hashes, set) && this.#set?.source === set.source
+    if (isKnown && spare === this.#spare && this.#failedStarts === 0) return
     this.#set = set
+    this.#spare = spare
+    this.#failedStarts = 0
     this.#isJob = false
     this.#save()
   }
@@ -115,6 +143,8 @@ export class ProvenFiles {
     if (this.#isJob) return
     this.#isJob = true
     this.#set = undefined
+    this.#spare = undefined
+    this.#failedStarts = 0
     this.#keep([])
   }
 
@@ -128,7 +158,7 @@ export class ProvenFiles {
   /** `isListUpdate`: the program has taken the same configs with other lists. */
   refuse(set: FileSet, failure: Failure, reason: string, isListUpdate: boolean): void {
     if (hasTexts(this.#set?.hashes, set)) {
-      if (failure === 'harmed') this.reopen()
+      if (failure === 'harmed') this.#provenFailed(reason)
       return
     }
     const before = this.refusalOf(set)
@@ -139,6 +169,30 @@ export class ProvenFiles {
     const refusal = { key, blame: blameFor(failure, before?.blame, isList), reason }
     const room = limits.refusedSetsMax - 1
     this.#keep(isList ? [...others.slice(0, room), refusal] : [refusal, ...others.slice(0, room)])
+  }
+
+  get #isTurnOfSpare(): boolean {
+    return this.#failedStarts % limits.startsPerSpareTurn === limits.startsBeforeSpare
+  }
+
+  #provenFailed(reason: string): void {
+    const [failed, spare] = [this.#set, this.#spare]
+    const wasTurnOfSpare = this.#isTurnOfSpare
+    if (failed && spare) this.#failedStarts++
+    if (!failed || !spare || !(wasTurnOfSpare || this.#isTurnOfSpare)) this.reopen()
+    else if (wasTurnOfSpare) {
+      this.#set = spare
+      this.#spare = failed
+      this.forgive(spare)
+      this.reopen()
+    } else {
+      // Without its source, the set is first rendered anew, with today's lists.
+      this.#set = { ...spare, source: '' }
+      this.#spare = failed
+      // A program that comes up then gets the failed set by a reload.
+      this.refuse(failed, 'doubtful', reason, false)
+    }
+    if (spare) this.#save()
   }
 
   retry(set: FileSet): void {
@@ -167,18 +221,33 @@ export class ProvenFiles {
   async #load(): Promise<void> {
     const found = await this.#memory?.load()
     if (!found) return
-    const { proven, refusals, isJob = false } = JSON.parse(found.text) as Stored
-    this.#set = proven && { ...proven, hashes: hashesOf(proven.files), configs: found.configs }
+    const { proven, spare, failedStarts = 0, refusals, isJob = false } = JSON.parse(found.text) as Stored
+    const configs = Object.entries(found.configs)
+    this.#set = setOf(
+      proven,
+      configs.filter(([name]) => !name.startsWith(SPARE)),
+    )
+    this.#spare = setOf(
+      spare,
+      configs.flatMap(([name, one]) => (name.startsWith(SPARE) ? [[name.slice(SPARE.length), one]] : [])),
+    )
+    this.#failedStarts = failedStarts
     this.#refusals = refusals
     this.#isJob = isJob
   }
 
   #save(): void {
-    const set = this.#set
-    const proven = set && { files: set.files, source: set.source, place: set.place }
-    const text = JSON.stringify({ proven, refusals: this.#refusals, isJob: this.#isJob } satisfies Stored)
+    const text = JSON.stringify({
+      proven: storedOf(this.#set),
+      spare: storedOf(this.#spare),
+      failedStarts: this.#failedStarts,
+      refusals: this.#refusals,
+      isJob: this.#isJob,
+    } satisfies Stored)
+    const spare = Object.entries(this.#spare?.configs ?? {}).map(([name, one]) => [SPARE + name, one])
+    const configs = { ...this.#set?.configs, ...Object.fromEntries(spare) }
     this.#saved = this.#saved
-      .then(() => this.#memory?.save({ configs: set?.configs ?? {}, text }))
+      .then(() => this.#memory?.save({ configs, text }))
       .then(() => undefined, reasonOf)
       .then((fault) => {
         if (fault && fault !== this.#saveFault) this.#tell(`its proven files are not saved: ${fault}`)

@@ -37,6 +37,60 @@ test('an agent that is killed during a refused reload does not report it as sign
   expect(world.row).toMatchObject({ state: 'failed', runs: first })
 })
 
+describe('a set that a reload has proven, and that no start can use', () => {
+  async function reloaded() {
+    const { world, first } = await serving('signal')
+    world.publish('warm')
+    await pass(5)
+    const last = world.publish('warm')
+    await pass(5)
+    world.list(['b'])
+    await pass(5)
+    world.starts.length = 0
+    return { world, first, last }
+  }
+
+  test('gives way to that of the last start, with today’s list, and comes again by a reload', async () => {
+    const { world, first, last } = await reloaded()
+    for (const _time of [1, 2]) {
+      world.restart()
+      await pass(60)
+      expect(world.starts.splice(0)).toEqual([`${last} b`, `${last} b`, `${first} b`])
+      expect([world.program.runs, world.row.state]).toEqual([`${last} b`, 'applied'])
+    }
+  })
+
+  test('does so after a reboot without keepers', async () => {
+    const { world, last } = await reloaded()
+    world.killAgent()
+    world.killProgram()
+    world.disk.clear()
+    world.areKeepersUp = false
+    world.startAgent()
+    await pass(60)
+    expect([world.serves, world.faults]).toEqual([last, []])
+  })
+
+  test('does so beside a refused change', async () => {
+    const { world, first } = await reloaded()
+    world.publish('declined')
+    await pass(30)
+    world.killProgram()
+    await pass(90)
+    expect([world.serves, world.row]).toMatchObject([first, { state: 'failed', runs: first }])
+  })
+
+  test.each([2, 3, 4, 5, 6, 30])('serves after an outage of %i s has failed all starts', async (seconds) => {
+    const { world, last } = await reloaded()
+    world.isUnusable = () => true
+    world.restart()
+    await pass(seconds)
+    world.isUnusable = () => false
+    await pass(60)
+    expect([world.program.runs, world.row.state]).toEqual([`${last} b`, 'applied'])
+  })
+})
+
 describe.each(['signal', 'restart'])('with onChange: %s', (onChange) => {
   test.each(['declined', 'deadly'])('no start uses a set that was %s, with or without keepers', async (kind) => {
     const { world, first } = await serving(onChange)

@@ -8,8 +8,8 @@ import { ConfigSet } from '../../../sdk/src/core/config-set.js'
 import { hashOf } from '../../../sdk/src/core/values.js'
 import { silentLogger } from '../../../sdk/src/logger.js'
 
-/** A start fails with `declined` and `deadly`. A reload keeps the old files with `declined`, and dies of `deadly`. */
-export const kinds = ['good', 'declined', 'deadly'] as const
+/** Only `good` can start. A reload also takes `warm`, keeps the old files with `declined`, and dies of `deadly`. */
+export const kinds = ['good', 'warm', 'declined', 'deadly'] as const
 /** An instance whose line makes a file `declined`. */
 export const BAD_INSTANCE = 'unresolved'
 const FILES = ['main', 'included']
@@ -51,8 +51,9 @@ class Program {
   signal() {
     this.reload = this.#read().then((text) => {
       if (kindOf(text) === 'deadly') this.die('exit code 3')
-      if (kindOf(text) === 'good') this.runs = text
-      return kindOf(text) === 'good'
+      const isTaken = ['good', 'warm'].includes(kindOf(text))
+      if (isTaken) this.runs = text
+      return isTaken
     })
   }
 
