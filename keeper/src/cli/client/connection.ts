@@ -40,7 +40,10 @@ export const connectionOf = (options: ConnectionOptions, token: string | undefin
 /** Returns the TLS settings from the global options, or undefined for a connection without TLS. */
 export function tlsFiles({ cacert, cert, key, tls, tlsServerName }: ConnectionOptions): TlsFiles | undefined {
   if ((cert === undefined) !== (key === undefined))
-    throw new KeeperError('E_INVALID_ARGUMENT', '--cert and --key go together')
+    throw new KeeperError(
+      'E_INVALID_ARGUMENT',
+      '--cert and --key go together. For a command with a --key of its own, set KEEPER_KEY',
+    )
   if (cacert === undefined && cert === undefined && tlsServerName === undefined && !tls) return undefined
   return {
     ...(tlsServerName === undefined ? {} : { serverName: tlsServerName }),
