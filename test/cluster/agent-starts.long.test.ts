@@ -1,5 +1,6 @@
 /** A service with the SDK comes up again under its agent, whatever part of its start a value breaks. */
 
+import { execFileSync } from 'node:child_process'
 import { describe, test } from 'vitest'
 import { writeTree } from '../harness/tree.js'
 import { scene } from './files-scene.js'
@@ -108,10 +109,9 @@ describe.concurrent('a service with the SDK', () => {
 
 describe.concurrent('a drain after a secret was replaced by one that no start has tried', () => {
   const reader = `const { text } = JSON.parse(require('fs').readFileSync('app.json', 'utf8'))
+    console.log('logs in with', text)
     if (text.startsWith('throws')) process.exit(1)
     require('http').createServer((_, answer) => answer.end(text)).listen(process.env.KEEPER_PORT_HTTP, '127.0.0.1')`
-
-  const isKept = ({ up, reason }) => up && reason.includes('cannot leave h1: its role has refused')
 
   async function replaced(expect, way, text) {
     const given = await scene(expect)
@@ -126,7 +126,7 @@ describe.concurrent('a drain after a secret was replaced by one that no start ha
     const deploy =
       way === 'the SDK'
         ? { command: ['node', 'service.mjs', '0'], ports: base.ports }
-        : { ...base, command: ['node', 'reader.cjs'] }
+        : { ...base, command: ['node', 'reader.cjs'], place: { hostLost: '1s' } }
     expect(await change({ text: '${secret:shop/password}' }, { deploy })).toMatchObject({ code: 0 })
     await eventually(answer).toBe('former')
     await site.startAgent('h2')
@@ -139,35 +139,47 @@ describe.concurrent('a drain after a secret was replaced by one that no start ha
     ['the SDK', 'throws'],
     ['the SDK', 'fails'],
     ['a file', 'throws'],
-  ])('leaves a program with %s in service if it %s', async ([way, text], { expect }) => {
-    const { site, put, eventually, answer } = await replaced(expect, way, text)
+  ])('moves a program with %s with its former secret if it %s', async ([way, text], { expect }) => {
+    const { site, put, eventually, answer, ledger } = await replaced(expect, way, text)
     await site.keeper('host', 'drain', 'h1', '--no-wait')
-    await site.until('shop/app', isKept)
-    expect(await answer()).toBe('former')
-    await put('second')
     await site.until('shop/app', ({ up, host }) => up && host === 'h2')
+    await eventually(answer).toBe('former')
+    await eventually(ledger).toContain('failed')
+    await put('second')
+    await site.keeper('restart', 'app-0')
     await eventually(answer).toBe('second')
   })
 
-  test('leaves it in service if the next secret is wrong too', async ({ expect }) => {
-    const { site, put, answer } = await replaced(expect, 'a file', 'throws')
-    await site.keeper('host', 'drain', 'h1', '--no-wait')
-    const [first] = await site.until('shop/app', isKept)
-    await put('throws again')
-    await site.until('shop/app', (one) => isKept(one) && one.pid !== first.pid)
-    expect(await answer()).toBe('former')
+  test('keeps that secret through a push and a lost host, and masks it on the next one', async ({ expect }) => {
+    const { site, change, crash, eventually, answer, ledger, loseHost } = await replaced(expect, 'a file', 'throws')
+    await crash()
+    await eventually(ledger).toContain('failed')
+    await eventually(answer).toBe('former')
+    await change({ text: '${secret:shop/password}', more: 1 })
+    await loseHost('h1')
+    await site.until('shop/app', ({ up, host }) => up && host === 'h2')
+    await eventually(answer).toBe('former')
+    const logs = () => execFileSync('grep', ['-rah', 'logs in with', `${site.folder}/h2`], { encoding: 'utf8' })
+    await eventually(logs).not.toMatch(/former|throws/)
   })
 
-  test('restarts it for no further push, but at `keeper restart`', async ({ expect }) => {
-    const { site, change, answer } = await replaced(expect, 'the SDK', 'throws')
+  test('leaves a program whose secret was withdrawn in service, and restarts it for no further push', async ({
+    expect,
+  }) => {
+    const { site, change, answer } = await replaced(expect, 'the SDK', 'second')
+    const isKept =
+      (why) =>
+      ({ up, reason }) =>
+        up && reason.includes(`cannot leave h1: ${why}`)
+    await change({ text: 'throws' })
     await site.keeper('host', 'drain', 'h1', '--no-wait')
-    const [first] = await site.until('shop/app', isKept)
-    expect(await change({ text: '${secret:shop/password}', more: 1 })).toMatchObject({ code: 0 })
-    await site.until('shop/app', ({ reason }) => reason.includes('has needed a former secret of shop/app'))
-    expect(await site.until('shop/app')).toMatchObject([{ host: 'h1', pid: first.pid }])
-    await site.keeper('restart', 'app-0')
-    await site.until('shop/app', (one) => isKept(one) && one.pid !== first.pid)
+    const [first] = await site.until('shop/app', isKept('its role has refused'))
+    expect(await change({ text: 'mended' })).toMatchObject({ code: 0 })
+    expect(await site.until('shop/app', isKept('its last start has needed'))).toMatchObject([{ pid: first.pid }])
     expect(await answer()).toBe('former')
+    await site.keeper('restart', 'app-0')
+    await site.until('shop/app', ({ up, host }) => up && host === 'h2')
+    expect(await answer()).toBe('mended')
   })
 
   test('ends with 0 if the program starts with it', async ({ expect }) => {

@@ -123,6 +123,7 @@ export class Draft {
       claimedWallMs: undefined,
       isRestartHeld: undefined,
       isTestStart: undefined,
+      isAdopted: undefined,
       wasCrashing: health?.cause === 'crashing' || undefined,
       // A restart for ill health must not make the victim of a change look as if it had been sick before.
       // Nor does the loss of its host cure a process.

@@ -131,18 +131,19 @@ export class Moves {
     // A process with data stays for that reason, or follows its data.
     if (this.#isOutOfService(instance) || this.pinOf(instance) !== undefined) return this.elsewhere(instance, among)
     const name = instanceOf(instance.path)
+    const stop = `After keeper stop ${name} it moves, and cannot start until then`
     const risks = startRisksOf(this.#fleet, instance)
     const failed = risks.length === 0 ? failedTestOf(this.#fleet, instance) : []
     if (failed.length > 0) {
-      const advice = `mend the secret, or keeper restart ${name} to try again, or keeper stop ${name}`
-      return { host: '', why: `its last start has needed a former secret of ${briefList(failed)}: ${advice}` }
+      const why = `its last start has needed a value of ${briefList(failed)} that no other host can get`
+      return { host: '', why: `${why}: mend that config, and keeper restart ${name}. ${stop}` }
     }
     const isSafe = (host: string): boolean => among(host) && risks.every((risk) => risk.isCoveredOn(host))
     const { candidates } = this.#spread
     if (risks.length === 0 || candidates.length === 0 || candidates.some(([host]) => isSafe(host)))
       return this.elsewhere(instance, isSafe)
     const configs = briefList([...new Set(risks.map(({ config }) => config))])
-    const advice = `mend or undo that change, or keeper stop ${name} until then`
+    const advice = `mend or undo that change. ${stop}`
     return { host: '', why: `its role has refused ${configs}, and no other host can get what it runs: ${advice}` }
   }
 

@@ -22,7 +22,7 @@ import { labelsOn } from './masking.js'
 import { preflightsOf } from './preflights.js'
 import { adopt, adoptRuns, confirm, unclaimed } from './restore.js'
 import { fits, type Role, readDeployedRoles } from './roles.js'
-import type { Agent, DeployOptions, ProcessSecrets } from './types.js'
+import type { Agent, DeployOptions } from './types.js'
 
 const watched = [
   'placement',
@@ -35,14 +35,17 @@ const watched = [
   'trial',
   'pin',
   'secret',
+  'refused',
 ] as const
+
+type Orderer = Actor & Pick<DeployOptions, 'masks' | 'startValues'>
 
 const namesSecrets = ({ kind, kv }: RecordChange): boolean =>
   kind === 'secret' || (kind === 'config' && kv !== undefined && Buffer.from(kv.value).includes('"secrets"'))
 
 /** Sends orders until the stream ends. Only an instance's newest order counts, so a slow agent needs no queue. */
 export async function sendOrders(
-  actor: Actor & Pick<DeployOptions, 'masks'>,
+  actor: Orderer,
   claimant: Agent,
   { follows, features, runs }: Following,
   stream: CallStream<'agent.follow'>,
@@ -53,7 +56,7 @@ export async function sendOrders(
   // A member that lags behind must not take an agent back to older orders.
   await actor.member.linearizableRead({ signal })
   const knowsData = features.includes('data')
-  const masks = features.includes('secrets') ? actor.masks : undefined
+  const masksLogs = features.includes('secrets')
   // The agent may have been downgraded, so delete the capabilities (`ability`) that a newer version reported.
   if (!knowsData && hasRecord(store, 'ability', host))
     await transact(actor, bySystem, (tx) => tx.set('ability', host, undefined))
@@ -64,7 +67,7 @@ export async function sendOrders(
   let paths: Set<string> | undefined
   const concerns = (change: RecordChange): boolean => {
     const { kind, path, kv } = change
-    if (path === ACCESS_CONFIG || namesSecrets(change)) return true
+    if (path === ACCESS_CONFIG || kind === 'refused' || namesSecrets(change)) return true
     // A `trial` record requests a preflight check of a program from a host's agent.
     if (kind === 'trial') return hostOfPreflight(path) === host
     const wasHere = paths?.has(path)
@@ -88,7 +91,7 @@ export async function sendOrders(
     // Poll, because no watched record changes when the last keeper is upgraded.
     if (store.clusterVersion() < sinceVersion.placing && unconfirmed.length === 0) againIn(limits.agentAnswerMs)
     const own = [...paths].filter((path) => claimant.mayRun(roleOf(path)))
-    const secrets = masks ? own.flatMap((path) => secretsFor(store, masks, host, path)) : []
+    const secrets = masksLogs ? own.flatMap((path) => secretsFor(actor, host, path)) : []
     const all = [...secrets, ...messagesFor(store, claimant, own, new Set(unconfirmed))]
     const messages = new Map((knowsData ? all : all.map(withoutData)).map((one) => [JSON.stringify(one), one]))
     for (const [text, message] of messages) if (!sent.has(text) && !stream.send(message)) await stream.writable()
@@ -97,10 +100,11 @@ export async function sendOrders(
 }
 
 /** Returns the secrets to mask in an instance's log, but only if the agent could read them with its credential. */
-function secretsFor(store: StoreReader, masks: ProcessSecrets, host: string, path: string): Message[] {
+function secretsFor({ member: { store }, masks, startValues }: Orderer, host: string, path: string): Message[] {
   const placement = readRecord(store, namespace, 'placement', path)?.record
+  const labels = labelsOn(store, host, path)
   // The process may still print a value that was replaced while it ran.
-  const values = masks.present(namespace, labelsOn(store, host, path), placement?.wallMs)
+  const values = [...startValues.formerSecretsOf(path, labels), ...masks.present(namespace, labels, placement?.wallMs)]
   // A `stray` placement is known only from the agent's own claim after a restore, so it gets no secrets.
   if (values.length === 0 || placement?.stray) return []
   return [{ secrets: { path, values } }]

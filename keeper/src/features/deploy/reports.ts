@@ -8,7 +8,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { heldSlotOf, instanceOf, readProcess, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
-import { lastUpOf, type PlacementRecord, type RunRecord } from '../../model/records/deploy.js'
+import { lastKnownStart, lastUpOf, type PlacementRecord, type RunRecord } from '../../model/records/deploy.js'
 import { unknownConfigs } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { isFromSnapshot } from '../../model/restored.js'
@@ -116,7 +116,7 @@ function lastUpOfProgram(
   run: RunRecord | undefined,
 ): number | undefined {
   if (!before || programOf(next?.program) !== programOf(before.program)) return undefined
-  return (run?.generation === before.generation ? lastUpOf(run) : undefined) ?? before.lastUpAtMs
+  return lastKnownStart(before, run?.generation === before.generation ? run : undefined)
 }
 
 function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): void {

@@ -42,6 +42,8 @@ describe('a drained process whose role has refused a config', () => {
     ['stays between the exits of its fallback', {}, undefined, crashingFor(2_000)],
     ['leaves if it keeps crashing', {}, 'h2', crashingFor(MINUTE)],
     ['leaves if the keepers hand its value over', handed, 'h2'],
+    ['stays if no start has shown that a former secret still works', { ...handed, hasFormerSecrets: true }, undefined],
+    ['leaves if its start has', { ...handed, hasFormerSecrets: true }, 'h2', started(0)],
     ['goes to the host whose overlays fit', { hasLastRunFor: ({ zone }) => zone === 'b' }, 'h1'],
     ['stays if its SDK would not take the value', { ...handed, takesLastRun: false }, undefined],
     ['stays if no agent would take it', { ...handed, reader: 'agent' }, undefined],
@@ -55,7 +57,7 @@ describe('a drained process whose role has refused a config', () => {
     const refusedValuesOf = () => [
       { ...refused, sinceWallMs: 1, isFor: () => true, hasLastRunFor: () => false, ...value },
     ]
-    fleet.startValues = { refusedValuesOf }
+    fleet.startValues = { refusedValuesOf, untriedValuesOf: () => [] }
     for (const name of names) name.live = live
     change(all)
     hosts.get('h0').drained = {}
@@ -118,20 +120,49 @@ describe('a drained process with a value that only its own host could go back fr
 
   test.each([
     ['`keeper restart`', ({ names }) => (names[0].placement.restart = 'by li')],
-    ['another secret', ({ value }) => (value.neededFormerSecrets = false)],
-  ])('waits after a test start that has needed a former secret, until %s', (_, change) => {
+    ['another secret', ({ value }) => (value.isLostFallback = false)],
+  ])('waits after a test start that has needed a lost value, until %s', (_, change) => {
     const all = drained()
     const { fleet, names, value, step, comeUp } = all
     step()
     comeUp(names[0])
     for (const sinceWallMs of [fleet.nowMs + 1, Number.POSITIVE_INFINITY, fleet.nowMs + 2]) {
       fleet.nowMs += 10 * MINUTE
-      Object.assign(value, { sinceWallMs, isLost: true, neededFormerSecrets: true })
+      Object.assign(value, { sinceWallMs, isLost: true, isLostFallback: true })
       expect(step()).toEqual([])
     }
     change(all)
     expect(step()).toEqual([0])
     expect(names[0].placement).toMatchObject({ host: 'h0', isTestStart: true, restart: undefined })
+  })
+
+  test('has that time again after a later crash', () => {
+    const { fleet, names, value, step, comeUp } = drained()
+    step()
+    comeUp(names[0])
+    Object.assign(value, { sinceWallMs: fleet.nowMs + 1, isLost: true, isLostFallback: true })
+    fleet.nowMs += 60 * MINUTE
+    const { sinceWallMs: lastUpAtMs } = names[0].run
+    Object.assign(names[0].run, { state: 'backoff', restarts: 1, sinceWallMs: fleet.nowMs, lastUpAtMs })
+    value.isLostFallback = false
+    expect(step()).toEqual([])
+  })
+
+  test('restarts there if it has just crashed', () => {
+    const { fleet, names, step } = drained()
+    Object.assign(names[0].run, { state: 'backoff', restarts: 1, sinceWallMs: fleet.nowMs, lastUpAtMs: 1 })
+    Object.assign(names[0], { live: undefined, ended: live })
+    expect([step(), names[0].placement.isTestStart]).toEqual([[0], true])
+  })
+
+  test('counts only the start that the snapshot knows after a restore', () => {
+    const { fleet, names, value, step } = drained()
+    fleet.startValues.untriedValuesOf = (_, upAtMs) => (upAtMs < value.sinceWallMs ? [value] : [])
+    for (const name of names) {
+      name.run.sinceWallMs = 2 * MINUTE
+      Object.assign(name.placement, { isAdopted: true, lastUpAtMs: 1 })
+    }
+    expect([step(), names[0].placement.isTestStart]).toEqual([[0], true])
   })
 
   test('has time for the exits of its fallback, and leaves if it never comes up', () => {

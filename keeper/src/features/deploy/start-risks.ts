@@ -2,6 +2,7 @@
 
 import { limits } from '../../base/limits.js'
 import { currentRun, instanceOf, restartReasonOf, roleOf } from '../../model/process.js'
+import { lastKnownStart } from '../../model/records/deploy.js'
 import { labelsOf, type ProcessIdentity } from '../../model/records/process.js'
 import { programOf } from '../../model/role.js'
 import { type DeployedInstance, type Fleet, healthIn, type Placed } from './fleet.js'
@@ -31,34 +32,39 @@ export function startRisksOf(fleet: Fleet, instance: DeployedInstance): StartRis
   return unproven.map((value) => ({
     config: value.config,
     isCoveredOn: (host) =>
-      isSameVersion && takesLastRun(fleet, value, host) && value.hasLastRunFor(labelsAfterMove(fleet, identity, host)),
+      isSameVersion &&
+      // A former secret may have been revoked, and only a start since its replacement says that it works.
+      (!value.hasFormerSecrets || (lastStartOf(instance) ?? 0) > value.sinceWallMs) &&
+      takesLastRun(fleet, value, host) &&
+      value.hasLastRunFor(labelsAfterMove(fleet, identity, host)),
   }))
 }
 
-/** The values of a running process that no start has tried, and from which no other host could go back. */
+/** The values of an instance that no start has tried, and from which no other host could go back. */
 export interface Untried {
   readonly configs: readonly string[]
   /** Another process that has just come up with them. */
   readonly triedBy: DeployedInstance | undefined
   /** As in `UntriedValue`, for all values that call for a test start. */
-  readonly neededFormerSecrets: boolean
+  readonly isLostFallback: boolean
 }
 
 export function untriedOf(fleet: Fleet, instance: DeployedInstance): Untried | undefined {
   const { startValues, abilities } = fleet
-  const { path, live, placement } = instance
-  const upAtMs = upSinceOf(instance)
-  if (!startValues || !live || !placement || placement.job || upAtMs === undefined) return undefined
+  const { path, placement } = instance
+  const identity = (instance.live ?? instance.ended)?.identity
+  const upAtMs = lastStartOf(instance)
+  if (!startValues || !identity || !placement || placement.job || upAtMs === undefined) return undefined
   // An older agent, or another program, has no values of the last start on this host either.
-  if (!abilities?.get(placement.host)?.features.includes('last-run') || !keepsVersion(fleet, instance, live.identity))
+  if (!abilities?.get(placement.host)?.features.includes('last-run') || !keepsVersion(fleet, instance, identity))
     return undefined
-  const untried = startValues.untriedValuesOf(live.identity, upAtMs)
+  const untried = startValues.untriedValuesOf(identity, upAtMs)
   // Frequent pushes or a running rollout must not repeat a test start for ever.
-  const isNews = ({ isLost, sinceWallMs, neededFormerSecrets }: UntriedValue): boolean =>
-    !placement.isTestStart || neededFormerSecrets || (isLost && Number.isFinite(sinceWallMs))
+  const isNews = ({ isLost, sinceWallMs, isLostFallback }: UntriedValue): boolean =>
+    !placement.isTestStart || isLostFallback || (isLost && Number.isFinite(sinceWallMs))
   const news = untried.filter(isNews)
   if (news.length === 0) return undefined
-  const refused = startValues.refusedValuesOf(live.identity)
+  const refused = startValues.refusedValuesOf(identity)
   const witnesses = (fleet.instances.get(roleOf(path)) ?? []).filter(
     (one) =>
       untried.every((value) => servesSinceItsStart(fleet, one, value)) &&
@@ -66,17 +72,20 @@ export function untriedOf(fleet: Fleet, instance: DeployedInstance): Untried | u
       refused.every(({ appliedBy }) => appliedBy.includes(one.path)),
   )
   if (witnesses.some((one) => isSettled(fleet, one))) return undefined
-  const neededFormerSecrets = news.every((one) => one.neededFormerSecrets)
-  return { configs: untried.map(({ config }) => config), triedBy: witnesses[0], neededFormerSecrets }
+  const isLostFallback = news.every((one) => one.isLostFallback)
+  return { configs: untried.map(({ config }) => config), triedBy: witnesses[0], isLostFallback }
 }
 
-/** The configs with whose secrets a test start has failed. A push ends their refusal, but is no reason for another test. */
+/** The configs with which a test start has failed. A push ends their refusal, but is no reason for another test. */
 export function failedTestOf(fleet: Fleet, instance: Placed): readonly string[] {
   const { isTestStart, restart } = instance.placement
   if (!isTestStart || restart !== undefined || restartReasonOf(instance) !== undefined) return []
   const untried = untriedOf(fleet, instance)
-  return untried?.neededFormerSecrets && !untried.triedBy ? untried.configs : []
+  return untried?.isLostFallback && !untried.triedBy ? untried.configs : []
 }
+
+const lastStartOf = (instance: DeployedInstance): number | undefined =>
+  instance.placement && lastKnownStart(instance.placement, currentRun(instance))
 
 function upSinceOf(instance: DeployedInstance): number | undefined {
   const run = currentRun(instance)
@@ -92,6 +101,7 @@ const hasStartedSince = (instance: DeployedInstance, { sinceWallMs }: ValueOfSta
 
 const servesSinceItsStart = (fleet: Fleet, one: DeployedInstance, value: ValueOfStart): boolean =>
   hasStartedSince(one, value) &&
+  !one.placement?.isAdopted &&
   one.live !== undefined &&
   value.isFor(labelsOf(one.live.identity)) &&
   one.life?.state !== 'standby' &&

@@ -17,27 +17,36 @@ import { isSettled, untriedOf } from './start-risks.js'
  * and so outlasts a test start.
  */
 export function moveOnceTried(draft: Draft, instance: Placed, move: Move, restart?: string): void {
-  const { isTestStart, wallMs } = instance.placement
   const patienceMs = limits.testStartTries * draft.role.startMs + limits.testStartSettleMs
-  const isInTime = isTestStart && draft.fleet.nowMs - wallMs <= patienceMs
+  const isInTime = instance.placement.isTestStart && draft.fleet.nowMs - startingSinceOf(draft, instance) <= patienceMs
   if (instance.stopped) draft.move(instance, move)
   else if (isInTime && !isSettled(draft.fleet, instance))
     draft.wait(instance, `it leaves ${instance.placement.host} once it has stayed up with its newest values`)
   else draft.move(instance, move, () => beforeMove(draft, instance, move, restart))
 }
 
+/** A process that crashes after its test start gets the time of a start again. */
+function startingSinceOf({ healths }: Draft, instance: Placed): number {
+  const health = healths.get(instance)
+  const sinceMs = health?.state === 'unhealthy' ? health.sinceMs : currentRun(instance)?.sinceWallMs
+  return Math.max(instance.placement.wallMs, sinceMs ?? 0)
+}
+
 function beforeMove(draft: Draft, instance: Placed, move: Move, restart?: string): PlacementRecord | Wait | undefined {
   const run = currentRun(instance)
   const health = draft.healths.get(instance)
+  const isUp = run?.state === 'running'
   // The host may be what makes it sick, and a restart there would prove nothing.
-  if (run?.state !== 'running' || (health?.state === 'unhealthy' && health.cause !== 'crashing')) return undefined
+  if (health?.state === 'unhealthy' && !(isUp && health.cause === 'crashing')) return undefined
+  const isComingBack = run !== undefined && run.restarts > 0 && !instance.placement.isTestStart
+  if (!isUp && !isComingBack) return undefined
   const testStart = (why: string): PlacementRecord => ({
     ...draft.nextGeneration(instance, `${move.why}: it first restarts here, as ${why}`),
     restart,
     isTestStart: true,
   })
   // An SDK that has come up with earlier values, and doubts the cause, asks for a restart and refuses nothing yet.
-  if (run.restarts > 0 && instance.live && restartReasonOf(instance) !== undefined)
+  if (isUp && run.restarts > 0 && instance.live && restartReasonOf(instance) !== undefined)
     return testStart('it has exited, and has yet to start with its newest values')
   const untried = untriedOf(draft.fleet, instance)
   if (!untried) return undefined

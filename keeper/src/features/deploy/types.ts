@@ -33,13 +33,15 @@ export interface RefusedValue extends ValueOfStart, Pick<RefusedRecord, 'takesLa
   readonly reader: ValueReader
   /** True if the keepers have a `ConfigChange.last_run` for a process of the same version with these labels. */
   hasLastRunFor(labels: Labels): boolean
+  /** That value has a secret that has been replaced. */
+  readonly hasFormerSecrets: boolean
 }
 
 export interface UntriedValue extends ValueOfStart {
   /** False if the keepers could send the value of the last start, but not the rest of its set. */
   readonly isLost: boolean
-  /** The last start has failed with today's secrets of this config, and has worked with former ones. */
-  readonly neededFormerSecrets: boolean
+  /** The last start has failed with the value that was published then, and has worked with the lost one. */
+  readonly isLostFallback: boolean
 }
 
 /** The published values that may keep a process from starting on another host. */
@@ -48,6 +50,8 @@ export interface StartValues {
   refusedValuesOf(identity: ProcessIdentity): readonly RefusedValue[]
   /** Those that it has got since it last came up. Empty if another host would get the values of that start. */
   untriedValuesOf(identity: ProcessIdentity, lastUpAtMs: number): readonly UntriedValue[]
+  /** The replaced secrets that an instance may get for its first start on a host. Its agent must mask them. */
+  formerSecretsOf(path: string, labels: Labels): readonly string[]
 }
 
 export interface DeployOptions {

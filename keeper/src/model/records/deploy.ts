@@ -72,6 +72,8 @@ export interface PlacementRecord {
   readonly failedOn?: { readonly hosts: readonly string[]; readonly wallMs: number } | undefined
   /** When this program last came up before this record. A step of the clock leaves it, as it does the history. */
   readonly lastUpAtMs?: number | undefined
+  /** Set if this generation was found after a restore. The keepers may have lost what its starts have refused. */
+  readonly isAdopted?: true | undefined
   /** Set if this generation tries the newest values before the instance leaves its host. */
   readonly isTestStart?: true | undefined
   /** Who requested a restart, and why. Set until that restart begins. */
@@ -116,6 +118,10 @@ export interface RunRecord extends Omit<Report, 'path' | 'ended'> {
 /** When a process of this report's generation last came up; undefined if none has. */
 export const lastUpOf = (run: RunRecord | undefined): number | undefined =>
   run?.state === 'running' ? run.sinceWallMs : run?.lastUpAtMs
+
+/** When a program last came up with values that the keepers know. `run` is of the placement's generation. */
+export const lastKnownStart = (placement: PlacementRecord, run: RunRecord | undefined): number | undefined =>
+  (placement.isAdopted ? undefined : lastUpOf(run)) ?? placement.lastUpAtMs
 
 /** `/default/fetched/<host>`: the artefacts that an agent has fetched ahead of rollouts. */
 export interface FetchedRecord {

@@ -6,6 +6,7 @@ import { systemRandom } from '../../../base/random.js'
 import { newSealingKey, readSealingKeys } from '../../../base/sealing.js'
 import { historyKey, historyRevisions } from '../../../model/history.js'
 import { readRecord, readRecords } from '../../../model/read.js'
+import { labelsOf } from '../../../model/records/process.js'
 import { isStillPublished } from '../../../model/refused.js'
 import { Controllers } from '../../../runtime/controller.js'
 import { bySystem, transact } from '../../../runtime/transact.js'
@@ -24,7 +25,7 @@ const one = (value, more = {}) => ({ 'push/room': { value, ...more } })
 const secret = '${secret:pw}'
 
 /** `room-0` has applied the configs `good`. */
-async function running(good, clusterVersion: number = sinceVersion.refused) {
+async function running(good, clusterVersion: number = sinceVersion.refused, labels = {}) {
   const { hub, log, member, clock } = makeHubAndLog({ sealingKeys }, ['n1', 'n2'])
   for (const { store } of log.members) store.clusterVersion = () => clusterVersion
   onTestFinished(new Controllers({ member, clock, logger: silentLogger }).run(hub.configs.refusals))
@@ -52,7 +53,7 @@ async function running(good, clusterVersion: number = sinceVersion.refused) {
   }
   await put('first-password')
   await publish(good)
-  const first = await join('room-0')
+  const first = await join('room-0', { identity: room('room-0', labels) })
   await settle()
   first.ack(first.pushes[0])
   const reject = () => {
@@ -143,11 +144,18 @@ describe('a new process', () => {
     expect(await handed({ identity: await identityWith('room-9', { command: [command], count: 9 }) })).toEqual(values)
   })
 
-  test('gets no earlier value whose secret was replaced', async () => {
-    const { put, reject, handed } = await refusing(one(secret), one(`bad ${secret}`))
-    await put('second-password')
+  test('gets a former secret only while its role refuses the new one', async () => {
+    const { put, reject, handed, lastRuns } = await running(one(secret))
+    const seen = async () => [
+      await handed(),
+      lastRuns.formerSecretsOf('push/room/room-9', { role: 'room', cluster: 'push' }),
+    ]
+    await put('wrong')
+    expect(await seen()).toEqual([[], []])
     await reject()
-    expect(await handed()).toEqual([])
+    expect(await seen()).toEqual([['first-password'], ['first-password']])
+    await put('third')
+    expect(await seen()).toEqual([[], []])
   })
 })
 
@@ -220,7 +228,6 @@ describe('the values that only a start where it is can try', () => {
     ['the history has the last start', ({ publish }) => publish(one(`2 ${secret}`)), []],
     ['a config is new', ({ publish }) => publish({ 'push/room/new': { value: secret } }), []],
     ['a secret is replaced', ({ put }) => put('second-password'), ['push/room']],
-    ['the role has refused that secret', ({ put, reject }) => put('wrong').then(reject), ['push/room']],
     ['a secret is taken out', ({ publish }) => publish(one(2)), ['push/room']],
     ['the history is trimmed', (all) => all.publish(one(`2 ${secret}`)).then(() => trim(all)), ['push/room']],
     [
@@ -248,33 +255,73 @@ describe('the values that only a start where it is can try', () => {
   })
 })
 
-describe('a start that has refused a secret', () => {
-  const failed = [{ config: 'push/room', isLost: true, neededFormerSecrets: true }]
+describe('after a start that has refused a value', () => {
   const second = one(`2 ${secret}`)
+  const path = 'push/room/room-9'
+  const deployed = { deployed: '1' }
+  const wrong = ({ put }) => put('wrong')
 
-  test.each([
-    ['a push', async () => {}, ({ publish }) => publish(second), failed],
-    ['an undo of its value', ({ publish }) => publish(second), ({ publish }) => publish(one(secret)), failed],
-    ['another secret', async () => {}, ({ put }) => put('third'), [{ isLost: true, neededFormerSecrets: false }]],
-  ])('has not tried the value after %s', async (_, before, after, untried) => {
-    const scene = await running(one(secret))
-    await before(scene)
-    await scene.put('wrong')
+  async function started(change, good = one(secret)) {
+    const scene = await running(good, undefined, deployed)
+    await change(scene)
     await scene.reject()
     const lastUpAtMs = scene.clock.wall()
-    await scene.write(() => {})
-    await after(scene)
-    expect(scene.lastRuns.untriedValuesOf(room('room-0'), lastUpAtMs)).toMatchObject(untried)
+    await scene.write((tx) => tx.set('placement', path, { v: 1, host: 'h2', lastUpAtMs }))
+    const untried = () => scene.lastRuns.untriedValuesOf(room('room-9', deployed), lastUpAtMs)
+    return { ...scene, untried, moved: () => scene.handed({ identity: room('room-9', deployed) }) }
+  }
+
+  test.each([
+    ['a push', wrong, second],
+    ['an undo of the value beside it', (all) => all.publish(second).then(() => wrong(all)), one(`3 ${secret}`)],
+  ])('the instance keeps its former secret through %s, and no other process gets it', async (_, change, next) => {
+    const { publish, untried, moved, handed, lastRuns } = await started(change)
+    await publish(next)
+    expect([untried(), await moved(), await handed({ identity: room('room-8', deployed) })]).toEqual([
+      [],
+      ['first-password'],
+      [],
+    ])
+    const masked = ['room-9', 'room-8'].map((name) =>
+      lastRuns.formerSecretsOf(`push/room/${name}`, labelsOf(room(name))),
+    )
+    expect(masked).toEqual([['first-password'], []])
   })
 
-  test('counts until a start with a later value', async () => {
-    const { put, reject, publish, write, clock, lastRuns } = await running(one(secret))
-    await put('wrong').then(reject)
+  test('it keeps that secret in all configs, if only one of them has changed', async () => {
+    const { publish, moved } = await started(wrong, { ...one(secret), 'push/room/other': { value: `other ${secret}` } })
     await publish(second)
+    expect((await moved()).sort()).toEqual(['first-password', 'other first-password'])
+  })
+
+  test('it keeps that secret if a push has come before it was up', async () => {
+    const { publish, write, clock, moved } = await started(wrong)
+    await publish(second)
+    await write((tx) => tx.set('placement', path, { v: 1, host: 'h2', lastUpAtMs: clock.wall() }))
+    expect(await moved()).toEqual(['first-password'])
+    await write((tx) => tx.set('placement', path, { v: 1, host: 'h2', lastUpAtMs: clock.wall() + limits.startLeadMs }))
+    expect(await moved()).toEqual([])
+  })
+
+  test('another secret needs a test start', async () => {
+    const { put, untried, moved } = await started(wrong)
+    await put('third')
+    expect([untried(), await moved()]).toMatchObject([[{ isLost: true, isLostFallback: false }], []])
+  })
+
+  test('a withdrawn secret stays on its host', async () => {
+    const { publish, untried, moved } = await started((all) => all.publish(one(2)))
+    await publish(one(3))
+    expect([untried(), await moved()]).toMatchObject([[{ isLost: true, isLostFallback: true }], []])
+  })
+
+  test('a start with a later value ends that', async () => {
+    const { publish, write, clock, lastRuns } = await started((all) => all.publish(one(2)))
+    await publish(one(3))
     const lastUpAtMs = clock.wall()
     await write(() => {})
-    await publish(one(`3 ${secret}`))
-    expect(lastRuns.untriedValuesOf(room('room-0'), lastUpAtMs)).toEqual([])
+    await publish(one(4))
+    expect(lastRuns.untriedValuesOf(room('room-9', deployed), lastUpAtMs)).toEqual([])
   })
 })
 

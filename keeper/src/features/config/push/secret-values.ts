@@ -7,7 +7,13 @@ import { decodeText, encodeText } from '../../../base/codec.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import type { Sealed, SealingKeys } from '../../../base/sealing.js'
 import { readRecord } from '../../../model/read.js'
-import { type SecretPlain, secretContext, secretPlaceholder } from '../../../model/records/secret.js'
+import {
+  type RetiredValue,
+  type SecretPlain,
+  type SecretRecord,
+  secretContext,
+  secretPlaceholder,
+} from '../../../model/records/secret.js'
 import type { StoreReader } from '../../../store/types.js'
 
 /** A value as a process gets it, or why there is none now. */
@@ -22,12 +28,18 @@ export interface Filled {
   readonly shortSecrets: readonly string[]
   /** The names of its secrets. */
   readonly names: readonly string[]
+  /** The texts of those that have been replaced since. */
+  readonly formerSecrets: readonly string[]
   readonly error?: KeeperError
 }
 
 interface Decrypted extends SecretPlain {
   readonly revision: number
+  readonly isFormer: boolean
 }
+
+/** Chooses a former value of a secret in place of the one that it has. Throws E_SECRET_UNKNOWN if that is gone. */
+type ChooseFormer = (name: string, live: SecretRecord) => RetiredValue | undefined
 
 type Json = null | boolean | number | bigint | string | Json[] | { [key: string]: Json }
 
@@ -47,17 +59,41 @@ export class SecretValues {
    * process. A secret that this rollout changes has its former value.
    */
   fill(namespace: string, blobHash: string, awaited?: string): Filled | undefined {
+    return this.#fill(namespace, blobHash, (name, { changeSet }) => {
+      if (awaited === undefined || changeSet !== awaited) return undefined
+      const former = this.#retired(namespace, name).find(({ endedBy }) => endedBy === awaited)
+      if (former?.revisions) return former
+      throw new KeeperError('E_SECRET_UNKNOWN', `the former value of the secret ${name} is gone`)
+    })
+  }
+
+  /** As `fill`, with the secrets of an earlier revision. In place of one that is gone, it has a later one. */
+  fillAsOf(namespace: string, blobHash: string, revision = Number.POSITIVE_INFINITY): Filled | undefined {
+    return this.#fill(namespace, blobHash, (name) => this.formerAt(namespace, name, revision))
+  }
+
+  /** The first value of a secret that was replaced after that revision. */
+  formerAt(namespace: string, name: string, revision: number): RetiredValue | undefined {
+    return this.#retired(namespace, name).find(({ revisions }) => revisions !== undefined && revisions[1] > revision)
+  }
+
+  #retired(namespace: string, name: string): readonly RetiredValue[] {
+    return readRecord(this.#store, namespace, 'retired', name)?.record.values ?? []
+  }
+
+  #fill(namespace: string, blobHash: string, chooseFormer: ChooseFormer): Filled | undefined {
     const blob = this.#store.blob(blobHash)
     if (!blob || !Buffer.from(blob.buffer, blob.byteOffset, blob.length).includes(mark)) return undefined
     const value: Json = parseExact(decodeText(blob))
     const names = [...namesIn(value)].sort()
     if (names.length === 0) return undefined
-    const nothing = { revision: 0, bytes: new Uint8Array(), hash: '', shortSecrets: [], names }
+    const nothing = { revision: 0, bytes: new Uint8Array(), hash: '', shortSecrets: [], names, formerSecrets: [] }
     try {
-      const secrets = new Map(names.map((name) => [name, this.#decrypt(namespace, name, awaited)]))
+      const secrets = new Map(names.map((name) => [name, this.#decrypt(namespace, name, chooseFormer)]))
       return {
         ...filled(value, secrets),
         names,
+        formerSecrets: [...secrets.values()].flatMap(({ isFormer, text }) => (isFormer ? text : [])),
         shortSecrets: shortSecretsOf([...secrets.values()].map(({ text }) => text)),
         revision: Math.max(...[...secrets.values()].map(({ revision }) => revision)),
       }
@@ -78,16 +114,12 @@ export class SecretValues {
   }
 
   /** Throws E_SECRET_UNKNOWN, and as `unseal`. */
-  #decrypt(namespace: string, name: string, awaited?: string): Decrypted {
+  #decrypt(namespace: string, name: string, chooseFormer?: ChooseFormer): Decrypted {
     const live = readRecord(this.#store, namespace, 'secret', name)
     if (!live) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
-    if (awaited === undefined || live.record.changeSet !== awaited)
-      return { ...this.unseal(namespace, name, live.record.sealed), revision: live.modRevision }
-    const former = readRecord(this.#store, namespace, 'retired', name)?.record.values.find(
-      ({ endedBy }) => endedBy === awaited,
-    )
-    if (!former?.revisions) throw new KeeperError('E_SECRET_UNKNOWN', `the former value of the secret ${name} is gone`)
-    return { ...this.unseal(namespace, name, former.sealed), revision: former.revisions[0] }
+    const former = chooseFormer?.(name, live.record)
+    const plain = this.unseal(namespace, name, (former ?? live.record).sealed)
+    return { ...plain, revision: former?.revisions?.[0] ?? live.modRevision, isFormer: former !== undefined }
   }
 }
 
