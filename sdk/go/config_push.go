@@ -303,8 +303,9 @@ func (c *configs) move(one *change) {
 
 // noteStartOnly updates restartFor for a value that is about to replace the current one.
 func (e *entry) noteStartOnly(next *change) {
+	e.restartFor = nil
 	isBehind, rules := next.needsRestart || e.isBehind, next.startOnly
-	if e.restartFor = nil; isBehind {
+	if isBehind {
 		rules = allKeys
 	}
 	if len(rules) == 0 {
