@@ -170,16 +170,18 @@ describe.concurrent('a program that runs with a replaced secret', () => {
     return { ...all, put }
   }
 
-  test('stays on a drained host, also through a crash, until the change is mended', async ({ expect }) => {
-    const { site, put, answer, crash, eventually } = await refusing(expect)
+  test.for([
+    ['the change is mended', ({ put }) => put('second-password'), 'second-password'],
+    ['a start has shown that this secret still works', ({ crash }) => crash(), 'first-password'],
+  ])('stays on a drained host until %s', async ([, release, password], { expect }) => {
+    const all = await refusing(expect)
+    const { site, answer, eventually } = all
     await site.keeper('host', 'drain', 'h1', '--no-wait')
     await site.until('shop/app', waits)
-    await crash()
-    await site.until('shop/app', waits)
     expect(await answer()).toBe('first-password')
-    await put('second-password')
+    await release(all)
     await site.until('shop/app', isUpOn('h2'))
-    await eventually(answer).toBe('second-password')
+    await eventually(answer).toBe(password)
   })
 
   test('stays while another has only a written file, and leaves when that one has run it', async ({ expect }) => {
