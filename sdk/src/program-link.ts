@@ -33,8 +33,8 @@ export interface ProgramMemory {
 export interface ProgramLink {
   /** Reports a health probe: `''` for success, a reason for failure, or undefined when probing has stopped. */
   probed(fault: string | undefined): void
-  /** Says how the program has ended, before `Keeper.leave`. */
-  exited?(code: number): void
+  /** Says that the program has ended, so that `Keeper.leave` waits for no drain. The keepers get the `code`. */
+  exited?(code?: number): void
   /**
    * Feeds configs to the program, replacing those of an earlier call. They count as applied when `reader.apply`
    * resolves. `trouble` is the error that keeps the program from getting them.
@@ -65,6 +65,7 @@ export function programLink(use: ClientUse, memory: ProgramMemory | undefined): 
     probed: (fault) => control.probed(fault),
     exited(code) {
       use.client.session.exitCode = code
+      control.lifecycle.programEnded()
     },
     feed(names, reader) {
       use.check()

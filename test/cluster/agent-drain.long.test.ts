@@ -6,7 +6,8 @@ import { keeperCommand } from '../harness/command-line.js'
 import { Deployment } from '../harness/deployment.js'
 import { writeTree } from '../harness/tree.js'
 
-test('an agent says when it stops a program without the SDK that callers may still pick', async () => {
+/** `web-0` has no SDK, and its caller is at a keeper that is paused. */
+async function withPausedCaller() {
   const site = await Deployment.begin(3)
   onTestFinished(() => site.end())
   const web = `require('http').createServer((_, answer) => answer.end()).listen(process.argv[2], '127.0.0.1')`
@@ -29,6 +30,19 @@ test('an agent says when it stops a program without the SDK that callers may sti
   onTestFinished(() => gate.leave())
   keeper.signal('SIGSTOP')
   onTestFinished(() => keeper.signal('SIGCONT'))
-  expect(await keeperCommand(['stop', 'web-0', '--endpoints', others.join(',')])).toMatchObject({ code: 0 })
+  return { site, ask: (...args) => keeperCommand([...args, '--endpoints', others.join(',')]) }
+}
+
+test('an agent says when it stops a program without the SDK that callers may still pick', async () => {
+  const { site, ask } = await withPausedCaller()
+  expect(await ask('stop', 'web-0')).toMatchObject({ code: 0 })
   await expect.poll(() => site.said).toMatch(/web-0: draining while callers may still pick/)
+})
+
+test('an agent starts a crashed program again without waiting for its callers', async () => {
+  const { site } = await withPausedCaller()
+  const pids = () => [...site.said.matchAll(/web-0: started pid (\d+)/g)].map(([, pid]) => Number(pid))
+  process.kill(pids()[0], 'SIGKILL')
+  await expect.poll(pids).toHaveLength(2)
+  expect(site.said).not.toMatch(/draining while callers may still pick/)
 })

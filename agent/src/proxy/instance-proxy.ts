@@ -109,6 +109,7 @@ export class InstanceProxy {
     const isPlanned = stop ? !stop.isFault : exit.cause.kind === 'slot-lost'
     if (!stop && exit.code === 0 && this.#instance.saved.order.isJob) await files?.completed(true)
     else if (!isPlanned) await files?.crashed(stop?.why ?? exit.reason, !stop && mayBeFromOutside(exit))
+    this.#session?.exited()
     await this.close(exit.reason)
   }
 

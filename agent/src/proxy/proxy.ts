@@ -175,6 +175,11 @@ export class ProxySession {
     }).catch(() => {})
   }
 
+  /** Records that the program has ended, so that `close` waits for no caller. */
+  exited(): void {
+    this.#keeper?.program.exited?.()
+  }
+
   async close(reason: string): Promise<void> {
     // A waiting `keeper apply` must see that the program died of the signal.
     if (this.#confirming > 0) await sleep(limits.failureShownMs)

@@ -74,6 +74,15 @@ describe('a process without a slot', () => {
     expect(calls.at(-1)).toBe('start')
   })
 
+  test('waits for no caller once the program that it stands for has ended', async () => {
+    lifecycle.run(life, false)
+    lifecycle.assigned(none)
+    await runtime.settle()
+    lifecycle.programEnded()
+    await lifecycle.leave()
+    expect(calls).toEqual(['start', 'stop'])
+  })
+
   test('starts alone without keepers, and once only when they return', async () => {
     lifecycle.run(life, false)
     lifecycle.startAlone()

@@ -73,6 +73,7 @@ export class Lifecycle {
   readonly #unstopped: Callbacks[] = []
   /** The calls of `stop` that have timed out and still run. */
   readonly #overdueStops = new Set<Promise<Ending>>()
+  #hasProgramEnded = false
 
   constructor(deps: LifecycleDeps) {
     this.#deps = deps
@@ -151,6 +152,12 @@ export class Lifecycle {
     await this.#deps.endCommands()
   }
 
+  /** The program that this session stands for has ended. A drain has nothing to save, and would delay its next start. */
+  programEnded(): void {
+    this.#hasProgramEnded = true
+    this.#interrupt()
+  }
+
   /** Resets after `leave` while the session continues, so that `run` may be called again. */
   forget(): void {
     this.#desired.forget()
@@ -204,7 +211,7 @@ export class Lifecycle {
     const state = this.#state
     if (state.name === 'starting' && !desired.goal(state.activation).runs)
       state.activation.controller.abort(desired.abortReason(this.slot))
-    if (state.name === 'draining' && (desired.assignment?.atOnce || this.slot?.isLost))
+    if (state.name === 'draining' && (desired.assignment?.atOnce || this.slot?.isLost || this.#hasProgramEnded))
       state.drain.abort(desired.abortReason(this.slot))
   }
 
@@ -285,7 +292,7 @@ export class Lifecycle {
   async #end(working: Working, drains: boolean): Promise<void> {
     const { callbacks, activation } = working
     const why = this.#desired.abortReason(activation.slot)
-    if (drains && !activation.slot?.isLost) {
+    if (drains && !activation.slot?.isLost && !this.#hasProgramEnded) {
       const drain = this.#becomeDraining(working)
       await this.#deps.hidden(drain.signal)
       if (!drain.signal.aborted) this.#warn('drain', await this.#call('drain', drain, callbacks))
