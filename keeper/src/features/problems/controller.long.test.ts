@@ -141,6 +141,20 @@ test('another kind of crash gets its own suspect, also if it begins after a calm
   ])
 })
 
+test('a refused config also has the earlier changes as suspects that the process has never run', async () => {
+  const symptoms = []
+  const { publish, round } = lead(makeShop(), symptoms, Date.now() + limits.problemRelapseMs)
+  const change = async (text) => (await publish({ 'push/room.yaml': text })).revision
+  await change('max: 1')
+  const runs = await change('max: 2')
+  const bad = await change('max: -1')
+  const wanted = await change('max: -1\nnote: harmless')
+  const facts = { config: { wanted, runs, of: 1 } }
+  symptoms.push({ kind: 'failed', subject: 'push/room', role: 'push/room', reason: '', facts })
+  await round()
+  expect(await round(limits.problemFlickerMs)).toMatchObject([{ suspects: [{ revision: wanted }, { revision: bad }] }])
+})
+
 test('the list says that it is incomplete while a member runs an older release', () => {
   const { write, platform } = lead()
   write('member', '2', { id: 2, name: 'n2', format: 6 })

@@ -50,7 +50,7 @@ export class Suspects {
     this.#configsOf = configsOf
   }
 
-  /** Returns the suspects, newest first. If the problem names a revision or a rollout, that is its only suspect. */
+  /** Returns the suspects, newest first. If the problem names a revision or a rollout, that is the first. */
   of(problem: ProblemScope): Suspect[] {
     if (problem.kind === 'refused') return this.#ofAccess(problem)
     if (problem.role === '' || problem.kind === 'token' || problem.kind === 'crowded') return []
@@ -58,12 +58,19 @@ export class Suspects {
     if (problem.kind === 'rollout-stuck' && !problem.rollout) return []
     // A process that is behind may hang on an earlier revision than the wanted one.
     const own = problem.kind === 'behind' ? undefined : this.#own(problem)
-    if (own) return [own]
+    if (!own) return this.#reaching(problem).slice(0, limits.suspectsMax)
+    const runs = problem.config?.runs
+    if (!runs) return [own]
+    // The refused value also has each earlier change that the process has never run.
+    const neverRun = this.#reaching(problem).filter(({ revision }) => revision > runs && revision < own.revision)
+    return [own, ...neverRun].slice(0, limits.suspectsMax)
+  }
+
+  #reaching(problem: ProblemScope): Suspect[] {
     const affected = this.#affected(problem)
     return [...this.#changeSets(problem, affected), ...this.#ofList(problem), ...this.#secrets(problem, affected)]
       .filter(({ revision }, at, all) => all.findIndex((other) => other.revision === revision) === at)
       .sort((a, b) => b.reachedMs - a.reachedMs || b.revision - a.revision)
-      .slice(0, limits.suspectsMax)
   }
 
   /**
