@@ -172,12 +172,15 @@ describe.concurrent('a program that runs with a replaced secret', () => {
 
   test.for([
     ['the change is mended', ({ put }) => put('second-password'), 'second-password'],
-    ['a start has shown that this secret still works', ({ crash }) => crash(), 'first-password'],
+    ['a crash has shown that this secret still works', ({ crash }) => crash(), 'first-password'],
+    ['the advised restart has shown that', ({ site }) => site.keeper('restart', 'app-0'), 'first-password'],
   ])('stays on a drained host until %s', async ([, release, password], { expect }) => {
     const all = await refusing(expect)
     const { site, answer, eventually } = all
     await site.keeper('host', 'drain', 'h1', '--no-wait')
-    await site.until('shop/app', waits)
+    expect(await site.until('shop/app', waits)).toMatchObject([
+      { reason: expect.stringContaining('keeper restart app-0') },
+    ])
     expect(await answer()).toBe('first-password')
     await release(all)
     await site.until('shop/app', isUpOn('h2'))

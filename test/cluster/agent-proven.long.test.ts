@@ -223,7 +223,7 @@ listen shop\n bind 127.0.0.1:${port}\n monitor-uri /healthz
     const second = exec()
     await eventually(answer).toBe('one')
     await eventually(ledger).toMatch(/failed .*the program ended after the change: exit code 3/)
-    expect(second.stderr).toMatch(/its files are those of r\d+, which it ran last/)
+    expect(second.stderr).toMatch(/its files are those of r\d+, which it has run before/)
     await publish({ text: 'two' })
     await eventually(answer).toBe('two')
     expect(readdirSync(srv('')).filter((name) => name.startsWith('.'))).toEqual([])

@@ -315,7 +315,7 @@ export class ConfigFiles {
     } catch (error) {
       return this.#options.tell(reasonOf(error))
     }
-    if (!isThere) this.#options.tell(`its files are those of r${revisionOf(set.configs)}, which it ran last`)
+    if (!isThere) this.#options.tell(`its files are those of r${revisionOf(set.configs)}, which it has run before`)
     this.#options.ready(set.hashes)
   }
 

@@ -127,7 +127,7 @@ export function discoverCommand(): Command {
     .option('--except <labels>', 'exclude instances with these labels')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper discover push/room\n  keeper discover push/room --key user-4711 --count 3',
+      '\nWith TLS, name the key of --cert in KEEPER_KEY.\n\nExamples:\n  keeper discover push/room\n  keeper discover push/room --key user-4711 --count 3',
     )
     .action(
       withContext<DiscoverOptions, [string]>(async (context, [role], options) => {

@@ -143,8 +143,10 @@ export class Moves {
     if (risks.length === 0 || candidates.length === 0 || candidates.some(([host]) => isSafe(host)))
       return this.elsewhere(instance, isSafe)
     const configs = briefList([...new Set(risks.map(({ config }) => config))])
-    const advice = `mend or undo that change. ${stop}`
-    return { host: '', why: `its role has refused ${configs}, and no other host can get what it runs: ${advice}` }
+    const why = risks.every((risk) => risk.hasUntriedSecret)
+      ? `no start has shown that its former secret still works: mend or undo that change, or try keeper restart ${name}`
+      : `no other host can get what it runs: mend or undo that change. ${stop}`
+    return { host: '', why: `its role has refused ${configs}, and ${why}` }
   }
 
   #isOutOfService(instance: Placed): boolean {

@@ -11,6 +11,8 @@ import type { RefusedValue, UntriedValue, ValueOfStart } from './types.js'
 /** A refused config, with which no healthy process has served. */
 export interface StartRisk {
   readonly config: string
+  /** The value that ran last has a former secret. That may have been revoked, and no start has tried it since. */
+  readonly hasUntriedSecret: boolean
   /** True if a process on this host would get the value that ran last. */
   isCoveredOn(host: string): boolean
 }
@@ -29,15 +31,15 @@ export function startRisksOf(fleet: Fleet, instance: DeployedInstance): StartRis
   }
   const unproven = (fleet.startValues?.refusedValuesOf(identity) ?? []).filter((value) => !isProven(value))
   const isSameVersion = unproven.length > 0 && keepsVersion(fleet, instance, identity)
-  return unproven.map((value) => ({
-    config: value.config,
-    isCoveredOn: (host) =>
+  return unproven.map((value) => {
+    const hasUntriedSecret = value.hasFormerSecrets && (lastStartOf(instance) ?? 0) <= value.sinceWallMs
+    const isCoveredOn = (host: string): boolean =>
       isSameVersion &&
-      // A former secret may have been revoked, and only a start since its replacement says that it works.
-      (!value.hasFormerSecrets || (lastStartOf(instance) ?? 0) > value.sinceWallMs) &&
+      !hasUntriedSecret &&
       takesLastRun(fleet, value, host) &&
-      value.hasLastRunFor(labelsAfterMove(fleet, identity, host)),
-  }))
+      value.hasLastRunFor(labelsAfterMove(fleet, identity, host))
+    return { config: value.config, hasUntriedSecret, isCoveredOn }
+  })
 }
 
 /** The values of an instance that no start has tried, and from which no other host could go back. */

@@ -21,7 +21,7 @@ export function moveOnceTried(draft: Draft, instance: Placed, move: Move, restar
   const isInTime = instance.placement.isTestStart && draft.fleet.nowMs - startingSinceOf(draft, instance) <= patienceMs
   if (instance.stopped) draft.move(instance, move)
   else if (isInTime && !isSettled(draft.fleet, instance))
-    draft.wait(instance, `it leaves ${instance.placement.host} once it has stayed up with its newest values`)
+    draft.wait(instance, `it leaves ${instance.placement.host} once it has stayed up after this start`)
   else draft.move(instance, move, () => beforeMove(draft, instance, move, restart))
 }
 

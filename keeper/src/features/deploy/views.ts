@@ -72,13 +72,16 @@ export function placementView(instance: DeployedInstance, fleet: Fleet, wait: st
   const host = hosts.get(placement?.host ?? '')
   const state = stateOf(instance, hosts)
   const isReported = state === run?.state
+  const mayStillRun = instance.stopped && state === 'unknown' && run?.state !== 'stopped'
   return {
     role: roleOf(path),
     name: instanceOf(path),
     host: placement?.host ?? '',
     state,
     sinceMs: (isReported ? run.sinceWallMs : state === 'unknown' ? host?.sinceWallMs : placement?.wallMs) ?? nowMs,
-    reason: [isReported && run.reason, wait].filter(Boolean).join(' · '),
+    reason: [isReported && run.reason, mayStillRun && 'its stop is not confirmed, and it may still run', wait]
+      .filter(Boolean)
+      .join(' · '),
     up: isUp(instance, healthIn(fleet, instance)),
     restartDue: placement?.restart !== undefined || placement?.leaving === true || !currentRun(instance),
     dataHost: pinOf(instance, fleet.roles.get(roleOf(path))?.releaseFor(instanceOf(path)).program) ?? '',

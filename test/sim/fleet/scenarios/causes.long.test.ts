@@ -132,6 +132,21 @@ test('`keeper start` ends a stop on the host, or says what to do while the agent
   expect(await stops()).toEqual([])
 })
 
+test('a process that is stopped while its agent is away may still run', async () => {
+  const { fleet, host, started } = await open('count: 1', scrambled)
+  await started(1)
+  const reasons = async () => (await fleet.ask('deploy', 'Placements', {}))[0].placements.map(({ reason }) => reason)
+  host.agent.exit(0)
+  await fleet.ask('operations', 'SetStopped', { target: 'push/room', stopped: true })
+  await fleet.pass(30_000)
+  expect(await reasons()).toEqual([expect.stringContaining('it may still run')])
+  host.startAgent()
+  await fleet.until('the stop', () => fleet.record('run', PATH).state === 'stopped')
+  host.agent.exit(0)
+  await fleet.pass(30_000)
+  expect(await reasons()).toEqual([expect.not.stringContaining('it may still run')])
+})
+
 test('a greater memory limit is no suspect of the next shortage', async () => {
   const { fleet, host, started } = await open('limits: { memory: 100MB }', scrambled)
   await started(1)
