@@ -59,15 +59,25 @@ describe.concurrent('keeper exec', () => {
 })
 
 describe.runIf(process.platform === 'linux').concurrent('an agent', () => {
-  test('kills a holder that is cut off before a successor may start', async (context) => {
+  async function outlive(site) {
+    await site.killAgent('h1')
+    await until('the kill by the watchdog', () => site.pids('single-0').length === 0)
+    await site.startAgent('h1', [], shortTtl())
+  }
+
+  test.for([
+    ['its keeper', (site) => site.cluster.kill('n1', 'SIGKILL')],
+    ['its agent', outlive],
+  ])('kills a holder that has lost %s before a successor may start, and says why', async ([, cutOff], context) => {
     const single = { slots: 1, stop: '10m', deploy: { command: ['sh', '-c', stubborn], render: {} } }
     const { site, output } = await begin(context, { single })
     await site.startAgent('h1', [], shortTtl())
     const log = () => output('agent', 'logs', 'single-0', '--data-dir', join(site.folder, 'h1'))
     await context.expect.poll(log, { interval: 1_000 }).toMatch(/^works \d+/m)
-    await site.cluster.kill('n1', 'SIGKILL')
+    const [holder] = site.pids('single-0')
+    await cutOff(site)
     await context.expect.poll(log, { interval: 1_000 }).toContain('killed for the loss of its slot')
-    context.expect(site.pids('single-0')).toEqual([])
+    context.expect(site.pids('single-0')).not.toContain(holder)
   })
 
   test('answers without a quorum: ps, logs, exits and hosts say that they are old', async (context) => {

@@ -17,7 +17,7 @@ import { goCapture } from './go-capture.js'
 import { lacksOwnFolder, tryKeys, withNewKeys } from './new-keys.js'
 import { Prober } from './probe.js'
 import { filesOfProcess, type ProcessOptions } from './process-files.js'
-import { SlotGuard, slotOfEarlierAgent } from './slot-guard.js'
+import { SLOT_LOSS, SlotGuard, slotOfEarlierAgent } from './slot-guard.js'
 
 export interface ProxyOptions extends ProcessOptions {
   /** True if the program has joined by itself. The session then serves only its rendered files. */
@@ -308,7 +308,7 @@ export class ProxySession {
     const kill = (): void => {
       // A closed session has no process any more: it has ended, or holds the slot by its own session.
       if (codeOf(overdue.reason) === 'E_SLOT_LOST' && !this.#closed.signal.aborted)
-        this.#options.running()?.kill('the loss of its slot', { kind: 'slot-lost' })
+        this.#options.running()?.kill(SLOT_LOSS.what, SLOT_LOSS.cause)
     }
     kill()
     overdue.addEventListener('abort', kill)

@@ -11,18 +11,20 @@ import type { Host } from '../host.js'
 import { needsProxy } from '../launch/launch.js'
 import { limits } from '../limits.js'
 import type { Saved, Started } from '../state/saved-state.js'
-import type { Running } from '../supervise/running.js'
+import type { Kill, Running } from '../supervise/running.js'
 import { isAlive, type ProcessId, uptimeMs } from '../system/proc.js'
 import { killScript, startScript } from '../system/shell.js'
 
 /**
  * The watchdog. The file `slot` begins with two deadlines, for the stop signal and for SIGKILL, and the stop signal's
  * name. The deadlines are system uptimes in units of 10 ms. 0 means never. The watchdog creates the file `cut-off`
- * when it has signalled the program. Many builds of BusyBox lack `grep -z`, and then search one process at a time.
+ * before it signals the program. Many builds of BusyBox lack `grep -z`, and then search one process at a time.
  */
 const guardScript = /* sh */ `pid=$1 ticks=$2 marker=$3 sent=
 group() {
-  { [ ! -e "/proc/$pid" ] || grep -q " $ticks " "/proc/$pid/stat"; } && kill "-$1" "-$pid" && true >cut-off
+  { [ ! -e "/proc/$pid" ] || grep -q " $ticks " "/proc/$pid/stat"; } && kill -0 "-$pid" || return
+  true >cut-off
+  kill "-$1" "-$pid"
 }
 marked() {
   if printf 'a\\0b' | grep -qzx b; then grep -lzxF "KEEPER_PROCESS=$marker" "$@"; return; fi
@@ -74,6 +76,9 @@ function slotFileOf({ id, launch }: Started): SlotFile | undefined {
 /** Has the guard stopped the process? */
 export const wasCutOff = (started: Started): boolean =>
   slotFileOf(started) !== undefined && existsSync(join(started.launch.marker, 'cut-off'))
+
+/** Why the agent or the guard kills a holder. Both do so at the same deadline. */
+export const SLOT_LOSS: Kill = { what: 'the loss of its slot', cause: { kind: 'slot-lost' } }
 
 /** The slot that the previous agent held for the running process. Before 0.12.0 only the order records it. */
 export function slotOfEarlierAgent(

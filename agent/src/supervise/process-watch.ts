@@ -1,6 +1,7 @@
 import type { Child } from '../launch/parent.js'
 import { limits } from '../limits.js'
 import type { InstanceProxy } from '../proxy/instance-proxy.js'
+import { SLOT_LOSS, wasCutOff } from '../proxy/slot-guard.js'
 import { noteJoined } from '../state/last-good.js'
 import type { Started } from '../state/saved-state.js'
 import type { Backoff } from './backoff.js'
@@ -94,6 +95,7 @@ export class ProcessWatch {
         void instance.file.save()
       },
       measured: () => this.#reportMemory(running),
+      explainKill: () => (wasCutOff(started) ? SLOT_LOSS : undefined),
     })
     instance.running = running
     void running.ended.then(() => instance.wakeups.wake())

@@ -14,6 +14,14 @@ export interface RunningOptions {
   changed(): void
   /** Called when `usage` is new. */
   measured(): void
+  /** Explains a SIGKILL that the agent has not sent itself, if it can. */
+  explainKill?(): Kill | undefined
+}
+
+export interface Kill {
+  /** Completes the sentence "killed for …". */
+  readonly what: string
+  readonly cause: ProcessCause
 }
 
 /** How the main process ended. */
@@ -69,7 +77,7 @@ export class Running {
   /** The age at which the process was first found dead. */
   #missedAtMs: number | undefined
   #peakBytes = 0
-  #killedFor: { readonly what: string; readonly cause: ProcessCause } | undefined
+  #killedFor: Kill | undefined
   /** Set when the stop timeout has expired, to a text such as `ignoring SIGTERM for 10 s`. */
   #ignored: string | undefined
   #cancelDeadline: (() => void) | undefined
@@ -151,7 +159,7 @@ export class Running {
     if (isAlive(this.started.id)) signal(this.pid, name)
   }
 
-  /** Kills the whole tree. `what` completes the sentence "killed for …". */
+  /** Kills the whole tree. The arguments are those of a `Kill`. */
   kill(what: string, cause: ProcessCause): void {
     this.#killedFor ??= { what, cause }
     this.signal('SIGKILL')
@@ -255,7 +263,7 @@ export class Running {
     // An exit long before the start means that the wall clock has stepped.
     const agoMs = byFileMs > this.ageMs + limits.scriptEndMs ? 0 : byFileMs
     const ageMs = Math.max(0, Math.round(this.ageMs - agoMs))
-    const killed = this.#killedFor
+    const killed = this.#killedFor ?? (signal === 'SIGKILL' ? this.#options.explainKill?.() : undefined)
     const { how, cause } = killed ? { how: `killed for ${killed.what},`, cause: killed.cause } : ownEndOf(code, signal)
     const peakBytes = Math.round(this.#peakBytes)
     const memory = peakBytes > 0 ? `, with ${megabytes(peakBytes)} at most` : ''
