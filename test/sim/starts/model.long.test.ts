@@ -59,8 +59,12 @@ test.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
       expect(service.states, story.join('\n')).not.toContain('received')
     }
     service.keepers.comeBack()
+    const isBehind = service.states.includes('needs restart')
     const mended = await publish('good', ['a', 'b'])
     await service.pass(CALM_MS)
+    // No push makes up for a restart that is due.
+    expect(service.states.includes('needs restart'), story.join('\n')).toBe(isBehind)
+    if (isBehind) await service.stop().then(() => service.start())
     expect([service.values, service.states], story.join('\n')).toEqual([Object.values(mended), ['applied', 'applied']])
     service.kill()
   },
