@@ -18,6 +18,8 @@ const word = /\s*((?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s#"'\\])+)/gy
 const echoedLine = new RegExp(`'${MARK} (.*)'\\.$`, 'gm')
 /** A master keeps its own state in these variables, and a process that has them reads no config. */
 const masterState = /^HAPROXY_(?:MWORKER_|PROCESSES$|STARTUPLOGS_FD$)/
+/** HAProxy opens its file by name, which works for a pipe, and not for the socket that Node gives a child. */
+const throughPipe = /* sh */ `cat | "$0" "$@" 2>&1; true`
 
 /**
  * The lines of `text` that decide what the master `pid` binds, and last a `localpeer` line with its name among its peers.
@@ -43,8 +45,7 @@ async function checkLike(pid: number, config: string): Promise<string> {
   const [program = '', ...given] = titleOf(pid).split('\0')
   const localPeer = given.includes('-L') ? given.slice(given.indexOf('-L')).slice(0, 2) : []
   const { uid, gid } = await userOf(pid)
-  // HAProxy opens its file by name, which works for a pipe, and not for the socket that Node gives a child.
-  const args = ['-c', 'cat | "$0" "$@" 2>&1; true', program, ...localPeer, '-c', '-f', '/dev/stdin']
+  const args = ['-c', throughPipe, program, ...localPeer, '-c', '-f', '/dev/stdin']
   const check = promisify(execFile)('/bin/sh', args, {
     cwd: `/proc/${pid}/cwd`,
     env: await environmentOf(pid),
