@@ -107,6 +107,8 @@ export const limits = {
   firstOrdersMs: 5_000,
   /** How long the agent waits for unreachable keepers. A drain thus survives a reconnect, but not an outage. */
   outageMs: 3_000,
+  /** How long a stop waits for a new agent to replace its predecessor's session for the program. */
+  rejoinMs: 5_000,
   /** How long a draining program without the SDK stays up for clients that have just picked it. */
   lastRequestsMs: 1_000,
   /** How long a start waits for the keepers to store the process's credential. */

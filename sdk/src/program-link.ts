@@ -35,6 +35,8 @@ export interface ProgramLink {
   probed(fault: string | undefined): void
   /** Says that the program has ended, so that `Keeper.leave` waits for no drain. The keepers get the `code`. */
   exited?(code?: number): void
+  /** The wait before a drain, for a program that has served under an earlier session. Never rejects. */
+  untilHidden?(signal: AbortSignal): Promise<void>
   /**
    * Feeds configs to the program, replacing those of an earlier call. They count as applied when `reader.apply`
    * resolves. `trouble` is the error that keeps the program from getting them.
@@ -67,6 +69,7 @@ export function programLink(use: ClientUse, memory: ProgramMemory | undefined): 
       use.client.session.exitCode = code
       control.lifecycle.programEnded()
     },
+    untilHidden: (signal) => control.hiding.wait(signal),
     feed(names, reader) {
       use.check()
       for (const name of names) checkName(name)

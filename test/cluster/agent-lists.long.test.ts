@@ -467,3 +467,23 @@ test('nginx under keeper exec follows a role from no instance on', async () => {
   bare.run()
   await eventually(async () => (await site.keeper('status')).stdout).toContain('A rendered list leaves out bare')
 })
+
+test.for([['stop'], ['restart', '--no-wait']])(
+  'a %s that a new agent finds in its first orders waits for the balancer',
+  async (command) => {
+    const { eventually, site, port, read, apiRole, lbRole, write, apply, listed } = await scene(1, 2)
+    await write(haproxyConf(port))
+    expect(await apply({ api: apiRole('one'), lb: lbRole() })).toMatchObject({ code: 0 })
+    await eventually(listed).toHaveLength(2)
+    // The balancer cannot reload, and the agent cannot act, until the next agent has the order.
+    site.agents.get('front').kill('SIGSTOP')
+    site.agents.get('back').kill('SIGSTOP')
+    expect(await site.keeper(...command, 'shop/api/api-0')).toMatchObject({ code: 0 })
+    await site.killAgent('back')
+    await site.startAgent('back')
+    await eventually(() => site.said).toContain('api-0: stops')
+    site.agents.get('front').kill('SIGCONT')
+    await eventually(() => read('srv/stops')).toContain('api-0')
+    expect(read('srv/stops')).toBe('api-0 false\n')
+  },
+)

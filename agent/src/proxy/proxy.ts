@@ -175,6 +175,11 @@ export class ProxySession {
     }).catch(() => {})
   }
 
+  /** As `ProgramLink.untilHidden`. */
+  async untilHidden(signal: AbortSignal): Promise<void> {
+    await this.#keeper?.program.untilHidden?.(signal)
+  }
+
   /** Records that the program has ended, so that `close` waits for no caller. */
   exited(): void {
     this.#keeper?.program.exited?.()

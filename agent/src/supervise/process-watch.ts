@@ -10,7 +10,7 @@ import { highMemoryOf } from './high-memory.js'
 import type { Instance } from './instance.js'
 import type { Job } from './job.js'
 import { type ProcessExit, Running } from './running.js'
-import { stopProcess } from './stop-process.js'
+import { defersStop, stopProcess } from './stop-process.js'
 import { reasonToStop } from './stops.js'
 import { UpWatch } from './up.js'
 
@@ -56,7 +56,7 @@ export class ProcessWatch {
       this.#killIfStopHangs(running)
       const stop = reasonToStop(saved, host, running, proxy.session) ?? this.#job.reasonToStop(running.ageMs)
       if (running.exit) break
-      if (stop) {
+      if (stop && !defersStop(this.#instance, running, stop)) {
         await stopProcess(this.#instance, running, proxy.session, stop)
         break
       }
@@ -64,7 +64,7 @@ export class ProcessWatch {
       await this.#upWatch.check(running, proxy.session)
       const awaitsLifecycle = saved.report.slotHeir !== undefined && !started.hasLifecycle
       const hasDeadline = awaitsLifecycle || (running.fencedAtMs ?? running.stopsUnhealthyAtMs) !== undefined
-      const isSteady = saved.report.state === 'running' && !hasDeadline
+      const isSteady = saved.report.state === 'running' && !hasDeadline && !stop
       await wakeups.next(isSteady ? this.#job.leftMs(running.ageMs) : limits.pollMs)
     }
 

@@ -58,6 +58,8 @@ export class Running {
   joinedAtMs: number | undefined
   /** Its age when another session was first seen in the place of its proxy session. */
   fencedAtMs: number | undefined
+  /** Its age when a stop first had to wait for this agent's proxy session. */
+  stopDeferredAtMs: number | undefined
   /** Its age when it was first seen to stop as the unhealthy holder of a slot. */
   stopsUnhealthyAtMs: number | undefined
   /** Time that does not count for its start timeout, because the keepers were unreachable. */

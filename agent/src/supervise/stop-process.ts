@@ -1,7 +1,21 @@
+import { needsProxy } from '../launch/launch.js'
+import { limits } from '../limits.js'
 import type { ProxySession } from '../proxy/proxy.js'
 import type { Stop } from '../state/saved-state.js'
 import type { Instance } from './instance.js'
 import type { Running } from './running.js'
+
+/** True while callers know a program without the SDK only by the session of an earlier agent, which cannot drain. */
+export function defersStop({ host, saved }: Instance, running: Running, stop: Stop): boolean {
+  const { holder, want, hasSlots } = saved.order
+  const { started, ageMs } = running
+  const isProxied = needsProxy(started.launch.order.program) && !started.hasSdk && !hasSlots
+  const isUrgent = stop.isFault || want === 'kill' || started.stop !== undefined
+  if (!isProxied || isUrgent || saved.report.state !== 'running') return false
+  if (!holder || holder.session !== saved.session || host.machine.proc.exists(holder.pid)) return false
+  running.stopDeferredAtMs ??= ageMs
+  return ageMs - running.stopDeferredAtMs < limits.rejoinMs
+}
 
 /**
  * Takes the stack of the process if `stop` asks for it, and drains it. Then sends the stop signal, and SIGKILL after
@@ -33,8 +47,12 @@ export async function stopProcess(
   }
   if (mayDrain) {
     const over = new AbortController()
-    const isDraining = (): boolean => !running.exit && saved.order.want !== 'kill' && proxy?.state !== 'over'
+    const mayWait = (): boolean => !running.exit && saved.order.want !== 'kill'
+    const isDraining = (): boolean => mayWait() && proxy?.state !== 'over'
     await wakeups.while(isDraining, host.drain({ path: order.path, session, why }, over.signal)).catch(() => {})
+    // A session that has only just joined was never active, and so has waited for no caller.
+    if (proxy && running.stopDeferredAtMs !== undefined)
+      await wakeups.while(mayWait, proxy.untilHidden(over.signal)).catch(() => {})
     over.abort()
   }
   await running.terminate()

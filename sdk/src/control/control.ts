@@ -68,9 +68,9 @@ export class Control {
   readonly advert: OwnAdvert
   readonly #sampler: Sampler
   readonly #profiler: Profiler
-  readonly #hiding: Hiding
   readonly handlers: Handlers
   readonly discovery: Discovery
+  readonly hiding: Hiding
   readonly #deps: ControlDeps
   #keeperServesControl = false
   /** The keeper accepts typed calls, and not only the older JSON form. */
@@ -108,7 +108,7 @@ export class Control {
       changed: () => this.#reportLifecycleSoon(),
     })
     const { call } = this
-    this.#hiding = new Hiding({ runtime, log, call })
+    this.hiding = new Hiding({ runtime, log, call })
     const { remembered } = deps
     this.discovery = new Discovery({
       runtime,
@@ -152,7 +152,7 @@ export class Control {
       starting: () => deps.starting(),
       startFailed: (reason, retry) => deps.start.failed(reason, retry),
       healthHang: () => this.#health?.hang,
-      hidden: (signal) => this.#hiding.wait(signal),
+      hidden: (signal) => this.hiding.wait(signal),
       lease,
       rememberedPolicy,
       resumedSlot: deps.resumedSlot,
@@ -209,7 +209,7 @@ export class Control {
     this.#isTyped = (serves & Serves.typed) !== 0
     if (serves & Serves.telemetry) this.#sampler.start(this.#isTyped)
     this.#keeperServesControl = (serves & Serves.control) !== 0
-    this.#hiding.setServed(this.#keeperServesControl)
+    this.hiding.setServed(this.#keeperServesControl)
     this.#reportedCommands = ''
     this.advert.welcomed((serves & Serves.adverts) !== 0)
     this.#reportLifecycle()
@@ -222,7 +222,7 @@ export class Control {
   /** Called when the stream to the keeper is lost. */
   disconnected(): void {
     this.#deps.calls.disconnected()
-    this.#hiding.disconnected()
+    this.hiding.disconnected()
     this.#live = false
     this.advert.disconnected()
     this.discovery.disconnected()
@@ -298,7 +298,7 @@ export class Control {
   /** The process left or was fenced: open and later calls reject with `error`. */
   close(error: KeeperClientError): void {
     this.#deps.scope.disable()
-    this.#hiding.setServed(false)
+    this.hiding.setServed(false)
     this.shares.stop()
     this.advert.disconnected()
     this.#health?.stop()
