@@ -6077,6 +6077,11 @@ export const descriptor: object = {
         "httpPort": {
          "type": "uint32",
          "id": 75
+        },
+        "labels": {
+         "keyType": "string",
+         "type": "string",
+         "id": 76
         }
        }
       },

@@ -148,7 +148,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
       ...push.metrics,
       ...changeMetrics({ ...platform, push, publisher }),
     ],
-    status: configStatus(context),
+    status: configStatus(context, labels),
     fillSecrets: (text) => new SecretValues(platform.member.store, sealingKeys).fillText(DEFAULT_NAMESPACE, text),
     masks: push.masks,
     startValues: push.lastRuns,

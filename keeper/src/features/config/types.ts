@@ -380,7 +380,7 @@ export interface Published {
 /** Configs and sources in `keeper status`. */
 export type ConfigStatus = Pick<
   StatusResponse,
-  'configs' | 'holds' | 'held' | 'pending' | 'parked' | 'unowned' | 'sources'
+  'configs' | 'holds' | 'held' | 'pending' | 'parked' | 'unowned' | 'sources' | 'labels'
 >
 
 /** The type of the editing module, for features that send edits. */

@@ -8,7 +8,10 @@ import type { ConfigStatus } from '../types.js'
 import type { SourceState } from '../watched-directory/types.js'
 
 /** The config part of `keeper status`. */
-export function configStatus(context: Pick<ConfigContext, 'member' | 'sources'>): (namespace: string) => ConfigStatus {
+export function configStatus(
+  context: Pick<ConfigContext, 'member' | 'sources'>,
+  labels: Readonly<Record<string, string>>,
+): (namespace: string) => ConfigStatus {
   const { store } = context.member
   const drift = new Drift()
   return (namespace) => {
@@ -29,6 +32,7 @@ export function configStatus(context: Pick<ConfigContext, 'member' | 'sources'>)
       })),
       unowned: [...drifted.unowned],
       sources: sources(context, namespace, drifted),
+      labels,
     }
   }
 }

@@ -107,7 +107,7 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
     ...platform,
     hub,
     agreement,
-    configStatus: configStatus(configs),
+    configStatus: configStatus(configs, {}),
     warnings: () => [],
     backupMaxAgeMs: 0,
     httpPort: 0,

@@ -50,6 +50,7 @@ export interface StatusResponse {
   'clusterVersion'?: (number);
   'wallMs'?: (number | string | Long);
   'httpPort'?: (number);
+  'labels'?: ({[key: string]: string});
 }
 
 export interface StatusResponse__Output {
@@ -96,4 +97,5 @@ export interface StatusResponse__Output {
   'clusterVersion': (number);
   'wallMs': (string);
   'httpPort': (number);
+  'labels': ({[key: string]: string});
 }
