@@ -118,4 +118,6 @@ export const sinceVersion = {
   crowded: 14,
   /** The records `refused`. */
   refused: 14,
+  /** `Wave.leaves_out`, the records `approval`, and an approval that stops roles. */
+  acrossSites: 14,
 } as const

@@ -64,7 +64,7 @@ const groups: Readonly<Record<string, readonly Entry[]>> = {
     [
       'release',
       'End the hold that an edit, undo or rollback put on a config',
-      async () => (await import('./commands/history.js')).releaseCommand(),
+      async () => (await import('./commands/release.js')).releaseCommand(),
     ],
     [
       'secret',

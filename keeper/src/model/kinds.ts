@@ -98,6 +98,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   source: { whenFull: 'refuse', retention: 'One for each source. Only users add sources, and the quota bounds them.' },
   hold: { whenFull: 'refuse', retention: 'At most one for each config; `keeper release` deletes it.' },
   wave: { whenFull: 'allow', retention: [{ keptMax: limits.undoChangeSetsMax }] },
+  approval: { whenFull: 'refuse', retention: [{ keptMax: limits.pendingMax, keptMs: limits.pendingAgeMs }] },
   pending: { whenFull: 'refuse', retention: 'At most `pendingMax`; it expires after `pendingAgeMs`.' },
   secret: { whenFull: 'refuse', retention: 'At most `secretsMax`.' },
   // The former values of a secret. Removing a secret writes this record, and must work on a full store.

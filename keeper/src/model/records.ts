@@ -12,6 +12,7 @@ import type { MemberSettings } from './member-settings.js'
 import type { CredentialRecord, TokenRecord } from './records/access.js'
 import type { BackupRecord } from './records/backup.js'
 import type {
+  ApprovalRecord,
   ChangeSetRecord,
   ConfigRecord,
   HistoryRecord,
@@ -132,6 +133,7 @@ export interface RecordTypes {
   seat: PublisherLeaseRecord
   hold: HoldRecord
   wave: WaveRecord
+  approval: ApprovalRecord
   pending: PendingRecord
   rollout: RolloutRecord
   event: EventRecord

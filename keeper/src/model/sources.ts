@@ -90,3 +90,6 @@ export function sourceOf(view: SourcesView, name: string): string | undefined {
 
 /** The rule of the note that says that files take back a change on its way. */
 export const WAY_BACK_RULE = 'source/way-back'
+
+/** The rule of a diagnostic whose further lines are those of a diff. */
+export const TO_COMMIT_RULE = 'source/to-commit'

@@ -27,6 +27,8 @@ export interface Wave {
   readonly checkedRevision: number
   /** The client must have the permission to undo the change. */
   readonly needsUndo: boolean
+  /** The configs that holds at any site keep out. Without it, a hold refuses the whole change. */
+  readonly leftOut?: string[]
 }
 
 /** Throws E_INVALID_ARGUMENT. */
@@ -43,6 +45,7 @@ export const waveField = (wire: Wave__Output | null | undefined, isDryRun = fals
           changeSet: isDryRun ? '' : checkedWaveId(wire.changeSet),
           checkedRevision: Number(wire.checkedRevision),
           needsUndo: wire.needsUndo,
+          ...(wire.leavesOut && { leftOut: wire.leftOut }),
         },
       }
     : {}

@@ -47,6 +47,7 @@ import type { ApplyFile as _keeper_v1_ApplyFile, ApplyFile__Output as _keeper_v1
 import type { ApplyHeader as _keeper_v1_ApplyHeader, ApplyHeader__Output as _keeper_v1_ApplyHeader__Output } from './keeper/v1/ApplyHeader.js';
 import type { ApplyRequest as _keeper_v1_ApplyRequest, ApplyRequest__Output as _keeper_v1_ApplyRequest__Output } from './keeper/v1/ApplyRequest.js';
 import type { ApplyResponse as _keeper_v1_ApplyResponse, ApplyResponse__Output as _keeper_v1_ApplyResponse__Output } from './keeper/v1/ApplyResponse.js';
+import type { ApproveAheadResponse as _keeper_v1_ApproveAheadResponse, ApproveAheadResponse__Output as _keeper_v1_ApproveAheadResponse__Output } from './keeper/v1/ApproveAheadResponse.js';
 import type { Assignment as _keeper_v1_Assignment, Assignment__Output as _keeper_v1_Assignment__Output } from './keeper/v1/Assignment.js';
 import type { Call as _keeper_v1_Call, Call__Output as _keeper_v1_Call__Output } from './keeper/v1/Call.js';
 import type { CallBatch as _keeper_v1_CallBatch, CallBatch__Output as _keeper_v1_CallBatch__Output } from './keeper/v1/CallBatch.js';
@@ -322,6 +323,7 @@ export interface ProtoGrpcType {
       ApplyHeader: MessageTypeDefinition<_keeper_v1_ApplyHeader, _keeper_v1_ApplyHeader__Output>
       ApplyRequest: MessageTypeDefinition<_keeper_v1_ApplyRequest, _keeper_v1_ApplyRequest__Output>
       ApplyResponse: MessageTypeDefinition<_keeper_v1_ApplyResponse, _keeper_v1_ApplyResponse__Output>
+      ApproveAheadResponse: MessageTypeDefinition<_keeper_v1_ApproveAheadResponse, _keeper_v1_ApproveAheadResponse__Output>
       Assignment: MessageTypeDefinition<_keeper_v1_Assignment, _keeper_v1_Assignment__Output>
       Call: MessageTypeDefinition<_keeper_v1_Call, _keeper_v1_Call__Output>
       CallBatch: MessageTypeDefinition<_keeper_v1_CallBatch, _keeper_v1_CallBatch__Output>

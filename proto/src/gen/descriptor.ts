@@ -4889,6 +4889,15 @@ export const descriptor: object = {
         "needsUndo": {
          "type": "bool",
          "id": 3
+        },
+        "leavesOut": {
+         "type": "bool",
+         "id": 4
+        },
+        "leftOut": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 5
         }
        }
       },
@@ -5116,6 +5125,16 @@ export const descriptor: object = {
         "secret": {
          "type": "SecretChange",
          "id": 54
+        },
+        "leftOut": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 55
+        },
+        "waiting": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 56
         }
        }
       },
@@ -7102,6 +7121,11 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 53
+        },
+        "leftOut": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 55
         }
        }
       },
@@ -7704,6 +7728,10 @@ export const descriptor: object = {
         "source": {
          "type": "string",
          "id": 6
+        },
+        "format": {
+         "type": "string",
+         "id": 7
         }
        }
       },
@@ -7787,6 +7815,10 @@ export const descriptor: object = {
         "Approve": {
          "requestType": "VerdictRequest",
          "responseType": "PublishResult"
+        },
+        "ApproveAhead": {
+         "requestType": "VerdictRequest",
+         "responseType": "ApproveAheadResponse"
         },
         "Reject": {
          "requestType": "VerdictRequest",
@@ -7901,6 +7933,10 @@ export const descriptor: object = {
         "touches": {
          "type": "ProcessTouches",
          "id": 17
+        },
+        "filesDigest": {
+         "type": "string",
+         "id": 18
         }
        }
       },
@@ -7933,8 +7969,24 @@ export const descriptor: object = {
         "reason": {
          "type": "string",
          "id": 4
+        },
+        "stop": {
+         "type": "bool",
+         "id": 5
+        },
+        "filesDigest": {
+         "type": "string",
+         "id": 6
+        },
+        "names": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 7
         }
        }
+      },
+      "ApproveAheadResponse": {
+       "fields": {}
       },
       "ChangeSetsRequest": {
        "fields": {

@@ -223,6 +223,7 @@ export const clientLimits = {
   lostPiecesMax: 32,
   comparedFileBytesMax: 32 * 1024 * 1024, // earlier files that one apply compares by lines; further files count as one line each
   adoptedNamesMax: 1_000, // ended holds of one apply that are protected from an older checkout
+  linesToCommitMax: 40, // lines of one held file that a plan or an apply prints
   uncorrectedNamesMax: 20, // held configs in which a plan or an apply names the lines that were undone
   searchedVersionsMax: 100, // versions of a file in git in which `apply` looks for a change that was rebased or squashed
   deepenedCommits: 500, // commits that `apply` fetches into a shallow clone that cannot show an earlier publish

@@ -7,6 +7,7 @@ import { withRetries } from './retry.js'
 export interface LiveText {
   readonly path: string
   readonly bytes: Buffer
+  readonly format: string
   readonly config: string
   /** The revision of that config. */
   readonly revision: string
@@ -27,13 +28,13 @@ async function fetchOnce(context: Context, wanted: FilesRequest, reached: () => 
   signal.addEventListener('abort', () => stream.cancel())
   const files: LiveText[] = []
   let pieces: Buffer[] = []
-  for await (const { path, bytes, last, config, revision, source } of stream) {
+  for await (const { path, bytes, last, config, revision, source, format } of stream) {
     // An older keeper ignores the `source` filter, and shows that by naming no source in its response.
     if (wanted.source && source === '')
       throw new KeeperError('E_UNSUPPORTED', 'this keeper cannot choose files by their source: upgrade it')
     pieces.push(bytes)
     if (!last) continue
-    files.push({ path, bytes: Buffer.concat(pieces), config, revision })
+    files.push({ path, bytes: Buffer.concat(pieces), format, config, revision })
     pieces = []
   }
   if (signal.aborted) throw new KeeperError('E_STOPPED', 'stopped before all files had come')

@@ -1,8 +1,13 @@
 import type { Diagnostic__Output, EditHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
-import { baseOf, editableText } from '../../features/config/editing.js'
+import type { SourceFile } from '../../features/config/compile/types.js'
+import { baseOf, type EditedFile, editableText } from '../../features/config/editing.js'
+import { type SiteEdit, siteEditOf } from '../../features/config/site-edit.js'
+import { BRIDGE_CONFIG } from '../../model/bridge.js'
+import { plainName, SETTINGS_CONFIG } from '../../model/sources.js'
 import { type Context, withContext } from '../client/context.js'
+import { commitAdvice, editedSite } from '../client/editing-at-site.js'
 import { exact } from '../client/exact.js'
 import { fetchFiles, type LiveText } from '../client/live-files.js'
 import { sendEdit } from '../client/send-edit.js'
@@ -17,6 +22,7 @@ import { printPublished } from '../output/published.js'
 interface Options extends WaitOptions, GuardOptions {
   reason: string
   file?: string
+  site?: string
 }
 
 /** `keeper edit`: opens a live config in an editor, then validates, publishes and holds it. */
@@ -27,18 +33,25 @@ export function editCommand(): Command {
     )
     .argument('<name>', 'a config, such as push/room')
     .requiredOption('--reason <text>', 'the reason, shown in `keeper history`')
-    .option('--file <path>', 'the file to edit, such as push/room@zone=bj.yaml (default: the base file)')
+    .option(
+      '--file <path>',
+      'the file to edit, such as push/room@zone=bj.yaml (default: the base file; with --site, the change goes into that site’s overlay)',
+    )
   return guardOption(waitAndSpreadOptions(command))
     .addHelpText(
       'after',
-      '\nThe config is compiled with the settings and _shared/ of its own source.\n\nExamples:\n  keeper edit _shared/redis --reason "new address"    # also changes the configs that refer to it\n  keeper edit push/room --reason "fewer connections until the disk is replaced"\n  EDITOR="code --wait" keeper edit push/room --file push/room@zone=bj.yaml --reason "only in bj" --wait\n  keeper pull push/room --out config/push/room.yaml && keeper release push/room    # copy it to the source, then end the hold',
+      '\nThe config is compiled with the settings and _shared/ of its own source.\n\nExamples:\n  keeper edit _shared/redis --reason "new address"    # also changes the configs that refer to it\n  keeper edit push/room --reason "fewer connections until the disk is replaced"\n  keeper edit push/room --site bj --reason "only in bj"\n  EDITOR="code --wait" keeper edit push/room --file push/room@zone=bj.yaml --reason "one zone" --wait\n  keeper pull push/room --out config/push/room.yaml && keeper release push/room    # copy it to the source, then end the hold',
     )
     .action(
       withContext<Options, [string]>(async (context, [given], options) => {
         const wait = parseWait(options, context.output)
         const maxAffected = maxAffectedOf(options)
         const name = await storedName(context, given)
-        const file = fileOf(name, options.file, await fetchFiles(context, [name]))
+        const files = await fetchFiles(context, [name])
+        const file = fileOf(name, options.file, files)
+        const hasOverlays = options.file === undefined && options.site !== undefined && takesOverlays(name)
+        const site = hasOverlays ? (await editedSite(context, options.site)).site : undefined
+        const atSite = site === undefined ? undefined : siteEditOf(file, files, site)
         const { live } = await fetchLive(context, name)
         const header = exact<EditHeader>()({
           namespace: context.namespace,
@@ -49,14 +62,12 @@ export function editCommand(): Command {
           spreadMs: parseSpread(options),
           ...(maxAffected !== undefined && { maxAffected }),
         })
-        const result = await editUntilAccepted(context, header, file)
+        const edited = await editUntilAccepted(context, header, file, atSite)
         // A number is the exit code of an edit that was abandoned.
-        if (typeof result === 'number') return result
+        if (typeof edited === 'number') return edited
+        const { result, sent } = edited
         const code = printPublished(context.output, result)
-        if (result.changed && !context.output.json)
-          context.output.line(
-            `held: ${name}; \`keeper pull ${name} -o FILE\` takes it into the source, whose next apply ends the hold`,
-          )
+        if (result.changed && !context.output.json) context.output.line(commitAdvice(context, name, sent, options.site))
         if (code !== ExitCode.done || !wait || !result.changed) return code
         return waitForPublished(context, result, wait)
       }),
@@ -76,15 +87,18 @@ function fileOf(name: string, path: string | undefined, files: readonly LiveText
 async function editUntilAccepted(
   context: Context,
   header: EditHeader,
-  file: LiveText,
-): Promise<PublishResult__Output | number> {
+  live: LiveText,
+  atSite: SiteEdit | undefined,
+): Promise<{ readonly result: PublishResult__Output; readonly sent: EditedFile } | number> {
+  const file = atSite?.shown ?? live
   const draft = await Draft.open(file.path)
   const original = editableText(file)
+  const note = intro(header, file, atSite)
   let text = original
   let problems: string[] = []
   for (;;) {
     const before = text
-    text = await draft.edit([...intro(header, file), ...problems], before).catch(async (error) => {
+    text = await draft.edit([...note, ...problems], before).catch(async (error) => {
       // Discard the draft only if it holds no edit. After E_INVALID_ARGUMENT it holds text that is not UTF-8.
       if (text === original && error.code !== 'E_INVALID_ARGUMENT') await draft.discard()
       throw error
@@ -92,26 +106,46 @@ async function editUntilAccepted(
     if (text === original || text.trim() === '') return nothingDone(context, draft, text)
     // Saving a refused text unchanged means that the user gives up.
     if (problems.length > 0 && text === before) return givenUp(context, draft, text)
-    const result = await sendEdit(context, header, { path: file.path, bytes: Buffer.from(text) }).catch(
-      async (error) => {
-        throw await withDraftPath(error, draft, text)
-      },
-    )
+    const sent = fileToSend(live, text, atSite)
+    // The base must not get the site's own values. The keeper then only names the errors of the text.
+    const dryRun = sent.path === live.path && atSite?.hasOwnValues === true
+    const result = await sendEdit(
+      context,
+      { ...header, dryRun },
+      { path: sent.path, bytes: Buffer.from(sent.after) },
+    ).catch(async (error) => {
+      throw await withDraftPath(error, draft, text)
+    })
+    if (result.ok && dryRun) {
+      const message = `an overlay cannot hold this edit, and nothing was changed: edit one file with --file ${live.path}`
+      throw await withDraftPath(new KeeperError('E_INVALID_ARGUMENT', message), draft, text)
+    }
     if (result.ok) {
       await draft.discard()
-      return result
+      return { result, sent }
     }
     if (result.status?.code !== 'E_INVALID_CONFIG') {
       context.output.error(`your text is kept in ${await draft.keep(text)}`)
-      return result
+      return { result, sent }
     }
-    problems = errorLines(result.diagnostics, file.path, intro(header, file).length)
+    problems = errorLines(result.diagnostics, file.path, note.length)
     if (!context.output.json) context.output.error(`not taken: ${result.status.message}`)
   }
 }
 
-const intro = ({ name, baseRevision }: EditHeader, { path }: LiveText): string[] => [
+/** The base takes a text that no overlay can hold, such as one with a syntax error. */
+function fileToSend(live: LiveText, text: string, atSite: SiteEdit | undefined): EditedFile {
+  const after = atSite?.overlayOf(text)
+  return atSite && after !== undefined
+    ? { path: atSite.overlay.path, before: editableText(atSite.overlay), after }
+    : { path: live.path, before: editableText(live), after: text }
+}
+
+const takesOverlays = (name: string): boolean => ![SETTINGS_CONFIG, BRIDGE_CONFIG].includes(plainName(name))
+
+const intro = ({ name, baseRevision }: EditHeader, { path }: SourceFile, atSite: SiteEdit | undefined): string[] => [
   `${path}, of ${name} as it is live, r${baseRevision}. These lines are not part of it.`,
+  ...(atSite ? [`It has this site's values. What you change goes into ${atSite.overlay.path}.`] : []),
   'Save and close: it is checked, published and held. Leave it as it is, or empty, to do nothing.',
 ]
 

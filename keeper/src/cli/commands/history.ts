@@ -229,32 +229,3 @@ async function resolveRevision(
   // If the history is too short, the keeper gets the steps and reports the error.
   return found ? { toRevision: found.revision } : { stepsBack }
 }
-
-export function releaseCommand(): Command {
-  return new Command('release')
-    .description('End the hold that a rollback, an undo or an edit put on a config')
-    .argument('<name>', 'a config, such as push/room')
-    .addHelpText('after', '\nExamples:\n  keeper release push/room\n  keeper release push/room --site all')
-    .action(
-      withContext<object, [string]>(
-        async (context, [given]) => {
-          const { client, output, namespace } = context
-          const name = await storedName(context, given)
-          const { released } = await client.call('configs', 'Release', {
-            name,
-            namespace,
-            author: await authorOf(),
-          })
-          if (output.json) output.value({ name, released })
-          else
-            output.line(
-              released
-                ? `${name} released: its source may change it again; a watched folder tries its last edit at once`
-                : `${name} was not held`,
-            )
-          return 0
-        },
-        { atSites: { heading: 'RESULT' } },
-      ),
-    )
-}

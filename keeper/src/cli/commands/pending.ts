@@ -1,6 +1,7 @@
-import type { PendingSet__Output } from '@keeper/proto'
+import type { PendingSet__Output, VerdictRequest } from '@keeper/proto'
 import { Command } from 'commander'
-import { ExitCode } from '../../base/errors.js'
+import { sinceVersion } from '../../base/cluster-versions.js'
+import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { type Context, withContext } from '../client/context.js'
 import { parseWait, type WaitOptions, waitingOptions } from '../client/waiting.js'
@@ -80,32 +81,58 @@ function printOne(output: Output, set: PendingSet__Output): void {
   )
 }
 
+interface ApproveOptions extends WaitOptions {
+  reason: string
+  stop?: boolean
+}
+
 export function approveCommand(): Command {
   const command = new Command('approve')
     .description('Publish a parked change set, exactly as it was parked')
     .argument('<id>', 'the id of the change set, or a prefix of it')
   return waitingOptions(command)
     .option('--reason <text>', 'the reason, shown in `keeper history`', '')
-    .addHelpText('after', '\nExample:\n  keeper approve 4f2a --reason "agreed with the room team" --wait')
+    .option('--stop', 'retire each role that loses its deploy: its processes drain and stop, and their data stays')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  keeper approve 4f2a --reason "agreed with the room team" --wait\n  keeper approve 7c1d90e24b6a-1 --site all    # for all waves of the change\n  keeper approve 7c1d90e24b6a-1 --site all --stop',
+    )
     .action(
-      withContext<WaitOptions & { reason: string }, [string]>(async (context, [id], options) => {
-        const wait = parseWait(options, context.output)
-        const result = await context.client.call(
-          'control',
-          'Approve',
-          await decisionRequest(context, id, options.reason),
-        )
-        // `approve` with a rollout's revision is the older form of `rollout promote`, and changes no config.
-        if (!result.changed) return reportPromotion(context, id, 'approved', wait)
-        const code = printPublished(context.output, result)
-        if (!context.output.json)
-          context.output.line(
-            `approved: ${result.changeSet}; \`keeper undo ${result.changeSet}${context.output.siteOption}\` takes it back`,
-          )
-        if (code !== ExitCode.done || !wait) return code
-        return waitForPublished(context, result, wait)
+      withContext<ApproveOptions, [string]>((context, [id], options) => approve(context, id, options), {
+        atSites: async (several, [id], options) =>
+          (await import('../sites/deciding.js')).decideEverywhere(several, id, {
+            decide: (context, whole) => approve(context, whole, options),
+            ahead: (context, whole) => approvalRequest(context, whole, options),
+          }),
       }),
     )
+}
+
+async function approve(context: Context, id: string, options: ApproveOptions): Promise<number> {
+  const { client, output } = context
+  const wait = parseWait(options, output)
+  const result = await client.call('control', 'Approve', await approvalRequest(context, id, options))
+  // `approve` with a rollout's revision is the older form of `rollout promote`, and changes no config.
+  if (!result.changed) return reportPromotion(context, id, 'approved', wait)
+  const code = printPublished(output, result)
+  if (!output.json)
+    output.line(`approved: ${result.changeSet}; \`keeper undo ${result.changeSet}${output.siteOption}\` takes it back`)
+  return code === ExitCode.done && wait ? waitForPublished(context, result, wait) : code
+}
+
+/** Rejects with E_UNSUPPORTED if the keepers would ignore `--stop`. */
+async function approvalRequest(
+  context: Context,
+  id: string,
+  { reason, stop = false }: ApproveOptions,
+): Promise<VerdictRequest> {
+  const { client, namespace } = context
+  if (stop && (await client.call('cluster', 'Status', { namespace })).clusterVersion < sinceVersion.acrossSites)
+    throw new KeeperError(
+      'E_UNSUPPORTED',
+      'a keeper of 0.13.0 or older would stop nothing: approve it without --stop, and run `keeper stop`',
+    )
+  return { ...(await decisionRequest(context, id, reason)), stop }
 }
 
 export function rejectCommand(): Command {
@@ -115,13 +142,20 @@ export function rejectCommand(): Command {
     .option('--reason <text>', 'the reason, shown to the author of the change set', '')
     .addHelpText('after', '\nExample:\n  keeper reject 4f2a --reason "not before the weekend"')
     .action(
-      withContext<{ reason: string }, [string]>(async (context, [id], { reason }) => {
-        const set = await context.client.call('control', 'Reject', await decisionRequest(context, id, reason))
-        if (context.output.json) context.output.value(plain(set))
-        else context.output.line(`${titleOf(set)} is rejected; nothing was changed`)
-        return 0
+      withContext<{ reason: string }, [string]>((context, [id], { reason }) => reject(context, id, reason), {
+        atSites: async (several, [id], { reason }) =>
+          (await import('../sites/deciding.js')).decideEverywhere(several, id, {
+            decide: (context, whole) => reject(context, whole, reason),
+          }),
       }),
     )
+}
+
+async function reject(context: Context, id: string, reason: string): Promise<number> {
+  const set = await context.client.call('control', 'Reject', await decisionRequest(context, id, reason))
+  if (context.output.json) context.output.value(plain(set))
+  else context.output.line(`${titleOf(set)} is rejected; nothing was changed`)
+  return ExitCode.done
 }
 
 const decisionRequest = async ({ namespace }: Context, id: string, reason: string) => ({

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
-import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { makeFolder } from '../../base/make-folder.js'
@@ -19,6 +19,7 @@ interface Options {
   out?: string
   all?: string | true
   source?: string
+  site?: string
 }
 
 /** `keeper pull`: writes the source of live configs back to files. */
@@ -28,7 +29,10 @@ export function pullCommand(): Command {
       'Write the live source of one config or all back to files, such as after a rollback, an undo or an edit',
     )
     .argument('[name]', 'a config, such as push/room')
-    .option('-o, --out <path>', 'the file for the config’s base, or a folder for all its files (default: stdout)')
+    .option(
+      '-o, --out <path>',
+      'the file for the config’s base or the overlay of that name, or a folder for all its files (default: stdout)',
+    )
     .option('--all [dir]', 'write every live file into the directory of --out, or into this one')
     .option('--source <name>', 'only the files of this source')
     .addHelpText(
@@ -44,17 +48,27 @@ export function pullCommand(): Command {
         const name = given && (await storedName(context, given, options.source))
         const files = await fetchFiles(context, name === undefined ? [] : [name], options.source)
         if (dir !== undefined) return pullAll(context, dir, files)
-        await pullOne(context, name ?? '', files, options.out)
+        await pullOne(context, name ?? '', files, options)
         return 0
       }),
     )
 }
 
-async function pullOne(context: Context, name: string, files: readonly LiveText[], to?: string): Promise<void> {
+async function pullOne(
+  context: Context,
+  name: string,
+  files: readonly LiveText[],
+  { out: to, site }: Options,
+): Promise<void> {
   const { output } = context
   const base = baseOf(name, files)
   if (!base) throw new KeeperError('E_NOT_FOUND', `${name} has no text`)
-  const others = files.filter((file) => file !== base)
+  const named = files.find(({ path }) => to !== undefined && basename(path) === basename(to)) ?? base
+  // An edit with `--site` has changed the site's overlay, so the base alone would lack it.
+  const beside = files.filter(
+    ({ path }) => to !== undefined && named === base && path.replace(/\.[^./]*$/, '').endsWith(`@site=${site}`),
+  )
+  const others = named === base ? files.filter((file) => file !== base && !beside.includes(file)) : []
   if (to === undefined) {
     await output.raw(base.bytes)
   } else if (await isFolder(to)) {
@@ -66,7 +80,9 @@ async function pullOne(context: Context, name: string, files: readonly LiveText[
     output.error(warnings)
     return
   } else {
-    const changed = await replace(to, base.bytes)
+    const changed = await replace(to, named.bytes)
+    for (const { path, bytes } of beside)
+      if (await replace(join(dirname(to), basename(path)), bytes)) output.error(`wrote ${basename(path)} beside it`)
     if (output.json) output.value({ name, revision: Number(base.revision), file: to, changed })
     else output.line(`${to} ${changed ? 'is' : 'was already'} ${name} r${base.revision}`)
   }

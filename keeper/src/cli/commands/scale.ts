@@ -1,9 +1,10 @@
 import { Command } from 'commander'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { baseOf, withCount } from '../../features/config/editing.js'
+import { withCount } from '../../features/config/editing.js'
 import { roleFileName } from '../../model/role.js'
 import { type Context, withContext } from '../client/context.js'
+import { commitAdvice, editedSite } from '../client/editing-at-site.js'
 import { fetchFiles, type LiveText } from '../client/live-files.js'
 import { sendEdit } from '../client/send-edit.js'
 import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions } from '../client/waiting.js'
@@ -13,6 +14,7 @@ import { printPublished } from '../output/published.js'
 
 interface Options extends WaitOptions {
   reason?: string
+  site?: string
 }
 
 /** `keeper scale`: an edit of `deploy.count` in a live role file. */
@@ -25,7 +27,7 @@ export function scaleCommand(): Command {
   return waitAndSpreadOptions(command)
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper scale push/room 40 --reason "the final starts at eight"\n  keeper apply ./config    # ends the hold, once the files have the new count',
+      '\nExamples:\n  keeper scale push/room 40 --reason "the final starts at eight"\n  keeper scale push/room 40 --site bj    # in the overlay room@site=bj.yaml\n  keeper apply ./config    # ends the hold, once the files have the new count',
     )
     .action(withContext<Options, [string, string]>(scale))
 }
@@ -37,39 +39,41 @@ async function scale(context: Context, [role, given]: [string, string], options:
     throw invalid(`count: expected a whole number from 0 to ${limits.deployCountMax}, got "${given}"`)
   const wait = parseWait(options, output)
   const name = roleFileName(role)
-  const file = await fetchRoleFile(context, role)
-  const text = withCount(file, role, count)
-  if (text === undefined) {
+  const files = await fetchRoleFiles(context, role)
+  const { labels, site } = await editedSite(context, options.site)
+  const file = withCount(files, { role, count }, labels, site)
+  if (file.after === file.before) {
     if (output.json) output.value({ changed: false })
     else output.line(`the count of ${role} is ${count} already: nothing was done`)
     return wait ? waitForChange(context, { names: [name], revision: 0, isResultPrinted: true }, wait) : ExitCode.done
   }
   const reason = options.reason ?? `scale to ${count}`
-  const header = { namespace, name, baseRevision: file.revision, author: await authorOf(), reason }
+  const header = { namespace, name, baseRevision: files[0].revision, author: await authorOf(), reason }
   const result = await sendEdit(
     context,
     { ...header, spreadMs: parseSpread(options) },
-    { ...file, bytes: Buffer.from(text) },
+    { path: file.path, bytes: Buffer.from(file.after) },
   )
   const code = printPublished(output, result)
-  if (result.changed || result.parked) {
-    const print = output.json ? output.error : output.line
-    const held = result.changed ? 'is held' : 'will be held'
-    print.call(output, `${name} ${held}: \`keeper apply\` leaves the file as it is, also a new version in it`)
-    print.call(output, `put count: ${count} into ${file.path} of your source, then apply it: that ends the hold`)
-  }
+  if (!result.changed && !result.parked) return code
+  if (!result.deltas.some(({ paths }) => paths.length > 0))
+    throw invalid(
+      `an overlay decides the count here, so ${file.path} has no effect: change it with \`keeper edit ${name} --file FILE\``,
+    )
+  const print = output.json ? output.error : output.line
+  print(commitAdvice(context, name, file, options.site))
   return code === ExitCode.done && wait && result.changed ? waitForPublished(context, result, wait) : code
 }
 
 const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
-async function fetchRoleFile(context: Context, role: string): Promise<LiveText> {
+async function fetchRoleFiles(context: Context, role: string): Promise<[LiveText, ...LiveText[]]> {
   if (!/^[^/]+\/[^/]+$/.test(role)) throw invalid(`role: expected cluster/role, such as push/room, got "${role}"`)
   const files = await fetchFiles(context, [roleFileName(role)]).catch((thrown: unknown) => {
     if (asKeeperError(thrown).code !== 'E_NOT_FOUND') throw thrown
     return []
   })
-  const file = baseOf(roleFileName(role), files)
+  const [file, ...others] = files
   if (!file) throw new KeeperError('E_NOT_FOUND', `${role} has no role file: \`keeper ps\` lists the roles`)
-  return file
+  return [file, ...others]
 }

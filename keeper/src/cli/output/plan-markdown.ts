@@ -9,7 +9,7 @@ import { safeLine } from '../../base/safe-text.js'
 import { counted } from './counted.js'
 import { note, type ViewLine } from './diff-view.js'
 import type { ConfigSection, Notice, PlanDescription } from './plan-description.js'
-import { bySeverity, diagnosticLine } from './published.js'
+import { bySeverity, diagnosticLines } from './published.js'
 
 /** A config gets at least this room, or is left out. */
 const SECTION_CHARS_MIN = 600
@@ -28,7 +28,9 @@ export function planComment(
 ): string[] {
   const listRoom = limits.planCommentChars * LIST_SHARE
   const command = 'keeper plan'
-  const messages = bySeverity(diagnostics).map((one) => `- **${one.severity}** ${span(diagnosticLine(one, folder))}`)
+  const messages = bySeverity(diagnostics).map(
+    (one) => `- **${one.severity}** ${diagnosticLines(one, folder).map(span).join('<br>')}`,
+  )
   const effects = plan.effects.map((text) => note(0, text))
   const head = [
     `### Plan of ${span(folder)}${plan.headline}`,

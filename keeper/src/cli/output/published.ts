@@ -8,6 +8,7 @@ import type {
 import { ExitCode, errorKinds, isErrorCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { shellWord } from '../../base/safe-text.js'
+import { TO_COMMIT_RULE } from '../../model/sources.js'
 import { counted } from './counted.js'
 import { deliverySummary } from './delivery.js'
 import { changeLines, fitsSummary, liveDiffCommand, partSummary, plainLines, wholeDiffCommand } from './diff-view.js'
@@ -31,6 +32,13 @@ export function diagnosticLine(
   return `${place}${diagnostic.pointer ? ` ${diagnostic.pointer}` : ''}: ${diagnostic.message}`
 }
 
+/** The same, with the lines of a diff below it. */
+export function diagnosticLines(diagnostic: Diagnostic__Output, folder: string): [string, ...string[]] {
+  const [message = '', ...below] =
+    diagnostic.rule === TO_COMMIT_RULE ? diagnostic.message.split('\n') : [diagnostic.message]
+  return [diagnosticLine({ ...diagnostic, message }, folder), ...below]
+}
+
 /** Errors first, then warnings and notes. */
 export const bySeverity = (diagnostics: readonly Diagnostic__Output[]): Diagnostic__Output[] =>
   ['error', 'warning', 'note'].flatMap((severity) => diagnostics.filter((one) => one.severity === severity))
@@ -39,11 +47,10 @@ export const bySeverity = (diagnostics: readonly Diagnostic__Output[]): Diagnost
 export function printDiagnostics(output: Output, diagnostics: readonly Diagnostic__Output[], folder = ''): void {
   for (const diagnostic of bySeverity(diagnostics)) {
     const { severity } = diagnostic
+    const [head, ...below] = diagnosticLines(diagnostic, folder)
+    const label = paint(output, severity === 'error' ? 'red' : 'yellow', severity)
     if (output.json) output.value({ diagnostic })
-    else
-      output.error(
-        `${paint(output, severity === 'error' ? 'red' : 'yellow', severity)} · ${diagnosticLine(diagnostic, folder)}`,
-      )
+    else output.error([`${label} · ${head}`, ...below.map((line) => `    ${line}`)])
   }
 }
 

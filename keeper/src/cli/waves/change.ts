@@ -12,7 +12,7 @@ export interface Change {
   readonly key: string
   readonly author: string
   /** Tries the change at one site, and writes nothing. Rejects if the site would refuse it. */
-  check(context: SiteContext, needsUndo: boolean): Promise<Checked>
+  check(context: SiteContext, needsUndo: boolean, leftOut: string[]): Promise<Checked>
 }
 
 /** A change that one site would take. */
@@ -25,6 +25,12 @@ export interface Checked {
   readonly names: readonly string[]
   /** The guards that would park it. */
   readonly guards: readonly string[]
+  /** The configs that holds keep out of the waves. */
+  readonly leftOut?: readonly string[]
+  /** Those of them that differ from their files here. */
+  readonly differing?: readonly string[]
+  /** Those of them whose change is not live here. */
+  readonly waiting?: readonly string[]
   /** Publishes it. It is safe to repeat. */
   publish(wave: Wave): Promise<void>
   /** `--wait` at a site that has the change without a change set of this id. Returns the exit code. */

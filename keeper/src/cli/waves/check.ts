@@ -1,8 +1,11 @@
 /** Before the first wave: every site tries the change, and says what its history has. */
 
+import { briefList } from '../../base/brief-list.js'
 import { sinceVersion } from '../../base/cluster-versions.js'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { plainName } from '../../model/sources.js'
+import { isKeeperFailure } from '../client/retry.js'
 import type { Site } from '../sites/file.js'
 import { readHistory } from '../sites/history.js'
 import { requireOwnEndpoints } from '../sites/link.js'
@@ -26,18 +29,20 @@ export interface Check {
   print(): number
 }
 
+/** Repeats the check until all sites leave the same configs out. */
 export async function checkEverywhere(
   several: Several,
   sites: readonly Site[],
   change: Change,
   needsUndo: boolean,
+  leftOut: string[] = [],
 ): Promise<Check> {
   const errors = new Map<string, KeeperError>()
   const recordings = sites.map(({ name }) => new Recording(name, several.output))
   const checkAt = async (site: Site, at: number): Promise<CheckedSite[]> => {
     const context = await several.connect(site, recordings[at]?.output)
     await requireOwnEndpoints(context.client, context.connection)
-    const checked = await change.check(context, needsUndo).catch(asKeeperError)
+    const checked = await change.check(context, needsUndo, leftOut).catch(asKeeperError)
     if (checked instanceof KeeperError && exitCodeAtSite(checked) === ExitCode.timedOut) throw checked
     // In this order, the history has every change that the check has seen, and the status the holds of every undo.
     const history = await readHistory(context, limits.undoChangeSetsMax).catch(asKeeperError)
@@ -45,6 +50,8 @@ export async function checkEverywhere(
       namespace: several.namespace,
     })
     if (clusterVersion < sinceVersion.waves) throw tooOld(site, version)
+    if (clusterVersion < sinceVersion.acrossSites && !(checked instanceof KeeperError))
+      requireNone(site, checked, leftOut)
     if (history instanceof KeeperError) throw history
     if (checked instanceof KeeperError) errors.set(site.name, checked)
     return [
@@ -66,6 +73,11 @@ export async function checkEverywhere(
       }),
     ),
   )
+  const named = new Set([...leftOut, ...seen.flat().flatMap(({ checked }) => checked?.leftOut ?? [])])
+  if (named.size > leftOut.length && ![...errors.values()].some(isKeeperFailure)) {
+    for (const { context } of seen.flat()) several.disconnect(context)
+    return checkEverywhere(several, sites, change, needsUndo, [...named])
+  }
   const print = (): number => {
     for (const recording of recordings) {
       const error = errors.get(recording.site)
@@ -76,6 +88,14 @@ export async function checkEverywhere(
     return worstOf([...errors.values()].map(exitCodeAtSite))
   }
   return { seen: seen.flat(), errors, print }
+}
+
+/** An older keeper publishes all files. */
+function requireNone({ name }: Site, { names }: Checked, leftOut: readonly string[]): void {
+  const taken = names.filter((one) => leftOut.includes(plainName(one)))
+  if (taken.length === 0) return
+  const message = `it has a keeper of 0.13.0, which cannot leave ${briefList(taken)} out: end the hold, or add --skip ${name}`
+  throw new KeeperError('E_HELD', message)
 }
 
 const tooOld = ({ name }: Site, version: string): KeeperError =>

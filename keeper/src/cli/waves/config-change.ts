@@ -13,6 +13,7 @@ import { hasReverted } from '../output/files-state.js'
 import { printDiagnostics } from '../output/published.js'
 import { sourceSubject } from '../sites/history.js'
 import type { Several } from '../sites/several.js'
+import { strayOverlays } from '../sites/stray-overlays.js'
 import { type Change, keyOf } from './change.js'
 import type { Revertible } from './revert.js'
 import { runWaves } from './run.js'
@@ -24,21 +25,29 @@ export async function applyInWaves(
 ): Promise<number> {
   if (await isPlanFile(dir)) throw oneSiteError('a saved plan')
   const tree = await readDirectory(dir)
+  several.output.error(strayOverlays(tree, several.choice.file))
   const source = sourceNameOf(dir, options)
   const common = { ...runHeader(several.namespace, options), ...(await directoryHeader(dir, options, several.output)) }
   const files = tree.files.toSorted((a, b) => (a.path < b.path ? -1 : 1))
-  const check: Change['check'] = async (context, needsUndo) => {
+  const check: Change['check'] = async (context, needsUndo, leftOut) => {
+    const around = { leavesOut: true, leftOut }
     const header = { ...common, ...(await sourceHeader(context, dir, options)) }
-    const tried = await applyAnswering(context, { ...header, dryRun: true, wave: { needsUndo } }, tree, dir)
+    const tried = await applyAnswering(context, { ...header, dryRun: true, wave: { needsUndo, ...around } }, tree, dir)
     printDiagnostics(context.output, tried.reply.diagnostics, dir)
-    const { revision, deltas, parked } = accepted(tried.reply)
+    const { revision, deltas, parked, waiting, differing } = accepted(tried.reply)
     return {
+      leftOut: tried.reply.leftOut,
+      differing,
+      waiting,
       revision: Number(revision),
       isLive: deltas.length === 0,
       names: deltas.map(({ name }) => name),
       guards: parked?.guards ?? [],
       publish: async (wave) =>
-        void accepted((await applyAnswering(context, { ...tried.header, dryRun: false, wave }, tree, dir)).reply),
+        void accepted(
+          (await applyAnswering(context, { ...tried.header, dryRun: false, wave: { ...wave, ...around } }, tree, dir))
+            .reply,
+        ),
       waitForUnchanged: (waiting, wait, waiter) => waitForUnchanged(waiting, tree, wait, waiter),
     }
   }

@@ -1,13 +1,20 @@
 /** Prints the waves: results to standard output, and progress to standard error. */
 
+import { briefList } from '../../base/brief-list.js'
 import { NOTHING_REVERTED } from '../output/files-state.js'
 import type { Output } from '../output/output.js'
 import type { SiteStage } from '../sites/overview-types.js'
 import { type ShownStage, stagesText } from '../sites/stages.js'
+import type { CheckedSite } from './check.js'
 import type { WaveSite } from './site.js'
 
-/** `failed`: evidence speaks against the change. `stopped`: a second run may continue. `refused`: no wave began. */
-export type Result = 'done' | 'checked' | 'refused' | 'failed' | 'stopped'
+/**
+ * `partial`: done, but a change waits for a hold. `failed`: evidence speaks against the change. `stopped`: a second run
+ * may continue. `refused`: nothing was changed.
+ */
+export type Result = 'done' | 'partial' | 'checked' | 'refused' | 'failed' | 'stopped'
+
+const NAMES_SHOWN = 20
 
 export function printReverted(output: Output, sites: readonly string[], isDryRun = false): void {
   if (output.json) output.value({ reverted: sites })
@@ -22,6 +29,10 @@ export class Report {
   readonly #output: Output
   readonly #names: readonly string[]
   readonly #width: number
+  /** The configs whose change stays out of the waves. */
+  waiting: readonly string[] = []
+  /** The holds that concern the files. */
+  #holds: readonly { readonly name: string; readonly site: string }[] = []
 
   constructor(output: Output, names: readonly string[]) {
     this.#output = output
@@ -40,6 +51,27 @@ export class Report {
 
   #head({ name, wave }: Pick<WaveSite, 'name' | 'wave'>): string {
     return `wave ${wave}  ${name.padEnd(this.#width)}`
+  }
+
+  get hasHolds(): boolean {
+    return this.#holds.length > 0
+  }
+
+  /** For a site that gets no change set. */
+  get idleText(): string {
+    return this.hasHolds ? 'nothing else to change' : 'has it already'
+  }
+
+  /** Notes and says what the holds keep out. */
+  leaveOut(seen: readonly CheckedSite[]): void {
+    this.waiting = [...new Set(seen.flatMap(({ checked }) => checked?.waiting ?? []))]
+    this.#holds = seen.flatMap(({ site, holds, checked }) =>
+      holds.flatMap((name) => (checked?.differing?.includes(name) ? { name, site } : [])),
+    )
+    if (!this.hasHolds && this.waiting.length === 0) return
+    const names = briefList([...new Set([...this.waiting, ...this.#holds.map(({ name }) => name)])], NAMES_SHOWN)
+    const holds = this.#holds.map(({ name, site }) => `${name} at ${site}`)
+    this.say(`left out: ${names} · held: ${briefList(holds, NAMES_SHOWN)}`)
   }
 
   /** A line that only people need. */
@@ -77,7 +109,13 @@ export class Report {
         ...(site?.hasStragglers && { stragglers: true }),
       }
     })
-    if (this.#output.json) this.#output.value({ result, changeSet, sites: stages })
+    if (this.#output.json)
+      this.#output.value({
+        result,
+        changeSet,
+        sites: stages,
+        ...(this.hasHolds && { held: this.#holds, waiting: this.waiting }),
+      })
     else if (result === 'failed' || result === 'stopped') this.#output.line(stagesText(stages))
     if (!this.#output.json) this.#output.line(advice)
   }

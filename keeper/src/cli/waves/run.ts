@@ -104,6 +104,7 @@ class Run {
       const output = { ...several.output, ...this.#report.outputOf(site, wave), siteOption: context.output.siteOption }
       return new WaveSite({ ...context, output }, wave, id, history, checked?.isLive === true)
     })
+    for (const site of this.#sites) site.allSites = ` --site ${several.nameOf(this.#sites.map(({ name }) => name))}`
     this.#final = hasEnded(this.#sites) ? this.#sites.filter(({ standing }) => standing.set) : []
   }
 
@@ -145,7 +146,11 @@ class Run {
     const skipped = this.#plan.skipped.length > 0 ? ` · skipped: ${this.#plan.skipped.join(', ')}` : ''
     const what = names.length > 0 ? ` · ${this.#id} changes ${briefList(names)}` : ''
     report.say(`checked at ${counted(this.#sites.length, 'site')}${what}${skipped}`)
+    report.leaveOut(this.#check.seen)
     if (isDryRun) return this.#showChecks()
+    // One approval covers all sites, so the approver must see what it lets through at each.
+    for (const site of this.#sites)
+      for (const guard of this.#checked(site).guards) report.say(`  ${site.name} will park it: ${guard}`)
     const interrupted = new Promise<never>((_, reject) => {
       const { signal } = this.#several
       if (signal.aborted) reject(signal.reason)
@@ -161,8 +166,17 @@ class Run {
     }
     await Promise.all(this.#sites.map((site) => this.#recordEnd(site)))
     const isChanged = this.#sites.some(({ standing }) => standing.set)
+    const wayBack = `to take it back: ${this.#undoCommand}`
+    if (report.waiting.length > 0) {
+      const rest = isChanged ? `the rest is done · ${wayBack}` : 'nothing else to change'
+      report.end(isChanged ? 'partial' : 'refused', this.#id, this.#sites, [
+        `a hold keeps ${briefList(report.waiting)} from changing (E_HELD) · ${rest}`,
+      ])
+      return ExitCode.conflict
+    }
+    const isAll = !isReverted && !report.hasHolds
     report.end('done', this.#id, this.#sites, [
-      isChanged ? `done · to take it back: ${this.#undoCommand}` : `nothing ${isReverted ? 'else ' : ''}to change`,
+      isChanged ? `done · ${wayBack}` : `nothing ${isAll ? '' : 'else '}to change`,
     ])
     return ExitCode.done
   }
@@ -186,7 +200,7 @@ class Run {
       this.#report.row(site, 'checked', isLive ? 'nothing to change' : `would change ${briefList(names)}`, parks)
     }
     this.#report.end('checked', this.#id, this.#sites)
-    return ExitCode.done
+    return this.#report.waiting.length > 0 ? ExitCode.conflict : ExitCode.done
   }
 
   #seen({ name }: WaveSite): Check['seen'][number] {
@@ -228,7 +242,7 @@ class Run {
     for (const site of sites) {
       const [result = 'no config uses it', ...details] = site.report
       const time = watched.has(site) && goodFor ? ` · good ${goodFor}` : ''
-      this.#report.row(site, 'good', site.standing.set ? `${result}${time}` : 'has it already', details)
+      this.#report.row(site, 'good', site.standing.set ? `${result}${time}` : this.#report.idleText, details)
     }
   }
 

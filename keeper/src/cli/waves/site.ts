@@ -74,6 +74,8 @@ export class WaveSite {
   /** The share of its processes that were sick before the change. */
   sickShare = 0
   forerunner: Forerunner | undefined
+  /** The option that names all sites of the waves. */
+  allSites = ' --site all'
   #followed: Followed | undefined
   #doubtAt: number | undefined
 
@@ -330,7 +332,7 @@ export class WaveSite {
     if (!parked) return
     const guards = parked.guards.map(({ message }) => message).join('; ')
     output.error(
-      `parked: ${guards} · keeper approve ${this.id}${output.siteOption} · keeper reject ${this.id}${output.siteOption}`,
+      `parked: ${guards} · keeper approve ${this.id}${this.allSites} · keeper reject ${this.id}${output.siteOption}`,
     )
     const endMs = hasDefaultTimeout ? Number.POSITIVE_INFINITY : performance.now() + timeoutMs
     while (!this.standing.set) {

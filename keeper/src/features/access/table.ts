@@ -187,6 +187,7 @@ export const table: Readonly<Record<string, Rule>> = {
   },
   'Control.Pending': { needs: ['read'], show: views.pending },
   'Control.Approve': { needs: ['approve'], show: views.published },
+  'Control.ApproveAhead': { needs: ['approve'] },
   'Control.Reject': { needs: ['approve'] },
   'Control.ChangeSets': { needs: ['read'], show: views.changeSets },
   'Control.Events': reader,

@@ -5,9 +5,10 @@ import { roleFileName } from '../../model/role.js'
 import { plainName } from '../../model/sources.js'
 import { formatOf, parseConfig } from './compile/formats/parse.js'
 import { setInText } from './compile/formats/set-value.js'
-import { at } from './compile/text/json.js'
+import { at, type Json } from './compile/text/json.js'
 import { decodeSource, sourceText } from './compile/text/text.js'
 import type { SourceFile } from './compile/types.js'
+import { type LiveSource, siteEditOf } from './site-edit.js'
 
 const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
@@ -31,13 +32,39 @@ export function editableText({ path, bytes }: SourceFile): string {
   }
 }
 
-/** A role file with another `deploy.count`. Undefined if the file has this count. */
-export function withCount({ path, bytes }: SourceFile, role: string, count: number): string | undefined {
-  const [format = 'yaml', text] = [formatOf(path), sourceText(bytes)]
-  const { value = {} } = parseConfig(format, text)
-  if (!at(value, '/deploy')) throw invalid(`${path} has no deploy, so no agent runs ${role}`)
-  if (String(at(value, '/deploy/count') ?? 1) === String(count)) return undefined
-  const edited = setInText(format, text, ['deploy', 'count'], count)
-  if (edited !== undefined) return edited
-  throw invalid(`deploy.count of ${path} cannot be changed alone: \`keeper edit ${roleFileName(role)}\` opens the file`)
+/** A file of a live config before and after an edit. `before` is empty for a new overlay. */
+export interface EditedFile {
+  readonly path: string
+  readonly before: string
+  readonly after: string
+}
+
+/**
+ * Gives a role another `deploy.count`: in the overlay of `site` if that is given, or else in the file that decides it
+ * under the keepers' `labels`. The text stays as it is if the role has this count.
+ */
+export function withCount(
+  files: readonly LiveSource[],
+  { role, count }: { readonly role: string; readonly count: number },
+  labels: Readonly<Record<string, string>>,
+  site?: string,
+): EditedFile {
+  const name = roleFileName(role)
+  const base = baseOf(name, files) as LiveSource
+  const valueIn = ({ path, bytes }: SourceFile, pointer: string): Json | undefined =>
+    at(parseConfig(formatOf(path) ?? 'yaml', sourceText(bytes)).value ?? {}, pointer)
+  const stems = Object.entries(labels).map(([label, value]) => `${name}@${label}=${value}`)
+  const counting = [base, ...files.filter(({ path }) => stems.includes(path.replace(/\.\w+$/, '')))]
+  if (!counting.some((one) => valueIn(one, '/deploy')))
+    throw invalid(`${base.path} has no deploy, so no agent runs ${role}`)
+  const deciding = counting.findLast((one) => valueIn(one, '/deploy/count') !== undefined) ?? base
+  const text = sourceText(deciding.bytes)
+  if (String(valueIn(deciding, '/deploy/count') ?? 1) === String(count))
+    return { path: deciding.path, before: text, after: text }
+  const edit = site === undefined ? undefined : siteEditOf(base, files, site)
+  const { shown, overlay: file } = edit ?? { shown: deciding, overlay: deciding }
+  const edited = setInText(formatOf(shown.path) ?? 'yaml', sourceText(shown.bytes), ['deploy', 'count'], count)
+  const after = edit && edited !== undefined ? edit.overlayOf(edited) : edited
+  if (after !== undefined) return { path: file.path, before: sourceText(file.bytes), after }
+  throw invalid(`deploy.count of ${shown.path} cannot be changed alone: \`keeper edit ${name}\` opens the file`)
 }

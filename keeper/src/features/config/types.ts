@@ -6,6 +6,7 @@ import type { Sealed } from '../../base/sealing.js'
 import type { PendingDeletes } from '../../model/pending-deletes.js'
 import type { Stored } from '../../model/read.js'
 import type {
+  ApprovalRecord,
   ChangedSecret,
   ChangeSetRecord,
   Checkout,
@@ -51,6 +52,7 @@ export interface PublishView extends StagingView, SecretsView {
   hold(name: string): Stored<HoldRecord> | undefined
   /** True if the change in waves with this id is done. */
   hasWaveEnded(id: string): boolean
+  approval(id: string): ApprovalRecord | undefined
   /** The names of the held configs. */
   heldNames(): readonly string[]
   /** The names of all configs, including removed ones. */
@@ -122,6 +124,10 @@ export interface PublishOptions {
   readonly release: readonly string[]
   /** Also ends the holds whose files are corrected. */
   readonly releasesCorrected?: boolean
+  /** Set for waves: these configs stay as they are, and so does all else that a hold concerns. */
+  readonly leftOut?: readonly string[]
+  /** Whether the client may see the lines of a config. Default: it sees none. */
+  readonly mayRead?: (name: string) => boolean
   /** What the git history of the folder contains; absent without git. */
   readonly checkout?: Checkout
   /** Whether the client may publish a config. The plan ends no hold of another, and does not restore it. */
@@ -187,8 +193,14 @@ export interface FilesState {
   readonly released: readonly string[]
   /** The configs that are published although their files are unchanged, because their hold was released before. */
   readonly restored: readonly string[]
-  /** For people: the lines for which `releasesCorrected` keeps a hold, and how to publish them. */
-  readonly uncorrected?: string
+  /** For people: what `releasesCorrected` would publish, or the lines for which it keeps a hold. */
+  readonly advice?: string
+  /** For people: the lines whose commit ends a hold. */
+  readonly toCommit?: readonly Diagnostic[]
+  /** The configs that waves leave out because of holds. Absent if there are none. */
+  readonly leftOut?: readonly string[]
+  /** The configs with changed files that stay as they are. Absent if there are none. */
+  readonly waiting?: readonly string[]
 }
 
 /** The transaction of a change set. It must not be proposed if it has `problems`. */
@@ -334,6 +346,8 @@ export interface VerdictRequest {
   readonly namespace?: string
   /** An id or an id prefix. */
   readonly id: string
+  /** As `Verdict.stops`. */
+  readonly stop?: boolean
   readonly author: string
   readonly reason: string
   readonly principal?: string

@@ -15,18 +15,19 @@ import type { ActionRequest, Arrival, LiveFile, Plan } from './types.js'
 /** The author of all changes from the page. The keeper adds the caller's authenticated principal to it. */
 export const author = 'console'
 
+async function readFiles(client: RequestContext['client'], name: string): Promise<LiveFile__Output[]> {
+  const pieces = groupBy(await client.all('changes', 'Files', { names: [name] }), (piece) => piece.path)
+  return [...pieces.values()].map((some) => ({ ...some[0], bytes: Buffer.concat(some.map(({ bytes }) => bytes)) }))
+}
+
 /** Reads one source file of a live config. Without `path` it reads the base file, not an overlay. */
 async function readFile(
   { client, editing }: RequestContext,
   name: string,
   path?: string,
 ): Promise<LiveFile__Output & { paths: string[] }> {
-  const pieces = groupBy(await client.all('changes', 'Files', { names: [name] }), (piece) => piece.path)
-  const files = [...pieces.values()].map((some) => ({
-    ...some[0],
-    bytes: Buffer.concat(some.map(({ bytes }) => bytes)),
-  }))
-  const paths = [...pieces.keys()]
+  const files = await readFiles(client, name)
+  const paths = files.map((one) => one.path)
   const file = path === undefined ? editing.baseOf(name, files) : files.find((one) => one.path === path)
   if (!file) throw new KeeperError('E_NOT_FOUND', `${name} has no file ${path}; it has ${paths.join(', ')}`)
   return { ...file, paths }
@@ -57,12 +58,12 @@ export async function scale(
   { target: role, count = 0, reason }: ActionRequest,
   dryRun: boolean,
 ): Promise<PublishResult__Output> {
-  const { withCount, editableText } = context.editing
+  const { client, editing } = context
   const target = roleFileName(role)
-  const file = await readFile(context, target)
+  const [files, { labels }] = await Promise.all([readFiles(client, target), client.call('cluster', 'Status', {})])
   // An unchanged text is sent too, so that a repeated request gets its first answer.
-  const text = withCount(file, role, count) ?? editableText(file)
-  return edit(context, { target, revision: Number(file.revision), path: file.path, text, reason }, dryRun)
+  const { path, after: text } = editing.withCount(files, { role, count }, labels, labels.site)
+  return edit(context, { target, revision: Number(files[0]?.revision), path, text, reason }, dryRun)
 }
 
 type Planned = Pick<Plan, 'deltas'> &

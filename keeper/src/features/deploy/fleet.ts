@@ -61,8 +61,8 @@ export interface Fleet extends Moment {
   rightsOf?(host: string): HostRights
   readonly roles: ReadonlyMap<string, Role>
   readonly startValues?: StartValues
-  /** True if a take-back wrote the role's file. */
-  isTakenBack?(role: string): boolean
+  /** As `ConfigRecord.stopsRole`. */
+  isRetired?(role: string): boolean
   /** By role: its wanted instances in order, then surplus instances that are still placed. */
   readonly instances: ReadonlyMap<string, readonly DeployedInstance[]>
   /** Set while so many hosts are silent that the scheduler replaces no processes. */
@@ -169,7 +169,7 @@ export class FleetCache {
       agents: this.#agents,
       roles: this.#roles,
       startValues: this.#startValues,
-      isTakenBack: (role) => readRecord(store, namespace, 'config', roleFileName(role))?.record.stopsRole === true,
+      isRetired: (role) => readRecord(store, namespace, 'config', roleFileName(role))?.record.stopsRole === true,
       instances: new Map(Array.from(roles, (role) => [role, this.#instancesOf(role)])),
       brake: readBrake(store),
       isPaused: isControlPaused(store),

@@ -61,9 +61,9 @@ function evicted(instance: Placed, nowMs: number): PlacementRecord {
   }
 }
 
-/** A process whose role has lost `deploy` keeps running, except after a take-back. Its placement goes when it has exited. */
+/** A process whose role has lost `deploy` keeps running, except after a take-back or `approve --stop`. Its placement goes when it has exited. */
 function planAbandoned(
-  { hosts, nowMs, storeEpoch = 1, isTakenBack }: Fleet,
+  { hosts, nowMs, storeEpoch = 1, isRetired }: Fleet,
   instance: Placed,
   { steps, waits }: Plan,
 ): void {
@@ -79,8 +79,8 @@ function planAbandoned(
     return
   }
   // After a restore, the process may be of a later release than the snapshot's take-back.
-  if (isTakenBack?.(roleOf(path)) && !placement.stray && !isFromBeforeRestore(placement, storeEpoch)) {
-    const why = 'the change that started it was taken back'
+  if (isRetired?.(roleOf(path)) && !placement.stray && !isFromBeforeRestore(placement, storeEpoch)) {
+    const why = 'its role was retired, or the change that started it was taken back'
     steps.set(path, { ...placement, leaving: true, movesTo: undefined, why, cause: { kind: 'other' } })
     return
   }

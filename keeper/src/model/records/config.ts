@@ -75,7 +75,7 @@ export interface ConfigRecord {
   readonly stagedFrom?: number
   /** Set if the role file was edited during a rollout. It names that rollout, while `changeSet` names the edit. */
   readonly stagedBy?: { readonly id: string; readonly revision: number }
-  /** Set by a take-back on the file of a role that did not run before. If it has no `deploy`, the role's processes stop. */
+  /** Set by `approve --stop`, and by a take-back for a role that did not run before. If it has no `deploy`, the role's processes stop. */
   readonly stopsRole?: true
   readonly changeSet: string
 }
@@ -102,6 +102,18 @@ export interface Verdict {
   readonly author: string
   readonly reason: string
   readonly wallMs: number
+  /** Set for an approval that also stops the roles which lose their `deploy`. */
+  readonly stops?: true
+}
+
+/** `/<ns>/approval/<change set>`: the approval of a change in waves that has not come here yet. */
+export interface ApprovalRecord {
+  readonly v: 1
+  readonly verdict: Verdict
+  /** A client chooses the id, so only this says which files were approved. */
+  readonly filesDigest: string
+  /** The plain names of the configs that it may change. */
+  readonly names: readonly string[]
 }
 
 /** `/<ns>/changeset/<revision>`: one publish. */
@@ -185,6 +197,8 @@ export interface SourceRecord {
   readonly since?: Readonly<Record<string, { readonly wallMs: number; readonly author: string }>>
   /** The recent publishes, newest first, at most `sourceTreesMax`. A directory that equals an older one is stale. */
   readonly trees?: readonly PublishedTree[]
+  /** Set once a publish has had all overlays of role files. Releases up to 0.13.0 ignore those. */
+  readonly readsRoleOverlays?: true
 }
 
 /** `/<ns>/seat/<source>`: the lease of the one member that publishes the source's watched directory. */
@@ -252,6 +266,8 @@ export interface PendingRecord {
   readonly release: readonly string[]
   /** Set if the change set also ends the holds whose files are corrected. */
   readonly releasesCorrected?: true
+  /** As `Wave.leftOut`. */
+  readonly leftOut?: readonly string[]
   readonly checkout?: Checkout
   readonly wallMs: number
   readonly spreadMs?: number

@@ -251,7 +251,7 @@ function shrinkGuards({ role, before, after, stopsRole }: RoleChange): Guard[] {
   if (to >= from) return []
   const message = after.deploy
     ? `lowers the count of ${role} from ${from} to ${to}`
-    : `removes the deploy of ${role}: its processes ${stopsRole ? 'stop' : 'run on, and no agent starts them again'}`
+    : `removes the deploy of ${role}: its processes ${stopsRole ? 'stop' : 'run on, and no agent starts them again; `approve --stop` retires it'}`
   return [{ kind: 'removes', message }]
 }
 

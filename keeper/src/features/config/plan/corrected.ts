@@ -56,7 +56,7 @@ const hasReleasedCorrection = (view: PublishView, folder: Folder, revision: numb
   })
 
 /** The newest revision that the files had, and the interventions after it. */
-function sinceFiles(past: readonly Past[]): Past[] {
+export function sinceFiles(past: readonly Past[]): Past[] {
   const newest = past.findLastIndex(({ wasInFiles }) => wasInFiles)
   return past.slice(Math.max(0, newest))
 }

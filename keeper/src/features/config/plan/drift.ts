@@ -6,13 +6,17 @@ export function driftDiagnostics(
   view: PublishView,
   { files, held = [] }: { readonly files?: FilesState | undefined; readonly held?: readonly HeldName[] },
 ): Diagnostic[] {
-  const reported = new Set(held.map(({ name }) => name))
+  const reported = new Set([
+    ...held.map(({ name }) => name),
+    ...(files?.waiting ?? []).filter((name) => !view.hold(name)),
+  ])
   const differing = (files?.differing ?? []).filter((name) => !reported.has(name))
   return [
     ...differing.map((name) =>
       view.hold(name) ? heldWarning(name) : note(`${name} differs from its files: ${compare(name)}`),
     ),
-    ...(files?.uncorrected ? [warning(files.uncorrected)] : []),
+    ...(files?.toCommit ?? []),
+    ...(files?.advice ? [warning(files.advice)] : []),
     ...(files?.restored ?? []).map((name) =>
       note(`${name} differs from its files and is not held, so the files replace it`),
     ),
@@ -27,5 +31,5 @@ const warning = (message: string): Diagnostic => ({ ...note(message), severity: 
 
 const heldWarning = (name: string): Diagnostic =>
   warning(
-    `${name} is held, and its files are not live: ${compare(name)}; revert them, or publish them with \`keeper apply DIR --release ${name}\``,
+    `${name} is held, and its files are not live: ${compare(name)}; commit what is live, or publish the files with \`keeper apply DIR --release ${name}\``,
   )

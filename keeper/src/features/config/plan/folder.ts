@@ -44,7 +44,7 @@ const asFiles = (config: WithValues): WithFiles =>
     })),
   }
 
-const hashAt = (config: WithFiles, path: string): string | undefined =>
+export const hashAt = (config: WithFiles, path: string): string | undefined =>
   config?.files.find((file) => file.path === path)?.hash
 
 /** It caches the pieces of files, so it serves one plan. */

@@ -95,7 +95,7 @@ describe('corrected files', () => {
   ])('in %s that keep an undone line are told its number', async (format, line, text) => {
     const files = (a: number, b: number) => ({ [`push/room.${format}`]: text(a, b) })
     const shop = await undone(files(1, 1), files(2, 2))
-    expect((await shop.publish(files(3, 2), corrected)).files.uncorrected).toContain(`: push/room.${format}:${line} (`)
+    expect((await shop.publish(files(3, 2), corrected)).files.advice).toContain(`: push/room.${format}:${line} (`)
   })
 
   test('must not bring back what a person undid during a rollout', async () => {

@@ -2,11 +2,15 @@
 
 import { briefList } from '../../../base/brief-list.js'
 import { limits } from '../../../base/limits.js'
+import { TO_COMMIT_RULE } from '../../../model/sources.js'
+import { changedLines } from '../compile/diff/hunks.js'
+import { sourceText } from '../compile/text/text.js'
+import type { Diagnostic } from '../compile/types.js'
 import { valuesOf } from '../records/digest.js'
-import type { HeldName, PublishOptions, PublishView } from '../types.js'
-import { correctedOf, undoneLinesOf } from './corrected.js'
+import type { FilesState, HeldName, PublishOptions, PublishView } from '../types.js'
+import { correctedOf, sinceFiles, undoneLinesOf } from './corrected.js'
 import { withDependents } from './dependents.js'
-import type { Folder } from './folder.js'
+import { type Folder, hashAt } from './folder.js'
 import type { Loss, LostUpdates } from './lost-updates.js'
 
 export interface Holds {
@@ -16,8 +20,7 @@ export interface Holds {
   readonly holdOf: ReadonlyMap<string, string>
   /** The undone publishes that the checkout has not seen. Their holds stay, although its files give the live values. */
   readonly doubts: readonly Loss[]
-  /** As `FilesState.uncorrected`. */
-  readonly uncorrected: string | undefined
+  readonly forPeople: Pick<FilesState, 'advice' | 'toCommit'>
 }
 
 export interface HeldSource {
@@ -33,7 +36,7 @@ export interface HeldSource {
 export function holdsOf(
   view: PublishView,
   { folder, names, losses, isIntervened }: HeldSource,
-  { release, releasesCorrected, mayPublish = () => true }: PublishOptions,
+  { release, releasesCorrected, mayPublish = () => true, mayRead = () => false }: PublishOptions,
 ): Holds {
   const all = new Set(view.heldNames())
   const held = names.filter((name) => all.has(name) && !release.includes(name))
@@ -41,18 +44,44 @@ export function holdsOf(
   const agreeing = endable.filter((name) => valuesOf(folder.configs.get(name)) === valuesOf(view.config(name)?.record))
   const doubts = agreeing.flatMap((name) => losses?.ofNewest(name) ?? [])
   const doubted = new Set(doubts.map(({ name }) => name))
-  const released = new Set([
-    ...agreeing.filter((name) => !doubted.has(name)),
-    ...(releasesCorrected ? correctedOf(view, folder, endable) : []),
-  ])
+  const corrected = releasesCorrected || endable.some(mayRead) ? correctedOf(view, folder, endable) : []
+  const released = new Set([...agreeing.filter((name) => !doubted.has(name)), ...(releasesCorrected ? corrected : [])])
   const staying = held.filter((name) => !released.has(name))
   const holdOf = new Map(staying.map((name) => [name, name]))
   // An edit or a rollback holds only its own config. But it changed the dependents too, and their files would take that back.
   for (const name of staying.filter((one) => view.hold(one)?.record.action !== 'undo'))
     for (const dependent of withDependents([name], [...folder.configs.values()]))
       if (!holdOf.has(dependent) && !release.includes(dependent) && isIntervened(dependent)) holdOf.set(dependent, name)
-  const uncorrected = releasesCorrected ? uncorrectedText(folder, staying.filter(mayPublish)) : undefined
-  return { released: [...released], holdOf, doubts, uncorrected }
+  const advice = releasesCorrected
+    ? uncorrectedText(folder, staying.filter(mayPublish))
+    : correctedText(corrected.filter((name) => !agreeing.includes(name)))
+  const toCommit = staying
+    .filter((name) => mayRead(name) && !corrected.includes(name) && !agreeing.includes(name))
+    .slice(0, limits.uncorrectedNamesMax)
+    .flatMap((name) => linesToCommit(view, folder, name))
+  const forPeople = { ...(advice && { advice }), ...(toCommit.length > 0 && { toCommit }) }
+  return { released: [...released], holdOf, doubts, forPeople }
+}
+
+const correctedText = (names: readonly string[]): string | undefined =>
+  names[0] && `the files of ${briefList(names)} are corrected: \`--release-corrected\` publishes them`
+
+/** What has changed in each file of a held config since its source last had it. */
+function linesToCommit(view: PublishView, folder: Folder, name: string): Diagnostic[] {
+  const [before, live] = [sinceFiles(folder.pastOf(name))[0]?.entry.config, view.config(name)?.record]
+  const textIn = (config: typeof live, path: string): string =>
+    sourceText(view.blob(hashAt(config, path) ?? '') ?? new Uint8Array())
+  const paths = new Set([before, live].flatMap((config) => config?.files.map(({ path }) => path) ?? []))
+  return [...paths].flatMap((file): Diagnostic[] => {
+    const hash = hashAt(live, file)
+    if (hash === hashAt(before, file) || hash === hashAt(folder.configs.get(name), file)) return []
+    const isShared = view.hold(name)?.record.action === 'edit' && file === live?.files[0]?.path
+    const head = `commit these lines to end the hold${isShared ? '; in this file they count for all sites' : ''}`
+    const lines = hash
+      ? [head, ...changedLines(textIn(before, file), textIn(live, file))]
+      : ['remove this file to end the hold']
+    return [{ severity: 'warning', rule: TO_COMMIT_RULE, file, message: lines.join('\n') }]
+  })
 }
 
 function uncorrectedText(folder: Folder, held: readonly string[]): string | undefined {

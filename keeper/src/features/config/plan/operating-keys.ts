@@ -12,6 +12,8 @@ import { canonicalJson, sha256 } from '../compile/text/canonical.js'
 import { below, isObject, type Json } from '../compile/text/json.js'
 import { sourceText } from '../compile/text/text.js'
 import type { PublishView } from '../types.js'
+import { hashAt } from './folder.js'
+import { inForce } from './site-overlays.js'
 
 type Edit = readonly [path: readonly string[], value: Json | undefined]
 
@@ -45,21 +47,39 @@ export function withOperatingKeys(
     return sha256(bytes)
   }
   const value = edits.reduce((all, [path, inner]) => withValue(all, path, inner), before)
+  const variants = old.variants.map((one, at) => (at === 0 ? { ...one, hash: add(canonicalJson(value)) } : one))
+  const edited = live.files.filter(({ path, hash }) => hashAt(rolledOut, path) !== hash).map(({ path }) => path)
+  // An overlay that an edit has added has nothing but operating keys, so it stays as it is.
+  const added = inForce(live).find((path) => !hashAt(rolledOut, path) && !hashAt(old, path))
+  if (added) {
+    const overlays = [...old.overlays, { file: added, when: {} }]
+    const files = [...old.files, ...live.files.filter(({ path }) => path === added)]
+    return {
+      ...old,
+      overlays,
+      files,
+      variants: variants.map((one) => ({ ...one, overlays: [...one.overlays, old.overlays.length] })),
+    }
+  }
+  const target = inForce(old).findLast((path) => edited.includes(path)) ?? old.files[0]?.path
   const files = old.files.map((file) => {
     const format = formatOf(file.path)
-    if (!format || file.path.slice(0, file.path.lastIndexOf('.')) !== old.name) return file
+    if (!format || file.path !== target) return file
     const text = edits.reduce<string | undefined>(
       (all, [path, inner]) => all && setInText(format, all, path, inner),
       sourceText(bytesOf(file.hash)),
     )
     if (text !== undefined) return { ...file, hash: add(encodeText(text)) }
     // The text cannot be edited in place, so a JSON file with the new value replaces it.
-    return { path: `${old.name}.json`, hash: add(encodeText(`${JSON.stringify(value, undefined, 2)}\n`)) }
+    return {
+      path: file.path.replace(/\.\w+$/, '.json'),
+      hash: add(encodeText(`${JSON.stringify(value, undefined, 2)}\n`)),
+    }
   })
-  const variants = old.variants.map((one, at) => (at === 0 ? { ...one, hash: add(canonicalJson(value)) } : one))
   return { ...old, variants, files }
 }
 
+/** The keys of two objects whose values differ. */
 function differences(path: readonly string[], from: Json | undefined, to: Json | undefined): Edit[] {
   const keys = new Set([from, to].flatMap((one) => (isObject(one) ? Object.keys(one) : [])))
   return [...keys].flatMap((key): Edit[] =>

@@ -10,7 +10,7 @@ import { limits } from '../../../base/limits.js'
 import { hasRoom } from '../../../base/shares.js'
 import type { Stored } from '../../../model/read.js'
 import { isBy } from '../../../model/records/access.js'
-import type { ConfigRecord, Guard, PendingRecord } from '../../../model/records/config.js'
+import type { ConfigRecord, Guard, PendingRecord, Verdict } from '../../../model/records/config.js'
 import { recordKey, recordRange } from '../../../model/records.js'
 import { quotesProcess } from '../../../model/revert-reasons.js'
 import { isWaveId } from '../../../model/waves.js'
@@ -20,6 +20,7 @@ import type { CompiledConfig, CompileOutput } from '../compile/types.js'
 import { blobsOf } from '../records/digest.js'
 import { compareHashes } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
+import { withStops } from './approval.js'
 import { draftsOf, planIntervention, publishedSince, titleOf } from './intervention.js'
 import { planChangeSet } from './plan.js'
 
@@ -116,7 +117,7 @@ function declined({ id, rejected }: PendingRecord): KeeperError {
 
 function pendingRecord(content: string, plan: ChangeSetPlan, options: PublishOptions): PendingRecord {
   const { changeSet, source, author, reason, action, gitCommit, place = '', takeover, release, wallMs } = options
-  const { spreadMs = 0, releasesCorrected, checkout } = options
+  const { spreadMs = 0, releasesCorrected, checkout, leftOut } = options
   const changes = plan.deltas.map(({ name, kind, fromRevision }) => ({ name, kind, fromRevision }))
   const { guards, intervention } = plan
   const secrets = plan.drafts.flatMap(({ record }) => record.secrets?.map(({ name }) => name) ?? [])
@@ -136,6 +137,7 @@ function pendingRecord(content: string, plan: ChangeSetPlan, options: PublishOpt
     release,
     wallMs,
     ...(releasesCorrected && { releasesCorrected }),
+    ...(leftOut && { leftOut }),
     // Nobody can ask the client again when the change set is published.
     ...(checkout && { checkout: { seen: [], ...checkout } }),
     ...(spreadMs > 0 && { spreadMs }),
@@ -188,17 +190,14 @@ const parkedOutput = (view: PublishView, record: PendingRecord): CompileOutput =
  * Plans the approval of a parked change set. Throws E_PENDING_STALE if it is too old or its configs have changed since
  * it was parked. Also throws E_NOT_FOUND, E_DECLINED, E_ROLLING_OUT and E_SECRET_UNKNOWN.
  */
-export function planApproval(
-  view: PublishView,
-  id: string,
-  { author, reason, wallMs }: { author: string; reason: string; wallMs: number },
-): ChangeSetPlan {
+export function planApproval(view: PublishView, id: string, approved: Verdict): ChangeSetPlan {
+  const { wallMs } = approved
   const { record } = findPending(view, id)
   if (record.rejected) throw declined(record)
   if (record.wallMs < wallMs - limits.pendingAgeMs) throw pendingStale(record, `it is older than ${days} days`)
   // If the change set waits for a rollout, approval publishes it while that rollout still runs (`beside`).
   const beside = record.guards.some(({ kind }) => kind === 'rollout')
-  const options = { ...optionsOf(record), wallMs, beside, approved: { author, reason, wallMs } }
+  const options = { ...optionsOf(record), wallMs, beside, approved }
   const plan = planParked(view, record, options)
   const [problem] = plan.problems
   if (problem) throw problem.code === 'E_ROLLING_OUT' ? problem : pendingStale(record, problem.message)
@@ -253,15 +252,15 @@ function planContent(view: PublishView, record: PendingRecord, options: PublishO
   const { intervention } = record
   if (!intervention) return planChangeSet(view, parkedOutput(view, record), view.source(record.source), options)
   const content = parkedConfigs(view, record) as readonly ConfigRecord[]
-  return planIntervention(view, draftsOf(view, content, record.id), intervention, options)
+  return planIntervention(view, withStops(draftsOf(view, content, record.id), options.approved), intervention, options)
 }
 
 /** The options of the parked request. The change set keeps its id. */
 const optionsOf = (record: PendingRecord): PublishOptions => {
   const { source, author, reason, action, takeover, release, id, gitCommit, place, wallMs, spreadMs = 0 } = record
-  const { releasesCorrected = false, checkout, changes } = record
+  const { releasesCorrected = false, checkout, changes, leftOut } = record
   const folder = { gitCommit, place, ...(checkout && { checkout }) }
-  const holds = { release, releasesCorrected, restorable: changes.map(({ name }) => name) }
+  const holds = { release, releasesCorrected, restorable: changes.map(({ name }) => name), ...(leftOut && { leftOut }) }
   return {
     source,
     author,

@@ -16,6 +16,7 @@ import { blobsOf } from '../records/digest.js'
 import { type OtherOwner, ownerProblems, sourceRecord, withoutPrefixes } from '../records/owners.js'
 import { BULK_CONFIGS, holdEntries, writeDrafts } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
+import { approvedAhead, withStops } from './approval.js'
 import { deltaOf } from './deltas.js'
 import { exactIntegerProblems } from './exact-integers.js'
 import { clusterFileGuards, guardsOf, noAffectedLimit } from './guards.js'
@@ -42,6 +43,17 @@ export function planChangeSet(
   source: Stored<SourceRecord> | undefined,
   options: PublishOptions,
 ): ChangeSetPlan {
+  const plan = planFiles(view, output, source, options)
+  const approved = approvedAhead(view, plan, output.configs, options)
+  return approved ? planFiles(view, output, source, { ...options, approved }) : plan
+}
+
+function planFiles(
+  view: PublishView,
+  output: CompileOutput,
+  source: Stored<SourceRecord> | undefined,
+  options: PublishOptions,
+): ChangeSetPlan {
   if (!output.ok) return refused(invalid(output))
   const proposal = propose(view, output, source?.record, options)
   const problems = [
@@ -50,7 +62,7 @@ export function planChangeSet(
     ...exactIntegerProblems(view, proposal.drafts, output.blobs),
   ]
   if (problems.length > 0) return refused(...problems)
-  const drafts = markOperating(view, { drafts: proposal.drafts, blobs: output.blobs })
+  const drafts = markOperating(view, { drafts: withStops(proposal.drafts, options.approved), blobs: output.blobs })
   const ways = waysBack(view, { ...proposal, drafts }, options)
   const blobs = ways[0] ? new Map([output, ...ways].flatMap((one) => [...one.blobs])) : output.blobs
   const [first] = ways
@@ -101,12 +113,16 @@ function planProposal(
   return { ...checked(view, change, staging, writes, guardsFor(forward, staging, options)), ...(way && { wayBack }) }
 }
 
-function guardsFor({ drafts, touches }: Change, staging: Staging, options: PublishOptions): Guard[] {
+function guardsFor(
+  { drafts, touches, guards = [] }: Change & Proposal,
+  staging: Staging,
+  options: PublishOptions,
+): Guard[] {
   const { approved, affected = noAffectedLimit } = options
   const staged = new Set(staging.roles.map(({ role }) => role))
   return approved
     ? []
-    : [...guardsOf(drafts, touches, affected, staged), ...clusterFileGuards(drafts), ...staging.guards]
+    : [...guardsOf(drafts, touches, affected, staged), ...clusterFileGuards(drafts), ...staging.guards, ...guards]
 }
 
 /** Adds conditions that the referenced configs are unchanged, because their values are compiled into the change set. */
@@ -165,7 +181,11 @@ function writeSources(
   if (source && isIdle && sameRecord(source.record.published, published)) return
   const put = (name: string, record: SourceRecord) =>
     writes.put(recordKey(view.namespace, 'source', name), 'source', record)
-  put(options.source, sourceRecord(source?.record, published, proposal, options))
+  const reads = source?.record.readsRoleOverlays || proposal.readsRoleOverlays
+  put(options.source, {
+    ...sourceRecord(source?.record, published, proposal, options),
+    ...(reads && { readsRoleOverlays: true }),
+  })
   for (const owner of otherOwners) {
     put(owner.source, withoutPrefixes(owner.stored.record, owner.prefixes))
     writes.addToTimeline(view.namespace, options.wallMs, takeoverEntry(owner, options))

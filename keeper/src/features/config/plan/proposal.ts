@@ -9,7 +9,7 @@
 
 import type { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import type { PublishedTree, SourceRecord } from '../../../model/records/config.js'
+import type { Guard, PublishedTree, SourceRecord } from '../../../model/records/config.js'
 import type { Draft } from '../../../model/rollout/staging.js'
 import { isFromFiles, lastPublisherOf } from '../../../model/sources.js'
 import type { CompileOutput } from '../compile/types.js'
@@ -20,7 +20,9 @@ import { withDependents } from './dependents.js'
 import { draftOf, removalOf } from './drafts.js'
 import { Folder } from './folder.js'
 import { heldName, holdsOf } from './holds.js'
+import { leftOutOf } from './left-out.js'
 import { LostUpdates } from './lost-updates.js'
+import { overlayGuards, readsAllOverlays } from './site-overlays.js'
 
 type Digests = SourceRecord['published']
 
@@ -33,6 +35,9 @@ export interface Proposal extends Pick<PublishedTree, 'tree' | 'adopted'> {
   readonly files: FilesState
   /** For the source's record. */
   readonly published: Digests
+  readonly readsRoleOverlays?: boolean
+  /** Guards beyond those that follow from the drafts. */
+  readonly guards?: readonly Guard[]
   /** Other sources that own prefixes of the configs that the folder changes. */
   readonly otherOwners: readonly OtherOwner[]
   /** E_STALE_SOURCE, if the folder lacks a change that the source has published. */
@@ -56,7 +61,7 @@ export function propose(
   const liveDigestOf = liveDigests(view)
   const losses = checkout && !takeover ? new LostUpdates(view, folder, checkout, place) : undefined
   const isIntervened = (name: string): boolean => liveDigestOf(name) !== digestIn(before, name)
-  const { released, holdOf, doubts, uncorrected } = holdsOf(view, { folder, names, losses, isIntervened }, options)
+  const { released, holdOf, doubts, forPeople } = holdsOf(view, { folder, names, losses, isIntervened }, options)
 
   // Releasing an edited config also publishes the configs that depend on it, because the edit changed them too.
   const freed = withDependents([...options.release, ...released], output.configs)
@@ -65,6 +70,8 @@ export function propose(
   const differs = (name: string): boolean => liveDigestOf(name) !== digestIn(digests, name)
   const isClaimed = (name: string): boolean =>
     isChanged(name) || (!holdOf.has(name) && (freed.has(name) || (isRestorable(name) && differs(name))))
+  const leftOut = leftOutOf(view, { folder, names, differs }, [...holdOf.keys()], options.leftOut ?? [])
+  const stays = (name: string): boolean => holdOf.has(name) || (options.leftOut !== undefined && leftOut.has(name))
   const claimed = names.filter(isClaimed)
   const present = claimed.filter((name) => folder.configs.has(name))
   const otherOwners = otherOwnersOf(view, present, options.source)
@@ -74,7 +81,7 @@ export function propose(
   })
   // A takeover removes the former owner's own files, unless they are held.
   const isHeld = ({ record: { name } }: Draft): boolean =>
-    holdOf.has(name) || (!known.has(name) && !freed.has(name) && view.hold(name) !== undefined)
+    stays(name) || (!known.has(name) && !freed.has(name) && view.hold(name) !== undefined)
   const drafts = wanted.filter((draft) => !isHeld(draft))
   const heldDrafts = wanted.filter(isHeld)
   const written = new Set(drafts.map(({ record }) => record.name))
@@ -89,18 +96,22 @@ export function propose(
     files: {
       differing: compared.filter((name) => !written.has(name) && differs(name)),
       released,
-      ...(uncorrected && { uncorrected }),
+      ...forPeople,
+      ...(leftOut.size > 0 && { leftOut: [...leftOut] }),
+      ...(heldDrafts.length > 0 && { waiting: heldDrafts.map(({ record }) => record.name) }),
       restored: claimed.filter((name) => written.has(name) && !isChanged(name) && !freed.has(name)),
     },
     published: Object.fromEntries([
-      ...Object.entries(digests).filter(([name]) => !holdOf.has(name)),
-      ...Object.entries(before).filter(([name]) => holdOf.has(name)),
+      ...Object.entries(digests).filter(([name]) => !stays(name)),
+      ...Object.entries(before).filter(([name]) => stays(name)),
     ]),
     tree,
     ...adoptedOf(
       view,
-      claimed.filter((name) => !written.has(name) && !holdOf.has(name)),
+      claimed.filter((name) => !written.has(name) && !stays(name)),
     ),
+    readsRoleOverlays: readsAllOverlays(view, output, heldDrafts),
+    guards: overlayGuards(drafts, output, source),
     otherOwners,
     stale: losses
       ? losses.refusalsOf(

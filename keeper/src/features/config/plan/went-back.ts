@@ -49,9 +49,10 @@ export function rerunRefusal(
   const published = new Set(last && namesOf(last.record))
   const names = held.filter((name) => published.has(name))
   if (names.length === 0) return undefined
-  const advice = files.uncorrected ? `; ${files.uncorrected}` : ''
+  const advice = files.advice ? `; ${files.advice}` : ''
   return new KeeperError(
     'E_HELD',
     `the files are not live: their change of ${briefList(names)} was taken back${advice}`,
+    { names: names.slice(0, 100) },
   )
 }

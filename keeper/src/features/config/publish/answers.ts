@@ -12,7 +12,7 @@ import { secretDelta } from '../plan/deltas.js'
 import { pendingPlan } from '../plan/parking.js'
 import { deltaAt } from '../plan/past.js'
 import { viewOf } from '../records/view.js'
-import type { ConfigDelta, PublishResult } from '../types.js'
+import type { ConfigDelta, FilesState, PublishResult } from '../types.js'
 
 /** A stored result. It omits what other records hold, because with 50,000 configs that would be megabytes. */
 interface StoredResult
@@ -26,6 +26,8 @@ interface StoredResult
   /** Set for the change of a secret, because no other record lists the configs that name it. */
   readonly users?: readonly Pick<ConfigDelta, 'name' | 'fromRevision' | 'reaches'>[]
 }
+
+const storedFiles = ({ toCommit: _lines, leftOut: _names, ...rest }: FilesState): FilesState => rest
 
 export const storedResultOf = ({
   changed,
@@ -44,7 +46,7 @@ export const storedResultOf = ({
   removals: deltas.flatMap(({ kind }, at) => (kind === 'removed' ? [at] : [])),
   ...(touches && { touches }),
   ...(held && { held }),
-  ...(files && { files }),
+  ...(files && { files: storedFiles(files) }),
   ...(secret && { secret, users: deltas.map(({ name, fromRevision, reaches }) => ({ name, fromRevision, reaches })) }),
   ...(parked && { parked, revision }),
 })

@@ -1,7 +1,10 @@
 import { ALL_NAMES } from '../../../session/rights.js'
 import type { PublishOptions, PublishRequest } from '../types.js'
 
-type FolderOptions = Pick<PublishOptions, 'place' | 'checkout' | 'releasesCorrected' | 'mayPublish' | 'restorable'>
+type FolderOptions = Pick<
+  PublishOptions,
+  'place' | 'checkout' | 'releasesCorrected' | 'mayPublish' | 'mayRead' | 'restorable'
+>
 
 /** The options of a plan that say where the folder comes from, and what it may change besides its changed files. */
 export function folderOptionsOf(request: PublishRequest): FolderOptions {
@@ -13,6 +16,7 @@ export function folderOptionsOf(request: PublishRequest): FolderOptions {
     ...(place !== undefined && { place }),
     ...(checkout && { checkout }),
     ...(isLimited && { mayPublish: (name: string) => rights.may('publish', name) }),
+    ...(rights && { mayRead: (name: string) => rights.may('read', name) }),
     // A watched directory also publishes at a restart, when nobody expects an old mistake to come back.
     ...(action === 'watch' && { restorable: [] }),
   }

@@ -14,6 +14,7 @@ import { transact } from '../../../runtime/transact.js'
 import type { Compare } from '../../../store/types.js'
 import type { CheckChange, CollectChangeWarnings } from '../../access/types.js'
 import type { Diagnostic } from '../compile/types.js'
+import { verdictFor } from '../plan/approval.js'
 import { planEdit, requireBase } from '../plan/edit.js'
 import { compileEdit } from '../plan/edit-scope.js'
 import { planLastStep } from '../plan/intervention.js'
@@ -269,8 +270,7 @@ export class Publisher {
     const { record } = findPending(this.#view(namespace), request.id)
     const { source, action, author, reason } = record
     const options = { ...this.#options({ author, reason }, { source, action }), changeSet: record.id }
-    const by = { author: request.author, reason: request.reason, wallMs: this.#clock.wall() }
-    const plan = (view: PublishView) => planApproval(view, record.id, by)
+    const plan = (view: PublishView) => planApproval(view, record.id, verdictFor(view, request, options.wallMs))
     return this.#writer.write({ ...writeRequestOf(request, options), permission: 'approve', plan })
   }
 
@@ -364,6 +364,7 @@ export class Publisher {
       takeover,
       release,
       ...folderOptionsOf(request),
+      ...(request.wave?.leftOut && { leftOut: request.wave.leftOut }),
       ...(request.onlyBack && { onlyBack: request.onlyBack }),
       ...(seen !== undefined && { seen }),
     }

@@ -7,7 +7,7 @@ import { holdProblem } from './wave-checks.js'
 export function reviewed(view: PublishView, plan: ChangeSetPlan, request: PublishRequest): ChangeSetPlan {
   const { planned, wave, refuseTypeChanges = false, output } = request
   const stale = planned && staleness(view, planned, plan.drafts)
-  const held = wave && holdProblem(view, plan)
+  const held = wave && holdProblem(view, plan, wave)
   const { blobs = output.blobs } = plan
   const types = refuseTypeChanges && !plan.wayBack?.isAll ? changedTypes(view, plan.drafts, blobs) : undefined
   const problems = [...plan.problems, ...[stale, held, types].flatMap((problem) => problem ?? [])]

@@ -7,6 +7,7 @@ import type { StoreReader } from '../../../store/types.js'
 import type { CompileOutput, Diagnostic } from '../compile/types.js'
 import type { KeysChange } from '../keys/key-warnings.js'
 import { lostAudiences } from '../plan/lost-audiences.js'
+import { overlayWarnings } from '../plan/site-overlays.js'
 import type { ChangeSetPlan, PublishResult, PublishView } from '../types.js'
 
 export type KeyWarnings = (view: PublishView, change: KeysChange) => Promise<Diagnostic[]>
@@ -25,7 +26,13 @@ export function warningsOf(
   const notes = (wayBack?.texts ?? []).map(
     (message): Diagnostic => ({ severity: 'note', rule: WAY_BACK_RULE, file: '', message }),
   )
-  const known = [...output.diagnostics, ...notes, ...more, ...lostAudiences(view, records)]
+  const known = [
+    ...output.diagnostics,
+    ...notes,
+    ...more,
+    ...lostAudiences(view, records),
+    ...overlayWarnings(view, output, drafts),
+  ]
   const ofKeys = keyWarnings?.(view, { drafts, blobs }) ?? Promise.resolve([])
   // A change set that is published must not fail for a warning.
   return Promise.all([later, ofKeys].map((one) => one.catch(() => []))).then((found) => [...known, ...found.flat()])

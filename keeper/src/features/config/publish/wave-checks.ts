@@ -1,11 +1,12 @@
 /** What a change in waves needs beyond an ordinary publish. */
 
 import { briefList } from '../../../base/brief-list.js'
+import { sinceVersion } from '../../../base/cluster-versions.js'
 import { KeeperError } from '../../../base/errors.js'
 import { oneLine } from '../../../base/one-line.js'
 import { needed } from '../../../model/needed-permission.js'
 import { quotesProcess } from '../../../model/revert-reasons.js'
-import { isOwnFile } from '../../../model/sources.js'
+import { isOwnFile, plainName } from '../../../model/sources.js'
 import type { Wave } from '../../../model/waves.js'
 import type { Rights } from '../../../session/rights.js'
 import type { ChangeSetPlan, PublishView } from '../types.js'
@@ -25,16 +26,26 @@ export function requireWaveRights(rights: Rights, { needsUndo }: Wave, { drafts 
 }
 
 /**
- * E_HELD if a hold keeps files from being live. The other configs would pass this wave without the held ones, and a
- * later site would get those untested.
+ * E_HELD if a hold concerns a config that the other sites would get. They would get it in a form that this site has not
+ * tried.
  */
-export function holdProblem(view: PublishView, { held, files }: ChangeSetPlan): KeeperError | undefined {
-  const names = [...new Set([...held.map(({ name }) => name), ...(files?.differing.filter(view.hold) ?? [])])]
-  const hold = held[0] ?? view.hold(names[0] ?? '')?.record
-  if (!hold) return undefined
-  const why = `${hold.action || 'rollback'} by ${hold.author}${hold.reason && !quotesProcess(hold) ? `: ${oneLine(hold.reason)}` : ''}`
-  const advice = files?.uncorrected ? `; ${files.uncorrected}` : ''
-  return new KeeperError('E_HELD', `a hold keeps ${briefList(names)} from changing (${why})${advice}`, {
+export function holdProblem(
+  view: PublishView,
+  { held, files }: ChangeSetPlan,
+  { leftOut, changeSet }: Wave,
+): KeeperError | undefined {
+  const kept = [...new Set([...(files?.waiting ?? []), ...(files?.differing.filter(view.hold) ?? [])])]
+  const isAround = leftOut !== undefined && view.clusterVersion >= sinceVersion.acrossSites
+  // A dry run reports what to leave out. A publish meets only the holds that were set since.
+  const known = new Set(leftOut)
+  const names = isAround ? (files?.waiting ?? []).filter((name) => changeSet && !known.has(plainName(name))) : kept
+  if (names.length === 0) return undefined
+  const hold = held[0] ?? view.hold(kept.find(view.hold) ?? '')?.record
+  const why = hold
+    ? ` (${hold.action || 'rollback'} by ${hold.author}${hold.reason && !quotesProcess(hold) ? `: ${oneLine(hold.reason)}` : ''})`
+    : ''
+  const advice = files?.advice ? `; ${files.advice}` : ''
+  return new KeeperError('E_HELD', `a hold keeps ${briefList(names)} from changing${why}${advice}`, {
     names: names.slice(0, 100),
   })
 }

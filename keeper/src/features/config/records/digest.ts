@@ -37,11 +37,13 @@ function computeDigest(config: Content): string {
 export function valuesOf(config: (Content & { readonly removed?: true }) | undefined): string {
   if (!config || config.removed) return ''
   const { audience, overlays, variants } = config
+  // An overlay by the keepers' own labels is in every variant, as if the base had its values.
+  const whens = overlays.map(({ when }) => sorted(when))
+  const conditionsOf = (indices: readonly number[]) => indices.map((at) => whens[at]).filter((when) => when?.[0])
   return JSON.stringify([
     sorted(audience.labels),
     audience.nobody === true,
-    overlays.map(({ when }) => sorted(when)),
-    variants.map((variant) => [variant.overlays, variant.hash]),
+    variants.map((variant) => [conditionsOf(variant.overlays), variant.hash]),
   ])
 }
 

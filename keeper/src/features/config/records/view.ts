@@ -28,6 +28,7 @@ export function viewOf(
     createRevision: (name) => store.get('system', recordKey(namespace, 'config', name))?.createRevision ?? 0,
     hold: (name) => readRecord(store, namespace, 'hold', name),
     hasWaveEnded: (id) => readRecord(store, namespace, 'wave', id) !== undefined,
+    approval: (id) => readRecord(store, namespace, 'approval', id)?.record,
     heldNames: () => readPaths(store, namespace, 'hold'),
     configNames: () => readPaths(store, namespace, 'config'),
     secretNames: () => readPaths(store, namespace, 'secret'),

@@ -111,13 +111,14 @@ async function publish(
     checkCluster(header, context.member.status().identity.clusterId)
     const result = await context.publisher.publish({ ...request, ...(seen && { seen }) })
     const view = viewOf(context.member.store, header.namespace || DEFAULT_NAMESPACE)
-    const undone = header.dryRun ? undefined : rerunRefusal(view, request.source, result)
+    const rerun = rerunRefusal(view, request.source, result)
+    const undone = header.dryRun ? undefined : rerun
     // Changed files of a held config are no refusal on the wire, because released clients read them from `held`.
     if (undone && result.held?.length) await context.publisher.noteRefusal({ ...request, request: undefined }, undone)
     else if (undone && header.refuseUndone) throw undone
-    if (!header.reportDrift) return await wireResult(result, caller.rights)
-    const drift = driftDiagnostics(view, result)
-    return await wireResult({ ...result, diagnostics: [...result.diagnostics, ...drift] }, caller.rights)
+    const drift = header.reportDrift ? driftDiagnostics(view, result) : []
+    const wire = await wireResult({ ...result, diagnostics: [...result.diagnostics, ...drift] }, caller.rights)
+    return { ...wire, waiting: [...(result.files?.waiting ?? []), ...((rerun?.details.names as string[]) ?? [])] }
   } catch (error) {
     if (!(error instanceof KeeperError) || !refusals.has(error.code)) throw error
     const unseen = wireUnseen([error])

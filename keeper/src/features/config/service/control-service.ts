@@ -5,19 +5,25 @@ import type {
   PendingSet,
   VerdictRequest__Output,
 } from '@keeper/proto'
+import { sinceVersion } from '../../../base/cluster-versions.js'
+import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { mapYielding } from '../../../base/map-yielding.js'
 import type { PendingRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { isRestored } from '../../../model/rollout/staging.js'
-import { isFromFiles } from '../../../model/sources.js'
+import { isFromFiles, isOwnFile, plainName } from '../../../model/sources.js'
 import { touchGroupsOf } from '../../../model/touches.js'
+import { checkedWaveId } from '../../../model/waves.js'
+import { transact } from '../../../runtime/transact.js'
 import type { Calls } from '../../../session/grpc/calls.js'
 import type { Rights } from '../../../session/rights.js'
 import type { ConfigContext } from '../context.js'
+import { filesDigestOf, verdictFor } from '../plan/approval.js'
 import { type KnownChangeSet, withUndos } from '../plan/find-change-set.js'
-import { byAge, findPending, pendingPlan } from '../plan/parking.js'
+import { byAge, findPending, parkedConfigs, pendingPlan } from '../plan/parking.js'
 import { deltasOf, isStale } from '../plan/past.js'
+import { checkVerdict } from '../publish/request-checks.js'
 import { viewOf } from '../records/view.js'
 import type { PublishView } from '../types.js'
 import { wireDeltas, wireResult } from './apply.js'
@@ -40,6 +46,7 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
       await requireChangeSet(context, caller, ['approve'], request)
       return wireResult(await publisher.approve(verdictOf(request, caller)), caller.rights)
     }),
+    ApproveAhead: calls.unary((request, caller) => approveAhead(context, request, caller).then(() => ({}))),
     Reject: calls.unary(async (request, caller) => {
       await requireChangeSet(context, caller, ['approve'], request)
       const record = await publisher.reject(verdictOf(request, caller))
@@ -70,9 +77,30 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
   }
 }
 
-const verdictOf = ({ namespace, id, author, reason }: VerdictRequest__Output, caller: Requester) => ({
+/** Rejects with E_PERMISSION, E_INVALID_ARGUMENT and E_UNSUPPORTED. */
+async function approveAhead(context: ConfigContext, wire: VerdictRequest__Output, caller: Requester): Promise<void> {
+  const { filesDigest, names } = wire
+  const id = checkedWaveId(wire.id)
+  const request = verdictOf(wire, caller)
+  checkVerdict(request)
+  const configs = names.filter((name) => !isOwnFile(name))
+  if (!/^[0-9a-f]{64}$/.test(filesDigest) || names.length === 0)
+    throw new KeeperError('E_INVALID_ARGUMENT', 'give the files_digest and the names of the parked change set')
+  // The permission on a source's own files follows from that on its configs.
+  for (const name of configs.length > 0 ? configs : names) caller.rights.require('approve', name)
+  await transact(context, { principal: caller.principal, namespace: request.namespace || DEFAULT_NAMESPACE }, (tx) => {
+    const clusterVersion = tx.store.clusterVersion()
+    if (clusterVersion < sinceVersion.acrossSites)
+      throw new KeeperError('E_UNSUPPORTED', 'an older keeper cannot approve a change before it comes')
+    const approved = verdictFor({ clusterVersion }, request, tx.wallMs)
+    tx.set('approval', id, { v: 1, verdict: approved, filesDigest, names: names.map(plainName) })
+  })
+}
+
+const verdictOf = ({ namespace, id, author, reason, stop }: VerdictRequest__Output, caller: Requester) => ({
   namespace,
   id,
+  stop,
   author: author || caller.principal,
   reason,
   ...requesterOf(caller),
@@ -96,6 +124,7 @@ async function pending(
       ...set,
       deltas: await wireDeltas(plan.deltas, differFor(rights, { size: wholeDiff ? 'whole' : 'response' })),
       touches,
+      filesDigest: record.intervention ? '' : filesDigestOf(record.source, parkedConfigs(view, record)),
     },
   ]
 }

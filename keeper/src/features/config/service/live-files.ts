@@ -16,6 +16,7 @@ import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { escapedSource, plainName, qualifierOf } from '../../../model/sources.js'
 import { type Caller, type Sink, uint } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
+import { storedFormatOf } from '../compile/formats/parse.js'
 import type { CompileOutput, SourceFile } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
 import { comparisonOf, RecordSides } from '../plan/deltas.js'
@@ -72,6 +73,7 @@ interface LiveFile extends SourceFile {
   readonly config: string
   readonly revision: number
   readonly source: string
+  readonly format: string
 }
 
 /**
@@ -91,7 +93,13 @@ function liveFiles(view: PublishView, isWanted: (config: string, source: string)
     const clashes = qualifierOf(record.name) !== undefined && byPlainName.get(plainName(record.name))?.length !== 1
     const folder = clashes ? `_sources/${escapedSource(source)}/` : ''
     const about = { config: record.name, revision: modRevision, source }
-    return filesOf(view, record).map(({ path, bytes }) => ({ path: `${folder}${path}`, bytes, ...about }))
+    const formats = record.files.map(storedFormatOf)
+    return filesOf(view, record).map(({ path, bytes }, at) => ({
+      path: `${folder}${path}`,
+      bytes,
+      format: formats[at] ?? '',
+      ...about,
+    }))
   })
   return files.sort(byPath)
 }

@@ -17,6 +17,7 @@ import { driftDiagnostics } from '../plan/drift.js'
 import { lostAudiences } from '../plan/lost-audiences.js'
 import { asStored } from '../plan/own-files.js'
 import { accessWarnings, idleReleases } from '../plan/plan.js'
+import { overlayWarnings } from '../plan/site-overlays.js'
 import { slotWarnings } from '../plan/slot-notes.js'
 import { folderOptionsOf } from '../publish/folder-options.js'
 import { renderWarnings } from '../publish/render-warnings.js'
@@ -89,6 +90,7 @@ export async function plan(
     ...output.diagnostics,
     ...idleReleases(view, options.release),
     ...lostAudiences(view, review.records),
+    ...overlayWarnings(view, output, drafts),
     ...accessWarnings(warnings),
     ...accessWarnings(await context.collectChangeWarnings?.({ records, blob })),
     ...slotWarnings(view, review.records, blob),

@@ -7,6 +7,7 @@ import { groupBy } from '../../../base/lists.js'
 import { isCommitId } from '../../../model/commits.js'
 import type { CountedPiece } from '../../../model/file-edits.js'
 import type { Checkout } from '../../../model/records/config.js'
+import { plainName } from '../../../model/sources.js'
 import { uint } from '../../../session/grpc/calls.js'
 import type { JudgedEdit } from '../plan/folder.js'
 import { idOf, UnseenQuestion } from '../plan/lost-updates.js'
@@ -58,7 +59,8 @@ function sample(pieces: readonly CountedPiece[]): CountedPiece[] {
   return pieces.filter((_, at) => at % step === 0)
 }
 
-export const wireFiles = (files: FilesState | undefined): { differing: string[]; released: string[] } => ({
+export const wireFiles = (files: FilesState | undefined): Record<'differing' | 'released' | 'leftOut', string[]> => ({
+  leftOut: files?.leftOut?.map(plainName) ?? [],
   differing: [...(files?.differing ?? [])],
   released: [...(files?.released ?? [])],
 })

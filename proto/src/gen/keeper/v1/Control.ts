@@ -2,6 +2,7 @@
 
 import type * as grpc from '@grpc/grpc-js'
 import type { MethodDefinition } from '@grpc/proto-loader'
+import type { ApproveAheadResponse as _keeper_v1_ApproveAheadResponse, ApproveAheadResponse__Output as _keeper_v1_ApproveAheadResponse__Output } from '../../keeper/v1/ApproveAheadResponse.js';
 import type { ChangeSetsRequest as _keeper_v1_ChangeSetsRequest, ChangeSetsRequest__Output as _keeper_v1_ChangeSetsRequest__Output } from '../../keeper/v1/ChangeSetsRequest.js';
 import type { ChangeSetsResponse as _keeper_v1_ChangeSetsResponse, ChangeSetsResponse__Output as _keeper_v1_ChangeSetsResponse__Output } from '../../keeper/v1/ChangeSetsResponse.js';
 import type { EventBatch as _keeper_v1_EventBatch, EventBatch__Output as _keeper_v1_EventBatch__Output } from '../../keeper/v1/EventBatch.js';
@@ -21,6 +22,15 @@ export interface ControlClient extends grpc.Client {
   approve(argument: _keeper_v1_VerdictRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
   approve(argument: _keeper_v1_VerdictRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
   approve(argument: _keeper_v1_VerdictRequest, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  
+  ApproveAhead(argument: _keeper_v1_VerdictRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ApproveAheadResponse__Output>): grpc.ClientUnaryCall;
+  ApproveAhead(argument: _keeper_v1_VerdictRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ApproveAheadResponse__Output>): grpc.ClientUnaryCall;
+  ApproveAhead(argument: _keeper_v1_VerdictRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ApproveAheadResponse__Output>): grpc.ClientUnaryCall;
+  ApproveAhead(argument: _keeper_v1_VerdictRequest, callback: grpc.requestCallback<_keeper_v1_ApproveAheadResponse__Output>): grpc.ClientUnaryCall;
+  approveAhead(argument: _keeper_v1_VerdictRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ApproveAheadResponse__Output>): grpc.ClientUnaryCall;
+  approveAhead(argument: _keeper_v1_VerdictRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ApproveAheadResponse__Output>): grpc.ClientUnaryCall;
+  approveAhead(argument: _keeper_v1_VerdictRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ApproveAheadResponse__Output>): grpc.ClientUnaryCall;
+  approveAhead(argument: _keeper_v1_VerdictRequest, callback: grpc.requestCallback<_keeper_v1_ApproveAheadResponse__Output>): grpc.ClientUnaryCall;
   
   ChangeSets(argument: _keeper_v1_ChangeSetsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ChangeSetsResponse__Output>): grpc.ClientUnaryCall;
   ChangeSets(argument: _keeper_v1_ChangeSetsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ChangeSetsResponse__Output>): grpc.ClientUnaryCall;
@@ -59,6 +69,8 @@ export interface ControlClient extends grpc.Client {
 export interface ControlHandlers extends grpc.UntypedServiceImplementation {
   Approve: grpc.handleUnaryCall<_keeper_v1_VerdictRequest__Output, _keeper_v1_PublishResult>;
   
+  ApproveAhead: grpc.handleUnaryCall<_keeper_v1_VerdictRequest__Output, _keeper_v1_ApproveAheadResponse>;
+  
   ChangeSets: grpc.handleUnaryCall<_keeper_v1_ChangeSetsRequest__Output, _keeper_v1_ChangeSetsResponse>;
   
   Events: grpc.handleServerStreamingCall<_keeper_v1_EventsRequest__Output, _keeper_v1_EventBatch>;
@@ -71,6 +83,7 @@ export interface ControlHandlers extends grpc.UntypedServiceImplementation {
 
 export interface ControlDefinition extends grpc.ServiceDefinition {
   Approve: MethodDefinition<_keeper_v1_VerdictRequest, _keeper_v1_PublishResult, _keeper_v1_VerdictRequest__Output, _keeper_v1_PublishResult__Output>
+  ApproveAhead: MethodDefinition<_keeper_v1_VerdictRequest, _keeper_v1_ApproveAheadResponse, _keeper_v1_VerdictRequest__Output, _keeper_v1_ApproveAheadResponse__Output>
   ChangeSets: MethodDefinition<_keeper_v1_ChangeSetsRequest, _keeper_v1_ChangeSetsResponse, _keeper_v1_ChangeSetsRequest__Output, _keeper_v1_ChangeSetsResponse__Output>
   Events: MethodDefinition<_keeper_v1_EventsRequest, _keeper_v1_EventBatch, _keeper_v1_EventsRequest__Output, _keeper_v1_EventBatch__Output>
   Pending: MethodDefinition<_keeper_v1_PendingRequest, _keeper_v1_PendingResponse, _keeper_v1_PendingRequest__Output, _keeper_v1_PendingResponse__Output>

@@ -9,6 +9,7 @@ export interface LiveFile {
   'config'?: (string);
   'revision'?: (number | string | Long);
   'source'?: (string);
+  'format'?: (string);
 }
 
 export interface LiveFile__Output {
@@ -18,4 +19,5 @@ export interface LiveFile__Output {
   'config': (string);
   'revision': (string);
   'source': (string);
+  'format': (string);
 }

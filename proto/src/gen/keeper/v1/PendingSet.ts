@@ -23,6 +23,7 @@ export interface PendingSet {
   'rejectedReason'?: (string);
   'lacksSecrets'?: (string)[];
   'touches'?: (_keeper_v1_ProcessTouches | null);
+  'filesDigest'?: (string);
 }
 
 export interface PendingSet__Output {
@@ -43,4 +44,5 @@ export interface PendingSet__Output {
   'rejectedReason': (string);
   'lacksSecrets': (string)[];
   'touches': (_keeper_v1_ProcessTouches__Output | null);
+  'filesDigest': (string);
 }

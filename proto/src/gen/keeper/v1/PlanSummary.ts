@@ -28,6 +28,7 @@ export interface PlanSummary {
   'unseen'?: (_keeper_v1_UnseenPublish)[];
   'differing'?: (string)[];
   'released'?: (string)[];
+  'leftOut'?: (string)[];
 }
 
 export interface PlanSummary__Output {
@@ -49,4 +50,5 @@ export interface PlanSummary__Output {
   'unseen': (_keeper_v1_UnseenPublish__Output)[];
   'differing': (string)[];
   'released': (string)[];
+  'leftOut': (string)[];
 }

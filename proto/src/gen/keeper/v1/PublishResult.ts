@@ -27,6 +27,8 @@ export interface PublishResult {
   'differing'?: (string)[];
   'released'?: (string)[];
   'secret'?: (_keeper_v1_SecretChange | null);
+  'leftOut'?: (string)[];
+  'waiting'?: (string)[];
 }
 
 export interface PublishResult__Output {
@@ -45,4 +47,6 @@ export interface PublishResult__Output {
   'differing': (string)[];
   'released': (string)[];
   'secret': (_keeper_v1_SecretChange__Output | null);
+  'leftOut': (string)[];
+  'waiting': (string)[];
 }

@@ -6,6 +6,9 @@ export interface VerdictRequest {
   'id'?: (string);
   'author'?: (string);
   'reason'?: (string);
+  'stop'?: (boolean);
+  'filesDigest'?: (string);
+  'names'?: (string)[];
 }
 
 export interface VerdictRequest__Output {
@@ -13,4 +16,7 @@ export interface VerdictRequest__Output {
   'id': (string);
   'author': (string);
   'reason': (string);
+  'stop': (boolean);
+  'filesDigest': (string);
+  'names': (string)[];
 }

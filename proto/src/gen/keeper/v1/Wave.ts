@@ -6,10 +6,14 @@ export interface Wave {
   'changeSet'?: (string);
   'checkedRevision'?: (number | string | Long);
   'needsUndo'?: (boolean);
+  'leavesOut'?: (boolean);
+  'leftOut'?: (string)[];
 }
 
 export interface Wave__Output {
   'changeSet': (string);
   'checkedRevision': (string);
   'needsUndo': (boolean);
+  'leavesOut': (boolean);
+  'leftOut': (string)[];
 }

@@ -4,7 +4,7 @@ import { locate } from '../formats/locate.js'
 import { SchemaCompiler } from '../schema/schema.js'
 import { bridgedSecrets } from '../source/bridge-file.js'
 import { type ConfigGroup, ignoredRule } from '../source/group.js'
-import { nameOf, settingsPath } from '../source/naming.js'
+import { isRoleOverlay, nameOf, settingsPath } from '../source/naming.js'
 import { defaultSettings, readSettings, type Settings } from '../source/settings.js'
 import { TreeGroups } from '../source/tree-groups.js'
 import { canonicalJson, hashOf, sha256 } from '../text/canonical.js'
@@ -124,6 +124,9 @@ export class IncrementalCompiler {
  */
 function withLeftOutError(problem: Diagnostic, { formats }: Settings): Diagnostic {
   if (problem.rule !== ignoredRule || !('name' in nameOf(problem.file, formats))) return problem
+  // A guard stops its publish if the overlay is live.
+  if (isRoleOverlay(problem.file))
+    return { ...problem, message: 'ignored: this command line is too old to send the overlay of a role' }
   const message = 'the settings name its format, but this command line is too old to send it: upgrade keeper'
   return { ...problem, severity: 'error', message }
 }

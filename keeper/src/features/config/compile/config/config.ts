@@ -18,8 +18,8 @@ import { startOnlyRules } from '../schema/start-only.js'
 import { isForeignToBridge } from '../source/bridge-file.js'
 import { deployFaults } from '../source/deploy-schema.js'
 import { expectFaults, withExpectHint } from '../source/expect-schema.js'
-import { filesOf, ignoredNote } from '../source/group.js'
-import { bridgePath, keeperFolder } from '../source/naming.js'
+import { filesOf, groupProblems, ignoredNote } from '../source/group.js'
+import { bridgePath, keeperFolder, likeRoleFiles } from '../source/naming.js'
 import { isForeignToRoles } from '../source/role-files.js'
 import { canonicalText, hashOf, sha256 } from '../text/canonical.js'
 import { type Finding, inFile } from '../text/finding.js'
@@ -47,6 +47,8 @@ export function compileConfig(reader: ConfigReader, context: ConfigContext, refe
     const why = 'ignored: it is no list of lines such as `- { config: push/room, to: /push/room, format: json }`'
     return { isIgnored: true, blobs: new Map(), diagnostics: [ignoredNote(bridgePath, why)] }
   }
+  if (reader.group.bases.length === 0 && likeRoleFiles.test(reader.group.name))
+    return { isIgnored: true, blobs: new Map(), diagnostics: groupProblems(reader.group) }
   const findings: Finding[] = [...reader.findings]
   const { refs, isBlocked } = bindRefs(reader, context, referenced, findings)
   const variants =

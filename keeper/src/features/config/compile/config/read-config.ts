@@ -73,11 +73,12 @@ export class ConfigReader {
     this.schema = this.schemaResult?.schema
     this.isSchemaBroken = schemaFile !== undefined && this.schema === undefined
     this.base = this.#readBase()
-    if (this.base && group.name === ACCESS_CONFIG)
-      this.findings.push(...inFile(this.base.file.path, accessProblems(this.base.value)))
     if (this.base && group.name === BRIDGE_CONFIG)
       this.findings.push(...inFile(this.base.file.path, bridgeProblems(this.base.value)))
     const overlays = this.#readOverlays()
+    if (this.base && group.name === ACCESS_CONFIG)
+      for (const { file, value } of [this.base, ...overlays])
+        this.findings.push(...inFile(file.path, accessProblems(value)))
     this.labels = overlays.length === 0 ? noLabels : new Set(overlays.flatMap(({ when }) => Object.keys(when)))
     this.overlays = this.#matchable(overlays)
     this.refs = this.#writtenRefs()

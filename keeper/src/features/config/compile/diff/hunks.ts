@@ -2,7 +2,7 @@
 
 import { limits } from '../../../../base/limits.js'
 import { type Hunk, Mark } from '../../../../model/difference.js'
-import { type Block, changedBlocks, type Effort } from './matching.js'
+import { type Block, changedBlocks, type Effort, fullEffort } from './matching.js'
 
 /** Gives the marked line for a position. */
 export interface LineSource {
@@ -53,4 +53,11 @@ export function textHunks(before: string, after: string, effort: Effort): Hunk[]
     added: (at) => Mark.added + fresh[at],
     kept: (at) => Mark.same + fresh[at],
   })
+}
+
+/** The first marked lines of the difference between two texts, for a message. */
+export function changedLines(before: string, after: string): string[] {
+  const all = textHunks(before, after, fullEffort()).flatMap(({ lines }) => lines)
+  const shown = all.slice(0, limits.linesToCommitMax).map((line) => line.trimEnd().slice(0, limits.eventTextChars))
+  return all.length > shown.length ? [...shown, '… and more: `keeper pull` writes the whole file'] : shown
 }

@@ -103,7 +103,10 @@ function nameOfKeeper(path: string, segment: string): Naming {
   const role = segment === 'roles' ? nameOfRole(path) : undefined
   if (role) return role
   if (likeRoleFiles.test(path))
-    return { kind: 'ignored', why: `ignored: role files are ${keeperFolder}/roles/CLUSTER/ROLE.yaml` }
+    return {
+      kind: 'ignored',
+      why: `ignored: role files are ${keeperFolder}/roles/CLUSTER/ROLE.yaml, and overlays ROLE@site=bj.yaml`,
+    }
   if (/^access[.@]/i.test(segment) && !aboutAccess.test(segment)) return nameOfAccess(path)
   return {
     kind: 'ignored',
@@ -119,21 +122,26 @@ const aboutAccess = /\.(?:md|rst|adoc|html|pdf|log|sh)$|\.(?:example|sample|temp
  * are open to all.
  */
 function nameOfAccess(path: string): Naming {
-  const format = formatOf(path)
-  if (format && path.slice(0, path.lastIndexOf('.')) === ACCESS_CONFIG)
-    return { kind: 'base', name: ACCESS_CONFIG, format }
+  const naming = baseOrOverlay(path)
+  if (naming?.name === ACCESS_CONFIG) return naming
   return refused(
     'name/access',
-    `the access file is named ${ACCESS_CONFIG}.yaml, and has no overlays and no schema file: rename this file`,
+    `the access file is named ${ACCESS_CONFIG}.yaml, an overlay ${ACCESS_CONFIG}@site=bj.yaml, and it has no schema file: rename this file`,
   )
 }
 
-function nameOfRole(path: string): Naming | undefined {
-  const segments = path.split('/')
-  const file = segments.at(-1) ?? ''
-  const format = formatOf(file)
-  if (segments.length !== 4 || !format || /@|\.(?:schema|overlays)\./.test(file)) return undefined
-  return { kind: 'base', name: path.slice(0, path.lastIndexOf('.')), format }
+const nameOfRole = (path: string): Naming | undefined =>
+  path.split('/').length === 4 ? baseOrOverlay(path) : undefined
+
+/** True for an overlay of a role file. Releases up to 0.13.0 ignore it. */
+export const isRoleOverlay = (path: string): boolean =>
+  likeRoleFiles.test(path) && (nameOfRole(path)?.kind ?? 'base') !== 'base'
+
+/** For a file with a built-in schema. */
+function baseOrOverlay(path: string): Extract<Naming, { name: string }> | undefined {
+  const format = formatOf(path)
+  const naming = format && nameOfConfig(path.slice(0, path.lastIndexOf('.')), posix.basename(path), format, 2)
+  return naming && 'name' in naming && naming.kind !== 'schema' ? naming : undefined
 }
 
 function nameOfConfig(stem: string, file: string, format: Format, depth: number): Naming {

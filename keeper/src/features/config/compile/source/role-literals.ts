@@ -10,8 +10,8 @@ import { rolesFolder } from './role-files.js'
 
 /** The lists and maps of `deploy` whose items are strings, as a pattern. */
 const withTexts = [...commandKeys, 'env', 'place/hosts'].join('|')
-/** The pointers of the values that a program or an agent uses as strings. */
-const textPointer = new RegExp(`^/deploy/(?:version|(?:${withTexts})/[^/]+)$`)
+/** The pointers of the values that a program or an agent uses as strings, also in a list of overlays. */
+const textPointer = new RegExp(`^(?:/\\d+/set)?/deploy/(?:version|(?:${withTexts})/[^/]+)$`)
 /** At these pointers, a format with only strings (such as INI) may hold a list or object as JSON text. */
 const containerPointer = new RegExp(`^/deploy(?:/(?:place|${withTexts}))?$`)
 

@@ -1,0 +1,11 @@
+import type { SourceTree } from '../../features/config/compile/types.js'
+import { type SitesFile, unknownSite } from './file.js'
+
+/** Warns of each overlay for a site that the file of sites lacks, because a misspelt one would change nothing. */
+export const strayOverlays = ({ files }: SourceTree, { sites }: SitesFile): string[] =>
+  files.flatMap(({ path }) => {
+    const [, stem] = /@site=([^/]+)$/.exec(path) ?? []
+    const name = stem?.replace(/\.[^.]*$/, '')
+    const isStray = name !== undefined && !sites.some((site) => site.name === name || site.name === stem)
+    return isStray ? `warning · ${path} changes no site: ${unknownSite(name, sites)}` : []
+  })

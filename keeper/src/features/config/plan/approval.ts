@@ -1,0 +1,52 @@
+/** What an approval covers, and what it does beyond letting a change set through. */
+
+import { createHash } from 'node:crypto'
+import { sinceVersion } from '../../../base/cluster-versions.js'
+import { KeeperError } from '../../../base/errors.js'
+import { limits } from '../../../base/limits.js'
+import type { Verdict } from '../../../model/records/config.js'
+import { roleOfFile } from '../../../model/role.js'
+import type { Draft } from '../../../model/rollout/staging.js'
+import { plainName } from '../../../model/sources.js'
+import type { CompiledConfig } from '../compile/types.js'
+import type { ChangeSetPlan, PublishOptions, PublishView, VerdictRequest } from '../types.js'
+
+/** Throws E_UNSUPPORTED if an older keeper would not stop the roles. */
+export function verdictFor(
+  { clusterVersion }: Pick<PublishView, 'clusterVersion'>,
+  { author, reason, stop }: VerdictRequest,
+  wallMs: number,
+): Verdict {
+  if (stop && clusterVersion < sinceVersion.acrossSites)
+    throw new KeeperError('E_UNSUPPORTED', 'an older keeper would stop nothing: approve it, and run `keeper stop`')
+  return { author, reason, wallMs, ...(stop && { stops: true }) }
+}
+
+/** Equal at all sites for the same files, whatever their keepers' labels make of them. */
+export function filesDigestOf(source: string, configs: readonly Pick<CompiledConfig, 'files'>[]): string {
+  const files = configs.flatMap(({ files }) => files.map(({ path, hash }) => `${hash} ${path}`)).sort()
+  return createHash('sha256')
+    .update(JSON.stringify([source, files]))
+    .digest('hex')
+}
+
+/** The approval that was given for this change before it came. It ends no wait for a rollout or a hold. */
+export function approvedAhead(
+  view: PublishView,
+  { guards, drafts }: ChangeSetPlan,
+  configs: readonly CompiledConfig[],
+  { changeSet, source, wallMs }: PublishOptions,
+): Verdict | undefined {
+  const approval = guards.length > 0 && !guards.some(({ behind }) => behind) && view.approval(changeSet)
+  if (!approval || approval.verdict.wallMs < wallMs - limits.pendingAgeMs) return undefined
+  const names = new Set(approval.names)
+  const isCovered = drafts.every(({ record }) => names.has(plainName(record.name)))
+  return isCovered && approval.filesDigest === filesDigestOf(source, configs) ? approval.verdict : undefined
+}
+
+export const withStops = (drafts: readonly Draft[], approved: Verdict | undefined): readonly Draft[] =>
+  drafts.map((draft) =>
+    approved?.stops && roleOfFile(draft.record.name) !== undefined
+      ? { ...draft, record: { ...draft.record, stopsRole: true } }
+      : draft,
+  )

@@ -1,0 +1,61 @@
+/**
+ * Finds the configs that waves leave out because of a hold. The held site cannot try them as the other sites would get
+ * them, so no site gets them.
+ */
+
+import { allowed } from '../../../model/audience.js'
+import type { Selector } from '../../../model/records/config.js'
+import { roleOfFile } from '../../../model/role.js'
+import { labelsOfPath } from '../../../model/selector.js'
+import { plainName, SETTINGS_CONFIG } from '../../../model/sources.js'
+import type { PublishView } from '../types.js'
+import { withDependents } from './dependents.js'
+import type { Folder } from './folder.js'
+
+interface Source {
+  readonly folder: Folder
+  /** Its configs, live or not. */
+  readonly names: readonly string[]
+  /** True if the live config is not what the files say. */
+  readonly differs: (name: string) => boolean
+}
+
+const ROLE_LABELS = ['cluster', 'role'] as const
+
+/** Other labels do not count, because a role's processes are judged together. */
+const sharesRole = (a: Selector, b: Selector): boolean =>
+  ROLE_LABELS.every((label) => {
+    const others = allowed(b, label)
+    return !others || (allowed(a, label)?.some((value) => others.includes(value)) ?? true)
+  })
+
+/**
+ * Returns the `held` configs, all else that their roles get, and the configs that other sites have named in `elsewhere`.
+ * If a change of one of these stays out, so do the configs that refer to it and the role files of its readers.
+ */
+export function leftOutOf(
+  view: PublishView,
+  { folder, names, differs }: Source,
+  held: readonly string[],
+  elsewhere: readonly string[],
+): ReadonlySet<string> {
+  if (held.length + elsewhere.length === 0) return new Set()
+  const readersOf = (name: string): Selector[] => {
+    const role = roleOfFile(name)
+    if (role !== undefined) return [{ labels: labelsOfPath(role) }]
+    return [folder.configs.get(name), view.config(name)?.record].flatMap((one) =>
+      one && !one.audience.nobody ? one.audience : [],
+    )
+  }
+  const besides = (some: readonly string[], candidates: readonly string[]): string[] => {
+    const readers = [...new Map(some.flatMap(readersOf).map((one) => [JSON.stringify(one), one])).values()]
+    return candidates.filter((name) => readersOf(name).some((own) => readers.some((one) => sharesRole(own, one))))
+  }
+  const named = new Set(elsewhere)
+  const direct = [...held, ...besides(held, names), ...names.filter((name) => named.has(plainName(name)))]
+  // The configs that held settings have changed are held themselves.
+  const changing = direct.filter((name) => differs(name) && plainName(name) !== SETTINGS_CONFIG)
+  const referring = [...withDependents(changing, [...folder.configs.values()])]
+  const roleFiles = names.filter((name) => roleOfFile(name) !== undefined)
+  return new Set([...direct, ...referring, ...besides(referring.filter(differs), roleFiles)])
+}

@@ -1,0 +1,83 @@
+/** Overlays by the keepers' own labels, such as `room@site=bj.yaml`. Only these count for role files and the access file. */
+
+import { sinceVersion } from '../../../base/cluster-versions.js'
+import { ACCESS_CONFIG } from '../../../model/records/access.js'
+import type { ConfigRecord, Guard, SourceRecord } from '../../../model/records/config.js'
+import { roleOfFile } from '../../../model/role.js'
+import type { Draft } from '../../../model/rollout/staging.js'
+import { ignoredRule } from '../compile/source/group.js'
+import { isRoleOverlay } from '../compile/source/naming.js'
+import type { CompileOutput, Diagnostic } from '../compile/types.js'
+import type { PublishView } from '../types.js'
+import { hashAt } from './folder.js'
+
+type WithOverlays = Pick<ConfigRecord, 'overlays'> | undefined
+
+/** The files of the overlays that count for every process, the weakest first. */
+export const inForce = (config: WithOverlays): string[] =>
+  config?.overlays.flatMap(({ file, when, of }) => (!of && Object.keys(when).length === 0 ? file : [])) ?? []
+
+/** The overlays of roles that a command line of 0.13.0 or older has not sent. */
+const unsent = ({ diagnostics }: CompileOutput): string[] =>
+  diagnostics.flatMap(({ rule, file }) => (rule === ignoredRule && isRoleOverlay(file) ? file : []))
+
+/** True if no overlay of a role has been overlooked, once the folder is published without `staying`. */
+export const readsAllOverlays = (view: PublishView, output: CompileOutput, staying: readonly Draft[]): boolean =>
+  view.clusterVersion >= sinceVersion.acrossSites &&
+  unsent(output).length === 0 &&
+  staying.every(({ record }) => roleOfFile(record.name) === undefined || inForce(record).length === 0)
+
+/** Parks a role that changes because an overlay begins or ceases to count, although nobody has touched that file. */
+export function overlayGuards(
+  drafts: readonly Draft[],
+  output: CompileOutput,
+  source: SourceRecord | undefined,
+): Guard[] {
+  const missing = unsent(output)
+  return drafts.flatMap(({ record, before }): Guard[] => {
+    const live = before?.record
+    const role = roleOfFile(record.name)
+    if (role === undefined || !live || live.removed || live.variants[0]?.hash === record.variants[0]?.hash) return []
+    const had = inForce(live)
+    const has = inForce(record)
+    const wasIgnored = (file: string): boolean => hashAt(live, file) !== undefined || !source?.readsRoleOverlays
+    const isIgnored = (file: string): boolean => hashAt(record, file) !== undefined || missing.includes(file)
+    return [
+      ...has.filter((file) => !had.includes(file) && wasIgnored(file)).map((file) => `${file} begins to count`),
+      ...had
+        .filter((file) => !has.includes(file) && isIgnored(file))
+        .map((file) => `${file} is ignored by this command line or keeper`),
+    ].map((why) => ({ kind: 'affects', message: `changes how ${role} runs, because ${why}` }))
+  })
+}
+
+/** Warns of an overlay that cannot count here, and of one that hides a change of its base. */
+export function overlayWarnings(view: PublishView, output: CompileOutput, drafts: readonly Draft[]): Diagnostic[] {
+  const warning = (file: string, message: string): Diagnostic => ({
+    severity: 'warning',
+    rule: 'overlay/keepers',
+    file,
+    message,
+  })
+  const ownFiles = output.configs.filter(({ name }) => name === ACCESS_CONFIG || roleOfFile(name) !== undefined)
+  const ignored = ownFiles.flatMap(({ overlays }) =>
+    overlays.flatMap(({ file, when, of }) =>
+      Object.keys(of ? {} : when).map((label) =>
+        warning(file, `ignored: only the keepers' own labels count for this file, and they have no --label ${label}=…`),
+      ),
+    ),
+  )
+  const hiding = drafts.flatMap(({ record, before }) => {
+    const overlay = inForce(record).at(-1)
+    const [base] = record.files
+    if (!overlay || !base || !before || hashAt(before.record, base.path) === base.hash) return []
+    const hash = record.variants[0]?.hash ?? ''
+    const isWhole = (output.blobs.get(hash) ?? view.blob(hash))?.[0] !== OPENS_OBJECT
+    return isWhole && hash === before.record.variants[0]?.hash
+      ? warning(base.path, `its change does not count here, because ${overlay} replaces it as a whole`)
+      : []
+  })
+  return [...ignored, ...hiding]
+}
+
+const OPENS_OBJECT = '{'.charCodeAt(0)

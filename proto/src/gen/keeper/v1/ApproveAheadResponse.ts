@@ -1,0 +1,8 @@
+// Original file: proto/keeper/v1/control.proto
+
+
+export interface ApproveAheadResponse {
+}
+
+export interface ApproveAheadResponse__Output {
+}
