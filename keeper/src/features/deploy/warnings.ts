@@ -64,7 +64,7 @@ function leftSecrets(store: StoreReader, file: ConfigRecord, blob: Change['blob'
   )
   if (paths.length === 0 || hosts.length === 0) return []
   return [
-    `${role} loses \`deploy\`, and its files with secrets stay on ${briefList([...new Set(hosts)])}: ${briefList(paths)}. To remove them, run \`keeper stop ${role}\` first, or \`keeper agent stop\` on each host later`,
+    `${role} loses \`deploy\`, and its files with secrets stay on ${briefList([...new Set(hosts)])}: ${briefList(paths)}. To remove them, approve it with \`--stop\`, or run \`keeper agent stop\` on each host later`,
   ]
 }
 
