@@ -66,6 +66,20 @@ test('a closed keeper expects a backup within 26 hours, unless its file turns th
   expect(await Promise.all(ages)).toEqual([26 * 3_600_000, 0])
 })
 
+test('the permission `backup` saves a snapshot, and allows nothing else', async () => {
+  const { env, run } = await start('narrow')
+  await run('token', 'create', 'admin')
+  const KEEPER_TOKEN = (await run('token', 'create', 'backup')).stdout.trim()
+  const file = "- { who: 'token:admin', may: [all] }\n- { who: 'token:backup', may: [backup] }\n"
+  const access = await writeTree(join(folder, 'access'), { '_keeper/access.yaml': file })
+  expect(await run('apply', access)).toMatchObject({ code: 0 })
+  const asBackup = (...args: string[]) => keeperCommand(args, { ...env, KEEPER_TOKEN })
+  const saved = await asBackup('snapshot', 'save', join(folder, 'narrow.snapshot'), '--output', 'json')
+  expect(JSON.parse(saved.stdout).recorded).toBe(true)
+  for (const args of [['status'], ['token', 'create', 'x'], ['kv', 'put', 'a', 'b'], ['apply', access]])
+    expect((await asBackup(...args)).stderr).toContain('E_PERMISSION')
+})
+
 test('a save that is not written, not confirmed or broken off does not count; one that is taken whole does', async () => {
   const { keeper, run, status } = await start('plain')
   const client = new KeeperClient([keeper.endpoint])

@@ -47,6 +47,10 @@ describeReleases(
       })
       const refused = await deployment.apply({ web: { deploy: { ...deploy, stacks: true } } }, ...atN1)
       expect(refused.stdout + refused.stderr).toMatch(/n[23].* would ignore deploy.stacks/)
+      const lines = "- { who: 'token:admin', may: [all] }\n- { who: 'token:backup', may: [backup] }\n"
+      const access = await writeTree(`${deployment.folder}/access`, { '_keeper/access.yaml': lines })
+      const narrow = await keeperCommand(['apply', access, '--source', 'access', ...atN1])
+      expect(narrow.stdout + narrow.stderr).toMatch(/n[23].* would ignore the permission backup/)
 
       for (const name of ['n2', 'n3']) await site.restartAsNew(name)
       await checks({ code: 0 })

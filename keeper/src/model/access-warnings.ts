@@ -92,6 +92,7 @@ function checkOn({ may, on }: AccessLine): LineWarning[] {
   if (may.length === 0) return [['/on', '`on` has no effect: an empty `may` shuts the principal out of everything']]
   if (may.every((one) => one === 'join'))
     return [['/on', '`on` has no effect on `join`, which is for the role in `as`']]
+  if (may.includes('backup')) return [['/on', '`backup` has no effect with `on`: a snapshot holds all names']]
   const applicable = (name: string): readonly Permission[] => permissionsOn[kindOf(name) ?? 'plain']
   const names = on.flatMap((name, at): LineWarning[] => {
     const isUsed = may.includes('all') || applicable(name).some((one) => may.includes(one))

@@ -45,6 +45,8 @@ export function checkChange(context: ChangeContext, change: Change): string[] {
   const lines = linesOf(change.blob(file.variants[0]?.hash ?? ''))
   if (lines.some(({ who }) => isPortPrincipal(who)))
     requireKnownToAll(context.store, sinceVersion.portPrincipals, 'its lines for digest:, sasl:, ip: and anonymous')
+  if (lines.some(({ may }) => may.includes('backup')))
+    requireKnownToAll(context.store, sinceVersion.backupPermission, 'the permission backup')
   // Only a client's change has `rights`. A directory that a keeper watches can fix the file without an administrator.
   if (rights && !hasAdmin(context, lines))
     throw refused(

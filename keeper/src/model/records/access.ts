@@ -7,7 +7,7 @@ export const ACCESS_CONFIG = '_keeper/access'
 
 export const permissions = [
   ...(['read', 'publish', 'undo', 'approve', 'write'] as const),
-  ...(['command', 'deploy', 'join', 'agent', 'all'] as const),
+  ...(['command', 'deploy', 'join', 'agent', 'backup', 'all'] as const),
 ]
 export type Permission = (typeof permissions)[number]
 
