@@ -30,6 +30,8 @@ export interface ContextOptions<Options, Args> {
   readonly atSites?: Layout | Body<Several, Options, Args>
   /** Without `--site` the command takes all sites, if there is a file of them. One site is like several. */
   readonly prefersSites?: boolean
+  /** `--site` names a site that the command makes, so no file of sites is read. */
+  readonly namesSite?: boolean
   /** For a command that joins with the SDK, which takes its credentials from the variables. */
   readonly joins?: (options: Options) => Promise<Joining>
 }
@@ -83,7 +85,7 @@ async function runWhereChosen<Options, Args>(run: Run<Options, Args>): Promise<n
   // The options of the root command are those that no subcommand's option hides.
   const globals = rootOf(command).opts<GlobalOptions>()
   const choice =
-    globals.site === undefined && !how.prefersSites
+    how.namesSite || (globals.site === undefined && !how.prefersSites)
       ? undefined
       : await (await import('../sites/choice.js')).choiceOf(command, how.prefersSites ?? false)
   if (!choice) return runAtOne(run, connectionOf(globals, ioOf(command).env.KEEPER_TOKEN))

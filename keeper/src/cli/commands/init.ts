@@ -9,6 +9,7 @@ import type { Written } from '../init/cluster.js'
 import { ADMIN, endpointOf, type Host, type HostOptions, keepersOf, usageError } from '../init/hosts.js'
 import { shellWord, siteEntry } from '../init/texts.js'
 import { table } from '../output/output.js'
+import { rootOf } from '../process-io.js'
 import { isSiteName } from '../sites/file.js'
 
 interface Options extends HostOptions {
@@ -30,11 +31,16 @@ const renewExamples = '  keeper init renew cluster\n  keeper init renew cluster 
  * `keeper init`, with `add` and `renew`. The subcommands read the options of `init`, wherever they appear on the line.
  */
 export function initCommand(): Command {
-  const add = new Command('add')
+  const action = <Args extends unknown[]>(body: (context: Context, args: Args, options: Options) => Promise<number>) =>
+    withContext<Options, Args>(
+      (context, args, options) => body(context, args, { ...options, site: siteOf(rootOf(add)) }),
+      { namesSite: true },
+    )
+  const add: Command = new Command('add')
     .description('Add hosts or clients to the folder; takes the options of `keeper init`')
     .argument('[folder]', 'the folder that `keeper init` wrote', FOLDER)
     .addHelpText('after', `\nExamples:\n${addExamples}`)
-    .action(withContext<Options, [string]>(addHosts))
+    .action(action(addHosts))
   const renew = new Command('renew')
     .description(
       'Replace the keys, the certificates (valid for --days) and install.sh in the folder; options and units are kept',
@@ -43,7 +49,7 @@ export function initCommand(): Command {
     .argument('[names...]', 'hosts, clients or admin; default: all')
     .option('--ca', 'also extend both CAs to ten years from today, with the same keys')
     .addHelpText('after', `\nExamples:\n${renewExamples}`)
-    .action(withContext<Options, [string, string[]]>(renewHosts))
+    .action(action(renewHosts))
   return new Command('init')
     .description(
       'Generate certificates, options and systemd units for each host of a cluster with TLS and access control',
@@ -67,16 +73,25 @@ export function initCommand(): Command {
       `
 Examples:
   keeper init cluster --keepers 10.0.0.1,10.0.0.2,10.0.0.3 --agents 10.0.0.4,10.0.0.5
-  keeper init cluster --keepers n1=a.example,n2=b.example,n3=c.example --agents a.example
+  keeper init cluster --site bj --keepers n1=a.example,n2=b.example,n3=c.example --agents a.example
 ${addExamples}
 ${renewExamples}
 
+--site NAME gives all keepers and agents the label site=NAME, also those of a later \`add\`.
 It contacts no host, and only \`renew\` overwrites keys and certificates. A keeper listens on PORT (7400)
 for clients, PORT + 1 for its peers and PORT + 80 for HTTP.`,
     )
-    .action(withContext<Options, [string]>(create))
+    .action(action(create))
     .addCommand(add)
     .addCommand(renew)
+}
+
+/** Only a typed `--site` counts, because a pipeline's KEEPER_SITE names another cluster. */
+function siteOf(root: Command): string | undefined {
+  if (root.getOptionValueSource('site') !== 'cli') return undefined
+  const name: string = root.getOptionValue('site')
+  if (isSiteName(name)) return name
+  throw usageError(`--site: expected one name of letters, digits, "_", "." and "-" other than "all", got "${name}"`)
 }
 
 function daysOf({ days }: Options): number {
@@ -119,13 +134,13 @@ async function create(context: Context, [folder]: [string], options: Options): P
       ...clientSteps(written.hosts),
       `Keep ${pathOf(folder, ADMIN)} safe, and off the hosts: it has the CAs’ keys and the secret key`,
     ],
-    siteLines(folder, written),
+    siteLines(folder, written, options),
   )
 }
 
 /** The entry for the file of sites. It names a folder below the home folder with `~`, because people share that file. */
-function siteLines(folder: string, { hosts }: Written): string[] {
-  const [name, admin, home] = [basename(resolve(folder)), resolve(folder, ADMIN), homedir()]
+function siteLines(folder: string, { hosts }: Written, { site }: Options): string[] {
+  const [name, admin, home] = [site ?? basename(resolve(folder)), resolve(folder, ADMIN), homedir()]
   return siteEntry(
     isSiteName(name) ? name : FOLDER,
     admin.startsWith(home + sep) ? `~${admin.slice(home.length)}` : admin,
@@ -135,8 +150,11 @@ function siteLines(folder: string, { hosts }: Written): string[] {
 
 async function addHosts(context: Context, [folder]: [string], options: Options): Promise<number> {
   const written = await (await load()).addHosts(folder, options, daysOf(options))
-  const { hosts } = written
+  const { hosts, newSite } = written
   return report(context, folder, written, [
+    ...(newSite
+      ? [`Add \`label: site=${newSite}\` to keeper.yaml of each other keeper that lacks it, and restart it`]
+      : []),
     ...accessSteps(folder, written),
     ...keepersOf(hosts).map((host) => `keeper member add ${shellWord(`${host.name}=${endpointOf(host, 'peer')}`)}`),
     ...(hosts.some(({ address }) => address) ? [`${installStep(folder)} ${ARCHIVE}`] : []),

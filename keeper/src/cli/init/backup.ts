@@ -8,8 +8,13 @@ import { endpointsOf, type Host } from './hosts.js'
 /** The name in the backup's certificate. No host or client can have it, because their names have no `@`. */
 export const backupName = ({ name }: Host): string => `backup@${name}`
 
-/** A snapshot holds all data, so saving one needs `all`. The user `keeper` can get that by `keeper access init` anyway. */
-export const backupAccessLine = (host: Host): string => `- { who: 'cert:${backupName(host)}', may: [all] }\n`
+export const backupAccessLine = (host: Host): string => `- { who: 'cert:${backupName(host)}', may: [backup] }\n`
+
+/** An access file without the permission `backup` may be that of keepers of 0.13.0 or older, which would refuse it. */
+export const fittedTo = (accessFile: string, line: string): string =>
+  /[[, ]backup *[\],\n]/.test(accessFile.replace(/#.*/g, ''))
+    ? line
+    : line.replace('[backup] }', '[all] } # write [backup] once all keepers run 0.14.0')
 
 const service = (hosts: readonly Host[]): string => `# /etc/systemd/system/keeper-backup.service
 [Unit]

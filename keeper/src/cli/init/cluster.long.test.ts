@@ -86,7 +86,7 @@ test('renew replaces only keys and certificates, and extended CAs accept the old
 
 test('each keeper gets a backup with a certificate and an access line of its own', () => {
   expect(certificate('n2/backup.pem')).toMatchObject({ subject: 'CN=backup@n2', keyUsage: ['1.3.6.1.5.5.7.3.2'] })
-  expect(parse(read(ACCESS))).toContainEqual({ who: 'cert:backup@n2', may: ['all'] })
+  expect(parse(read(ACCESS))).toContainEqual({ who: 'cert:backup@n2', may: ['backup'] })
   expect(read('n2/keeper-backup.service')).toContain('KEEPER_ENDPOINTS=b.example:7400,10.0.0.1:7400,[fd00::3]:7500\n')
   expect(Object.keys(everything()).filter((path) => /^h2\/.*backup/.test(path))).toEqual([])
 })
@@ -136,4 +136,12 @@ test('wrong names, addresses and options are refused', () => {
   ] as const
   for (const [options, reason] of refused) expect(() => withHosts([], options)).toThrow(reason)
   expect(withHosts([], { clients: ['c'.repeat(64)] })).toHaveLength(1)
+})
+
+test('add gives the backup `all` in an access file of 0.13.0, whose keepers would refuse `backup`', async () => {
+  writeFileSync(join(folder, ACCESS), read(ACCESS).replaceAll('[backup]', '[all]'))
+  for (const name of ['n4', 'n5']) {
+    await addHosts(folder, { keepers: [`${name}=${name}.example`] }, 30)
+    expect(parse(read(ACCESS))).toContainEqual({ who: `cert:backup@${name}`, may: ['all'] })
+  }
 })

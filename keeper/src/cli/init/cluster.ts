@@ -6,7 +6,7 @@ import { parse as parseYaml } from 'yaml'
 import { systemRandom } from '../../base/random.js'
 import { newSealingKey } from '../../base/sealing.js'
 import { Authority, type Pair, type Subject } from './authority.js'
-import { backupAccessLine, backupFiles, backupName } from './backup.js'
+import { backupAccessLine, backupFiles, backupName, fittedTo } from './backup.js'
 import { exists, type Files, readFile, writeFiles } from './folder.js'
 import { ADMIN, checkHosts, type Host, type HostOptions, keepersOf, usageError, withHosts } from './hosts.js'
 import { installScript } from './install-script.js'
@@ -16,6 +16,8 @@ import { accessHead, accessLine, agentUnit, environment, keeperOptions, keeperUn
 interface Inventory {
   readonly v: 1
   readonly id: string
+  /** The label `site` of its keepers and agents. */
+  readonly site?: string | undefined
   readonly hosts: readonly Host[]
 }
 
@@ -33,6 +35,8 @@ export interface Written {
   readonly missingLines: readonly string[]
   /** The access file got lines, so the user must publish it. */
   readonly hasNewAccess: boolean
+  /** The label `site` that the hosts from before lack. */
+  readonly newSite?: string | undefined
 }
 
 const INVENTORY = `${ADMIN}/cluster.json`
@@ -52,7 +56,7 @@ export async function createCluster(folder: string, options: HostOptions, days: 
   const id = randomBytes(4).toString('hex')
   const clients = await Authority.create(`Keeper clients CA ${id}`)
   const peers = await Authority.create(`Keeper peers CA ${id}`)
-  const cluster: Cluster = { v: 1, id, hosts, folder, clients, peers, days }
+  const cluster: Cluster = { v: 1, id, site: options.site, hosts, folder, clients, peers, days }
   const secretKey = `${newSealingKey(systemRandom)}\n`
   writeFiles(folder, {
     ...pairFiles(`${ADMIN}/clients-ca`, clients.pair),
@@ -73,7 +77,9 @@ export async function createCluster(folder: string, options: HostOptions, days: 
  */
 export async function addHosts(folder: string, options: HostOptions, days: number): Promise<Written> {
   const known = await openCluster(folder, days)
-  const cluster: Cluster = { ...known, hosts: withHosts(known.hosts, options) }
+  const site = known.site ?? options.site
+  if (site !== (options.site ?? site)) throw usageError(`--site: ${folder} is the site ${site}: leave the option out`)
+  const cluster: Cluster = { ...known, site, hosts: withHosts(known.hosts, { ...options, site }) }
   // `withHosts` keeps the order, and the same object for each host that it leaves unchanged.
   const added = cluster.hosts.flatMap((host, at) => (host === known.hosts[at] ? [] : addedParts(host, known.hosts[at])))
   if (added.length === 0) throw usageError('name what to add: --keepers, --agents or --clients')
@@ -91,7 +97,7 @@ export async function addHosts(folder: string, options: HostOptions, days: numbe
   for (const host of older)
     Object.assign(files, await backupCertificate(cluster, host), missingBackupFiles(cluster, host))
   writeFiles(folder, files, { ...installScripts(cluster, added), ...accessFile, ...inventoryFile(cluster) })
-  return { hosts: added, ...access }
+  return { hosts: added, ...access, newSite: site === known.site ? undefined : site }
 }
 
 /**
@@ -149,8 +155,8 @@ async function openCluster(folder: string, days: number): Promise<Cluster> {
   return { ...inventory, folder, days, clients: await authority('clients-ca'), peers: await authority('peers-ca') }
 }
 
-const inventoryFile = ({ v, id, hosts }: Inventory): Files => ({
-  [INVENTORY]: `${JSON.stringify({ v, id, hosts }, undefined, 2)}\n`,
+const inventoryFile = ({ v, id, site, hosts }: Inventory): Files => ({
+  [INVENTORY]: `${JSON.stringify({ v, id, site, hosts }, undefined, 2)}\n`,
 })
 
 /** The host with only the parts, keeper or agent, that `before` lacks. */
@@ -195,7 +201,8 @@ const backupCertificate = async ({ clients, days }: Cluster, host: Host): Promis
 /** The access file with `lines` appended; undefined if the file is missing, or the result is not a YAML list. */
 function appended(folder: string, lines: readonly string[]): string | undefined {
   try {
-    const text = readFile(folder, ACCESS_FILE).replace(/\n?$/, '\n') + lines.join('')
+    const before = readFile(folder, ACCESS_FILE).replace(/\n?$/, '\n')
+    const text = before + lines.map((line) => fittedTo(before, line)).join('')
     return Array.isArray(parseYaml(text)) ? text : undefined
   } catch {
     return undefined
@@ -238,12 +245,12 @@ async function certificates(cluster: Cluster, hosts: readonly Host[]): Promise<F
 }
 
 /** Builds the options and units: all files that `renew` does not replace. */
-function settings({ folder, hosts: all }: Cluster, hosts: readonly Host[], secretKey: () => string): Files {
+function settings({ folder, site, hosts: all }: Cluster, hosts: readonly Host[], secretKey: () => string): Files {
   const linesOf = (values: readonly string[]): string => values.map((value) => `${value}\n`).join('')
   const filesOf = (host: Host): Files => ({
     ...(host.address === undefined && { env: environment(resolve(folder, host.name), clientFile(host), all) }),
     ...(host.keeper && {
-      'keeper.yaml': keeperOptions(host, all),
+      'keeper.yaml': keeperOptions(host, all, site),
       'keeper.service': keeperUnit,
       'secret.key': secretKey(),
       ...backupFiles(host, all),

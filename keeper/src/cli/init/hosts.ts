@@ -27,6 +27,7 @@ export interface Host {
 }
 
 export interface HostOptions {
+  readonly site?: string | undefined
   readonly keepers?: readonly string[]
   readonly alias?: readonly string[]
   readonly agents?: readonly string[]
@@ -144,9 +145,11 @@ function entryOf(option: string, text: string): Entry {
   return { name: at < 0 ? undefined : text.slice(0, at), address: host.toLowerCase(), port }
 }
 
-function agentSettings({ agents, team, label, allowUser, allowDir }: HostOptions): AgentSettings {
+function agentSettings({ site, agents, team, label, allowUser, allowDir }: HostOptions): AgentSettings {
   if (!agents && (team || label || allowUser || allowDir))
-    throw usageError('--team, --label, --allow-user and --allow-dir describe the hosts of --agents: name some')
+    throw usageError(
+      '--team, --label, --allow-user and --allow-dir describe the hosts of --agents: name some. --site labels keepers too',
+    )
   const checked = (option: string, values: readonly string[], form: RegExp, expected: string): readonly string[] => {
     const bad = values.find((value) => !form.test(value))
     if (bad !== undefined) throw usageError(`${option}: expected ${expected}, got ${JSON.stringify(bad)}`)
@@ -154,7 +157,10 @@ function agentSettings({ agents, team, label, allowUser, allowDir }: HostOptions
   }
   if (allowUser?.includes('keeper'))
     throw usageError('--allow-user: the user keeper can read a keeper’s keys: name another')
-  const labels = Object.entries(label ? parseLabelOption('--label', label.join(',')) : {}).map((one) => one.join('='))
+  const own = label ? parseLabelOption('--label', label.join(',')) : {}
+  if (site !== undefined && (own.site ?? site) !== site)
+    throw usageError(`--label: the site is ${site}: leave out site=${own.site}`)
+  const labels = Object.entries({ ...own, ...(site !== undefined && { site }) }).map((one) => one.join('='))
   const teams = checked('--team', listOf(team), /^\w[\w.-]*(?:\/[\w.-]*)?$/, 'a cluster such as push/, or a role')
   return {
     users: checked('--allow-user', allowUser ?? ['keeper-run'], /^[a-z_][\w.-]{0,31}$/i, 'the name of a user'),

@@ -13,7 +13,7 @@ const unitWord = (text: string): string =>
   /^[\w./:=,-]+$/.test(text) ? text : JSON.stringify(text).replace(/[%$]/g, '$&$&')
 
 /** The file for `keeper serve -f`. */
-export function keeperOptions(host: Host, hosts: readonly Host[]): string {
+export function keeperOptions(host: Host, hosts: readonly Host[], site?: string): string {
   const { name, address = '', keeper } = host
   // The founding members: those that `keeper init` wrote, and not `keeper init add`.
   const first = keepersOf(hosts).filter((one) => !one.keeper?.joins)
@@ -32,6 +32,7 @@ export function keeperOptions(host: Host, hosts: readonly Host[]): string {
       advertisePeer: endpointOf(host, 'peer'),
     }),
     ...cluster,
+    ...(site !== undefined && { label: `site=${site}` }),
     dataDir: '/var/lib/keeper/data',
     closed: true,
     secretKeyFile: '/etc/keeper/secret.key',
