@@ -77,6 +77,7 @@ async function run(name: string): Promise<{ code: number | null; text: string; f
         ...process.env,
         ...own,
         PATH: `${world.folder}/bin:${process.env.PATH}`,
+        KEEPER_STATE_DIR: world.folder,
         GITHUB_STEP_SUMMARY: join(world.folder, 'summary.md'),
       },
       stdio: ['ignore', 'pipe', 'pipe'],

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { EventEmitter, once } from 'node:events'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import { type LoadedProgram, loadProgram } from '../../keeper/src/cli/start/bundle.js'
@@ -13,6 +13,13 @@ export interface Ended {
   readonly stdout: string
   readonly stderr: string
 }
+
+/** A command remembers the tokens of a sites file beside that file, and so not in the home folder. */
+export const commandEnv = (env: Record<string, string>): NodeJS.ProcessEnv => ({
+  ...process.env,
+  ...(env.KEEPER_SITES && { KEEPER_STATE_DIR: dirname(env.KEEPER_SITES) }),
+  ...env,
+})
 
 /** These commands start programs or servers, or read variables of other systems. */
 const needOwnProcess: readonly string[] = ['serve', 'dev', 'agent', 'exec', 'edit', 'import']
@@ -44,10 +51,7 @@ async function runHere(args: readonly string[], env: Record<string, string>): Pr
   const stdout = new PassThrough()
   const stderr = new PassThrough()
   const texts = [text(stdout), text(stderr)] as const
-  const code = await loaded.run(
-    args,
-    Object.assign(new EventEmitter(), { env: { ...process.env, ...env }, stdout, stderr }),
-  )
+  const code = await loaded.run(args, Object.assign(new EventEmitter(), { env: commandEnv(env), stdout, stderr }))
   stdout.end()
   stderr.end()
   return { code, stdout: await texts[0], stderr: await texts[1] }
@@ -62,7 +66,7 @@ export async function keeperProcess(
 ): Promise<Ended> {
   const child = spawn(process.execPath, [program, ...args], {
     cwd,
-    env: { ...process.env, ...env },
+    env: commandEnv(env),
     stdio: ['ignore', 'pipe', 'pipe'],
   })
   let stdout = ''
@@ -80,7 +84,7 @@ export async function keeperProcess(
 /** Starts a command that goes on, such as `watch`: its lines as they come, and what it says beside them. */
 export function followCommand(args: readonly string[], env: Record<string, string> = {}) {
   const child = spawn(process.execPath, [bin, ...args], {
-    env: { ...process.env, ...env },
+    env: commandEnv(env),
     stdio: ['ignore', 'pipe', 'pipe'],
   })
   const lines: string[] = []

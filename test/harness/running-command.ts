@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
+import { commandEnv } from './command-line.js'
 import { until } from './keeper-process.js'
 
 const bin = join(import.meta.dirname, '../../keeper/bin/keeper.js')
@@ -14,7 +15,7 @@ export class RunningCommand {
 
   constructor(args: readonly string[], env: Record<string, string> = {}) {
     this.#child = spawn(process.execPath, [bin, ...args], {
-      env: { ...process.env, ...env },
+      env: commandEnv(env),
       stdio: ['ignore', 'pipe', 'pipe'],
     })
     this.#child.stdout.on('data', (chunk) => {

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
+import { commandEnv } from './command-line.js'
 
 const bin = join(import.meta.dirname, '../../keeper/bin/keeper.js')
 
@@ -17,7 +18,7 @@ export async function onTerminal(
 ): Promise<{ code: number | null; shown: string }> {
   const command = `stty cols ${columns}; exec ${[process.execPath, bin, ...args].map(quoted).join(' ')}`
   const child = spawn('script', ['--quiet', '--return', '--command', command, '/dev/null'], {
-    env: { ...process.env, TERM: 'xterm', ...env },
+    env: commandEnv({ TERM: 'xterm', ...env }),
     stdio: ['pipe', 'pipe', 'inherit'],
   })
   let shown = ''

@@ -43,7 +43,12 @@ describe.skipIf(noCertificates())('commands at three sites', () => {
   test('a command finds the file above its folder, and a token in a variable', async () => {
     await world.writeSites({ sh: { tokenFile: undefined, tokenEnv: 'SH_TOKEN' } })
     const run = (env) =>
-      keeperProcess(['get', 'push/room#/max', '--site', 'sh'], env, undefined, join(world.dir, 'push'))
+      keeperProcess(
+        ['get', 'push/room#/max', '--site', 'sh'],
+        { ...env, KEEPER_STATE_DIR: world.folder },
+        undefined,
+        join(world.dir, 'push'),
+      )
     expect(await run({ SH_TOKEN: world.site('sh').tokens.ops })).toMatchObject({ code: 0, stdout: '7\n' })
     expect(await run({})).toMatchObject({
       code: 2,

@@ -47,6 +47,17 @@ describe.skipIf(noCertificates())('a restored site', () => {
   })
   afterAll(() => world?.end())
 
+  test('needs one confirmation, but not for `keeper exec`', async () => {
+    const refused = await world.run('sites')
+    expect(refused).toMatchObject({ code: 2, stdout: expect.stringContaining('run: keeper sites --site b --trust') })
+    const joins = ['--as', 'cluster=push,role=room', '--render', `push/room=${file('room.json')}`]
+    expect(await world.run('exec', '--site', 'b', ...joins, '--', 'true')).toMatchObject({ code: 0 })
+    expect(await world.run('sites', '--site', 'b', '--trust')).toMatchObject({
+      code: 0,
+      stderr: expect.stringMatching(/the token of b goes to the cluster \w+ in place of \w+, as confirmed/),
+    })
+  })
+
   test('has a change that the others have undone, and they are not behind it', async () => {
     expect(await world.live()).toEqual([1, 2])
     const shown = await sites()

@@ -103,21 +103,21 @@ export class World {
   readonly file: string
   readonly sites: TestSite[] = []
   readonly links = new Links()
-  readonly #ca: TestAuthority
+  readonly ca: TestAuthority
   readonly #running: RunningCommand[] = []
 
   private constructor(folder: string) {
     this.folder = folder
     this.dir = join(folder, 'config')
     this.file = join(folder, 'keeper-sites.yaml')
-    this.#ca = new TestAuthority(folder, 'ca')
+    this.ca = new TestAuthority(folder, 'ca')
   }
 
   static async begin(sites: Readonly<Record<string, SiteOptions>>, rest: object = {}): Promise<World> {
     const world = new World(await mkdtemp(join(tmpdir(), 'keeper-sites-')))
     await addSealingKey(join(world.folder, 'secret.key'))
     await writeTree(join(world.folder, 'access'), { '_keeper/access.yaml': access })
-    const { cert, key } = world.#ca.sign('keeper', '127.0.0.1', 365)
+    const { cert, key } = world.ca.sign('keeper', '127.0.0.1', 365)
     const options = ['--cert-file', cert, '--key-file', key, '--secret-key-file', join(world.folder, 'secret.key')]
     const opened = Object.entries(sites).map(([name, one]) => world.#open(name, one, options))
     world.sites.push(...(await Promise.all(opened)))
@@ -127,7 +127,7 @@ export class World {
 
   async #open(name: string, { members = 1, program }: SiteOptions, options: readonly string[]): Promise<TestSite> {
     const extra = [...options, '--label', `site=${name}`]
-    const { ca } = this.#ca
+    const { ca } = this.ca
     const cluster = await KeeperCluster.begin(join(this.folder, name), members, extra, { program, tls: { ca } })
     const endpoints = await Promise.all(cluster.endpoints.map((endpoint) => this.links.before(name, endpoint)))
     const site = new TestSite(name, cluster, endpoints, ca)

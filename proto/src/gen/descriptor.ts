@@ -5902,6 +5902,11 @@ export const descriptor: object = {
         "isTokenUnknown": {
          "type": "bool",
          "id": 2
+        },
+        "endpoints": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 3
         }
        }
       },

@@ -10,8 +10,7 @@ import { codeOf, KeeperClientError } from '../errors.js'
  * writable, it is a folder below the temporary folder. Throws if another user owns that one, which may be an attack.
  */
 export async function defaultStateDir(env: NodeJS.ProcessEnv, homeFolder: () => string = homedir): Promise<string> {
-  const given = env.STATE_DIRECTORY?.split(delimiter)[0] || env.XDG_STATE_HOME
-  const state = given ? join(given, 'keeper') : stateBelow(homeFolder)
+  const state = unlessHomeless(() => usualStateDir(env, homeFolder))
   if (state !== undefined && (await canWriteTo(state))) return state
   const fallback = join(tmpdir(), `keeper-${process.getuid?.() ?? 'state'}`)
   await mkdir(fallback, { mode: 0o700 }).catch(ignoreExisting)
@@ -19,10 +18,17 @@ export async function defaultStateDir(env: NodeJS.ProcessEnv, homeFolder: () => 
   return fallback
 }
 
-/** Returns the state folder below the home folder. Undefined if the user has none, as in some containers. */
-function stateBelow(homeFolder: () => string): string | undefined {
+/** The state folder without the fallback. Throws if it needs the home folder, and the user has none. */
+export const usualStateDir = (env: NodeJS.ProcessEnv, homeFolder: () => string = homedir): string =>
+  join(
+    env.STATE_DIRECTORY?.split(delimiter)[0] || env.XDG_STATE_HOME || join(homeFolder(), '.local', 'state'),
+    'keeper',
+  )
+
+/** Undefined if the user has no home folder, as in some containers. */
+function unlessHomeless(folder: () => string): string | undefined {
   try {
-    return join(homeFolder(), '.local', 'state', 'keeper')
+    return folder()
   } catch {
     return undefined
   }

@@ -4,6 +4,7 @@ export const siteLimits = {
   sitesMax: 200, // sites in `keeper-sites.yaml`
   sitesFileBytesMax: 256 * 1024, // `keeper-sites.yaml`
   siteAnswerMs: 3_000, // time without a first answer after which a site is unknown
+  siteVouchMs: 1_500, // time in which an endpoint that has had a token must name a new endpoint as a member
   siteRetryMs: 1_000, // time between two questions of an agent or `keeper exec` to a site that has never answered
   siteBatchMs: 1_000, // time for which the output of several sites waits for one that has not answered
   siteChangeSetsMax: 100, // newest change sets of each site that `keeper sites` and `keeper console` compare

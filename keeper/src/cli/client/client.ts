@@ -14,7 +14,6 @@ import {
 import { readToken, type TokenSource, tokenHeader } from '@keeper/proto/wire'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { tokenHash } from '../../model/records/access.js'
 import { fromGrpcError } from './grpc-errors.js'
 import { isKeeperFailure, newRequestId, withRetries } from './retry.js'
 
@@ -31,19 +30,23 @@ export interface StreamCall<Request, Response> extends ResponseStream<Response> 
   end(): void
 }
 
-/** What an endpoint says before it gets the token. A keeper of 0.12.0 or older says nothing about the token. */
-export interface ClusterIdentity {
-  readonly clusterId: string
-  readonly isTokenUnknown?: boolean
+/** What a client may ask endpoints before it admits one. */
+export interface Questions {
+  /** Sends no token. Undefined for a keeper of 0.12.0 or older. With a hash that it lacks, a keeper needs a quorum. */
+  identity(
+    endpoint: string,
+    tokenHash?: string,
+    waitMs?: number,
+  ): Promise<ResponseOf<'cluster', 'Identify'> | undefined>
+  /** Sends the token. A keeper of 0.12.0 or older names its cluster only here, to a client that may read. */
+  status(endpoint: string): Promise<ResponseOf<'cluster', 'Status'>>
 }
 
 export interface ClientOptions extends TokenSource {
   readonly deadlineMs?: number
   readonly tls?: TlsFiles | undefined
-  /** Gets the identity of each endpoint before the token goes there. It throws to refuse the endpoint. */
-  readonly admit?: (identity: ClusterIdentity, endpoint: string) => void
-  /** `admit` needs only the cluster's id. A keeper names that without a quorum, but cannot say that a token is unknown. */
-  readonly admitsById?: boolean
+  /** Runs for each endpoint before the token goes there. It rejects to refuse the endpoint. */
+  readonly admit?: (endpoint: string, ask: Questions) => Promise<void>
 }
 
 interface UnaryCall {
@@ -71,7 +74,6 @@ export class KeeperClient {
   readonly #deadlineMs: number
   readonly #tls: TlsFiles | undefined
   readonly #admit: ClientOptions['admit']
-  readonly #admitsById: boolean
   readonly #admitted = new Set<string>()
 
   constructor(endpoints: readonly string[], options: ClientOptions = {}) {
@@ -80,7 +82,6 @@ export class KeeperClient {
     this.#deadlineMs = options.deadlineMs ?? 10_000
     this.#tls = options.tls
     this.#admit = options.admit
-    this.#admitsById = options.admitsById ?? false
   }
 
   /** The endpoint that gave the last response. */
@@ -102,16 +103,18 @@ export class KeeperClient {
 
   async #admitAt(endpoint: string): Promise<void> {
     if (!this.#admit || this.#admitted.has(endpoint)) return
-    const hash = this.#withToken((token) => (token === undefined || this.#admitsById ? '' : tokenHash(token)))
     const call = { service: 'cluster', requestId: newRequestId(), waitMs: this.#deadlineMs } as const
-    const ask = (method: string, request: object, isAnonymous: boolean): Promise<ClusterIdentity> =>
-      this.#unary(endpoint, { ...call, method, request, isAnonymous })
-    const identity = await ask('Identify', { tokenHash: hash }, true).catch((error: KeeperError) => {
-      if (error.code !== 'E_UNSUPPORTED') throw error
-      // A keeper of 0.12.0 or older names its cluster only to a client that may read.
-      return ask('Status', {}, false)
+    await this.#admit(endpoint, {
+      identity: (at, tokenHash = '', waitMs = call.waitMs) =>
+        this.#unary<ResponseOf<'cluster', 'Identify'>>(at, {
+          ...call,
+          method: 'Identify',
+          request: { tokenHash },
+          waitMs,
+          isAnonymous: true,
+        }).catch((error: KeeperError) => (error.code === 'E_UNSUPPORTED' ? undefined : Promise.reject(error))),
+      status: (at) => this.#unary(at, { ...call, method: 'Status', request: {} }),
     })
-    this.#admit(identity, endpoint)
     this.#admitted.add(endpoint)
   }
 
@@ -281,15 +284,11 @@ export class KeeperClient {
     return undefined
   }
 
+  /** Reads the token anew, because its file may change. Throws E_INVALID_ARGUMENT if that fails. */
   #metadata(endpoint: string, requestId?: string): grpc.Metadata {
-    const header = this.#withToken((token) => tokenHeader(token, endpoint, this.#tls !== undefined))
-    return grpc.Metadata.fromHttp2Headers({ ...header, ...(requestId !== undefined && { [REQUEST_ID]: requestId }) })
-  }
-
-  /** Reads the token anew, because its file may change. Throws E_INVALID_ARGUMENT if that or `use` fails. */
-  #withToken<Result>(use: (token: string | undefined) => Result): Result {
     try {
-      return use(readToken(this.#token))
+      const header = tokenHeader(readToken(this.#token), endpoint, this.#tls !== undefined)
+      return grpc.Metadata.fromHttp2Headers({ ...header, ...(requestId !== undefined && { [REQUEST_ID]: requestId }) })
     } catch (cause) {
       throw new KeeperError(
         'E_INVALID_ARGUMENT',

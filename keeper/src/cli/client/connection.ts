@@ -27,6 +27,8 @@ export const connectionVariables: Readonly<Record<keyof ConnectionOptions, strin
 
 export interface Connection extends ClientOptions {
   readonly endpoints: readonly string[]
+  /** For a site with a token: the refusal of an address that must not get the token, whatever answers there. */
+  readonly refusalOf?: (address: string) => KeeperError | undefined
 }
 
 /** Throws E_INVALID_ARGUMENT. */

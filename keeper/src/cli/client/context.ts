@@ -1,3 +1,4 @@
+import { isatty } from 'node:tty'
 import type { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -80,6 +81,8 @@ interface Run<Options, Args> {
   readonly signal: AbortSignal
 }
 
+const STDIN = 0
+
 async function runWhereChosen<Options, Args>(run: Run<Options, Args>): Promise<number | undefined> {
   const { command, how } = run
   // The options of the root command are those that no subcommand's option hides.
@@ -89,10 +92,14 @@ async function runWhereChosen<Options, Args>(run: Run<Options, Args>): Promise<n
       ? undefined
       : await (await import('../sites/choice.js')).choiceOf(command, how.prefersSites ?? false)
   if (!choice) return runAtOne(run, connectionOf(globals, ioOf(command).env.KEEPER_TOKEN))
+  const isJoining = how.joins !== undefined
+  if (command.opts().trust) for (const { name } of choice.sites) choice.memory.confirmed.add(name)
+  else if ((ioOf(command).stderr as NodeJS.WriteStream).isTTY && isatty(STDIN))
+    await (await import('../sites/confirming.js')).askForChanges(choice, isJoining)
   const { only } = choice
   if (!only) return runAtSeveral(run, choice)
   const { siteConnection, siteOption } = await import('../sites/link.js')
-  const connection = siteConnection(only, choice)
+  const connection = siteConnection(only, choice, new Map(), isJoining)
   if (!how.joins) return runAtOne(run, connection, only.options, siteOption(only))
   const { prepareJoin } = await import('../sites/joining.js')
   const around = { ...surroundingsOf(run), ...(await how.joins(optionsOf<Options>(command))) }

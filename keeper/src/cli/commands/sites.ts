@@ -18,6 +18,7 @@ import { stagesText } from '../sites/stages.js'
 export const sitesCommand = (): Command =>
   new Command('sites')
     .description('Show the keepers, problems, commit and version of each site, and where the sites differ')
+    .option('--trust', 'confirm a site’s new cluster id, CA or addresses, so that this machine sends its token there')
     .addHelpText(
       'after',
       `
@@ -31,6 +32,7 @@ A site is one keeper cluster. keeper-sites.yaml lists them, in this folder or ab
 
 Examples:
   keeper sites
+  keeper sites --site bj --trust    # after a restore of bj
   keeper ps --site bj               # every command takes one site
   keeper status --site all          # also ps, ledger, get, history, rollout, events, host list, pending, plan
   keeper apply config --site all    # wave by wave; also secret put and secret rotate

@@ -80,7 +80,7 @@ function restoreCommand(): Command {
     )
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper snapshot restore keeper.snapshot --data-dir ./data --name n1\n  keeper snapshot restore keeper.snapshot --data-dir ./data --epoch 3\n  keeper snapshot restore keeper.snapshot --data-dir ./data --name n2 --initial-cluster n1=10.0.0.1:7401,n2=10.0.0.2:7401,n3=10.0.0.3:7401\n\nThe cluster gets a new id and the next epoch, so clients accept its values whatever revisions they saw before.\nIf a cluster has already run from this file, or from recover-quorum, give an --epoch above that cluster’s epoch.\n`keeper status --verbose` shows the epoch. If keeper-sites.yaml has the old id, put the new one there.',
+      '\nExamples:\n  keeper snapshot restore keeper.snapshot --data-dir ./data --name n1\n  keeper snapshot restore keeper.snapshot --data-dir ./data --epoch 3\n  keeper snapshot restore keeper.snapshot --data-dir ./data --name n2 --initial-cluster n1=10.0.0.1:7401,n2=10.0.0.2:7401,n3=10.0.0.3:7401\n\nThe cluster gets a new id and the next epoch, so clients accept its values whatever revisions they saw before.\nIf a cluster has already run from this file, or from recover-quorum, give an --epoch above that cluster’s epoch.\n`keeper status --verbose` shows the epoch. If keeper-sites.yaml has the old id, put the new one there.\n`keeper sites --site NAME --trust` then lets this machine send its token to the new cluster.',
     )
     .action(
       withContext<RestoreFlags, [string]>(async ({ output }, [file], { dataDir, name, initialCluster, epoch }) => {

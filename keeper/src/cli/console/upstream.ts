@@ -98,7 +98,8 @@ export class Upstream {
     const { host, port } = parseHostPort(client.answeredLast)
     // A keeper of 0.12.0 or older names neither its HTTP port nor, on that port, its cluster.
     const isOlder = status.httpPort === 0
-    const addresses = http.length > 0 ? http : [hostPortOf(host, isOlder ? port + portOffsets.http : status.httpPort)]
+    const own = hostPortOf(host, isOlder ? port + portOffsets.http : status.httpPort)
+    const addresses = http.length > 0 ? http : [own]
     const verify = async (address: string): Promise<Target> => {
       const target = { address, connection }
       const answer = await this.#send(target, {
@@ -108,7 +109,10 @@ export class Upstream {
       })
       answer.resume()
       const named = answer.headers[CLUSTER_HEADER]
-      if (named === status.clusterId || (isOlder && named === undefined)) return target
+      const namesCluster = named === status.clusterId || (isOlder && named === undefined)
+      // Any server can name the cluster, so only the keeper's own word or this machine's memory admits an address.
+      const refusal = address !== own && connection.refusalOf?.(address)
+      if (namesCluster) return refusal ? Promise.reject(refusal) : target
       throw new KeeperError(
         'E_WRONG_SITE',
         `${address} is no HTTP port of the cluster ${status.clusterId}: name the right ones in the site’s key http`,

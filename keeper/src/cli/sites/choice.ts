@@ -10,6 +10,7 @@ import { connectionVariables } from '../client/connection.js'
 import { ioOf, nameOf, rootOf } from '../process-io.js'
 import { parseSitesFile, type Site, type SitesFile, unknownSite } from './file.js'
 import { ALL_SITES } from './overview-types.js'
+import { TokenMemory } from './token-memory.js'
 
 export interface Choice {
   readonly file: SitesFile
@@ -19,6 +20,7 @@ export interface Choice {
   readonly only: Site | undefined
   /** Has the tokens. */
   readonly env: NodeJS.ProcessEnv
+  readonly memory: TokenMemory
 }
 
 /** These commands call no keeper of `--endpoints`, so a pipeline's KEEPER_SITE does not concern them. */
@@ -40,9 +42,10 @@ export async function choiceOf(command: Command, prefersSites: boolean): Promise
   const other = root.options.find((one) => one.attributeName() in connectionVariables && isTyped(one.attributeName()))
   if (other) throw usageError(`${other.long} does not go with a site: ${path} says how to reach each site`)
   const file = parseSitesFile(path, await readSitesFile(path))
-  if (text === undefined || text === ALL_SITES) return { file, sites: file.sites, only: undefined, env }
+  const memory = new TokenMemory(ioOf(command))
+  if (text === undefined || text === ALL_SITES) return { file, sites: file.sites, only: undefined, env, memory }
   const sites = sitesNamed('--site', text, file)
-  return { file, sites, only: prefersSites || text.includes(',') ? undefined : sites[0], env }
+  return { file, sites, only: prefersSites || text.includes(',') ? undefined : sites[0], env, memory }
 }
 
 export const noFileError = (): KeeperError =>

@@ -16,6 +16,7 @@ import { isKeeperFailure } from '../client/retry.js'
 import type { Context } from '../client/types.js'
 import type { Site } from './file.js'
 import { within } from './link.js'
+import { UnconfirmedChange } from './token-guard.js'
 
 export interface Joining {
   /** It keeps the command's other state for a start without keepers. */
@@ -53,7 +54,7 @@ async function checkedEndpoints(site: Site, connection: Connection, around: Surr
   for (let isFirst = true; ; isFirst = false) {
     const doubts = await doubtsOf(site, connection, around)
     const errors = [...doubts.values()]
-    const foreign = errors.find(({ code }) => code === 'E_WRONG_SITE')
+    const foreign = errors.find((error) => error.code === 'E_WRONG_SITE' && !(error instanceof UnconfirmedChange))
     if (foreign) throw foreign
     const checked = connection.endpoints.filter((endpoint) => !doubts.has(endpoint))
     if (checked.length > 0) {
@@ -83,8 +84,9 @@ async function doubtsOf(site: Site, connection: Connection, around: Surroundings
     const mark = join(folder, createHash('sha256').update(pair).digest('hex'))
     const warn = (cause: Error): void =>
       around.output.error(`keeper: the check of ${endpoint} is not saved: ${cause.message}`)
+    const mayGetToken = !connection.refusalOf?.(endpoint)
     // A keeper of 0.12.0 or older knows the token, but names its cluster only to a client that may read.
-    if (!error || error.code === 'E_PERMISSION') {
+    if (!error || (error.code === 'E_PERMISSION' && mayGetToken)) {
       if (existsSync(mark)) return
       await mkdir(folder, { recursive: true, mode: around.mode })
         .then(() => writeFile(mark, pair, { flush: true }))
@@ -92,7 +94,7 @@ async function doubtsOf(site: Site, connection: Connection, around: Surroundings
     } else if (error.code === 'E_WRONG_SITE') {
       doubts.set(endpoint, error)
       await rm(mark, { force: true }).catch(warn)
-    } else if (!existsSync(mark)) doubts.set(endpoint, error)
+    } else if (!existsSync(mark) || !mayGetToken) doubts.set(endpoint, error)
   }
   await Promise.all(connection.endpoints.map(check)).finally(() => client.close())
   return doubts

@@ -4,26 +4,33 @@ import { readToken, secureContext } from '@keeper/proto/wire'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { spokenDuration } from '../../base/times.js'
-import type { ClusterIdentity, KeeperClient } from '../client/client.js'
+import { tokenHash } from '../../model/records/access.js'
+import type { KeeperClient, Questions } from '../client/client.js'
 import { type Connection, connectionOf } from '../client/connection.js'
 import { isKeeperFailure } from '../client/retry.js'
 import type { Choice } from './choice.js'
 import type { Site } from './file.js'
+import { TokenGuard } from './token-guard.js'
 
 export const siteOption = ({ name }: Pick<Site, 'name'>): string => ` --site ${name}`
 
 /** By cluster id: the site that has answered with it. */
 export type Claims = Map<string, string>
 
-/** Throws E_INVALID_ARGUMENT if the site's token or certificates cannot be read. */
-export function siteConnection(site: Site, { file, env }: Choice, claims: Claims = new Map()): Connection {
+/**
+ * Throws E_INVALID_ARGUMENT if the site's token or certificates cannot be read. With `isJoining`, a new cluster at the
+ * same addresses needs no confirmation, because nobody attends each host after a restore.
+ */
+export function siteConnection(site: Site, choice: Choice, claims: Claims = new Map(), isJoining = false): Connection {
+  const { file, env, memory } = choice
   const { name, options, tokenEnv } = site
   const unusable = (why: string): KeeperError =>
     new KeeperError('E_INVALID_ARGUMENT', `the token of ${name} is in ${tokenEnv ?? options.tokenFile}: ${why}`)
   if (tokenEnv !== undefined && !env[tokenEnv]) throw unusable('that variable is empty or not set')
   const connection = connectionOf(options, tokenEnv && env[tokenEnv])
+  let token: string | undefined
   try {
-    readToken(connection)
+    token = readToken(connection)
   } catch (cause) {
     throw unusable((cause as Error).message)
   }
@@ -35,22 +42,39 @@ export function siteConnection(site: Site, { file, env }: Choice, claims: Claims
       `cacert, cert or key of ${name} in ${file.path}: ${(cause as Error).message}`,
     )
   }
+  const guard = token === undefined ? undefined : new TokenGuard(site, connection, token, memory, isJoining)
+  const foreign = (endpoint: string, clusterId: string, which: string): KeeperError =>
+    new KeeperError('E_WRONG_SITE', `${endpoint} of ${name} leads to the cluster ${clusterId}, ${which}`, { endpoint })
   let own = site.clusterId
-  const admit = ({ clusterId, isTokenUnknown }: ClusterIdentity, endpoint: string): void => {
+  const requireOwn = (endpoint: string, clusterId: string): void => {
     const owner = file.sites.find((one) => one.clusterId === clusterId)?.name ?? claims.get(clusterId) ?? name
-    const foreign = (which: string): KeeperError =>
-      new KeeperError('E_WRONG_SITE', `${endpoint} of ${name} leads to the cluster ${clusterId}, ${which}`, {
-        endpoint,
-      })
-    if (owner !== name) throw foreign(`which is the site ${owner}`)
-    // Without a clusterId, only the token tells whose cluster this is.
-    if (isTokenUnknown) throw foreign(`which does not know the token of ${name}`)
-    if (clusterId !== (own ?? clusterId))
-      throw foreign(site.clusterId ? `but its clusterId is ${own}` : `and another of its endpoints to ${own}`)
+    if (owner !== name) throw foreign(endpoint, clusterId, `which is the site ${owner}`)
+    const which = site.clusterId ? `but its clusterId is ${own}` : `and another of its endpoints to ${own}`
+    if (clusterId !== (own ?? clusterId)) throw foreign(endpoint, clusterId, which)
+  }
+  const clusterAt = async (endpoint: string, ask: Questions): Promise<string> => {
+    const named = await ask.identity(endpoint)
+    if (!named) {
+      // Any server can claim to be of 0.12.0, which gets the token before it names its cluster.
+      const refusal = guard?.refusalOf(endpoint)
+      if (refusal && !memory.confirmed.has(name)) throw refusal
+      return (await ask.status(endpoint)).clusterId
+    }
+    const { clusterId } = named
+    requireOwn(endpoint, clusterId)
+    if (!token || (await guard?.recognizes(endpoint, clusterId, ask))) return clusterId
+    if (!(await ask.identity(endpoint, tokenHash(token)))?.isTokenUnknown) return clusterId
+    throw foreign(endpoint, clusterId, `which does not know the token of ${name}`)
+  }
+  const admit = async (endpoint: string, ask: Questions): Promise<void> => {
+    const clusterId = await clusterAt(endpoint, ask)
+    // Another endpoint may have answered meanwhile.
+    requireOwn(endpoint, clusterId)
+    guard?.accept(endpoint, clusterId)
     own = clusterId
     claims.set(clusterId, name)
   }
-  return { ...connection, admit, admitsById: site.clusterId !== undefined }
+  return { ...connection, admit, ...(guard && { refusalOf: (address) => guard.refusalOf(address) }) }
 }
 
 /** Rejects with E_TIMEOUT unless `work` has ended after `ms`. */
@@ -73,9 +97,13 @@ export async function reach(client: KeeperClient, { endpoints }: Connection): Pr
 }
 
 /** Rejects with E_WRONG_SITE if any endpoint that answers in time belongs to another cluster. */
-export async function requireOwnEndpoints(client: KeeperClient, { endpoints }: Connection): Promise<void> {
+export async function requireOwnEndpoints(
+  client: KeeperClient,
+  { endpoints }: Connection,
+  waitMs: number = limits.siteAnswerMs,
+): Promise<void> {
   const check = (endpoint: string): Promise<void> =>
-    within(limits.siteAnswerMs, client.identify(endpoint)).catch((thrown) => {
+    within(waitMs, client.identify(endpoint)).catch((thrown) => {
       if (asKeeperError(thrown).code === 'E_WRONG_SITE') throw thrown
     })
   await Promise.all(endpoints.map(check))

@@ -8,6 +8,7 @@ import { closureText } from '../../model/records/tree-move.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import { wireStatus } from '../../session/grpc/wire-status.js'
+import { AddressBook } from '../../session/hub/endpoints.js'
 import type { HubStats, SessionHub } from '../../session/hub/hub.js'
 import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
@@ -32,10 +33,12 @@ export interface ClusterContext extends Platform {
 /** keeper.v1.Cluster: the status of this member. */
 export function clusterService(context: ClusterContext, calls: Calls): Pick<ClusterHandlers, 'Status' | 'Identify'> {
   return {
-    Identify: calls.unary(async ({ tokenHash }) => ({
-      clusterId: context.member.status().identity.clusterId,
-      isTokenUnknown: tokenHash !== '' && !(await context.access.knowsToken(tokenHash)),
-    })),
+    Identify: calls.unary(async ({ tokenHash }) => {
+      const { identity } = context.member.status()
+      const isKnown = tokenHash !== '' && (await context.access.knowsToken(tokenHash))
+      const endpoints = isKnown ? new AddressBook(context.member.store, identity.memberId).all() : []
+      return { clusterId: identity.clusterId, isTokenUnknown: tokenHash !== '' && !isKnown, endpoints }
+    }),
     Status: calls.unary(async (request, { rights }) => {
       const failing = await context.controllers.warnings()
       return status(context, request.namespace || DEFAULT_NAMESPACE, failing, rights)

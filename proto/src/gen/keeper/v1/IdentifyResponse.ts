@@ -4,9 +4,11 @@
 export interface IdentifyResponse {
   'clusterId'?: (string);
   'isTokenUnknown'?: (boolean);
+  'endpoints'?: (string)[];
 }
 
 export interface IdentifyResponse__Output {
   'clusterId': (string);
   'isTokenUnknown': (boolean);
+  'endpoints': (string)[];
 }

@@ -1,0 +1,28 @@
+/** Asks at a terminal before a token goes to a new cluster, CA or address. */
+
+import { limits } from '../../base/limits.js'
+import { KeeperClient } from '../client/client.js'
+import { confirmed } from '../input/confirm.js'
+import type { Choice } from './choice.js'
+import type { Site } from './file.js'
+import { requireOwnEndpoints, siteConnection } from './link.js'
+import { UnconfirmedChange } from './token-guard.js'
+
+/** It runs before the command, so that no timeout and no output interrupts a question. The command reports all errors. */
+export async function askForChanges(choice: Choice, isJoining: boolean): Promise<void> {
+  const check = async (site: Site): Promise<void> => {
+    const connection = siteConnection(site, choice, new Map(), isJoining)
+    if (!connection.refusalOf) return
+    const client = new KeeperClient(connection.endpoints, connection)
+    await requireOwnEndpoints(client, connection, limits.siteBatchMs).finally(() => client.close())
+  }
+  const errors = await Promise.all(choice.sites.map((site) => check(site).catch((thrown: unknown) => thrown)))
+  for (const [at, { name }] of choice.sites.entries()) {
+    const error = errors[at]
+    if (
+      error instanceof UnconfirmedChange &&
+      (await confirmed(`keeper: ${error.change}. Do you expect that change?`, false))
+    )
+      choice.memory.confirmed.add(name)
+  }
+}
