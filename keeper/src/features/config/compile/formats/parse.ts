@@ -62,8 +62,17 @@ export const storedFormatOf = ({ path, format }: ConfigFile): Format | undefined
   (format as Format | undefined) ?? formatOf(path)
 
 /** Decodes a config file. A `text` stays as it is; in the other formats, traces of editors are removed. */
-export const decodeFile = (bytes: Uint8Array, format: Format): Decoded =>
-  format === 'text' ? decodeVerbatim(bytes) : decodeSource(bytes)
+export function decodeFile(bytes: Uint8Array, format: Format): Decoded {
+  const decoded = format === 'text' ? decodeVerbatim(bytes) : decodeSource(bytes)
+  return 'text' in decoded && lfsPointer.test(decoded.text) ? { issue: lfsIssue } : decoded
+}
+
+const lfsPointer =
+  /^\ufeff?version https:\/\/git-lfs\.github\.com\/spec\/v1\s+(?:ext-\S+ \S+\s+)*oid sha256:\w{64}\s+size \d+\s*$/
+const lfsIssue: Issue = {
+  rule: 'text/lfs-pointer',
+  message: 'a pointer of Git LFS in place of the file: install git-lfs, and run `git lfs pull`',
+}
 
 const parsers: Readonly<Record<Format, (text: string, onPlace?: OnPlace, onLiteral?: OnLiteral) => Parsed>> = {
   yaml: parseYaml,
