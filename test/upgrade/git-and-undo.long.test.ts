@@ -26,6 +26,7 @@ describeReleases(
         await site.putSecret('redis', 'one')
         await site.run('apply --source git', first.config)
         await site.run('apply --source git', first.commit(files(2, 2)).config)
+        expect(await keeper('apply', first.config, '--source', 'git', '--reason', '界'.repeat(2_000))).toMatch(/^0 /)
         await site.putSecret('redis', 'two')
         expect(await keeper('undo', 'shop/till')).toMatch(/^[1-9].*undoes only whole change sets.*shop\/gate/s)
         await site.restartAsNew('n1')

@@ -3,6 +3,7 @@ import { asKeeperError, ExitCode, KeeperError } from '../base/errors.js'
 import { versionNumber } from '../base/version.js'
 import { isHiddenCommand, loadCommands } from './commands.js'
 import { withOverview } from './help.js'
+import { shortReason } from './input/reason.js'
 import { exitCodeOf } from './output/exit-codes.js'
 import { createOutput } from './output/output.js'
 import { nameOf, type ProcessIo, withIo } from './process-io.js'
@@ -65,6 +66,8 @@ function bareProgram(env: NodeJS.ProcessEnv, io: ProcessIo): Command {
     .hook('preAction', (_, command) => {
       refuseBlanks(command)
       refuseMarkdown(command)
+      const reason: unknown = command.getOptionValue('reason')
+      if (typeof reason === 'string') command.setOptionValue('reason', shortReason(reason))
       return refuseInlineKeys(command)
     })
 }

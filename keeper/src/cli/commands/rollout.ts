@@ -1,10 +1,12 @@
 import type { RolloutView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import { type Context, withContext } from '../client/context.js'
 import { parseWait, type Wait, type WaitOptions, waitingOptions } from '../client/waiting.js'
 import { waitForChange } from '../client/waiting-for-rollout.js'
 import { authorOf } from '../input/author.js'
+import { shortReason } from '../input/reason.js'
 import { isInProgress, printRollouts } from '../output/rollout-view.js'
 
 const TARGET = 'a role (push/room) or the revision of a rollout (r51)'
@@ -55,7 +57,9 @@ const switchCommand = (name: 'pause' | 'resume', description: string): Command =
     .addHelpText('after', `\nExample:\n  keeper rollout ${name} push/room`)
     .action(
       withContext<{ reason: string }, [string]>(async ({ client, output, namespace }, [target], { reason }) => {
-        const request = { namespace, target, paused: name === 'pause', author: await authorOf(), reason }
+        // The keeper counts the author towards the reason's limit.
+        const short = shortReason(reason, limits.reasonBytesMax - limits.nameBytesMax)
+        const request = { namespace, target, paused: name === 'pause', author: await authorOf(), reason: short }
         const { rollouts } = await client.call('rollouts', 'Pause', request)
         printRollouts(
           output,
