@@ -46,6 +46,7 @@ const packageFolders: Record<string, readonly string[]> = {
   diff: ['web', 'features/config/compile/diff/matching.ts'],
   'cross-spawn': ['cli'],
   yauzl: ['cli/import/zip.ts'],
+  'isomorphic-git': ['cli/git/without-git.ts'],
   commander: ['cli'],
   '@peculiar/x509': ['cli/init/authority.ts'],
   'reflect-metadata': ['cli/init/authority.ts'],

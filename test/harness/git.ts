@@ -23,6 +23,11 @@ export class Origin {
     this.url = pathToFileURL(join(folder, 'origin.git')).href
   }
 
+  /** Gives the next commits a later date than all before. */
+  later(): void {
+    this.#commands += COMMANDS_PER_SECOND
+  }
+
   git(cwd: string, ...args: string[]): string {
     const date = `${FIRST_SECOND + Math.floor(this.#commands++ / COMMANDS_PER_SECOND)} +0000`
     const dates = { GIT_AUTHOR_DATE: date, GIT_COMMITTER_DATE: date }

@@ -4,7 +4,6 @@ import { cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { argumentsOf, blocksFor } from '../docs/tested-blocks.js'
-import { keeperProcess } from '../harness/command-line.js'
 import { Counter } from '../harness/counter.js'
 import { type FileChanges, Origin } from '../harness/git.js'
 
@@ -288,18 +287,6 @@ test('a folder without git publishes its edits, and is refused with an outdated 
   expect(await apply(copy)).toMatch(/^0 /)
   expect(await apply(ann.commit({ [GATE]: null }).commit(room(3)))).toMatch(/^0 /)
   expect(await live()).toMatchObject({ limit: 3 })
-})
-
-test('without git on the PATH, a checkout publishes, says what it cannot check, and is refused when outdated', async () => {
-  const { namespace, ann, bob, live } = await team()
-  const apply = async ({ config }: { config: string }) => {
-    const args = ['apply', config, '--source', 'git', '--namespace', namespace]
-    const { code, stderr } = await keeperProcess(args, { ...counter.env, PATH: '/nonexistent' })
-    return `${code} ${stderr}`
-  }
-  expect(await apply(ann.commit(room(2)))).toMatch(/^0 .*git is not on the PATH/)
-  expect(await apply(bob.commit(gate(2)))).toMatch(/^4 .*git pull/s)
-  expect(await live()).toMatchObject({ limit: 2 })
 })
 
 describe('after an undo', () => {

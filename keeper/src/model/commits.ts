@@ -1,5 +1,7 @@
 /** The git commit of a publish, as records have it: an abbreviated id, with a `+` if the files had uncommitted edits. */
 
+import { briefList } from '../base/brief-list.js'
+
 export const COMMIT_CHARS = 12
 
 const UNCOMMITTED = '+'
@@ -12,3 +14,7 @@ export const commitIdOf = (commit: string): string => commit.replace(UNCOMMITTED
 export const hasUncommittedEdits = (commit: string): boolean => commit.endsWith(UNCOMMITTED)
 
 export const isCommitId = (text: string): boolean => /^[0-9a-f]{12}$/.test(text)
+
+/** Says what a checkout lacks of its commit, and the remedy. */
+export const lackingText = (paths: readonly string[]): string =>
+  `git has not brought ${briefList(paths)} of this directory up to its commit: run \`git submodule update --init --recursive\`, or widen the sparse checkout`

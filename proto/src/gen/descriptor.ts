@@ -4925,6 +4925,15 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 5
+        },
+        "lacking": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 6
+        },
+        "branch": {
+         "type": "string",
+         "id": 7
         }
        }
       },
@@ -4960,6 +4969,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 7
+        },
+        "branch": {
+         "type": "string",
+         "id": 8
         }
        }
       },

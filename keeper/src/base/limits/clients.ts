@@ -227,6 +227,9 @@ export const clientLimits = {
   uncorrectedNamesMax: 20, // held configs in which a plan or an apply names the lines that were undone
   searchedVersionsMax: 100, // versions of a file in git in which `apply` looks for a change that was rebased or squashed
   deepenedCommits: 500, // commits that `apply` fetches into a shallow clone that cannot show an earlier publish
+  lackingPathsMax: 1_000, // files, folders and submodules of a config directory that a checkout may lack
+  commitAuthorBytesMax: 256, // name and address of a commit's author; a longer one is cut
+  gitOutputBytesMax: 64 * 1024 * 1024, // output of a git command that `apply` or `plan` runs
   gitTimeoutMs: 60_000, // a git command that `apply` or `plan` runs
   /** About this time after the publisher of a source died, another member takes over. */
   publisherLeaseTtlSeconds: 3,

@@ -3,6 +3,7 @@ import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
+import { isCommitId } from '../../model/commits.js'
 import { type ApplyOptions, applyAnswering, directoryHeader, runHeader, sendApply } from '../client/applying.js'
 import { type Context, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
@@ -13,7 +14,7 @@ import { waitForUnchanged } from '../client/waiting-for-unchanged.js'
 import { isPlanFile, readPlanFile } from '../files/plan-file.js'
 import { readDirectory } from '../files/read-directory.js'
 import { answered } from '../git/checkout.js'
-import { authorOf } from '../input/author.js'
+import { authorOf, commitAuthor } from '../input/author.js'
 import { guardOption } from '../input/guarded.js'
 import { refuseWaveOptions, type WaveOptions, waveOptions } from '../input/waves.js'
 import { hasReverted, NOTHING_REVERTED } from '../output/files-state.js'
@@ -104,7 +105,7 @@ async function readRequest(path: string, options: Options, context: Context): Pr
   return {
     header: exact<ApplyHeader>()({
       ...answered(header),
-      author: await authorOf(),
+      author: isCommitId(header.gitCommit ?? '') ? commitAuthor(header.author ?? '') : await authorOf(),
       ...common,
       refuseTypeChanges: false,
     }),

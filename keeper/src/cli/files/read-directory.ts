@@ -1,11 +1,12 @@
 import { KeeperError } from '../../base/errors.js'
 import { readTree } from '../../features/config/compile/source/read-tree.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
+import { withCommittedLineEnds } from '../git/working-tree.js'
 
 /** Reads a config directory. Throws E_INVALID_ARGUMENT if it cannot be read. */
 export async function readDirectory(dir: string, onProgress?: (files: number) => void): Promise<SourceTree> {
   try {
-    return await readTree(dir, onProgress)
+    return await withCommittedLineEnds(dir, await readTree(dir, onProgress))
   } catch (cause) {
     const code = (cause as NodeJS.ErrnoException).code
     const why =

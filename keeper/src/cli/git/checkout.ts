@@ -1,43 +1,50 @@
 /** Tells a keeper what the git history of a directory contains. */
 
+import { realpath } from 'node:fs/promises'
 import type { ApplyHeader, UnseenPublish__Output } from '@keeper/proto'
 import { placeOf } from '../../base/host.js'
 import { limits } from '../../base/limits.js'
-import { gitCommitOf } from '../../features/config/compile/source/git.js'
-import { commitIdOf, commitText } from '../../model/commits.js'
+import { commitIdOf, commitText, lackingText } from '../../model/commits.js'
+import { commitAuthor } from '../input/author.js'
 import type { Output } from '../output/output.js'
-import { git, gitLines, isUncommitted } from './run.js'
+import { nestingOf, pathFrom } from './repository.js'
+import { git } from './run.js'
 import { seenOf } from './seen.js'
+import { lackingIn } from './working-tree.js'
 
-/** The fields of a header that say where the files come from. */
-export type Origin = Pick<ApplyHeader, 'gitCommit' | 'checkout' | 'place'>
+/** The fields of a header that say where the files come from. It has an author if the files are those of a commit. */
+export type Origin = Pick<ApplyHeader, 'gitCommit' | 'checkout' | 'place' | 'author'>
 
 export async function originOf(dir: string, output: Output): Promise<Origin> {
   const place = placeOf(dir)
-  const [ancestors, head, email, hasEdits] = await Promise.all([
-    gitLines(dir, 'rev-list', `--max-count=${limits.checkoutCommitsMax}`, 'HEAD', '--'),
-    git(dir, 'cat-file', 'commit', 'HEAD'),
-    git(dir, 'config', 'user.email'),
-    isUncommitted(dir, '.'),
+  const nesting = await nestingOf(dir)
+  if (!nesting) return { place, gitCommit: '' }
+  const { innermost, judge, outermost } = nesting
+  const [id] = judge.ancestors
+  if (judge.gitError) output.error(`note · ${id ? WITHOUT_GIT : WITHOUT_HISTORY}: ${judge.gitError}`)
+  if (id === undefined) return { place, gitCommit: '' }
+  const real = await realpath(dir)
+  const [{ parents, committedMs, author, email }, user, hasEdits, absent] = await Promise.all([
+    judge.commit(id),
+    git(judge, 'config', 'user.email'),
+    innermost.isUncommitted(pathFrom(innermost.root, real)),
+    lackingIn(outermost, real),
   ])
-  const [commit] = ancestors
-  if (commit === undefined) {
-    if ((await gitCommitOf(dir)) !== '') output.error(`note · ${WITHOUT_GIT}`)
-    return { place, gitCommit: '' }
-  }
-  const [fields = ''] = head.split('\n\n', 1)
-  // `rev-list` hides the parents in a shallow clone, but the commit itself names them.
-  const parents = Array.from(fields.matchAll(/^parent ([0-9a-f]+)$/gm), ([, id = '']) => id)
-  const commits = [...new Set([commit, ...parents, ...ancestors].map(commitIdOf))].slice(0, limits.checkoutCommitsMax)
-  const committedMs = 1_000 * Number(/^committer .*> (\d+) /m.exec(fields)?.[1] ?? 0)
+  const lacking = absent.map((path) => pathFrom(real, path))
+  if (lacking.length > 0) output.error(`warning · ${lackingText(lacking)}`)
+  // A plain clone of a submodule's repository finds the publish by the submodule's commit.
+  const all = [id, ...parents, ...innermost.ancestors.slice(0, 1), ...judge.ancestors]
+  const commits = [...new Set(all.map(commitIdOf))].slice(0, limits.checkoutCommitsMax)
+  const isShort = (text: string): boolean => Buffer.byteLength(text) <= limits.nameBytesMax
   // Uncommitted edits are not the work of the commit's author.
-  const authors = hasEdits ? [email] : [email, /^author .*<(.*)> /m.exec(fields)?.[1] ?? '']
-  const emails = authors.filter((one) => one !== '' && Buffer.byteLength(one) <= limits.nameBytesMax)
-  return { place, gitCommit: commitText(commit, hasEdits), checkout: { commits, committedMs, emails } }
+  const emails = (hasEdits ? [user] : [user, email]).filter((one) => one !== '' && isShort(one))
+  const checkout = { commits, committedMs, emails, lacking, branch: isShort(judge.branch) ? judge.branch : '' }
+  return { place, gitCommit: commitText(id, hasEdits), checkout, ...(!hasEdits && { author: commitAuthor(author) }) }
 }
 
-const WITHOUT_GIT =
-  'git is not on the PATH or cannot read this repository, so only a config that equals an older revision is refused as outdated'
+const WITHOUT_GIT = 'Keeper reads the repository without git, and cannot fetch more of its history'
+const WITHOUT_HISTORY =
+  'the history cannot be read, so only a config that equals an older revision is refused as outdated'
 
 /** A header that the keeper decides on without a question. */
 export const answered = <Header extends ApplyHeader>(header: Header, seen: readonly string[] = []): Header =>

@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process'
 import { limits } from '../../base/limits.js'
+import type { WorkTree } from '../../features/config/compile/source/git.js'
 
 /** Git runs no hook and no file monitor, takes no lock to read, and takes no file name for a pattern. */
 const QUIET = [
@@ -11,26 +12,34 @@ const QUIET = [
   '--literal-pathspecs',
 ]
 
-/** Git's output; undefined if git fails, is missing or times out. Git asks for no password. */
-export function gitBytes(dir: string, ...args: readonly string[]): Promise<Buffer | undefined> {
-  const env = { ...process.env, GIT_TERMINAL_PROMPT: '0' }
-  const options = { cwd: dir, env, timeout: limits.gitTimeoutMs, maxBuffer: limits.fileBytesMax }
+/** Git sets these for a hook or an alias. They are true only of that repository, and only from its folder. */
+const OF_HOOKS = /^GIT_(?:DIR|COMMON_DIR|WORK_TREE|INDEX_FILE|PREFIX|OBJECT_DIRECTORY|QUARANTINE_PATH)$/
+
+/** Git finds a work tree by itself unless the user has named it, because `GIT_DIR` turns `safe.directory` off. */
+type Place = Pick<WorkTree, 'root' | 'variables'>
+
+/** Git's output, or its error if it fails, is missing or times out. Git asks for no password. */
+export function runGit({ root, variables }: Place, ...args: readonly string[]): Promise<Buffer | Error> {
+  const inherited = Object.entries(process.env).filter(([name]) => !OF_HOOKS.test(name))
+  const env = { ...Object.fromEntries(inherited), ...variables, GIT_TERMINAL_PROMPT: '0' }
+  const options = { cwd: root, env, timeout: limits.gitTimeoutMs, maxBuffer: limits.gitOutputBytesMax }
   return new Promise((resolve) => {
-    execFile('git', [...QUIET, ...args], { ...options, encoding: 'buffer' }, (error, stdout) =>
-      resolve(error ? undefined : stdout),
-    )
+    execFile('git', [...QUIET, ...args], { ...options, encoding: 'buffer' }, (error, stdout, stderr) => {
+      if (error?.code === 'ENOENT') resolve(new Error('git is not on the PATH: install it'))
+      else resolve(error ? new Error(stderr.toString().trim() || error.message) : stdout)
+    })
   })
 }
 
+/** As `runGit`; undefined if git fails. */
+export const gitBytes = (place: Place, ...args: readonly string[]): Promise<Buffer | undefined> =>
+  runGit(place, ...args).then((result) => (result instanceof Error ? undefined : result))
+
 /** As `gitBytes`, as trimmed text; empty if git fails. */
-export const git = async (dir: string, ...args: readonly string[]): Promise<string> =>
-  (await gitBytes(dir, ...args))?.toString().trim() ?? ''
+export const git = async (place: Place, ...args: readonly string[]): Promise<string> =>
+  (await gitBytes(place, ...args))?.toString().trim() ?? ''
 
-export async function gitLines(dir: string, ...args: readonly string[]): Promise<string[]> {
-  const text = await git(dir, ...args)
-  return text === '' ? [] : text.split('\n')
+/** The lines of git's output, or with `-z` its records. */
+export async function gitLines(place: Place, ...args: readonly string[]): Promise<string[]> {
+  return (await git(place, ...args)).split(args.includes('-z') ? '\0' : '\n').filter(Boolean)
 }
-
-/** True if the files below `path` differ from HEAD, or git does not track some of them. */
-export const isUncommitted = async (dir: string, path: string): Promise<boolean> =>
-  (await git(dir, 'status', '--porcelain', '--untracked-files=normal', '--', path)) !== ''

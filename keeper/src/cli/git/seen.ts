@@ -1,33 +1,34 @@
 /** Looks for earlier publishes of a source in the git history of a directory. */
 
 import { existsSync } from 'node:fs'
-import { join } from 'node:path'
+import { realpath } from 'node:fs/promises'
+import { join, posix } from 'node:path'
 import type { LostEdit__Output, UnseenPublish__Output } from '@keeper/proto'
 import { placeOf } from '../../base/host.js'
 import { limits } from '../../base/limits.js'
+import { textOf } from '../../features/config/compile/source/git.js'
 import { commitIdOf, isCommitId } from '../../model/commits.js'
 import { type Fate, fateOf, piecesOf } from '../../model/file-edits.js'
 import type { Output } from '../output/output.js'
-import { git, gitBytes, gitLines, isUncommitted } from './run.js'
+import { holderOf, isAncestor, nestingOf, pathFrom, repositoryOf } from './repository.js'
+import { git, gitLines, runGit } from './run.js'
+import type { Commit, Repository } from './types.js'
 
 type Publish = UnseenPublish__Output
-
-interface Commit {
-  readonly id: string
-  readonly parents: readonly string[]
-  /** Of its author. */
-  readonly email: string
-}
 
 const OVERWRITTEN: Fate = 'overwritten'
 
 /** Returns the ids of the publishes that the checkout has seen. A shallow clone first fetches more of its history. */
 export async function seenOf(dir: string, publishes: readonly Publish[], output: Output): Promise<string[]> {
-  if (await isShallow(dir)) await deepen(dir, output)
+  const first = (await nestingOf(dir))?.judge
+  const repository = first && isShallow(first) ? await deepened(first, output) : first
+  if (!repository) return []
+  const folder = pathFrom(repository.root, await realpath(dir))
   const seen: string[] = []
   for (const publish of publishes) {
-    if (await hasSeen(dir, publish)) seen.push(publish.id)
-    else if (await isBeyondHistory(dir, publish)) {
+    const edits = publish.edits.map((edit) => ({ ...edit, path: posix.join(folder, edit.path) }))
+    if (await hasSeen(repository, { ...publish, edits }, publish.place === placeOf(dir))) seen.push(publish.id)
+    else if (await isBeyondHistory(repository, publish)) {
       output.error(`warning · ${unprovenText(publish)}`)
       seen.push(publish.id)
     }
@@ -38,117 +39,129 @@ export async function seenOf(dir: string, publishes: readonly Publish[], output:
 const unprovenText = ({ gitCommit }: Publish): string =>
   `this shallow clone does not reach back to the publish of ${gitCommit || 'a folder without git'}, so it counts as newer; clone with full history to be sure`
 
-const isShallow = async (dir: string): Promise<boolean> =>
-  (await git(dir, 'rev-parse', '--is-shallow-repository')) === 'true'
+const isShallow = ({ commonDir }: Repository): boolean => existsSync(join(commonDir, 'shallow'))
 
 /** Fetches ancestors of HEAD. It changes no branch and no file. */
-async function deepen(dir: string, output: Output): Promise<void> {
-  const remotes = await gitLines(dir, 'remote')
+async function deepened(repository: Repository, output: Output): Promise<Repository | undefined> {
+  const remotes = await gitLines(repository, 'remote')
   const remote = remotes.includes('origin') ? 'origin' : remotes[0]
-  if (remote === undefined) return
+  if (remote === undefined) return repository
   output.error(`note · fetching history from ${remote}, to see whether this shallow clone has the published changes`)
   const options = ['--quiet', '--no-tags', '--no-recurse-submodules', `--deepen=${limits.deepenedCommits}`]
   // HEAD may be a local commit, but the commits at which the history ends came from the remote.
-  await git(
-    dir,
-    'fetch',
-    ...options,
-    '--',
-    remote,
-    ...(await gitLines(dir, 'rev-list', '--max-parents=0', 'HEAD', '--')),
-  )
+  const ends = (await repository.ends()).map(({ id }) => id)
+  const fetched = await runGit(repository, 'fetch', ...options, '--', remote, ...ends)
+  if (fetched instanceof Error) output.error(`note · git cannot fetch, so clone with full history: ${fetched.message}`)
+  return repositoryOf(repository.root)
 }
 
-async function hasSeen(dir: string, publish: Publish): Promise<boolean> {
+async function hasSeen(repository: Repository, publish: Publish, isOwn: boolean): Promise<boolean> {
   const commit = commitIdOf(publish.gitCommit)
-  const isAncestor =
-    isCommitId(commit) && (await gitBytes(dir, 'merge-base', '--is-ancestor', commit, 'HEAD')) !== undefined
+  const hasCommit = isCommitId(commit) && (await isAncestor(repository, commit))
   // The publish is that commit itself, without uncommitted edits.
-  if (isAncestor && commit === publish.gitCommit) return true
-  const isOwn = publish.place === placeOf(dir)
+  if (hasCommit && commit === publish.gitCommit) return true
   // A checkout may take back its own publish after an amend, a rebase or a reset.
-  if (isOwn && (isAncestor || (await wasCheckedOut(dir, commit)))) return true
-  for (const edit of publish.edits) if (!(await hasSeenEdit(dir, publish, edit, { isAncestor, isOwn }))) return false
+  if (isOwn && (hasCommit || (await wasCheckedOut(repository, commit)))) return true
+  for (const edit of publish.edits)
+    if (!(await hasSeenEdit(repository, publish, edit, { hasCommit, isOwn }))) return false
   return true
 }
 
-const wasCheckedOut = async (dir: string, commit: string): Promise<boolean> =>
-  (await gitLines(dir, 'rev-list', '--walk-reflogs', 'HEAD', '--')).some((one) => commitIdOf(one) === commit)
+async function wasCheckedOut(repository: Repository, commit: string): Promise<boolean> {
+  const log = await git(repository, 'rev-list', '--walk-reflogs', 'HEAD', '--')
+  return isCommitId(commit) && (log || (await textOf(join(repository.gitDir, 'logs', 'HEAD')))).includes(commit)
+}
 
 async function hasSeenEdit(
-  dir: string,
+  repository: Repository,
   publish: Publish,
   edit: LostEdit__Output,
-  { isAncestor, isOwn }: { readonly isAncestor: boolean; readonly isOwn: boolean },
+  { hasCommit, isOwn }: { readonly hasCommit: boolean; readonly isOwn: boolean },
 ): Promise<boolean> {
-  const { path } = edit
-  const later = await commitsAfter(dir, publish, path)
+  const path = holderOf(repository, edit.path)
+  const later = await commitsAfter(repository, publish, path)
   // The edit may be older than the published commit, and lie in the history that both have.
-  const shared = await mergeBaseOf(dir, publish)
-  if (shared !== '' && (await keeps(dir, shared, edit))) return true
-  for (const commit of later) if (await makes(dir, commit, edit)) return true
+  const shared = await mergeBaseOf(repository, publish)
+  if (shared && (await keeps(repository, shared, edit))) return true
+  for (const commit of later) if (await makes(repository, commit, edit)) return true
   // Git knows nothing of a generated file, so only the order of the commits counts.
-  if (await isGenerated(dir, path)) return isRegenerated(dir, publish, edit, isAncestor)
+  if (await isGenerated(repository, path))
+    return (hasCommit && edit.fate === OVERWRITTEN) || (await commitsAfter(repository, publish, '.')).length > 0
   // A pipeline edits files before each publish, for example to write a version into them.
-  const isSameUser = (await git(dir, 'config', 'user.email')) === (publish.emails[0] ?? '')
-  if (isAncestor && isSameUser && (await isUncommitted(dir, path))) return edit.fate === OVERWRITTEN || later.length > 0
+  if (hasCommit && (await isSameUser(repository, publish)) && (await repository.isUncommitted(path)))
+    return edit.fate === OVERWRITTEN || later.length > 0 || (await isMadeInSubmodule(repository, publish, edit))
   if (edit.fate !== OVERWRITTEN) return false
   // The author changed the lines again before the squash. The repository has the last word then.
-  const own = later.find(({ email }) => publish.emails.includes(email))
-  return isOwn || (own !== undefined && (await git(dir, 'branch', '--remotes', '--contains', own.id)) !== '')
+  // A rebase gives its commits one time. Without a shared commit, those of that second may be older than the publish.
+  const isLater = ({ committedMs }: Commit): boolean => Boolean(shared) || committedMs > Number(publish.committedMs)
+  const own = later.filter(isLater).find(({ email }) => publish.emails.includes(email))
+  if (isOwn || own === undefined) return isOwn
+  return (
+    repository.gitError !== undefined || (await git(repository, 'branch', '--remotes', '--contains', own.id)) !== ''
+  )
 }
+
+const isSameUser = async (repository: Repository, { emails: [email = ''] }: Publish): Promise<boolean> =>
+  (await git(repository, 'config', 'user.email')) === email
 
 /** The commits of the publisher that the keeper knows. */
 const commitsOf = ({ gitCommit, commits }: Publish): string[] => [commitIdOf(gitCommit), ...commits].filter(isCommitId)
 
-/** The newest commit that HEAD shares with the publisher; '' if the checkout has none of the publisher's newest. */
-async function mergeBaseOf(dir: string, publish: Publish): Promise<string> {
-  const present = await gitLines(dir, 'rev-list', '--no-walk', '--ignore-missing', ...commitsOf(publish), '--')
-  return present.length > 0 ? await git(dir, 'merge-base', 'HEAD', ...present) : ''
+/** The newest commit that HEAD shares with the publisher, if the checkout has one of the publisher's newest. */
+async function mergeBaseOf(repository: Repository, publish: Publish): Promise<string | undefined> {
+  const known = commitsOf(publish)
+  const present = await gitLines(repository, 'rev-list', '--no-walk', '--ignore-missing', ...known, '--')
+  if (present.length > 0) return git(repository, 'merge-base', 'HEAD', ...present)
+  return repository.ancestors.find((id) => known.includes(commitIdOf(id)))
 }
 
-const keeps = async (dir: string, commit: string, edit: LostEdit__Output): Promise<boolean> =>
-  fateOf(edit, piecesOf(await gitBytes(dir, 'show', `${commit}:./${edit.path}`))) === 'kept'
+/** For a file in a submodule, the commit that `commit` records for the submodule counts. */
+async function keeps(repository: Repository, commit: string, edit: LostEdit__Output): Promise<boolean> {
+  const inner = await inSubmodule(repository, edit)
+  const recorded = inner && (await repository.idAt(commit, holderOf(repository, edit.path)))
+  if (inner && recorded) return keeps(inner.repository, recorded, inner.edit)
+  return fateOf(edit, piecesOf(await repository.fileAt(commit, edit.path))) === 'kept'
+}
+
+async function inSubmodule(
+  outer: Repository,
+  edit: LostEdit__Output,
+): Promise<{ repository: Repository; edit: LostEdit__Output } | undefined> {
+  const holder = holderOf(outer, edit.path)
+  const repository = holder === edit.path ? undefined : await repositoryOf(join(outer.root, holder))
+  return repository && { repository, edit: { ...edit, path: posix.relative(holder, edit.path) } }
+}
+
+/** For a pipeline that moves a submodule to the tip of its branch, and commits nothing. */
+async function isMadeInSubmodule(outer: Repository, publish: Publish, edit: LostEdit__Output): Promise<boolean> {
+  const inner = await inSubmodule(outer, edit)
+  return inner !== undefined && hasSeenEdit(inner.repository, publish, inner.edit, { hasCommit: false, isOwn: false })
+}
 
 /** True for a rebased or squashed copy of the edit. A commit on an old branch may have the lines of a revert without it. */
-async function makes(dir: string, { id, parents }: Commit, edit: LostEdit__Output): Promise<boolean> {
-  if (!(await keeps(dir, id, edit))) return false
-  for (const parent of parents) if (await keeps(dir, parent, edit)) return false
+async function makes(repository: Repository, { id, parents }: Commit, edit: LostEdit__Output): Promise<boolean> {
+  if (!(await keeps(repository, id, edit))) return false
+  for (const parent of parents) if (await keeps(repository, parent, edit)) return false
   return true
 }
 
-const isGenerated = async (dir: string, path: string): Promise<boolean> =>
-  existsSync(join(dir, path)) && (await git(dir, 'ls-files', '--', path)) === ''
+const isGenerated = async (repository: Repository, path: string): Promise<boolean> =>
+  existsSync(join(repository.root, path)) && (await repository.tracked(path)).length === 0
 
-const isRegenerated = async (
-  dir: string,
-  publish: Publish,
-  { fate }: LostEdit__Output,
-  isAncestor: boolean,
-): Promise<boolean> => (isAncestor && fate === OVERWRITTEN) || (await commitsAfter(dir, publish)).length > 0
+/** The commits of HEAD that change `path` and that the publisher did not have, newest first. */
+const commitsAfter = (repository: Repository, publish: Publish, path: string): Promise<Commit[]> =>
+  repository.changing(path, Number(publish.committedMs), commitsOf(publish))
 
-/** The commits of HEAD that the publisher did not have, newest first. With `path`, only those that change it. */
-async function commitsAfter(dir: string, publish: Publish, ...path: readonly string[]): Promise<Commit[]> {
-  const known = commitsOf(publish).map((id) => `^${id}`)
-  const bounds = [
-    `--max-age=${Math.floor(Number(publish.committedMs) / 1_000)}`,
-    `--max-count=${limits.searchedVersionsMax}`,
-  ]
-  const format = ['--ignore-missing', '--full-history', '--no-show-signature', '--format=%H%x00%P%x00%ae']
-  const lines = await gitLines(dir, 'log', ...format, ...bounds, 'HEAD', ...known, '--', ...path)
-  return lines.map((line) => {
-    const [id = '', parents = '', email = ''] = line.split('\0')
-    return { id, parents: parents.split(' ').filter(Boolean), email }
-  })
-}
-
-/** True if a shallow clone ends at a commit that is later than the publish, so that it cannot tell. */
-async function isBeyondHistory(dir: string, publish: Publish): Promise<boolean> {
-  if (!(await isShallow(dir))) return false
+/** True if a shallow clone ends at a commit that is later than the publish, and nothing shows that it lacks the publish. */
+async function isBeyondHistory(repository: Repository, publish: Publish): Promise<boolean> {
+  const { branch } = repository
+  const isOtherBranch = branch !== '' && publish.branch !== '' && branch !== publish.branch
+  if (!isShallow(repository) || (isOtherBranch && publish.edits.some(({ fate }) => fate !== OVERWRITTEN))) return false
   const known = new Set(commitsOf(publish))
-  const ends = await gitLines(dir, 'rev-list', '--max-parents=0', '--timestamp', 'HEAD', '--')
-  return ends.some((line) => {
-    const [seconds = '', id = ''] = line.split(' ')
-    return 1_000 * Number(seconds) >= Number(publish.committedMs) && !known.has(commitIdOf(id))
-  })
+  // The uncommitted edits of a pipeline come again in its next run. Those of a person do not.
+  if (await isSameUser(repository, publish)) known.delete(commitIdOf(publish.gitCommit))
+  return (await repository.ends()).some(
+    ({ committedMs, parents }) =>
+      committedMs > Number(publish.committedMs) && parents.some((id) => !known.has(commitIdOf(id))),
+  )
 }

@@ -181,12 +181,16 @@ export interface GitOrigin {
   readonly committedMs: number
   /** Of the commit's author and of the publisher. */
   readonly emails: readonly string[]
+  /** Absent if HEAD was detached. */
+  readonly branch?: string
 }
 
 /** What a client says of the git history of its directory. */
 export interface Checkout extends GitOrigin {
   /** The ids of the publishes that the client has found in that history. Absent until it was asked for them. */
   readonly seen?: readonly string[]
+  /** The paths below the directory that git has not brought up to the commit; `.` for all. */
+  readonly lacking?: readonly string[]
 }
 
 /** `/<ns>/source/<source>`: the digest of each config as the source last published it. The live value may differ. */

@@ -57,8 +57,7 @@ export const readSecret = async (path: string): Promise<Buffer> => Buffer.from(s
 export const readSitesFile = readSecret
 export const checkTargets = async (): Promise<void> => {}
 export const isPlanFile = async (): Promise<boolean> => false
-export const gitBytes = async (): Promise<undefined> => undefined
-export const gitCommitOf = async (): Promise<string> => ''
+export const workTreeOf = async (): Promise<undefined> => undefined
 export const authorOf = async (): Promise<string> => 'ops'
 export const placeOf = (dir: string): string => `desk:${dir}`
 export const followShell = () => (): void => {}

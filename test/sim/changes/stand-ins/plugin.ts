@@ -24,11 +24,10 @@ const declarations: Readonly<Record<string, readonly string[]>> = {
   'keeper/src/cli/files/plan-file.ts': ['isPlanFile'],
   'keeper/src/cli/files/read-directory.ts': ['readDirectory'],
   'keeper/src/cli/follow-parent.ts': ['followShell'],
-  'keeper/src/cli/git/run.ts': ['gitBytes'],
   'keeper/src/cli/input/author.ts': ['authorOf'],
   'keeper/src/cli/input/secret-input.ts': ['readSecret'],
   'keeper/src/cli/sites/choice.ts': ['readSitesFile'],
-  'keeper/src/features/config/compile/source/git.ts': ['gitCommitOf'],
+  'keeper/src/features/config/compile/source/git.ts': ['workTreeOf'],
 }
 
 const packages: Readonly<Record<string, string>> = {

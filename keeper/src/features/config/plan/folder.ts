@@ -86,6 +86,13 @@ export class Folder {
     return this.#judge(asFiles(before), asFiles(after), asFiles(newest), asFiles(this.configs.get(name)))
   }
 
+  /** The paths at which the folder's files of a config differ from `other`. */
+  differingPaths(name: string, other: WithFiles): string[] {
+    const own = this.configs.get(name)
+    const paths = [own, other].flatMap((config) => config?.files.map(({ path }) => path) ?? [])
+    return paths.filter((path) => hashAt(own, path) !== hashAt(other, path))
+  }
+
   /** Where the files of a config bring back what an edit removed, as `FILE:LINE`. */
   linesAgainst(name: string, edit: JudgedEdit): string[] {
     const hash = hashAt(this.configs.get(name), edit.path)

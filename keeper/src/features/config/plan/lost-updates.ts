@@ -6,9 +6,9 @@
 
 import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
-import { groupBy } from '../../../base/lists.js'
+import { groupBy, pathsDownTo } from '../../../base/lists.js'
 import { oneLine } from '../../../base/one-line.js'
-import { commitIdOf, hasUncommittedEdits } from '../../../model/commits.js'
+import { commitIdOf, hasUncommittedEdits, lackingText } from '../../../model/commits.js'
 import type { Checkout, ConfigRecord, PublishedTree } from '../../../model/records/config.js'
 import { quotesProcess } from '../../../model/revert-reasons.js'
 import { isFromFiles } from '../../../model/sources.js'
@@ -30,6 +30,7 @@ export class LostUpdates {
   readonly #view: PublishView
   readonly #folder: Folder
   readonly #commits: ReadonlySet<string>
+  readonly #lacking: ReadonlySet<string>
   readonly #checkout: Checkout
   readonly #place: string | undefined
 
@@ -38,14 +39,30 @@ export class LostUpdates {
     this.#folder = folder
     this.#checkout = checkout
     this.#commits = new Set(checkout.commits)
+    this.#lacking = new Set(checkout.lacking)
     this.#place = place
   }
 
   /** E_STALE_SOURCE if publishing these configs would lose a change. The client is first asked, also about `doubts`. */
   refusalsOf(names: readonly string[], doubts: readonly Loss[]): KeeperError[] {
+    const incomplete = this.#incomplete(names)
+    if (incomplete) return [incomplete]
     const lost = this.#lostIn(names)
     if (!this.#checkout.seen && lost.length + doubts.length > 0) return [new UnseenQuestion([...lost, ...doubts])]
     return lost.length > 0 ? [lostUpdateError(lost)] : []
+  }
+
+  /** The refusal of a checkout that would change or remove live files only because git has not brought them in. */
+  #incomplete(names: readonly string[]): KeeperError | undefined {
+    const harmed = names.filter((name) => this.#lacksFilesOf(name, this.#view.config(name)?.record))
+    if (harmed.length === 0) return undefined
+    const message = `this checkout would change ${briefList(harmed)}, but ${lackingText([...this.#lacking])}`
+    return new KeeperError('E_STALE_SOURCE', message, { names: harmed.slice(0, NAMES_DETAILED) })
+  }
+
+  #lacksFilesOf(name: string, config: ConfigRecord | undefined): boolean {
+    const isLacking = (path: string): boolean => ['.', ...pathsDownTo(path)].some((one) => this.#lacking.has(one))
+    return this.#lacking.size > 0 && this.#folder.differingPaths(name, config).some(isLacking)
   }
 
   /** The live changes of these configs that the folder lacks and has not seen. */
@@ -71,7 +88,7 @@ export class LostUpdates {
   ofNewest(name: string): Loss[] {
     const line = this.#lineOf(name)
     const newest = line.at(-1)
-    if (!newest?.tree || this.#hasSeen(newest.tree)) return []
+    if (!newest?.tree || (this.#hasSeen(newest.tree) && !this.#lacksFilesOf(name, newest.entry.config))) return []
     return this.#lossAt(name, line, line.length - 1, newest.entry.config)
   }
 
@@ -129,6 +146,7 @@ export class UnseenQuestion extends KeeperError {
 }
 
 const PUBLISHES_NAMED = 3
+const NAMES_DETAILED = 100
 const REASON_CHARS = 80
 
 function lostUpdateError(losses: readonly Loss[]): KeeperError {
@@ -138,7 +156,7 @@ function lostUpdateError(losses: readonly Loss[]): KeeperError {
   const which = `${publishes.slice(0, PUBLISHES_NAMED).map(describe).join('; ')}${more > 0 ? `; and ${more} more` : ''}`
   const message = `this checkout would take back what it has never seen: ${which}. Run \`git pull\`, or ask the author to push`
   const { place = '', author = '', wallMs = 0, gitCommit = '' } = newestFirst[0]?.tree ?? {}
-  const names = [...new Set(losses.map(({ name }) => name))].slice(0, 100)
+  const names = [...new Set(losses.map(({ name }) => name))].slice(0, NAMES_DETAILED)
   const since = new Date(wallMs).toISOString()
   return new KeeperError('E_STALE_SOURCE', message, { place, author, since, gitCommit, names })
 }

@@ -121,6 +121,8 @@ export function revertedParking(
   if (!parked || parked.rejected || parked.changes.every(({ name }) => changed.has(name))) return undefined
   const { gitCommit } = parked
   if (!checkout || gitCommit === '') return drafts.length === 0 ? parked : undefined
+  // An incomplete checkout has the commit, and perhaps not its files.
+  if (checkout.lacking?.length) return undefined
   const hasSeenEdits = !hasUncommittedEdits(gitCommit) || place === parked.place
   return hasSeenEdits && checkout.commits.includes(commitIdOf(gitCommit)) ? parked : undefined
 }

@@ -3,6 +3,7 @@
 import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { isBy } from '../../../model/records/access.js'
 import { type ChangeSetRecord, KEEPER_AUTHOR } from '../../../model/records/config.js'
 import type { TimelineEntry } from '../../../model/records.js'
 import { isFromFiles, sourceParts } from '../../../model/sources.js'
@@ -29,7 +30,8 @@ export function wentBackBy(
   // Only the take-back of waves is an undo with such an id.
   const isAutomatic = last.author === KEEPER_AUTHOR || isWaveId(last.id) || isFromFiles(last)
   const isRace = last.author !== author && nowMs - last.wallMs < limits.undoRaceMs
-  const isRerun = since.some((entry) => entry.code === 'E_HELD' && entry.author === author)
+  // A pipeline's apply names the author of the commit, and its undo the runner.
+  const isRerun = since.some((entry) => entry.code === 'E_HELD' && isBy(entry.author ?? '', author))
   if (!isAutomatic && !isRace && !isRerun) return undefined
   return knownChangeSets(view).find(({ record }) => record.id === last.undoes)
 }

@@ -165,10 +165,11 @@ export function sourceRecord(
   }
 }
 
-const originOf = ({ commits, committedMs, emails }: GitOrigin): GitOrigin => ({
+const originOf = ({ commits, committedMs, emails, branch }: GitOrigin): GitOrigin => ({
   commits: commits.slice(0, limits.originCommitsMax),
   committedMs,
   emails,
+  ...(branch && { branch }),
 })
 
 /** The record of a source without the prefixes that it lost. */

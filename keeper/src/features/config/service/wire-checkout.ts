@@ -4,7 +4,7 @@ import type { Checkout__Output, LostEdit, UnseenPublish } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { groupBy } from '../../../base/lists.js'
-import { isCommitId } from '../../../model/commits.js'
+import { isCommitId, lackingText } from '../../../model/commits.js'
 import type { CountedPiece } from '../../../model/file-edits.js'
 import type { Checkout } from '../../../model/records/config.js'
 import { plainName } from '../../../model/sources.js'
@@ -17,14 +17,17 @@ import type { FilesState } from '../types.js'
 const EMAILS_MAX = 2
 
 /** Throws E_INVALID_ARGUMENT. */
-export function checkoutOf({ commits, committedMs, emails, seen, isAnswered }: Checkout__Output): Checkout {
+export function checkoutOf(checkout: Checkout__Output): Checkout {
+  const { commits, committedMs, emails, seen, isAnswered, lacking, branch } = checkout
   if (commits.length > limits.checkoutCommitsMax || !commits.every(isCommitId))
     throw invalid(`at most ${limits.checkoutCommitsMax} commits, each as 12 hexadecimal digits`)
   if (emails.length > EMAILS_MAX || seen.length > limits.sourceTreesMax)
     throw invalid(`at most ${EMAILS_MAX} emails and ${limits.sourceTreesMax} seen publishes`)
-  if ([...emails, ...seen].some((text) => Buffer.byteLength(text) > limits.nameBytesMax))
+  if (lacking.length > limits.lackingPathsMax) throw new KeeperError('E_INVALID_ARGUMENT', lackingText(lacking))
+  if ([...emails, ...seen, ...lacking, branch].some((text) => Buffer.byteLength(text) > limits.nameBytesMax))
     throw invalid(`no text of more than ${limits.nameBytesMax} bytes`)
-  return { commits, committedMs: uint('committed_ms', committedMs), emails, ...(isAnswered && { seen }) }
+  const origin = { commits, committedMs: uint('committed_ms', committedMs), emails, branch }
+  return { ...origin, lacking, ...(isAnswered && { seen }) }
 }
 
 const invalid = (expected: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', `checkout has ${expected}`)
@@ -35,13 +38,14 @@ export function wireUnseen(refusals: readonly KeeperError[]): UnseenPublish[] {
   return Array.from(
     groupBy(losses, ({ tree }) => tree),
     ([tree, own]) => {
-      const { commits = [], committedMs = 0, emails = [] } = tree.git ?? {}
+      const { commits = [], committedMs = 0, emails = [], branch = '' } = tree.git ?? {}
       const all = own.flatMap(({ edits }) => edits)
       // The client answers for the whole publish, so it gets the edits that are hardest to excuse.
       const worstFirst = all.toSorted((a, b) => Number(b.fate === 'taken-back') - Number(a.fate === 'taken-back'))
       const edits = worstFirst.slice(0, limits.lostEditsMax).map(wireEdit)
       const { gitCommit, place } = tree
-      return { id: idOf(tree), gitCommit, place, commits: [...commits], committedMs, emails: [...emails], edits }
+      const origin = { commits: [...commits], committedMs, emails: [...emails], branch }
+      return { id: idOf(tree), gitCommit, place, ...origin, edits }
     },
   )
 }

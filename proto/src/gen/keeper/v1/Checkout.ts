@@ -8,6 +8,8 @@ export interface Checkout {
   'seen'?: (string)[];
   'isAnswered'?: (boolean);
   'emails'?: (string)[];
+  'lacking'?: (string)[];
+  'branch'?: (string);
 }
 
 export interface Checkout__Output {
@@ -16,4 +18,6 @@ export interface Checkout__Output {
   'seen': (string)[];
   'isAnswered': (boolean);
   'emails': (string)[];
+  'lacking': (string)[];
+  'branch': (string);
 }

@@ -11,6 +11,7 @@ export interface UnseenPublish {
   'place'?: (string);
   'edits'?: (_keeper_v1_LostEdit)[];
   'emails'?: (string)[];
+  'branch'?: (string);
 }
 
 export interface UnseenPublish__Output {
@@ -21,4 +22,5 @@ export interface UnseenPublish__Output {
   'place': (string);
   'edits': (_keeper_v1_LostEdit__Output)[];
   'emails': (string)[];
+  'branch': (string);
 }

@@ -1,4 +1,4 @@
-import { readFile, stat } from 'node:fs/promises'
+import { readFile, realpath, stat } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 
 /** A lock older than this was left behind by a git that died. */
@@ -20,21 +20,47 @@ const ageMs = (path: string): Promise<number | undefined> =>
   )
 
 const hash = /^[0-9a-f]{40}(?:[0-9a-f]{24})?$/
-const refName = /^refs\/(?!.*\.\.)[\w./@+-]+$/
+const refName = /^refs\/(?!.*\.\.)\S+$/
 /** Larger files are ignored. Only packed-refs can be that large. */
 const fileCharsMax = 16 * 1024 * 1024
 
-/**
- * Returns the checked-out commit of the repository that contains `dir`, or '' if there is none. Reads git's files,
- * also in a linked worktree, and runs no command. Ignores uncommitted edits.
- */
-export async function gitCommitOf(dir: string): Promise<string> {
-  for (let folder = resolve(dir); ; folder = dirname(folder)) {
-    const gitDir = await gitDirIn(folder)
-    if (gitDir !== undefined) return commitIn(gitDir)
-    if (folder === dirname(folder)) return ''
-  }
+/** A checkout, as git's files describe it. */
+export interface WorkTree {
+  /** The real path of its top folder. */
+  readonly root: string
+  readonly gitDir: string
+  /** Has the objects and the branches, which a linked worktree shares with the main one. */
+  readonly commonDir: string
+  /** The checked-out commit; '' if there is none. */
+  readonly head: string
+  /** '' if HEAD is detached. */
+  readonly branch: string
+  /** For git, if the environment has named this checkout. */
+  readonly variables?: Readonly<Record<string, string>>
 }
+
+/** The innermost checkout that contains `dir`. Reads git's files, and runs no command. */
+export async function workTreeOf(dir: string, env: NodeJS.ProcessEnv = {}): Promise<WorkTree | undefined> {
+  const { GIT_DIR, GIT_WORK_TREE = '' } = env
+  const [start, namedRoot] = await Promise.all(
+    [dir, GIT_WORK_TREE].map((path) => realpath(path).catch(() => undefined)),
+  )
+  for (let root = start; root; root = root === dirname(root) ? undefined : dirname(root)) {
+    const named = GIT_DIR && GIT_WORK_TREE && root === namedRoot ? resolve(GIT_DIR) : undefined
+    const gitDir = named ?? (await gitDirIn(root))
+    const head = gitDir ? await textOf(join(gitDir, 'HEAD')) : ''
+    if (!gitDir || head === '') continue
+    const commonDir = resolve(gitDir, await textOf(join(gitDir, 'commondir')))
+    const ref = /^ref: (.+)$/.exec(head)?.[1]?.trim() ?? ''
+    const commit = hash.test(head) ? head : await commitAt(ref, [gitDir, commonDir])
+    const variables = named && { variables: { GIT_DIR: named, GIT_WORK_TREE: root } }
+    return { root, gitDir, commonDir, head: commit, branch: commit && ref, ...variables }
+  }
+  return undefined
+}
+
+/** The checked-out commit of the repository that contains `dir`, or '' if there is none. Ignores uncommitted edits. */
+export const gitCommitOf = async (dir: string): Promise<string> => (await workTreeOf(dir))?.head ?? ''
 
 /** `.git` is a folder, or the file of a worktree or submodule that names one. */
 async function gitDirIn(folder: string): Promise<string | undefined> {
@@ -46,14 +72,9 @@ async function gitDirIn(folder: string): Promise<string | undefined> {
   return named === undefined ? undefined : resolve(folder, named.trim())
 }
 
-async function commitIn(gitDir: string): Promise<string> {
-  const head = await textOf(join(gitDir, 'HEAD'))
-  if (hash.test(head)) return head
-  const ref = /^ref: (.+)$/.exec(head)?.[1]?.trim() ?? ''
+async function commitAt(ref: string, folders: readonly string[]): Promise<string> {
   if (!refName.test(ref)) return ''
-  // A linked worktree shares its branches with the main repository, whose folder `commondir` names.
-  const common = await textOf(join(gitDir, 'commondir'))
-  for (const folder of [gitDir, ...(common === '' ? [] : [resolve(gitDir, common)])]) {
+  for (const folder of folders) {
     const loose = await textOf(join(folder, ref))
     if (hash.test(loose)) return loose
     const packed = (await textOf(join(folder, 'packed-refs'))).split('\n').find((line) => line.endsWith(` ${ref}`))
@@ -64,7 +85,7 @@ async function commitIn(gitDir: string): Promise<string> {
 }
 
 /** Returns the trimmed text, or '' if the file is unreadable or too large. */
-async function textOf(path: string): Promise<string> {
+export async function textOf(path: string): Promise<string> {
   const text = await readFile(path, 'utf8').catch(() => '')
   return text.length > fileCharsMax ? '' : text.trim()
 }

@@ -96,6 +96,8 @@ interface Glob {
 
 const segmentsOf = (path: string): string[] => path.normalize('NFC').toLowerCase().split('/')
 
+export const fitsPattern = (pattern: string, path: string): boolean => fitsPath(globOf(pattern), segmentsOf(path))
+
 function globOf(pattern: string): Glob {
   // A pattern without a folder holds in every folder, as in .gitignore.
   const names = segmentsOf(pattern.includes('/') || pattern === '**' ? pattern : `**/${pattern}`)

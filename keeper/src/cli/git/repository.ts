@@ -1,0 +1,93 @@
+/** Opens the repository of a directory, and asks git about it. */
+
+import { existsSync } from 'node:fs'
+import { dirname, join, relative } from 'node:path'
+import { limits } from '../../base/limits.js'
+import { pathsDownTo } from '../../base/lists.js'
+import { withSlashes } from '../../base/platform.js'
+import { type WorkTree, workTreeOf } from '../../features/config/compile/source/git.js'
+import { parseCommit } from './commit.js'
+import { git, gitBytes, gitLines, runGit } from './run.js'
+import type { Commit, Repository } from './types.js'
+
+const SUBMODULE_MODE = '160000'
+const SPARSE_TAG = 'S'
+
+/** The innermost repository that contains `dir`, if there is one. Where git fails, it is read from its files. */
+export async function repositoryOf(dir: string): Promise<Repository | undefined> {
+  const tree = await workTreeOf(dir, process.env)
+  if (!tree) return undefined
+  const newest = `--max-count=${limits.checkoutCommitsMax}`
+  const listed = await runGit(tree, 'rev-list', '--ignore-missing', newest, 'HEAD', '--')
+  if (listed instanceof Error) return (await import('./without-git.js')).readWithoutGit(tree, listed.message)
+  return withGit(tree, listed.toString().split('\n').filter(Boolean))
+}
+
+/**
+ * The repositories around `dir`. `outermost` has the others as submodules. The history of `judge` says what the files
+ * have seen: that is a superproject as long as it records the commit that its submodule is at.
+ */
+export async function nestingOf(
+  dir: string,
+): Promise<Record<'innermost' | 'judge' | 'outermost', Repository> | undefined> {
+  const innermost = await repositoryOf(dir)
+  if (!innermost) return undefined
+  const { root, ancestors } = innermost
+  const outer = root === dirname(root) ? undefined : await nestingOf(dirname(root))
+  const recorded =
+    outer && (await outer.innermost.idAt(outer.innermost.ancestors[0] ?? 'HEAD', pathFrom(outer.innermost.root, root)))
+  if (!outer || !recorded) return { innermost, judge: innermost, outermost: innermost }
+  return { ...outer, innermost, judge: recorded === ancestors[0] ? outer.judge : innermost }
+}
+
+const withGit = (tree: WorkTree, ancestors: readonly string[]): Repository => ({
+  ...tree,
+  ancestors,
+  ends: () => commitsOf(tree, '--max-parents=0', 'HEAD', '--'),
+  changing(path, sinceMs, known) {
+    const bounds = [`--max-age=${Math.floor(sinceMs / 1_000)}`, `--max-count=${limits.searchedVersionsMax}`]
+    const range = ['HEAD', ...known.map((id) => `^${id}`), '--', ...(path === '.' ? [] : [path])]
+    return commitsOf(tree, '--ignore-missing', '--full-history', ...bounds, ...range)
+  },
+  commit: async (id) => parseCommit(id, await git(tree, 'cat-file', 'commit', id)),
+  // With filters, a file of Git LFS is as it was published.
+  fileAt: (commit, path) => gitBytes(tree, 'cat-file', '--filters', `${commit}:${path}`),
+  idAt: (commit, path) => git(tree, 'rev-parse', '--verify', `${commit}:${path}`),
+  tracked: async (path) =>
+    (await gitLines(tree, 'ls-files', '-z', '-t', '--stage', '--', path)).map((line) => {
+      const [tag, mode, id = ''] = line.split(' ')
+      return { path: pathOf(line), id, isSubmodule: mode === SUBMODULE_MODE, isSparse: tag === SPARSE_TAG }
+    }),
+  isUncommitted: async (path) =>
+    (await git(tree, 'status', '--porcelain', '--untracked-files=normal', '--ignore-submodules=none', '--', path)) !==
+    '',
+  async isConverted(folder) {
+    const isAutomatic = /^(?:true|yes|on|1|input)$/i.test(await git(tree, 'config', 'core.autocrlf'))
+    const options = ['-z', '--eol', '--cached', '--others', '--exclude-standard']
+    // A line is `i/lf w/crlf attr/text=auto`: the line ends in git and on the disk, and the file's attributes.
+    const isConverted = (line: string): boolean =>
+      !/^i\/(?:crlf|mixed)|^[^\t]*(?:-text|eol=crlf)/.test(line) && (isAutomatic || /^[^\t]*attr\/text/.test(line))
+    const all = new Set((await gitLines(tree, 'ls-files', ...options, '--', folder)).filter(isConverted).map(pathOf))
+    return (path) => all.has(path)
+  },
+})
+
+const pathOf = (line: string): string => line.slice(line.indexOf('\t') + 1)
+
+/** `--header` prints each commit as it is stored, so with the parents that a shallow clone hides. */
+const commitsOf = async (tree: WorkTree, ...args: readonly string[]): Promise<Commit[]> =>
+  (await git(tree, 'rev-list', '--header', ...args))
+    .split('\0')
+    .flatMap((text) => (text === '' ? [] : parseCommit(text.slice(0, text.indexOf('\n')), text)))
+
+/** `commit` may be abbreviated. */
+export const isAncestor = async (repository: Repository, commit: string): Promise<boolean> =>
+  repository.ancestors.some((id) => id.startsWith(commit)) ||
+  (await gitBytes(repository, 'merge-base', '--is-ancestor', commit, 'HEAD')) !== undefined
+
+/** The path from the folder `root` to a real path, as git writes it. */
+export const pathFrom = (root: string, real: string): string => withSlashes(relative(root, real)) || '.'
+
+/** The submodule that `path` lies in, or else `path`. The repository knows nothing below it. */
+export const holderOf = ({ root }: Repository, path: string): string =>
+  pathsDownTo(path).find((folder) => existsSync(join(root, folder, '.git'))) ?? path

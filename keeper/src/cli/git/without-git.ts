@@ -1,0 +1,96 @@
+/** Reads a repository from its files, where git is missing or refuses it. It runs nothing that the repository names. */
+
+import fs from 'node:fs'
+import { readFile, readlink } from 'node:fs/promises'
+import { join, posix } from 'node:path'
+import { hashBlob, isIgnored, readBlob, readCommit, readTree as readFolder, type TreeEntry } from 'isomorphic-git'
+import { limits } from '../../base/limits.js'
+import { pathsDownTo } from '../../base/lists.js'
+import { gitCommitOf, textOf, type WorkTree } from '../../features/config/compile/source/git.js'
+import { fitsPattern } from '../../features/config/compile/source/named-formats.js'
+import { readTree } from '../../features/config/compile/source/read-tree.js'
+import { commitIdOf } from '../../model/commits.js'
+import { parseCommit } from './commit.js'
+import { withoutCrlf } from './line-ends.js'
+import type { Commit, Repository, Tracked } from './types.js'
+
+const none = (): undefined => undefined
+
+export async function readWithoutGit(tree: WorkTree, gitError: string): Promise<Repository> {
+  const { root, head } = tree
+  const store = { fs, gitdir: tree.commonDir, cache: {} }
+  const commits = new Map<string, Commit>()
+  const queue = new Set([head])
+  for (const oid of queue) {
+    const read = commits.size < limits.checkoutCommitsMax && (await readCommit({ ...store, oid }).catch(none))
+    if (read) commits.set(oid, parseCommit(oid, read.payload))
+    for (const parent of commits.get(oid)?.parents ?? []) queue.add(parent)
+  }
+  const entriesAt = async (oid: string, path: string): Promise<TreeEntry[]> =>
+    (await readFolder({ ...store, oid, filepath: path === '.' ? '' : path }).catch(none))?.tree ?? []
+  const entryAt = async (commit: string, path: string): Promise<TreeEntry | undefined> =>
+    (await entriesAt(commit, posix.dirname(path))).find((entry) => entry.path === posix.basename(path))
+  const idAt = async (commit: string, path: string): Promise<string> => (await entryAt(commit, path))?.oid ?? ''
+  const isSparse = fs.existsSync(join(tree.gitDir, 'info', 'sparse-checkout'))
+  const trackedOf = async (path: string, entry: TreeEntry | undefined): Promise<Tracked[]> => {
+    if (entry && entry.type !== 'tree') return [{ path, id: entry.oid, isSubmodule: entry.type === 'commit', isSparse }]
+    const below = (await entriesAt(head, path)).map((one) => trackedOf(posix.join(path, one.path), one))
+    return (await Promise.all(below)).flat()
+  }
+  const tracked = async (path: string): Promise<Tracked[]> => trackedOf(path, await entryAt(head, path))
+  return {
+    ...tree,
+    gitError,
+    ancestors: [...commits.keys()],
+    ends: async () => [...commits.values()].filter(({ parents }) => !parents.every((id) => commits.has(id))),
+    async changing(path, sinceMs, known) {
+      const older = new Set(known)
+      const found: Commit[] = []
+      for (const commit of commits.values()) {
+        const { id, committedMs, parents } = commit
+        if (older.has(commitIdOf(id))) for (const parent of parents) older.add(commitIdOf(parent))
+        else if (committedMs < sinceMs || found.length === limits.searchedVersionsMax) continue
+        else if (path === '.' || (await idAt(id, path)) !== (await idAt(parents[0] ?? '', path))) found.push(commit)
+      }
+      return found
+    },
+    commit: async (id) => commits.get(id) ?? parseCommit(id, ''),
+    fileAt: async (oid, filepath) => (await readBlob({ ...store, oid, filepath }).catch(none))?.blob,
+    idAt,
+    tracked,
+    async isUncommitted(path) {
+      const all = await tracked(path)
+      for (const one of all) if (!(await isUnchanged(root, one))) return true
+      const paths = new Set(all.map((one) => one.path))
+      for (const file of (await readTree(join(root, path)).catch(none))?.files ?? []) {
+        const filepath = posix.join(path, file.path)
+        const isTracked = pathsDownTo(filepath).some((one) => paths.has(one))
+        if (!isTracked && !(await isIgnored({ ...store, dir: root, filepath }))) return true
+      }
+      return false
+    },
+    async isConverted(folder) {
+      const ids = new Map((await tracked(folder)).map(({ path, id }) => [path, id]))
+      return async (path, bytes) => (await isBlob(ids.get(path), withoutCrlf(bytes))) && !(await wantsCrlf(root, path))
+    },
+  }
+}
+
+const isBlob = async (id: string | undefined, object: Uint8Array): Promise<boolean> =>
+  (await hashBlob({ object })).oid === id
+
+async function isUnchanged(root: string, { path, id, isSubmodule, isSparse }: Tracked): Promise<boolean> {
+  const file = join(root, path)
+  if (isSubmodule) return !fs.existsSync(join(file, '.git')) || (await gitCommitOf(file)) === id
+  const bytes = await readlink(file, 'buffer').catch(() => readFile(file).catch(none))
+  return bytes ? (await isBlob(id, bytes)) || (await isBlob(id, withoutCrlf(bytes))) : isSparse
+}
+
+/** True if a `.gitattributes` gives the file CRLF on every machine. */
+async function wantsCrlf(root: string, path: string): Promise<boolean> {
+  for (const folder of pathsDownTo(path).map((one) => posix.dirname(one))) {
+    const lines = (await textOf(join(root, folder, '.gitattributes'))).matchAll(/^\/?([^#\s]+).*\seol=crlf\b/gm)
+    if ([...lines].some(([, pattern = '']) => fitsPattern(pattern, posix.relative(folder, path)))) return true
+  }
+  return false
+}
