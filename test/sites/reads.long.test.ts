@@ -148,7 +148,7 @@ describe.skipIf(noCertificates())('commands at three sites', () => {
 
   test('other commands refuse several sites, but KEEPER_SITE does not concern a local one', async () => {
     for (const args of [
-      ['restart', 'room-0'],
+      ['logs', 'room-0'],
       ['secret', 'rotate'],
       ['check', world.dir],
     ])

@@ -64,6 +64,7 @@ describe.skipIf(noCertificates())('a restored site', () => {
     expect(shown).toMatch(/^a .* held, 1 change undone but live elsewhere/m)
     expect(shown).not.toContain('behind')
     expect(shown).toContain('taken back at a · live at b')
+    expect(shown).toMatch(/order:\n {2}keeper secret put push\/db --site b .*\n {2}keeper undo \S+ --site b .*\n$/)
 
     await everywhere('undo', 'push/room', '--yes')
     expect(await world.live()).toEqual([1, 1])
@@ -73,6 +74,6 @@ describe.skipIf(noCertificates())('a restored site', () => {
   test('gets the secret that it lacks', async () => {
     expect(await sites()).toMatch(/of secret push\/db .*\n {2}live at a · b never had it/)
     await putSecret('second')
-    expect(await sites()).not.toContain('push/db')
+    expect(await sites()).not.toMatch(/push\/db|catch up/)
   })
 })

@@ -110,6 +110,8 @@ export const sinceVersion = {
   unlisted: 14,
   /** The records `wave`, `only_revert` of an apply, the store epoch of a rollout, and `stopsRole` of a role file. */
   wayBack: 14,
+  /** `StatusResponse.labels`. */
+  statusLabels: 14,
   /** The records `demoted`. */
   demoted: 14,
   /** A restore writes the record `restored`. */

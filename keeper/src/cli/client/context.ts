@@ -9,6 +9,7 @@ import { exitWith } from '../output/exit-codes.js'
 import { createOutput } from '../output/output.js'
 import { ioOf, nameOf, rootOf } from '../process-io.js'
 import type { Choice } from '../sites/choice.js'
+import type { SitesFile } from '../sites/file.js'
 import type { Joining } from '../sites/joining.js'
 import type { Layout } from '../sites/merging.js'
 import type { Several } from '../sites/several.js'
@@ -33,6 +34,8 @@ export interface ContextOptions<Options, Args> {
   readonly prefersSites?: boolean
   /** `--site` names a site that the command makes, so no file of sites is read. */
   readonly namesSite?: boolean
+  /** The command itself names the sites that are out of service. */
+  readonly showsLeftOut?: boolean
   /** For a command that joins with the SDK, which takes its credentials from the variables. */
   readonly joins?: (options: Options) => Promise<Joining>
 }
@@ -42,6 +45,9 @@ export interface GlobalOptions extends ConnectionOptions {
   namespace: string
   site?: string
 }
+
+/** The options that the file of sites gives a command. */
+type FromFile = Partial<ConnectionOptions> & { readonly sitesFile: SitesFile }
 
 /** A command's action. It resolves with the exit code. `never[]` admits a function with any further parameters. */
 export type Action = (context: Context, ...rest: never[]) => Promise<number | undefined>
@@ -96,20 +102,20 @@ async function runWhereChosen<Options, Args>(run: Run<Options, Args>): Promise<n
   if (command.opts().trust) for (const { name } of choice.sites) choice.memory.confirmed.add(name)
   else if ((ioOf(command).stderr as NodeJS.WriteStream).isTTY && isatty(STDIN))
     await (await import('../sites/confirming.js')).askForChanges(choice, isJoining)
-  const { only } = choice
+  const { only, file: sitesFile } = choice
   if (!only) return runAtSeveral(run, choice)
   const { siteConnection, siteOption } = await import('../sites/link.js')
   const connection = siteConnection(only, choice, new Map(), isJoining)
-  if (!how.joins) return runAtOne(run, connection, only.options, siteOption(only))
+  if (!how.joins) return runAtOne(run, connection, { ...only.options, sitesFile }, siteOption(only))
   const { prepareJoin } = await import('../sites/joining.js')
   const around = { ...surroundingsOf(run), ...(await how.joins(optionsOf<Options>(command))) }
-  return runAtOne(run, connection, await prepareJoin(only, connection, around), siteOption(only))
+  return runAtOne(run, connection, { ...(await prepareJoin(only, connection, around)), sitesFile }, siteOption(only))
 }
 
 async function runAtOne<Options, Args>(
   run: Run<Options, Args>,
   connection: Connection,
-  ofSite?: ConnectionOptions,
+  ofSite?: FromFile,
   siteOption = '',
 ): Promise<number | undefined> {
   const client = new LazyClient(connection.endpoints, connection)
@@ -128,7 +134,9 @@ async function runAtSeveral<Options, Args>(run: Run<Options, Args>, choice: Choi
   if (!atSites) throw oneSiteError(`\`keeper ${nameOf(command)}\``)
   const { Several } = await import('../sites/several.js')
   const several = new Several(choice, surroundingsOf(run))
-  const options = optionsOf<Options>(command)
+  const options = optionsOf<Options>(command, { sitesFile: choice.file })
+  const { outOfServiceText } = await import('../sites/choice.js')
+  if (!run.how.showsLeftOut) several.output.error(choice.leftOut.map((site) => `left out · ${outOfServiceText(site)}`))
   try {
     if (typeof atSites === 'function') return await atSites(several, args, options)
     return await several.runAtEach((context) => body(context, args, options), atSites)
@@ -167,7 +175,7 @@ const typedOptions = (root: Command): string =>
     .join('')
 
 /** A command's own option hides the global option of the same name, as in `discover --key`. */
-function optionsOf<Options>(command: Command, ofSite?: ConnectionOptions): Options & GlobalOptions {
+function optionsOf<Options>(command: Command, ofSite?: FromFile): Options & GlobalOptions {
   const globals = { ...command.optsWithGlobals<Options & GlobalOptions>(), ...ofSite }
   for (const own of command.options) Reflect.deleteProperty(globals, own.attributeName())
   return { ...globals, ...(command.opts() as Options) }

@@ -40,17 +40,23 @@ type Awaited = Pick<PlacementView__Output, 'name' | 'state' | 'reason'> & { read
 
 /**
  * Polls `unfinished` and shows progress until it returns no process. Resolves with the exit code.
- * Rejects with E_TIMEOUT.
+ * Rejects with E_TIMEOUT, or with the keepers' failure once they have not answered for `silentMs`.
  */
 export async function untilFinished(
   { output, signal }: Context,
   unfinished: () => Promise<readonly Awaited[]>,
   timeoutMs = Number.POSITIVE_INFINITY,
+  silentMs = Number.POSITIVE_INFINITY,
 ): Promise<number> {
   const deadline = performance.now() + timeoutMs
+  let answeredAt = performance.now()
+  const onAnswer = (left: readonly Awaited[]): string | undefined => {
+    answeredAt = performance.now()
+    return progressOf(left)
+  }
   for (let shown = ''; !signal.aborted; await sleep(POLL_MS)) {
-    const line = await unfinished().then(progressOf, (thrown: unknown) => {
-      if (!asKeeperError(thrown).kind.retry) throw thrown
+    const line = await unfinished().then(onAnswer, (thrown: unknown) => {
+      if (!asKeeperError(thrown).kind.retry || performance.now() - answeredAt > silentMs) throw thrown
       return asKeeperError(thrown).message
     })
     if (line === undefined) return ExitCode.done

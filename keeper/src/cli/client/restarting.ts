@@ -19,6 +19,12 @@ export interface Deployed {
 export const deployedIn = ({ processes }: ProcessList__Output): Deployed[] =>
   processes.flatMap(({ placement: placed, health }) => (placed ? { placed, health } : []))
 
+/** The processes of a target that have these paths. */
+export const deployedOf = async (context: Context, target: string, paths: ReadonlySet<string>): Promise<Deployed[]> =>
+  deployedIn(await listProcesses(context, { target })).filter(({ placed }) =>
+    paths.has(`${placed.role}/${placed.name}`),
+  )
+
 /** Gives a process whose start fails the time to come up with its earlier values. */
 export class Recovery {
   #failingAt: number | undefined
@@ -39,6 +45,7 @@ export async function untilRestarted(
   target: string,
   paths: ReadonlySet<string>,
   timeoutMs: number | undefined,
+  silentMs?: number,
 ): Promise<number> {
   let broken: Deployed | undefined
   let isQueued = false
@@ -48,8 +55,7 @@ export async function untilRestarted(
   const isBroken = (one: Deployed): boolean =>
     recoveries.get(`${one.placed.role}/${one.placed.name}`)?.isOver(one, performance.now()) === true
   const unfinished = async (): Promise<PlacementView__Output[]> => {
-    const list = await listProcesses(context, { target })
-    const all = deployedIn(list).filter(({ placed }) => paths.has(`${placed.role}/${placed.name}`))
+    const all = await deployedOf(context, target, paths)
     for (const { placed } of all) if (placed.state === 'scheduled') ended.add(`${placed.role}/${placed.name}`)
     const left = all.filter((one) => one.placed.restartDue || !isBack(one))
     broken = left.find((one) => !one.placed.restartDue && isBroken(one))
@@ -57,11 +63,13 @@ export async function untilRestarted(
     // An empty list ends the wait as soon as one restarted process is broken.
     return broken ? [] : left.map(({ placed }) => placed)
   }
-  const code = await untilFinished(context, unfinished, timeoutMs)
+  const code = await untilFinished(context, unfinished, timeoutMs, silentMs)
   if (!broken) return code === ExitCode.done ? exitCodeOfJobs(context, target, ended) : code
   const { name } = broken.placed
   context.output.error(
-    oneLine(`${name} does not come up, and its agent keeps trying: ${faultOf(broken)} · keeper logs ${name}`),
+    oneLine(
+      `${name} does not come up, and its agent keeps trying: ${faultOf(broken)} · keeper logs ${name}${context.output.siteOption}`,
+    ),
   )
   if (isQueued) context.output.error('the other restarts stay queued, and follow when it is up')
   return ExitCode.failed
@@ -86,7 +94,11 @@ async function exitCodeOfJobs(
     .map((path) => runs.find(({ role, name, result }) => `${role}/${name}` === path && result !== 'skipped'))
     .find((run) => run && ['failed', 'timed-out', 'unknown'].includes(run.result))
   if (!failed) return ExitCode.done
-  output.error(oneLine(`the run of ${failed.name} did not succeed: ${failed.reason} · keeper logs ${failed.name}`))
+  output.error(
+    oneLine(
+      `the run of ${failed.name} did not succeed: ${failed.reason} · keeper logs ${failed.name}${output.siteOption}`,
+    ),
+  )
   return ExitCode.failed
 }
 

@@ -1,8 +1,10 @@
+import { existsSync, realpathSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { ConfigSummary__Output } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { isOwnFile, plainName, qualifiedName } from '../../model/sources.js'
+import type { SitesFile } from '../sites/file.js'
 import type { Context } from './context.js'
 
 /**
@@ -32,14 +34,27 @@ export async function storedName(context: Context, given: string, source?: strin
   return given
 }
 
-export const sourceNameOf = (dir: string, { source }: { readonly source?: string }): string =>
-  source ?? `dir:${resolve(dir)}`
+interface SourceOptions {
+  readonly source?: string
+  readonly sitesFile?: SitesFile
+}
+
+const realPath = (dir: string): string => (existsSync(dir) ? realpathSync.native(dir) : resolve(dir))
+
+/** Throws E_INVALID_ARGUMENT for another directory than that of the file's source, whose configs it would remove. */
+export function sourceNameOf(dir: string, { source, sitesFile }: SourceOptions): string {
+  if (source !== undefined || !sitesFile?.source) return source ?? `dir:${resolve(dir)}`
+  const { name, dir: own } = sitesFile.source
+  if (realPath(dir) === realPath(own)) return name
+  const message = `${sitesFile.path} names the source ${name} for ${own} only: give ${dir} a name of its own with --source NAME, or correct sourceDir`
+  throw new KeeperError('E_INVALID_ARGUMENT', message)
+}
 
 /** The source name of a directory, and the stored names of the configs in `--release`. */
 export async function sourceHeader(
   context: Context,
   dir: string,
-  options: { readonly source?: string; readonly release: readonly string[] },
+  options: SourceOptions & { readonly release: readonly string[] },
 ): Promise<{ source: string; release: string[] }> {
   const source = sourceNameOf(dir, options)
   return { source, release: await Promise.all(options.release.map((name) => storedName(context, name, source))) }

@@ -9,13 +9,14 @@ import { plainName } from '../../model/sources.js'
 import { type Context, type GlobalOptions, oneSiteError, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
 import { sendTree } from '../client/send-tree.js'
-import { sourceHeader } from '../client/stored-name.js'
+import { sourceHeader, sourceNameOf } from '../client/stored-name.js'
 import { writePlanFile } from '../files/plan-file.js'
 import { plannedTexts } from '../files/planned-lists.js'
 import { readDirectory } from '../files/read-directory.js'
 import { type Origin, originOf, sendAnswering } from '../git/checkout.js'
 import { parseShare } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
+import { refuseWaveOptions, skipOption, type WaveOptions } from '../input/waves.js'
 import { hasDiffering } from '../output/files-state.js'
 import { plain } from '../output/plain.js'
 import { planComment } from '../output/plan-markdown.js'
@@ -23,7 +24,7 @@ import { describePlan, type Plan, printPlan } from '../output/plan-view.js'
 import { printDiagnostics } from '../output/published.js'
 import type { Several, SiteContext } from '../sites/several.js'
 
-interface Options {
+interface Options extends Pick<WaveOptions, 'skip'> {
   out?: string
   source?: string
   takeover?: boolean
@@ -56,8 +57,12 @@ export function planCommand(): Command {
       [],
     )
     .option('--release-corrected', 'plan as if each hold whose files have been corrected had ended')
-    .option('--check', 'exit with 1 if any live config differs from its files, held or not')
+    .option(
+      '--check',
+      'exit with 1 if any live config differs from its files, held or not, or if a site has an old secret',
+    )
     .option('--rendered', 'also show each text that lists instances, filled in with the live ones')
+    .addOption(skipOption())
     .addHelpText(
       'after',
       '\nExamples:\n  keeper plan ./config\n  keeper plan ./config --out plan.keeper && keeper apply plan.keeper --wait\n  keeper plan ./config --source config --check    # fails unless the files are live\n  keeper plan ./config --source config --site all\n  keeper plan ./config --rendered    # a load balancer’s file with its servers\n  keeper plan ./config --output json | jq .configs[].name\n  keeper plan ./config --output markdown > comment.md    # a comment for a pull request',
@@ -65,6 +70,7 @@ export function planCommand(): Command {
     .action(
       withContext<Options, [string]>(
         async (context, [dir], options) => {
+          refuseWaveOptions(options)
           const tree = await readDirectory(dir)
           const { plan, header } = await planAt(context, { dir, tree, origin: await readOrigin(dir, context) }, options)
           if (options.output === 'markdown') showComment(context, plan, dir)
@@ -104,20 +110,29 @@ async function planAt(
   return { plan: await withPlannedLists(context, reply, tree, options.rendered === true), header }
 }
 
-async function planAtSites(several: Several, [dir]: [string], options: Options): Promise<number> {
-  if (options.out !== undefined) throw oneSiteError('--out')
+async function planAtSites(chosen: Several, [dir]: [string], given: Options): Promise<number> {
+  if (given.out !== undefined) throw oneSiteError('--out')
+  const options = { ...given, source: sourceNameOf(dir, given) }
+  const { taken, skipped } = (await import('../sites/wave-plan.js')).wavePlanOf(chosen.choice, options)
+  const several = chosen.among(taken)
+  const secrets = options.check ? (await import('../sites/old-secrets.js')).readOldSecrets(several) : undefined
   const directory = { dir, tree: await readDirectory(dir), origin: await readOrigin(dir, several) }
   const plans = new Map<string, Plan>()
   const planOne = async (context: SiteContext): Promise<number> => {
     const { plan } = await planAt(context, directory, options)
     plans.set(context.site.name, plan)
-    if (context.output.json) show(context, plan, dir)
-    else if (options.output === 'text') printDiagnostics(context.output, plan.summary.diagnostics, dir)
-    return checkedExitCode(context, plan, options)
+    const { output, site } = context
+    const oldSecrets = (await secrets)?.get(site)
+    if (oldSecrets instanceof KeeperError) throw oldSecrets
+    if (output.json) show(context, plan, dir, { oldSecrets })
+    else if (options.output === 'text') printDiagnostics(output, plan.summary.diagnostics, dir)
+    for (const name of oldSecrets ?? [])
+      output.error(`--check · the secret ${name} is behind another site: \`keeper sites\` prints the command`)
+    return checkedExitCode(context, plan, options) || (oldSecrets?.length ? ExitCode.failed : ExitCode.done)
   }
   if (several.output.json) return several.runAtEach(planOne, { heading: 'PLAN' })
   const { printPlans } = await import('../sites/plan.js')
-  return printPlans(several, planOne, { dir, plans, isComment: options.output === 'markdown' })
+  return printPlans(several, planOne, { dir, plans, skipped, isComment: options.output === 'markdown' })
 }
 
 function checkedExitCode(context: Context, plan: Plan, options: Options): number {
@@ -169,11 +184,12 @@ export async function planAgainstLive(context: Context, dir: string, wholeDiffOf
   return fetchPlan(context, header, tree)
 }
 
-function show({ output }: Context, plan: Plan, dir: string): void {
+function show({ output }: Context, plan: Plan, dir: string, more: object = {}): void {
   const { summary, configs, lists } = plan
   const { diagnostics, ...rest } = summary
   printDiagnostics(output, diagnostics, dir)
-  if (output.json) output.value({ ...(plain({ ...rest, configs }) as object), ...(lists && { rendered: lists.texts }) })
+  if (output.json)
+    output.value({ ...(plain({ ...rest, configs }) as object), ...(lists && { rendered: lists.texts }), ...more })
   else if (summary.ok) printPlan(output, describePlan(output, plan, dir), dir)
 }
 

@@ -1,11 +1,15 @@
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { shellWord } from '../../base/safe-text.js'
 import { type Context, withContext } from '../client/context.js'
 import { untilRestarted } from '../client/restarting.js'
 import { untilStopped } from '../client/stopping.js'
 import { parseDuration, parseLabelOption, targetHelp } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { confirmed } from '../input/confirm.js'
+import { refuseWaveOptions, skipOption, type WaveOptions, watchOption } from '../input/waves.js'
+import type { Several } from '../sites/several.js'
 import { printPeers } from './ps.js'
 
 interface WaitOptions {
@@ -22,24 +26,42 @@ interface StopOptions extends WaitOptions {
 
 const counted = ({ length }: readonly string[]): string => `${length} ${length === 1 ? 'process' : 'processes'}`
 
-async function stop(context: Context, [target]: [string], options: StopOptions): Promise<number> {
-  const { client, namespace, output } = context
-  const timeoutMs = parseDuration('--timeout', options.timeout)
+async function askStop({ client, namespace }: Context, target: string, options: StopOptions, dryRun: boolean) {
   const { reason, now: atOnce = false } = options
-  const request = { namespace, target, stopped: true, reason, atOnce, author: await authorOf() }
-  const ask = (dryRun: boolean) => client.call('operations', 'SetStopped', { ...request, dryRun })
+  const request = { namespace, target, stopped: true, reason, atOnce, author: await authorOf(), dryRun }
+  return client.call('operations', 'SetStopped', request)
+}
+
+async function stop(context: Context, [target]: [string], options: StopOptions): Promise<number> {
+  const { output } = context
+  const timeoutMs = parseDuration('--timeout', options.timeout)
   // A dry run counts the processes first, because stopping more than one needs a confirmation.
-  const { length } = (await ask(true)).processes
+  const { length } = (await askStop(context, target, options, true)).processes
   if (length > 1 && !(await confirmed(`Stop ${length} processes (${target})?`, options.yes))) return ExitCode.failed
-  const answer = await ask(false)
+  const answer = await askStop(context, target, options, false)
   const { processes, revision } = answer
   if (output.json) output.value({ target, stopped: true, processes, revision: Number(revision) })
   else output.line(`${target} stops · ${counted(processes)}`)
   const code = options.wait ? await untilStopped(context, answer, timeoutMs) : ExitCode.done
   if (code !== ExitCode.done || output.json) return code
-  const until = `until \`keeper start ${target}\``
+  const until = `until \`keeper start ${shellWord(target)}${output.siteOption}\``
   output.line(options.wait ? `${target} is stopped ${until}` : `the stop lasts ${until}; --wait waits for the end`)
   return code
+}
+
+async function stopAtSites(several: Several, [target]: [string], options: StopOptions): Promise<number> {
+  const { actEverywhere, confirmCounts, countAtEach } = await import('../sites/acting.js')
+  const counts = await countAtEach(several, async (one) => (await askStop(one, target, options, true)).processes)
+  if (!(await confirmCounts('Stop', target, counts, options.yes))) return ExitCode.failed
+  const command = `stop ${shellWord(target)}${options.now ? ' --now' : ''}${options.wait ? ' --wait' : ''}`
+  const run = (context: Context): Promise<number> => stop(context, [target], { ...options, yes: true })
+  return actEverywhere(several, { command, target: `process of ${target}`, run }, counts)
+}
+
+async function startAtSites(several: Several, [target]: [string], options: { reason: string }): Promise<number> {
+  const { actEverywhere } = await import('../sites/acting.js')
+  const run = (context: Context): Promise<number> => start(context, [target], options)
+  return actEverywhere(several, { command: `start ${shellWord(target)}`, target: `process of ${target}`, run })
 }
 
 async function start(context: Context, [target]: [string], { reason }: { reason: string }): Promise<number> {
@@ -63,9 +85,9 @@ export function stopCommand(): Command {
     .option('--timeout <duration>', 'with --wait: stop waiting after this time, with exit code 6', '10m')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper stop room-7 --reason "its disk is failing"\n  keeper stop push/saver --yes\n  keeper stop db-0 --wait   # before you copy its data folder',
+      '\nExamples:\n  keeper stop room-7 --reason "its disk is failing"\n  keeper stop push/saver --yes\n  keeper stop push/saver --site all\n  keeper stop db-0 --wait   # before you copy its data folder',
     )
-    .action(withContext<StopOptions, [string]>(stop))
+    .action(withContext<StopOptions, [string]>(stop, { atSites: stopAtSites }))
 }
 
 export function startCommand(): Command {
@@ -73,8 +95,11 @@ export function startCommand(): Command {
     .description('Let stopped processes run again')
     .argument('<target>', targetHelp)
     .option('--reason <text>', 'the reason, shown in `keeper events`', '')
-    .addHelpText('after', '\nExamples:\n  keeper start room-7\n  keeper start push/saver')
-    .action(withContext<{ reason: string }, [string]>(start))
+    .addHelpText(
+      'after',
+      '\nExamples:\n  keeper start room-7\n  keeper start push/saver\n  keeper start push/saver --site all',
+    )
+    .action(withContext<{ reason: string }, [string]>(start, { atSites: startAtSites }))
 }
 
 export const restartCommand = (): Command =>
@@ -86,24 +111,41 @@ export const restartCommand = (): Command =>
     .option('--wait', 'wait until the processes have restarted and are healthy (default)')
     .option('--no-wait', 'return at once; the keepers continue')
     .option('--timeout <duration>', 'stop waiting after this time, with exit code 6')
+    .addOption(skipOption())
+    .addOption(watchOption())
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper restart room-7\n  keeper restart push/room --yes --reason "new libssl"\n\nA process without a data folder moves to another host if that spreads its role by place.apart.',
+      '\nExamples:\n  keeper restart room-7\n  keeper restart push/room --yes --reason "new libssl"\n  keeper restart push/room --site all --watch 2m    # wave by wave\n\nA process without a data folder moves to another host if that spreads its role by place.apart.',
     )
-    .action(withContext<WaitOptions, [string]>(restart))
+    .action(withContext<WaitOptions & WaveOptions, [string]>(restartAtOne, { atSites: restartAtSites }))
 
-async function restart(context: Context, [target]: [string], options: WaitOptions): Promise<number> {
-  const { client, namespace, output } = context
+async function askRestart({ client, namespace }: Context, target: string, { reason }: WaitOptions, dryRun: boolean) {
+  return (await client.call('deploy', 'Restart', { namespace, target, reason, author: await authorOf(), dryRun }))
+    .processes
+}
+
+function restartAtOne(context: Context, [target]: [string], options: WaitOptions & WaveOptions): Promise<number> {
+  refuseWaveOptions(options)
+  return restart(context, target, options)
+}
+
+async function restartAtSites(several: Several, [target]: [string], options: WaitOptions): Promise<number> {
+  const { restartInWaves } = await import('../sites/restart.js')
+  const dryRun = (context: Context): Promise<string[]> => askRestart(context, target, options, true)
+  const run = (context: Context) => restart(context, target, { ...options, yes: true }, limits.waveSilentMs)
+  return restartInWaves(several, { target, dryRun, run }, options)
+}
+
+async function restart(context: Context, target: string, options: WaitOptions, silentMs?: number): Promise<number> {
+  const { output } = context
   const timeoutMs = options.timeout === undefined ? undefined : parseDuration('--timeout', options.timeout)
-  const request = { namespace, target, reason: options.reason, author: await authorOf() }
-  const ask = (dryRun: boolean) => client.call('deploy', 'Restart', { ...request, dryRun })
-  const { length } = (await ask(true)).processes
+  const { length } = await askRestart(context, target, options, true)
   if (length > 1 && !(await confirmed(`Restart ${length} processes (${target})?`, options.yes))) return ExitCode.failed
-  const { processes } = await ask(false)
+  const processes = await askRestart(context, target, options, false)
   if (output.json) output.value({ target, processes })
   else output.line(`${target} restarts · ${counted(processes)}`)
   if (options.wait === false) return ExitCode.done
-  const code = await untilRestarted(context, target, new Set(processes), timeoutMs)
+  const code = await untilRestarted(context, target, new Set(processes), timeoutMs, silentMs)
   if (code === ExitCode.done && !output.json) output.line(`${target} has restarted`)
   return code
 }

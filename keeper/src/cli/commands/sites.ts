@@ -6,9 +6,10 @@ import { hasUncommittedEdits } from '../../model/commits.js'
 import { withContext } from '../client/context.js'
 import { counted } from '../output/counted.js'
 import { ago, type Output, paint } from '../output/output.js'
-import { noFileError } from '../sites/choice.js'
+import { type FullReading, type Lack, labelWarnings, lacksOf, readFully } from '../sites/catching-up.js'
+import { noFileError, outOfServiceText } from '../sites/choice.js'
 import { Merger } from '../sites/merging.js'
-import { overviewOf, type Reading, readSite } from '../sites/overview.js'
+import { overviewOf } from '../sites/overview.js'
 import type { AnsweredSite, Overview, SourceState } from '../sites/overview-types.js'
 import { Recording } from '../sites/recording.js'
 import { exitCodeAtSite, type Several, worstOf } from '../sites/several.js'
@@ -17,7 +18,7 @@ import { stagesText } from '../sites/stages.js'
 /** `keeper sites`: one row for each keeper cluster. */
 export const sitesCommand = (): Command =>
   new Command('sites')
-    .description('Show the keepers, problems, commit and version of each site, and where the sites differ')
+    .description('Show the keepers, problems, commit and version of each site, and the commands for what a site lacks')
     .option('--trust', 'confirm a site’s new cluster id, CA or addresses, so that this machine sends its token there')
     .addHelpText(
       'after',
@@ -29,24 +30,33 @@ A site is one keeper cluster. keeper-sites.yaml lists them, in this folder or ab
     bj: { endpoints: [k1.bj.example:7400], cacert: ca/bj.pem, cert: ~/.keeper/bj.pem, key: ~/.keeper/bj.key }
   waves: [staging, bj]
   watch: 10m
+  source: config
 
 Examples:
   keeper sites
   keeper sites --site bj --trust    # after a restore of bj
   keeper ps --site bj               # every command takes one site
   keeper status --site all          # also ps, ledger, get, history, rollout, events, host list, pending, plan
-  keeper apply config --site all    # wave by wave; also secret put and secret rotate
-  keeper undo --site all            # at once; also release`,
+  keeper apply config --site all    # wave by wave; also secret put, secret rotate and restart
+  keeper undo --site all            # at once; also release, stop, start and token revoke`,
     )
-    .action(withContext<object, []>(() => Promise.reject(noFileError()), { prefersSites: true, atSites: showSites }))
+    .action(
+      withContext<object, []>(() => Promise.reject(noFileError()), {
+        prefersSites: true,
+        showsLeftOut: true,
+        atSites: showSites,
+      }),
+    )
 
 async function showSites(several: Several): Promise<number> {
   const { output, choice } = several
-  const readings = new Map<string, Reading | KeeperError>()
+  const readings = new Map<string, FullReading | KeeperError>()
   const names = choice.sites.map(({ name }) => name)
   const merger = new Merger(output, { heading: 'STATE', keepsEqualRows: true }, names, (some) => some.join())
   const printed = new Set<string>()
   const print = (): void => {
+    // A row in JSON has what the site lacks, which depends on all answers.
+    if (output.json) return
     const rows = overviewOf(choice, readings).sites.filter(({ site }) => !printed.has(site))
     for (const { site } of rows) printed.add(site)
     const recordings = rows.map((row) => {
@@ -58,11 +68,27 @@ async function showSites(several: Several): Promise<number> {
     merger.print(recordings)
   }
   await several.inBatches({
-    run: async (context) => void readings.set(context.site.name, await readSite(context)),
+    run: async (context) => void readings.set(context.site.name, await readFully(context)),
     fail: ({ name }, error) => void readings.set(name, error),
     print,
   })
-  if (!output.json) output.line(notesOf(several, overviewOf(choice, readings)))
+  const overview = overviewOf(choice, readings)
+  const answered = names
+    .map((name) => readings.get(name))
+    .filter((one): one is FullReading => !(one instanceof KeeperError))
+  const lacks = lacksOf(
+    several,
+    overview,
+    answered.filter(({ history }) => history),
+  )
+  const warnings = new Map(answered.map((one) => [one.site, labelWarnings(one)]))
+  if (output.json) {
+    for (const row of overview.sites) {
+      const own = { lacks: lacks.filter(({ sites }) => sites.includes(row.site)), warnings: warnings.get(row.site) }
+      output.value('error' in row ? row : { ...row, ...own })
+    }
+    for (const { name, outOfService } of choice.leftOut) output.value({ site: name, outOfService })
+  } else output.line([...choice.leftOut.map(outOfServiceText), ...notesOf(several, overview, warnings, lacks)])
   return worstOf([...readings.values()].flatMap((one) => (one instanceof KeeperError ? exitCodeAtSite(one) : [])))
 }
 
@@ -70,8 +96,7 @@ function printRow(output: Output, row: AnsweredSite): void {
   const { keepers, processes, problems, sources, versions } = row
   const head = ['KEEPERS', 'PROCESSES', 'PROBLEMS', ...sources.map(({ source }) => `SOURCE ${source}`), 'VERSION']
   const cells = [`${keepers.answering}/${keepers.members}`, String(processes), String(problems)]
-  if (output.json) output.value(row)
-  else output.table({ head, rows: [[...cells, ...sources.map(sourceCell), versions.join(', ')]], empty: '' })
+  output.table({ head, rows: [[...cells, ...sources.map(sourceCell), versions.join(', ')]], empty: '' })
 }
 
 const SHORT_COMMIT_CHARS = 7
@@ -95,13 +120,25 @@ function sourceCell({ commit, wallMs, state, behind, undone }: SourceState): str
   return [short, notes.join(', ') || ago(wallMs, Date.now())].filter(Boolean).join('  ')
 }
 
-/** The changes on their way, the worst problems, and the versions if they differ. */
-function notesOf(several: Several, { sites, changes }: Overview): string[] {
+const lackWords: Readonly<Record<Lack['kind'], string>> = {
+  secret: 'missing or old',
+  undo: 'taken back at another site',
+  source: 'lacks a publish',
+  token: 'revoked at another site',
+}
+
+/** The changes on their way, the worst problems, the versions if they differ, and what the sites lack. */
+function notesOf(
+  several: Several,
+  { sites, changes }: Overview,
+  warnings: ReadonlyMap<string, readonly string[]>,
+  lacks: readonly Lack[],
+): string[] {
   const { output } = several
   const answered = sites.filter((row): row is AnsweredSite => !('error' in row))
-  const ofChanges = changes.flatMap(({ changeSet, subject, author, reason, sites: stages }) => [
+  const ofChanges = changes.flatMap(({ changeSet, subject, author, reason, isOnTrial, sites: stages }) => [
     paint(output, 'yellow', `change ${changeSet} of ${subject} by ${author}${reason && `: ${oneLine(reason)}`}`),
-    `  ${stagesText(stages)} · keeper undo ${changeSet} --site ${several.nameOf()}`,
+    `  ${stagesText(stages)}${isOnTrial ? ` · keeper undo ${changeSet} --site ${several.nameOf()}` : ''}`,
   ])
   const problems = answered.flatMap(({ site, worst }) =>
     worst.map(({ kind, title }) => ({ site, text: oneLine(`${kind}: ${title}`) })),
@@ -118,6 +155,9 @@ function notesOf(several: Several, { sites, changes }: Overview): string[] {
     ...ofChanges,
     ...ofProblems,
     ...(versions.length > 1 ? [`versions differ · ${versions.join(' · ')}`] : []),
+    ...[...warnings].flatMap(([site, texts]) => texts.map((text) => `warning · ${site}: ${text}`)),
+    ...(lacks.length > 0 ? ['to catch up, run in this order:'] : []),
+    ...lacks.map(({ command, kind, sites: some }) => `  ${command}    # ${some.join(', ')}: ${lackWords[kind]}`),
   ]
   return lines.length > 0 ? ['', ...lines] : []
 }

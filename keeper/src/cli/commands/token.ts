@@ -1,5 +1,6 @@
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
+import { shellWord } from '../../base/safe-text.js'
 import { newToken } from '../../features/access/init-file.js'
 import { tokenHash } from '../../model/records/access.js'
 import { type Context, withContext } from '../client/context.js'
@@ -7,6 +8,7 @@ import { parseDuration } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { table } from '../output/output.js'
 import { plain } from '../output/plain.js'
+import type { Several } from '../sites/several.js'
 
 const examples = (...lines: string[]): string =>
   `\nExamples:\n${lines.map((line) => `  keeper token ${line}`).join('\n')}`
@@ -34,8 +36,8 @@ export function tokenCommand(): Command {
       new Command('revoke')
         .description('Revoke a token at once, and close its open streams')
         .argument('<name>', 'the name that `keeper token list` shows')
-        .addHelpText('after', examples('revoke oncall-li'))
-        .action(withContext(revoke)),
+        .addHelpText('after', examples('revoke oncall-li', 'revoke oncall-li --site all'))
+        .action(withContext(revoke, { atSites: revokeAtSites })),
     )
 }
 
@@ -62,6 +64,12 @@ async function list({ client, output }: Context): Promise<number> {
   if (output.json) output.value(plain({ tokens }))
   else output.line(table(['NAME', 'STATE', 'ENDS', 'CREATED', 'BY'], rows, 'no tokens'))
   return 0
+}
+
+async function revokeAtSites(several: Several, [name]: [string]): Promise<number> {
+  const { actEverywhere } = await import('../sites/acting.js')
+  const run = (context: Context): Promise<number> => revoke(context, [name])
+  return actEverywhere(several, { command: `token revoke ${shellWord(name)}`, target: `valid token ${name}`, run })
 }
 
 async function revoke({ client, output }: Context, [name]: [string]): Promise<number> {

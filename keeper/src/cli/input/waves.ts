@@ -1,4 +1,4 @@
-import type { Command } from 'commander'
+import { type Command, Option } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 
 export interface WaveOptions {
@@ -7,21 +7,26 @@ export interface WaveOptions {
   watch?: string
 }
 
-/** Adds the options of a command that goes to several sites in waves. */
+export const skipOption = (): Option =>
+  new Option('--skip <sites>', 'with several sites: leave these out; repeatable').argParser<string[]>(
+    (list, all = []) => [...all, list],
+  )
+
+export const watchOption = (): Option =>
+  new Option(
+    '--watch <duration>',
+    'with several sites: how long each wave must stay good (default: `watch` of keeper-sites.yaml)',
+  )
+
+/** Adds the options of a change that goes to several sites in waves. */
 export const waveOptions = (command: Command): Command =>
   command
-    .option('--skip <sites>', 'with several sites: leave these out; repeatable', (list: string, all: string[] = []) => [
-      ...all,
-      list,
-    ])
+    .addOption(skipOption())
     .option('--keep', 'with several sites: after a failure, leave the change at the sites that have it')
-    .option(
-      '--watch <duration>',
-      'with several sites: how long each wave must stay good (default: `watch` of keeper-sites.yaml)',
-    )
+    .addOption(watchOption())
 
 /** For a command at one site. Throws E_INVALID_ARGUMENT. */
 export function refuseWaveOptions(options: WaveOptions): void {
   const given = (['skip', 'keep', 'watch'] as const).find((name) => options[name] !== undefined)
-  if (given) throw new KeeperError('E_INVALID_ARGUMENT', `--${given} is for a change in waves: add --site all`)
+  if (given) throw new KeeperError('E_INVALID_ARGUMENT', `--${given} is for several sites: add --site all`)
 }

@@ -5,6 +5,7 @@ import { dirname, join, resolve } from 'node:path'
 import type { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { oneLine } from '../../base/one-line.js'
 import { SITES_FILE } from '../../features/config/compile/source/naming.js'
 import { connectionVariables } from '../client/connection.js'
 import { ioOf, nameOf, rootOf } from '../process-io.js'
@@ -16,6 +17,8 @@ export interface Choice {
   readonly file: SitesFile
   /** In the order of the file. */
   readonly sites: readonly Site[]
+  /** The sites that `all` does not include, because they are out of service. */
+  readonly leftOut: readonly Site[]
   /** Set if one site is named. `all` counts as several, so that a second site does not change the output's form. */
   readonly only: Site | undefined
   /** Has the tokens. */
@@ -43,10 +46,20 @@ export async function choiceOf(command: Command, prefersSites: boolean): Promise
   if (other) throw usageError(`${other.long} does not go with a site: ${path} says how to reach each site`)
   const file = parseSitesFile(path, await readSitesFile(path))
   const memory = new TokenMemory(ioOf(command))
-  if (text === undefined || text === ALL_SITES) return { file, sites: file.sites, only: undefined, env, memory }
+  if (text === undefined || text === ALL_SITES) {
+    const leftOut = file.sites.filter((site) => !isInService(site))
+    if (leftOut.length === file.sites.length)
+      throw usageError(`${leftOut.map(outOfServiceText).join('; ')} · no site is left: name one with --site NAME`)
+    return { file, sites: file.sites.filter(isInService), leftOut, only: undefined, env, memory }
+  }
   const sites = sitesNamed('--site', text, file)
-  return { file, sites, only: prefersSites || text.includes(',') ? undefined : sites[0], env, memory }
+  return { file, sites, leftOut: [], only: prefersSites || text.includes(',') ? undefined : sites[0], env, memory }
 }
+
+export const isInService = ({ outOfService }: Site): boolean => outOfService === undefined
+
+export const outOfServiceText = ({ name, outOfService = '' }: Site): string =>
+  `${name} is out of service: ${oneLine(outOfService)}`
 
 export const noFileError = (): KeeperError =>
   usageError(

@@ -30,6 +30,11 @@ test('sites keep their order, paths count from the file, and sites that no wave 
   ])
 })
 
+test('the directory of the source has its name, unless sourceDir gives another', () => {
+  expect(parse(`${sample}source: config`).source).toEqual({ name: 'config', dir: resolve('/repo/config') })
+  expect(parse(`${sample}source: shop\nsourceDir: .`).source).toEqual({ name: 'shop', dir: resolve('/repo') })
+})
+
 test('the file reads the same as Windows saves it', () => {
   const windows = `\ufeff${sample.replaceAll('\n', '\r\n')}`
   for (const encoding of ['utf8', 'utf16le']) expect(parse(windows, encoding)).toEqual(parse(sample))
@@ -57,6 +62,8 @@ test.each([
   [two('endpoints: a:1, cert: x'), 'cert and key go together'],
   [two('endpoints: a:1, tokenEnv: $TOKEN'), 'without $'],
   [two('endpoints: a:1, clusterId: e55b'), '16 hex digits'],
+  [two('endpoints: a:1, outOfService: false'), ':2: sites.a.outOfService: expected the reason, or no such key'],
+  [two('endpoints: a:1', undefined, 'sourceDir: .'), ':4: sourceDir: give its name in `source`'],
   [two('endpoints: B:1'), ':3: sites.b.endpoints: a has b:1 too'],
   [two('endpoints: a:1, tokenEnv: T', 'endpoints: b:1, tokenEnv: T'), 'each site needs its own token'],
   [two('endpoints: a:1', undefined, 'waves: [a, [b, a]]'), ':4: waves.1: a is named twice'],

@@ -22,6 +22,8 @@ export interface Site {
   readonly clusterId: string | undefined
   /** The HTTP addresses of its keepers, if they are not on the hosts of the endpoints. */
   readonly http: readonly string[]
+  /** Why `--site all` leaves it out. */
+  readonly outOfService: string | undefined
 }
 
 export interface SitesFile {
@@ -30,6 +32,8 @@ export interface SitesFile {
   /** Every site is in exactly one. */
   readonly waves: readonly (readonly string[])[]
   readonly watchMs: number
+  /** The source's name, and the absolute path of the only directory that gets it without `--source`. */
+  readonly source: { readonly name: string; readonly dir: string } | undefined
 }
 
 type Place = readonly (string | number)[]
@@ -67,17 +71,21 @@ export function parseSitesFile(path: string, bytes: Uint8Array): SitesFile {
 }
 
 function fileOf(path: string, value: unknown): SitesFile {
-  const fields = fieldsOf(value, [], ['sites', 'waves', 'watch'])
+  const fields = fieldsOf(value, [], ['sites', 'waves', 'watch', 'source', 'sourceDir'])
   const listed = fields.get('sites')
   if (!(listed instanceof Map) || listed.size === 0)
     throw new Fault(['sites'], 'expected each site under its name, such as `bj: { endpoints: [k1.bj.example:7400] }`')
   if (listed.size > limits.sitesMax) throw new Fault(['sites'], `there may be ${limits.sitesMax}, not ${listed.size}`)
   const sites = [...listed].map(([name, entry]) => siteOf(String(name), entry, dirname(path)))
   requireDistinct(sites)
-  const watch = fields.has('watch') ? textOf(fields.get('watch'), ['watch']) : undefined
+  const text = (key: string): string | undefined => (fields.has(key) ? textOf(fields.get(key), [key]) : undefined)
+  const name = text('source')
+  if (name === undefined && fields.has('sourceDir')) throw new Fault(['sourceDir'], 'give its name in `source`')
+  const source = name === undefined ? undefined : { name, dir: resolve(dirname(path), text('sourceDir') ?? name) }
+  const watch = text('watch')
   const watchMs = watch === undefined ? limits.waveWatchMs : watchOf(watch)
   if (watchMs === undefined) throw new Fault(['watch'], `expected ${WATCH_FORM}, got "${watch}"`)
-  return { path, sites, waves: wavesOf(fields.get('waves') ?? [], sites), watchMs }
+  return { path, sites, waves: wavesOf(fields.get('waves') ?? [], sites), watchMs, source }
 }
 
 export const WATCH_FORM: string = `a duration such as 30s or 10m, of at most ${spokenDuration(limits.waveWatchMsMax)}`
@@ -137,6 +145,7 @@ const siteKeys = [
   'tokenFile',
   'tokenEnv',
   'http',
+  'outOfService',
 ]
 
 export const isSiteName = (name: string): boolean =>
@@ -186,6 +195,7 @@ function siteOf(name: string, value: unknown, folder: string): Site {
       'the 16 hex digits that `keeper status --verbose` shows',
     )?.toLowerCase(),
     http: fields.has('http') ? addressesOf(fields.get('http'), [...place, 'http']) : [],
+    outOfService: text('outOfService', /^(?!(?:true|yes|on|false|no|off|null|~)$)/i, 'the reason, or no such key'),
   }
 }
 

@@ -57,6 +57,8 @@ export interface Spread {
   readonly subject: string
   readonly author: string
   readonly reason: string
+  /** Its waves have not ended, and it is parked, rolls out or is watched. */
+  readonly isOnTrial: boolean
   /** In the order of the waves. */
   readonly sites: readonly SiteStage[]
 }

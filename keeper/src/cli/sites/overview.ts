@@ -22,6 +22,7 @@ import {
   standingOf,
   subjectOf,
 } from './history.js'
+import { oldSecrets } from './old-secrets.js'
 import type { Overview, SiteRow, SiteStage, SourceState, Spread } from './overview-types.js'
 import { failureJson } from './recording.js'
 
@@ -36,12 +37,15 @@ export interface Reading {
 /** By site. One that has not answered yet is missing. */
 export type Readings = ReadonlyMap<string, Reading | KeeperError>
 
-export async function readSite(context: Pick<Context, 'client' | 'namespace'>): Promise<Reading> {
+export async function readSite(
+  context: Pick<Context, 'client' | 'namespace'>,
+  changeSetsMax: number = limits.siteChangeSetsMax,
+): Promise<Reading> {
   const status = await readStatus(context)
   const [members, { problems }, history] = await Promise.all([
     membersIfKnown(context),
     readProblems(context, status),
-    isSound(status) ? readHistory(context, limits.siteChangeSetsMax).catch(() => undefined) : undefined,
+    isSound(status) ? readHistory(context, changeSetsMax).catch(() => undefined) : undefined,
   ])
   return { status, members, problems, history }
 }
@@ -55,7 +59,7 @@ export function overviewOf(choice: Chosen, readings: Readings): Overview {
     const reading = readings.get(site)
     return reading ? rowOf(site, reading, answered) : []
   })
-  return { names, sites, changes: changesOnTheirWay(choice, readings, answered) }
+  return { names, sites, changes: changesOnTheirWay(choice, readings, answered, sites) }
 }
 
 function rowOf(site: string, reading: Reading | KeeperError, all: readonly Reading[]): SiteRow {
@@ -136,7 +140,7 @@ function laterPublishes(
   const theirs = publishesOf(source, other)
   const common = theirs.findIndex((set) => marks.some((mark) => isSameChange(set, mark)))
   // The last publish may be older than the change sets that were read.
-  if (common >= 0 || (record && had.length === 0 && own.history?.sets.length === limits.siteChangeSetsMax))
+  if (common >= 0 || (record && had.length === 0 && (own.history?.sets.length ?? 0) >= limits.siteChangeSetsMax))
     return theirs.slice(0, Math.max(0, common))
   return theirs.filter(({ id, wallMs }) => isWaveId(id) && Number(wallMs) > Number(had[0]?.wallMs ?? 0))
 }
@@ -145,7 +149,15 @@ type Described = Pick<ChangeSet, 'id' | 'action' | 'source' | 'author' | 'reason
   Partial<Pick<ChangeSet, 'secret'>>
 
 /** For each source and secret, the newest change in waves that some site still has, unless that is over. */
-function changesOnTheirWay(choice: Chosen, readings: Readings, answered: readonly Reading[]): Spread[] {
+function changesOnTheirWay(
+  choice: Chosen,
+  readings: Readings,
+  answered: readonly Reading[],
+  rows: readonly SiteRow[],
+): Spread[] {
+  const lagging = rows.flatMap((row) =>
+    'error' in row ? [] : row.sources.filter((one) => one.behind + one.undone > 0),
+  )
   const histories = answered.flatMap(({ history }) => history ?? [])
   const open = histories
     .flatMap(({ sets, parked }): Described[] => [
@@ -162,13 +174,21 @@ function changesOnTheirWay(choice: Chosen, readings: Readings, answered: readonl
   return [...groupBy(open, subjectOf).values()].flatMap(([newest]) => {
     const spread = spreadOf(choice, readings, newest)
     const stages = new Set(spread.sites.map(({ stage }) => stage))
-    if (stages.has('parked') || stages.has('rolling-out') || isWatched(newest.id)) return spread
+    const isOnTrial = !histories.some((history) => standingOf(history, newest.id).set?.waveEnded)
+    if (stages.has('parked') || stages.has('rolling-out') || isWatched(newest.id)) return { ...spread, isOnTrial }
     const isUneven = stages.has('live') && (stages.has('absent') || stages.has('undone') || stages.has('rejected'))
     // The row of a site says that it lacks an older change of a source. No row has secrets.
-    const isShown =
-      Boolean(newest.secret) || Date.now() - Number(newest.wallMs) < choice.file.watchMs + limits.waveResumeMs
+    const isShown = newest.secret
+      ? stages.has('undone') || lacksSecret(newest.secret.name, histories)
+      : lagging.some(({ source }) => sourceSubject(source) === spread.subject) &&
+        Date.now() - Number(newest.wallMs) < choice.file.watchMs + limits.waveResumeMs
     return isUneven && isShown ? spread : []
   })
+}
+
+function lacksSecret(name: string, histories: readonly History[]): boolean {
+  const all = histories.map(({ sets }) => sets)
+  return all.some((sets) => !sets.some(({ secret }) => secret?.name === name) || oldSecrets(sets, all).includes(name))
 }
 
 /** Where one change stands at each site. */
@@ -195,6 +215,7 @@ export function spreadOf({ file, sites }: Chosen, readings: Readings, change: De
     subject: subjectOf(change) ?? change.action,
     author: change.author,
     reason: change.reason,
+    isOnTrial: false,
     sites: file.waves.flatMap((wave, at) => wave.filter(isChosen).map((site) => stageAt(site, at + 1))),
   }
 }

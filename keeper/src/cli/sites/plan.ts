@@ -8,6 +8,7 @@ import type { Output } from '../output/output.js'
 import type { ConfigSection, Notice, PlanDescription } from '../output/plan-description.js'
 import { planComment } from '../output/plan-markdown.js'
 import { describePlan, type Plan, printPlan } from '../output/plan-view.js'
+import { outOfServiceText } from './choice.js'
 import { Merger } from './merging.js'
 import { Recording } from './recording.js'
 import { exitCodeAtSite, type Several, type SiteContext, worstOf } from './several.js'
@@ -16,6 +17,7 @@ interface Printing {
   readonly dir: string
   /** By site. `planOne` fills it. */
   readonly plans: ReadonlyMap<string, Plan>
+  readonly skipped: readonly string[]
   readonly isComment: boolean
 }
 
@@ -23,7 +25,7 @@ interface Printing {
 export async function printPlans(
   several: Several,
   planOne: (context: SiteContext) => Promise<number>,
-  { dir, plans, isComment }: Printing,
+  { dir, plans, skipped, isComment }: Printing,
 ): Promise<number> {
   const { sites } = several.choice
   const names = sites.map(({ name }) => name)
@@ -52,7 +54,9 @@ export async function printPlans(
     const error = errors.get(site)
     return error ? failureNotice(site, error) : []
   })
-  const description = joinedPlans(described, failures, nameOf)
+  const absent = [...skipped.map((site) => `${site} is skipped`), ...several.choice.leftOut.map(outOfServiceText)]
+  const leftOut = absent.map((text): Notice => ({ label: 'left out', colour: 'yellow', text }))
+  const description = joinedPlans(described, [...failures, ...leftOut], nameOf)
   const diagnostics = [...plans.values()].flatMap(({ summary }) => summary.diagnostics)
   const distinct = [...groupBy(diagnostics, (one) => JSON.stringify(one)).values()].map(([first]) => first)
   if (isComment) output.line(planComment(description, distinct, dir))

@@ -8,7 +8,7 @@ import type { Connection } from '../client/connection.js'
 import { isKeeperFailure } from '../client/retry.js'
 import type { Context } from '../client/types.js'
 import type { Output } from '../output/output.js'
-import type { Choice } from './choice.js'
+import { type Choice, isInService } from './choice.js'
 import type { Site } from './file.js'
 import { type Claims, reach, siteConnection, siteOption } from './link.js'
 import { type Layout, Merger } from './merging.js'
@@ -34,10 +34,12 @@ export class Several {
   readonly output: Output
   readonly namespace: string
   readonly signal: AbortSignal
-  readonly #claims: Claims = new Map()
-  readonly #clients = new Set<KeeperClient>()
+  readonly #claims: Claims
+  readonly #clients: Set<KeeperClient>
 
-  constructor(choice: Choice, { output, namespace, signal }: Omit<Context, 'client'>) {
+  constructor(choice: Choice, { output, namespace, signal }: Omit<Context, 'client'>, whole?: Several) {
+    this.#claims = whole ? whole.#claims : new Map()
+    this.#clients = whole ? whole.#clients : new Set()
     this.choice = choice
     this.output = output
     this.namespace = namespace
@@ -48,7 +50,19 @@ export class Several {
 
   /** Names sites as `--site` takes them. */
   nameOf(names: readonly string[] = this.choice.sites.map(({ name }) => name)): string {
-    return names.length > 1 && names.length === this.choice.file.sites.length ? ALL_SITES : names.join()
+    const isAll = this.choice.file.sites.every((site) => names.includes(site.name) === isInService(site))
+    return names.length > 1 && isAll ? ALL_SITES : names.join()
+  }
+
+  /** The same command at fewer sites. Its connections close with these. */
+  among(sites: readonly Site[]): Several {
+    return new Several({ ...this.choice, sites }, this, this)
+  }
+
+  /** Asks all sites at once, and waits for each answer or error. */
+  async askEach<Answer>(ask: (context: SiteContext) => Promise<Answer>): Promise<Map<Site, Answer | KeeperError>> {
+    const askAt = async (site: Site) => [site, await this.connect(site).then(ask).catch(asKeeperError)] as const
+    return new Map(await Promise.all(this.choice.sites.map(askAt)))
   }
 
   /** Opens a new connection. Rejects unless a keeper of the site's own cluster answers in time. */

@@ -21,6 +21,7 @@ import {
 } from '../client/undoing.js'
 import { parseWait } from '../client/waiting.js'
 import { authorOf } from '../input/author.js'
+import { adviseLeftOut } from './acting.js'
 import type { Site } from './file.js'
 import { type ChangeSet, isSameChange } from './history.js'
 import { within } from './link.js'
@@ -64,6 +65,8 @@ export async function undoEverywhere(several: Several, what: string, options: Un
     { heading: 'UNDO' },
     async (site) => ((await searches.get(site)) as Found).context,
   )
+  // A site that is out of service may never have had the change, so only a comparison can name its undo.
+  if (!options.dryRun) adviseLeftOut(several, () => '`keeper sites` names the undo, if it needs one')
   if (!isKnown && code === ExitCode.done)
     throw new KeeperError('E_NOT_FOUND', `no site has a change${what && ` ${what}`} to take back`)
   if (code === ExitCode.done && !options.dryRun) await warnOfOtherValues(several, await Promise.all(searches.values()))

@@ -11,11 +11,10 @@ import { namesOf } from '../client/undoing.js'
 import { parseWait, type Wait, type WaitOptions } from '../client/waiting.js'
 import type { WaveOptions } from '../input/waves.js'
 import { counted } from '../output/counted.js'
-import { sitesNamed } from '../sites/choice.js'
-import { type Site, WATCH_FORM, watchOf } from '../sites/file.js'
 import { canGoBack } from '../sites/history.js'
 import { remediesOf } from '../sites/merging.js'
 import { exitCodeAtSite, type Several, worstOf } from '../sites/several.js'
+import { noWaitError, type WavePlan, wavePlanOf } from '../sites/wave-plan.js'
 import type { Change, Checked } from './change.js'
 import { type Check, checkEverywhere } from './check.js'
 import { type Decision, decide, hasEnded } from './decision.js'
@@ -30,29 +29,15 @@ export interface RunOptions extends WaitOptions, WaveOptions {
   readonly onlyRevert?: boolean
 }
 
-interface Plan {
-  /** Without the sites that are not chosen, or skipped. */
-  readonly waves: readonly (readonly Site[])[]
-  readonly skipped: readonly string[]
-  readonly watchMs: number
+interface Plan extends WavePlan {
   readonly wait: Wait
   readonly keep: boolean
 }
 
-const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
-
 function planOf({ choice, output }: Several, options: RunOptions): Plan {
   const wait = parseWait({ wait: '100%', ...options }, output)
-  if (!wait) throw usageError('--no-wait is for one site: each wave waits for the one before')
-  const watchMs = options.watch === undefined ? choice.file.watchMs : watchOf(options.watch)
-  if (watchMs === undefined) throw usageError(`--watch: expected ${WATCH_FORM}, got "${options.watch}"`)
-  const skipped = (options.skip ?? [])
-    .flatMap((list) => sitesNamed('--skip', list, choice.file))
-    .map(({ name }) => name)
-  const taken = choice.sites.filter(({ name }) => !skipped.includes(name))
-  if (taken.length === 0) throw usageError('--skip leaves no site')
-  const waves = choice.file.waves.map((wave) => wave.flatMap((name) => taken.filter((site) => site.name === name)))
-  return { waves, skipped, watchMs, wait, keep: options.keep ?? false }
+  if (!wait) throw noWaitError()
+  return { ...wavePlanOf(choice, options), wait, keep: options.keep ?? false }
 }
 
 /** Returns the exit code. */

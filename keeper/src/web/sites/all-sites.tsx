@@ -171,7 +171,7 @@ const stages: Readonly<Record<SiteStage['stage'], readonly [Health | 'unit' | 't
   unknown: ['unknown', 'unknown'],
 }
 
-function changeView({ changeSet, subject, author, reason, sites }: Spread): VNode {
+function changeView({ changeSet, subject, author, reason, isOnTrial, sites }: Spread): VNode {
   const waves = [...new Set(sites.map(({ wave }) => wave))]
   return (
     <section key={changeSet}>
@@ -187,7 +187,7 @@ function changeView({ changeSet, subject, author, reason, sites }: Spread): VNod
           </li>
         ))}
       </ol>
-      {keeperCommand('undo', changeSet)}
+      {(isOnTrial || sites.some(({ stage }) => stage === 'undone')) && keeperCommand('undo', changeSet)}
     </section>
   )
 }
