@@ -3,13 +3,14 @@
 # commands are those of any other pipeline, too.
 #
 # - keeper-sites.yaml says where the keepers are; the runners of `plan` and `apply` reach them. With one keeper cluster,
-#   set KEEPER_ENDPOINTS, KEEPER_CACERT and KEEPER_TOKEN, and write `--wait` in place of `--site all` for `apply`.
+#   set KEEPER_ENDPOINTS, KEEPER_CACERT and KEEPER_TOKEN, and write `--source config` in place of `--site all`, with `--wait` for `apply`.
 # - A pull request can change keeper-sites.yaml, so its job gets tokens that may only read. Those of `apply` need read,
 #   publish, deploy and undo: keep them in the environment `production`, for the branch main alone.
-# - `--source config` is who publishes: the same name on every runner, and for each person who applies from a checkout.
+# - `source` in keeper-sites.yaml is who publishes: the same name on every runner, and for each person who applies from a checkout.
 #   A checkout that lacks a published change is refused.
 # - A release that fails at one site goes back at all that have it, and the job fails. Push its revert or a correction:
 #   either ends the holds, and nobody has to run a command. A job that was cancelled continues when it is run again.
+# - An edit or a scale by hand keeps only its own role's changes waiting. The job prints the lines to commit.
 # - The revert of a release that is still on its way takes it back at once. That needs a second runner, because the
 #   release's job occupies one.
 
@@ -59,28 +60,10 @@ jobs:
       - uses: actions/checkout@v4
       - run: npm ci
       - name: What it would change, for which live processes
-        run: npx keeper plan config --source config --site all --release-corrected --output markdown | tee plan.md "$GITHUB_STEP_SUMMARY"
+        run: npx keeper plan config --site all --release-corrected --output markdown | tee plan.md "$GITHUB_STEP_SUMMARY"
       - name: The plan as a comment, also if it is refused
         if: always()
         run: gh pr comment "$PULL_REQUEST" --body-file plan.md
-
-  # In no queue: the revert of a release must not wait for that release's waves. Any other merge changes nothing here.
-  revert:
-    if: github.event_name == 'push'
-    runs-on: [self-hosted]
-    environment: production
-    env:
-      STAGING_TOKEN: ${{ secrets.STAGING_TOKEN }}
-      BJ_TOKEN: ${{ secrets.BJ_TOKEN }}
-      SH_TOKEN: ${{ secrets.SH_TOKEN }}
-      REASON: ${{ github.event.head_commit.message }}
-    steps:
-      # With history, to show that it has the commit of a parked change.
-      - uses: actions/checkout@v4
-        with: { ref: main, fetch-depth: 100 }
-      - run: npm ci
-      - name: Take back a release that is on its way, if the files revert it
-        run: npx keeper apply config --source config --site all --only-revert --reason "$REASON"
 
   apply:
     if: github.event_name == 'push'
@@ -100,12 +83,28 @@ jobs:
       - uses: actions/checkout@v4
         with: { ref: main }
       - run: npm ci
-      - name: Publish in waves; exit 4 when a config is held, 5 when the change fails, 6 when a site or a process is late
-        run: npx keeper apply config --source config --site all --release-corrected --reason "$REASON"
-      - name: The files are what is live
-        run: npx keeper plan config --source config --site all --check
+      - name: Publish in waves; exit 4 when a change waits for a hold, 5 when the change fails, 6 when a site or a process is late
+        run: npx keeper apply config --site all --release-corrected --reason "$REASON"
 
-  # Finds an undo or an edit that nobody has brought into git.
+  # In no queue: the revert of a release must not wait for that release's waves. Any other merge changes nothing here.
+  revert:
+    if: github.event_name == 'push'
+    runs-on: [self-hosted]
+    environment: production
+    env:
+      STAGING_TOKEN: ${{ secrets.STAGING_TOKEN }}
+      BJ_TOKEN: ${{ secrets.BJ_TOKEN }}
+      SH_TOKEN: ${{ secrets.SH_TOKEN }}
+      REASON: ${{ github.event.head_commit.message }}
+    steps:
+      # With history, to show that it has the commit of a parked change.
+      - uses: actions/checkout@v4
+        with: { ref: main, fetch-depth: 100 }
+      - run: npm ci
+      - name: Take back a release that is on its way, if the files revert it
+        run: npx keeper apply config --site all --only-revert --reason "$REASON"
+
+  # Finds an undo or an edit that nobody has brought into git, and a site with an old secret.
   drift:
     if: github.event_name == 'schedule'
     runs-on: [self-hosted]
@@ -116,4 +115,4 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: npm ci
-      - run: npx keeper plan config --source config --site all --check
+      - run: npx keeper plan config --site all --check

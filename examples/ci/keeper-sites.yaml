@@ -1,5 +1,6 @@
 # The keeper clusters that this repository configures. The file has no secrets: tokens are in variables, and a CA's
 # certificate is public. `keeper init` prints the entry of each cluster that it makes.
+source: config
 sites:
   staging:
     endpoints: [k1.staging.example:7400]

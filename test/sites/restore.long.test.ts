@@ -1,4 +1,4 @@
-/** The steps of "Restore a site" in docs/operating/sites.md. */
+/** A restored site, as in "Catch a site up" of docs/operating/site-recipes.md. */
 
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'

@@ -117,6 +117,8 @@ async function planAtSites(chosen: Several, [dir]: [string], given: Options): Pr
   const several = chosen.among(taken)
   const secrets = options.check ? (await import('../sites/old-secrets.js')).readOldSecrets(several) : undefined
   const directory = { dir, tree: await readDirectory(dir), origin: await readOrigin(dir, several) }
+  const { strayOverlays } = await import('../sites/stray-overlays.js')
+  several.output.error(strayOverlays(directory.tree, several.choice.file))
   const plans = new Map<string, Plan>()
   const planOne = async (context: SiteContext): Promise<number> => {
     const { plan } = await planAt(context, directory, options)

@@ -1,7 +1,10 @@
 /** `keeper plan` with several sites: the plan once, and then where a site's differs. */
 
+import { briefList } from '../../base/brief-list.js'
 import { asKeeperError, type KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
+import { plainName } from '../../model/sources.js'
 import { isKeeperFailure } from '../client/retry.js'
 import { counted } from '../output/counted.js'
 import type { Output } from '../output/output.js'
@@ -56,12 +59,21 @@ export async function printPlans(
   })
   const absent = [...skipped.map((site) => `${site} is skipped`), ...several.choice.leftOut.map(outOfServiceText)]
   const leftOut = absent.map((text): Notice => ({ label: 'left out', colour: 'yellow', text }))
-  const description = joinedPlans(described, [...failures, ...leftOut], nameOf)
+  const description = joinedPlans(described, [...failures, ...leftOut, ...heldNotices([...plans.values()])], nameOf)
   const diagnostics = [...plans.values()].flatMap(({ summary }) => summary.diagnostics)
   const distinct = [...groupBy(diagnostics, (one) => JSON.stringify(one)).values()].map(([first]) => first)
   if (isComment) output.line(planComment(description, distinct, dir))
   else printPlan(output, description, dir)
   return worstOf(codes)
+}
+
+/** A hold at one site also keeps changes from the others. */
+function heldNotices(plans: readonly Plan[]): Notice[] {
+  const leftOut = new Set(plans.flatMap(({ summary }) => summary.leftOut))
+  const names = new Set(plans.flatMap(({ configs }) => configs.map(({ name }) => plainName(name))))
+  const waiting = [...names].filter((name) => leftOut.has(name))
+  const text = `waves leave out ${briefList(waiting, limits.uncorrectedNamesMax)} at all sites, until the holds end`
+  return waiting.length > 0 ? [{ label: 'held', colour: 'yellow', text }] : []
 }
 
 const failureNotice = (site: string, error: KeeperError): Notice =>
