@@ -68,7 +68,7 @@ describe.skipIf(noCertificates())('three sites', () => {
     expect((last.waiting as string[]).sort()).toEqual([ROLE, 'push/common', 'push/probe'])
     expect([await valuesOf('push/gate#/rate'), await valuesOf('push/common#/log')].flat().join('')).toBe('333111')
     const again = await apply()
-    expect(again).toMatchObject({ code: 4, text: expect.stringContaining('(E_HELD) · nothing else to change') })
+    expect(again).toMatchObject({ code: 4, text: expect.stringContaining('(E_HELD) · the rest is done') })
     expect(again.text).not.toContain('--release-corrected')
 
     await write({ 'push/room@site=b.yaml': 'max: 9\n' })

@@ -42,3 +42,16 @@ test.each([
 ])('%s is not judged, nor what it has replaced', (_, newest) => {
   expect(found(newest, set('before', 0, ['a']))).toBeUndefined()
 })
+
+test('halted waves are still judged after waves that a hold has kept their config out of', () => {
+  const done = set('cccccccccccc-1', 0, ['c'], { waveEnded: true })
+  const site = { history: { sets: [done, set(HALTED, 0, ['a'])] }, nowMs: NOW }
+  const passage = (...sets) => ({
+    id: OWN,
+    subject: 'source config',
+    watchMs: WATCH,
+    later: [{ history: { sets }, names: ['a'] }],
+  })
+  expect(forerunnerAt(site, [], passage(done))).toMatchObject({ all: [{ id: HALTED }] })
+  expect(forerunnerAt(site, [], passage()), 'a new site').toBeUndefined()
+})

@@ -23,19 +23,26 @@ interface Passage {
   readonly later: readonly (Pick<Seen, 'history'> & { readonly names: readonly string[] })[]
 }
 
-/** An old publish is not judged again, nor one from before waves that are done. */
+/** An old publish is not judged again, nor one that later waves have brought to their end. */
 export function forerunnerAt(
   { history, nowMs }: Pick<Seen, 'history' | 'nowMs'>,
   changing: readonly string[],
   { id, subject, watchMs, later }: Passage,
 ): Forerunner | undefined {
-  const lacking = new Set(later.flatMap(({ names }) => names))
+  let lacking = new Set(later.flatMap(({ names }) => names))
   const replaced = new Set(changing)
   const ageOf = ({ wallMs }: ChangeSet): number => nowMs - Number(wallMs)
   const sets: ChangeSet[] = []
   for (const set of history.sets) {
+    if (lacking.size === 0) break
     const isOurs = subjectOf(set) === subject
-    if (isOurs && set.waveEnded) break
+    if (isOurs && set.waveEnded) {
+      // What the sites of those waves still lack, a hold has kept out of them.
+      const reached = later.filter(({ history }) => history.sets.some((one) => one.id === set.id))
+      const done = new Set([...replaced, ...namesOf(set)])
+      lacking = new Set(reached.flatMap(({ names }) => names.filter((name) => lacking.has(name) && !done.has(name))))
+      continue
+    }
     // A later edit of the same config carries halted waves on. Of other publishes, only the newest is known to go on.
     const isHalted = isWaveId(set.id) && later.some((site) => site.history.sets.every((one) => one.id !== set.id))
     const names = namesOf(set).filter((name) => lacking.has(name) && (isHalted || !replaced.has(name)))

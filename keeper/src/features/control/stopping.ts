@@ -21,7 +21,8 @@ export function readUnended(store: StoreReader, path: string, revision: number):
   if (live) return bySession(process)
   const final = readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)
   const hasLeft = final?.record.why === 'left' && final.modRevision > revision
-  const isUnplaced = placement !== undefined && final?.record.why !== 'expired'
+  // The placement of a stopped process whose role has no `deploy` goes only when the process has ended.
+  const isUnplaced = placement ? final?.record.why !== 'expired' : (final?.record.why ?? 'left') === 'left'
   if (hasLeft || isUnplaced) return undefined
   return { state: 'lost', reason: 'its session ended in silence, so look on its host whether it still runs' }
 }

@@ -61,7 +61,10 @@ function evicted(instance: Placed, nowMs: number): PlacementRecord {
   }
 }
 
-/** A process whose role has lost `deploy` keeps running, except after a take-back or `approve --stop`. Its placement goes when it has exited. */
+/**
+ * A process whose role has lost `deploy` keeps running, except after a take-back or `approve --stop`. Its placement goes
+ * when it has exited.
+ */
 function planAbandoned(
   { hosts, nowMs, storeEpoch = 1, isRetired }: Fleet,
   instance: Placed,
@@ -69,7 +72,8 @@ function planAbandoned(
 ): void {
   const { path, placement } = instance
   const host = hosts.get(placement.host)
-  const isLost = !host || (isSilent(host) && nowMs - host.sinceWallMs >= roleDefaults.hostLostMs)
+  // A stop is not done before the agent says so.
+  const isLost = !host || (!instance.stopped && isSilent(host) && nowMs - host.sinceWallMs >= roleDefaults.hostLostMs)
   if (isLost || hasEnded(instance)) {
     steps.set(path, undefined)
     return
