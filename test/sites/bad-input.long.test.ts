@@ -121,7 +121,10 @@ describe.skipIf(noCertificates() || !isInClone(withoutWaves))('what stops a chan
   test('a hold at the last site, and a silent site', async () => {
     await world.site('c').command('undo', 'push/room')
     await world.write({ max: 13 })
-    expect(await apply()).toMatchObject({ code: 4, stdout: expect.stringMatching(/^left out: push\/room · held: push\/room at c$/m) })
+    expect(await apply()).toMatchObject({
+      code: 4,
+      stdout: expect.stringMatching(/^left out: push\/room · held: push\/room at c$/m),
+    })
     await world.write({ max: good })
     expect((await apply('--release', 'push/room')).code).toBe(0)
     world.shape('c', { stalled: true })

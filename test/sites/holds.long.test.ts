@@ -152,6 +152,26 @@ describe.skipIf(noCertificates())('three sites', () => {
     )
   })
 
+  test('keeper sites compares files, and sees a site with an access file of its own', async () => {
+    await world.publish({ max: 2 }, '--skip', 'c')
+    expect((await run('sites')).text).toContain('# c: lacks a publish')
+    await world.publish({ max: 1 })
+    expect((await run('sites')).text).not.toContain('lacks a publish')
+    const dir = join(world.folder, 'access')
+    const lines = await readFile(join(dir, '_keeper/access.yaml'), 'utf8')
+    await writeTree(dir, { '_keeper/access.yaml': `${lines}# shared\n` })
+    await run('apply', dir, '--source', 'access', '--site', 'a,b')
+    expect((await run('sites')).text).toMatch(/keeper apply \S*access --source access --site all +# c: lacks/)
+  })
+
+  test('two entries that are swapped get no change', async () => {
+    const entryOf = (name: string) => ({ endpoints: world.site(name).endpoints, tokenFile: `${name}.ops` })
+    await world.writeSites({ a: entryOf('c'), c: entryOf('a') })
+    await world.write({ max: 2 })
+    expect((await apply()).text).toContain('swap the two entries')
+    expect(await world.live()).toEqual([1, 1, 1])
+  })
+
   test('one approval lets a change through all waves, though the pipeline may approve nothing', async () => {
     await world.populate(1)
     for (const site of world.sites)

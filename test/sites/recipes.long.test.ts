@@ -12,6 +12,8 @@ const blocks = blocksFor('docs/operating/site-recipes.md', import.meta.filename)
 const [add, catchUp, retire, rename, emergency, leave] = blocks
 const ROLES = '_keeper/roles/push'
 const role = (more = '') => `deploy: { command: [sleep, 600], count: 1${more} }\n`
+const listing = (...roles: string[]) =>
+  `text: 'to: ${roles.map((name) => `{{#instances push/${name}}}{{name}} {{/instances}}`).join('')}'\n`
 const done = { code: 0 }
 
 let fleet: Fleet
@@ -41,7 +43,9 @@ beforeAll(async () => {
     'push/gate.yaml': 'rate: 1\n',
     'mail/sender.yaml': 'batch: 1\n',
     [`${ROLES}/room.yaml`]: role(),
-    [`${ROLES}/gate.yaml`]: role(),
+    [`${ROLES}/gate.yaml`]: role(', render: { push/gate: gate.json }'),
+    'push/lb.yaml': listing('gate', 'saver'),
+    [`${ROLES}/lb.yaml`]: role(", render: { 'push/lb#/text': lb.txt }, onChange: reread"),
     [`${ROLES}/saver.yaml`]: role(', data: true'),
   })
   expect(await fleet.pushed()).toMatchObject(done)
@@ -79,7 +83,7 @@ test('a site that was out of service catches up, secrets first', async () => {
   expect(advice).toMatch(/keeper secret put pw --site bj.*keeper apply config/s)
   expect(advice).not.toContain('undo')
   await fleet.secret('put', 'pw', 'second-value', 'bj')
-  expect(await fleet.pushed()).toMatchObject(done)
+  expect(await fleet.pushed()).toMatchObject({ code: 0, text: expect.stringMatching(/keeper undo \S+ --site bj\n/) })
   expect(await fleet.live('mail/sender#/batch')).toEqual(['2', '2', '2'])
   expect(await fleet.run(['plan', 'config', '--site', 'all', '--check'])).toMatchObject(done)
 })
@@ -94,6 +98,7 @@ test('a retired role stops, leaves the lists and keeps its data, and an undo bri
   writeFileSync(file, '')
   fleet.work.write({ [`${ROLES}/saver.yaml`]: null })
   const { running, ID } = await parkedPush()
+  expect(running.stderr).toContain('push/lb still lists push/saver')
   await follow(retire, { ID })
   expect(await running.ended()).toBe(0)
   expect([fleet.running('saver'), existsSync(file)]).toEqual([[0, 0, 0], true])
@@ -108,11 +113,16 @@ test('a retired role stops, leaves the lists and keeps its data, and an undo bri
 
 test('a renamed role starts before the old one stops', async () => {
   for (const folder of [ROLES, 'push']) fleet.work.git('mv', `config/${folder}/gate.yaml`, `config/${folder}/door.yaml`)
+  fleet.work.write({
+    [`${ROLES}/door.yaml`]: role(', render: { push/door: door.json }'),
+    'push/lb.yaml': listing('gate', 'door', 'saver'),
+  })
   const { running, ID } = await parkedPush()
   const [approve, stop] = rename.split('\n')
   await follow(approve, { ID })
   expect(await running.ended()).toBe(0)
   expect([fleet.running('door'), fleet.running('gate')].flat().join('')).toBe('111111')
+  expect((await fleet.run(['ledger', '--site', 'all'])).text).not.toContain('not yet')
   await follow(stop)
   expect([fleet.running('door'), fleet.running('gate')].flat().join('')).toBe('111000')
   await until('an end to its rows', async () => !(await fleet.run(['ps', '--site', 'all'])).text.includes('gate'))

@@ -159,7 +159,9 @@ export function labelWarnings({ site, status, hosts = [] }: FullReading): string
   return [
     ...(status.labels.site === site
       ? []
-      : [`its keepers ${has} site=${site}, so its overlays do not apply: ${remedy}`]),
+      : [
+          `its keepers ${has} site=${site}, so its overlays do not apply: ${remedy}${status.labels.site ? ', or correct the entry' : ''}`,
+        ]),
     ...(agents.length > 0 ? [`the agents of ${briefList(agents)} lack the label site=${site}: ${remedy}`] : []),
   ]
 }

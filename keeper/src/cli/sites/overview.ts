@@ -6,7 +6,7 @@ import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { prefixOf, sourceParts } from '../../model/sources.js'
 import { versionGroups } from '../../model/versions.js'
-import { isWaveId } from '../../model/waves.js'
+import { attemptOf, isWaveId, WAVE_KEY_CHARS } from '../../model/waves.js'
 import { membersIfKnown } from '../client/fleet.js'
 import { isSound, readProblems, readStatus } from '../client/keeper-state.js'
 import type { Context } from '../client/types.js'
@@ -90,7 +90,7 @@ function sourceState(source: string, reading: Reading, all: readonly Reading[]):
   const isRollingOut = set && reading.history && standingOf(reading.history, set.id).stage === 'rolling-out'
   const others = reading.history ? all.filter((other) => other !== reading) : []
   const lacking = others.map((other) =>
-    laterPublishes(source, reading, record, other).filter((one) => !isNeedlessRevert(reading, other, one)),
+    laterPublishes(source, reading, record, other, others).filter((one) => !isNeedlessRevert(reading, other, one)),
   )
   const mostOf = (counts: (set: ChangeSet) => boolean): number =>
     Math.max(0, ...lacking.map((sets) => sets.filter(counts).length))
@@ -132,17 +132,27 @@ function laterPublishes(
   own: Reading,
   record: SourceStatus__Output | undefined,
   other: Reading,
+  others: readonly Reading[],
 ): ChangeSet[] {
   const had = publishesOf(source, own)
   // A publish that only ends a hold leaves no change set, but it is in the source's record.
   const last = record && { id: record.changeSet, source: `${source} @ ${record.gitCommit}` }
   const marks = last && !own.history?.sets.some((set) => isSameChange(set, last)) ? [last, ...had] : had
   const theirs = publishesOf(source, other)
-  const common = theirs.findIndex((set) => marks.some((mark) => isSameChange(set, mark)))
+  // Waves with the files that a site has already leave no trace there.
+  const hasSameFiles = ({ id }: ChangeSet): boolean => attemptOf(id.slice(0, WAVE_KEY_CHARS), marks[0]?.id ?? '') > 0
+  const common = theirs.findIndex((set) => hasSameFiles(set) || marks.some((mark) => isSameChange(set, mark)))
   // The last publish may be older than the change sets that were read.
   if (common >= 0 || (record && had.length === 0 && (own.history?.sets.length ?? 0) >= limits.siteChangeSetsMax))
     return theirs.slice(0, Math.max(0, common))
-  return theirs.filter(({ id, wallMs }) => isWaveId(id) && Number(wallMs) > Number(had[0]?.wallMs ?? 0))
+  // A new site has only the access file from `keeper init`, however old the one is that all others share.
+  const isShared = (id: string): boolean =>
+    had.length === 1 &&
+    !isWaveId(had[0]?.id ?? '') &&
+    others.every(({ history }) => history?.sets.some((set) => set.id === id))
+  return theirs.filter(
+    ({ id, wallMs }) => isWaveId(id) && (Number(wallMs) > Number(had[0]?.wallMs ?? 0) || isShared(id)),
+  )
 }
 
 type Described = Pick<ChangeSet, 'id' | 'action' | 'source' | 'author' | 'reason' | 'wallMs'> &

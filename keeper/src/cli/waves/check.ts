@@ -7,15 +7,18 @@ import { limits } from '../../base/limits.js'
 import { plainName } from '../../model/sources.js'
 import { isKeeperFailure } from '../client/retry.js'
 import type { Site } from '../sites/file.js'
-import { readHistory } from '../sites/history.js'
+import { readHistory, secretSubject } from '../sites/history.js'
 import { requireOwnEndpoints } from '../sites/link.js'
 import { Merger } from '../sites/merging.js'
+import { oldSecrets } from '../sites/old-secrets.js'
 import { Recording } from '../sites/recording.js'
 import { exitCodeAtSite, type Several, type SiteContext, worstOf } from '../sites/several.js'
 import type { Change, Checked } from './change.js'
 import type { Seen } from './decision.js'
 
 export interface CheckedSite extends Seen {
+  /** Its keepers' label `site`. */
+  readonly label: string | undefined
   readonly context: SiteContext
   readonly checked: Checked | undefined
 }
@@ -46,7 +49,7 @@ export async function checkEverywhere(
     if (checked instanceof KeeperError && exitCodeAtSite(checked) === ExitCode.timedOut) throw checked
     // In this order, the history has every change that the check has seen, and the status the holds of every undo.
     const history = await readHistory(context, limits.undoChangeSetsMax).catch(asKeeperError)
-    const { clusterVersion, version, wallMs, holds } = await context.client.call('cluster', 'Status', {
+    const { clusterVersion, version, wallMs, holds, labels } = await context.client.call('cluster', 'Status', {
       namespace: several.namespace,
     })
     if (clusterVersion < sinceVersion.waves) throw tooOld(site, version)
@@ -57,6 +60,7 @@ export async function checkEverywhere(
     return [
       {
         site: site.name,
+        label: labels.site,
         context,
         history,
         holds,
@@ -78,6 +82,18 @@ export async function checkEverywhere(
     for (const { context } of seen.flat()) several.disconnect(context)
     return checkEverywhere(several, sites, change, needsUndo, [...named])
   }
+  for (const one of seen.flat()) {
+    const error = misnamed(one, seen.flat())
+    if (error) errors.set(one.site, error)
+    for (const name of oldSecrets(
+      one.history.sets,
+      seen.flat().map(({ history }) => history.sets),
+    ))
+      if (secretSubject(name) !== change.subject)
+        one.context.output.error(
+          `warning · its secret ${name} is behind another site: \`keeper sites\` prints the command`,
+        )
+  }
   const print = (): number => {
     for (const recording of recordings) {
       const error = errors.get(recording.site)
@@ -88,6 +104,15 @@ export async function checkEverywhere(
     return worstOf([...errors.values()].map(exitCodeAtSite))
   }
   return { seen: seen.flat(), errors, print }
+}
+
+/** Two entries that are mixed up would send the first wave to the wrong site. Sites may share a label, though. */
+function misnamed({ site, label }: CheckedSite, all: readonly CheckedSite[]): KeeperError | undefined {
+  if (!all.some((other) => other.site === label && other.label === site) || label === site) return undefined
+  return new KeeperError(
+    'E_WRONG_SITE',
+    `its keepers have the label site=${label}, and those of ${label} have site=${site}: swap the two entries`,
+  )
 }
 
 /** An older keeper publishes all files. */

@@ -48,7 +48,7 @@ export async function applyInWaves(
           (await applyAnswering(context, { ...tried.header, dryRun: false, wave: { ...wave, ...around } }, tree, dir))
             .reply,
         ),
-      waitForUnchanged: (waiting, wait, waiter) => waitForUnchanged(waiting, tree, wait, waiter),
+      waitForUnchanged: (at, wait, waiter) => waitForUnchanged(at, tree, wait, waiter, waiting),
     }
   }
   const revert: Revertible['revert'] = async (context, revertedWave) => {

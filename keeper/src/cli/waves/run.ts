@@ -93,8 +93,11 @@ class Run {
     this.#final = hasEnded(this.#sites) ? this.#sites.filter(({ standing }) => standing.set) : []
   }
 
+  /** A change that was done before goes back only at the sites that this run brings it to. */
   get #undoCommand(): string {
-    return `keeper undo ${this.#id} --site ${this.#several.nameOf()}`
+    const late = this.#sites.filter((site) => !this.#final.includes(site) && !site.hadIt).map(({ name }) => name)
+    const sites = this.#final.length > 0 && late.length > 0 ? this.#several.nameOf(late) : this.#several.nameOf()
+    return `keeper undo ${this.#id} --site ${sites}`
   }
 
   refuse(code: number): number {

@@ -4,11 +4,10 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Discover__Output } from '@keeper/proto'
 import type { Omission } from '@keeper/sdk'
 import { sinceVersion } from '../../base/cluster-versions.js'
-import { decodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
 import { hashFor } from '../../model/audience.js'
 import { hasRecord, readRecord } from '../../model/read.js'
-import { hasListMark } from '../../model/records/deploy.js'
+import { listsRole } from '../../model/records/deploy.js'
 import type { UnlistedRecord } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
@@ -60,10 +59,7 @@ export class UnlistedReports implements Controller {
   #configListing(role: string, { ledger, labels }: Session): string {
     const [newest] = ledger
       .flatMap(({ name }) => readRecord(this.#store, DEFAULT_NAMESPACE, 'config', name) ?? [])
-      .filter(({ record }) => {
-        const bytes = this.#store.blob(hashFor(record, labels) ?? '')
-        return hasListMark(bytes) && decodeText(bytes).includes(role)
-      })
+      .filter(({ record }) => listsRole(this.#store.blob(hashFor(record, labels)), role))
       .sort((a, b) => b.modRevision - a.modRevision)
     return newest?.record.name ?? ''
   }

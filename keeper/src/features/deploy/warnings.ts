@@ -45,10 +45,19 @@ export function hostWarnings(store: StoreReader, rule: HostRule, { namespace, re
   })
   return [
     ...withoutHost,
+    ...files.flatMap((file) => stillStopped(store, file, blob)),
     ...files.flatMap((file) => leftSecrets(store, file, blob)),
     ...files.flatMap((file) => refusedAtStart(store, file, { records, blob })),
     ...(access ? evictions(store, rights) : []),
   ]
+}
+
+/** Warns of a role that gets `deploy` again while the stop of its earlier processes lasts. */
+function stillStopped(store: StoreReader, file: ConfigRecord, blob: Change['blob']): string[] {
+  const role = roleOfFile(file.name) ?? ''
+  const isNew = decodeRole(file, blob).deploy && !readRole(store, role).deploy
+  const isStopped = isNew && readRecord(store, DEFAULT_NAMESPACE, 'stopped', role)
+  return isStopped ? [`${role} is stopped, so nothing runs until \`keeper start ${role}\``] : []
 }
 
 /** Warns of the rendered files with secrets of a role that loses `deploy` while its processes run. */

@@ -1,6 +1,7 @@
 /** Records of deployments: hosts, placements of instances, and agents' reports. All are in the default namespace. */
 
 import type { Fetched, ProcessCause, Program, Report } from '@keeper/agent'
+import { decodeText } from '../../base/codec.js'
 import type { Verdict } from './config.js'
 import type { JobState } from './jobs.js'
 
@@ -28,6 +29,14 @@ export function hasListMark(bytes: Uint8Array | undefined): bytes is Uint8Array 
     /\{\{ *[#^] *instances(?:[ \t]|\\t)+[^\s/]{0,500}\//.test(buffer.toString('latin1'))
   )
 }
+
+/** True if a value has a list of instances of this role. */
+export const listsRole = (bytes: Uint8Array | undefined, role: string): boolean =>
+  hasListMark(bytes) &&
+  Array.from(
+    decodeText(bytes).matchAll(/\{\{ *[#^] *instances(?:[ \t]|\\t)+([^\s}\\]+)/g),
+    ([, name]) => name,
+  ).includes(role)
 
 /** `/default/host/<name>`: a host whose agent has joined. It stays while instances are placed on it. */
 export interface HostRecord {

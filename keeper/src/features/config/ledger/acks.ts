@@ -112,6 +112,8 @@ function applyConfigReport(
   if (!subscription) return false
   const isOfThisPush = isAnswer && subscription.pushRevision === revision
   if (!isOfThisPush && !isLastSent(subscription, held)) return false
+  // A process that takes a removal names the last value, which it keeps. The ack of the push has recorded the removal.
+  if (subscription.hash === '' && stateOfAck(held.state) === State.applied) return true
   const { running, untilRestart } = runningOf(held)
   subscription.runHash = running?.hash ?? held.hash
   subscription.taken = takenOf(held.taken)

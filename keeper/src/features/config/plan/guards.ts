@@ -6,11 +6,12 @@ import { hashFor } from '../../../model/audience.js'
 import { BRIDGE_CONFIG } from '../../../model/bridge.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { ConfigRecord, Guard } from '../../../model/records/config.js'
-import { roleOfFile } from '../../../model/role.js'
-import type { Draft } from '../../../model/rollout/staging.js'
+import { listsRole } from '../../../model/records/deploy.js'
+import { decodeRole, roleOfFile } from '../../../model/role.js'
+import type { Change, Draft } from '../../../model/rollout/staging.js'
 import type { Touch } from '../../../model/touches/kinds.js'
 import type { Touched, Touches } from '../../../model/touches.js'
-import type { AffectedLimit } from '../types.js'
+import type { AffectedLimit, PublishView } from '../types.js'
 
 /** No limit on the affected processes, for manual changes. */
 export const noAffectedLimit: AffectedLimit = { share: 1, atLeast: 1 }
@@ -58,6 +59,27 @@ export const clusterFileGuards = (drafts: readonly Draft[]): Guard[] =>
   drafts
     .filter(({ record }) => record.removed && afterRemoval.has(record.name))
     .map(({ record: { name } }) => ({ kind: 'removes', message: `removes ${name}: ${afterRemoval.get(name)}` }))
+
+/** Returns a guard for each config that still lists a role whose last instance the change takes away. */
+export function listGuards(view: PublishView, { drafts, blobs }: Pick<Change, 'drafts' | 'blobs'>): Guard[] {
+  const blob = (hash: string): Uint8Array | undefined => blobs.get(hash) ?? view.blob(hash)
+  const ending = drafts.flatMap(({ record, before }) => {
+    const role = roleOfFile(record.name)
+    return role && decodeRole(before?.record, blob).deploy?.count && !decodeRole(record, blob).deploy?.count ? role : []
+  })
+  if (ending.length === 0) return []
+  const records = [...view.configs(), ...drafts].map(({ record }) => [record.name, record] as const)
+  return [...new Map(records).values()].flatMap(({ name, variants }) =>
+    ending
+      .filter((role) => variants.some(({ hash }) => listsRole(blob(hash), role)))
+      .map(
+        (role): Guard => ({
+          kind: 'empties',
+          message: `${name} still lists ${role}, and calls no instance of it once that stops`,
+        }),
+      ),
+  )
+}
 
 const sameAudience = (a: ConfigRecord, b: ConfigRecord): boolean =>
   JSON.stringify(a.audience) === JSON.stringify(b.audience)

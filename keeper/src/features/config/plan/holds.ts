@@ -53,7 +53,10 @@ export function holdsOf(
     for (const dependent of withDependents([name], [...folder.configs.values()]))
       if (!holdOf.has(dependent) && !release.includes(dependent) && isIntervened(dependent)) holdOf.set(dependent, name)
   const advice = releasesCorrected
-    ? uncorrectedText(folder, staying.filter(mayPublish))
+    ? uncorrectedText(
+        folder,
+        staying.filter((name) => mayPublish(name) && view.hold(name)?.record.action !== 'edit'),
+      )
     : correctedText(corrected.filter((name) => !agreeing.includes(name)))
   const toCommit = staying
     .filter((name) => mayRead(name) && !corrected.includes(name) && !agreeing.includes(name))

@@ -19,7 +19,7 @@ import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { approvedAhead, withStops } from './approval.js'
 import { deltaOf } from './deltas.js'
 import { exactIntegerProblems } from './exact-integers.js'
-import { clusterFileGuards, guardsOf, noAffectedLimit } from './guards.js'
+import { clusterFileGuards, guardsOf, listGuards, noAffectedLimit } from './guards.js'
 import { type Proposal, propose } from './proposal.js'
 import {
   narrowed,
@@ -110,11 +110,15 @@ function planProposal(
     texts: ways.map(wayBackText),
     isAll: ways.length === 1 && way?.why !== 'outdated' && rest.length === 0,
   }
-  return { ...checked(view, change, staging, writes, guardsFor(forward, staging, options)), ...(way && { wayBack }) }
+  return {
+    ...checked(view, change, staging, writes, guardsFor(view, forward, staging, options)),
+    ...(way && { wayBack }),
+  }
 }
 
 function guardsFor(
-  { drafts, touches, guards = [] }: Change & Proposal,
+  view: PublishView,
+  { drafts, blobs, touches, guards = [] }: Change & Proposal,
   staging: Staging,
   options: PublishOptions,
 ): Guard[] {
@@ -122,7 +126,13 @@ function guardsFor(
   const staged = new Set(staging.roles.map(({ role }) => role))
   return approved
     ? []
-    : [...guardsOf(drafts, touches, affected, staged), ...clusterFileGuards(drafts), ...staging.guards, ...guards]
+    : [
+        ...guardsOf(drafts, touches, affected, staged),
+        ...clusterFileGuards(drafts),
+        ...staging.guards,
+        ...listGuards(view, { drafts, blobs }),
+        ...guards,
+      ]
 }
 
 /** Adds conditions that the referenced configs are unchanged, because their values are compiled into the change set. */
