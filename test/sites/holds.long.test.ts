@@ -102,6 +102,33 @@ describe.skipIf(noCertificates())('three sites', () => {
     return ['--max-affected', '1%']
   }
 
+  test('a paused rollout keeps only its own role waiting, and a later run carries it on', async () => {
+    await write({ [`${ROLE}.yaml`]: 'rollout: { steps: [1, 100%], watch: 2s }\n' })
+    await world.publish({ max: 1 })
+    await world.populate(2)
+    await world.write({ max: 2 })
+    const first = world.start(...world.applyAll)
+    await until('the rollout', () =>
+      world
+        .site('a')
+        .command('rollout', 'pause', 'push/room')
+        .catch(() => ''),
+    )
+    await first.kill()
+    await write({ 'push/gate.yaml': 'rate: 2\n', 'push/common.yaml': 'log: 2\n' })
+    expect(await apply()).toMatchObject({
+      code: 4,
+      text: expect.stringMatching(/left out: push\/common, push\/room · halted: \S+ at a/),
+    })
+    const live = async () =>
+      [await valuesOf('push/gate#/rate'), await valuesOf('push/common#/log'), await world.live()].flat().join('')
+    expect(await live()).toBe('222111111')
+    await write({ 'push/common.yaml': 'log: 1\n' })
+    await world.site('a').command('rollout', 'resume', 'push/room')
+    expect(await apply()).toMatchObject({ code: 0 })
+    await world.allHave(2)
+  })
+
   test('release takes the id of a change, and leaves a later edit held', async () => {
     await write({ 'push/gate.yaml': 'rate: 2\n' })
     const [id] = /[0-9a-f]{12}-\d/.exec(await world.publish({ max: 2 }))

@@ -6,6 +6,7 @@ import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { plainName } from '../../model/sources.js'
 import { isKeeperFailure } from '../client/retry.js'
+import { namesOf } from '../client/undoing.js'
 import type { Site } from '../sites/file.js'
 import { readHistory, secretSubject } from '../sites/history.js'
 import { requireOwnEndpoints } from '../sites/link.js'
@@ -14,7 +15,7 @@ import { oldSecrets } from '../sites/old-secrets.js'
 import { Recording } from '../sites/recording.js'
 import { exitCodeAtSite, type Several, type SiteContext, worstOf } from '../sites/several.js'
 import type { Change, Checked } from './change.js'
-import type { Seen } from './decision.js'
+import { type Seen, stalledAt } from './decision.js'
 
 export interface CheckedSite extends Seen {
   /** Its keepers' label `site`. */
@@ -64,6 +65,7 @@ export async function checkEverywhere(
         context,
         history,
         holds,
+        stalled: clusterVersion < sinceVersion.acrossSites ? [] : stalledAt(change, history),
         nowMs: Number(wallMs),
         checked: checked instanceof KeeperError ? undefined : checked,
       },
@@ -77,7 +79,11 @@ export async function checkEverywhere(
       }),
     ),
   )
-  const named = new Set([...leftOut, ...seen.flat().flatMap(({ checked }) => checked?.leftOut ?? [])])
+  const namedAt = ({ checked, stalled = [] }: CheckedSite): string[] => [
+    ...(checked?.leftOut ?? []),
+    ...stalled.flatMap(namesOf).map(plainName),
+  ]
+  const named = new Set([...leftOut, ...seen.flat().flatMap(namedAt)])
   if (named.size > leftOut.length && ![...errors.values()].some(isKeeperFailure)) {
     for (const { context } of seen.flat()) several.disconnect(context)
     return checkEverywhere(several, sites, change, needsUndo, [...named])

@@ -4,7 +4,16 @@ import { limits } from '../../base/limits.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
 import { attemptOf, isWaveId, waveId } from '../../model/waves.js'
 import { namesOf } from '../client/undoing.js'
-import { canGoBack, type History, hasFailed, type Standing, standingOf, subjectOf } from '../sites/history.js'
+import { isHalted, isInProgress } from '../output/rollout-view.js'
+import {
+  type ChangeSet,
+  canGoBack,
+  type History,
+  hasFailed,
+  type Standing,
+  standingOf,
+  subjectOf,
+} from '../sites/history.js'
 import { type Change, type Checked, takeBackKey } from './change.js'
 
 /** What a site has said before the first wave. */
@@ -14,6 +23,8 @@ export interface Seen {
   /** The site's own time. */
   readonly nowMs: number
   readonly holds: readonly string[]
+  /** The changes of `stalledAt` whose configs the waves leave out. */
+  readonly stalled?: readonly ChangeSet[]
   /** Undefined if the site would refuse the change. */
   readonly checked: Pick<Checked, 'isLive' | 'revision'> | undefined
 }
@@ -135,9 +146,25 @@ function newestIds(subject: string, all: readonly Seen[]): string[] {
   return [...new Set(newest.map(({ id }) => id).filter(isWaveId))]
 }
 
+/** The other changes whose rollout has halted or is paused at a site. They keep only their own roles from changing. */
+export function stalledAt({ key, subject }: Pick<Change, 'key' | 'subject'>, { sets, rollouts }: History): ChangeSet[] {
+  const ids = rollouts.flatMap((one) =>
+    one.state === 'paused' || (isInProgress(one) && isHalted(one.verdict)) ? one.changeSet : [],
+  )
+  return sets.filter(
+    (set) =>
+      ids.includes(set.id) &&
+      subjectOf(set) === subject &&
+      attemptOf(key, set.id) === 0 &&
+      !set.secret &&
+      !set.rolloutRestored,
+  )
+}
+
 /** Finds another change in waves whose command may still run. */
 function otherOnItsWay(subject: string, own: string, all: readonly Seen[], { watchMs }: Rules): Decision | undefined {
   for (const id of newestIds(subject, all).filter((one) => one !== own)) {
+    if (all.some(({ stalled }) => stalled?.some((set) => set.id === id))) continue
     const found = foundAt(all, id)
     const stages = found.map(({ standing }) => standing.stage)
     if (found.some(({ standing }) => hasFailed(standing) || standing.stage === 'replaced')) continue

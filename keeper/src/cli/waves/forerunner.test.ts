@@ -16,7 +16,12 @@ const set = (id, agoMs, names, more = {}) => ({
 const [OWN, HALTED] = ['aaaaaaaaaaaa-1', 'bbbbbbbbbbbb-1']
 const later = [{ history: { sets: [] }, names: ['a', 'b'] }]
 const found = (...sets) =>
-  forerunnerAt({ history: { sets }, nowMs: NOW }, [], { id: OWN, subject: 'source config', watchMs: WATCH, later })
+  forerunnerAt({ history: { sets, rollouts: [] }, nowMs: NOW }, [], {
+    id: OWN,
+    subject: 'source config',
+    watchMs: WATCH,
+    later,
+  })
 
 test('halted waves are judged with the next edit of their config', () => {
   expect(found(set(OWN, 0, ['a']), set(HALTED, 2 * limits.waveFinishedMs, ['a']))).toMatchObject({

@@ -3,6 +3,7 @@
 import { limits } from '../../base/limits.js'
 import { isWaveId } from '../../model/waves.js'
 import { namesOf } from '../client/undoing.js'
+import { isInProgress } from '../output/rollout-view.js'
 import { type ChangeSet, subjectOf } from '../sites/history.js'
 import type { Seen } from './decision.js'
 
@@ -47,7 +48,9 @@ export function forerunnerAt(
     const isHalted = isWaveId(set.id) && later.some((site) => site.history.sets.every((one) => one.id !== set.id))
     const names = namesOf(set).filter((name) => lacking.has(name) && (isHalted || !replaced.has(name)))
     for (const name of names) replaced.add(name)
-    const isRecent = ageOf(set) <= watchMs + (isHalted ? limits.waveResumeMs : limits.waveFinishedMs)
+    const isRecent =
+      ageOf(set) <= watchMs + (isHalted ? limits.waveResumeMs : limits.waveFinishedMs) ||
+      (isHalted && history.rollouts.some((one) => one.changeSet === set.id && isInProgress(one)))
     if (isOurs && isRecent && names[0] && set.id !== id && set.undoneBy === '' && !set.isRevert)
       sets.push({ ...set, names, removed: [] })
   }

@@ -33,6 +33,8 @@ export class Report {
   waiting: readonly string[] = []
   /** The holds that concern the files. */
   #holds: readonly { readonly name: string; readonly site: string }[] = []
+  /** The other changes whose rollouts have halted. */
+  #halted: readonly { readonly changeSet: string; readonly site: string }[] = []
 
   constructor(output: Output, names: readonly string[]) {
     this.#output = output
@@ -53,25 +55,38 @@ export class Report {
     return `wave ${wave}  ${name.padEnd(this.#width)}`
   }
 
-  get hasHolds(): boolean {
-    return this.#holds.length > 0
+  get leavesOut(): boolean {
+    return this.#holds.length + this.#halted.length > 0
   }
 
   /** For a site that gets no change set. */
   get idleText(): string {
-    return this.hasHolds ? 'nothing else to change' : 'has it already'
+    return this.leavesOut ? 'nothing else to change' : 'has it already'
   }
 
-  /** Notes and says what the holds keep out. */
+  get waitingText(): string {
+    const names = briefList(this.waiting)
+    const [halted] = this.#halted
+    if (!halted) return `a hold keeps ${names} from changing (E_HELD)`
+    return `another change is on its way, and keeps ${names} from changing: see keeper rollout --site ${halted.site} (E_CONFLICT)`
+  }
+
+  /** Notes and says what holds and halted rollouts keep out. */
   leaveOut(seen: readonly CheckedSite[]): void {
     this.waiting = [...new Set(seen.flatMap(({ checked }) => checked?.waiting ?? []))]
     this.#holds = seen.flatMap(({ site, holds, checked }) =>
       holds.flatMap((name) => (checked?.differing?.includes(name) ? { name, site } : [])),
     )
-    if (!this.hasHolds && this.waiting.length === 0) return
-    const names = briefList([...new Set([...this.waiting, ...this.#holds.map(({ name }) => name)])], NAMES_SHOWN)
-    const holds = this.#holds.map(({ name, site }) => `${name} at ${site}`)
-    this.say(`left out: ${names} · held: ${briefList(holds, NAMES_SHOWN)}`)
+    this.#halted = seen.flatMap(({ site, stalled = [] }) => stalled.map(({ id }) => ({ changeSet: id, site })))
+    const parts = {
+      'left out': [...new Set([...this.waiting, ...this.#holds.map(({ name }) => name)])],
+      held: this.#holds.map(({ name, site }) => `${name} at ${site}`),
+      halted: this.#halted.map(({ changeSet, site }) => `${changeSet} at ${site}`),
+    }
+    const texts = Object.entries(parts).flatMap(([word, all]) =>
+      all[0] ? `${word}: ${briefList(all, NAMES_SHOWN)}` : [],
+    )
+    if (texts.length > 0) this.say(texts.join(' · '))
   }
 
   /** A line that only people need. */
@@ -114,7 +129,7 @@ export class Report {
         result,
         changeSet,
         sites: stages,
-        ...(this.hasHolds && { held: this.#holds, waiting: this.waiting }),
+        ...(this.leavesOut && { held: this.#holds, halted: this.#halted, waiting: this.waiting }),
       })
     else if (result === 'failed' || result === 'stopped') this.#output.line(stagesText(stages))
     if (!this.#output.json) this.#output.line(advice)

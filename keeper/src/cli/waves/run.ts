@@ -157,12 +157,10 @@ class Run {
     const wayBack = `to take it back: ${this.#undoCommand}`
     if (report.waiting.length > 0) {
       const rest = isChanged ? `the rest is done · ${wayBack}` : 'nothing else to change'
-      report.end(isChanged ? 'partial' : 'refused', this.#id, this.#sites, [
-        `a hold keeps ${briefList(report.waiting)} from changing (E_HELD) · ${rest}`,
-      ])
+      report.end(isChanged ? 'partial' : 'refused', this.#id, this.#sites, [`${report.waitingText} · ${rest}`])
       return ExitCode.conflict
     }
-    const isAll = !isReverted && !report.hasHolds
+    const isAll = !isReverted && !report.leavesOut
     report.end('done', this.#id, this.#sites, [
       isChanged ? `done · ${wayBack}` : `nothing ${isAll ? '' : 'else '}to change`,
     ])

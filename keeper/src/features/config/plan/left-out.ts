@@ -52,7 +52,10 @@ export function leftOutOf(
     return candidates.filter((name) => readersOf(name).some((own) => readers.some((one) => sharesRole(own, one))))
   }
   const named = new Set(elsewhere)
-  const direct = [...held, ...besides(held, names), ...names.filter((name) => named.has(plainName(name)))]
+  const given = names.filter((name) => named.has(plainName(name)))
+  // A change of a role would wait for its rollout, as for a hold.
+  const rolling = new Set(view.rollouts().flatMap(({ record }) => (record.ended ? [] : record.names)))
+  const direct = [...held, ...given, ...besides([...held, ...given.filter((name) => rolling.has(name))], names)]
   // The configs that held settings have changed are held themselves.
   const changing = direct.filter((name) => differs(name) && plainName(name) !== SETTINGS_CONFIG)
   const referring = [...withDependents(changing, [...folder.configs.values()])]
