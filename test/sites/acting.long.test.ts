@@ -48,7 +48,7 @@ describe('sites with agents', () => {
     expect(code).toBe(0)
     expect(stdout.match(/^warning .*/gm)).toEqual([
       expect.stringMatching(/a: the agents of h1 lack the label site=a: .*--label site=a$/),
-      expect.stringMatching(/b: its keepers have site=bj in place of site=b.*--label site=b$/),
+      expect.stringMatching(/b: its keepers have site=bj in place of site=b.*--label site=b, or correct the entry$/),
       expect.stringMatching(/c: its keepers lack the label site=c/),
     ])
   })

@@ -56,7 +56,7 @@ describe.skipIf(noCertificates())('the way back in waves', () => {
     const refused = await apply('--release-corrected')
     for (const one of [refused, await world.run(...atOneSite, '--release-corrected')])
       expect([one.code, one.stdout + one.stderr]).toEqual([4, expect.stringMatching(advice)])
-    const [, name] = advice.exec(refused.stdout)
+    const [, name] = advice.exec(refused.stderr)
     expect(await apply('--release-corrected', '--release', name, '--watch', '0s')).toMatchObject({ code: 0 })
     await world.allHave(good + 1)
   })

@@ -87,7 +87,8 @@ class Run {
     this.#sites = check.seen.map(({ site, context, history, checked }) => {
       const wave = 1 + plan.waves.findIndex((some) => some.includes(context.site))
       const output = { ...several.output, ...this.#report.outputOf(site, wave), siteOption: context.output.siteOption }
-      return new WaveSite({ ...context, output }, wave, id, history, checked?.isLive === true)
+      const hasFiles = checked?.isLive === true && !checked.waiting?.length
+      return new WaveSite({ ...context, output }, wave, id, history, hasFiles)
     })
     for (const site of this.#sites) site.allSites = ` --site ${several.nameOf(this.#sites.map(({ name }) => name))}`
     this.#final = hasEnded(this.#sites) ? this.#sites.filter(({ standing }) => standing.set) : []
