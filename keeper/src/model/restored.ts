@@ -49,3 +49,7 @@ export function isFromSnapshot(store: StoreReader, path: string): boolean {
   if (!restored) return false
   return (readRecord(store, DEFAULT_NAMESPACE, 'instance', path)?.modRevision ?? 0) < restored.modRevision
 }
+
+/** True if the keepers were just restored from a snapshot that has this revision. */
+export const isInSnapshot = (store: StoreReader, revision: number): boolean =>
+  revision > 0 && revision < (readRecord(store, DEFAULT_NAMESPACE, 'restored', PATH)?.modRevision ?? 0)

@@ -59,7 +59,7 @@ test.each([
   ['a cure reaches a crash loop that a new leader does not know', 400_527],
   ['a slot that is given up in an outage is no failure', 400_919],
   ['a process of a small role that hangs in its callback halts the change', 400_629],
-  ['a command that is repeated after a restore knows the victim of the first', 340_008],
+  ['a command that lasts through a restore, or is repeated after it, knows the victim of its change', 340_008],
   ['a standby after one chance crash was not sick', 600_097],
   ['nor was the victim of a change that has just gone back', 700_006],
   ['a cure goes on when its canary recovers from a stall in its reload', 700_123],

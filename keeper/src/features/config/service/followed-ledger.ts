@@ -4,6 +4,7 @@ import { hashFor, inAudience, matches, variantFor } from '../../../model/audienc
 import { pathOf } from '../../../model/process.js'
 import { readRecord, type Stored } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
+import { isInSnapshot } from '../../../model/restored.js'
 import { desiredConfig } from '../../../model/rollout/record.js'
 import type { Delivery } from '../../../model/status/row.js'
 import { type LedgerStatus, ledgerStatusOf, worse } from '../../../session/ledger-status.js'
@@ -44,6 +45,7 @@ export async function readLedger(
   const labels = byProcess(known.read(context.member.store, wanted.namespace))
   const records = new Map(wanted.names.map((name) => [name, awaitedRecord(context, wanted, name)]))
   const namesChangedSecret = changedSecretTest(context.member.store, wanted)
+  const isRestored = isInSnapshot(context.member.store, wanted.revision)
   const worst = new Map<string, LedgerStatus>()
   const weakest = new Map<string, Taken>()
   const readers = new Map<string, Reader>()
@@ -68,7 +70,7 @@ export async function readLedger(
     if (isTouched && worse(status, touched.get(key)?.status ?? status) === status) touched.set(key, { entry, status })
     // `own` is undefined for a program that reads by HTTP, because it has no session.
     const appliedMs = own && Math.max(entry.atUnixMs, readers.get(key)?.appliedMs ?? 0)
-    readers.set(key, { delivery: deliveryIn(touched.get(key)), appliedMs })
+    readers.set(key, { delivery: deliveryIn(touched.get(key), isRestored), appliedMs })
   }
   return { worst, weakest, readers, missing, unreachable, joining }
 }
@@ -79,11 +81,13 @@ const deliveries: Partial<Record<LedgerStatus, Delivery['state']>> = {
   'needs restart': 'restart',
 }
 
-function deliveryIn(row: Row | undefined): Delivery {
+/** `isRestored`: the keepers that are lost may have sent the change to a process that nobody has heard since. */
+function deliveryIn(row: Row | undefined, isRestored: boolean): Delivery {
   if (!row) return readsNone
   const { status, entry } = row
   if (status === 'not yet' && entry.state === 'received' && !entry.lacking) return { state: 'due', isApplying: true }
-  if (!isRefusal(status)) return { state: deliveries[status] ?? 'due', isUnsent: entry.lacking || status === 'unknown' }
+  if (!isRefusal(status))
+    return { state: deliveries[status] ?? 'due', isUnsent: status === 'unknown' ? !isRestored : entry.lacking === true }
   const hasFailed = status === 'failed'
   return {
     state: 'refused',
