@@ -22,7 +22,7 @@ export function commitAdvice({ output }: Context, name: string, file: EditedFile
   const { path, before, after } = file
   const isShared = given !== undefined && !path.includes('@')
   return [
-    `held: ${name} · commit these lines to ${path}, and the next apply ends the hold`,
+    `commit these lines to ${path}, and the next apply ends the hold`,
     ...changedLines(before, after).map((line) => `    ${line}`),
     `\`keeper pull ${shellWord(name)} --out ${shellWord(`DIR/${path}`)}${output.siteOption}\` writes the file`,
     ...(isShared

@@ -67,7 +67,11 @@ export function editCommand(): Command {
         if (typeof edited === 'number') return edited
         const { result, sent } = edited
         const code = printPublished(context.output, result)
-        if (result.changed && !context.output.json) context.output.line(commitAdvice(context, name, sent, options.site))
+        if (result.changed && !context.output.json)
+          context.output.line([
+            `held: ${name}; its source cannot change it`,
+            ...commitAdvice(context, name, sent, options.site),
+          ])
         if (code !== ExitCode.done || !wait || !result.changed) return code
         return waitForPublished(context, result, wait)
       }),

@@ -61,7 +61,8 @@ async function scale(context: Context, [role, given]: [string, string], options:
       `an overlay decides the count here, so ${file.path} has no effect: change it with \`keeper edit ${name} --file FILE\``,
     )
   const print = output.json ? output.error : output.line
-  print(commitAdvice(context, name, file, options.site))
+  const held = `${name} ${result.changed ? 'is' : 'will be'} held: \`keeper apply\` leaves the file as it is, also a new version in it`
+  print([held, ...commitAdvice(context, name, file, options.site)])
   return code === ExitCode.done && wait && result.changed ? waitForPublished(context, result, wait) : code
 }
 
