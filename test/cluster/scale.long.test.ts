@@ -23,7 +23,7 @@ test('`keeper scale` edits the count during a rollout, and the undo of the rollo
   })
   const scaled = await site.keeper(...scale)
   expect(scaled).toMatchObject({ code: 0, stdout: expect.stringContaining(`${NAME} is held`) })
-  expect(scaled.stdout).toContain('then apply it: that ends the hold')
+  expect(scaled.stdout).toContain('and the next apply ends the hold')
   expect(await running()).toBe(3)
   expect((await site.keeper('rollout')).stdout).toContain('step 1 of 2')
   expect((await site.keeper('scale', 'shop/web', '3')).stdout).toContain('3 already')

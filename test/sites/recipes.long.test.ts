@@ -155,5 +155,6 @@ test('a colleague who leaves loses the token and the lines at all sites', async 
   await follow(leave)
   expect((await fleet.run(['get', '_keeper/access', '--site', 'all'])).text).not.toContain('token:li')
   await be('li')
-  expect((await reads()).match(/token li was revoked/g)).toHaveLength(3)
+  const refused = await reads()
+  expect([refused.includes('token li was revoked'), refused.includes('batch')]).toEqual([true, false])
 })

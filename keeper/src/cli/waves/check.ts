@@ -46,17 +46,17 @@ export async function checkEverywhere(
   const checkAt = async (site: Site, at: number): Promise<CheckedSite[]> => {
     const context = await several.connect(site, recordings[at]?.output)
     await requireOwnEndpoints(context.client, context.connection)
-    const checked = await change.check(context, needsUndo, leftOut).catch(asKeeperError)
-    if (checked instanceof KeeperError && exitCodeAtSite(checked) === ExitCode.timedOut) throw checked
+    const tried = await change.check(context, needsUndo, leftOut).catch(asKeeperError)
+    if (tried instanceof KeeperError && exitCodeAtSite(tried) === ExitCode.timedOut) throw tried
     // In this order, the history has every change that the check has seen, and the status the holds of every undo.
     const history = await readHistory(context, limits.undoChangeSetsMax).catch(asKeeperError)
     const { clusterVersion, version, wallMs, holds, labels } = await context.client.call('cluster', 'Status', {
       namespace: several.namespace,
     })
     if (clusterVersion < sinceVersion.waves) throw tooOld(site, version)
-    if (clusterVersion < sinceVersion.acrossSites && !(checked instanceof KeeperError))
-      requireNone(site, checked, leftOut)
     if (history instanceof KeeperError) throw history
+    const isOlder = clusterVersion < sinceVersion.acrossSites
+    const checked = isOlder && !(tried instanceof KeeperError) ? withoutAny(site, tried, leftOut) : tried
     if (checked instanceof KeeperError) errors.set(site.name, checked)
     return [
       {
@@ -65,7 +65,7 @@ export async function checkEverywhere(
         context,
         history,
         holds,
-        stalled: clusterVersion < sinceVersion.acrossSites ? [] : stalledAt(change, history),
+        stalled: isOlder ? [] : stalledAt(change, history),
         nowMs: Number(wallMs),
         checked: checked instanceof KeeperError ? undefined : checked,
       },
@@ -121,12 +121,12 @@ function misnamed({ site, label }: CheckedSite, all: readonly CheckedSite[]): Ke
   )
 }
 
-/** An older keeper publishes all files. */
-function requireNone({ name }: Site, { names }: Checked, leftOut: readonly string[]): void {
-  const taken = names.filter((one) => leftOut.includes(plainName(one)))
-  if (taken.length === 0) return
+/** An older keeper publishes all files, so it refuses a change of a config that is left out. */
+function withoutAny({ name }: Site, checked: Checked, leftOut: readonly string[]): Checked | KeeperError {
+  const taken = checked.names.filter((one) => leftOut.includes(plainName(one)))
+  if (taken.length === 0) return checked
   const message = `it has a keeper of 0.13.0, which cannot leave ${briefList(taken)} out: end the hold, or add --skip ${name}`
-  throw new KeeperError('E_HELD', message)
+  return new KeeperError('E_HELD', message)
 }
 
 const tooOld = ({ name }: Site, version: string): KeeperError =>
