@@ -2,6 +2,7 @@
 // The entries share chunks, so that @keeper/sdk and @keeper/sdk/testing have the same classes.
 import { copyFileSync, rmSync, writeFileSync } from 'node:fs'
 import { posix } from 'node:path'
+import { transform } from 'esbuild'
 import { rollup } from 'rollup'
 import { dts } from 'rollup-plugin-dts'
 
@@ -26,6 +27,15 @@ const withoutGrpc = {
   load: (id) => (id === 'proto-loader.d.ts' ? 'export type Long = never; export type MethodDefinition = never' : null),
 }
 
+/**
+ * The package has its code twice, and its types have the documentation.
+ * @type {import('rollup').Plugin}
+ */
+const withoutComments = {
+  name: 'without-comments',
+  renderChunk: async (text) => (await transform(text, { charset: 'utf8' })).code,
+}
+
 /** @type {(ending: string, plugins?: import('rollup').Plugin[]) => Promise<import('rollup').RollupBuild>} */
 const read = (ending, plugins = []) =>
   rollup({
@@ -47,7 +57,7 @@ const into = (folder, ending) => ({
 })
 
 rmSync(out, { recursive: true, force: true })
-const code = await read('.js')
+const code = await read('.js', [withoutComments])
 await code.write(into('dist', '.js'))
 // Jest runs CommonJS without `import()`.
 await code.write({ ...into('dist/cjs', '.cjs'), format: 'cjs', esModule: true, dynamicImportInCjs: false })
