@@ -73,6 +73,24 @@ describe.skipIf(noCertificates())('the evidence of a wave', () => {
     await world.allHave(3)
   })
 
+  test('a change that stays in doubt keeps only itself waiting, and a later run carries it on', async () => {
+    let answer: () => void
+    const answered = new Promise<void>((resolve) => {
+      answer = resolve
+    })
+    staging().rooms[0].onUpdate(() => answered)
+    await world.write({ max: 2 })
+    const apply = () => world.run(...world.applyAll, '--timeout', '2s')
+    expect((await apply()).code).toBe(6)
+    await world.write({ max: 2 }, { 'push/gate.yaml': 'rate: 2\n' })
+    const { code, stdout } = await apply()
+    expect([code, stdout]).toEqual([4, expect.stringMatching(/left out: push\/room · halted: .*the rest is done/s)])
+    expect([await world.site('bj').command('get', 'push/gate#/rate'), await world.live()]).toEqual(['2', [2, 1]])
+    expect([(await apply()).code, await world.live()]).toEqual([6, [2, 1]])
+    answer()
+    expect([(await apply()).code, await world.live()]).toEqual([0, [2, 2]])
+  })
+
   test('a good change passes that site, and a rerun does not watch it again', async () => {
     await world.write({ max: 2 })
     await applyByHand()

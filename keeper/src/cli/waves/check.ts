@@ -8,7 +8,7 @@ import { plainName } from '../../model/sources.js'
 import { isKeeperFailure } from '../client/retry.js'
 import { namesOf } from '../client/undoing.js'
 import type { Site } from '../sites/file.js'
-import { readHistory, secretSubject } from '../sites/history.js'
+import { type ChangeSet, readHistory, secretSubject } from '../sites/history.js'
 import { requireOwnEndpoints } from '../sites/link.js'
 import { Merger } from '../sites/merging.js'
 import { oldSecrets } from '../sites/old-secrets.js'
@@ -33,12 +33,13 @@ export interface Check {
   print(): number
 }
 
-/** Repeats the check until all sites leave the same configs out. */
+/** Repeats the check until all sites leave the same configs out. `doubted` has earlier changes to leave out, by site. */
 export async function checkEverywhere(
   several: Several,
   sites: readonly Site[],
   change: Change,
   needsUndo: boolean,
+  doubted: ReadonlyMap<string, readonly ChangeSet[]> = new Map(),
   leftOut: string[] = [],
 ): Promise<Check> {
   const errors = new Map<string, KeeperError>()
@@ -65,7 +66,7 @@ export async function checkEverywhere(
         context,
         history,
         holds,
-        stalled: isOlder ? [] : stalledAt(change, history),
+        stalled: [...(isOlder ? [] : stalledAt(change, history)), ...(doubted.get(site.name) ?? [])],
         nowMs: Number(wallMs),
         checked: checked instanceof KeeperError ? undefined : checked,
       },
@@ -86,7 +87,7 @@ export async function checkEverywhere(
   const named = new Set([...leftOut, ...seen.flat().flatMap(namedAt)])
   if (named.size > leftOut.length && ![...errors.values()].some(isKeeperFailure)) {
     for (const { context } of seen.flat()) several.disconnect(context)
-    return checkEverywhere(several, sites, change, needsUndo, [...named])
+    return checkEverywhere(several, sites, change, needsUndo, doubted, [...named])
   }
   for (const one of seen.flat()) {
     const error = misnamed(one, seen.flat())

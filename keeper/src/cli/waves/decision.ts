@@ -23,7 +23,7 @@ export interface Seen {
   /** The site's own time. */
   readonly nowMs: number
   readonly holds: readonly string[]
-  /** The changes of `stalledAt` whose configs the waves leave out. */
+  /** The other changes whose configs the waves leave out: those of `stalledAt`, and those whose verdict stays in doubt. */
   readonly stalled?: readonly ChangeSet[]
   /** Undefined if the site would refuse the change. */
   readonly checked: Pick<Checked, 'isLive' | 'revision'> | undefined

@@ -33,7 +33,7 @@ export class Report {
   waiting: readonly string[] = []
   /** The holds that concern the files. */
   #holds: readonly { readonly name: string; readonly site: string }[] = []
-  /** The other changes whose rollouts have halted. */
+  /** The other changes that have halted. */
   #halted: readonly { readonly changeSet: string; readonly site: string }[] = []
 
   constructor(output: Output, names: readonly string[]) {
@@ -68,10 +68,10 @@ export class Report {
     const names = briefList(this.waiting)
     const [halted] = this.#halted
     if (!halted) return `a hold keeps ${names} from changing (E_HELD)`
-    return `another change is on its way, and keeps ${names} from changing: see keeper rollout --site ${halted.site} (E_CONFLICT)`
+    return `another change is on its way, and keeps ${names} from changing: see keeper status --site ${halted.site} (E_CONFLICT)`
   }
 
-  /** Notes and says what holds and halted rollouts keep out. */
+  /** Notes and says what holds and halted changes keep out. */
   leaveOut(seen: readonly CheckedSite[]): void {
     this.waiting = [...new Set(seen.flatMap(({ checked }) => checked?.waiting ?? []))]
     this.#holds = seen.flatMap(({ site, holds, checked }) =>

@@ -11,7 +11,7 @@ import { namesOf } from '../client/undoing.js'
 import { parseWait, type Wait, type WaitOptions } from '../client/waiting.js'
 import type { WaveOptions } from '../input/waves.js'
 import { counted } from '../output/counted.js'
-import { canGoBack } from '../sites/history.js'
+import { type ChangeSet, canGoBack } from '../sites/history.js'
 import { remediesOf } from '../sites/merging.js'
 import { exitCodeAtSite, type Several, worstOf } from '../sites/several.js'
 import { noWaitError, type WavePlan, wavePlanOf } from '../sites/wave-plan.js'
@@ -44,7 +44,8 @@ function planOf({ choice, output }: Several, options: RunOptions): Plan {
 export async function runWaves(several: Several, change: Revertible, options: RunOptions): Promise<number> {
   const plan = planOf(several, options)
   several.output.progress(`checking at ${counted(plan.waves.flat().length, 'site')}`)
-  const checkAll = (): Promise<Check> => checkEverywhere(several, plan.waves.flat(), change, !plan.keep)
+  const doubted = new Map<string, readonly ChangeSet[]>()
+  const checkAll = (): Promise<Check> => checkEverywhere(several, plan.waves.flat(), change, !plan.keep, doubted)
   const first = await checkAll()
   const back = await revertEverywhere(several.output, change, first, plan.watchMs)
   const isReverted = back.sites.length > 0
@@ -59,7 +60,17 @@ export async function runWaves(several: Several, change: Revertible, options: Ru
   const code = check.print()
   if (code !== ExitCode.done) return run.refuse(code)
   if (decision.to === 'give-way' && !(isReverted && options.dryRun)) return run.giveWay(decision)
-  return run.go(options.dryRun ?? false, isReverted)
+  // A doubt about an earlier change must not stop all teams, so the run begins again without it.
+  const without = async ({ site, doubted: sets, message }: Stop): Promise<number | undefined> => {
+    const known = doubted.get(site.name) ?? []
+    if (sets.every((set) => known.some(({ id }) => id === set.id))) return undefined
+    doubted.set(site.name, [...known, ...sets])
+    const rest = await checkAll()
+    if (rest.errors.size > 0 || rest.seen.every(({ checked }) => checked?.isLive)) return undefined
+    site.context.output.error(message)
+    return new Run(several, change, plan, rest, decision.id).go(isReverted, without)
+  }
+  return options.dryRun ? run.show() : run.go(isReverted, without)
 }
 
 class Run {
@@ -129,14 +140,19 @@ class Run {
     return this.#stop(new Stop(failed, 'failure', ExitCode.rejected, failureIn(standing) ?? ''))
   }
 
-  async go(isDryRun: boolean, isReverted: boolean): Promise<number> {
+  #begin(): void {
     const report = this.#report
     const names = [...new Set(this.#sites.flatMap((site) => this.#checked(site).names))]
     const skipped = this.#plan.skipped.length > 0 ? ` · skipped: ${this.#plan.skipped.join(', ')}` : ''
     const what = names.length > 0 ? ` · ${this.#id} changes ${briefList(names)}` : ''
     report.say(`checked at ${counted(this.#sites.length, 'site')}${what}${skipped}`)
     report.leaveOut(this.#check.seen)
-    if (isDryRun) return this.#showChecks()
+  }
+
+  /** `without` may carry the change on without what a Stop doubts. It resolves with its exit code if it has. */
+  async go(isReverted: boolean, without: (stop: Stop) => Promise<number | undefined>): Promise<number> {
+    const report = this.#report
+    this.#begin()
     // One approval covers all sites, so the approver must see what it lets through at each.
     for (const site of this.#sites)
       for (const guard of this.#checked(site).guards) report.say(`  ${site.name} will park it: ${guard}`)
@@ -151,7 +167,7 @@ class Run {
     } catch (thrown) {
       if (this.#several.signal.aborted) return this.#interrupted()
       if (!(thrown instanceof Stop)) throw thrown
-      return this.#stop(thrown)
+      return (await without(thrown)) ?? this.#stop(thrown)
     }
     await Promise.all(this.#sites.map((site) => this.#recordEnd(site)))
     const isChanged = this.#sites.some(({ standing }) => standing.set)
@@ -180,7 +196,9 @@ class Run {
       })
   }
 
-  #showChecks(): number {
+  /** For a dry run. */
+  show(): number {
+    this.#begin()
     for (const site of this.#sites) {
       const { isLive, names, guards } = this.#checked(site)
       const parks = guards.map((guard) => `  would be parked: ${guard}`)

@@ -25,6 +25,8 @@ export class Stop extends Error {
   readonly site: WaveSite
   readonly kind: 'failure' | 'halt'
   readonly exitCode: number
+  /** The earlier publishes, if only their verdict has stayed inconclusive. */
+  doubted: readonly ChangeSet[] = []
 
   constructor(site: WaveSite, kind: Stop['kind'], exitCode: number, text: string, cause?: KeeperError) {
     super(text, { cause })
@@ -190,14 +192,15 @@ export class WaveSite {
     }
     if (isFinal && verdict.cause === 'needs-restart') throw new Stop(this, 'halt', ExitCode.failed, why)
     const patienceMs = verdict.cause === 'common-failure' ? limits.waveOutageMs : limits.waveDoubtMs
-    if (doubtMs > (wait.hasDefaultTimeout ? patienceMs : wait.timeoutMs))
-      throw new Stop(
-        this,
-        'halt',
-        ExitCode.timedOut,
-        `${verdict.state}: ${why}${this.standing.stage === 'rolling-out' ? '' : shareAdvice(view)}`,
-      )
+    if (doubtMs > (wait.hasDefaultTimeout ? patienceMs : wait.timeoutMs)) {
+      const advice = this.standing.stage === 'rolling-out' ? '' : shareAdvice(view)
+      throw this.#timedOut(`${verdict.state}: ${why}${advice}`)
+    }
     return verdict
+  }
+
+  #timedOut(text: string): Stop {
+    return Object.assign(new Stop(this, 'halt', ExitCode.timedOut, text), { doubted: this.earlierOnTrial })
   }
 
   /** Looks again and again, until `signal` aborts. */
@@ -312,7 +315,7 @@ export class WaveSite {
       const { state, cause, reason } = await this.#verdict(this.#followed, true)
       if (state === 'good' || cause === goal) return
       if (!hasDefaultTimeout && cause !== 'watching' && performance.now() - beganAt > timeoutMs)
-        throw new Stop(this, 'halt', ExitCode.timedOut, oneLine(`the time is over: ${reason || state}`))
+        throw this.#timedOut(oneLine(`the time is over: ${reason || state}`))
       await sleep(pauseMs, undefined, { signal })
     }
   }
