@@ -6,6 +6,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { noCertificates } from '../harness/certificates.js'
 import { keeperCommand, keeperProcess } from '../harness/command-line.js'
+import { Origin } from '../harness/git.js'
 import { until } from '../harness/keeper-process.js'
 import { buildRelease, isInClone, lastReleaseBefore } from '../harness/older-keeper.js'
 import { writeTree } from '../harness/tree.js'
@@ -277,6 +278,23 @@ describe.skipIf(noCertificates() || !isInClone(release))('a site of 0.13.0', () 
       ['2', '2'],
     ])
     expect((await edit('old', 'push/gate', 's/rate: 2/rate: 9/')).text).toContain('push/gate.yaml counts for all sites')
+  })
+
+  test.each([
+    ['a config', '!gate.yaml'],
+    ['an overlay', '!*@*'],
+    ['a folder', '!_keeper/'],
+  ])('loses nothing to a sparse checkout without %s', async (_what, pattern) => {
+    const files = { 'push/gate.yaml': 'rate: 1\n', 'push/room.yaml': 'max: 1\n', 'push/room@zone=x.yaml': 'max: 5\n' }
+    const all = { ...files, [`${ROLE}.yaml`]: 'slots: 2\n', 'push/common.yaml': 'log: 1\n' }
+    const clone = new Origin(join(world.folder, 'git')).clone('ann').commit(all)
+    const at = (verb, site, ...more) => run(verb, clone.config, '--source', 'config', '--site', site, ...more)
+    expect(await at('apply', 'old', '--takeover')).toMatchObject({ code: 0 })
+    clone.git('sparse-checkout', 'set', '--no-cone', '/*', pattern)
+    const refused = { code: 4, text: expect.stringMatching(/would change .* git has not brought/) }
+    expect([await at('plan', 'old'), await at('apply', 'old')]).toMatchObject([refused, refused])
+    clone.git('sparse-checkout', 'disable')
+    expect((await at('apply', 'old')).text).toContain('nothing to change')
   })
 
   test('has ignored an overlay, which needs an approval after its upgrade', async () => {

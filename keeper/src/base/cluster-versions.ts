@@ -122,6 +122,8 @@ export const sinceVersion = {
   refused: 14,
   /** `Wave.leaves_out`, the records `approval`, and an approval that stops roles. */
   acrossSites: 14,
+  /** `Checkout.lacking`. */
+  lacking: 14,
   /** An older member would ignore the permission `backup`, and refuse the backups. */
   backupPermission: 14,
 } as const

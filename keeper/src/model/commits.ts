@@ -1,6 +1,7 @@
 /** The git commit of a publish, as records have it: an abbreviated id, with a `+` if the files had uncommitted edits. */
 
 import { briefList } from '../base/brief-list.js'
+import { KeeperError } from '../base/errors.js'
 
 export const COMMIT_CHARS = 12
 
@@ -18,3 +19,12 @@ export const isCommitId = (text: string): boolean => /^[0-9a-f]{12}$/.test(text)
 /** Says what a checkout lacks of its commit, and the remedy. */
 export const lackingText = (paths: readonly string[]): string =>
   `git has not brought ${briefList(paths)} of this directory up to its commit: run \`git submodule update --init --recursive\`, or widen the sparse checkout`
+
+/** The most names in the details of an error. */
+export const NAMES_DETAILED = 100
+
+/** The refusal of a checkout that would change or remove the configs `harmed` only because it lacks `paths`. */
+export const incompleteError = (harmed: readonly string[], paths: readonly string[]): KeeperError =>
+  new KeeperError('E_STALE_SOURCE', `this checkout would change ${briefList(harmed)}, but ${lackingText(paths)}`, {
+    names: harmed.slice(0, NAMES_DETAILED),
+  })

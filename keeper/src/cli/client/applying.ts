@@ -5,6 +5,7 @@ import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { originOf, sendAnswering } from '../git/checkout.js'
+import { olderRefusal } from '../git/incomplete.js'
 import { authorOf } from '../input/author.js'
 import { type GuardOptions, maxAffectedOf } from '../input/guarded.js'
 import type { Output } from '../output/output.js'
@@ -61,6 +62,15 @@ export async function sendApply(
   tree: SourceTree,
 ): Promise<PublishResult__Output> {
   if (header.onlyRevert) await requireWayBack(context)
+  const refusal = await olderRefusal(context, header, async () => {
+    const { deltas, released } = await send(context, { ...header, dryRun: true }, tree)
+    return [...deltas.map(({ name }) => name), ...released]
+  })
+  if (refusal) throw refusal
+  return send(context, header, tree)
+}
+
+async function send(context: Context, header: ApplyHeader, tree: SourceTree): Promise<PublishResult__Output> {
   const open = (requestId: string) => context.client.stream('configs', 'Apply', requestId)
   // In JSON each diagnostic is a line of its own, and scripts parse the output of a clean apply as one value.
   const answers = await sendTree(context, open, { ...header, reportDrift: !context.output.json }, tree)

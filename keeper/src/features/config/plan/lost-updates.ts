@@ -8,7 +8,7 @@ import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
 import { groupBy, pathsDownTo } from '../../../base/lists.js'
 import { oneLine } from '../../../base/one-line.js'
-import { commitIdOf, hasUncommittedEdits, lackingText } from '../../../model/commits.js'
+import { commitIdOf, hasUncommittedEdits, incompleteError, NAMES_DETAILED } from '../../../model/commits.js'
 import type { Checkout, ConfigRecord, PublishedTree } from '../../../model/records/config.js'
 import { quotesProcess } from '../../../model/revert-reasons.js'
 import { isFromFiles } from '../../../model/sources.js'
@@ -45,19 +45,11 @@ export class LostUpdates {
 
   /** E_STALE_SOURCE if publishing these configs would lose a change. The client is first asked, also about `doubts`. */
   refusalsOf(names: readonly string[], doubts: readonly Loss[]): KeeperError[] {
-    const incomplete = this.#incomplete(names)
-    if (incomplete) return [incomplete]
+    const harmed = names.filter((name) => this.#lacksFilesOf(name, this.#view.config(name)?.record))
+    if (harmed.length > 0) return [incompleteError(harmed, [...this.#lacking])]
     const lost = this.#lostIn(names)
     if (!this.#checkout.seen && lost.length + doubts.length > 0) return [new UnseenQuestion([...lost, ...doubts])]
     return lost.length > 0 ? [lostUpdateError(lost)] : []
-  }
-
-  /** The refusal of a checkout that would change or remove live files only because git has not brought them in. */
-  #incomplete(names: readonly string[]): KeeperError | undefined {
-    const harmed = names.filter((name) => this.#lacksFilesOf(name, this.#view.config(name)?.record))
-    if (harmed.length === 0) return undefined
-    const message = `this checkout would change ${briefList(harmed)}, but ${lackingText([...this.#lacking])}`
-    return new KeeperError('E_STALE_SOURCE', message, { names: harmed.slice(0, NAMES_DETAILED) })
   }
 
   #lacksFilesOf(name: string, config: ConfigRecord | undefined): boolean {
@@ -146,7 +138,6 @@ export class UnseenQuestion extends KeeperError {
 }
 
 const PUBLISHES_NAMED = 3
-const NAMES_DETAILED = 100
 const REASON_CHARS = 80
 
 function lostUpdateError(losses: readonly Loss[]): KeeperError {
