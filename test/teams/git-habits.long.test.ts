@@ -193,6 +193,28 @@ describe('a checkout that has seen the change may take it back', () => {
     expect(await live()).toMatchObject({ limit: 1 })
   })
 
+  test.each([
+    ['commit', (ann) => ann.commit(room(2))],
+    ['edit', (ann) => ann.write(room(2))],
+  ])('but a shallow clone that cannot fetch keeps an unpushed %s, until a pushed one has it', async (_what, change) => {
+    const { origin, ann, bob, runner, apply, live } = await team()
+    const offline = () => {
+      const clone = runner()
+      clone.git('remote', 'remove', 'origin')
+      return clone
+    }
+    await apply(change(ann))
+    origin.later()
+    bob.commit().commit(gate(2)).push()
+    expect(await apply(offline())).toMatch(/^4 .*was not pushed at that time; clone with full history.*never seen/s)
+    expect(await live()).toMatchObject({ limit: 2 })
+    bob.commit({ ...gate(1), ...room(2) }).push()
+    expect(await apply(offline())).toMatch(/^0 .*nothing to change/s)
+    bob.commit().commit(room(1)).push()
+    expect(await apply(offline())).toMatch(/^0 .*counts as newer/s)
+    expect(await live()).toMatchObject({ limit: 1 })
+  })
+
   test('after a rebase over a change of the same file, which nobody published', async () => {
     const { ann, bob, runner, apply, live } = await team()
     await apply(ann.commit(room(2)))

@@ -4934,6 +4934,10 @@ export const descriptor: object = {
         "branch": {
          "type": "string",
          "id": 7
+        },
+        "isUnpushed": {
+         "type": "bool",
+         "id": 8
         }
        }
       },
@@ -4973,6 +4977,10 @@ export const descriptor: object = {
         "branch": {
          "type": "string",
          "id": 8
+        },
+        "isUnpushed": {
+         "type": "bool",
+         "id": 9
         }
        }
       },

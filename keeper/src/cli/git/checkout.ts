@@ -7,7 +7,7 @@ import { limits } from '../../base/limits.js'
 import { commitIdOf, commitText, lackingText } from '../../model/commits.js'
 import { commitAuthor } from '../input/author.js'
 import type { Output } from '../output/output.js'
-import { nestingOf, pathFrom } from './repository.js'
+import { isAheadOfRemotes, nestingOf, pathFrom } from './repository.js'
 import { git } from './run.js'
 import { seenOf } from './seen.js'
 import { lackingIn } from './working-tree.js'
@@ -24,11 +24,12 @@ export async function originOf(dir: string, output: Output): Promise<Origin> {
   if (judge.gitError) output.error(`note · ${id ? WITHOUT_GIT : WITHOUT_HISTORY}: ${judge.gitError}`)
   if (id === undefined) return { place, gitCommit: '' }
   const real = await realpath(dir)
-  const [{ parents, committedMs, author, email }, user, hasEdits, absent] = await Promise.all([
+  const [{ parents, committedMs, author, email }, user, hasEdits, absent, isAhead] = await Promise.all([
     judge.commit(id),
     git(judge, 'config', 'user.email'),
     innermost.isUncommitted(pathFrom(innermost.root, real)),
     lackingIn(outermost, real),
+    isAheadOfRemotes(judge),
   ])
   const lacking = absent.map((path) => pathFrom(real, path))
   if (lacking.length > 0) output.error(`warning · ${lackingText(lacking)}`)
@@ -38,7 +39,8 @@ export async function originOf(dir: string, output: Output): Promise<Origin> {
   const isShort = (text: string): boolean => Buffer.byteLength(text) <= limits.nameBytesMax
   // Uncommitted edits are not the work of the commit's author.
   const emails = (hasEdits ? [user] : [user, email]).filter((one) => one !== '' && isShort(one))
-  const checkout = { commits, committedMs, emails, lacking, branch: isShort(judge.branch) ? judge.branch : '' }
+  const branch = isShort(judge.branch) ? judge.branch : ''
+  const checkout = { commits, committedMs, emails, lacking, branch, isUnpushed: hasEdits || isAhead }
   return { place, gitCommit: commitText(id, hasEdits), checkout, ...(!hasEdits && { author: commitAuthor(author) }) }
 }
 

@@ -85,6 +85,12 @@ export const isAncestor = async (repository: Repository, commit: string): Promis
   repository.ancestors.some((id) => id.startsWith(commit)) ||
   (await gitBytes(repository, 'merge-base', '--is-ancestor', commit, 'HEAD')) !== undefined
 
+/** True if HEAD is on a branch, and has a commit that no remote branch has. A pipeline's detached HEAD came from a remote. */
+export const isAheadOfRemotes = async (repository: Repository): Promise<boolean> =>
+  repository.branch !== '' &&
+  (await git(repository, 'rev-list', '--max-count=1', 'HEAD', '--not', '--remotes', '--')) !== '' &&
+  (await git(repository, 'for-each-ref', '--count=1', 'refs/remotes')) !== ''
+
 /** The path from the folder `root` to a real path, as git writes it. */
 export const pathFrom = (root: string, real: string): string => withSlashes(relative(root, real)) || '.'
 

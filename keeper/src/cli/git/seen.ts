@@ -29,15 +29,19 @@ export async function seenOf(dir: string, publishes: readonly Publish[], output:
     const edits = publish.edits.map((edit) => ({ ...edit, path: posix.join(folder, edit.path) }))
     if (await hasSeen(repository, { ...publish, edits }, publish.place === placeOf(dir))) seen.push(publish.id)
     else if (await isBeyondHistory(repository, publish)) {
-      output.error(`warning · ${unprovenText(publish)}`)
-      seen.push(publish.id)
+      // The edits of a pipeline come again in its next run. Those of a person may never have been pushed.
+      const isSeen = !publish.isUnpushed || (await isSameUser(repository, publish))
+      output.error(`warning · ${unprovenText(publish, isSeen)}`)
+      if (isSeen) seen.push(publish.id)
     }
   }
   return seen
 }
 
-const unprovenText = ({ gitCommit }: Publish): string =>
-  `this shallow clone does not reach back to the publish of ${gitCommit || 'a folder without git'}, so it counts as newer; clone with full history to be sure`
+function unprovenText({ gitCommit }: Publish, isSeen: boolean): string {
+  const why = isSeen ? 'so it counts as newer' : 'which was not pushed at that time'
+  return `this shallow clone does not reach back to the publish of ${gitCommit || 'a folder without git'}, ${why}; clone with full history to be sure`
+}
 
 const isShallow = ({ commonDir }: Repository): boolean => existsSync(join(commonDir, 'shallow'))
 

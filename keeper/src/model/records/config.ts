@@ -183,6 +183,8 @@ export interface GitOrigin {
   readonly emails: readonly string[]
   /** Absent if HEAD was detached. */
   readonly branch?: string
+  /** The files were not in the shared history, and no pushed commit has been applied since. */
+  readonly isUnpushed?: true
 }
 
 /** What a client says of the git history of its directory. */

@@ -13,7 +13,7 @@ import { noTouches, touchesOf } from '../../../model/touches.js'
 import { Writes } from '../../../model/writes.js'
 import type { CompileOutput, Diagnostic } from '../compile/types.js'
 import { blobsOf } from '../records/digest.js'
-import { type OtherOwner, ownerProblems, sourceRecord, withoutPrefixes } from '../records/owners.js'
+import { asPushed, type OtherOwner, ownerProblems, sourceRecord, withoutPrefixes } from '../records/owners.js'
 import { BULK_CONFIGS, holdEntries, writeDrafts } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { approvedAhead, withStops } from './approval.js'
@@ -186,14 +186,21 @@ function writeSources(
   proposal: Proposal,
   options: PublishOptions,
 ): void {
-  const { published, otherOwners, drafts, adopted } = proposal
+  const { published, otherOwners, drafts, adopted, files } = proposal
   const isIdle = otherOwners.length === 0 && drafts.length === 0 && !adopted
-  if (source && isIdle && sameRecord(source.record.published, published)) return
   const put = (name: string, record: SourceRecord) =>
     writes.put(recordKey(view.namespace, 'source', name), 'source', record)
-  const reads = source?.record.readsRoleOverlays || proposal.readsRoleOverlays
+  // A pushed commit that passes as a whole has all that was published before it.
+  const isWhole = !options.onlyBack && !files.leftOut?.length
+  const isPushed = options.checkout !== undefined && !options.checkout.isUnpushed && isWhole
+  const before = source && isPushed ? asPushed(source.record) : source?.record
+  if (before && isIdle && sameRecord(before.published, published)) {
+    if (before !== source?.record) put(options.source, before)
+    return
+  }
+  const reads = before?.readsRoleOverlays || proposal.readsRoleOverlays
   put(options.source, {
-    ...sourceRecord(source?.record, published, proposal, options),
+    ...sourceRecord(before, published, proposal, options),
     ...(reads && { readsRoleOverlays: true }),
   })
   for (const owner of otherOwners) {

@@ -165,12 +165,24 @@ export function sourceRecord(
   }
 }
 
-const originOf = ({ commits, committedMs, emails, branch }: GitOrigin): GitOrigin => ({
+const originOf = ({ commits, committedMs, emails, branch, isUnpushed }: GitOrigin): GitOrigin => ({
   commits: commits.slice(0, limits.originCommitsMax),
   committedMs,
   emails,
   ...(branch && { branch }),
+  ...(isUnpushed && { isUnpushed }),
 })
+
+/** Records that the shared history has all earlier publishes. Returns `record` itself if that was known. */
+export function asPushed(record: SourceRecord): SourceRecord {
+  if (!record.trees?.some(({ git }) => git?.isUnpushed)) return record
+  const trees = record.trees.map((tree) => {
+    if (!tree.git) return tree
+    const { isUnpushed: _, ...git } = tree.git
+    return { ...tree, git }
+  })
+  return { ...record, trees }
+}
 
 /** The record of a source without the prefixes that it lost. */
 export function withoutPrefixes(record: SourceRecord, prefixes: readonly string[]): SourceRecord {

@@ -18,7 +18,7 @@ const EMAILS_MAX = 2
 
 /** Throws E_INVALID_ARGUMENT. */
 export function checkoutOf(checkout: Checkout__Output): Checkout {
-  const { commits, committedMs, emails, seen, isAnswered, lacking, branch } = checkout
+  const { commits, committedMs, emails, seen, isAnswered, lacking, branch, isUnpushed } = checkout
   if (commits.length > limits.checkoutCommitsMax || !commits.every(isCommitId))
     throw invalid(`at most ${limits.checkoutCommitsMax} commits, each as 12 hexadecimal digits`)
   if (emails.length > EMAILS_MAX || seen.length > limits.sourceTreesMax)
@@ -27,7 +27,7 @@ export function checkoutOf(checkout: Checkout__Output): Checkout {
   if ([...emails, ...seen, ...lacking, branch].some((text) => Buffer.byteLength(text) > limits.nameBytesMax))
     throw invalid(`no text of more than ${limits.nameBytesMax} bytes`)
   const origin = { commits, committedMs: uint('committed_ms', committedMs), emails, branch }
-  return { ...origin, lacking, ...(isAnswered && { seen }) }
+  return { ...origin, lacking, ...(isUnpushed && { isUnpushed }), ...(isAnswered && { seen }) }
 }
 
 const invalid = (expected: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', `checkout has ${expected}`)
@@ -38,13 +38,13 @@ export function wireUnseen(refusals: readonly KeeperError[]): UnseenPublish[] {
   return Array.from(
     groupBy(losses, ({ tree }) => tree),
     ([tree, own]) => {
-      const { commits = [], committedMs = 0, emails = [], branch = '' } = tree.git ?? {}
+      const { commits = [], committedMs = 0, emails = [], branch = '', isUnpushed = false } = tree.git ?? {}
       const all = own.flatMap(({ edits }) => edits)
       // The client answers for the whole publish, so it gets the edits that are hardest to excuse.
       const worstFirst = all.toSorted((a, b) => Number(b.fate === 'taken-back') - Number(a.fate === 'taken-back'))
       const edits = worstFirst.slice(0, limits.lostEditsMax).map(wireEdit)
       const { gitCommit, place } = tree
-      const origin = { commits: [...commits], committedMs, emails: [...emails], branch }
+      const origin = { commits: [...commits], committedMs, emails: [...emails], branch, isUnpushed }
       return { id: idOf(tree), gitCommit, place, ...origin, edits }
     },
   )

@@ -10,6 +10,7 @@ export interface Checkout {
   'emails'?: (string)[];
   'lacking'?: (string)[];
   'branch'?: (string);
+  'isUnpushed'?: (boolean);
 }
 
 export interface Checkout__Output {
@@ -20,4 +21,5 @@ export interface Checkout__Output {
   'emails': (string)[];
   'lacking': (string)[];
   'branch': (string);
+  'isUnpushed': (boolean);
 }

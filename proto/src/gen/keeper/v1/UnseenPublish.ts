@@ -12,6 +12,7 @@ export interface UnseenPublish {
   'edits'?: (_keeper_v1_LostEdit)[];
   'emails'?: (string)[];
   'branch'?: (string);
+  'isUnpushed'?: (boolean);
 }
 
 export interface UnseenPublish__Output {
@@ -23,4 +24,5 @@ export interface UnseenPublish__Output {
   'edits': (_keeper_v1_LostEdit__Output)[];
   'emails': (string)[];
   'branch': (string);
+  'isUnpushed': (boolean);
 }
