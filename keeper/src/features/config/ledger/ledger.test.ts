@@ -147,6 +147,17 @@ describe('what a hello says', () => {
     ])
   })
 
+  test('ends the refusal of a value that was undone while the process was away', async () => {
+    const { hub, log } = makeHubAndLog()
+    const good = log.publish({ 'push/room': { value: 'good' } })
+    log.publish({ 'push/room': { value: 'bad' } })
+    log.publish({ 'push/room': { value: 'good' } })
+    const held = [holding('push/room', good, hashOf('good'), { state: 'ACK_STATE_REJECTED', reason: 'no' })]
+    const client = await TestClient.join(hub, 'room-1', { subscriptions, held })
+    expect(client.pushes).toEqual([])
+    expect(hub.configs.ledger({ name: 'push/room' })).toMatchObject([{ state: 'applied', reason: '', current: true }])
+  })
+
   test('without a state is not taken for success', async () => {
     const { hub, log } = makeHubAndLog()
     const revision = log.publish({ 'push/room': { value: 1 } })

@@ -9,7 +9,8 @@ import { roleOfFile } from '../../../model/role.js'
 import type { Draft } from '../../../model/rollout/staging.js'
 import { plainName } from '../../../model/sources.js'
 import type { CompiledConfig } from '../compile/types.js'
-import type { ChangeSetPlan, PublishOptions, PublishView, VerdictRequest } from '../types.js'
+import type { VerdictRequest } from '../requests.js'
+import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 
 /** Throws E_UNSUPPORTED if an older keeper would not stop the roles. */
 export function verdictFor(

@@ -10,7 +10,8 @@ import { limits } from '../../../base/limits.js'
 import { isOwnFile, plainName, prefixesOf, prefixOf, qualifiedName, qualifierOf } from '../../../model/sources.js'
 import type { CompiledConfig, CompileOutput, Diagnostic } from '../compile/types.js'
 import { losesAll, ownersOf, sourceFinder } from '../records/owners.js'
-import type { PublishRequest, PublishView } from '../types.js'
+import type { PublishRequest } from '../requests.js'
+import type { PublishView } from '../types.js'
 
 type NamingRequest = Pick<
   PublishRequest,

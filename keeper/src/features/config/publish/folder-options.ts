@@ -1,5 +1,6 @@
 import { ALL_NAMES } from '../../../session/rights.js'
-import type { PublishOptions, PublishRequest } from '../types.js'
+import type { PublishRequest } from '../requests.js'
+import type { PublishOptions } from '../types.js'
 
 type FolderOptions = Pick<
   PublishOptions,

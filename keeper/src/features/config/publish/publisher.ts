@@ -38,18 +38,14 @@ import { viewOf } from '../records/view.js'
 import { holdEntries } from '../records/writes.js'
 import type {
   EditRequest,
-  Owners,
-  Published,
-  PublishOptions,
   PublishRequest,
-  PublishResult,
-  PublishView,
   ReleaseRequest,
   RollbackRequest,
   SecretRolloutRequest,
   UndoRequest,
   VerdictRequest,
-} from '../types.js'
+} from '../requests.js'
+import type { Owners, Published, PublishOptions, PublishResult, PublishView } from '../types.js'
 import { publishAnswerOf } from './answers.js'
 import { folderOptionsOf } from './folder-options.js'
 import { renderWarnings } from './render-warnings.js'

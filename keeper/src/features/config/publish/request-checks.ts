@@ -2,7 +2,7 @@
 
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import type { PublishRequest, ReleaseRequest, RollbackRequest, UndoRequest, VerdictRequest } from '../types.js'
+import type { PublishRequest, ReleaseRequest, RollbackRequest, UndoRequest, VerdictRequest } from '../requests.js'
 
 const CONTROL = /\p{Cc}/u
 

@@ -1,6 +1,7 @@
 import { staleness } from '../plan/staleness.js'
+import type { PublishRequest } from '../requests.js'
 import { changedTypes } from '../review/review-config.js'
-import type { ChangeSetPlan, PublishRequest, PublishView } from '../types.js'
+import type { ChangeSetPlan, PublishView } from '../types.js'
 import { holdProblem } from './wave-checks.js'
 
 /** Adds E_MOVED, E_HELD and E_TYPE_CHANGED to the problems of the plan, if the request asks for these checks. */

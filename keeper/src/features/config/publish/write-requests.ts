@@ -3,7 +3,8 @@
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { parkedContent } from '../plan/intervention.js'
 import { planParking } from '../plan/parking.js'
-import type { ChangeSetPlan, PublishOptions, PublishRequest, PublishView, UndoRequest } from '../types.js'
+import type { PublishRequest, UndoRequest } from '../requests.js'
+import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import type { WriteRequest } from './transaction.js'
 
 type Caller = Pick<PublishRequest, 'namespace' | 'principal' | 'rights' | 'request' | 'dryRun' | 'wave'> &

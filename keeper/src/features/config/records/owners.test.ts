@@ -4,8 +4,8 @@ import { KeeperError } from '../../../base/errors.js'
 import { seededRandom } from '../../../base/testing/seeded-random.js'
 import { readRecord } from '../../../model/read.js'
 import { Publisher } from '../publish/publisher.js'
+import type { PublishRequest } from '../requests.js'
 import { compiled, makeShop, type Shop } from '../testing/shop.js'
-import type { PublishRequest } from '../types.js'
 
 const room = (max: number) => ({ 'push/room.yaml': `max: ${max}\n` })
 const common = (addr: string) => ({ 'push/common.yaml': `addr: ${addr}\n` })

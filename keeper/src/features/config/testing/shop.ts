@@ -10,7 +10,8 @@ import { type LogMember, SharedLog } from '../../../session/testing/shared-log.j
 import { compileTree } from '../compile/config/compiler.js'
 import { tree } from '../compile/testing/tree.js'
 import { Publisher } from '../publish/publisher.js'
-import type { PublishRequest, PublishResult } from '../types.js'
+import type { PublishRequest } from '../requests.js'
+import type { PublishResult } from '../types.js'
 
 export type Files = Readonly<Record<string, string>>
 

@@ -1,0 +1,127 @@
+/** The requests that change configs. */
+
+import type { PutSecretResponse, PublishResult as WirePublishResult } from '@keeper/proto'
+import type { Sealed } from '../../base/sealing.js'
+import type { Checkout } from '../../model/records/config.js'
+import type { ClientRequest } from '../../model/records/request.js'
+import type { Wave } from '../../model/waves.js'
+import type { Rights } from '../../session/rights.js'
+import type { Compare } from '../../store/types.js'
+import type { CompileOutput, SourceFile, SourceTree } from './compile/types.js'
+import type { AffectedLimit, OnlyBack, Owners, PlannedName } from './types.js'
+
+/** The fields of every change request. */
+export interface ChangeRequest {
+  readonly namespace?: string
+  readonly author: string
+  readonly reason: string
+  /** Plan and compare only; nothing is written. */
+  readonly dryRun?: boolean
+  /** Staggers the delivery to processes evenly over this time. */
+  readonly spreadMs?: number
+  /** Above this limit the change set is parked. */
+  readonly affected?: AffectedLimit
+  /** The client's principal, for the Raft log. */
+  readonly principal?: string
+  /** The client's rights; absent for the keeper's own requests. */
+  readonly rights?: Rights
+  /** The request id. A retry gets the first result and changes nothing. */
+  readonly request?: ClientRequest
+}
+
+export interface PublishRequest extends ChangeRequest {
+  readonly source: string
+  readonly output: CompileOutput
+  readonly action: string
+  readonly takeover?: boolean
+  readonly release?: readonly string[]
+  readonly releasesCorrected?: boolean
+  readonly checkout?: Checkout
+  /** What an earlier plan showed. The publish fails with E_MOVED if the change set would differ from it. */
+  readonly planned?: readonly PlannedName[]
+  /** Fails the publish with E_TYPE_CHANGED if a value without a schema would change its type. */
+  readonly refuseTypeChanges?: boolean
+  readonly wave?: Wave
+  readonly onlyBack?: OnlyBack
+  readonly gitCommit?: string
+  /** The folder's location, `host:/path`. */
+  readonly place?: string
+  /** The owners when the request arrived. If absent, they are read at publish time. */
+  readonly seen?: Owners
+  /** Compiles the same files again, after a conflict. */
+  readonly recompile?: () => Promise<CompileOutput>
+  /** Further conditions of the transaction, e.g. that this member still holds the publisher lease. */
+  readonly guardedBy?: readonly Compare[]
+}
+
+export interface RollbackRequest extends ChangeRequest {
+  readonly name: string
+  /** The revision to restore. Alternatively, `stepsBack` counts revisions back from the newest. */
+  readonly toRevision?: number
+  readonly stepsBack?: number
+  /** Recompiles the dependents when settings or a `_shared/` file are rolled back. Without it they stay as they are. */
+  readonly compile?: EditRequest['compile'] | undefined
+}
+
+export interface UndoRequest extends ChangeRequest {
+  /** An id, an id prefix, or a revision such as `r12`. Empty means the newest that was not undone. */
+  readonly changeSet: string
+  /** Undoes only this config, role or secret, and what belongs with it. */
+  readonly only?: string
+  /** The id of the undo, if it takes back a change in waves that has failed. */
+  readonly takeBackId?: string
+}
+
+/** A new value of a secret that goes by the steps of each role. */
+export interface SecretRolloutRequest extends ChangeRequest {
+  readonly name: string
+  readonly sealed: Sealed
+  readonly rights: Rights
+  readonly wave?: Wave
+  /** The revision of a recent change to the same value, if that is live. */
+  readonly repeats?: (wallMs: number) => number | undefined
+}
+
+/** Publishes such a value. Rejects with E_SECRET_UNKNOWN, E_ROLLING_OUT or E_UNSUPPORTED. */
+export type RollOutSecret = (request: SecretRolloutRequest) => Promise<WirePublishResult>
+
+/** Says what a new value does to processes if it goes out at once, as far as the client may know. */
+export type SecretReach = (
+  namespace: string,
+  name: string,
+  rights: Rights,
+) => Pick<PutSecretResponse, 'touches' | 'skippedSteps'>
+
+export interface EditRequest extends ChangeRequest {
+  readonly name: string
+  /** New texts of some of the config's files, or of further overlays of it. */
+  readonly files: readonly SourceFile[]
+  /** The revision of the config that the editor read. */
+  readonly baseRevision: number
+  readonly compile: (tree: SourceTree) => Promise<CompileOutput>
+  /** Gets the result of each attempt, with the diagnostics that the client may read. */
+  readonly onCompiled?: (output: CompileOutput) => void
+}
+
+export interface ReleaseRequest {
+  readonly namespace?: string
+  readonly name: string
+  readonly author?: string
+  readonly principal?: string
+  readonly rights?: Rights
+  readonly request?: ClientRequest
+}
+
+/** The decision on a parked change set. */
+export interface VerdictRequest {
+  readonly namespace?: string
+  /** An id or an id prefix. */
+  readonly id: string
+  /** As `Verdict.stops`. */
+  readonly stop?: boolean
+  readonly author: string
+  readonly reason: string
+  readonly principal?: string
+  readonly rights?: Rights
+  readonly request?: ClientRequest
+}
