@@ -1,5 +1,6 @@
 /** Git as pipelines have it: missing, refusing, in a hook, sparse, with submodules or LFS. */
 
+import { createHash } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -281,6 +282,16 @@ test.each(['csv', 'txt', 'properties', 'yaml'])('a pointer of Git LFS in a .%s f
   const pointer = `version https://git-lfs.github.com/spec/v1\noid sha256:${'4d'.repeat(32)}\nsize 12\n`
   ann.write({ '_keeper/settings.yaml': "formats: { '*.txt': text }\n", [`push/big.${extension}`]: pointer })
   expect(await apply(ann)).toMatch(/^3 .*git lfs pull/s)
+})
+
+test('without git, a file of Git LFS is no uncommitted edit', async () => {
+  const { ann, runner, apply, keeper } = team(NO_GIT)
+  const text = 'id,max\na,1\n'
+  const oid = createHash('sha256').update(text).digest('hex')
+  const pointer = `version https://git-lfs.github.com/spec/v1\noid sha256:${oid}\nsize ${text.length}\n`
+  ann.commit({ 'push/big.csv': pointer }).push()
+  expect(await apply(runner().write({ 'push/big.csv': text }))).toMatch(DONE)
+  expect(await keeper('history', 'push/big')).toMatch(/ann <ann@example.test> +git @ [0-9a-f]{12} /)
 })
 
 test('a change names the commit’s author, unless it has uncommitted edits or KEEPER_AUTHOR is set', async () => {

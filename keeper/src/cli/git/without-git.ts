@@ -11,6 +11,7 @@ import { fitsPattern } from '../../features/config/compile/source/named-formats.
 import { readTree } from '../../features/config/compile/source/read-tree.js'
 import { commitIdOf } from '../../model/commits.js'
 import { parseCommit } from './commit.js'
+import { lfsFileOf, lfsPointerOf } from './lfs.js'
 import { withoutCrlf } from './line-ends.js'
 import type { Commit, Repository, Tracked } from './types.js'
 
@@ -55,7 +56,10 @@ export async function readWithoutGit(tree: WorkTree, gitError: string): Promise<
       return found
     },
     commit: async (id) => commits.get(id) ?? parseCommit(id, ''),
-    fileAt: async (oid, filepath) => (await readBlob({ ...store, oid, filepath }).catch(none))?.blob,
+    async fileAt(oid, filepath) {
+      const read = await readBlob({ ...store, oid, filepath }).catch(none)
+      return read && lfsFileOf(tree.commonDir, read.blob)
+    },
     idAt,
     tracked,
     async isUncommitted(path) {
@@ -83,7 +87,8 @@ async function isUnchanged(root: string, { path, id, isSubmodule, isSparse }: Tr
   const file = join(root, path)
   if (isSubmodule) return !fs.existsSync(join(file, '.git')) || (await gitCommitOf(file)) === id
   const bytes = await readlink(file, 'buffer').catch(() => readFile(file).catch(none))
-  return bytes ? (await isBlob(id, bytes)) || (await isBlob(id, withoutCrlf(bytes))) : isSparse
+  if (!bytes) return isSparse
+  return (await isBlob(id, bytes)) || (await isBlob(id, withoutCrlf(bytes))) || isBlob(id, lfsPointerOf(bytes))
 }
 
 /** True if a `.gitattributes` gives the file CRLF on every machine. */
