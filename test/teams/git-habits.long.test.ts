@@ -193,20 +193,29 @@ describe('a checkout that has seen the change may take it back', () => {
     expect(await live()).toMatchObject({ limit: 1 })
   })
 
+  function pushTopic(ann) {
+    ann.git('remote', 'set-head', 'origin', 'main')
+    ann.git('checkout', '-b', 'topic')
+    ann.commit(room(2)).git('push', 'origin', 'topic')
+    return ann
+  }
+
   test.each([
     ['commit', (ann) => ann.commit(room(2))],
     ['edit', (ann) => ann.write(room(2))],
-  ])('but a shallow clone that cannot fetch keeps an unpushed %s, until a pushed one has it', async (_what, change) => {
+    ['branch', pushTopic],
+  ])('but a shallow clone that cannot fetch keeps an unmerged %s, until main has it', async (_what, change) => {
     const { origin, ann, bob, runner, apply, live } = await team()
     const offline = () => {
       const clone = runner()
+      clone.git('checkout', '--detach')
       clone.git('remote', 'remove', 'origin')
       return clone
     }
     await apply(change(ann))
     origin.later()
     bob.commit().commit(gate(2)).push()
-    expect(await apply(offline())).toMatch(/^4 .*was not pushed at that time; clone with full history.*never seen/s)
+    expect(await apply(offline())).toMatch(/^4 .*not pushed or merged at that time; clone with full.*never seen/s)
     expect(await live()).toMatchObject({ limit: 2 })
     bob.commit({ ...gate(1), ...room(2) }).push()
     expect(await apply(offline())).toMatch(/^0 .*nothing to change/s)

@@ -85,11 +85,17 @@ export const isAncestor = async (repository: Repository, commit: string): Promis
   repository.ancestors.some((id) => id.startsWith(commit)) ||
   (await gitBytes(repository, 'merge-base', '--is-ancestor', commit, 'HEAD')) !== undefined
 
-/** True if HEAD is on a branch, and has a commit that no remote branch has. A pipeline's detached HEAD came from a remote. */
-export const isAheadOfRemotes = async (repository: Repository): Promise<boolean> =>
-  repository.branch !== '' &&
-  (await git(repository, 'rev-list', '--max-count=1', 'HEAD', '--not', '--remotes', '--')) !== '' &&
-  (await git(repository, 'for-each-ref', '--count=1', 'refs/remotes')) !== ''
+/**
+ * True if HEAD has a commit that the remote's default branch lacks; without such a branch, that all remote ones lack. A
+ * detached HEAD is a pipeline's, and came from a remote.
+ */
+export async function isAheadOfRemotes(repository: Repository): Promise<boolean> {
+  if (repository.branch === '') return false
+  const firstRef = (pattern: string): Promise<string> =>
+    git(repository, 'for-each-ref', '--count=1', '--format=%(refname)', pattern)
+  const shared = (await firstRef('refs/remotes/origin/HEAD')) || ((await firstRef('refs/remotes')) && '--remotes')
+  return shared !== '' && (await git(repository, 'rev-list', '--max-count=1', 'HEAD', '--not', shared, '--')) !== ''
+}
 
 /** The path from the folder `root` to a real path, as git writes it. */
 export const pathFrom = (root: string, real: string): string => withSlashes(relative(root, real)) || '.'

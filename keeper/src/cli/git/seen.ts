@@ -39,7 +39,7 @@ export async function seenOf(dir: string, publishes: readonly Publish[], output:
 }
 
 function unprovenText({ gitCommit }: Publish, isSeen: boolean): string {
-  const why = isSeen ? 'so it counts as newer' : 'which was not pushed at that time'
+  const why = isSeen ? 'so it counts as newer' : 'which was not pushed or merged at that time'
   return `this shallow clone does not reach back to the publish of ${gitCommit || 'a folder without git'}, ${why}; clone with full history to be sure`
 }
 

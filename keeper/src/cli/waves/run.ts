@@ -63,7 +63,7 @@ export async function runWaves(several: Several, change: Revertible, options: Ru
   // A doubt about an earlier change must not stop all teams, so the run begins again without it.
   const without = async ({ site, doubted: sets, message }: Stop): Promise<number | undefined> => {
     const known = doubted.get(site.name) ?? []
-    if (sets.every((set) => known.some(({ id }) => id === set.id))) return undefined
+    if (sets.every((set) => set.secret || known.some(({ id }) => id === set.id))) return undefined
     doubted.set(site.name, [...known, ...sets])
     const rest = await checkAll()
     if (rest.errors.size > 0 || rest.seen.every(({ checked }) => checked?.isLive)) return undefined

@@ -191,7 +191,7 @@ function writeSources(
   const put = (name: string, record: SourceRecord) =>
     writes.put(recordKey(view.namespace, 'source', name), 'source', record)
   // A pushed commit that passes as a whole has all that was published before it.
-  const isWhole = !options.onlyBack && !files.leftOut?.length
+  const isWhole = !options.onlyBack && !files.leftOut?.length && files.differing.length === 0
   const isPushed = options.checkout !== undefined && !options.checkout.isUnpushed && isWhole
   const before = source && isPushed ? asPushed(source.record) : source?.record
   if (before && isIdle && sameRecord(before.published, published)) {
