@@ -100,6 +100,7 @@ describe.each([
     origin.clone('bob').commit(gate(4)).push()
     expect(await job()).toMatch(UNSEEN)
     ann.commit().pull().push()
+    await job()
     revert(ann, 'HEAD^1')
     expect(await job()).toMatch(DONE)
   })

@@ -1,33 +1,12 @@
 /** The requests that change configs. */
 
-import type { PutSecretResponse, PublishResult as WirePublishResult } from '@keeper/proto'
-import type { Sealed } from '../../base/sealing.js'
 import type { Checkout } from '../../model/records/config.js'
 import type { ClientRequest } from '../../model/records/request.js'
 import type { Wave } from '../../model/waves.js'
 import type { Rights } from '../../session/rights.js'
 import type { Compare } from '../../store/types.js'
 import type { CompileOutput, SourceFile, SourceTree } from './compile/types.js'
-import type { AffectedLimit, OnlyBack, Owners, PlannedName } from './types.js'
-
-/** The fields of every change request. */
-export interface ChangeRequest {
-  readonly namespace?: string
-  readonly author: string
-  readonly reason: string
-  /** Plan and compare only; nothing is written. */
-  readonly dryRun?: boolean
-  /** Staggers the delivery to processes evenly over this time. */
-  readonly spreadMs?: number
-  /** Above this limit the change set is parked. */
-  readonly affected?: AffectedLimit
-  /** The client's principal, for the Raft log. */
-  readonly principal?: string
-  /** The client's rights; absent for the keeper's own requests. */
-  readonly rights?: Rights
-  /** The request id. A retry gets the first result and changes nothing. */
-  readonly request?: ClientRequest
-}
+import type { ChangeRequest, OnlyBack, Owners, PlannedName } from './types.js'
 
 export interface PublishRequest extends ChangeRequest {
   readonly source: string
@@ -71,26 +50,6 @@ export interface UndoRequest extends ChangeRequest {
   /** The id of the undo, if it takes back a change in waves that has failed. */
   readonly takeBackId?: string
 }
-
-/** A new value of a secret that goes by the steps of each role. */
-export interface SecretRolloutRequest extends ChangeRequest {
-  readonly name: string
-  readonly sealed: Sealed
-  readonly rights: Rights
-  readonly wave?: Wave
-  /** The revision of a recent change to the same value, if that is live. */
-  readonly repeats?: (wallMs: number) => number | undefined
-}
-
-/** Publishes such a value. Rejects with E_SECRET_UNKNOWN, E_ROLLING_OUT or E_UNSUPPORTED. */
-export type RollOutSecret = (request: SecretRolloutRequest) => Promise<WirePublishResult>
-
-/** Says what a new value does to processes if it goes out at once, as far as the client may know. */
-export type SecretReach = (
-  namespace: string,
-  name: string,
-  rights: Rights,
-) => Pick<PutSecretResponse, 'touches' | 'skippedSteps'>
 
 export interface EditRequest extends ChangeRequest {
   readonly name: string

@@ -1,7 +1,8 @@
 /** The publisher's request and result types. Other features may import this file. */
 
-import type { StatusResponse } from '@keeper/proto'
+import type { PutSecretResponse, StatusResponse, PublishResult as WirePublishResult } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
+import type { Sealed } from '../../base/sealing.js'
 import type { PendingDeletes } from '../../model/pending-deletes.js'
 import type { Stored } from '../../model/read.js'
 import type {
@@ -17,11 +18,14 @@ import type {
   SourceRecord,
   Verdict,
 } from '../../model/records/config.js'
+import type { ClientRequest } from '../../model/records/request.js'
 import type { RoleRollout } from '../../model/records/rollout.js'
 import type { Draft, StagingView } from '../../model/rollout/staging.js'
 import type { SecretsView } from '../../model/secret-writes.js'
 import type { TouchGroup } from '../../model/touches/kinds.js'
 import type { Touches } from '../../model/touches.js'
+import type { Wave } from '../../model/waves.js'
+import type { Rights } from '../../session/rights.js'
 import type { BlobPiece, Compare, Operation } from '../../store/types.js'
 import type { Diagnostic } from './compile/types.js'
 
@@ -234,6 +238,45 @@ export interface ChangeSetPlan {
    */
   readonly problems: readonly KeeperError[]
 }
+
+/** The fields of every change request. */
+export interface ChangeRequest {
+  readonly namespace?: string
+  readonly author: string
+  readonly reason: string
+  /** Plan and compare only; nothing is written. */
+  readonly dryRun?: boolean
+  /** Staggers the delivery to processes evenly over this time. */
+  readonly spreadMs?: number
+  /** Above this limit the change set is parked. */
+  readonly affected?: AffectedLimit
+  /** The client's principal, for the Raft log. */
+  readonly principal?: string
+  /** The client's rights; absent for the keeper's own requests. */
+  readonly rights?: Rights
+  /** The request id. A retry gets the first result and changes nothing. */
+  readonly request?: ClientRequest
+}
+
+/** A new value of a secret that goes by the steps of each role. */
+export interface SecretRolloutRequest extends ChangeRequest {
+  readonly name: string
+  readonly sealed: Sealed
+  readonly rights: Rights
+  readonly wave?: Wave
+  /** The revision of a recent change to the same value, if that is live. */
+  readonly repeats?: (wallMs: number) => number | undefined
+}
+
+/** Publishes such a value. Rejects with E_SECRET_UNKNOWN, E_ROLLING_OUT or E_UNSUPPORTED. */
+export type RollOutSecret = (request: SecretRolloutRequest) => Promise<WirePublishResult>
+
+/** Says what a new value does to processes if it goes out at once, as far as the client may know. */
+export type SecretReach = (
+  namespace: string,
+  name: string,
+  rights: Rights,
+) => Pick<PutSecretResponse, 'touches' | 'skippedSteps'>
 
 export interface PublishResult {
   /** False when there was nothing to do (or the run was dry). */

@@ -1,5 +1,5 @@
 import { services } from '@keeper/proto'
-import type { RollOutSecret, SecretReach } from '../config/requests.js'
+import type { RollOutSecret, SecretReach } from '../config/types.js'
 import type { Feature, Platform } from '../feature.js'
 import { Secrets, type SecretsOptions } from './secrets.js'
 import { secretsService } from './service.js'

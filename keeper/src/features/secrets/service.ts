@@ -4,7 +4,7 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { isOwnFile } from '../../model/sources.js'
 import { waveField } from '../../model/waves.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
-import type { RollOutSecret, SecretReach } from '../config/requests.js'
+import type { RollOutSecret, SecretReach } from '../config/types.js'
 import type { Secrets, SecretView } from './secrets.js'
 
 /** keeper.v1.Secrets: accepts secret values, and never returns them. */

@@ -6,8 +6,7 @@ import { differs } from '../../../model/clocks.js'
 import { noKeys, restartKeysOf, runningOf } from '../../../session/hub/hello.js'
 import { isRefusal, State, type StateNumber, stateOfAck, takenOf } from '../../../session/types.js'
 import { cutReason } from '../../../session/wire/names.js'
-import type { Outbox } from '../push/outbox.js'
-import type { Subscription } from '../push/subscription.js'
+import type { Outbox, Subscription } from '../push/outbox.js'
 
 /** An ack for a whole push. */
 interface PushAck {

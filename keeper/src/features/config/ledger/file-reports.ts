@@ -16,9 +16,8 @@ import type { Controller, Reconciler, Scope } from '../../../runtime/controller.
 import type { Tx } from '../../../runtime/transact.js'
 import type { Session } from '../../../session/stream/session.js'
 import { State, stateNames } from '../../../session/types.js'
-import { type Outbox, outboxOf } from '../push/outbox.js'
+import { type Outbox, outboxOf, Subscription } from '../push/outbox.js'
 import type { PushParts } from '../push/parts.js'
-import { Subscription } from '../push/subscription.js'
 
 function rowOf(row: Subscription): FileRow {
   const { interest, hash, revision, runHash, runRevision, reason, taken, restartFor } = row

@@ -12,7 +12,7 @@ import type { Session } from '../../../session/stream/session.js'
 import type { LedgerChange, LedgerEntry, LedgerQuery } from '../../../session/types.js'
 import type { StoreReader } from '../../../store/types.js'
 import { groupKey, type InterestIndex } from '../push/interest.js'
-import type { Subscription } from '../push/subscription.js'
+import type { Subscription } from '../push/outbox.js'
 import { targetOf } from '../push/target.js'
 import { processKey, type Readers } from './http-readers.js'
 

@@ -16,8 +16,7 @@ import type { Tx } from '../../../runtime/transact.js'
 import type { LocalSessions, Session } from '../../../session/stream/session.js'
 import { State } from '../../../session/types.js'
 import type { StoreReader } from '../../../store/types.js'
-import { outboxOf } from '../push/outbox.js'
-import type { Subscription } from '../push/subscription.js'
+import { outboxOf, type Subscription } from '../push/outbox.js'
 
 /** What one process has said of a published value. It is a copy, because the process may end before the write. */
 interface ValueReport extends Pick<RefusedRecord, 'config' | 'revision' | 'takesLastRun'> {

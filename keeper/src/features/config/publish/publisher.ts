@@ -41,11 +41,10 @@ import type {
   PublishRequest,
   ReleaseRequest,
   RollbackRequest,
-  SecretRolloutRequest,
   UndoRequest,
   VerdictRequest,
 } from '../requests.js'
-import type { Owners, Published, PublishOptions, PublishResult, PublishView } from '../types.js'
+import type { Owners, Published, PublishOptions, PublishResult, PublishView, SecretRolloutRequest } from '../types.js'
 import { publishAnswerOf } from './answers.js'
 import { folderOptionsOf } from './folder-options.js'
 import { renderWarnings } from './render-warnings.js'

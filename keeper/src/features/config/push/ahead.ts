@@ -6,9 +6,8 @@
 import { type AckBatch__Output, toSafe } from '@keeper/proto'
 import { type CheckedHello, type ReportedVersion, readHeld } from '../../../session/hub/hello.js'
 import { State } from '../../../session/types.js'
-import type { Outbox } from './outbox.js'
+import type { Outbox, Subscription } from './outbox.js'
 import type { PushParts } from './parts.js'
-import type { Subscription } from './subscription.js'
 import { lacks, type Target } from './target.js'
 import type { WentBack } from './went-back.js'
 

@@ -17,10 +17,9 @@ import { type ConfigUse, readRanInstead, readRefusedConfigs, refusedPath } from 
 import type { StoreReader } from '../../../store/types.js'
 import type { RefusedValue, StartValues, UntriedValue, ValueOfStart } from '../../deploy/types.js'
 import { Spellings } from '../compile/formats/spelling.js'
-import type { LastRunTargets, Outbox } from './outbox.js'
+import type { LastRunTargets, Outbox, Subscription } from './outbox.js'
 import { keepsSecrets, type Labels, PastValues, type Resolved } from './past-values.js'
 import type { SecretValues } from './secret-values.js'
-import type { Subscription } from './subscription.js'
 import { type Target, withSyntax } from './target.js'
 
 interface Found {

@@ -13,9 +13,9 @@ import { Ledger } from '../ledger/ledger.js'
 import { InterestIndex } from './interest.js'
 import { LastRuns } from './last-runs.js'
 import { Masks } from './masks.js'
+import type { Subscription } from './outbox.js'
 import { PushCache } from './push-cache.js'
 import { SecretValues } from './secret-values.js'
-import type { Subscription } from './subscription.js'
 
 export interface ConfigPushOptions {
   readonly hub: Pick<SessionHub, 'sessions' | 'streamed' | 'remoteSessions' | 'stats'>

@@ -10,7 +10,7 @@ import { checkConfigName } from '../../../session/wire/names.js'
 import type { SessionLimits } from '../../../session/wire/options.js'
 import type { InterestIndex } from './interest.js'
 import type { Outbox } from './outbox.js'
-import { Subscription, wouldRoundReason } from './subscription.js'
+import { Subscription, wouldRoundReason } from './outbox.js'
 
 export interface SubscribingOptions {
   readonly index: InterestIndex<Subscription>

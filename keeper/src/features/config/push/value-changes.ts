@@ -9,10 +9,9 @@ import { isAllStartOnly, readRole, roleOfFile } from '../../../model/role.js'
 import { changesOf, type NamespacedChange } from '../../../runtime/record-watch.js'
 import type { AppliedEntry } from '../../../store/types.js'
 import type { Interest } from './interest.js'
-import type { Outbox } from './outbox.js'
+import type { Outbox, Subscription } from './outbox.js'
 import type { PushParts } from './parts.js'
 import { StaggeredDeliveries } from './staggering.js'
-import type { Subscription } from './subscription.js'
 import { lacks } from './target.js'
 
 /**

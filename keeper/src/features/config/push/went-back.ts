@@ -6,8 +6,7 @@ import { limits } from '../../../base/limits.js'
 import type { Logger } from '../../../base/logger.js'
 import { lastPublishRevision } from '../../../model/history.js'
 import type { StoreReader } from '../../../store/types.js'
-import type { Outbox } from './outbox.js'
-import type { Subscription } from './subscription.js'
+import type { Outbox, Subscription } from './outbox.js'
 
 interface Notice {
   readonly reason: string

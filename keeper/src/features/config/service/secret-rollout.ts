@@ -3,7 +3,7 @@ import type { Member } from '../../../node/types.js'
 import { reachOfSecret } from '../plan/secret-change.js'
 import type { Publisher } from '../publish/publisher.js'
 import { viewOf } from '../records/view.js'
-import type { RollOutSecret, SecretReach } from '../requests.js'
+import type { RollOutSecret, SecretReach } from '../types.js'
 import { wireResult } from './apply.js'
 import { wireTouches } from './wire-touches.js'
 
