@@ -86,9 +86,23 @@ describe.skipIf(noCertificates())('the evidence of a wave', () => {
     const { code, stdout } = await apply()
     expect([code, stdout]).toEqual([4, expect.stringMatching(/left out: push\/room · halted: .*the rest is done/s)])
     expect([await world.site('bj').command('get', 'push/gate#/rate'), await world.live()]).toEqual(['2', [2, 1]])
+    expect((await world.run('sites')).stdout).toMatch(/staging .*other files than elsewhere/)
     expect([(await apply()).code, await world.live()]).toEqual([6, [2, 1]])
     answer()
     expect([(await apply()).code, await world.live()]).toEqual([0, [2, 2]])
+    expect((await world.run('sites')).stdout).not.toContain('other files')
+  })
+
+  test('a sick process of another role keeps no hold from ending', async () => {
+    const roleFile = { '_keeper/roles/push/sick.yaml': 'deploy: { command: [/bin/false], count: 1 }\n' }
+    await world.write({ max: 1 }, roleFile)
+    for (const site of world.sites) await site.command('apply', world.dir, '--source', 'config')
+    await world.write({ max: 2 }, roleFile)
+    const apply = () => world.run(...world.applyAll, '--release-corrected', '--timeout', '3s')
+    expect((await apply()).code).toBe(0)
+    await world.run('undo', '--site', 'all')
+    await world.write({ max: 1 }, roleFile)
+    expect([(await apply()).code, (await world.run('sites')).stdout]).toEqual([0, expect.not.stringContaining('held')])
   })
 
   test('a good change passes that site, and a rerun does not watch it again', async () => {

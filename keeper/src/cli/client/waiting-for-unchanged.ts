@@ -16,13 +16,10 @@ export async function waitForUnchanged(
   { files }: SourceTree,
   wait: Wait,
   waiter = waitForChange,
-  leftOut: readonly string[] = [],
+  isWanted: (name: string) => boolean = () => true,
 ): Promise<number> {
-  const roles = files
-    .flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? [])
-    .filter((name) => !leftOut.includes(name))
-  const configs = configsOf(files)
-  for (const name of leftOut) configs.delete(name)
+  const roles = files.flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? []).filter(isWanted)
+  const configs = new Set([...configsOf(files)].filter(isWanted))
   const hidden = await unreadableConfigs(context, configs)
   if (hidden.length > 0)
     context.output.error(`note · --wait needs the permission read to see a rollout of ${briefList(hidden)}`)

@@ -33,8 +33,13 @@ export interface Checked {
   readonly waiting?: readonly string[]
   /** Publishes it. It is safe to repeat. */
   publish(wave: Wave): Promise<void>
-  /** `--wait` at a site that has the change without a change set of this id. Returns the exit code. */
-  waitForUnchanged(context: SiteContext, wait: Wait, waiter: typeof waitForChange): Promise<number>
+  /** `--wait` for these configs, at a site that has the change without a change set of this id. Returns the exit code. */
+  waitForUnchanged(
+    context: SiteContext,
+    wait: Wait,
+    waiter: typeof waitForChange,
+    names: ReadonlySet<string>,
+  ): Promise<number>
 }
 
 /** A key for these parts. Each counts with its length, so that no two lists give the same text. */

@@ -48,7 +48,8 @@ export async function applyInWaves(
           (await applyAnswering(context, { ...tried.header, dryRun: false, wave: { ...wave, ...around } }, tree, dir))
             .reply,
         ),
-      waitForUnchanged: (at, wait, waiter) => waitForUnchanged(at, tree, wait, waiter, waiting),
+      waitForUnchanged: (at, wait, waiter, names) =>
+        waitForUnchanged(at, tree, wait, waiter, (name) => names.has(name) && !waiting.includes(name)),
     }
   }
   const revert: Revertible['revert'] = async (context, revertedWave) => {

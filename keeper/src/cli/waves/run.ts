@@ -18,7 +18,7 @@ import { noWaitError, type WavePlan, wavePlanOf } from '../sites/wave-plan.js'
 import type { Change, Checked } from './change.js'
 import { type Check, checkEverywhere } from './check.js'
 import { type Decision, decide, hasEnded } from './decision.js'
-import { forerunnerAt } from './forerunner.js'
+import { forerunnerAt, unprovenAt } from './forerunner.js'
 import { printReverted, Report } from './report.js'
 import { type Revertible, revertEverywhere } from './revert.js'
 import { asStop, failureIn, Stop, WaveSite } from './site.js'
@@ -235,8 +235,10 @@ class Run {
       watchMs: this.#plan.watchMs,
       later: later.map((site) => ({ history: site.history, names: this.#checked(site).names })),
     }
-    for (const site of isPassed ? [] : sites)
+    for (const site of isPassed ? [] : sites) {
       site.forerunner = forerunnerAt(this.#seen(site), this.#checked(site).names, passage)
+      site.unproven = unprovenAt(this.#seen(site), passage)
+    }
     // Nobody has watched since an earlier run died or halted, so its watch begins again.
     const watched = await this.#waitAndWatch(sites, isPassed ? 0 : this.#plan.watchMs)
     // A site's own change set comes first, because it may be the cure.

@@ -76,6 +76,8 @@ export class WaveSite {
   /** The share of its processes that were sick before the change. */
   sickShare = 0
   forerunner: Forerunner | undefined
+  /** What it waits for if it has the files already. */
+  unproven: ReadonlySet<string> = new Set()
   /** The option that names all sites of the waves. */
   allSites = ' --site all'
   #followed: Followed | undefined
@@ -265,10 +267,11 @@ export class WaveSite {
       await this.#followForerunner(this.forerunner, wait, signal)
       return this.forerunner.watchMs
     }
-    await checked.waitForUnchanged(this.#waiting(signal), wait, async (_, changed) => {
+    const follow = async (_: unknown, changed: Changed): Promise<number> => {
       await this.#follow({ set, changed, wait, watchMs: 0 }, signal)
       return ExitCode.done
-    })
+    }
+    if (this.unproven.size > 0) await checked.waitForUnchanged(this.#waiting(signal), wait, follow, this.unproven)
     this.#followed = undefined
     this.report = []
     return undefined
