@@ -6215,6 +6215,10 @@ export const descriptor: object = {
         "changeSet": {
          "type": "string",
          "id": 18
+        },
+        "filesDigest": {
+         "type": "string",
+         "id": 19
         }
        }
       },

@@ -3,6 +3,7 @@ import { Command } from 'commander'
 import { sinceVersion } from '../../base/cluster-versions.js'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
+import { isWaveId } from '../../model/waves.js'
 import { type Context, withContext } from '../client/context.js'
 import { parseWait, type WaitOptions, waitingOptions } from '../client/waiting.js'
 import { waitForPublished } from '../client/waiting-for-rollout.js'
@@ -12,6 +13,7 @@ import { ago, type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { printPublished } from '../output/published.js'
 import { isUncounted, touchLines, UNCOUNTED } from '../output/touches.js'
+import { ALL_SITES } from '../sites/overview-types.js'
 import { reportPromotion } from './rollout.js'
 
 /** `keeper pending`: the change sets that a guard parked. */
@@ -115,8 +117,9 @@ async function approve(context: Context, id: string, options: ApproveOptions): P
   // `approve` with a rollout's revision is the older form of `rollout promote`, and changes no config.
   if (!result.changed) return reportPromotion(context, id, 'approved', wait)
   const code = printPublished(output, result)
+  const where = output.siteOption && isWaveId(result.changeSet) ? ` --site ${ALL_SITES}` : output.siteOption
   if (!output.json)
-    output.line(`approved: ${result.changeSet}; \`keeper undo ${result.changeSet}${output.siteOption}\` takes it back`)
+    output.line(`approved: ${result.changeSet}; \`keeper undo ${result.changeSet}${where}\` takes it back`)
   return code === ExitCode.done && wait ? waitForPublished(context, result, wait) : code
 }
 

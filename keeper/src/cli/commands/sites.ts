@@ -110,12 +110,13 @@ const stateWords: Readonly<Record<SourceState['state'], string>> = {
 }
 
 /** `4f2a91c  2 min ago`, `b07e113  1 change behind` */
-function sourceCell({ commit, wallMs, state, behind, undone }: SourceState): string {
+function sourceCell({ commit, wallMs, state, behind, undone, hasOwnFiles }: SourceState): string {
   const short = commit && commit.slice(0, SHORT_COMMIT_CHARS) + (hasUncommittedEdits(commit) ? '+' : '')
   const notes = [
     stateWords[state],
     behind > 0 && `${counted(behind, 'change')} behind`,
     undone > 0 && `${counted(undone, 'change')} undone but live elsewhere`,
+    hasOwnFiles && 'other files than elsewhere',
   ].filter(Boolean)
   return [short, notes.join(', ') || ago(wallMs, Date.now())].filter(Boolean).join('  ')
 }

@@ -26,6 +26,8 @@ export interface SourceState {
   readonly behind: number
   /** Those that this site has undone, and another one has not. */
   readonly undone: number
+  /** Other sites have the same last publish, and other files: waves have left a halted change out. */
+  readonly hasOwnFiles?: true
 }
 
 export interface AnsweredSite {

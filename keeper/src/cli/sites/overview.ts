@@ -85,11 +85,12 @@ const publishesOf = (source: string, { history }: Reading): ChangeSet[] =>
   history?.sets.filter((set) => subjectOf(set) === sourceSubject(source) && !set.undone) ?? []
 
 function sourceState(source: string, reading: Reading, all: readonly Reading[]): SourceState {
-  const record = reading.status.sources.find((one) => one.source === source)
+  const record = recordOf(source, reading)
   const [set] = publishesOf(source, reading)
   const isRollingOut = set && reading.history && standingOf(reading.history, set.id).stage === 'rolling-out'
   const others = reading.history ? all.filter((other) => other !== reading) : []
-  const lacking = others.map((other) =>
+  const differing = others.filter((other) => !record?.filesDigest || filesOf(source, other) !== record.filesDigest)
+  const lacking = differing.map((other) =>
     laterPublishes(source, reading, record, other, others).filter((one) => !isNeedlessRevert(reading, other, one)),
   )
   const mostOf = (counts: (set: ChangeSet) => boolean): number =>
@@ -102,7 +103,28 @@ function sourceState(source: string, reading: Reading, all: readonly Reading[]):
     state: isRollingOut ? 'rolling-out' : stateOf(record, reading.status),
     behind: mostOf((one) => !hasUndone(reading, one)),
     undone: mostOf((one) => hasUndone(reading, one)),
+    ...(hasOwnFiles(source, reading, all) && { hasOwnFiles: true }),
   }
+}
+
+const recordOf = (source: string, { status }: Reading): SourceStatus__Output | undefined =>
+  status.sources.find((one) => one.source === source)
+
+/** Empty for a keeper of 0.13.0 or older. */
+const filesOf = (source: string, reading: Reading): string => recordOf(source, reading)?.filesDigest ?? ''
+
+/** True if most sites with the same last publish have other files, although no hold explains it. */
+function hasOwnFiles(source: string, reading: Reading, all: readonly Reading[]): boolean {
+  const id = publishesOf(source, reading)[0]?.id
+  const peers = all.filter(
+    (one) =>
+      id !== undefined &&
+      publishesOf(source, one)[0]?.id === id &&
+      filesOf(source, one) !== '' &&
+      stateOf(recordOf(source, one), one.status) === 'live',
+  )
+  const same = peers.filter((one) => filesOf(source, one) === filesOf(source, reading))
+  return peers.includes(reading) && same.length <= peers.length / 2
 }
 
 /** True if `set` of the other site only reverts a change that is not live at this one. */

@@ -143,12 +143,13 @@ const SHORT_COMMIT_CHARS = 7
 
 function sourceCell(source: SourceState | undefined): ComponentChildren {
   if (!source) return ''
-  const { commit, state, behind, undone, wallMs } = source
+  const { commit, state, behind, undone, hasOwnFiles, wallMs } = source
   const phrase = sourceStates[state]
   const notes = [
     phrase && t(phrase),
     behind > 0 && t('{0} change behind|{0} changes behind', behind),
     undone > 0 && t('{0} change undone but live elsewhere|{0} changes undone but live elsewhere', undone),
+    hasOwnFiles && t('other files than elsewhere'),
   ].filter(Boolean)
   return [
     commit && [mono(commit.slice(0, SHORT_COMMIT_CHARS) + (commit.endsWith('+') ? '+' : '')), ' '],

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import type { SourceStatus } from '@keeper/proto'
 import { readConfigs, readRecords } from '../../../model/read.js'
 import type { SourceRecord } from '../../../model/records/config.js'
@@ -61,6 +62,7 @@ function sources(
       // An intervention (a rollback, an undo or an edit) does not come from the source's files.
       pending: parked.find(({ record }) => record.source === source && !record.intervention)?.record.id ?? '',
       drift: [...(drift.bySource.get(source) ?? [])],
+      filesDigest: drift.filesDigests.get(source) ?? '',
     }
   })
 }
@@ -92,6 +94,8 @@ interface DriftView {
   readonly bySource: ReadonlyMap<string, readonly string[]>
   /** Live configs that no source publishes, left behind by a takeover. */
   readonly unowned: readonly string[]
+  /** By source. Values do not count, because they depend on the site's labels. */
+  readonly filesDigests: ReadonlyMap<string, string>
 }
 
 /** Finds live configs that differ from their source's last publish. It caches digests: there may be thousands. */
@@ -99,23 +103,31 @@ class Drift {
   #digests = new Map<string, { readonly modRevision: number; readonly digest: string }>()
 
   read(store: StoreReader, namespace: string): DriftView {
-    const live = this.#live(store, namespace)
+    const configs = readConfigs(store, namespace)
+    const live = this.#live(configs, namespace)
+    const files = new Map(configs.map(({ record }) => [record.name, record.removed ? [] : record.files]))
     const sources = readRecords(store, namespace, 'source')
     const owned = new Set(sources.flatMap(({ record }) => Object.keys(record.published)))
     const differing = (published: Readonly<Record<string, string>>) =>
       Object.entries(published).flatMap(([name, digest]) => (live.get(name) === digest ? [] : [name]))
+    const filesDigest = ({ published }: SourceRecord): string => {
+      const own = Object.keys(published).flatMap((name) => files.get(name) ?? [])
+      const lines = own.map(({ path, hash }) => `${hash} ${path}`)
+      return createHash('sha256').update(lines.sort().join('\n')).digest('hex')
+    }
     return {
+      filesDigests: new Map(sources.map(({ path, record }) => [path, filesDigest(record)])),
       bySource: new Map(sources.map(({ path, record }) => [path, differing(record.published)])),
       unowned: [...live].flatMap(([name, digest]) => (digest !== '' && !owned.has(name) ? [name] : [])),
     }
   }
 
   /** Returns the digest of each config by name; '' for a removed config. */
-  #live(store: StoreReader, namespace: string): Map<string, string> {
+  #live(configs: ReturnType<typeof readConfigs>, namespace: string): Map<string, string> {
     const before = this.#digests
     this.#digests = new Map()
     const live = new Map<string, string>()
-    for (const { record, modRevision } of readConfigs(store, namespace)) {
+    for (const { record, modRevision } of configs) {
       const known = before.get(`${namespace}/${record.name}`)
       const digest = record.removed ? '' : known?.modRevision === modRevision ? known.digest : digestOf(record)
       this.#digests.set(`${namespace}/${record.name}`, { modRevision, digest })

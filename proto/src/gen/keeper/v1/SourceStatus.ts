@@ -18,6 +18,7 @@ export interface SourceStatus {
   'pending'?: (string);
   'drift'?: (string)[];
   'changeSet'?: (string);
+  'filesDigest'?: (string);
 }
 
 export interface SourceStatus__Output {
@@ -35,4 +36,5 @@ export interface SourceStatus__Output {
   'pending': (string);
   'drift': (string)[];
   'changeSet': (string);
+  'filesDigest': (string);
 }
