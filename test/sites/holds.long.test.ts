@@ -180,6 +180,20 @@ describe.skipIf(noCertificates())('three sites', () => {
     )
   })
 
+  test('plan and apply name the keys whose change a site’s overlay hides', async () => {
+    const base = (line: string, rate: number) => ({ 'push/gate.yaml': `rate: ${rate}\nconf: |\n  ${line}\n` })
+    await write({ ...base('port 1', 1), 'push/gate@site=b.yaml': 'conf: |\n  port 9\n' })
+    await apply()
+    await write(base('port 1', 2))
+    expect((await apply()).text).not.toContain('does not count')
+    await write(base('port 2', 3))
+    const hidden = /b: .*change of \/conf does not count here, because push\/gate@site=b.yaml/
+    expect([(await run('plan', ...world.applyAll.slice(1))).text, (await apply()).text]).toEqual([
+      expect.stringMatching(hidden),
+      expect.stringMatching(hidden),
+    ])
+  })
+
   test('keeper sites compares files, and sees a site with an access file of its own', async () => {
     await world.publish({ max: 2 }, '--skip', 'c')
     expect((await run('sites')).text).toContain('# c: lacks a publish')
@@ -190,6 +204,8 @@ describe.skipIf(noCertificates())('three sites', () => {
     await writeTree(dir, { '_keeper/access.yaml': `${lines}# shared\n` })
     await run('apply', dir, '--source', 'access', '--site', 'a,b')
     expect((await run('sites')).text).toMatch(/keeper apply \S*access --source access --site all +# c: lacks/)
+    await run('apply', dir, '--source', 'access', '--site', 'c')
+    expect((await run('sites')).text).not.toMatch(/behind|lacks a publish/)
   })
 
   test('two entries that are swapped get no change', async () => {

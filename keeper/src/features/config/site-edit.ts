@@ -34,7 +34,7 @@ type Change = readonly [path: readonly string[], value: Json | undefined]
 
 const formatIn = ({ path, format }: LiveSource): Format => (format as Format | undefined) || formatOf(path) || 'text'
 
-const parsed = (file: LiveSource, kind: FileKind, bytes = file.bytes): ReturnType<typeof readFile> =>
+export const parsed = (file: LiveSource, kind: FileKind, bytes = file.bytes): ReturnType<typeof readFile> =>
   readFile({ file: { path: file.path, bytes }, format: formatIn(file) }, kind)
 
 /** Undefined if a list of overlays has this site, because no file may have the same label beside it. */
@@ -75,7 +75,7 @@ export function siteEditOf(base: LiveSource, files: readonly LiveSource[], site:
 }
 
 /** The smallest parts in which two values differ. A list is one part. */
-function changesOf(path: readonly string[], from: Json | undefined, to: Json | undefined): Change[] {
+export function changesOf(path: readonly string[], from: Json | undefined, to: Json | undefined): Change[] {
   if (!isObject(from) || !isObject(to)) return isDeepStrictEqual(from, to) ? [] : [[path, to]]
   const keys = new Set([...Object.keys(from), ...Object.keys(to)])
   return [...keys].flatMap((key) => changesOf([...path, key], below(from, key), below(to, key)))

@@ -51,33 +51,24 @@ export function overlayGuards(
   })
 }
 
-/** Warns of an overlay that cannot count here, and of one that hides a change of its base. */
-export function overlayWarnings(view: PublishView, output: CompileOutput, drafts: readonly Draft[]): Diagnostic[] {
-  const warning = (file: string, message: string): Diagnostic => ({
-    severity: 'warning',
-    rule: 'overlay/keepers',
-    file,
-    message,
-  })
-  const ownFiles = output.configs.filter(({ name }) => name === ACCESS_CONFIG || roleOfFile(name) !== undefined)
-  const ignored = ownFiles.flatMap(({ overlays }) =>
+/** Warns of an overlay that cannot count here. */
+export function overlayWarnings({ configs }: CompileOutput): Diagnostic[] {
+  const ownFiles = configs.filter(({ name }) => name === ACCESS_CONFIG || roleOfFile(name) !== undefined)
+  return ownFiles.flatMap(({ overlays }) =>
     overlays.flatMap(({ file, when, of }) =>
       Object.keys(of ? {} : when).map((label) =>
-        warning(file, `ignored: only the keepers' own labels count for this file, and they have no --label ${label}=…`),
+        overlayWarning(
+          file,
+          `ignored: only the keepers' own labels count for this file, and they have no --label ${label}=…`,
+        ),
       ),
     ),
   )
-  const hiding = drafts.flatMap(({ record, before }) => {
-    const overlay = inForce(record).at(-1)
-    const [base] = record.files
-    if (!overlay || !base || !before || hashAt(before.record, base.path) === base.hash) return []
-    const hash = record.variants[0]?.hash ?? ''
-    const isWhole = (output.blobs.get(hash) ?? view.blob(hash))?.[0] !== OPENS_OBJECT
-    return isWhole && hash === before.record.variants[0]?.hash
-      ? warning(base.path, `its change does not count here, because ${overlay} replaces it as a whole`)
-      : []
-  })
-  return [...ignored, ...hiding]
 }
 
-const OPENS_OBJECT = '{'.charCodeAt(0)
+export const overlayWarning = (file: string, message: string): Diagnostic => ({
+  severity: 'warning',
+  rule: 'overlay/keepers',
+  file,
+  message,
+})

@@ -1,4 +1,4 @@
-/** The warnings of a plan and of a publish about the files that agents and `keeper exec` render. */
+/** The warnings of a plan and of a publish that need to read files: those that agents render, and overlays. */
 
 import { type Clock, delay } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
@@ -8,6 +8,7 @@ import { syntaxOf } from '../compile/formats/syntax.js'
 import { changedFileWarnings, type Pause } from '../compile/render/role-needs.js'
 import type { CompileOutput, Diagnostic } from '../compile/types.js'
 import type { PublishView } from '../types.js'
+import { hiddenChanges } from './hidden-changes.js'
 
 /** A config as it will be, and as it is. */
 interface Edit {
@@ -27,7 +28,12 @@ export async function renderWarnings(
   const changed = new Set(edits.map(({ record }) => record.name))
   const blob: Blob = (hash) => output.blobs.get(hash) ?? view.blob(hash)
   const pause = pauseOf(clock)
-  return [...(await changedFileWarnings(output, changed, pause)), ...(await respelled(edits, blob, pause))]
+  const hidden: Diagnostic[] = []
+  for (const { record, before } of edits) {
+    if (before) hidden.push(...hiddenChanges(record, before.record, blob))
+    await pause()
+  }
+  return [...hidden, ...(await changedFileWarnings(output, changed, pause)), ...(await respelled(edits, blob, pause))]
 }
 
 /** Pauses after each slice of work, because this thread also runs Raft. */

@@ -26,13 +26,7 @@ export function warningsOf(
   const notes = (wayBack?.texts ?? []).map(
     (message): Diagnostic => ({ severity: 'note', rule: WAY_BACK_RULE, file: '', message }),
   )
-  const known = [
-    ...output.diagnostics,
-    ...notes,
-    ...more,
-    ...lostAudiences(view, records),
-    ...overlayWarnings(view, output, drafts),
-  ]
+  const known = [...output.diagnostics, ...notes, ...more, ...lostAudiences(view, records), ...overlayWarnings(output)]
   const ofKeys = keyWarnings?.(view, { drafts, blobs }) ?? Promise.resolve([])
   // A change set that is published must not fail for a warning.
   return Promise.all([later, ofKeys].map((one) => one.catch(() => []))).then((found) => [...known, ...found.flat()])

@@ -90,7 +90,7 @@ export async function plan(
     ...output.diagnostics,
     ...idleReleases(view, options.release),
     ...lostAudiences(view, review.records),
-    ...overlayWarnings(view, output, drafts),
+    ...overlayWarnings(output),
     ...accessWarnings(warnings),
     ...accessWarnings(await context.collectChangeWarnings?.({ records, blob })),
     ...slotWarnings(view, review.records, blob),
