@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { limits } from '../../base/limits.js'
-import { forerunnerAt } from './forerunner.js'
+import { forerunnerAt, unprovenAt } from './forerunner.js'
 
 const [NOW, WATCH] = [86_400_000, 600_000]
 const set = (id, agoMs, names, more = {}) => ({
@@ -59,4 +59,21 @@ test('halted waves are still judged after waves that a hold has kept their confi
   })
   expect(forerunnerAt(site, [], passage(done))).toMatchObject({ all: [{ id: HALTED }] })
   expect(forerunnerAt(site, [], passage()), 'a new site').toBeUndefined()
+})
+
+test.each([
+  ['waves that never ended, however old', [set(HALTED, NOW, ['c'])], ['c']],
+  [
+    'what later sites lack of a publish by hand',
+    [set(OWN, 0, ['c'], { waveEnded: true }), set('hand', 1, ['a', 'd'])],
+    ['a'],
+  ],
+  ['nothing after an edit', [set('edit', 0, ['c'], { action: 'edit' }), set('hand', 1, ['d'])], []],
+  [
+    'nothing after an undo',
+    [set('undo', 0, ['a'], { action: 'undo' }), set('hand', 1, ['a'], { undoneBy: 'undo' })],
+    [],
+  ],
+])('a site that has the files waits for %s', (_what, sets, names) => {
+  expect([...unprovenAt({ sets, rollouts: [] }, { subject: 'source config', later })]).toEqual(names)
 })

@@ -65,11 +65,12 @@ export function forerunnerAt(
 
 /**
  * The configs to wait for at a site that has the files already: those that no waves have proved and that later sites
- * would get, and those of a publish that has only just come. A sick process of any other role says nothing about this run.
+ * would get, and those of its last change, if that is a publish without an end.
+ * A sick process of any other role says nothing about this run.
  */
 export function unprovenAt(
-  { history: { sets, rollouts }, nowMs }: Pick<Seen, 'history' | 'nowMs'>,
-  { subject, watchMs, later }: Passage,
+  { sets, rollouts }: Seen['history'],
+  { subject, later }: Pick<Passage, 'subject' | 'later'>,
 ): Set<string> {
   const lacking = new Set(later.flatMap(({ names }) => names))
   const undos = new Set(sets.map(({ undoneBy }) => undoneBy))
@@ -77,6 +78,5 @@ export function unprovenAt(
   const names = rollouts.filter(isInProgress).flatMap((one) => one.names)
   for (const set of sets) for (const name of namesOf(set)) if (lacking.delete(name) && !isProven(set)) names.push(name)
   const last = sets.find((set) => subjectOf(set) === undefined || subjectOf(set) === subject)
-  const isFresh = last && subjectOf(last) === subject && nowMs - Number(last.wallMs) <= watchMs + limits.waveFinishedMs
-  return new Set([...names, ...(isFresh && !isProven(last) ? namesOf(last) : [])])
+  return new Set([...names, ...(last && subjectOf(last) === subject && !isProven(last) ? namesOf(last) : [])])
 }

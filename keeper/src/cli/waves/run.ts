@@ -237,7 +237,7 @@ class Run {
     }
     for (const site of isPassed ? [] : sites) {
       site.forerunner = forerunnerAt(this.#seen(site), this.#checked(site).names, passage)
-      site.unproven = unprovenAt(this.#seen(site), passage)
+      site.unproven = unprovenAt(this.#seen(site).history, passage)
     }
     // Nobody has watched since an earlier run died or halted, so its watch begins again.
     const watched = await this.#waitAndWatch(sites, isPassed ? 0 : this.#plan.watchMs)

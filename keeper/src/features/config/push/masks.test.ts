@@ -74,7 +74,7 @@ test('acks, hellos, leaves, frames and calls of a process have none of the secre
   const { hash } = client.pushes[0].changes.find(({ name }) => name === 'push/common')
   client.disconnect()
   const other = fresh()
-  const held = [{ name: 'push/common', hash, state: 'ACK_STATE_FAILED', reason: `${'x'.repeat(4_091)} hunter2"` }]
+  const held = [{ name: 'push/common', hash, state: 'ACK_STATE_REJECTED', reason: `${'x'.repeat(4_091)} hunter2"` }]
   const back = await TestClient.join(other, 'room-1', { subscriptions: ['push/common'], held })
   expect(other.configs.ledger({ name: 'push/common' })[0].reason.slice(4_090)).toBe('x ***')
   back.say({ leave: { reason } })
