@@ -106,6 +106,19 @@ each('a rejection names the old value and the reason, also on the next stream', 
   expect(room.callbacks).toEqual([])
 })
 
+each('a rejection ends if its value is undone while the process is away', async ({ scene, sdk, expect }) => {
+  const link = await scene.link()
+  const { room, read } = await watching(scene, sdk, { room: { n: 1 } }, link.env)
+  await scene.ledger('room', 'rejected', await scene.publish({ room: { n: 2, refuse: 'not enough memory' } }))
+  link.cut()
+  link.reset()
+  await expect.poll(() => room.ask('status'), eventually).toBe('away')
+  const undone = await scene.publish({ room: { n: 1 } })
+  link.heal()
+  await scene.ledger('room', 'applied', undone)
+  expect(await read()).toMatchObject({ value: { n: 1 } })
+})
+
 each('a callback that fails or panics keeps the value, which is not a good one', async ({ scene, sdk, expect }) => {
   const [reaching, noKeeper] = await twoRuns(scene)
   const { room, read } = await watching(scene, sdk, { room: { n: 1 } }, reaching)

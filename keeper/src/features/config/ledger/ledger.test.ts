@@ -147,15 +147,23 @@ describe('what a hello says', () => {
     ])
   })
 
-  test('ends the refusal of a value that was undone while the process was away', async () => {
+  test('gets the live value again if the refused one was undone while the process was away', async () => {
     const { hub, log } = makeHubAndLog()
     const good = log.publish({ 'push/room': { value: 'good' } })
     log.publish({ 'push/room': { value: 'bad' } })
     log.publish({ 'push/room': { value: 'good' } })
     const held = [holding('push/room', good, hashOf('good'), { state: 'ACK_STATE_REJECTED', reason: 'no' })]
     const client = await TestClient.join(hub, 'room-1', { subscriptions, held })
-    expect(client.pushes).toEqual([])
-    expect(hub.configs.ledger({ name: 'push/room' })).toMatchObject([{ state: 'applied', reason: '', current: true }])
+    expect(client.values).toEqual([['push/room="good"']])
+    expect(hub.configs.ledger({ name: 'push/room' })).toMatchObject([{ state: 'sent', current: false }])
+  })
+
+  test('keeps the refusal of the live value by a program that runs no other', async () => {
+    const { hub, log } = makeHubAndLog()
+    const revision = log.publish({ 'push/room': { value: 'bad' } })
+    const held = [holding('push/room', revision, hashOf('bad'), { state: 'ACK_STATE_REJECTED', reason: 'no' })]
+    await TestClient.join(hub, 'room-1', { subscriptions, held })
+    expect(hub.configs.ledger({ name: 'push/room' })).toMatchObject([{ state: 'rejected', current: false }])
   })
 
   test('without a state is not taken for success', async () => {

@@ -130,7 +130,7 @@ export class Outbox implements RowConfigs {
   /** True if the process lacks the value that it should get, unless it keeps its own after a restore or a rollback. */
   isDue(subscription: Subscription): boolean {
     const { hash, group } = subscription
-    if (!lacks(hash, group.target) || subscription.isWithheld) return false
+    if (!(lacks(hash, group.target) || subscription.hasOutdatedRefusal) || subscription.isWithheld) return false
     return !(this.keepsConfigs && hash !== '') && !this.wouldRound(subscription)
   }
 
@@ -369,13 +369,13 @@ export class Subscription implements Subscriber {
   }
 
   get #hasLiveValue(): boolean {
-    return (this.state === State.applied || this.#hasRefusedUndone) && this.runHash === this.group.target.hash
+    return this.state === State.applied && this.runHash === this.group.target.hash
   }
 
-  /** A hello says `rejected` beside the value that the process has kept. If that is live again, no push ends the refusal. */
-  get #hasRefusedUndone(): boolean {
-    const { hash } = this.group.target
-    return this.state === State.rejected && this.push === 0 && this.hash === hash && this.runHash === hash
+  /** True if its hello said `rejected` beside a value that is live again. Only a push lets it answer for that value. */
+  get hasOutdatedRefusal(): boolean {
+    const { hash, revision } = this.group.target
+    return this.state === State.rejected && this.push === 0 && this.runHash === hash && this.revision < revision
   }
 
   /** The changed start-only keys that the process takes. Of a list that was cut, all count. */
@@ -416,7 +416,6 @@ export class Subscription implements Subscriber {
       reason: this.reason,
       atUnixMs: this.atUnixMs,
       current: this.current,
-      ...(this.#hasRefusedUndone && { state: 'applied', reason: '' }),
       ...(this.taken && this.current && { taken: this.taken }),
       // `received` is what a client or a member of an older release understands.
       ...(restartReason !== undefined && {
