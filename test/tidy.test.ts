@@ -105,6 +105,7 @@ function isAllowed(from: string, to: string): boolean {
       'model/problems/sentence.ts',
       'model/problems/texts.ts',
       'base/safe-text.ts',
+      'base/profile/comparison.ts',
       'base/profile/ranking.ts',
       'base/limits/console.ts',
     ].includes(to)

@@ -1,8 +1,24 @@
 import type { FedConfigs, JoinOptions, Profile } from '@keeper/sdk'
 import type { Answering, Explained, Lists, ProcessCause, ProcessValues } from './protocol.js'
 
+/** Reads the pages of net/http/pprof at a Go program's `url`. */
+export interface PprofReader {
+  /**
+   * Fetches a profile. `kind` selects it: absent for CPU, an object (the heap options) for the heap, or 'goroutine'.
+   * With `isUnasked`, it refuses one that could pause the program for long.
+   */
+  profile(
+    url: URL,
+    seconds: number,
+    signal: AbortSignal,
+    kind?: object | 'goroutine',
+    isUnasked?: boolean,
+  ): Promise<Profile>
+  countGoroutines(url: URL): Promise<number>
+}
+
 /** The options of `runAgent`. */
-export interface AgentOptions {
+export interface AgentOptions extends PprofReader {
   /** The name under which the keepers know this host. */
   readonly name: string
   /** The labels of the host. Each process on it gets them too. */
@@ -23,11 +39,6 @@ export interface AgentOptions {
     own: ProcessValues,
     lists: Lists,
   ): Promise<string>
-  /**
-   * Fetches a profile from a Go program's pprof `url`. `kind` selects it: absent for CPU, an object (the heap options)
-   * for the heap, or 'goroutine'.
-   */
-  profile(url: URL, seconds: number, signal: AbortSignal, kind?: object | 'goroutine'): Promise<Profile>
   /**
    * Called when the agent loses its session, as when the keepers have no quorum. It must pass the keepers' requests,
    * such as for logs, to `answer` over a connection without a session, until `signal` aborts.

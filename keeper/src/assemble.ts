@@ -154,6 +154,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     configs: config.forRollouts,
     rows,
     deployments: deploy.deployments,
+    compareCanary: (pair, seconds) => telemetry.compareCanary(pair, seconds),
   })
   const telemetry = telemetryFeature(platform, {
     file: host.isVolatile ? undefined : join(options.dataDir, 'telemetry.json'),

@@ -88,6 +88,9 @@ func newClient(resolved *settings.Settings) *Client {
 	})
 	k.session = session.New(options, &link{k: k})
 	k.profiler = profile.Profiler{Session: k.session, Group: &k.group, Allowed: resolved.Profiles, Log: k.log}
+	if resolved.Profiles {
+		profile.WatchMutexes()
+	}
 	k.configs.init(k)
 	k.life.state, k.life.health = joined{}, new(healthCheck)
 	k.life.k, k.locks.k, k.discovery.k, k.commands.k, k.handlers.k, k.telemetry.k = k, k, k, k, k, k

@@ -29,6 +29,7 @@ import (
 
 	"example.com/keeper"
 	"example.com/keeper/internal/delta"
+	"example.com/keeper/internal/limits"
 	"example.com/keeper/internal/pb"
 )
 
@@ -323,7 +324,7 @@ func TestProfiles(t *testing.T) {
 			t.Errorf("%v: %s", kind, refusal)
 		}
 	}
-	if fraction := runtime.SetMutexProfileFraction(-1); fraction != 0 {
+	if fraction := runtime.SetMutexProfileFraction(-1); fraction != limits.MutexFractionAtRest {
 		t.Errorf("the mutex fraction stays %d", fraction)
 	}
 	if err := pprof.StartCPUProfile(io.Discard); err != nil {

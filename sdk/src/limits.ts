@@ -149,6 +149,12 @@ export const limits = {
   /** The timeout for an asynchronous read of a metric. */
   metricWaitMs: 1_000,
   profileSecondsMax: 60,
+  /** How long a profile that nobody asked for may pause the process. */
+  profilePauseMsMax: 100,
+  /** The source map of a larger script is read in a thread, which gets this much memory and time. */
+  mappedScriptBytesMax: 128 * 1024,
+  sourceMapHeapMegabytes: 512,
+  sourceMapMs: 10_000,
   profilePartBytes: 48 * 1024,
   /** The timeout of a pick by a strategy in another process. */
   strategyTimeoutMs: 5_000,

@@ -18,6 +18,7 @@ import { pausesBench } from './pauses.js'
 import { planBench } from './plan.js'
 import { pollsBench } from './polls.js'
 import { profileTool } from './profile.js'
+import { profilesBench } from './profiles.js'
 import { pushBench } from './push/bench.js'
 import { isUsageError } from './report.js'
 import { rolloutBench } from './rollout.js'
@@ -51,6 +52,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   failover: failoverBench,
   control: controlBench,
   telemetry: telemetryBench,
+  profiles: profilesBench,
   stacks: stacksBench,
   go: goBench,
   profile: profileTool,
@@ -86,6 +88,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   pauses     how long other clients wait while one deletes, reads or compacts many keys
   slow       one subscriber that reads nothing
   telemetry  what samples and profiles cost a process
+  profiles   what they cost a Go process with 200,000 goroutines, and the merge of a role's day
   stacks     500 stacks of a hung process, and the memory that stacks cost at rest
   go         CPU and memory of the Go SDK at rest
   profile    what takes the time in .cpuprofile files

@@ -98,7 +98,11 @@ const table = {
   diagnosis: {
     about: 'problems, metrics, profiles, stacks, the console',
     needs: ['chromium', 'go', 'prometheus'],
-    files: long('test/cluster/{evidence,problems,stacks,telemetry}', 'test/console/*', 'examples/monitoring/*'),
+    files: long(
+      'test/cluster/{evidence,problems,stacks,telemetry}',
+      'test/{console,profiles}/*',
+      'examples/monitoring/*',
+    ),
   },
   sites: {
     about: 'several keeper clusters, waves, the pipeline',

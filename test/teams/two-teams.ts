@@ -105,7 +105,7 @@ export async function openTeams(lines: readonly AccessLine[]) {
   await access(lines, 'init')
   const secret = (token: string, name: string, text: string): Promise<Answer> =>
     call(token, 'secrets', 'Put', { name, value: Buffer.from(text) })
-  return { keeper, warnings, client, call, send, apply, events, access, secret, joined, http, close }
+  return { keeper, dataDir, warnings, client, call, send, apply, events, access, secret, joined, http, close }
 }
 
 export type Teams = Awaited<ReturnType<typeof openTeams>>

@@ -1,8 +1,20 @@
-import type { JoinOptions, Profile } from '@keeper/sdk'
+import type { JoinOptions } from '@keeper/sdk'
+import type { PprofReader } from '../options.js'
 
-/** Fetches a profile. Without `kind` it is a CPU profile; an object selects the heap. */
-type Fetch = (seconds: number, signal: AbortSignal, kind?: object | 'goroutine') => Promise<Profile>
-
-/** Adapts a fetcher of a Go program's pprof to the SDK's profile hook. Agents and `keeper exec` share it. */
-export const goCapture = (fetch: Fetch): NonNullable<NonNullable<JoinOptions['program']>['profile']> =>
-  Object.assign(fetch, { goroutines: (signal: AbortSignal) => fetch(0, signal, 'goroutine') })
+/** Adapts a Go program's pprof address to the SDK's profile hook. Agents and `keeper exec` share it. */
+export function goCapture(
+  { profile, countGoroutines }: PprofReader,
+  address: () => Promise<URL>,
+): NonNullable<NonNullable<JoinOptions['program']>['profile']> {
+  return Object.assign(
+    async (seconds: number, signal: AbortSignal, heap?: object) => profile(await address(), seconds, signal, heap),
+    {
+      goroutines: async (signal: AbortSignal, isUnasked?: boolean) =>
+        profile(await address(), 0, signal, 'goroutine', isUnasked),
+      countGoroutines: () =>
+        address()
+          .then(countGoroutines)
+          .catch(() => 0),
+    },
+  )
+}

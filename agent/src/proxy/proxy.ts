@@ -262,7 +262,7 @@ export class ProxySession {
           return usage && { ...usage, lagMs: 0 }
         },
         ...(pprof && {
-          profile: goCapture(async (...args) => host.profile((await findPprof(this.launch)) ?? pprof, ...args)),
+          profile: goCapture(host, async () => (await findPprof(this.launch)) ?? pprof),
         }),
       },
     })

@@ -126,4 +126,6 @@ export const sinceVersion = {
   lacking: 14,
   /** An older member would ignore the permission `backup`, and refuse the backups. */
   backupPermission: 14,
+  /** Members merge each other's profiles, and take those of a canary. */
+  mergedProfiles: 14,
 } as const

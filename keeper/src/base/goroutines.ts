@@ -1,7 +1,5 @@
-import { gunzipSync } from 'node:zlib'
 import type { Plain } from '@keeper/proto'
-import { Profile } from 'pprof-format'
-import { limits } from './limits.js'
+import { decodePprof } from './profile/pprof.js'
 import { isRuntime } from './profile/ranking.js'
 
 /** True if the frame is in Go's standard library, gRPC or Keeper's SDK. */
@@ -16,7 +14,7 @@ const rankOf = ({ frames }: Plain.StackThread): number =>
  * The stacks of a gzipped goroutine profile, with each frame's current line. Throws if the bytes are not a profile.
  */
 export function readGoroutines(bytes: Uint8Array): Plain.StackThread[] {
-  const profile = Profile.decode(gunzipSync(bytes, { maxOutputLength: limits.profileUnpackedBytesMax }))
+  const profile = decodePprof(bytes)
   const text = (index: number | bigint = 0): string => profile.stringTable.strings[Number(index)] ?? ''
   const functions = new Map(profile.function.map((one) => [one.id, one]))
   const locations = new Map(profile.location.map(({ id, line }) => [id, line]))

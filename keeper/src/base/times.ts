@@ -38,6 +38,23 @@ export function parseTime(what: string, given: string, nowMs: number, fromMs?: n
   throw new KeeperError('E_INVALID_ARGUMENT', `${what}: expected ${expected}, got "${given}"`)
 }
 
+/**
+ * Reads the two ends of a time, which both belong to it. An absent one is 0 or Infinity. Throws E_INVALID_ARGUMENT,
+ * naming `prefix` plus the option.
+ */
+export function parseTimeRange(
+  { since, until }: { readonly since?: string | undefined; readonly until?: string | undefined },
+  nowMs: number,
+  prefix = '',
+): { sinceMs: number; untilMs: number } {
+  const sinceMs = since === undefined ? 0 : parseTime(`${prefix}since`, since, nowMs).firstMs
+  const untilMs =
+    until === undefined ? Infinity : parseTime(`${prefix}until`, until, nowMs, sinceMs || undefined).lastMs
+  if (untilMs < sinceMs)
+    throw new KeeperError('E_INVALID_ARGUMENT', `${prefix}until "${until}" is earlier than ${prefix}since "${since}"`)
+  return { sinceMs, untilMs }
+}
+
 const DAY_MS = 86_400_000
 
 /** Parses a sum of durations, such as `1h30m` or `2 hours ago`, into milliseconds. NaN for any other text. */

@@ -32,6 +32,8 @@ export const CLUSTER_HEADER = 'keeper-cluster-id'
 export interface Route {
   /** The paths as the permission table lists them. A last segment in capitals is a wildcard: `/v1/configs/NAME`. */
   readonly paths: readonly string[]
+  /** Set if the token may also come as the password of basic authentication. The route must change nothing. */
+  readonly takesBasic?: boolean
   /** Answers the request, with `refusal` if that is set. Returns false for another route's request. Never throws. */
   handle(request: IncomingMessage, response: ServerResponse, refusal: KeeperError | undefined, rights: Rights): boolean
   /** Answers the long polls that wait with this error, because their change may never come here. */
@@ -116,21 +118,28 @@ async function serve({ request, response, path, mutual, limiter }: Exchange, sou
   const { routes = [], access = openGate, metrics } = sources
   // A keeper that starts knows no token yet, and a client may take a 401 for final.
   if (!sources.routes && path !== '/metrics') return sendText(request, response, noRoute([], sources))
-  const token = bearerToken(request.headers.authorization)
+  const known = ['/metrics', ...routes.flatMap(({ paths }) => paths)].find((one) => matchesPath(one, path))
+  const route = routes.find(({ paths }) => paths.some((one) => one === known))
+  const { authorization } = request.headers
+  const token = bearerToken(authorization) ?? (route?.takesBasic ? basicPassword(authorization) : undefined)
   const rights = await access.identify({ socket: request.socket, mutual, token })
   if (response.destroyed) return
   const tooMany = limiter.refusal(request.socket, rights.principal)
-  const known = ['/metrics', ...routes.flatMap(({ paths }) => paths)].find((one) => matchesPath(one, path))
   if (known !== undefined) {
     const end = (refusal: KeeperError): void => refuse(request, response, refusal)
     // Check the path's permission now and while the response is open. Closing the response ends the checks.
     response.once('close', askWhileOpen(rights, `http ${known}`, path, end))
-    if (routes.find(({ paths }) => paths.includes(known))?.handle(request, response, tooMany, rights)) return
+    if (route?.handle(request, response, tooMany, rights)) return
   }
   if (tooMany) return sendText(request, response, { status: 503, body: `${tooMany.message} (${tooMany.code})\n` })
   if (path !== '/metrics') return sendText(request, response, noRoute([...openPaths, '/metrics'], sources))
   const { contentType, text } = await metrics()
   sendText(request, response, refuseUnlessGet(request) ?? { status: 200, contentType, body: text })
+}
+
+function basicPassword(header = ''): string | undefined {
+  const pair = Buffer.from(/^Basic +(\S+) *$/i.exec(header)?.[1] ?? '', 'base64').toString()
+  return /:(\S+)$/.exec(pair)?.[1]
 }
 
 function matchesPath(known: string, path: string): boolean {

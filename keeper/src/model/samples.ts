@@ -8,8 +8,12 @@ export type Reading =
 
 export type Readings = Readonly<Record<string, Reading>>
 
+/** What a process says of its runtime: see Sample in session.proto. A figure that it does not measure is 0 or absent. */
+export const runtimeFields = ['heapBytes', 'gcPauseUs', 'goroutines', 'mutexWait'] as const
+export type RuntimeFigures = Readonly<Partial<Record<(typeof runtimeFields)[number], number>>>
+
 /** One sample of a process. */
-export interface Sample {
+export interface Sample extends RuntimeFigures {
   /** In thousandths of a core. */
   readonly cpu: number
   readonly rssBytes: number
@@ -53,3 +57,9 @@ export function measureOf(reading: Reading): Measure | undefined {
   const value = 'value' in reading ? reading.value : reading.rate
   return { min: value, max: value }
 }
+
+/** The runtime's figures as the metrics that `expect` can bound. */
+export const runtimeReadingsOf = ({ heapBytes, gcPauseUs = 0, goroutines }: RuntimeFigures): Readings => ({
+  ...(heapBytes && { heap_bytes: { value: heapBytes }, gc_pause_ms: { value: gcPauseUs / 1_000 } }),
+  ...(goroutines && { goroutines: { value: goroutines } }),
+})

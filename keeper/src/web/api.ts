@@ -73,8 +73,7 @@ export const getView = async <Name extends keyof LiveViews, Given extends QueryO
   query: Exact<Given, QueryOf<Name>>,
 ): Promise<LiveViews[Name]> => (await send(urlOf(name, query), { signal: AbortSignal.timeout(graceMs) })).json()
 
-export const getPprof = async (id: string): Promise<Blob> =>
-  (await send(urlOf('pprof', { id } satisfies QueryOf<'pprof'>))).blob()
+export const getPprof = async (query: QueryOf<'pprof'>): Promise<Blob> => (await send(urlOf('pprof', query))).blob()
 
 export async function act<Given extends ActionRequest>(
   name: ActionName,

@@ -1,14 +1,7 @@
 /** Turns a profile into the tree for the flame graph and its table. Amounts and order match `keeper profile`. */
 
-import {
-  type ComparedFunction,
-  comparable,
-  compareFunctions,
-  frameOf,
-  keyOf,
-  placeOf,
-  unitOf,
-} from '../base/profile/ranking.js'
+import { type ComparedFunction, comparable, rankGrowth } from '../base/profile/comparison.js'
+import { frameOf, keyOf, placeOf, unitOf } from '../base/profile/ranking.js'
 import type { Stacks } from '../features/console/types.js'
 
 export interface FunctionTime extends ComparedFunction {
@@ -52,7 +45,8 @@ const newCall = (of: FunctionTime, parent?: Call): Call => ({
 })
 
 export function callTreeOf(profile: Stacks, before: Stacks = { ...profile, frames: [], stacks: [] }): CallTree {
-  const functions = compareFunctions(before, profile).map((one) => ({ ...one, place: placeOf(frameOf(one)) }))
+  const [earlier, later] = comparable(before, profile)
+  const functions = rankGrowth([earlier, later]).map((one) => ({ ...one, place: placeOf(frameOf(one)) }))
   const byKey = new Map(functions.map((one) => [keyOf(frameOf(one)), one]))
   const root = newCall(rootFunction)
   const add = (one: Stacks, field: 'total' | 'totalBefore'): void => {
@@ -70,7 +64,6 @@ export function callTreeOf(profile: Stacks, before: Stacks = { ...profile, frame
       }
     }
   }
-  const [earlier, later] = comparable(before, profile)
   add(later, 'total')
   add(earlier, 'totalBefore')
   const calls = [root]

@@ -39,17 +39,26 @@ function viewOf(
 
 const see = (href: string, text: string): VNode => <p>{sentence('See {0}.', <a href={href}>{text}</a>)}</p>
 
+const otherProfiles: Readonly<Record<string, Phrase>> = {
+  heap: 'where its memory goes',
+  goroutine: 'where its goroutines wait',
+  mutex: 'which mutexes it waits for',
+}
+
 /** Links to the profile that the keepers take automatically. */
 function profileOf({ profile, before: suspect }: Problem): ComponentChildren {
   if (!profile) return undefined
-  const { state, kind, id, beforeRevision: before, reason } = profile
+  const { state, kind, id, beforeRevision: before, reason, others = [] } = profile
   if (state !== 'taken')
     return <p class="dim">{state === 'pending' ? t('Keeper is taking a profile.') : t('No profile: {0}', reason)}</p>
   const what = t(kind === 'heap' ? 'where its memory goes' : 'where its time goes')
-  return see(
-    hrefOf('profile', id, { before, suspect: suspect?.revision }),
-    before ? t('{0}, compared with before {1}', what, `r${before}`) : what,
-  )
+  return [
+    see(
+      hrefOf('profile', id, { before, suspect: suspect?.revision }),
+      before ? t('{0}, compared with before {1}', what, `r${before}`) : what,
+    ),
+    others.map((one) => see(hrefOf('profile', one.id), t(otherProfiles[one.kind] ?? 'the profiles'))),
+  ]
 }
 
 function commandOf(argv: readonly string[]): ComponentChildren {

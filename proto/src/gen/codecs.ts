@@ -4862,6 +4862,10 @@ function readProcessStack(reader: WireReader, end: number): ProcessStack__Output
 }
 
 function writeProfileOrder(writer: WireWriter, message: ProfileOrder): void {
+  if (message.unasked) {
+    writer.byte(message.unasked ? 1 : 0)
+    writer.byte(40)
+  }
   if (message.routine) {
     writer.byte(message.routine ? 1 : 0)
     writer.byte(32)
@@ -4888,6 +4892,7 @@ function readProfileOrder(reader: WireReader, end: number): ProfileOrder__Output
   let seconds = 0
   let allowLongPause = false
   let routine = false
+  let unasked = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -4895,11 +4900,12 @@ function readProfileOrder(reader: WireReader, end: number): ProfileOrder__Output
       case 16: seconds = reader.varint(); break
       case 24: allowLongPause = reader.boolean(); break
       case 32: routine = reader.boolean(); break
+      case 40: unasked = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { kind, seconds, allowLongPause, routine } as ProfileOrder__Output
+  return { kind, seconds, allowLongPause, routine, unasked } as ProfileOrder__Output
 }
 
 function writeProfilePart(writer: WireWriter, message: ProfilePart): void {
@@ -5493,6 +5499,19 @@ function readResultBatch(reader: WireReader, end: number): ResultBatch__Output {
 }
 
 function writeSample(writer: WireWriter, message: Sample): void {
+  if (message.mutexWait) {
+    writer.varint(message.mutexWait >>> 0)
+    writer.byte(88)
+  }
+  if (message.goroutines) {
+    writer.varint(message.goroutines >>> 0)
+    writer.byte(80)
+  }
+  if (message.gcPauseUs) {
+    writer.varint(message.gcPauseUs >>> 0)
+    writer.byte(72)
+  }
+  if (message.heapBytes != null && writer.uint64(message.heapBytes)) writer.byte(64)
   if (message.readings) for (let at = message.readings.length - 1; at >= 0; at--) {
     const item = message.readings[at] as NonNullable<(typeof message.readings)[number]>
     const before = writer.size
@@ -5531,6 +5550,10 @@ function readSample(reader: WireReader, end: number): Sample__Output {
   let stallUs = 0
   let stallAgoMs = 0
   const readings: Mutable<Sample__Output['readings']> = []
+  let heapBytes = '0'
+  let gcPauseUs = 0
+  let goroutines = 0
+  let mutexWait = 0
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -5541,11 +5564,15 @@ function readSample(reader: WireReader, end: number): Sample__Output {
       case 40: stallUs = reader.varint(); break
       case 48: stallAgoMs = reader.varint(); break
       case 58: readings.push(readMetricReading(reader, reader.inner(end))); break
+      case 64: heapBytes = reader.uint64(); break
+      case 72: gcPauseUs = reader.varint(); break
+      case 80: goroutines = reader.varint(); break
+      case 88: mutexWait = reader.varint(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { cpu, rssBytes, lagUs, metrics, stallUs, stallAgoMs, readings } as Sample__Output
+  return { cpu, rssBytes, lagUs, metrics, stallUs, stallAgoMs, readings, heapBytes, gcPauseUs, goroutines, mutexWait } as Sample__Output
 }
 
 function writeScalar(writer: WireWriter, message: Scalar): void {

@@ -51,6 +51,7 @@ import type { ApproveAheadResponse as _keeper_v1_ApproveAheadResponse, ApproveAh
 import type { Assignment as _keeper_v1_Assignment, Assignment__Output as _keeper_v1_Assignment__Output } from './keeper/v1/Assignment.js';
 import type { Call as _keeper_v1_Call, Call__Output as _keeper_v1_Call__Output } from './keeper/v1/Call.js';
 import type { CallBatch as _keeper_v1_CallBatch, CallBatch__Output as _keeper_v1_CallBatch__Output } from './keeper/v1/CallBatch.js';
+import type { CanaryProfiles as _keeper_v1_CanaryProfiles, CanaryProfiles__Output as _keeper_v1_CanaryProfiles__Output } from './keeper/v1/CanaryProfiles.js';
 import type { ChangeSetView as _keeper_v1_ChangeSetView, ChangeSetView__Output as _keeper_v1_ChangeSetView__Output } from './keeper/v1/ChangeSetView.js';
 import type { ChangeSetsRequest as _keeper_v1_ChangeSetsRequest, ChangeSetsRequest__Output as _keeper_v1_ChangeSetsRequest__Output } from './keeper/v1/ChangeSetsRequest.js';
 import type { ChangeSetsResponse as _keeper_v1_ChangeSetsResponse, ChangeSetsResponse__Output as _keeper_v1_ChangeSetsResponse__Output } from './keeper/v1/ChangeSetsResponse.js';
@@ -296,6 +297,7 @@ export interface ProtoGrpcType {
       Assignment: MessageTypeDefinition<_keeper_v1_Assignment, _keeper_v1_Assignment__Output>
       Call: MessageTypeDefinition<_keeper_v1_Call, _keeper_v1_Call__Output>
       CallBatch: MessageTypeDefinition<_keeper_v1_CallBatch, _keeper_v1_CallBatch__Output>
+      CanaryProfiles: MessageTypeDefinition<_keeper_v1_CanaryProfiles, _keeper_v1_CanaryProfiles__Output>
       ChangeSetView: MessageTypeDefinition<_keeper_v1_ChangeSetView, _keeper_v1_ChangeSetView__Output>
       ChangeSetsRequest: MessageTypeDefinition<_keeper_v1_ChangeSetsRequest, _keeper_v1_ChangeSetsRequest__Output>
       ChangeSetsResponse: MessageTypeDefinition<_keeper_v1_ChangeSetsResponse, _keeper_v1_ChangeSetsResponse__Output>

@@ -750,6 +750,10 @@ export const descriptor: object = {
         "routine": {
          "type": "bool",
          "id": 4
+        },
+        "unasked": {
+         "type": "bool",
+         "id": 5
         }
        }
       },
@@ -4368,6 +4372,22 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "MetricReading",
          "id": 7
+        },
+        "heapBytes": {
+         "type": "uint64",
+         "id": 8
+        },
+        "gcPauseUs": {
+         "type": "uint32",
+         "id": 9
+        },
+        "goroutines": {
+         "type": "uint32",
+         "id": 10
+        },
+        "mutexWait": {
+         "type": "uint32",
+         "id": 11
         }
        }
       },
@@ -6708,6 +6728,46 @@ export const descriptor: object = {
         "verdict": {
          "type": "ChangeVerdict",
          "id": 27
+        },
+        "profiles": {
+         "type": "CanaryProfiles",
+         "id": 28
+        }
+       }
+      },
+      "CanaryProfiles": {
+       "fields": {
+        "changed": {
+         "type": "string",
+         "id": 1
+        },
+        "unchanged": {
+         "type": "string",
+         "id": 2
+        },
+        "id": {
+         "type": "string",
+         "id": 3
+        },
+        "error": {
+         "type": "string",
+         "id": 4
+        },
+        "name": {
+         "type": "string",
+         "id": 5
+        },
+        "place": {
+         "type": "string",
+         "id": 6
+        },
+        "cost": {
+         "type": "double",
+         "id": 7
+        },
+        "costWithout": {
+         "type": "double",
+         "id": 8
         }
        }
       },
@@ -10093,6 +10153,10 @@ export const descriptor: object = {
          "requestType": "KeptProfileRequest",
          "responseType": "KeptProfileResponse"
         },
+        "MergeProfiles": {
+         "requestType": "MergeProfilesRequest",
+         "responseType": "MergeProfilesResponse"
+        },
         "SetProfiling": {
          "requestType": "SetProfilingRequest",
          "responseType": "SetProfilingResponse"
@@ -10275,6 +10339,22 @@ export const descriptor: object = {
         "noMetric": {
          "type": "bool",
          "id": 8
+        },
+        "heapBytes": {
+         "type": "uint64",
+         "id": 9
+        },
+        "gcPauseUs": {
+         "type": "uint32",
+         "id": 10
+        },
+        "goroutines": {
+         "type": "uint32",
+         "id": 11
+        },
+        "mutexWait": {
+         "type": "uint32",
+         "id": 12
         }
        }
       },
@@ -10319,6 +10399,22 @@ export const descriptor: object = {
         "stallUs": {
          "type": "uint32",
          "id": 10
+        },
+        "heapBytes": {
+         "type": "uint64",
+         "id": 11
+        },
+        "gcPauseUs": {
+         "type": "uint32",
+         "id": 12
+        },
+        "goroutines": {
+         "type": "uint32",
+         "id": 13
+        },
+        "mutexWait": {
+         "type": "uint32",
+         "id": 14
         }
        }
       },
@@ -10486,6 +10582,10 @@ export const descriptor: object = {
         "pprof": {
          "type": "bytes",
          "id": 6
+        },
+        "version": {
+         "type": "string",
+         "id": 7
         }
        }
       },
@@ -10502,6 +10602,18 @@ export const descriptor: object = {
         "allKinds": {
          "type": "bool",
          "id": 3
+        },
+        "kind": {
+         "type": "ProfileKind",
+         "id": 4
+        },
+        "sinceMs": {
+         "type": "uint64",
+         "id": 5
+        },
+        "untilMs": {
+         "type": "uint64",
+         "id": 6
         }
        }
       },
@@ -10520,6 +10632,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 3
+        },
+        "more": {
+         "type": "bool",
+         "id": 4
         }
        }
       },
@@ -10544,6 +10660,22 @@ export const descriptor: object = {
         "kind": {
          "type": "string",
          "id": 5
+        },
+        "purpose": {
+         "type": "string",
+         "id": 6
+        },
+        "problem": {
+         "type": "string",
+         "id": 7
+        },
+        "version": {
+         "type": "string",
+         "id": 8
+        },
+        "amount": {
+         "type": "double",
+         "id": 9
         }
        }
       },
@@ -10564,6 +10696,10 @@ export const descriptor: object = {
         "withPprof": {
          "type": "bool",
          "id": 4
+        },
+        "compare": {
+         "type": "bool",
+         "id": 5
         }
        }
       },
@@ -10590,6 +10726,81 @@ export const descriptor: object = {
         "pprof": {
          "type": "bytes",
          "id": 5
+        }
+       }
+      },
+      "MergeProfilesRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "target": {
+         "type": "string",
+         "id": 2
+        },
+        "kind": {
+         "type": "ProfileKind",
+         "id": 3
+        },
+        "sinceMs": {
+         "type": "uint64",
+         "id": 4
+        },
+        "untilMs": {
+         "type": "uint64",
+         "id": 5
+        },
+        "beforeRevision": {
+         "type": "uint64",
+         "id": 6
+        },
+        "withPprof": {
+         "type": "bool",
+         "id": 7
+        }
+       }
+      },
+      "MergeProfilesResponse": {
+       "fields": {
+        "profile": {
+         "type": "bytes",
+         "id": 1
+        },
+        "before": {
+         "rule": "repeated",
+         "type": "ProcessProfile",
+         "id": 2
+        },
+        "pprof": {
+         "type": "bytes",
+         "id": 3
+        },
+        "merged": {
+         "rule": "repeated",
+         "type": "KeptProfileView",
+         "id": 4
+        },
+        "kept": {
+         "type": "uint32",
+         "id": 5
+        },
+        "processes": {
+         "type": "uint32",
+         "id": 6
+        },
+        "ofOtherLanguage": {
+         "type": "uint32",
+         "id": 7
+        },
+        "unreadable": {
+         "type": "uint32",
+         "id": 8
+        },
+        "unreachableMembers": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 9
         }
        }
       },
@@ -10788,6 +10999,23 @@ export const descriptor: object = {
         "reason": {
          "type": "string",
          "id": 6
+        },
+        "others": {
+         "rule": "repeated",
+         "type": "OtherProfile",
+         "id": 7
+        }
+       }
+      },
+      "OtherProfile": {
+       "fields": {
+        "kind": {
+         "type": "string",
+         "id": 1
+        },
+        "id": {
+         "type": "string",
+         "id": 2
         }
        }
       },

@@ -120,6 +120,7 @@ export interface Methods {
     Profile: { kind: 'serverStream'; request: import('./keeper/v1/ProfileRequest.js').ProfileRequest; response: import('./keeper/v1/ProfileResponse.js').ProfileResponse__Output }
     KeptProfiles: { kind: 'unary'; request: import('./keeper/v1/KeptProfilesRequest.js').KeptProfilesRequest; response: import('./keeper/v1/KeptProfilesResponse.js').KeptProfilesResponse__Output }
     KeptProfile: { kind: 'unary'; request: import('./keeper/v1/KeptProfileRequest.js').KeptProfileRequest; response: import('./keeper/v1/KeptProfileResponse.js').KeptProfileResponse__Output }
+    MergeProfiles: { kind: 'unary'; request: import('./keeper/v1/MergeProfilesRequest.js').MergeProfilesRequest; response: import('./keeper/v1/MergeProfilesResponse.js').MergeProfilesResponse__Output }
     SetProfiling: { kind: 'unary'; request: import('./keeper/v1/SetProfilingRequest.js').SetProfilingRequest; response: import('./keeper/v1/SetProfilingResponse.js').SetProfilingResponse__Output }
   }
   problems: {

@@ -55,6 +55,7 @@ import type { AutomationRequest as _keeper_v1_AutomationRequest, AutomationReque
 import type { AutomationView as _keeper_v1_AutomationView, AutomationView__Output as _keeper_v1_AutomationView__Output } from './keeper/v1/AutomationView.js';
 import type { Call as _keeper_v1_Call, Call__Output as _keeper_v1_Call__Output } from './keeper/v1/Call.js';
 import type { CallBatch as _keeper_v1_CallBatch, CallBatch__Output as _keeper_v1_CallBatch__Output } from './keeper/v1/CallBatch.js';
+import type { CanaryProfiles as _keeper_v1_CanaryProfiles, CanaryProfiles__Output as _keeper_v1_CanaryProfiles__Output } from './keeper/v1/CanaryProfiles.js';
 import type { CancelCommandRequest as _keeper_v1_CancelCommandRequest, CancelCommandRequest__Output as _keeper_v1_CancelCommandRequest__Output } from './keeper/v1/CancelCommandRequest.js';
 import type { ChangeDataRequest as _keeper_v1_ChangeDataRequest, ChangeDataRequest__Output as _keeper_v1_ChangeDataRequest__Output } from './keeper/v1/ChangeDataRequest.js';
 import type { ChangeDataResponse as _keeper_v1_ChangeDataResponse, ChangeDataResponse__Output as _keeper_v1_ChangeDataResponse__Output } from './keeper/v1/ChangeDataResponse.js';
@@ -177,6 +178,8 @@ import type { LostEdit as _keeper_v1_LostEdit, LostEdit__Output as _keeper_v1_Lo
 import type { MemberStatus as _keeper_v1_MemberStatus, MemberStatus__Output as _keeper_v1_MemberStatus__Output } from './keeper/v1/MemberStatus.js';
 import type { MembersClient as _keeper_v1_MembersClient, MembersDefinition as _keeper_v1_MembersDefinition } from './keeper/v1/Members.js';
 import type { MembersResponse as _keeper_v1_MembersResponse, MembersResponse__Output as _keeper_v1_MembersResponse__Output } from './keeper/v1/MembersResponse.js';
+import type { MergeProfilesRequest as _keeper_v1_MergeProfilesRequest, MergeProfilesRequest__Output as _keeper_v1_MergeProfilesRequest__Output } from './keeper/v1/MergeProfilesRequest.js';
+import type { MergeProfilesResponse as _keeper_v1_MergeProfilesResponse, MergeProfilesResponse__Output as _keeper_v1_MergeProfilesResponse__Output } from './keeper/v1/MergeProfilesResponse.js';
 import type { MetricReading as _keeper_v1_MetricReading, MetricReading__Output as _keeper_v1_MetricReading__Output } from './keeper/v1/MetricReading.js';
 import type { Omission as _keeper_v1_Omission, Omission__Output as _keeper_v1_Omission__Output } from './keeper/v1/Omission.js';
 import type { Operation as _keeper_v1_Operation, Operation__Output as _keeper_v1_Operation__Output } from './keeper/v1/Operation.js';
@@ -364,6 +367,7 @@ export interface ProtoGrpcType {
       AutomationView: MessageTypeDefinition<_keeper_v1_AutomationView, _keeper_v1_AutomationView__Output>
       Call: MessageTypeDefinition<_keeper_v1_Call, _keeper_v1_Call__Output>
       CallBatch: MessageTypeDefinition<_keeper_v1_CallBatch, _keeper_v1_CallBatch__Output>
+      CanaryProfiles: MessageTypeDefinition<_keeper_v1_CanaryProfiles, _keeper_v1_CanaryProfiles__Output>
       CancelCommandRequest: MessageTypeDefinition<_keeper_v1_CancelCommandRequest, _keeper_v1_CancelCommandRequest__Output>
       ChangeDataRequest: MessageTypeDefinition<_keeper_v1_ChangeDataRequest, _keeper_v1_ChangeDataRequest__Output>
       ChangeDataResponse: MessageTypeDefinition<_keeper_v1_ChangeDataResponse, _keeper_v1_ChangeDataResponse__Output>
@@ -487,6 +491,8 @@ export interface ProtoGrpcType {
       MemberStatus: MessageTypeDefinition<_keeper_v1_MemberStatus, _keeper_v1_MemberStatus__Output>
       Members: SubtypeConstructor<typeof grpc.Client, _keeper_v1_MembersClient> & { service: _keeper_v1_MembersDefinition }
       MembersResponse: MessageTypeDefinition<_keeper_v1_MembersResponse, _keeper_v1_MembersResponse__Output>
+      MergeProfilesRequest: MessageTypeDefinition<_keeper_v1_MergeProfilesRequest, _keeper_v1_MergeProfilesRequest__Output>
+      MergeProfilesResponse: MessageTypeDefinition<_keeper_v1_MergeProfilesResponse, _keeper_v1_MergeProfilesResponse__Output>
       MetricReading: MessageTypeDefinition<_keeper_v1_MetricReading, _keeper_v1_MetricReading__Output>
       Omission: MessageTypeDefinition<_keeper_v1_Omission, _keeper_v1_Omission__Output>
       Operation: MessageTypeDefinition<_keeper_v1_Operation, _keeper_v1_Operation__Output>

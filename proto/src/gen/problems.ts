@@ -42,6 +42,7 @@ import type { AgentUsageMap as _keeper_v1_AgentUsageMap, AgentUsageMap__Output a
 import type { AgentWantedArtefact as _keeper_v1_AgentWantedArtefact, AgentWantedArtefact__Output as _keeper_v1_AgentWantedArtefact__Output } from './keeper/v1/AgentWantedArtefact.js';
 import type { KeptExit as _keeper_v1_KeptExit, KeptExit__Output as _keeper_v1_KeptExit__Output } from './keeper/v1/KeptExit.js';
 import type { KeptExitList as _keeper_v1_KeptExitList, KeptExitList__Output as _keeper_v1_KeptExitList__Output } from './keeper/v1/KeptExitList.js';
+import type { OtherProfile as _keeper_v1_OtherProfile, OtherProfile__Output as _keeper_v1_OtherProfile__Output } from './keeper/v1/OtherProfile.js';
 import type { ProblemConfig as _keeper_v1_ProblemConfig, ProblemConfig__Output as _keeper_v1_ProblemConfig__Output } from './keeper/v1/ProblemConfig.js';
 import type { ProblemKeeper as _keeper_v1_ProblemKeeper, ProblemKeeper__Output as _keeper_v1_ProblemKeeper__Output } from './keeper/v1/ProblemKeeper.js';
 import type { ProblemList as _keeper_v1_ProblemList, ProblemList__Output as _keeper_v1_ProblemList__Output } from './keeper/v1/ProblemList.js';
@@ -107,6 +108,7 @@ export interface ProtoGrpcType {
       AgentWantedArtefact: MessageTypeDefinition<_keeper_v1_AgentWantedArtefact, _keeper_v1_AgentWantedArtefact__Output>
       KeptExit: MessageTypeDefinition<_keeper_v1_KeptExit, _keeper_v1_KeptExit__Output>
       KeptExitList: MessageTypeDefinition<_keeper_v1_KeptExitList, _keeper_v1_KeptExitList__Output>
+      OtherProfile: MessageTypeDefinition<_keeper_v1_OtherProfile, _keeper_v1_OtherProfile__Output>
       ProblemConfig: MessageTypeDefinition<_keeper_v1_ProblemConfig, _keeper_v1_ProblemConfig__Output>
       ProblemKeeper: MessageTypeDefinition<_keeper_v1_ProblemKeeper, _keeper_v1_ProblemKeeper__Output>
       ProblemList: MessageTypeDefinition<_keeper_v1_ProblemList, _keeper_v1_ProblemList__Output>

@@ -27,6 +27,8 @@ import type { LifeHidden as _keeper_v1_LifeHidden, LifeHidden__Output as _keeper
 import type { LockAcquire as _keeper_v1_LockAcquire, LockAcquire__Output as _keeper_v1_LockAcquire__Output } from './keeper/v1/LockAcquire.js';
 import type { LockGrant as _keeper_v1_LockGrant, LockGrant__Output as _keeper_v1_LockGrant__Output } from './keeper/v1/LockGrant.js';
 import type { LockRelease as _keeper_v1_LockRelease, LockRelease__Output as _keeper_v1_LockRelease__Output } from './keeper/v1/LockRelease.js';
+import type { MergeProfilesRequest as _keeper_v1_MergeProfilesRequest, MergeProfilesRequest__Output as _keeper_v1_MergeProfilesRequest__Output } from './keeper/v1/MergeProfilesRequest.js';
+import type { MergeProfilesResponse as _keeper_v1_MergeProfilesResponse, MergeProfilesResponse__Output as _keeper_v1_MergeProfilesResponse__Output } from './keeper/v1/MergeProfilesResponse.js';
 import type { Omission as _keeper_v1_Omission, Omission__Output as _keeper_v1_Omission__Output } from './keeper/v1/Omission.js';
 import type { Peer as _keeper_v1_Peer, Peer__Output as _keeper_v1_Peer__Output } from './keeper/v1/Peer.js';
 import type { Presence as _keeper_v1_Presence, Presence__Output as _keeper_v1_Presence__Output } from './keeper/v1/Presence.js';
@@ -91,6 +93,8 @@ export interface ProtoGrpcType {
       LockAcquire: MessageTypeDefinition<_keeper_v1_LockAcquire, _keeper_v1_LockAcquire__Output>
       LockGrant: MessageTypeDefinition<_keeper_v1_LockGrant, _keeper_v1_LockGrant__Output>
       LockRelease: MessageTypeDefinition<_keeper_v1_LockRelease, _keeper_v1_LockRelease__Output>
+      MergeProfilesRequest: MessageTypeDefinition<_keeper_v1_MergeProfilesRequest, _keeper_v1_MergeProfilesRequest__Output>
+      MergeProfilesResponse: MessageTypeDefinition<_keeper_v1_MergeProfilesResponse, _keeper_v1_MergeProfilesResponse__Output>
       Omission: MessageTypeDefinition<_keeper_v1_Omission, _keeper_v1_Omission__Output>
       Peer: MessageTypeDefinition<_keeper_v1_Peer, _keeper_v1_Peer__Output>
       Presence: MessageTypeDefinition<_keeper_v1_Presence, _keeper_v1_Presence__Output>

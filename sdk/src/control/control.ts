@@ -96,6 +96,7 @@ export class Control {
       runtime,
       metrics: { read: async () => ({ ...(await this.metrics.read()), ...this.shares.readings }) },
       takeUsage: deps.takeUsage,
+      countGoroutines: deps.captureProfile?.countGoroutines,
       send: (frame) => deps.send(frame),
     })
     this.#profiler = new Profiler({

@@ -1,12 +1,14 @@
-import { readFile, realpath } from 'node:fs/promises'
+import { realpath } from 'node:fs/promises'
 import type { Profiler } from 'node:inspector'
 import { Session } from 'node:inspector/promises'
-import { findSourceMap, SourceMap } from 'node:module'
 import { isAbsolute, relative } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath, pathToFileURL } from 'node:url'
+import { fileURLToPath } from 'node:url'
 import { KeeperClientError } from '../errors.js'
+import { limits } from '../limits.js'
 import type { HeapRequest, Profile } from '../telemetry/profiler.js'
+import { PauseJudge } from './heap.js'
+import { type CallFrame, inSources } from './source-maps.js'
 
 /** Samples at 97 Hz, a prime, so that sampling does not fall in step with a program's periodic work. */
 const SAMPLE_US = Math.round(1_000_000 / 97)
@@ -16,14 +18,11 @@ const SAMPLE_US_MAX = 50_000
 const HEAP_SAMPLE_BYTES = 64 * 1024
 /** An estimate of how many bytes of small objects V8's garbage collector handles per millisecond. */
 const COLLECTED_BYTES_PER_MS = 1_000_000
-const LONG_PAUSE_MS = 100
+/** An unasked heap profile looks at the heap this often, and ends early at this share of its longest pause. */
+const HEAP_CHECK_MS = 100
+const EARLY_END_SHARE = 0.9
 
-interface CallFrame {
-  readonly functionName: string
-  readonly url: string
-  readonly lineNumber: number
-  readonly columnNumber: number
-}
+const judge = new PauseJudge()
 
 type Frame = Profile['frames'][number]
 
@@ -32,41 +31,57 @@ const idle = new Set(['(idle)', '(program)', '(root)'])
 
 /**
  * Profiles the main thread for `seconds`, or until `signal` aborts. The inspector session runs on the main thread,
- * because Node aborts the process when a worker that had such a session ends. Rejects with E_REJECTED if a heap profile
- * would cause a long pause that `heap` does not allow.
+ * because Node aborts the process when a worker that had such a session ends. Rejects with E_REJECTED if the profile
+ * would cause a long pause, and `isUnasked` or `heap` does not allow that.
  */
-export async function captureProfile(seconds: number, signal: AbortSignal, heap?: HeapRequest): Promise<Profile> {
-  if (heap && !heap.allowLongPause) refuseLongPause()
+export async function captureProfile(
+  seconds: number,
+  signal: AbortSignal,
+  heap?: HeapRequest,
+  isUnasked = false,
+): Promise<Profile> {
+  if (isUnasked) refuseLongPause(judge.expectedMs(), heap ? undefined : 'starting the profiler with its heap')
+  else if (heap && !heap.allowLongPause) refuseLongPause(process.memoryUsage().heapUsed / COLLECTED_BYTES_PER_MS)
   const session = new Session()
   session.connect()
   try {
     const pauses = new Pauses()
-    const { stacks, ...figures } = await (heap ? sampleHeap : sampleTime)(session, pauses, seconds * 1_000, signal)
+    const wait = (): Promise<void> => (heap && isUnasked ? whileHeapIsSmall : forAllOf)(seconds * 1_000, signal)
+    const { stacks, ...figures } = await (heap ? sampleHeap : sampleTime)(session, pauses, wait)
     return { ...figures, ...(await stacks.inSources(pauses)), ...(await mainPackage()), ...pauses.figures() }
   } finally {
     session.disconnect()
   }
 }
 
-function refuseLongPause(): void {
-  const { heapUsed } = process.memoryUsage()
-  const pauseMs = Math.round(heapUsed / COLLECTED_BYTES_PER_MS)
-  if (pauseMs <= LONG_PAUSE_MS) return
-  const message = `a profile of its heap of ${Math.round(heapUsed / 1e6)} MB pauses it for about ${pauseMs} ms`
+function refuseLongPause(pauseMs: number, what = 'a profile of its heap'): void {
+  if (Math.round(pauseMs) <= limits.profilePauseMsMax) return
+  const megabytes = Math.round(process.memoryUsage().heapUsed / 1e6)
+  const message = `${what} of ${megabytes} MB pauses it for about ${Math.round(pauseMs)} ms`
   throw new KeeperClientError('E_REJECTED', message, { longPause: true })
+}
+
+const forAllOf = (ms: number, signal: AbortSignal): Promise<void> => sleep(ms, undefined, { signal })
+
+/** The pause of a heap profile comes at its end, and a leak makes it longer meanwhile. Rejects if it is too late. */
+async function whileHeapIsSmall(ms: number, signal: AbortSignal): Promise<void> {
+  const endsAt = performance.now() + ms
+  do await forAllOf(HEAP_CHECK_MS, signal)
+  while (performance.now() < endsAt && !judge.exceeds(EARLY_END_SHARE))
+  refuseLongPause(judge.expectedMs())
 }
 
 type Sampled = Omit<Profile, 'frames' | 'stacks' | 'pauseMs'> & { readonly stacks: Stacks }
 
 /** Takes a CPU profile. V8 samples wall time, so the result also has the CPU time of the same interval. */
-async function sampleTime(session: Session, pauses: Pauses, ms: number, signal: AbortSignal): Promise<Sampled> {
+async function sampleTime(session: Session, pauses: Pauses, wait: () => Promise<void>): Promise<Sampled> {
   await pauses.during(async () => {
     await session.post('Profiler.enable')
     await session.post('Profiler.setSamplingInterval', { interval: SAMPLE_US })
-    await session.post('Profiler.start')
+    await judge.measuring(() => session.post('Profiler.start'))
   })
   const [beganMs, cpuBefore] = [performance.now(), process.cpuUsage()]
-  await sleep(ms, undefined, { signal }).catch(() => {})
+  await wait().catch(() => {})
   const [durationMs, { user, system }] = [performance.now() - beganMs, process.cpuUsage(cpuBefore)]
   return await pauses.during(async () => {
     const { profile } = await session.post('Profiler.stop')
@@ -98,13 +113,18 @@ function busyStacks({ nodes, samples = [], timeDeltas = [] }: Profiler.Profile):
 }
 
 /** Samples the memory that is allocated during the capture and still in use at its end. It costs a full GC. */
-async function sampleHeap(session: Session, pauses: Pauses, ms: number, signal: AbortSignal): Promise<Sampled> {
+async function sampleHeap(session: Session, pauses: Pauses, wait: () => Promise<void>): Promise<Sampled> {
   await pauses.during(() => session.post('HeapProfiler.startSampling', { samplingInterval: HEAP_SAMPLE_BYTES }))
-  const externalBefore = process.memoryUsage().external
-  await sleep(ms, undefined, { signal })
+  const [beganMs, externalBefore] = [performance.now(), process.memoryUsage().external]
+  await wait().catch(async (thrown) => {
+    // This ends the sampling without a collection.
+    await session.post('HeapProfiler.disable')
+    throw thrown
+  })
+  const durationMs = performance.now() - beganMs
   const stacks = new Stacks()
   await pauses.during(async () => {
-    const { profile } = await session.post('HeapProfiler.stopSampling')
+    const { profile } = await judge.measuring(() => session.post('HeapProfiler.stopSampling'))
     const visit = (node: typeof profile.head, callers: readonly CallFrame[]): void => {
       const stack = [node.callFrame, ...callers]
       if (node.selfSize > 0) stacks.add(stack, node.selfSize)
@@ -113,7 +133,7 @@ async function sampleHeap(session: Session, pauses: Pauses, ms: number, signal: 
     visit(profile.head, [])
   })
   const externalBytes = process.memoryUsage().external - externalBefore
-  return { stacks, samples: stacks.count, durationMs: ms, heap: true, externalBytes }
+  return { stacks, samples: stacks.count, durationMs, heap: true, externalBytes }
 }
 
 /** Measures how long a capture blocks the event loop. */
@@ -141,12 +161,6 @@ async function mainPackage(): Promise<Pick<Profile, 'mainPackage'>> {
   return name ? { mainPackage: name } : {}
 }
 
-interface LoadedMap {
-  readonly map: SourceMap
-  /** The URL that the names of its sources are relative to. */
-  readonly base: URL
-}
-
 /** Stacks with their costs. Each function is one frame, however many stacks it is in. */
 class Stacks {
   readonly #functions: CallFrame[] = []
@@ -170,54 +184,22 @@ class Stacks {
     this.#stacks.push([numbers, Math.round(cost)])
   }
 
-  /** Returns the frames and stacks, with positions translated through source maps. */
+  /** Returns the frames and stacks, with names and positions translated through source maps. */
   async inSources(pauses: Pauses): Promise<Pick<Profile, 'frames' | 'stacks'>> {
-    const maps = new Map<string, LoadedMap | undefined>()
-    for (const { url } of this.#functions) if (!maps.has(url)) maps.set(url, await loadMap(url, pauses))
-    return { frames: this.#functions.map((frame) => sourceFrameOf(frame, maps.get(frame.url))), stacks: this.#stacks }
+    const sources = await inSources(this.#functions, (work) => pauses.during(work))
+    return { frames: this.#functions.map((frame) => frameOf(sources.get(frame) ?? frame)), stacks: this.#stacks }
   }
 }
 
-function sourceFrameOf(
-  { functionName, url, lineNumber, columnNumber }: CallFrame,
-  loaded: LoadedMap | undefined,
-): Frame {
-  // V8 and source maps count lines and columns from 0, and a profile counts them from 1.
-  const at = (source: string, line: number, column: number): Frame =>
-    functionName ? [functionName, shorter(source), line + 1] : ['(anonymous)', shorter(source), line + 1, column + 1]
-  const entry = loaded?.map.findEntry(lineNumber, columnNumber)
-  if (!loaded || !entry || !('originalSource' in entry) || !URL.canParse(entry.originalSource, loaded.base.href))
-    return at(url, lineNumber, columnNumber)
-  return at(new URL(entry.originalSource, loaded.base).href, entry.originalLine, entry.originalColumn)
-}
+/** V8 and source maps count lines and columns from 0, and a profile counts them from 1. */
+const frameOf = ({ functionName, url, lineNumber, columnNumber }: CallFrame): Frame =>
+  functionName
+    ? [functionName, shorter(url), lineNumber + 1]
+    : ['(anonymous)', shorter(url), lineNumber + 1, columnNumber + 1]
 
 /** Converts a script URL to a path, which is relative if the file is below the working directory. */
 function shorter(url: string): string {
   const file = url.startsWith('file:///') ? fileURLToPath(url) : url
   const path = isAbsolute(file) ? relative(process.cwd(), file) : file
   return path.startsWith('..') ? file : path
-}
-
-/** Loads a script's source map. Returns undefined if the script has no file or no valid map. */
-async function loadMap(url: string, pauses: Pauses): Promise<LoadedMap | undefined> {
-  if (!url.startsWith('file:') && !isAbsolute(url)) return undefined
-  try {
-    const file = isAbsolute(url) ? pathToFileURL(url) : new URL(url)
-    // A loader such as tsx compiles in memory and gives its maps to Node.
-    const known = await pauses.during(() => findSourceMap(file.href))
-    if (known) return { map: known, base: file }
-    const [, name] = /\/\/# sourceMappingURL=(\S+)\s*$/.exec(await readFile(file, 'utf8')) ?? []
-    if (!name) return undefined
-    const inline = /^data:application\/json[^,]*;base64,(.*)$/.exec(name)?.[1]
-    const base = inline ? file : new URL(name, file)
-    const json = inline ? Buffer.from(inline, 'base64') : await readFile(base)
-    return await pauses.during(() => {
-      const payload = JSON.parse(json.toString())
-      // Node's SourceMap ignores `sourceRoot`.
-      const root = payload.sourceRoot ? new URL(payload.sourceRoot.replace(/\/?$/, '/'), base) : base
-      return { map: new SourceMap(payload), base: root }
-    })
-  } catch {
-    return undefined
-  }
 }

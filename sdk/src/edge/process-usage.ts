@@ -1,6 +1,7 @@
-import { performance } from 'node:perf_hooks'
+import { PerformanceObserver, performance } from 'node:perf_hooks'
 import type { Usage } from '../telemetry/sampler.js'
 import { eventLoop } from './event-loop.js'
+import { lastingHeapBytes } from './heap.js'
 
 // Captured at load, like the timers, so that a test's fake clock does not affect the SDK.
 const now = performance.now.bind(performance)
@@ -10,6 +11,11 @@ export function processUsage(): { take(): Usage; close(): void } {
   const loop = eventLoop.watch()
   let cpu = process.cpuUsage()
   let takenAt = now()
+  let longestGcMs = 0
+  const collections = new PerformanceObserver((list) => {
+    for (const { duration } of list.getEntries()) longestGcMs = Math.max(longestGcMs, duration)
+  })
+  collections.observe({ entryTypes: ['gc'] })
   return {
     take() {
       const [before, elapsedMs] = [cpu, now() - takenAt]
@@ -18,8 +24,13 @@ export function processUsage(): { take(): Usage; close(): void } {
       const usedMs = (cpu.user + cpu.system - before.user - before.system) / 1_000
       const { lagMs, stallMs, stallAgoMs } = loop.take()
       const cores = usedMs / Math.max(1, elapsedMs)
-      return { cores, rssBytes: process.memoryUsage.rss(), lagMs: lagMs(), stallMs, stallAgoMs }
+      const memory = { rssBytes: process.memoryUsage.rss(), heapBytes: lastingHeapBytes(), gcPauseMs: longestGcMs }
+      longestGcMs = 0
+      return { cores, ...memory, lagMs: lagMs(), stallMs, stallAgoMs }
     },
-    close: loop.close,
+    close() {
+      loop.close()
+      collections.disconnect()
+    },
   }
 }

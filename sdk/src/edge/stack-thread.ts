@@ -222,14 +222,16 @@ async function watch(load: Load, take: typeof capture, encode: typeof encodeOffe
 }
 
 /**
- * Returns the thread's source code. With `keepNames`, esbuild wraps inner functions in a helper that the thread would
- * lack. So the helper's name is read from the text of `sample`, and the source defines a stub for it.
+ * With `keepNames`, esbuild wraps inner functions in a helper that a thread would lack. Returns code that defines a
+ * stub for it. The helper's name is read from the text of `sample`.
  */
-export function threadSource(): string {
+export function nameHelperStub(): string {
   const sample = (): unknown => {
     const inner = (): void => {}
     return inner
   }
   const helper = /([\w$]+)\((?:\(|function)/.exec(`${sample}`.replace(/\breturn\b/g, ''))?.[1]
-  return `${helper ? `const ${helper} = (named) => named;` : ''}(${watch})(require, ${capture}, ${encodeOffer}, ${call})`
+  return helper ? `const ${helper} = (named) => named;` : ''
 }
+
+export const threadSource = (): string => `${nameHelperStub()}(${watch})(require, ${capture}, ${encodeOffer}, ${call})`

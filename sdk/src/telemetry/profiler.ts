@@ -14,9 +14,17 @@ export interface HeapRequest {
   readonly allowLongPause: boolean
 }
 
-export type CaptureProfile = ((seconds: number, signal: AbortSignal, heap?: HeapRequest) => Promise<Profile>) & {
+/** With `isUnasked`, no person asked for the profile, so it is refused if it would pause the process for long. */
+export type CaptureProfile = ((
+  seconds: number,
+  signal: AbortSignal,
+  heap?: HeapRequest,
+  isUnasked?: boolean,
+) => Promise<Profile>) & {
   /** Profiles the goroutines of a Go program that this process supervises. */
-  readonly goroutines?: (signal: AbortSignal) => Promise<Profile>
+  readonly goroutines?: (signal: AbortSignal, isUnasked?: boolean) => Promise<Profile>
+  /** Counts them. Resolves with 0 if the program does not say. */
+  readonly countGoroutines?: () => Promise<number>
 }
 
 export interface ProfilerDeps {
@@ -29,14 +37,20 @@ export interface ProfilerDeps {
 interface Request {
   readonly seconds: number
   readonly heap?: HeapRequest
+  readonly isUnasked?: boolean
 }
 
-/** Takes profiles at the keepers' request, one at a time. A concurrent request shares the running capture. */
+interface Running {
+  readonly profile: Promise<Profile>
+  readonly controller: AbortController
+  /** The commands that wait for it. */
+  readonly ids: Set<string>
+}
+
+/** Takes profiles at the keepers' request. A concurrent request of the same kind shares the running capture. */
 export class Profiler {
   readonly #deps: ProfilerDeps
-  #running:
-    | { readonly profile: Promise<Profile>; readonly isHeap: boolean; readonly controller: AbortController }
-    | undefined
+  readonly #running = new Map<'CPU' | 'heap', Running>()
 
   constructor(deps: ProfilerDeps) {
     this.#deps = deps
@@ -44,7 +58,7 @@ export class Profiler {
 
   /** Answers the command `keeper:profile` with a profile or an error. Never rejects. */
   async receive(command: Command__Output, takesPprof: boolean): Promise<void> {
-    if (command.cancel) return this.stop()
+    if (command.cancel) return this.stop(command.id)
     const empty = { id: command.id, data: Buffer.alloc(0), last: false, longPause: false, pauseMs: 0 }
     const { sendPart } = this.#deps
     try {
@@ -63,34 +77,42 @@ export class Profiler {
     }
   }
 
-  /** Cancels the running capture. */
-  stop(): void {
-    this.#running?.controller.abort(new KeeperClientError('E_STOPPED', 'the capture was cancelled'))
+  /** Cancels the running captures, or only that of one command. */
+  stop(id?: string): void {
+    for (const { controller, ids } of this.#running.values())
+      if (id === undefined || ids.has(id))
+        controller.abort(new KeeperClientError('E_STOPPED', 'the capture was cancelled'))
   }
 
   /** Takes the requested profile. A goroutine profile is instant, so it does not wait for a running capture. */
   #take(command: Command__Output): Promise<Profile> {
-    const goroutines = command.profile?.kind === 'PROFILE_KIND_GOROUTINE' && this.#deps.capture?.goroutines
-    return goroutines ? goroutines(new AbortController().signal) : this.#shared(requestOf(command))
+    const { id, profile: order } = command
+    const goroutines = order?.kind === 'PROFILE_KIND_GOROUTINE' && this.#deps.capture?.goroutines
+    return goroutines ? goroutines(new AbortController().signal, order.unasked) : this.#shared(id, requestOf(command))
   }
 
-  #shared(request: Request): Promise<Profile> {
-    const isHeap = request.heap !== undefined
-    if (!this.#running) {
-      const controller = new AbortController()
-      const profile = this.#capture(request, controller.signal).finally(() => {
-        this.#running = undefined
-      })
-      this.#running = { profile, isHeap, controller }
-    }
-    if (this.#running.isHeap !== isHeap) throw refusal(`a ${isHeap ? 'CPU' : 'heap'} profile is running: try again`)
-    return this.#running.profile
+  #shared(id: string, request: Request): Promise<Profile> {
+    const [kind, other] = request.heap ? (['heap', 'CPU'] as const) : (['CPU', 'heap'] as const)
+    // A Go program takes both at once. In Node, each would show the other's work.
+    if (this.#running.has(other) && !this.#deps.capture?.goroutines)
+      throw refusal(`a ${other} profile is running: try again`)
+    const running = this.#running.get(kind) ?? this.#begin(kind, request)
+    running.ids.add(id)
+    return running.profile
   }
 
-  async #capture({ seconds, heap }: Request, signal: AbortSignal): Promise<Profile> {
+  #begin(kind: 'CPU' | 'heap', request: Request): Running {
+    const controller = new AbortController()
+    const profile = this.#capture(request, controller.signal).finally(() => this.#running.delete(kind))
+    const running = { profile, controller, ids: new Set<string>() }
+    this.#running.set(kind, running)
+    return running
+  }
+
+  async #capture({ seconds, heap, isUnasked }: Request, signal: AbortSignal): Promise<Profile> {
     const { capture } = this.#deps
     if (!capture) throw refusal('this process forbids profiles, or its program has no pprof address')
-    const profile = await capture(Math.min(limits.profileSecondsMax, Math.max(1, seconds)), signal, heap)
+    const profile = await capture(Math.min(limits.profileSecondsMax, Math.max(1, seconds)), signal, heap, isUnasked)
     signal.throwIfAborted()
     if (heap && !profile.heap) throw refusal('this program gives no heap profiles')
     return profile
@@ -102,8 +124,8 @@ const refusal = (message: string) => new KeeperClientError('E_REJECTED', message
 function requestOf({ profile, payload }: Command__Output): Request {
   // Keepers before 0.12.0 send JSON.
   if (!profile) return JSON.parse(payload.toString())
-  const { kind, seconds, allowLongPause } = profile
-  if (kind === 'PROFILE_KIND_CPU') return { seconds }
-  if (kind === 'PROFILE_KIND_HEAP') return { seconds, heap: { allowLongPause } }
+  const { kind, seconds, allowLongPause, unasked: isUnasked } = profile
+  if (kind === 'PROFILE_KIND_CPU') return { seconds, isUnasked }
+  if (kind === 'PROFILE_KIND_HEAP') return { seconds, heap: { allowLongPause }, isUnasked }
   throw refusal('it gives profiles of CPU and heap only: those of goroutines and mutexes need the Go SDK')
 }

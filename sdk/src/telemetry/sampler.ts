@@ -14,6 +14,9 @@ export interface Usage {
   readonly stallMs?: number
   /** The time since the end of that stall. */
   readonly stallAgoMs?: number
+  /** The heap in use, and the longest pause of its collector. Absent: not measured. */
+  readonly heapBytes?: number
+  readonly gcPauseMs?: number
 }
 
 export interface SamplerDeps {
@@ -21,6 +24,8 @@ export interface SamplerDeps {
   readonly metrics: Pick<Metrics, 'read'>
   /** Absent: there is nothing to measure, as in a simulation. */
   readonly takeUsage: (() => Usage | undefined) | undefined
+  /** Set for a supervised Go program. Resolves with 0 if that does not say. */
+  readonly countGoroutines?: (() => Promise<number>) | undefined
   send(frame: ClientFrame): void
 }
 
@@ -71,13 +76,14 @@ export class Sampler {
   }
 
   async #sample(takeUsage: () => Usage | undefined): Promise<void> {
-    const { metrics, send } = this.#deps
+    const { metrics, countGoroutines, send } = this.#deps
     const usage = takeUsage()
     if (!usage) return
-    const { cores, rssBytes, lagMs } = usage
+    const { cores, rssBytes, lagMs, heapBytes, gcPauseMs = 0 } = usage
     const stallMs = Math.max(usage.stallMs ?? 0, this.#unsentStallMs)
     this.#unsentStallMs = 0
     const readings = await metrics.read()
+    const goroutines = countGoroutines && (await countGoroutines())
     send({
       telemetry: {
         list: [
@@ -86,6 +92,8 @@ export class Sampler {
             rssBytes,
             lagUs: microseconds(lagMs),
             ...(stallMs > 0 && { stallUs: microseconds(stallMs), stallAgoMs: Math.round(usage.stallAgoMs ?? 0) }),
+            ...(heapBytes && { heapBytes, gcPauseUs: microseconds(gcPauseMs) }),
+            ...(goroutines && { goroutines }),
             ...(this.#isTyped ? { readings: Object.entries(readings).map(readingOf) } : asJson(readings)),
           },
         ],

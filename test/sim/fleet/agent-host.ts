@@ -78,6 +78,7 @@ export class AgentHost {
       connection: { endpoints: fleet.endpoints },
       render: notSimulated,
       profile: notSimulated,
+      countGoroutines: notSimulated,
       causeOf,
       newToken: () => Buffer.from(fleet.keepers.random.bytes(16)).toString('hex'),
       tell: (line) => service.note(line),

@@ -47,7 +47,15 @@ export const telemetryLimits = {
   profileIntervalMs: 300_000,
   backgroundProfileSeconds: 10,
   backgroundProfilesMax: 50, // processes that a member profiles at a time for `--before`
-  profilePauseMsMax: 100,
+  profilePauseMsMax: 100, // pause of a process by a profile that nobody asked for
+  unjudgedRssBytesMax: 128 * 1024 * 1024, // memory up to which a Node SDK or an agent before 0.14.0 is asked for such a profile
+  unaskedGoroutinesMax: 1_000_000, // goroutines of a process up to which keepers profile them unasked
+  stoppedGoroutinesMax: 20_000, // the same with a `pprof` address of Go before 1.20, which may stop the world for it
+  /** Timeout for the page of a `pprof` address that counts the goroutines. */
+  goroutineCountMs: 1_000,
+  riseProfilesMax: 3, // processes of a role that a member profiles in a minute for one kind of rise
+  riseWindowMs: 60_000,
+  canaryWatchMsMin: 5_000, // `watch` from which a rollout profiles a canary
   /** How often a member checks for roles without a profile from the last day. */
   firstProfileCheckMs: 5_000,
   firstProfileAgeMs: 86_400_000,
@@ -55,6 +63,16 @@ export const telemetryLimits = {
   profileCancelMs: 1_000,
   keptProfilesAgeMs: 7 * 86_400_000,
   keptProfilesBytesMax: 256 * 1024 * 1024, // profiles that a member keeps
+  /** A kept profile counts for at least this, which bounds the index. */
+  keptProfileBytesMin: 8 * 1024,
   profileProcessesMax: 3,
   pastProfilesMax: 12,
+  mergedProfilesMax: 500, // profiles in one merge; of more, it takes an even sample
+  mergedBytesMax: 24 * 1024 * 1024, // their files together
+  mergedStacksMax: 5_000, // stacks that a merge shows whole; its pprof file has all
+  mergesWaitingMax: 64, // merges that wait at a member, which runs one at a time
+  mergeMs: 30_000, // time of one merge
+  mergeHeapMegabytes: 512,
+  /** How many bytes of profiles a member sends to another in one answer, unless a single file has more. */
+  profileBatchBytes: 512 * 1024,
 } as const

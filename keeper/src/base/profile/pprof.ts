@@ -40,9 +40,14 @@ const kinds = [
   { type: 'goroutine', mark: { kind: 'goroutine' }, divisor: 1 },
 ] as const
 
+/** Decodes a gzipped pprof file. Throws if it is damaged or too large. */
+export const decodePprof = (bytes: Uint8Array): PprofProfile => PprofProfile.decode(unzipped(bytes))
+
 /** Reads a gzipped profile of CPU, wall time, heap, mutexes or goroutines. Throws for anything else. */
-export function readPprof(bytes: Uint8Array): Profile {
-  const profile = PprofProfile.decode(unzipped(bytes))
+export const readPprof = (bytes: Uint8Array): Profile => profileOfPprof(decodePprof(bytes))
+
+/** Like `readPprof`, for a decoded file. */
+export function profileOfPprof(profile: PprofProfile): Profile {
   const text = (index: number | bigint = 0): string => profile.stringTable.strings[Number(index)] ?? ''
   const types = profile.sampleType.map(({ type }) => text(type))
   const kind = kinds.find(({ type }) => types.includes(type))

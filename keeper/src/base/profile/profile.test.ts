@@ -2,9 +2,10 @@ import { gunzipSync, gzipSync } from 'node:zlib'
 import { pprofOf } from '@keeper/proto/wire'
 import { Profile } from 'pprof-format'
 import { expect, test } from 'vitest'
+import { compareFunctions } from './comparison.js'
 import { readCaptured, readPprof } from './pprof.js'
 import { addProfiles, packProfile, unpackProfile } from './profile.js'
-import { compareFunctions, coresOf, rankFunctions } from './ranking.js'
+import { coresOf, rankFunctions } from './ranking.js'
 
 /** Stacks as `name file < name file` → percent of a second. */
 function profileOf(given, more = {}) {

@@ -2,7 +2,8 @@ import { gunzipSync, gzipSync } from 'node:zlib'
 import type { Profile } from '@keeper/proto/wire'
 import { KeeperError } from '../errors.js'
 import { limits } from '../limits.js'
-import { type Frame, isGo, keyOf } from './ranking.js'
+import { Functions } from './identity.js'
+import { isGo, ownersOf } from './ranking.js'
 
 export type { Profile }
 
@@ -52,29 +53,49 @@ export const isValidProfile = ({ frames, stacks, samples, durationMs, pauseMs, .
   ) &&
   stacks.every(([stack, value]) => isAmount(value) && stack.every((at) => Number.isInteger(at) && at in frames))
 
-/** Profiles of several processes as one. */
+/** Several profiles as one. */
 export interface AddedProfile extends Profile {
   /** The sum of all stacks. */
   readonly busyMs: number
+  /** How many profiles were added up. */
+  readonly profiles: number
 }
 
-export function addProfiles(profiles: readonly Profile[]): AddedProfile {
-  const numbers = new Map<string, number>()
-  const frames: Frame[] = []
-  const stacks: (readonly [readonly number[], number])[] = []
-  for (const profile of profiles) {
-    // Functions are identified by source location, not by name alone.
-    // `places` maps this profile's frame indexes to indexes in the merged `frames`.
-    const places = profile.frames.map((frame) => {
-      const key = keyOf(frame)
-      const number = numbers.get(key) ?? frames.push(frame) - 1
-      numbers.set(key, number)
-      return number
-    })
-    for (const [stack, us] of profile.stacks) stacks.push([stack.map((at) => places[at] ?? 0), us])
+type Stack = [frames: readonly number[], value: number]
+
+/** Stacks with their values. Equal stacks become one. */
+class StackSums {
+  readonly #stacks = new Map<string, Stack>()
+
+  add(frames: readonly number[], value: number): void {
+    const key = frames.join()
+    const known = this.#stacks.get(key)
+    if (known) known[1] += value
+    else this.#stacks.set(key, [frames, value])
   }
-  const sum = (read: (profile: Profile) => number) => profiles.reduce((all, one) => all + read(one), 0)
-  const allHave = (name: keyof Profile): boolean => profiles.every((one) => one[name] !== undefined)
+
+  all(): Stack[] {
+    return [...this.#stacks.values()]
+  }
+}
+
+/** Adds up profiles of one kind. They may be sums themselves, and of different builds. It reads each once. */
+export function addProfiles(given: Iterable<Profile & { readonly profiles?: number }>): AddedProfile {
+  const [functions, sums] = [new Functions(), new StackSums()]
+  const profiles: (Omit<Profile, 'frames' | 'stacks'> & { readonly profiles?: number })[] = []
+  for (const { frames, stacks, ...figures } of given) {
+    const numbers = functions.add({ frames, stacks })
+    for (const [stack, value] of stacks)
+      sums.add(
+        stack.map((at) => numbers[at] ?? 0),
+        value,
+      )
+    profiles.push(figures)
+  }
+  const [{ frames }, stacks] = [functions, sums.all()]
+  const sum = (read: (profile: (typeof profiles)[number]) => number) =>
+    profiles.reduce((all, one) => all + read(one), 0)
+  const allHave = (name: keyof (typeof profiles)[number]): boolean => profiles.every((one) => one[name] !== undefined)
   const mainPackage = profiles.find((one) => one.mainPackage)?.mainPackage
   return {
     frames,
@@ -91,5 +112,25 @@ export function addProfiles(profiles: readonly Profile[]): AddedProfile {
     ...(profiles[0]?.heap && { heap: true }),
     ...(profiles[0]?.kind && { kind: profiles[0].kind }),
     busyMs: stacks.reduce((all, [, us]) => all + us, 0) / 1_000,
+    profiles: sum((one) => one.profiles ?? 1),
+  }
+}
+
+/**
+ * Bounds the size of a sum. The lightest stacks keep only the function that ran, the one that it is charged to, and
+ * that one's callee. So each function keeps its `self` and its `cost`.
+ */
+export function withFewerStacks(profile: AddedProfile): AddedProfile {
+  if (profile.stacks.length <= limits.mergedStacksMax) return profile
+  const sorted = profile.stacks.toSorted(([, a], [, b]) => b - a)
+  const [ownerOf, rare, root] = [ownersOf(profile), new StackSums(), profile.frames.length]
+  for (const [stack, value] of sorted.slice(limits.mergedStacksMax)) {
+    const depth = stack.indexOf(ownerOf(stack) ?? -1)
+    rare.add([...stack.filter((_, at) => at === 0 || at === depth - 1 || at === depth), root], value)
+  }
+  return {
+    ...profile,
+    frames: [...profile.frames, ['(rare stacks)', '', 0]],
+    stacks: [...sorted.slice(0, limits.mergedStacksMax), ...rare.all()],
   }
 }

@@ -7,7 +7,7 @@ import { limits } from '../../base/limits.js'
 import { tlsFiles } from '../client/connection.js'
 import { type Context, type GlobalOptions, withContext } from '../client/context.js'
 import { parseSignal } from '../exec/child.js'
-import { goProfile, parsePprof } from '../exec/go-profile.js'
+import { countGoroutines, goProfile, parsePprof } from '../exec/go-profile.js'
 import { runLifecycle } from '../exec/lifecycle.js'
 import { parseCommand, parseOnChange } from '../exec/on-change.js'
 import { ProgramUsage } from '../exec/program-usage.js'
@@ -129,7 +129,7 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
     ...joinOptions(options, parseDuration('--timeout', options.timeout), signal, log),
     program: {
       usage: () => usage?.take(),
-      ...(pprof && { profile: goCapture((...asked) => goProfile(pprof, ...asked)) }),
+      ...(pprof && { profile: goCapture({ profile: goProfile, countGoroutines }, async () => pprof) }),
     },
   }
   const { Keeper } = await import('@keeper/sdk')

@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib'
 import { pprofOf } from '@keeper/proto'
 import { afterEach, expect, test } from 'vitest'
 import { addProfiles } from '../../base/profile/profile.js'
-import { goProfile, parsePprof } from './go-profile.js'
+import { countGoroutines, goProfile, parsePprof } from './go-profile.js'
 
 let server
 afterEach(() => {
@@ -46,4 +46,28 @@ test('the answer of a busy profiler is shown', async () => {
 test('--pprof takes URLs of HTTP only', () => {
   for (const text of ['127.0.0.1:6060', 'file:///etc/hosts', ''])
     expect(() => parsePprof(text)).toThrow(expect.objectContaining({ code: 'E_INVALID_ARGUMENT' }))
+})
+
+const index = (count, paragraph = '') => `${paragraph}<tr><td>7</td><td><a href='block?debug=1'>block</a></td></tr>
+<tr><td>${count}</td><td><a href='goroutine?debug=1'>goroutine</a></td></tr>`
+const ofNewGo = '<p>Set debug=1</p>'
+
+test.each([
+  ['Go 1.18 with few goroutines', index(50), 50, ''],
+  ['Go 1.18 with many', index(50_000), 50_000, 'with 50000 goroutines'],
+  ['Go 1.20 with many', index(200_000, ofNewGo), 200_000, ''],
+  ['Go 1.20 with millions', index(3e6, ofNewGo), 3e6, 'with 3000000 goroutines'],
+  ['a program without the index', 'not found', 0, 'the pause is unknown'],
+])('an unasked profile of the goroutines of %s', async (_, page, count, refusal) => {
+  const pprof = pprofOf({ frames: [], stacks: [], samples: 0, durationMs: 0, pauseMs: 0, kind: 'goroutine' })
+  server = createServer(({ url }, response) => response.end(url.endsWith('/') ? page : pprof)).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const base = parsePprof(`http://127.0.0.1:${server.address().port}`)
+  const take = (isUnasked) =>
+    goProfile(base, 0, new AbortController().signal, 'goroutine', isUnasked).then(({ kind }) => kind, String)
+  expect([await countGoroutines(base), await take(true), await take(false)]).toEqual([
+    count,
+    expect.stringContaining(refusal || 'goroutine'),
+    'goroutine',
+  ])
 })

@@ -22,9 +22,11 @@ export async function goProfile(
   seconds: number,
   signal: AbortSignal,
   kind?: object | 'goroutine',
+  isUnasked = false,
 ): Promise<Profile> {
-  const page = kind === 'goroutine' ? kind : kind ? 'heap' : `profile?seconds=${seconds}`
-  const url = new URL(`${base.pathname.replace(/\/+$/, '')}/debug/pprof/${page}`, base)
+  if (kind === 'goroutine' && isUnasked) await refuseLongPause(base)
+  // Without `gc`, a heap profile lacks what was allocated since the last collection but one.
+  const url = pageOf(base, kind === 'goroutine' ? kind : kind ? 'heap?gc=1' : `profile?seconds=${seconds}`)
   const [timeoutMs, bytesMax] = [seconds * 1_000 + limits.profileGraceMs / 2, limits.profileBytesMax]
   const { response, bytes } = await download(url, { timeoutMs, bytesMax, signal }).catch((cause: unknown) => {
     throw new Error(`${url} does not answer: does the program listen there?`, { cause })
@@ -36,6 +38,31 @@ export async function goProfile(
   } catch (cause) {
     throw new Error(`${url} gives no profile that can be read`, { cause })
   }
+}
+
+const pageOf = (base: URL, page: string): URL =>
+  new URL(`${base.pathname.replace(/\/+$/, '')}/debug/pprof/${page}`, base)
+
+/** Reads the index of net/http/pprof, which costs the program next to nothing. The count is 0 if it does not say. */
+async function readIndex(base: URL): Promise<{ goroutines: number; mayStopTheWorld: boolean }> {
+  const options = { timeoutMs: limits.goroutineCountMs, bytesMax: limits.sampleBytesMax }
+  const page = await download(pageOf(base, ''), options).then(
+    ({ bytes = '' }) => bytes.toString(),
+    () => '',
+  )
+  const count = /(\d{1,9})\s*(?:<\/td>)?\s*<td><a href=["']?goroutine\?/.exec(page)?.[1]
+  // Up to Go 1.18, a profile stops all goroutines. The page has no version, but from 1.20 on it has this paragraph.
+  return { goroutines: Number(count ?? 0), mayStopTheWorld: !/<p>[^<]*debug=1/.test(page) }
+}
+
+/** The goroutines of a Go program; 0 if it does not say. */
+export const countGoroutines = async (base: URL): Promise<number> => (await readIndex(base)).goroutines
+
+async function refuseLongPause(base: URL): Promise<void> {
+  const { goroutines, mayStopTheWorld } = await readIndex(base)
+  if (goroutines === 0) throw new Error(`${pageOf(base, '')} does not count the goroutines, so the pause is unknown`)
+  if (goroutines > (mayStopTheWorld ? limits.stoppedGoroutinesMax : limits.unaskedGoroutinesMax))
+    throw new Error(`with ${goroutines} goroutines, it gives this profile only when you ask for it`)
 }
 
 /** Why a page gave no profile. net/http/pprof marks its own errors, such as that of a busy profiler, with a header. */

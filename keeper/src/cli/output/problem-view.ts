@@ -99,13 +99,18 @@ const commandText = (output: Output, words: readonly string[]): string =>
 
 function profileLines(output: Output, { profile, role }: Problem): string[] {
   if (!profile) return []
-  const { state, kind, id, instance, beforeRevision, reason } = profile
+  const { state, kind, id, instance, beforeRevision, reason, others = [] } = profile
   const what = kind === 'heap' ? 'heap profile' : 'profile'
   if (state !== 'taken') return [state === 'pending' ? `${what}: being taken` : `no ${what}: ${reason}`]
   const command = ['keeper', 'profile', role, '--id', id, ...(beforeRevision ? ['--before', `r${beforeRevision}`] : [])]
   // For a profile that was taken, `reason` says why no earlier profile is available for comparison.
   const alone = reason && ` (no comparison: ${reason})`
-  return [`${what} of ${instanceOf(instance)}${alone}: ${commandText(output, command)}`]
+  return [
+    `${what} of ${instanceOf(instance)}${alone}: ${commandText(output, command)}`,
+    ...others.map(
+      (one) => `its ${one.kind} profile: ${commandText(output, ['keeper', 'profile', role, '--id', one.id])}`,
+    ),
+  ]
 }
 
 /** Describes a suspect: a change or a failure that came before the problem, and may have caused it. */

@@ -136,6 +136,8 @@ export function showRollouts(
     if (isHalted(view.verdict) && !isHalted(before[at]?.verdict ?? null))
       output.error([...rolloutLines(output, view), ...evidenceLines(view.verdict)])
     else if (!output.terminal && stageOf(view) !== stageOf(before[at])) output.error(rolloutLine(output, view))
+  for (const [at, view] of output.json ? [] : views.entries())
+    if (view.profiles?.name && !before[at]?.profiles?.name) output.error(profileLines(output, view))
   if (output.terminal) output.progress(views.map((view) => rolloutLine(output, view)).join(' | '))
 }
 
@@ -145,9 +147,23 @@ export const rolloutLines = (output: Output, view: RolloutView__Output): string[
   ...(view.state === 'paused' || isHalted(view.verdict)
     ? [waysOut(output, view, view.state === 'paused' ? null : view.verdict)]
     : []),
+  ...(view.profiles?.name ? profileLines(output, view) : []),
   ...(view.undone.length > 0 ? [`  ${paint(output, 'red', 'undone meanwhile')}: ${briefList(view.undone)}`] : []),
   ...view.waiting.map(({ id, names, author }) => `  waits behind it: ${id} ${briefList(names)}, by ${author}`),
 ]
+
+/** What the profiles of a process with the change and one without say. */
+function profileLines(output: Output, { role, profiles }: RolloutView__Output): string[] {
+  if (!profiles) return []
+  const { changed, unchanged, id, error, name, place, cost, costWithout } = profiles
+  if (error) return [`  no profiles to compare: ${oneLine(error)}`]
+  if (!name) return [`  profiles: no function is clearly more expensive in ${changed} than in ${unchanged}`]
+  const shares = `${percent(cost)} of the time in ${changed}, ${percent(costWithout)} in ${unchanged} without the change`
+  return [
+    `  ${paint(output, 'yellow', 'more expensive')}: ${oneLine(`${name} (${place || 'native'})`)} takes ${shares}`,
+    `    ${advised(output, `profile ${role} --id ${id}`)}`,
+  ]
+}
 
 /** `  room-7  push/room  errors: its error rate is 12 %` */
 export const troubledLine = ({ instance, role, condition, reason }: TroubledProcess__Output): string =>
@@ -157,6 +173,11 @@ export function printRollouts(output: Output, views: readonly RolloutView__Outpu
   for (const view of views) {
     if (output.json) output.value(plain(view))
     else
-      output.line([...rolloutLines(output, view), ...evidenceLines(view.verdict), ...view.troubled.map(troubledLine)])
+      output.line([
+        ...rolloutLines(output, view),
+        ...evidenceLines(view.verdict),
+        ...(view.profiles?.name ? [] : profileLines(output, view)),
+        ...view.troubled.map(troubledLine),
+      ])
   }
 }

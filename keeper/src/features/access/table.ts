@@ -272,6 +272,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Telemetry.Series': on('read', 'instance'),
   'Telemetry.KeptProfiles': listing('profiles', 'instance'),
   'Telemetry.KeptProfile': reader,
+  'Telemetry.MergeProfiles': onEndedTarget('read'),
   'Telemetry.Revisions': on('read'),
   'Telemetry.Profile': onTarget('command'),
   // Its handler switches profiling only for the names on which the client has the permission.
@@ -316,6 +317,8 @@ export const table: Readonly<Record<string, Rule>> = {
   'http /readyz': anyone,
   'http /metrics': everywhere('read'),
   'http /sd': reader,
+  // Its handler requires `read` on the role or instance.
+  'http /v1/profiles/TARGET': reader,
   'http /v1/discover/ROLE': discovery((path: string) => path.slice('/v1/discover/'.length)),
   'http /v1/configs/NAME': { needs: ['read', 'join'] },
   'http config': {

@@ -1,8 +1,6 @@
 /** The routes without long polls. A page requests them once, and again after a relevant change. */
 
-import { pprofOf } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
-import { addProfiles } from '../../base/profile/profile.js'
 import { joined } from '../../model/difference.js'
 import { timelineKinds } from '../../model/records.js'
 import { parseLabels } from '../../model/selector.js'
@@ -12,7 +10,8 @@ import { asJson } from '../../model/timeline/shown.js'
 import { permission } from './actions.js'
 import { withNumbers } from './client.js'
 import { arrival, liveFile, preview } from './edits.js'
-import { exits, logs, profile, profiles, revisions, series } from './evidence.js'
+import { exits, logs, revisions, series } from './evidence.js'
+import { pprof, profile, profiles } from './profiles.js'
 import { oneOf, required, wholeNumber } from './query.js'
 import type { RequestContext } from './question.js'
 import type { RouteName } from './routes.js'
@@ -40,7 +39,7 @@ export const details: { readonly [Name in keyof Details]: Detail<Details[Name], 
   series: { read: series },
   profiles: { read: profiles },
   profile: { read: profile },
-  pprof: { read: async (context) => pprofOf(addProfiles([(await profile(context)).profile])) },
+  pprof: { read: pprof },
 }
 
 async function configs({ client, query }: RequestContext<'configs'>): Promise<Details['configs']> {

@@ -10,6 +10,13 @@ export interface SeriesPoint {
   readonly lagMs: number
   /** 0: not measured. */
   readonly stallMs: number
+  /** 0: neither it nor `gcPauseMs` is measured. */
+  readonly heapBytes: number
+  readonly gcPauseMs: number
+  /** 0: neither they nor `mutexWait` are measured. */
+  readonly goroutines: number
+  /** The mean number of goroutines that waited for a mutex. */
+  readonly mutexWait: number
   readonly metric: number
   /** True if this point has no value for `metric`. */
   readonly noMetric: boolean
@@ -54,6 +61,20 @@ export interface ProfileInfo {
   readonly instance: string
   readonly wallMs: number
   readonly revision: number
+  /** These three are as in KeptProfileView of telemetry.proto. */
+  readonly purpose: string
+  readonly problem: string
+  readonly amount: number
+}
+
+/** What a merge of a time consists of: see MergeProfilesResponse in telemetry.proto. */
+export interface Merge {
+  readonly profiles: number
+  readonly kept: number
+  readonly instances: readonly string[]
+  readonly processes: number
+  readonly ofOtherLanguage: number
+  readonly unreadable: number
 }
 
 /** A profile: see `Profile` in proto/src/pprof.ts. */
@@ -63,7 +84,6 @@ export interface Stacks extends Sampled {
   readonly pauseMs: number
   readonly pauseTotalMs?: number
   readonly pauseUnknown?: true
-  readonly wall?: true
   readonly externalBytes?: number
 }
 

@@ -1,17 +1,14 @@
-/** Serves the console's routes for resource samples, logs, exits and profiles of processes. */
+/** Serves the console's routes for resource samples, logs and exits of processes. */
 
 import type { ProcessStack__Output, SeriesPoint__Output } from '@keeper/proto'
-import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { addProfiles, unpackProfile } from '../../base/profile/profile.js'
 import { changesOfRole } from './changes.js'
-import { withNumbers } from './client.js'
-import { oneOf, required, wholeNumber } from './query.js'
+import { required } from './query.js'
 import type { RequestContext } from './question.js'
 import type { Change, Details, SeriesPoint, StackTrace } from './types.js'
 
 /** Returns the recent change sets for a process. Pass `configs` for an exited process, which has no ledger rows. */
-const changesOfProcess = async (
+export const changesOfProcess = async (
   { overview }: RequestContext,
   path: string,
   configs?: readonly string[],
@@ -34,6 +31,10 @@ export async function series(context: RequestContext<'series'>): Promise<Details
     points: kept.points.map(({ wallMs, metric, noMetric, first, ...figures }) => ({
       wallMs: Number(wallMs),
       ...figuresOf(figures),
+      heapBytes: Number(figures.heapBytes),
+      gcPauseMs: figures.gcPauseUs / 1_000,
+      goroutines: figures.goroutines,
+      mutexWait: figures.mutexWait / 1_000,
       metric,
       noMetric,
       first,
@@ -100,32 +101,5 @@ export async function exits({ client, query }: RequestContext<'exits'>): Promise
       log,
       omittedBefore,
     })),
-  }
-}
-
-export async function profiles({ client, query }: RequestContext<'profiles'>): Promise<Details['profiles']> {
-  const kept = await client.call('telemetry', 'KeptProfiles', {
-    target: query.target,
-    allKinds: oneOf(query, 'kinds', ['all']) !== undefined,
-  })
-  return { profiles: kept.profiles.map(withNumbers), offBy: kept.offBy, unreachable: kept.unreachableMembers }
-}
-
-export async function profile(context: RequestContext<'profile'>): Promise<Details['profile']> {
-  const { client, query } = context
-  const id = required(query, 'id')
-  const kept = await client.call('telemetry', 'KeptProfile', {
-    id,
-    beforeRevision: wholeNumber(query, 'before'),
-  })
-  if (!kept.info) throw new KeeperError('E_NOT_FOUND', `no profile ${id}`)
-  const info = withNumbers(kept.info)
-  return {
-    info,
-    unreachable: kept.unreachableMembers,
-    profile: unpackProfile(kept.profile),
-    // `before` is the sum of the role's CPU profiles from before the requested revision.
-    before: kept.before.length > 0 ? addProfiles(kept.before.map((one) => unpackProfile(one.profile))) : undefined,
-    changes: (await changesOfProcess(context, info.instance)).filter(({ revision }) => revision <= info.revision),
   }
 }

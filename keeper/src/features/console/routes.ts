@@ -28,8 +28,8 @@ export const routeParameters = {
   revisions: ['name'],
   series: ['name'],
   profiles: ['target', 'kinds'],
-  profile: ['id', 'before'],
-  pprof: ['id'],
+  profile: ['id', 'before', 'target', 'kind', 'from', 'to'],
+  pprof: ['id', 'target', 'kind', 'from', 'to'],
 } as const satisfies Record<keyof LiveViews | keyof Details | 'pprof', readonly string[]>
 
 export type RouteName = keyof typeof routeParameters

@@ -5,9 +5,10 @@
 
 import type { Difference } from '../../model/difference.js'
 import type { Change, Problem as Listed } from '../../model/records/problem.js'
+import type { CanaryProfiles } from '../../model/records/rollout.js'
 import type { VersionGroup } from '../../model/versions.js'
 import type { Arrival, LiveFile, PathChange, Plan } from './action-types.js'
-import type { Exit, ProfileInfo, RevisionFigures, Series, Stacks } from './evidence-types.js'
+import type { Exit, Merge, ProfileInfo, RevisionFigures, Series, Stacks } from './evidence-types.js'
 
 export type * from './action-types.js'
 export type * from './evidence-types.js'
@@ -182,6 +183,7 @@ export interface Rollout extends Authored {
     readonly idleStandbys: number
     readonly doubted: readonly string[]
   } | null
+  readonly profiles?: CanaryProfiles | null
   readonly names: readonly string[]
 }
 
@@ -371,7 +373,11 @@ export interface Details {
     readonly unreachable: readonly string[]
   }
   readonly profile: {
+    /** For a merge: its newest profile. */
     readonly info: ProfileInfo
+    readonly merge?: Merge
+    /** For a canary: the process without the change, whose profile `before` is. */
+    readonly control?: string
     readonly profile: Stacks
     readonly before: Stacks | undefined
     readonly unreachable: readonly string[]

@@ -20,9 +20,19 @@ export function entriesOf(before: ProblemRecord | undefined, after: ProblemRecor
   else if (!wasOpen) entries.push(entryOf(after, 'problem', `again, since ${timeOf(after.sinceMs)}`))
   if (after.endedMs) {
     const seconds = Math.round((after.endedMs - after.sinceMs) / 1_000)
-    entries.push(entryOf(after, 'resolved', `ended at ${timeOf(after.endedMs)}, after ${seconds} s`))
+    entries.push(
+      entryOf(after, 'resolved', `ended at ${timeOf(after.endedMs)}, after ${seconds} s${profileNote(after)}`),
+    )
   }
   return entries
+}
+
+/** The problem's record goes soon, so its last entry leads to its profiles. One that is still being taken has no id. */
+function profileNote({ profile, role }: ProblemRecord): string {
+  if (!profile || profile.state === 'none') return ''
+  const before = profile.beforeRevision > 0 ? ` --before r${profile.beforeRevision}` : ''
+  const isOne = profile.state === 'taken' && !profile.others
+  return ` · keeper profile ${isOne ? `${role} --id ${profile.id}${before}` : `${profile.instance || role} --list`}`
 }
 
 function entryOf(problem: ProblemRecord, kind: TimelineEntry['kind'], when: string): TimelineEntry {

@@ -87,7 +87,12 @@ const problemsService = (
 /** Whether an undo could fix the problem. It cannot reach a process that is disconnected. */
 const canUndoReach = ({ kind }: Problem): boolean => kind !== 'lost' && kind !== 'away' && kind !== 'unknown'
 
-const profileView = ({ dueSinceMs: _, ...shown }: ProblemProfile): ProblemProfile => shown
+type ProfileOnWire = NonNullable<ProblemView['profile']>
+
+const profileView = ({ dueSinceMs: _, others = [], ...shown }: ProblemProfile): ProfileOnWire => ({
+  ...shown,
+  others: [...others],
+})
 
 const viewOf = (problem: Problem): ProblemView => ({
   ...problem,

@@ -6,6 +6,7 @@ import { encodeRecord, recordKey } from '../../model/records.js'
 import { ManualClock } from '../../session/testing/manual-clock.js'
 import { makeShop, put } from '../config/testing/shop.js'
 import { ProblemCaptures } from '../telemetry/problem-captures.js'
+import { UnaskedProfiles } from '../telemetry/unasked.js'
 import { ProblemProfiles } from './profiles.js'
 
 /** One member. The test ends each capture. */
@@ -24,9 +25,9 @@ function scene(stallIntervalMs = 0) {
     member,
     memberName: 'n1',
     clock,
-    profiles: { takeHere, list: async () => ({ profiles: [], unreachableMembers: ['n2'] }) },
+    unasked: new UnaskedProfiles({ member, memberName: 'n1', sessions: { at() {} }, profiles: { takeHere } }),
+    archive: { list: async () => ({ profiles: [], unreachableMembers: ['n2'] }) },
     kept: { list: async () => kept },
-    background: { pauses: new Map() },
     samples: { stallIntervalMs: () => stallIntervalMs },
   })
   return {

@@ -16,20 +16,24 @@ import type { Tx } from '../../runtime/transact.js'
 import type { Compare } from '../../store/types.js'
 import type { RolloutConfigs } from '../config/types.js'
 import type { Platform } from '../feature.js'
+import type { CompareCanary } from '../telemetry/types.js'
+import { CanaryWatch } from './canary-profiles.js'
 import type { Reports } from './reports.js'
-import { type Evaluation, evaluate, type Progress } from './role-watch.js'
+import { type Evaluation, evaluate, type LeaderView } from './role-watch.js'
 import type { Deployments } from './types.js'
 
 export interface ControllerOptions extends Pick<Platform, 'member' | 'clock' | 'quorum'> {
   readonly configs: RolloutConfigs
   readonly reports: Pick<Reports, 'gather'>
   readonly deployments: Deployments
+  readonly compareCanary: CompareCanary
 }
 
 interface Watched {
   readonly old: OldProblems
   /** By role. */
   readonly trials: Map<string, Trial>
+  readonly canary: CanaryWatch
   evaluated: readonly Evaluation[]
 }
 
@@ -51,9 +55,14 @@ export class RolloutSteps implements Reconciler {
   }
 
   /** Returns the progress of each role in each running rollout, keyed by `ROLLOUT_ID ROLE`. */
-  progress(): Record<string, Progress | undefined> {
+  progress(): Record<string, LeaderView | undefined> {
     return Object.fromEntries(
-      [...this.#watched].flatMap(([id, { evaluated }]) => evaluated.map((one) => [`${id} ${one.role}`, one.progress])),
+      [...this.#watched].flatMap(([id, { evaluated, canary }]) =>
+        evaluated.map(({ role, progress }) => {
+          const profiles = canary.failureOf(role)
+          return [`${id} ${role}`, { ...progress, ...(profiles && { profiles }) }]
+        }),
+      ),
     )
   }
 
@@ -75,6 +84,7 @@ export class RolloutSteps implements Reconciler {
     const watched: Watched = this.#watched.get(id) ?? {
       old: new OldProblems(store, wallMs),
       trials: new Map(),
+      canary: new CanaryWatch(this.#options.compareCanary, this.#scope),
       evaluated: [],
     }
     this.#watched.set(id, watched)
@@ -84,7 +94,9 @@ export class RolloutSteps implements Reconciler {
     watched.evaluated = roles.map((part) => {
       const trial = trials.get(part.role) ?? new Trial(part.role, old)
       trials.set(part.role, trial)
-      return evaluate(trial, part, round, outside)
+      const evaluation = evaluate(trial, part, round, outside)
+      watched.canary.advance(rollout, part, evaluation.pair, evaluation.progress.goodMs)
+      return evaluation
     })
     const intervalMs = Math.max(limits.rolloutCheckMs, rows.length * limits.rolloutCheckPerProcessMs)
     const pauseMs = Math.min(intervalMs, limits.rolloutCheckMaxMs)

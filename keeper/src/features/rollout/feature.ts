@@ -7,6 +7,7 @@ import { MemberCall } from '../../runtime/member-call.js'
 import type { RolloutConfigs } from '../config/types.js'
 import type { Feature, Platform } from '../feature.js'
 import type { Rows } from '../processes/types.js'
+import type { CompareCanary } from '../telemetry/types.js'
 import { RolloutSteps, waitingChanges } from './controller.js'
 import { Reports } from './reports.js'
 import { liftBrakes, rolloutsService, type ServiceContext } from './service.js'
@@ -16,6 +17,7 @@ export interface RolloutOptions {
   readonly rows: Rows
   readonly configs: RolloutConfigs
   readonly deployments: Deployments
+  readonly compareCanary: CompareCanary
 }
 
 export interface RolloutFeature extends Feature {

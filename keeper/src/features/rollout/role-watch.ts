@@ -2,7 +2,7 @@
 
 import { briefList } from '../../base/brief-list.js'
 import { roleOf } from '../../model/process.js'
-import type { RoleRollout } from '../../model/records/rollout.js'
+import type { CanaryProfiles, RoleRollout } from '../../model/records/rollout.js'
 import { deployedPaths, roleFileName } from '../../model/role.js'
 import { isAtLastStep, type Rollout } from '../../model/rollout/record.js'
 import { type Troubled, troubledOf } from '../../model/status/read.js'
@@ -10,6 +10,8 @@ import type { Harm } from '../../model/verdict/harm.js'
 import type { Judged, Scene, Terms, Trial } from '../../model/verdict/trial.js'
 import { type Finding, runsNothing, type Sighting, type Witness } from '../../model/verdict/types.js'
 import { meanErrors, saying } from '../../model/verdict/verdict.js'
+import type { CanaryPair } from '../telemetry/types.js'
+import { pairOf } from './canary-profiles.js'
 import type { Deployments } from './types.js'
 
 /** The fields of `RolloutView` that only the leader knows. */
@@ -31,12 +33,17 @@ export interface Progress {
   readonly judged?: Judged
 }
 
+/** What the leader adds to the record of a role. */
+export type LeaderView = Progress & { readonly profiles?: CanaryProfiles }
+
 export interface Evaluation {
   readonly role: string
   readonly progress: Required<Progress>
   /** The role's record at the end of its step, and after sick processes have moved into the step. */
   readonly over: RoleRollout | undefined
   readonly swapped: RoleRollout | undefined
+  /** Set while the change is being watched, and some processes lack it. */
+  readonly pair: CanaryPair | undefined
 }
 
 export interface Round extends Scene {
@@ -86,7 +93,8 @@ export function evaluate(trial: Trial, part: RoleRollout, round: Round, outside:
     errorsOfOthers: meanErrors(saying(all, 'without')),
     troubled: troubledOf(statuses.ofRole(role)),
   }
-  if (part.paused) return { role, progress, over: undefined, swapped: undefined }
+  const pair = step > 0 && judged.is !== 'good' && judged.is !== 'bad' ? pairOf(all) : undefined
+  if (part.paused) return { role, progress, pair, over: undefined, swapped: undefined }
   const sick = all.filter((one) => (one.isReached || runsNothing(one) ? one.wasSick : one.troubledMs !== undefined))
   const next = {
     ...part,
@@ -95,7 +103,7 @@ export function evaluate(trial: Trial, part: RoleRollout, round: Round, outside:
   // Step 0 comes before any process gets the change, so it has no watch.
   const isOver = step === 0 ? !obstacle : judged.is === 'good' || judged.cause === 'next-canary'
   const swapped = judged.cause === 'blocked' ? afterSwaps(next, all, judged) : undefined
-  return { role, progress, swapped, over: isOver ? afterStep(next, all, progress) : undefined }
+  return { role, progress, pair, swapped, over: isOver ? afterStep(next, all, progress) : undefined }
 }
 
 function sightingsOf({ role, turns, step, stepWallMs, restarts }: RoleRollout, round: Round): Sighting[] {

@@ -18,14 +18,14 @@ import type { Actor } from '../../runtime/transact.js'
 import { transact } from '../../runtime/transact.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
 import type { StoreReader } from '../../store/types.js'
-import type { Progress } from './role-watch.js'
+import type { LeaderView, Progress } from './role-watch.js'
 
 /** The value of `errors` and `errorsOfOthers` in a view when no error rate is known. */
 const UNKNOWN_RATE = -1
 
 export interface ServiceContext extends Actor {
   /** Returns the leader's view of the progress, keyed by `ROLLOUT_ID ROLE`; empty if it does not answer. */
-  progress(): Promise<Record<string, Progress | undefined>>
+  progress(): Promise<Record<string, LeaderView | undefined>>
 }
 
 /** keeper.v1.Rollouts: lists, watches, pauses and resumes rollouts. */
@@ -76,7 +76,7 @@ function viewOf(
   store: StoreReader,
   { record, revision }: Rollout,
   part: RoleRollout,
-  progress: Progress | undefined,
+  progress: LeaderView | undefined,
 ): RolloutView {
   const { id, author, reason, wallMs, ended } = record
   const { role, step, turns, processes, watchMs, paused, silent = 0 } = part
@@ -97,6 +97,7 @@ function viewOf(
     state: ended?.as ?? (paused ? 'paused' : 'running'),
     errors: UNKNOWN_RATE,
     errorsOfOthers: UNKNOWN_RATE,
+    ...(part.profiles && { profiles: part.profiles }),
     ...(by && { stateBy: by.author, stateReason: by.reason, stateMs: by.wallMs }),
   }
   if (ended?.as === 'reverted') return { ...view, verdict: { state: 'bad', cause: 'went-back', role } }

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -42,6 +42,48 @@ test('profiles are kept again after a damaged index and after a write that faile
   rmSync(folder)
   await add(kept, 'new')
   expect(await texts(kept)).toEqual(['new'])
+})
+
+test('profiles since the last index outlast a restart, also after a cut line, and so do those of a release', async () => {
+  const folder = newFolder()
+  writeFileSync(join(folder, 'index.json'), '[{"id":"a","instance":"push/room/a","revision":1,"wallMs":0,"bytes":8}]')
+  writeFileSync(join(folder, 'a.pb.gz'), 'released')
+  const kept = new KeptProfiles(folder)
+  for (const text of ['one', 'two']) await add(kept, text)
+  appendFileSync(join(folder, 'added.jsonl'), '{"id":"cu')
+  const again = new KeptProfiles(folder)
+  for (const text of ['three', 'four']) await add(again, text)
+  expect(await texts(new KeptProfiles(folder))).toEqual(['four', 'three', 'two', 'one', 'released'])
+})
+
+test('the routine profiles of a large role push out neither those of another role nor that of an incident', async () => {
+  const folder = newFolder()
+  const entry = (id, role, purpose) => ({ id, instance: `push/${role}/a`, purpose, wallMs: 0, bytes: 1024 * 1024 })
+  const flood = Array.from({ length: 254 }, (_, at) => entry(`flood${at}`, 'room', 'routine'))
+  const all = [entry('small', 'gate', 'routine'), entry('ended', 'room', 'problem'), ...flood]
+  writeFileSync(join(folder, 'index.json'), JSON.stringify(all))
+  const kept = new KeptProfiles(folder)
+  await add(kept, 'new')
+  const ids = (await kept.list()).map(({ id }) => id)
+  expect(['small', 'ended', 'flood0', 'flood253'].map((id) => ids.includes(id))).toEqual([true, true, false, true])
+})
+
+test('with a share of 100%, each of 300 processes is profiled in each period, 50 at a time', async () => {
+  const { member, enter, publish } = makeShop()
+  for (let at = 0; at < 300; at++) enter('push', 'room', String(at))
+  await publish({ '_keeper/roles/push/room.yaml': 'profile: 100%\n' })
+  let [period, running, most, taken] = [0, 0, 0, 0]
+  async function capture() {
+    most = Math.max(most, ++running)
+    await null
+    running--
+    taken++
+    return {}
+  }
+  const clock = { ...systemClock, wall: () => period * 300_000 }
+  const background = new BackgroundProfiles({ member, clock, isHere: () => true, capture })
+  for (; period < 3; period++) await background.round()
+  expect([taken, most]).toEqual([900, 50])
 })
 
 /** For each process of a role, the turns from 7 to 30 in which it is profiled. */

@@ -9,13 +9,13 @@ import type { Controller, Reconciler } from '../../runtime/controller.js'
 import type { Session } from '../../session/stream/session.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
-import { isBaseline, type KeptProfile } from './kept-profiles.js'
+import { isOfIncident, type KeptProfile } from './kept-profiles.js'
 import { switchedOff } from './switch.js'
 
 export interface BackgroundProfilesOptions extends Pick<Platform, 'member' | 'clock'> {
   /** Whether a process is connected to this member. */
   readonly isHere: (path: string) => boolean
-  /** Takes a profile and keeps it. Never rejects. */
+  /** Takes the routine profiles of a process and keeps them. Never rejects. */
   readonly capture: (path: string) => Promise<{ readonly pauseMs?: number; readonly error?: string }>
 }
 
@@ -27,13 +27,13 @@ export class BackgroundProfiles implements Controller {
   readonly name = 'background profiles'
   readonly runsOn = 'every-member'
   readonly watches = ['config'] as const
-  /** By the path of a local process: how long the last background profile paused that process. */
-  readonly pauses = new Map<string, number>()
   readonly #options: BackgroundProfilesOptions
-  /** Process id → the first period in which the process may be profiled again. */
-  readonly #cooldownUntil = new Map<string, number>()
+  /** Process id → the period of its last profile. It is infinite for one that a profile has paused for too long. */
+  readonly #takenIn = new Map<string, number>()
   /** Role → the attempts at its first profile, and the monotonic time of the next. */
   readonly #firstAttempts = new Map<string, { readonly count: number; readonly dueAt: number }>()
+  /** The processes of this period that wait until fewer captures run. */
+  #waiting: Process[] = []
   #running = 0
 
   constructor(options: BackgroundProfilesOptions) {
@@ -68,15 +68,27 @@ export class BackgroundProfiles implements Controller {
     const period = Math.floor(clock.wall() / limits.profileIntervalMs)
     const roles = rolesOf(store)
     const alive = new Set([...roles.values()].flat().map(({ id }) => id))
-    for (const [id, until] of this.#cooldownUntil) if (until <= period || !alive.has(id)) this.#cooldownUntil.delete(id)
+    for (const [id, last] of this.#takenIn)
+      if (last + COOLDOWN_PERIODS <= period || !alive.has(id)) this.#takenIn.delete(id)
     // Some member profiles the role in this round, so postpone this member's first profile of the role.
     if (onlyRole && roles.has(onlyRole))
       this.#firstAttempts.set(onlyRole, { count: 0, dueAt: clock.monotonic() + limits.profileIntervalMs })
     const due = [...roles]
       .filter(([role]) => onlyRole === undefined || role === onlyRole)
-      .flatMap(([role, processes]) => dueInPeriod(processes, period, readRole(store, role).profileShare))
-      .filter(({ path, id }) => isHere(path) && !this.#cooldownUntil.has(id) && !switchedOff(store, path))
-    await Promise.all(due.map((process) => this.#take(process)))
+      .flatMap(([role, processes]) => {
+        const share = readRole(store, role).profileShare
+        // A share that the role file sets holds in each period, and at once.
+        const restPeriods = share === undefined ? COOLDOWN_PERIODS : onlyRole ? 0 : 1
+        return dueInPeriod(processes, period, share)
+          .filter(({ id }) => (this.#takenIn.get(id) ?? -Infinity) + restPeriods <= period)
+          .filter(({ path }) => isHere(path) && !switchedOff(store, path))
+          .map((process, place) => ({ ...process, place }))
+      })
+    // Each role's first process comes before any second one, so that a large share keeps no other role waiting.
+    const others = this.#waiting.filter(({ path }) => onlyRole !== undefined && roleOf(path) !== onlyRole)
+    this.#waiting = [...others, ...due.sort((a, b) => a.place - b.place)]
+    const free = limits.backgroundProfilesMax - this.#running
+    await Promise.all(this.#waiting.splice(0, free).map((process) => this.#take(process)))
   }
 
   /**
@@ -87,7 +99,9 @@ export class BackgroundProfiles implements Controller {
     const { member, clock } = this.#options
     if (member.status().alarms.length > 0) return
     const [now, nowMs] = [clock.monotonic(), clock.wall()]
-    const recent = kept.filter((one) => isBaseline(one) && nowMs - one.wallMs < limits.firstProfileAgeMs)
+    const recent = kept.filter(
+      (one) => !one.kind && !isOfIncident(one) && nowMs - one.wallMs < limits.firstProfileAgeMs,
+    )
     const done = new Set([AGENT_ROLE, ...recent.map(({ instance }) => roleOf(instance))])
     const roles = groupBy(here, ({ path }) => roleOf(path))
     for (const [role, { dueAt }] of this.#firstAttempts)
@@ -99,7 +113,7 @@ export class BackgroundProfiles implements Controller {
       const ready = all
         .filter(({ openedWallMs }) => Math.abs(nowMs - openedWallMs) >= limits.warmUpMs)
         .map((session) => ({ path: session.path, id: idOf(session.path, session) }))
-        .filter(({ id }) => !this.#cooldownUntil.has(id))
+        .filter(({ id }) => !this.#takenIn.has(id))
       const process = ready[count % ready.length]
       if (!process) return
       const waitMs = Math.min(2 ** count * limits.profileGraceMs, COOLDOWN_PERIODS * limits.profileIntervalMs)
@@ -109,17 +123,18 @@ export class BackgroundProfiles implements Controller {
     await Promise.all(taken)
   }
 
-  async #take({ path, id }: Process): Promise<void> {
-    const { clock, capture, isHere } = this.#options
-    if (this.#running >= limits.backgroundProfilesMax) return
+  /** Profiles a process, and then the next one that waits. */
+  async #take(first: Process): Promise<void> {
+    const { clock, capture } = this.#options
     this.#running++
-    this.#cooldownUntil.set(id, Math.floor(clock.wall() / limits.profileIntervalMs) + COOLDOWN_PERIODS)
-    const { pauseMs = 0, error } = await capture(path)
+    for (let next: Process | undefined = first; next; next = this.#waiting.shift()) {
+      const { path, id } = next
+      this.#takenIn.set(id, Math.floor(clock.wall() / limits.profileIntervalMs))
+      const { pauseMs = 0, error } = await capture(path)
+      if (error) this.#takenIn.delete(id)
+      if (pauseMs > limits.profilePauseMsMax) this.#takenIn.set(id, Infinity)
+    }
     this.#running--
-    if (error) this.#cooldownUntil.delete(id)
-    else if (isHere(path)) this.pauses.set(path, pauseMs)
-    // A process that the profile paused for too long is not profiled in the background again.
-    if (pauseMs > limits.profilePauseMsMax) this.#cooldownUntil.set(id, Infinity)
   }
 }
 
@@ -141,7 +156,7 @@ const rolesOf = (store: StoreReader): Map<string, Process[]> =>
     ({ path }) => roleOf(path),
   )
 
-/** The minimum number of periods between two profiles of one process. */
+/** The minimum number of periods between two profiles of one process, unless its role file sets a share. */
 const COOLDOWN_PERIODS = Math.ceil(3_600_000 / limits.profileIntervalMs)
 
 /** The processes of a role that are due in a period: one process, or the fraction `share` of them. */

@@ -6,20 +6,16 @@ import { watchRecords } from '../../runtime/record-watch.js'
 import type { CallHandler } from '../../session/stream/calls.js'
 import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { Platform } from '../feature.js'
+import { isConcurrent, runtimeOf } from './runtimes.js'
 import { switchedOff } from './switch.js'
+import { orderKinds, type ProfileKind } from './types.js'
 
 /** The command that the SDK answers itself. */
 const COMMAND = 'keeper:profile'
 
-const orderKinds = {
-  cpu: 'PROFILE_KIND_CPU',
-  heap: 'PROFILE_KIND_HEAP',
-  goroutine: 'PROFILE_KIND_GOROUTINE',
-  mutex: 'PROFILE_KIND_MUTEX',
-} as const
-
 interface Capture {
   readonly session: Session
+  readonly kind: ProfileKind
   /** The capture's priority, from `rankOf`. */
   readonly rank: number
   /** Set once a capture of higher rank preempts this one: the callbacks that wait for this one to end. */
@@ -45,16 +41,31 @@ export interface CaptureRequest {
   readonly kind?: 'goroutine' | 'mutex'
   /** If true, the result also includes the original pprof bytes. */
   readonly withPprof?: boolean
-  /** Set if the keeper itself requests the profile. `problem` is the key of the problem that it is for, if any. */
-  readonly background?: { readonly problem?: string }
+  /** Set if the keeper itself requests the profile. Without `problem` and `purpose` it is a routine one. */
+  readonly background?: Background
 }
 
-const ROUTINE = 0
+export interface Background {
+  /** The key of the problem that it is for. */
+  readonly problem?: string
+  readonly purpose?: 'rise' | 'canary' | 'control'
+  /** The key that a canary shares with its control. */
+  readonly pair?: string
+}
 
-/** Returns a capture's priority: 2 if a client requested it, 1 if it is for a problem, 0 if it is routine. */
-const rankOf = ({ background }: CaptureRequest): number => (background ? (background.problem ? 1 : ROUTINE) : 2)
+export const kindOf = ({ heap, kind }: Pick<CaptureRequest, 'heap' | 'kind'>): ProfileKind =>
+  kind ?? (heap ? 'heap' : 'cpu')
 
-const busyError = (): KeeperError => new KeeperError('E_REJECTED', 'another profile is running')
+/** The fields of a `CaptureRequest` for a kind. They have the form that members of every release read. */
+export const ofKind = (kind: ProfileKind, allowLongPause = false): Pick<CaptureRequest, 'heap' | 'kind'> =>
+  kind === 'cpu' ? {} : kind === 'heap' ? { heap: { allowLongPause } } : { kind }
+
+const ranks = { routine: 0, unasked: 1, problem: 2, asked: 3 } as const
+
+const rankOf = ({ background }: CaptureRequest): number =>
+  !background ? ranks.asked : background.problem ? ranks.problem : background.purpose ? ranks.unasked : ranks.routine
+
+const busyError = (): KeeperError => new KeeperError('E_REJECTED', 'another profile is running', { isBusy: true })
 
 /** Requests profiles from the processes connected to this member, and collects the parts that they send. */
 export class Captures {
@@ -83,14 +94,19 @@ export class Captures {
 
   /** Captures one profile. Rejects with E_SWITCHED_OFF, E_TIMEOUT, E_REJECTED, E_TOO_LARGE, E_CONNECTION. */
   async take(request: CaptureRequest): Promise<Captured> {
-    const { instance, seconds, heap, kind } = request
+    const { instance, seconds, heap, background } = request
+    const kind = kindOf(request)
     const { member, clock } = this.#platform
     // This member may not have applied `profile on` yet. Without a quorum, profiles stay off.
     if (switchedOff(member.store, instance)) await member.linearizableRead().catch(() => {})
     const rank = rankOf(request)
-    const running = [...this.#captures].filter(([, one]) => one.session === this.#sessions.at(instance))
+    const running = [...this.#captures].filter(
+      ([, one]) =>
+        one.session === this.#sessions.at(instance) &&
+        (one.kind === kind || !isConcurrent(runtimeOf(one.session.identity))),
+    )
     // A background request yields to a capture of equal or higher rank. Any request preempts those of lower rank.
-    if (request.background && running.some(([, one]) => one.rank >= rank)) throw busyError()
+    if (background && running.some(([, one]) => one.rank >= rank)) throw busyError()
     for (const [id, one] of running) if (one.rank < rank && this.#captures.has(id)) await this.#preempt(id, one)
     const off = switchedOff(member.store, instance)
     if (off) throw off
@@ -102,12 +118,13 @@ export class Captures {
     const cancel = clock.setTimer(timeoutMs, () => this.#captures.get(id)?.reject(new KeeperError('E_TIMEOUT', late)))
     try {
       return await new Promise<Captured>((resolve, reject) => {
-        this.#captures.set(id, { session, rank, parts: [], bytes: 0, resolve, reject })
+        this.#captures.set(id, { session, kind, rank, parts: [], bytes: 0, resolve, reject })
         const profile = {
-          kind: orderKinds[kind ?? (heap ? 'heap' : 'cpu')],
+          kind: orderKinds[kind],
           seconds,
           ...heap,
-          routine: rank === ROUTINE,
+          routine: rank < ranks.problem,
+          unasked: rank < ranks.asked,
         }
         // SDKs before 0.12.0 read this in place of `profile`.
         const payload = Buffer.from(JSON.stringify({ seconds, heap }))

@@ -2,26 +2,34 @@ import { type ProcessProfile, type ProcessUsage, Serves, services, toSafe } from
 import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readMemberName } from '../../model/read.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type Controller, every } from '../../runtime/controller.js'
 import { otherMembers } from '../../runtime/member-call.js'
 import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { Masking } from '../../session/wire/free-text.js'
 import type { Feature, Platform } from '../feature.js'
 import { type AgentSampling, sampleByAgents } from './agent-samples.js'
+import { Archive } from './archive.js'
 import { BackgroundProfiles } from './background-profiles.js'
+import { canaryComparison } from './canary.js'
 import { Captures } from './captures.js'
 import { TelemetryFiles } from './files.js'
 import { KeptProfiles } from './kept-profiles.js'
 import { LastHour } from './last-hour.js'
+import { LookingBack } from './looking-back.js'
+import { Merges } from './merges.js'
+import { PprofRoute } from './pprof-route.js'
 import { neededProfiles, ProblemCaptures } from './problem-captures.js'
 import { Profiles } from './profiles.js'
 import { notNumbersOf, readReadings } from './readings.js'
 import { RevisionSums } from './revisions.js'
+import { Rises } from './rises.js'
 import { Samples } from './samples.js'
 import { telemetryService } from './service.js'
 import { ServiceDiscovery } from './service-discovery.js'
 import { switchedOff } from './switch.js'
-import type { ProblemProfiler } from './types.js'
+import type { CompareCanary, ProblemProfiler } from './types.js'
+import { UnaskedProfiles } from './unasked.js'
 import { usageOf } from './usage.js'
 
 export interface TelemetryOptions extends Pick<AgentSampling, 'usageAt'> {
@@ -39,6 +47,7 @@ export interface TelemetryFeature extends Feature, Pick<Samples, 'usage'> {
   usageOf(session: Session): ProcessUsage | undefined
   /** Takes the profiles that problems link to. */
   readonly forProblems: ProblemProfiler
+  readonly compareCanary: CompareCanary
   /** Gives the stacks of a Go process, as a goroutine profile. */
   readonly forStacks: {
     goroutines(instance: string): Promise<ProcessProfile>
@@ -59,11 +68,16 @@ export function telemetryFeature(
   const captures = new Captures(platform, sessions)
   const kept = new KeptProfiles(profilesFolder, (all) => neededProfiles(member.store, all))
   const profiles = new Profiles(platform, captures, kept, maskOf)
+  const archive = new Archive(platform, kept)
+  const past = new LookingBack(archive, new Merges(platform.clock))
+  const unasked = new UnaskedProfiles({ ...platform, sessions, profiles })
+  const rises = new Rises({ ...platform, unasked })
   const isHere = (path: string): boolean => sessions.at(path)?.connected === true
   const background = new BackgroundProfiles({
     ...platform,
     isHere,
-    capture: (instance) => profiles.takeHere({ instance, seconds: limits.backgroundProfileSeconds, background: {} }),
+    capture: (instance) =>
+      unasked.takeAllHere({ instance, kind: 'cpu', seconds: limits.backgroundProfileSeconds, background: {} }),
   })
 
   const firstProfiles = every('first profiles', limits.firstProfileCheckMs, async () => {
@@ -78,7 +92,8 @@ export function telemetryFeature(
   return {
     usage: (target) => samples.usage(target),
     usageOf: (session) => usageOf(session, platform.clock.monotonic()),
-    forProblems: new ProblemCaptures({ ...platform, profiles, kept, background, samples }),
+    forProblems: new ProblemCaptures({ ...platform, unasked, archive, kept, samples }),
+    compareCanary: canaryComparison(unasked),
     forStacks: {
       goroutines: (instance) => profiles.take({ instance, seconds: 1, kind: 'goroutine', withPprof: true }),
       switchedOff: (path) => switchedOff(platform.member.store, path),
@@ -86,10 +101,10 @@ export function telemetryFeature(
     services: [
       {
         definition: services.telemetry,
-        handlers: (calls) => telemetryService({ ...platform, samples, profiles }, calls),
+        handlers: (calls) => telemetryService({ ...platform, samples, profiles, archive, past }, calls),
       },
     ],
-    routes: [new ServiceDiscovery(platform)],
+    routes: [new ServiceDiscovery(platform), new PprofRoute(platform, past)],
     sessions: {
       opened(session) {
         hour.opened(session)
@@ -98,16 +113,13 @@ export function telemetryFeature(
       calls: { 'profile.part': captures.receive },
       frames: {
         telemetry(session, { telemetry }) {
-          for (const { cpu, rssBytes, lagUs, stallUs, stallAgoMs, ...given } of telemetry?.list ?? []) {
-            const sample = {
-              cpu,
-              rssBytes: toSafe(rssBytes),
-              lagUs,
-              stallUs,
-              stallAgoMs,
-              metrics: readReadings(given),
-            }
+          for (const given of telemetry?.list ?? []) {
+            const { cpu, lagUs, stallUs, stallAgoMs, gcPauseUs, goroutines, mutexWait } = given
+            const bytes = { rssBytes: toSafe(given.rssBytes), heapBytes: toSafe(given.heapBytes) }
+            const figures = { cpu, lagUs, stallUs, stallAgoMs, gcPauseUs, goroutines, mutexWait, ...bytes }
+            const sample = { ...figures, metrics: readReadings(given) }
             samples.take(session, sample, notNumbersOf(given))
+            if (session.namespace === DEFAULT_NAMESPACE) rises.note(session, sample)
           }
         },
       },
@@ -115,7 +127,6 @@ export function telemetryFeature(
       ended(session) {
         captures.closed(session)
         hour.ended(session)
-        background.pauses.delete(session.path)
       },
     },
     controllers: [

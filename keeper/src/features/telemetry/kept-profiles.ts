@@ -1,9 +1,10 @@
 import { randomBytes } from 'node:crypto'
-import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
+import { appendFile, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { limits } from '../../base/limits.js'
+import { roleOf } from '../../model/process.js'
 
-/** One profile on disk. */
+/** One profile on disk. The fields from `purpose` on are absent if a release before 0.14.0 took it. */
 export interface KeptProfile {
   readonly id: string
   /** `cluster/role/instance` */
@@ -16,31 +17,51 @@ export interface KeptProfile {
   readonly kind?: 'heap' | 'goroutine' | 'mutex' | undefined
   /** The key of the problem that it was taken for. */
   readonly problem?: string | undefined
+  readonly purpose?: 'routine' | 'request' | 'problem' | 'rise' | 'canary' | 'control'
+  /** The key that a canary shares with its control. */
+  readonly pair?: string | undefined
+  readonly version?: string | undefined
+  /** The sum of its stacks: cores, bytes, goroutines or microseconds of waiting. */
+  readonly amount?: number
+  /** 0 for a state, such as Go's heap. */
+  readonly durationMs?: number
 }
 
-/** Can it serve as a baseline? A profile that was taken for a problem does not show normal behaviour. */
-export const isBaseline = ({ kind, problem }: KeptProfile): boolean => kind === undefined && problem === undefined
+/** True if the keepers took it because something was, or might be, wrong. Such a profile is no baseline. */
+export const isOfIncident = ({ problem, purpose }: KeptProfile): boolean =>
+  problem !== undefined || purpose === 'rise' || purpose === 'canary'
 
 /** Given all profiles, newest first, returns the ids that must not be evicted. */
 type Needed = (all: readonly KeptProfile[]) => ReadonlySet<string>
 
-const INDEX = 'index.json'
+/** The index is rewritten only when profiles are evicted. The journal has a line for each profile since then. */
+const [INDEX, JOURNAL] = ['index.json', 'added.jsonl']
 const fileOf = (id: string): string => `${id}.pb.gz`
 
-/** Stores this member's profiles as files in a folder. It evicts the oldest by age and by total size. */
+/** An eviction makes room for many profiles: it goes down to this share of the size, and is due an hour after the age. */
+const SHARE_AFTER_EVICTION = 0.95
+const AGE_SLACK_MS = 3_600_000
+/** A role's other profiles may take this many times the room of its routine ones. */
+const ROUTINE_WEIGHT = 4
+
+const sizeOf = ({ bytes }: KeptProfile): number => Math.max(bytes, limits.keptProfileBytesMin)
+const totalOf = (all: readonly KeptProfile[]): number => all.reduce((sum, one) => sum + sizeOf(one), 0)
+
+/** Stores this member's profiles as files in a folder, up to an age and a total size. */
 export class KeptProfiles {
   readonly #folder: string
   readonly #needed: Needed
-  /** Oldest first. Each change waits for the one before it, because all changes write the index. */
+  /** Oldest first. Each change waits for the one before it. */
   #all: Promise<readonly KeptProfile[]>
+  /** False while the folder may hold files that the index lacks, or a cut line: at the start, and after a failure. */
+  #isTidy = false
+  /** When the oldest profile that is not needed has been kept too long. */
+  #evictsAtMs = 0
 
   constructor(folder: string, needed: Needed = () => new Set()) {
     this.#needed = needed
     this.#folder = folder
-    // Without a valid index the list starts empty, and the next `add` removes the files.
-    this.#all = readFile(join(folder, INDEX), 'utf8')
-      .then((text) => (JSON.parse(text) as KeptProfile[]).filter(({ id }) => typeof id === 'string'))
-      .catch(() => [])
+    this.#all = this.#load()
   }
 
   /** Newest first. */
@@ -50,7 +71,7 @@ export class KeptProfiles {
 
   /** Rejects when the file is gone. */
   read({ id }: KeptProfile): Promise<Buffer> {
-    return readFile(join(this.#folder, fileOf(id)))
+    return readFile(this.#path(fileOf(id)))
   }
 
   /** Stores a profile and resolves with its id. Rejects if the disk fails, or if needed profiles leave no room. */
@@ -63,26 +84,75 @@ export class KeptProfiles {
     return added.id
   }
 
+  #path(name: string): string {
+    return join(this.#folder, name)
+  }
+
+  /** What is damaged is left out, and the next `add` removes its files. */
+  async #load(): Promise<KeptProfile[]> {
+    const textOf = (name: string): Promise<string> => readFile(this.#path(name), 'utf8').catch(() => '')
+    const texts = [await textOf(INDEX), ...(await textOf(JOURNAL)).split('\n')]
+    const all = texts.flatMap(entriesOf).filter((one) => typeof one?.id === 'string')
+    // After a crash, the journal may repeat the index.
+    return [...new Map(all.map((one) => [one.id, one])).values()]
+  }
+
   async #write(all: readonly KeptProfile[], added: KeptProfile, pprof: Buffer): Promise<KeptProfile[]> {
-    const path = (name: string) => join(this.#folder, name)
-    const newest = all.toReversed()
-    const needed = this.#needed(newest)
-    // Needed profiles always stay, so count them first. The others fill the remaining room, newest first.
-    let bytes = all.reduce((sum, one) => sum + (needed.has(one.id) ? one.bytes : 0), 0)
-    if (bytes + added.bytes > limits.keptProfilesBytesMax)
-      throw new Error('the profiles of open problems leave no room')
-    const kept = [added, ...newest].filter((one) => {
-      if (needed.has(one.id)) return true
-      bytes += one.bytes
-      return bytes <= limits.keptProfilesBytesMax && added.wallMs - one.wallMs < limits.keptProfilesAgeMs
-    })
-    kept.reverse()
-    await mkdir(this.#folder, { recursive: true })
-    const wanted = new Set([INDEX, ...kept.map(({ id }) => fileOf(id))])
-    for (const name of await readdir(this.#folder)) if (!wanted.has(name)) await rm(path(name), { force: true })
-    await writeFile(path(fileOf(added.id)), pprof)
-    await writeFile(path(`${INDEX}.new`), JSON.stringify(kept))
-    await rename(path(`${INDEX}.new`), path(INDEX))
+    const isFull = totalOf(all) + sizeOf(added) > limits.keptProfilesBytesMax
+    const isAppended = this.#isTidy && !isFull && added.wallMs < this.#evictsAtMs
+    const kept = [...(isAppended ? all : this.#staying(all, added, isFull)), added]
+    this.#isTidy = false
+    if (!isAppended) {
+      await mkdir(this.#folder, { recursive: true })
+      const wanted = new Set([INDEX, JOURNAL, ...kept.map(({ id }) => fileOf(id))])
+      for (const name of await readdir(this.#folder)) if (!wanted.has(name)) await rm(this.#path(name), { force: true })
+    }
+    await writeFile(this.#path(fileOf(added.id)), pprof)
+    if (isAppended) await appendFile(this.#path(JOURNAL), `${JSON.stringify(added)}\n`)
+    else {
+      await writeFile(this.#path(`${INDEX}.new`), JSON.stringify(kept))
+      await rename(this.#path(`${INDEX}.new`), this.#path(INDEX))
+      await rm(this.#path(JOURNAL), { force: true })
+    }
+    this.#isTidy = true
     return kept
+  }
+
+  /**
+   * The profiles that stay beside a new one. The role that takes the most room loses its oldest first, so that one
+   * large role does not push out the others, and routine profiles do not push out those of incidents.
+   */
+  #staying(all: readonly KeptProfile[], added: KeptProfile, isFull: boolean): KeptProfile[] {
+    const newest = all.toReversed()
+    const staying = new Set(this.#needed(newest))
+    const neededBytes = totalOf([added, ...all.filter(({ id }) => staying.has(id))])
+    if (neededBytes > limits.keptProfilesBytesMax) throw new Error('the profiles of open problems leave no room')
+    const young = newest.filter(
+      ({ id, wallMs }) => !staying.has(id) && added.wallMs - wallMs < limits.keptProfilesAgeMs,
+    )
+    this.#evictsAtMs = (young.at(-1) ?? added).wallMs + limits.keptProfilesAgeMs + AGE_SLACK_MS
+    const used = new Map<string, number>()
+    const ranked = young.map((one) => {
+      const isRoutine = one.purpose === 'routine'
+      const group = `${roleOf(one.instance)} ${isRoutine}`
+      const depth = (used.get(group) ?? 0) + sizeOf(one) * (isRoutine ? ROUTINE_WEIGHT : 1)
+      used.set(group, depth)
+      return { one, depth }
+    })
+    let room = limits.keptProfilesBytesMax * (isFull ? SHARE_AFTER_EVICTION : 1) - neededBytes
+    for (const { one } of ranked.sort((a, b) => a.depth - b.depth)) {
+      room -= sizeOf(one)
+      if (room >= 0) staying.add(one.id)
+    }
+    return all.filter(({ id }) => staying.has(id))
+  }
+}
+
+/** The entries of the index, or the entry of a line of the journal. */
+function entriesOf(text: string): KeptProfile[] {
+  try {
+    return [JSON.parse(text) as KeptProfile | KeptProfile[]].flat()
+  } catch {
+    return []
   }
 }

@@ -48,7 +48,7 @@ const WRITE_CHARS = 256 * 1024
 const bytesOf = ({ series, configs }: InstanceHistory): number =>
   configs.reduce(
     (sum, { reason }) => sum + 100 + reason.length,
-    1_500 + series.length * 64 + series.starts.length * 100,
+    1_500 + series.length * 104 + series.starts.length * 100,
   )
 
 export class LastHour {

@@ -1,7 +1,7 @@
 /**
  * Profiles a process that has a problem. The leader requests the profile, and the member that the process is connected
- * to takes and stores it. One such profiling run is a *capture*. Its `key` identifies the problem. The profile is kept
- * as long as the problem's record exists.
+ * to takes and stores it. One such profiling run is a *capture*. Its `key` identifies the problem. The profile is not
+ * evicted while the problem's record exists.
  */
 
 import { delay } from '../../base/clock.js'
@@ -11,27 +11,35 @@ import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { roleOf } from '../../model/process.js'
 import { readRecords } from '../../model/read.js'
+import type { OtherProfile } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { readRole } from '../../model/role.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
-import type { BackgroundProfiles } from './background-profiles.js'
-import { isBaseline, type KeptProfile, type KeptProfiles } from './kept-profiles.js'
-import type { Profiles } from './profiles.js'
+import type { Archive } from './archive.js'
+import { isOfIncident, type KeptProfile, type KeptProfiles } from './kept-profiles.js'
+import { takeTimeoutMs } from './profiles.js'
 import type { Samples } from './samples.js'
-import { switchedOff } from './switch.js'
 import type { ProblemCapture, ProblemProfiler, TakenProfile } from './types.js'
+import type { UnaskedProfiles } from './unasked.js'
 
 export interface ProblemCapturesOptions extends Pick<Platform, 'member' | 'memberName' | 'clock'> {
-  readonly profiles: Pick<Profiles, 'takeHere' | 'list'>
+  readonly unasked: Pick<UnaskedProfiles, 'refusal' | 'takeAllHere'>
+  readonly archive: Pick<Archive, 'list'>
   /** The profiles on this member's disk. */
   readonly kept: Pick<KeptProfiles, 'list'>
-  /** `pauses` holds, for each process, how many milliseconds its last automatic profile paused it. */
-  readonly background: Pick<BackgroundProfiles, 'pauses'>
   /** `stallIntervalMs` is the time between a process's last two long stalls, or 0 if that is unknown. */
   readonly samples: Pick<Samples, 'stallIntervalMs'>
 }
+
+/** The key of a problem's profiles of other kinds. */
+const othersKey = (key: string): string => `${key} others`
+
+const othersOf = (all: readonly KeptProfile[], key: string, instance: string): OtherProfile[] =>
+  all
+    .filter((one) => one.problem === othersKey(key) && one.instance === instance)
+    .map(({ kind = 'cpu', id }) => ({ kind, id }))
+    .reverse()
 
 export class ProblemCaptures implements ProblemProfiler {
   readonly #options: ProblemCapturesOptions
@@ -43,13 +51,14 @@ export class ProblemCaptures implements ProblemProfiler {
   readonly #find: MemberCall<string, { isRunning: boolean; taken: TakenProfile | undefined }>
 
   constructor(options: ProblemCapturesOptions) {
-    const { member, memberName, kept } = options
+    const { member, kept } = options
     this.#options = options
     this.#take = new MemberCall(member, 'telemetry.problem-take', (capture) => this.#takeHere(capture))
     this.#find = new MemberCall(member, 'telemetry.problem-find', async (key) => {
       const isRunning = this.#running.has(key)
-      const found = (await kept.list()).find(({ problem }) => problem === key)
-      return { isRunning, taken: found && { id: found.id, instance: found.instance, member: memberName } }
+      const all = await kept.list()
+      const { id, instance = '' } = all.find(({ problem }) => problem === key) ?? {}
+      return { isRunning, taken: id ? this.#taken(id, instance, othersOf(all, key, instance)) : undefined }
     })
   }
 
@@ -58,8 +67,7 @@ export class ProblemCaptures implements ProblemProfiler {
     const { store } = this.#options.member
     // `sinceVersion.evidence` is the first cluster version (the feature level of all members) that can store these profiles.
     if (store.clusterVersion() < sinceVersion.evidence) return 'it needs 0.12.0 on every keeper'
-    if (readRole(store, roleOf(instance)).profileShare === 0) return 'the role file says `profile: off`'
-    return switchedOff(store, instance)?.message
+    return this.#options.unasked.refusal(instance)
   }
 
   /** Resolves with the stored profile for a problem. Rejects with the reason why none was taken. */
@@ -72,54 +80,50 @@ export class ProblemCaptures implements ProblemProfiler {
       if (!answers.some(({ isRunning }) => isRunning)) break
     }
     signal.throwIfAborted()
-    // The longest profile, plus the time to deliver it, plus the call between the members.
-    const timeoutMs = limits.profileSecondsMax * 1_000 + limits.profileGraceMs + limits.peerAskTimeoutMs
+    // The longest profile, after two of other kinds.
+    const timeoutMs = takeTimeoutMs({ seconds: limits.profileSecondsMax }) + 2 * limits.profileGraceMs
     return await this.#take.memberOf(capture.instance, capture, timeoutMs)
   }
 
   /** Whether a profile of the role from before `revision` may exist. An unreachable member may have one. */
   async mayHaveBefore(role: string, revision: number): Promise<boolean> {
-    const { profiles, unreachableMembers } = await this.#options.profiles.list({ target: role }, revision)
+    const { profiles, unreachableMembers } = await this.#options.archive.list({ target: role }, revision)
     return profiles.length + unreachableMembers.length > 0
   }
 
   async #takeHere({ key, instance, kind, seconds: least }: ProblemCapture): Promise<TakenProfile> {
-    const { member, memberName, profiles, background, samples } = this.#options
-    const refused = (why: string): KeeperError => new KeeperError('E_REJECTED', why)
-    const noRoom = `keeper ${memberName} has no room for profiles`
-    // Every alarm means that the store or a disk is short of space.
-    if (member.status().alarms.length > 0) throw refused(noRoom)
-    if (this.#running.has(key)) throw refused('another profile is running')
-    const earlierMs = background.pauses.get(instance) ?? 0
-    if (earlierMs > limits.problemProfilePauseMsMax)
-      throw refused(`its last profile paused it for ${Math.round(earlierMs)} ms`)
+    const { unasked, kept, samples } = this.#options
+    if (this.#running.has(key)) throw new KeeperError('E_REJECTED', 'another profile is running')
     // A CPU profile must last one stall interval to include a stall. Add 20 %, because stalls are not exactly periodic.
-    const interval = Math.ceil((samples.stallIntervalMs(instance) * 1.2) / 1_000)
-    const what =
-      kind === 'heap'
-        ? { seconds: least, heap: { allowLongPause: false } }
-        : { seconds: Math.min(limits.profileSecondsMax, Math.max(least, interval)) }
+    const interval = kind === 'cpu' ? Math.ceil((samples.stallIntervalMs(instance) * 1.2) / 1_000) : 0
+    const seconds = Math.min(limits.profileSecondsMax, Math.max(least, interval))
     this.#running.add(key)
-    const { id, error, pauseMs } = await profiles.takeHere({ instance, ...what, background: { problem: key } })
+    const known = othersOf(await kept.list(), key, instance)
+    const request = { instance, kind, seconds, background: { problem: key } }
+    const { id, error = '', others } = await unasked.takeAllHere(request, { problem: othersKey(key) }, known)
     this.#running.delete(key)
-    if (pauseMs !== undefined) background.pauses.set(instance, pauseMs)
-    if (!id) throw refused(error || noRoom)
-    return { id, instance, member: memberName }
+    if (!id) throw new KeeperError('E_REJECTED', error)
+    return this.#taken(id, instance, others)
+  }
+
+  #taken(id: string, instance: string, others: readonly OtherProfile[]): TakenProfile {
+    return { id, instance, member: this.#options.memberName, ...(others.length > 0 && { others }) }
   }
 }
 
 /**
- * Returns the ids of the profiles that must be kept: each problem's own profile, and its baselines. A baseline is an
+ * Returns the ids of the profiles that must be kept: each problem's own profiles, and its baselines. A baseline is an
  * ordinary CPU profile of the same role, for comparison. `all` is sorted newest first.
  */
 export function neededProfiles(store: StoreReader, all: readonly KeptProfile[]): Set<string> {
-  const baselines = groupBy(all.filter(isBaseline), ({ instance }) => roleOf(instance))
+  const ordinary = all.filter((one) => !one.kind && !isOfIncident(one))
+  const baselines = groupBy(ordinary, ({ instance }) => roleOf(instance))
   return new Set(
     readRecords(store, DEFAULT_NAMESPACE, 'problem').flatMap(({ record: { profile, role, suspects } }) => {
       if (!profile) return []
       // `suspects` are the changes that may have caused the problem. A baseline must predate the first one listed.
       const before = (baselines.get(role) ?? []).filter(({ revision }) => revision < (suspects[0]?.revision ?? 0))
-      return [profile, ...before.slice(0, limits.pastProfilesMax)].map(({ id }) => id)
+      return [profile, ...(profile.others ?? []), ...before.slice(0, limits.pastProfilesMax)].map(({ id }) => id)
     }),
   )
 }

@@ -1,7 +1,7 @@
-/** Keeps the last values of a process's own metrics in its row, because a role's `expect` is judged by them. */
+/** Keeps the last values of a process's metrics in its row, because a role's `expect` is judged by them. */
 
 import { limits } from '../../base/limits.js'
-import { measureOf, type Sample } from '../../model/samples.js'
+import { measureOf, runtimeFields, runtimeReadingsOf, type Sample } from '../../model/samples.js'
 import { type RowSamples, workingSince } from '../../session/stream/row.js'
 import type { Session } from '../../session/stream/session.js'
 
@@ -19,7 +19,9 @@ export function recordMetrics(session: Session, before: RowSamples, { sample, no
     before.metrics?.clear()
     return
   }
-  const readings = Object.entries(sample.metrics)
+  // The program's own metric hides a figure of the runtime that has the same name.
+  const given = { ...runtimeReadingsOf(sample), ...sample.metrics }
+  const readings = Object.entries(given).filter(([name]) => !notNumbers.includes(name))
   if (readings.length + notNumbers.length === 0) return
   before.metrics ??= new Map()
   const { metrics, revisions } = before
@@ -31,6 +33,6 @@ export function recordMetrics(session: Session, before: RowSamples, { sample, no
     metrics.set(name, { at, revisions, values })
   }
   // A process may send new names in each sample.
-  if (metrics.size > limits.metricsMax)
-    for (const name of metrics.keys()) if (!(name in sample.metrics) && !notNumbers.includes(name)) metrics.delete(name)
+  if (metrics.size > limits.metricsMax + runtimeFields.length)
+    for (const name of metrics.keys()) if (!(name in given) && !notNumbers.includes(name)) metrics.delete(name)
 }

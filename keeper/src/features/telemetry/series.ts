@@ -1,13 +1,15 @@
 import { limits } from '../../base/limits.js'
-import type { Sample } from '../../model/samples.js'
+import { runtimeFields, type Sample } from '../../model/samples.js'
 import { shownReadings } from './readings.js'
 
 const MINUTE_MS = 60_000
 /** Samples keep their full resolution for this long. */
 const RECENT_MS = 5 * MINUTE_MS
 
-const fields = ['at', 'cpu', 'rssBytes', 'lagUs', 'stallUs', 'metric'] as const
+const fields = ['at', 'cpu', 'rssBytes', 'lagUs', 'stallUs', 'metric', ...runtimeFields] as const
 type Field = (typeof fields)[number]
+/** A minute has the greatest of these, and the mean of the other fields. */
+const peakFields: readonly Field[] = ['stallUs', 'rssBytes', ...runtimeFields]
 
 /** A sample, or a minute of them. A `metric` that was not read is NaN. */
 export type Point = Readonly<Record<Field, number>>
@@ -20,7 +22,8 @@ export interface Start {
 
 /** The JSON form of a `Series`. NaN is stored as null. */
 export interface SavedSeries {
-  readonly columns: Readonly<Record<Field, readonly (number | null)[]>>
+  /** Releases before 0.14.0 saved no figures of the runtime. */
+  readonly columns: Readonly<Partial<Record<Field, readonly (number | null)[]>>>
   readonly minutes: number
   readonly starts: readonly Start[]
   readonly metric: string | undefined
@@ -36,7 +39,10 @@ export class Series {
   /** Oldest first. The last one may be older than the hour. */
   starts: readonly Start[] = []
   /** Oldest first: the minutes, then the recent samples. */
-  readonly #columns: Record<Field, number[]> = { at: [], cpu: [], rssBytes: [], lagUs: [], stallUs: [], metric: [] }
+  readonly #columns = Object.fromEntries(fields.map((field): [Field, number[]] => [field, []])) as Record<
+    Field,
+    number[]
+  >
   /** How many leading points are downsampled minutes. */
   #minutes = 0
   /** Samples in a row that had metrics, but not `metric`. */
@@ -55,8 +61,8 @@ export class Series {
 
   add(sample: Sample, now: number): void {
     const times = this.#columns.at
-    const point: Point = { ...sample, at: Math.round(now), metric: this.#metricOf(sample) }
-    for (const field of fields) this.#columns[field].push(point[field])
+    const point: Partial<Point> = { ...sample, at: Math.round(now), metric: this.#metricOf(sample) }
+    for (const field of fields) this.#columns[field].push(point[field] ?? 0)
     while (now - (times[this.#minutes] ?? now) >= RECENT_MS + MINUTE_MS) this.#foldMinute()
     while (now - (times[0] ?? now) > limits.seriesMs || times.length > limits.seriesPointsMax) {
       for (const field of fields) this.#columns[field].shift()
@@ -77,12 +83,15 @@ export class Series {
 
   /** Prepends the points that an earlier run of the keeper saved. `shiftMs` converts them to this run's clock. */
   restore({ columns, minutes, starts, metric }: SavedSeries, shiftMs: number): void {
-    if (fields.some((field) => columns[field].length !== columns.at.length)) throw new Error('its columns differ')
+    const { at: times } = columns
+    if (!times || Object.values(columns).some(({ length }) => length !== times.length))
+      throw new Error('its columns differ')
     this.metric ??= metric
     for (const field of fields) {
       // Times are shifted. Values of a metric that is no longer the tracked one become NaN.
       const added = field === 'at' ? shiftMs : field === 'metric' && metric !== this.metric ? Number.NaN : 0
-      this.#columns[field] = columns[field].map((value) => (value ?? Number.NaN) + added).concat(this.#columns[field])
+      const saved = columns[field] ?? times.map(() => 0)
+      this.#columns[field] = saved.map((value) => (value ?? Number.NaN) + added).concat(this.#columns[field])
     }
     this.#minutes = minutes
     const own = this.starts
@@ -112,10 +121,7 @@ export class Series {
     return (at[metric.findLastIndex((value) => !Number.isNaN(value))] ?? -Infinity) > (this.starts.at(-1)?.at ?? 0)
   }
 
-  /**
-   * Folds the oldest minute of raw samples into one point: maximum stall and memory, means otherwise. A restart ends
-   * it.
-   */
+  /** Folds the oldest minute of raw samples into one point. A restart ends it. */
   #foldMinute(): void {
     const times = this.#columns.at.slice(this.#minutes)
     const [from = 0] = times
@@ -125,7 +131,7 @@ export class Series {
       const column = this.#columns[field]
       const minute = column.slice(this.#minutes, this.#minutes + count).filter((value) => !Number.isNaN(value))
       const mean = minute.reduce((all, value) => all + value, 0) / minute.length
-      const folded = field === 'stallUs' || field === 'rssBytes' ? Math.max(...minute) : mean
+      const folded = peakFields.includes(field) ? Math.max(...minute) : mean
       column.splice(this.#minutes, count, field === 'metric' ? folded : Math.round(folded))
     }
     this.#minutes++

@@ -1,24 +1,32 @@
-import { type ProfileRequest__Output, type TelemetryHandlers, toSafe } from '@keeper/proto'
+import { type ProfileKind__Output, type TelemetryHandlers, toSafe } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
+import { roleOf } from '../../model/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { selectLive } from '../../model/selector.js'
 import { commit } from '../../runtime/transact.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import type { Platform } from '../feature.js'
-import type { CaptureRequest } from './captures.js'
-import { infoOf, type Profiles, readerOf } from './profiles.js'
+import { type Archive, infoOf, readerOf } from './archive.js'
+import { ofKind } from './captures.js'
+import type { LookingBack } from './looking-back.js'
+import type { Profiles } from './profiles.js'
 import type { Samples } from './samples.js'
+import type { TimeRange } from './selection.js'
 import { offFor, setProfiling, switchedOff } from './switch.js'
+import { orderKinds, type ProfileKind, profileKinds } from './types.js'
+import { worstFirst } from './worst.js'
 
 export interface TelemetryContext extends Platform {
   readonly samples: Samples
   readonly profiles: Profiles
+  readonly archive: Archive
+  readonly past: LookingBack
 }
 
 /** keeper.v1.Telemetry: resource usage and profiles. */
 export function telemetryService(context: TelemetryContext, all: Calls): TelemetryHandlers {
   const calls = all.inDefaultNamespace()
-  const { member, quorum, samples, profiles } = context
+  const { member, quorum, samples, profiles, archive, past } = context
   return {
     Usage: calls.unary(async ({ target }, { rights }) => {
       const off = offFor(member.store, rights)
@@ -32,29 +40,39 @@ export function telemetryService(context: TelemetryContext, all: Calls): Telemet
     Profile: calls.serverStream(async (request, sink, { rights, signal }) => {
       const { target, seconds, beforeRevision, withPprof } = request
       await quorum.read({ orOld: true, signal })
-      const paths = selectLive(member.store, target).flatMap(({ path }) => (rights.may('command', path) ? path : []))
+      const kind = kindOf(request.kind) ?? (request.heap ? 'heap' : 'cpu')
+      const live = selectLive(member.store, target).filter(({ path }) => rights.may('command', path))
+      const paths = worstFirst(member.store, live, (await samples.usage(target)).processes, kind)
       // Fail only if profiling is off for every process. Without processes, check the global switch ('').
       const offs = (paths.length > 0 ? paths : ['']).map((path) => switchedOff(member.store, path))
       if (offs.every(Boolean)) throw offs[0]
-      const cpu = new Map(
-        (await samples.usage(target)).processes.map((one) => [`${one.role}/${one.name}`, one.cpu ?? 0]),
-      )
-      const busiest = [...paths].sort((a, b) => (cpu.get(b) ?? -1) - (cpu.get(a) ?? -1))
       const length = Math.min(seconds || DEFAULT_SECONDS, limits.profileSecondsMax)
-      const taken = busiest
+      const taken = paths
         .slice(0, limits.profileProcessesMax)
-        .map((instance) => profiles.take({ instance, seconds: length, withPprof, ...kindOf(request) }))
-      const before = await profiles.before({ target, ...readerOf(rights) }, toSafe(beforeRevision))
+        .map((instance) =>
+          profiles.take({ instance, seconds: length, withPprof, ...ofKind(kind, request.allowLongPause) }),
+        )
+      const [filter, revision] = [{ target, kind, ...readerOf(rights) }, toSafe(beforeRevision)]
+      const own = await archive.before(filter, revision)
+      // An instance may have no earlier profile of its own.
+      const role = own.before.length === 0 && paths.length === 1 ? roleOf(paths[0] ?? '') : undefined
+      const before = role ? await archive.before({ ...filter, target: role }, revision) : own
       sink.send({ profiles: await Promise.all(taken), processes: paths.length, ...before })
     }),
-    KeptProfiles: calls.unary(async ({ target, allKinds }, { rights }) => {
-      const offBy = offFor(member.store, rights)?.author ?? ''
-      const found = await profiles.list({ target, allKinds, ...readerOf(rights) })
-      return { ...found, profiles: found.profiles.map(infoOf), offBy }
+    KeptProfiles: calls.unary(async ({ target, allKinds, ...request }, { rights }) => {
+      const [offBy, kind] = [offFor(member.store, rights)?.author ?? '', kindOf(request.kind)]
+      const filter = { target, range: rangeOf(request), ...(kind ? { kind } : { allKinds }), ...readerOf(rights) }
+      const found = await archive.list(filter)
+      const more = found.profiles.length >= limits.listedProfilesMax
+      return { ...found, profiles: found.profiles.map(infoOf), offBy, more }
     }),
-    KeptProfile: calls.unary(({ id, beforeRevision, withPprof }, { rights }) =>
-      profiles.get(id, toSafe(beforeRevision), withPprof, rights),
+    KeptProfile: calls.unary((request, { rights }) =>
+      past.one({ ...request, beforeRevision: toSafe(request.beforeRevision) }, rights),
     ),
+    MergeProfiles: calls.unary((request, { rights, signal }) => {
+      const read = { kind: kindOf(request.kind) ?? 'cpu', beforeRevision: toSafe(request.beforeRevision) }
+      return past.merged({ ...request, ...read, range: rangeOf(request), withProfile: true }, rights, signal)
+    }),
     SetProfiling: calls.unary(async ({ off, reason, ...request }, caller) => {
       const author = request.author || caller.principal
       const { revision } = await commit(context, caller, (tx) => {
@@ -68,8 +86,10 @@ export function telemetryService(context: TelemetryContext, all: Calls): Telemet
 
 const DEFAULT_SECONDS = 10
 
-function kindOf({ kind, heap, allowLongPause }: ProfileRequest__Output): Pick<CaptureRequest, 'heap' | 'kind'> {
-  if (kind === 'PROFILE_KIND_GOROUTINE') return { kind: 'goroutine' }
-  if (kind === 'PROFILE_KIND_MUTEX') return { kind: 'mutex' }
-  return heap || kind === 'PROFILE_KIND_HEAP' ? { heap: { allowLongPause } } : {}
-}
+const kindOf = (given: ProfileKind__Output): ProfileKind | undefined =>
+  profileKinds.find((kind) => orderKinds[kind] === given)
+
+const rangeOf = ({ sinceMs, untilMs }: { readonly sinceMs: string; readonly untilMs: string }): TimeRange => ({
+  sinceMs: toSafe(sinceMs),
+  untilMs: toSafe(untilMs) || Number.MAX_SAFE_INTEGER,
+})

@@ -1,4 +1,17 @@
+import type { OtherProfile } from '../../model/records/problem.js'
+import type { CanaryProfiles } from '../../model/records/rollout.js'
 import type { Sample } from '../../model/samples.js'
+
+export const profileKinds = ['cpu', 'heap', 'goroutine', 'mutex'] as const
+export type ProfileKind = (typeof profileKinds)[number]
+
+/** The kinds on the wire. */
+export const orderKinds = {
+  cpu: 'PROFILE_KIND_CPU',
+  heap: 'PROFILE_KIND_HEAP',
+  goroutine: 'PROFILE_KIND_GOROUTINE',
+  mutex: 'PROFILE_KIND_MUTEX',
+} as const
 
 /** A period in which a member may have lost samples: see SeriesLoss in telemetry.proto. */
 export interface Loss {
@@ -55,6 +68,7 @@ export interface TakenProfile {
   readonly instance: string
   /** The keeper that has it. */
   readonly member: string
+  readonly others?: readonly OtherProfile[]
 }
 
 /** The background profiler, as the list of problems uses it. */
@@ -69,3 +83,12 @@ export interface ProblemProfiler {
   /** Whether a CPU profile of the role from before the revision may exist. True if any keeper does not answer. */
   mayHaveBefore(role: string, revision: number): Promise<boolean>
 }
+
+/** Two processes of a role, by their paths: one with a change and one without. */
+export interface CanaryPair {
+  readonly changed: string
+  readonly unchanged: string
+}
+
+/** Profiles both processes at once for `seconds`, and compares them. Never rejects. */
+export type CompareCanary = (pair: CanaryPair, seconds: number) => Promise<CanaryProfiles>

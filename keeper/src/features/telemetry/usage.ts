@@ -7,7 +7,7 @@ import { isSlow } from './slow.js'
 /** The newest sample of a process, as clients get it. `now` is monotonic. */
 export function usageOf({ path, identity, samples }: Session, now: number): ProcessUsage | undefined {
   if (!samples) return undefined
-  const { cpu, rssBytes, lagUs, metrics } = samples.newest
+  const { cpu, rssBytes, lagUs, metrics, heapBytes = 0, gcPauseUs = 0, goroutines = 0, mutexWait = 0 } = samples.newest
   const stallUs = Math.max(samples.newest.stallUs, samples.earlierStallUs)
   return {
     role: roleOf(path),
@@ -17,6 +17,10 @@ export function usageOf({ path, identity, samples }: Session, now: number): Proc
     rssBytes,
     lagUs,
     stallUs,
+    heapBytes,
+    gcPauseUs,
+    goroutines,
+    mutexWait,
     ageMs: Math.round(now - samples.at),
     metricsJson: JSON.stringify(shownReadings(metrics)),
     slow: isSlow({ lagUs, stallUs }),

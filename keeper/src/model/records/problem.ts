@@ -142,6 +142,13 @@ export interface ProblemProfile {
   readonly reason: string
   /** Until it is taken: the beginning that the problem had when it first opened. Clients do not get it. */
   readonly dueSinceMs?: number
+  /** Of a Go process: its profiles of other kinds from the same time. */
+  readonly others?: readonly OtherProfile[]
+}
+
+export interface OtherProfile {
+  readonly kind: string
+  readonly id: string
 }
 
 export interface Problem extends ProblemFacts {

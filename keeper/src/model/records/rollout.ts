@@ -52,6 +52,19 @@ export interface RoleRollout {
   readonly isPromoted?: true
   /** The evidence at the end of the last step. */
   readonly tally?: Tally
+  readonly profiles?: CanaryProfiles
+}
+
+/** See `CanaryProfiles` in rollout.proto. */
+export interface CanaryProfiles {
+  readonly changed: string
+  readonly unchanged: string
+  readonly id?: string
+  readonly error?: string
+  readonly name?: string
+  readonly place?: string
+  readonly cost?: number
+  readonly costWithout?: number
 }
 
 /** The counts of `ChangeVerdict` in rollout.proto. */

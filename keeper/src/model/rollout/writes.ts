@@ -76,6 +76,20 @@ export function writeRollout(
     })
 }
 
+/** Stores the comparison of a role's profiles. A function that has become more expensive enters the timeline. */
+export function writeProfiles(writes: Writes, rollout: Rollout, part: RoleRollout, wallMs: number): void {
+  const { record } = rollout
+  const { name, id } = part.profiles ?? {}
+  if (name !== undefined) {
+    const what = `makes ${name} more expensive: keeper profile ${part.role} --id ${id}`
+    writeRollout(writes, rollout, [part], what, { author: 'keeper', reason: '', wallMs })
+    return
+  }
+  const key = recordKey(DEFAULT_NAMESPACE, 'rollout', record.id)
+  writes.expect(key, rollout)
+  writes.put(key, 'rollout', { ...record, roles: record.roles.map((one) => (one.role === part.role ? part : one)) })
+}
+
 export function writeEnd(writes: Writes, rollout: Rollout, end: RolloutEnd, roles = rollout.record.roles): void {
   // Drop the instance names to save space, but keep the number of steps.
   const parts = roles.map((part) => ({ ...part, turns: part.turns.map(() => []) }))

@@ -1,7 +1,7 @@
 /** The filters of the timeline, for the command line and the console. */
 
 import { KeeperError } from '../../base/errors.js'
-import { parseTime } from '../../base/times.js'
+import { parseTimeRange } from '../../base/times.js'
 import type { ProcessIdentity } from '../records/process.js'
 import { type TimelineKind, timelineKinds } from '../records.js'
 import { parseSelector, selects } from '../selector.js'
@@ -29,10 +29,7 @@ export function timelineFilter(
   nowMs: number,
   prefix = '',
 ): TimelineFilter {
-  const sinceMs = since === undefined ? 0 : parseTime(`${prefix}since`, since, nowMs).firstMs
-  const untilMs =
-    until === undefined ? Infinity : parseTime(`${prefix}until`, until, nowMs, sinceMs || undefined).lastMs
-  if (untilMs < sinceMs) throw invalid(`${prefix}until "${until}" is earlier than ${prefix}since "${since}"`)
+  const { sinceMs, untilMs } = parseTimeRange({ since, until }, nowMs, prefix)
   const kinds = kind?.split(',').map((one) => one.trim())
   const unknown = kinds?.find((one) => !timelineKinds.includes(one as TimelineKind))
   if (unknown !== undefined)

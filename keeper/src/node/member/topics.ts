@@ -44,6 +44,9 @@ export const topicSince = {
   'leases-renewed-delayed': sinceVersion.delays,
   'problems.notice': sinceVersion.status,
   'space.check': sinceVersion.spaceChecks,
+  'telemetry.range': sinceVersion.mergedProfiles,
+  'telemetry.files': sinceVersion.mergedProfiles,
+  'telemetry.unasked': sinceVersion.mergedProfiles,
 } as const
 
 export type Topic = keyof typeof topicSince

@@ -176,9 +176,12 @@ const lastConfigs = ({ configs, configsMs }: Series): VNode =>
     </>
   )
 
-const lastHour = (series: Details['series']): VNode => (
+const lastHour = (path: string, series: Details['series']): VNode => (
   <>
-    <Charts {...series} />
+    <Charts {...series} path={path} />
+    {series.points.length > 0 && (
+      <p class="dim">{t('Drag over a chart for the flame graph of that time, or click its title.')}</p>
+    )}
     {missingParts(series.unreachable)}
     {series.losses.map(({ member, fromMs, untilMs }) => (
       <p class="dim" role="note">
@@ -205,7 +208,7 @@ function InstanceDetails({
   return (
     <>
       {process && <Stack key={process.pid} path={path} isHung={isHung} />}
-      {data ? lastHour(data) : <p class="dim">{error?.message}</p>}
+      {data ? lastHour(path, data) : <p class="dim">{error?.message}</p>}
       {process?.deployed !== false && (
         <Exits path={path} version={`${process?.state} ${process?.pid} ${sampleTick()}`} />
       )}

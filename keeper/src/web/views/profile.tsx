@@ -1,76 +1,123 @@
 import type { ComponentChildren, VNode } from 'preact'
 import { useContext, useMemo, useState } from 'preact/hooks'
-import { BUSY_LITTLE, coresOf, isGo, isWaiting, RELIABLE_SAMPLES_MIN } from '../../base/profile/ranking.js'
-import type { Change, Details, Stacks } from '../../features/console/types.js'
-import { hrefOf, setQuery, type ViewProps } from '../address.js'
+import { BUSY_LITTLE, coresOf, isOfNode, isWaiting, RELIABLE_SAMPLES_MIN } from '../../base/profile/ranking.js'
+import type { Change, Details, Merge, Stacks } from '../../features/console/types.js'
+import { hrefOf, hrefWith, setQuery, type ViewProps } from '../address.js'
 import { getPprof, useDetail, useRequest } from '../api.js'
 import { type Call, type CallTree, calleesOf, callTreeOf, type FunctionTime, matches } from '../call-tree.js'
 import { keeperCommand } from '../parts/commands.js'
 import { ChangedPaths } from '../parts/event-log.js'
 import { FlameGraph, nameOf } from '../parts/flame-graph.js'
-import { errorLine, instanceOf, mark, missingParts, processLink, revisionLink, searchField } from '../parts/inline.js'
+import {
+  errorLine,
+  instanceOf,
+  mark,
+  missingParts,
+  mono,
+  processLink,
+  revisionLink,
+  searchField,
+} from '../parts/inline.js'
 import { changeLink } from '../parts/problems.js'
 import { type Column, Table } from '../parts/table.js'
-import { when } from '../parts/time.js'
+import { clock, when } from '../parts/time.js'
 import { Action, ActionContext, EditButton } from '../repair/actions.js'
-import { bytes, count, duration, milliseconds, type Phrase, percent, person, sentence, stateWord, t } from '../words.js'
+import { bytes, duration, milliseconds, type Phrase, percent, person, sentence, stateWord, t } from '../words.js'
+import { amountFormatOf } from './profiles.js'
 
 const functionsShown = 25
 
+/** One profile by its `id`, or those of a `target` and `kind` between two Unix times. */
+type Which = Readonly<Partial<Record<'id' | 'target' | 'kind' | 'from' | 'to', string | undefined>>>
+
 /** Downloads a pprof file through a blob, because a plain link would not send the token. */
-async function download(id: string): Promise<void> {
-  const href = URL.createObjectURL(await getPprof(id))
+async function download(which: Which, id: string): Promise<void> {
+  const href = URL.createObjectURL(await getPprof(which))
   Object.assign(document.createElement('a'), { href, download: `${id}.pb.gz` }).click()
   URL.revokeObjectURL(href)
 }
 
 const growthOf = ({ cost, before }: FunctionTime): number => cost - before.cost
 
-/** The change of each function's cost since the baseline, in percentage points. A gain above 5 points stands out. */
-const growthColumn = (revision: number): Column<FunctionTime> => ({
-  title: t('since {0}', `r${revision}`),
-  class: 'num',
-  cell: (one) => (
-    <span class={growthOf(one) > 0.05 ? 'change b' : 'dim'}>
-      {growthOf(one) <= -0.0005 ? '−' : '+'}
-      {Math.abs(growthOf(one) * 100).toFixed(1)}
-    </span>
-  ),
-})
+/** The change of each function's cost since the baseline; for time in percentage points. A gain of 5 % stands out. */
+function growthColumn(title: string, profile: Stacks, whole: number): Column<FunctionTime> {
+  const isTime = !profile.heap && !profile.kind
+  const textOf = (growth: number): string => (isTime ? (growth * 100).toFixed(1) : formatOf(profile)(growth))
+  return {
+    title,
+    class: 'num',
+    cell: (one) => (
+      <span class={growthOf(one) > 0.05 * (isTime ? 1 : whole) ? 'change b' : 'dim'}>
+        {growthOf(one) <= -0.0005 ? '−' : '+'}
+        {textOf(Math.abs(growthOf(one)))}
+      </span>
+    ),
+  }
+}
 
-/** Returns the formatter for a profile's amounts. `kind` is set only for profiles other than time and heap. */
 const formatOf = ({ heap, kind }: Stacks): ((amount: number) => string) =>
-  kind === 'mutex' ? (us) => milliseconds(us / 1_000) : kind ? count : heap ? bytes : percent
+  amountFormatOf(kind ?? (heap ? 'heap' : 'cpu'))
 
-/** The headline of a profile. `comparedWith` is the revision before which the baseline was taken; 0 without one. */
+/** What a profile is compared with: those from before a `revision`, that of a canary's `control`, or else other states. */
+interface Baseline {
+  readonly revision: number
+  readonly control: string | undefined
+}
+
+const baselineTitle = ({ revision, control }: Baseline): string =>
+  revision ? t('before {0}', `r${revision}`) : t(control ? 'without the change' : 'at other times')
+
+/** The headline of a profile. */
 function summarySentence(
   profile: Stacks,
   { functions: [top], root }: CallTree,
-  comparedWith: number,
+  baseline?: Baseline,
 ): ComponentChildren {
   const { heap, kind, externalBytes = 0 } = profile
   if (externalBytes > Math.max(1e6, root.total))
     return t('Most of the new memory lies outside the heap, as that of Buffers: {0}.', bytes(externalBytes))
-  if (!top) return t(heap ? 'The heap did not grow.' : 'No function ran.')
-  const [name, amount] = [<b class="m">{top.name}</b>, formatOf(profile)(top.cost)]
-  if (kind) return sentence('{0} has {1} of {2}.', name, amount, formatOf(profile)(root.total))
+  if (!top) return t(heap ? 'The heap did not grow.' : kind ? 'No goroutine waited.' : 'No function ran.')
+  const format = formatOf(profile)
+  const [name, amount, earlier] = [<b class="m">{top.name}</b>, format(top.cost), format(top.before.cost)]
+  if (baseline && (kind || heap))
+    return sentence('{0} grew most: {1}; {2}: {3}.', name, amount, baselineTitle(baseline), earlier)
+  if (kind) return sentence('{0} has {1} of {2}.', name, amount, format(root.total))
   if (heap) return sentence('{0} allocated {1} that are still in use.', name, amount)
   if (root.total < BUSY_LITTLE) return t('The process was mostly idle: the time is not spent in it.')
-  if (!comparedWith) return sentence('{0} takes {1} of the time.', name, amount)
-  return sentence(
-    '{0} takes {1} of the time; before {2} it took {3}.',
-    name,
-    amount,
-    revisionLink(comparedWith),
-    percent(top.before.cost),
-  )
+  if (!baseline) return sentence('{0} takes {1} of the time.', name, amount)
+  const { revision, control = '' } = baseline
+  return revision
+    ? sentence('{0} takes {1} of the time; before {2} it took {3}.', name, amount, revisionLink(revision), earlier)
+    : sentence(
+        '{0} takes {1} of the time; in {2}, without the change, it takes {3}.',
+        name,
+        amount,
+        processLink(control),
+        earlier,
+      )
 }
+
+/** Says which profiles a merge consists of. */
+const mergeNotes = (
+  { profiles, kept, instances, processes, ofOtherLanguage, unreadable }: Merge,
+  isState: boolean,
+): string =>
+  [
+    isState
+      ? t('Each process counts with its largest profile of that time.')
+      : t('{0} of {1} kept profiles.', profiles, kept),
+    processes > 1 && t('{0} of {1} processes.', instances.length, processes),
+    ofOtherLanguage > 0 && t('Profiles of Go and Node do not add up, so {0} are left out.', ofOtherLanguage),
+    unreadable > 0 && t('{0} profiles are damaged or gone.', unreadable),
+  ]
+    .filter(Boolean)
+    .join(' ')
 
 /** Returns notes on what the profile measures and what it misses. */
 function notesOf(profile: Stacks, busyShare: number): string {
   const { wall, heap, kind, samples, externalBytes, pauseMs, pauseTotalMs, pauseUnknown } = profile
   const isTime = !heap && !kind
-  const isNode = !profile.frames.some(isGo) && !kind
+  const isNode = isOfNode(profile)
   const cores = coresOf(profile)
   return [
     isTime &&
@@ -128,10 +175,20 @@ function OneProfile({
   before,
   changes,
   unreachable,
+  merge,
+  control,
+  which,
   revision,
   search,
   suspect,
-}: Details['profile'] & { readonly revision: number; readonly suspect: number; readonly search: string }): VNode {
+}: Details['profile'] & {
+  readonly which: Which
+  readonly revision: number
+  readonly suspect: number
+  readonly search: string
+}): VNode {
+  const baseline = before && { revision, control }
+  const [first = info.instance, second] = merge?.instances ?? []
   const tree = useMemo(() => callTreeOf(profile, before), [profile, before])
   const [picked, choose] = useState<Call>()
   const [downloading, follow] = useRequest<void>()
@@ -165,26 +222,28 @@ function OneProfile({
   return (
     <>
       <h1>
-        {processLink(info.instance)}{' '}
+        {second ? mono(which.target ?? '') : processLink(first)}{' '}
         <small>
           {isTime ? t(profile.wall ? 'wall time' : 'CPU time') : stateWord(info.kind)}{' '}
           {profile.durationMs >= 1_000 && duration(profile.durationMs)}
-          &emsp;{when(info.wallMs)}
+          &emsp;
+          {merge && merge.profiles > 1 ? [clock(Number(which.from)), ' – ', clock(info.wallMs)] : when(info.wallMs)}
         </small>
       </h1>
-      <p class="lead">{summarySentence(profile, tree, before ? revision : 0)}</p>
-      <p class="dim">{notesOf(profile, tree.root.total)}</p>
-      {revision > 0 && missingParts(unreachable)}
+      <p class="lead">{summarySentence(profile, tree, baseline)}</p>
+      <p class="dim">
+        {merge && mergeNotes(merge, profile.durationMs === 0)} {notesOf(profile, tree.root.total)}
+      </p>
+      {missingParts(unreachable)}
       {change && changeLine(change)}
       <div class="bar">
         {searchField('function or file', search)}
         <select
           aria-label={t('Compare')}
-          hidden={!isTime}
           value={revision || ''}
           onChange={(event) => setQuery({ before: event.currentTarget.value })}
         >
-          <option value="">{t('no comparison')}</option>
+          <option value="">{baseline && !revision ? baselineTitle(baseline) : t('no comparison')}</option>
           {changes.map((change) => (
             <option value={change.revision}>
               {t('compare with before {0}', `r${change.revision} ${change.name}`)}
@@ -194,7 +253,7 @@ function OneProfile({
         {revision > 0 && !before && <span class="dim">{t('No profile from before {0} is kept.', `r${revision}`)}</span>}
         <span class="grow" />
         <a href={hrefOf('profiles', info.instance)}>{t('Profiles of {0}', instanceOf(info.instance))}</a>
-        <button type="button" disabled={downloading.isBusy} onClick={() => follow(download(info.id))}>
+        <button type="button" disabled={downloading.isBusy} onClick={() => follow(download(which, info.id))}>
           {t('Download pprof')}
         </button>
         {errorLine(downloading.error)}
@@ -209,7 +268,9 @@ function OneProfile({
               { title: t('Cost'), class: 'num', cell: ({ cost }) => (cost ? format(cost) : '–') },
               { title: t('Self'), class: 'num narrow-off', cell: ({ self }) => format(self) },
               { title: t('Total'), class: 'num', cell: ({ total }) => format(total) },
-              ...(before ? [growthColumn(revision)] : []),
+              ...(before
+                ? [growthColumn(revision ? t('since {0}', `r${revision}`) : t('Growth'), profile, tree.root.total)]
+                : []),
               {
                 title: t('Function'),
                 class: 'name',
@@ -251,7 +312,7 @@ function OneProfile({
             </p>
             <p>
               {t('{0} with what it calls', format(chosen.total))}
-              {before && t('; before {0}: {1}', `r${revision}`, percent(chosen.totalBefore))}
+              {baseline && t('; {0}: {1}', baselineTitle(baseline), format(chosen.totalBefore))}
             </p>
             <div class="two">
               {callList('Called by', chosen.parent?.parent ? [chosen.parent] : [])}
@@ -260,8 +321,7 @@ function OneProfile({
           </div>
           {keeperCommand(
             'profile',
-            info.instance,
-            ...(isTime ? [] : [`--${info.kind}`]),
+            ...(merge ? mergeWords(which) : [info.instance, '--id', info.id]),
             ...(revision ? ['--before', `r${revision}`] : []),
           )}
         </div>
@@ -270,22 +330,37 @@ function OneProfile({
   )
 }
 
+/** The arguments with which `keeper profile` shows the same merge. */
+function mergeWords({ target = '', kind = 'cpu', from, to }: Which): string[] {
+  const time = (option: string, ms: string | undefined): string[] =>
+    ms ? [option, new Date(Number(ms)).toISOString()] : []
+  return [target, ...(kind === 'cpu' ? [] : [`--${kind}`]), ...time('--since', from), ...time('--until', to)]
+}
+
 export function Profile({ name, query }: ViewProps<'summary'>): VNode {
-  const { data, error } = useDetail('profile', { id: name, before: query.before })
+  const { target, kind, from, to } = query
+  const which: Which = name ? { id: name } : { target, kind, from, to }
+  const { data, error } = useDetail('profile', { ...which, before: query.before })
   if (data)
     return (
       <OneProfile
         {...data}
+        which={which}
         revision={Number(query.before) || 0}
         suspect={Number(query.suspect)}
         search={query.q ?? ''}
       />
     )
+  // Routine profiles take turns among the processes of a role.
+  const role = /^([^/]+\/[^/]+)\//.exec(target ?? '')?.[1]
   return (
     <>
       <h1>{t('Profile')}</h1>
       {errorLine(error) ?? <p class="dim">{t('Loading…')}</p>}
-      {error && <p>{sentence('See {0}.', <a href={hrefOf('profiles')}>{t('the other profiles')}</a>)}</p>}
+      {error && role && (
+        <p>{sentence('See {0}.', <a href={hrefWith({ target: role })}>{t('that time in all of {0}', role)}</a>)}</p>
+      )}
+      {error && <p>{sentence('See {0}.', <a href={hrefOf('profiles', target)}>{t('the other profiles')}</a>)}</p>}
     </>
   )
 }

@@ -1,11 +1,32 @@
 import type { VNode } from 'preact'
+import type { ProfileInfo } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
 import { act, sampleTick, useDetail, useRequest } from '../api.js'
 import { errorLine, instanceOf, missingParts, processLink, revisionLink } from '../parts/inline.js'
-import { Table } from '../parts/table.js'
+import { type Column, Table } from '../parts/table.js'
 import { when } from '../parts/time.js'
 import { Action, ActionButton, GuardedButton } from '../repair/actions.js'
-import { type Phrase, person, stateWord, t } from '../words.js'
+import { bytes, count, milliseconds, type Phrase, percent, person, stateWord, t } from '../words.js'
+
+/** Returns the formatter for the amounts of a kind of profile. */
+export function amountFormatOf(kind: string): (amount: number) => string {
+  if (kind === 'mutex') return (us) => milliseconds(us / 1_000)
+  return kind === 'goroutine' ? (amount) => count(Math.round(amount)) : kind === 'heap' ? bytes : percent
+}
+
+const purposes: Readonly<Record<string, Phrase>> = {
+  routine: 'routine',
+  request: 'on request',
+  rise: 'sudden rise',
+  canary: 'with a change',
+  control: 'without the change',
+}
+
+function purposeOf({ purpose, problem }: ProfileInfo): VNode {
+  const phrase = purposes[purpose]
+  const text = problem ? t('problem: {0}', problem) : phrase && t(phrase)
+  return <span class={problem || purpose === 'rise' ? 'b' : 'dim'}>{text}</span>
+}
 
 interface TakeProps {
   readonly action: 'profile' | 'heap-profile'
@@ -33,6 +54,11 @@ function TakeProfile({ action, label, target }: TakeProps): VNode {
     </div>
   )
 }
+
+const placeColumns = (): Column<ProfileInfo>[] => [
+  { title: t('Revision'), class: 'narrow-off', cell: ({ revision }) => revisionLink(revision) },
+  { title: t('Process'), class: 'wide', cell: ({ instance }) => processLink(instance) },
+]
 
 interface ListProps {
   /** The role or instance whose profiles are listed; empty for all processes. */
@@ -72,8 +98,14 @@ export function ProfileList({ target, isGone, rowsMax, lastEvent }: ListProps): 
           columns={[
             { title: t('Profile'), cell: ({ id, wallMs }) => <a href={hrefOf('profile', id)}>{when(wallMs)}</a> },
             { title: t('Kind'), cell: ({ kind }) => (kind && kind !== 'cpu' ? stateWord(kind) : t('time')) },
-            { title: t('Revision'), class: 'narrow-off', cell: ({ revision }) => revisionLink(revision) },
-            { title: t('Process'), class: 'wide', cell: ({ instance }) => processLink(instance) },
+            {
+              title: t('Total'),
+              class: 'num narrow-off',
+              cell: ({ kind, amount }) => (amount < 0 ? '–' : amountFormatOf(kind)(amount)),
+            },
+            { title: t('Reason'), class: rowsMax ? 'wide' : '', cell: purposeOf },
+            // The short list on the page of a process has less room.
+            ...(rowsMax ? [] : placeColumns()),
           ]}
         />
       )}

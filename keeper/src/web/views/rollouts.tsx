@@ -6,7 +6,7 @@ import { configLink, mark, mono, revisionLink, shareBar, shortList } from '../pa
 import { Table } from '../parts/table.js'
 import { clock, when } from '../parts/time.js'
 import { Action } from '../repair/actions.js'
-import { duration, percent, person, quoted, stateWord, t } from '../words.js'
+import { duration, percent, person, quoted, sentence, stateWord, t } from '../words.js'
 import { progressWords } from './config.js'
 
 export const rolloutTitle = ({ have, processes, role, revision }: Rollout): string =>
@@ -29,6 +29,34 @@ export function rolloutState({
   if (braked) return t('No step begins while so many hosts or processes are silent.')
   if (waitsFor) return t('Step {0} of {1}: {2}.', step, steps, waitsFor)
   return t('Step {0} of {1} has been good for {2} of {3}.', step, steps, duration(goodMs), duration(watchMs))
+}
+
+/** What the profiles of a process with the change and one without say. */
+function profilesLine({ profiles }: Rollout): VNode | undefined {
+  if (!profiles) return undefined
+  const { changed, unchanged, id, error, name, cost = 0, costWithout = 0 } = profiles
+  if (error) return <p class="dim">{t('No profile: {0}', error)}</p>
+  const see = sentence('See {0}.', <a href={hrefOf('profile', id)}>{t('the profiles')}</a>)
+  if (!name)
+    return (
+      <p class="dim">
+        {t('No function is clearly more expensive in {0} than in {1}.', changed, unchanged)} {see}
+      </p>
+    )
+  return (
+    <p>
+      {mark('change')}
+      {sentence(
+        '{0} takes {1} of the time in {2}, and {3} in {4} without the change.',
+        <b class="m">{name}</b>,
+        percent(cost),
+        changed,
+        percent(costWithout),
+        unchanged,
+      )}{' '}
+      {see}
+    </p>
+  )
 }
 
 function activeRollout(rollout: Rollout): VNode {
@@ -68,6 +96,7 @@ function activeRollout(rollout: Rollout): VNode {
           )}
         </p>
       )}
+      {profilesLine(rollout)}
       {shareBar([
         ['change', have],
         ['todo', processes - have],
@@ -173,7 +202,11 @@ export function Rollouts({ data: { rollouts, ended, unfinished, parked } }: View
               },
               { title: t('Time'), class: 'narrow-off', cell: ({ wallMs }) => clock(wallMs) },
               { title: t('Took'), class: 'num narrow-off', cell: ({ wallMs, stateMs }) => duration(stateMs - wallMs) },
-              { title: t('Reason'), class: 'wide', cell: ({ stateReason, reason }) => stateReason || reason },
+              {
+                title: t('Reason'),
+                class: 'wide',
+                cell: (one) => [one.stateReason || one.reason, one.profiles?.name && profilesLine(one)],
+              },
             ]}
           />
         </>

@@ -167,7 +167,11 @@ const (
 	ProfileSeconds = 60
 	ProfileBytes   = 2 << 20
 	ProfilePart    = 48 << 10
-	MutexFraction  = 10 // one in this many contentions is sampled
+	MutexFraction  = 10 // one in this many contentions is sampled during a capture
+	// MutexFractionAtRest is no round number, so that it differs from one that a program chooses.
+	MutexFractionAtRest = 997
+	// UnaskedGoroutines is the count up to which a process gives profiles of goroutines and heap that no person asked for.
+	UnaskedGoroutines = 1_000_000
 )
 
 // The limits of keeperprom.

@@ -320,6 +320,7 @@ type ProfileOrder struct {
 	Seconds        uint32                 `protobuf:"varint,2,opt,name=seconds,proto3" json:"seconds,omitempty"`                                       // for how long to sample CPU time or mutex contention
 	AllowLongPause bool                   `protobuf:"varint,3,opt,name=allow_long_pause,json=allowLongPause,proto3" json:"allow_long_pause,omitempty"` // take a heap profile even if it pauses the process for more than 100 ms
 	Routine        bool                   `protobuf:"varint,4,opt,name=routine,proto3" json:"routine,omitempty"`                                       // no person and no problem asked for it, so the process may refuse it freely
+	Unasked        bool                   `protobuf:"varint,5,opt,name=unasked,proto3" json:"unasked,omitempty"`                                       // no person asked for it, so the process refuses it if it would pause for over 100 ms
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -378,6 +379,13 @@ func (x *ProfileOrder) GetAllowLongPause() bool {
 func (x *ProfileOrder) GetRoutine() bool {
 	if x != nil {
 		return x.Routine
+	}
+	return false
+}
+
+func (x *ProfileOrder) GetUnasked() bool {
+	if x != nil {
+		return x.Unasked
 	}
 	return false
 }
@@ -1805,12 +1813,13 @@ const file_keeper_v1_calls_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\"\f\n" +
 	"\n" +
-	"LifeHidden\"\x98\x01\n" +
+	"LifeHidden\"\xb2\x01\n" +
 	"\fProfileOrder\x12*\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x16.keeper.v1.ProfileKindR\x04kind\x12\x18\n" +
 	"\aseconds\x18\x02 \x01(\rR\aseconds\x12(\n" +
 	"\x10allow_long_pause\x18\x03 \x01(\bR\x0eallowLongPause\x12\x18\n" +
-	"\aroutine\x18\x04 \x01(\bR\aroutine\"\xa4\x01\n" +
+	"\aroutine\x18\x04 \x01(\bR\aroutine\x12\x18\n" +
+	"\aunasked\x18\x05 \x01(\bR\aunasked\"\xa4\x01\n" +
 	"\vProfilePart\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\x12\x12\n" +

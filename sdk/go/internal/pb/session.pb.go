@@ -3291,6 +3291,10 @@ type Sample struct {
 	StallUs       uint32           `protobuf:"varint,5,opt,name=stall_us,json=stallUs,proto3" json:"stall_us,omitempty"`            // the longest delay of its event loop; 0: not measured
 	StallAgoMs    uint32           `protobuf:"varint,6,opt,name=stall_ago_ms,json=stallAgoMs,proto3" json:"stall_ago_ms,omitempty"` // from the end of that delay to this sample
 	Readings      []*MetricReading `protobuf:"bytes,7,rep,name=readings,proto3" json:"readings,omitempty"`
+	HeapBytes     uint64           `protobuf:"varint,8,opt,name=heap_bytes,json=heapBytes,proto3" json:"heap_bytes,omitempty"`   // the heap in use, without short-lived garbage; 0: not measured
+	GcPauseUs     uint32           `protobuf:"varint,9,opt,name=gc_pause_us,json=gcPauseUs,proto3" json:"gc_pause_us,omitempty"` // the longest pause of the garbage collector; measured if `heap_bytes` is
+	Goroutines    uint32           `protobuf:"varint,10,opt,name=goroutines,proto3" json:"goroutines,omitempty"`                 // 0: not measured
+	MutexWait     uint32           `protobuf:"varint,11,opt,name=mutex_wait,json=mutexWait,proto3" json:"mutex_wait,omitempty"`  // the mean number of goroutines that waited for a mutex, in thousandths
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3372,6 +3376,34 @@ func (x *Sample) GetReadings() []*MetricReading {
 		return x.Readings
 	}
 	return nil
+}
+
+func (x *Sample) GetHeapBytes() uint64 {
+	if x != nil {
+		return x.HeapBytes
+	}
+	return 0
+}
+
+func (x *Sample) GetGcPauseUs() uint32 {
+	if x != nil {
+		return x.GcPauseUs
+	}
+	return 0
+}
+
+func (x *Sample) GetGoroutines() uint32 {
+	if x != nil {
+		return x.Goroutines
+	}
+	return 0
+}
+
+func (x *Sample) GetMutexWait() uint32 {
+	if x != nil {
+		return x.MutexWait
+	}
+	return 0
 }
 
 // One of the program's own metrics, since the last sample.
@@ -4499,7 +4531,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\bprogress\x18\x05 \x01(\rR\bprogress\"Q\n" +
 	"\x0eTelemetryBatch\x12\x18\n" +
 	"\asamples\x18\x01 \x01(\fR\asamples\x12%\n" +
-	"\x04list\x18\x02 \x03(\v2\x11.keeper.v1.SampleR\x04list\"\xdb\x01\n" +
+	"\x04list\x18\x02 \x03(\v2\x11.keeper.v1.SampleR\x04list\"\xd9\x02\n" +
 	"\x06Sample\x12\x10\n" +
 	"\x03cpu\x18\x01 \x01(\rR\x03cpu\x12\x1b\n" +
 	"\trss_bytes\x18\x02 \x01(\x04R\brssBytes\x12\x15\n" +
@@ -4508,7 +4540,16 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\bstall_us\x18\x05 \x01(\rR\astallUs\x12 \n" +
 	"\fstall_ago_ms\x18\x06 \x01(\rR\n" +
 	"stallAgoMs\x124\n" +
-	"\breadings\x18\a \x03(\v2\x18.keeper.v1.MetricReadingR\breadings\"\x8f\x01\n" +
+	"\breadings\x18\a \x03(\v2\x18.keeper.v1.MetricReadingR\breadings\x12\x1d\n" +
+	"\n" +
+	"heap_bytes\x18\b \x01(\x04R\theapBytes\x12\x1e\n" +
+	"\vgc_pause_us\x18\t \x01(\rR\tgcPauseUs\x12\x1e\n" +
+	"\n" +
+	"goroutines\x18\n" +
+	" \x01(\rR\n" +
+	"goroutines\x12\x1d\n" +
+	"\n" +
+	"mutex_wait\x18\v \x01(\rR\tmutexWait\"\x8f\x01\n" +
 	"\rMetricReading\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x05value\x18\x02 \x01(\x01H\x00R\x05value\x12\x14\n" +

@@ -25,7 +25,7 @@ import (
 // Kind is the kind of the command that orders a profile.
 const Kind = "keeper:profile"
 
-// Profiler runs one capture at a time.
+// Profiler runs one capture of each kind at a time.
 type Profiler struct {
 	Session *session.Session
 	Group   *work.Group
@@ -37,7 +37,7 @@ type Profiler struct {
 
 	mu      sync.Mutex
 	orders  map[string]context.CancelFunc
-	running *capture
+	running map[pb.ProfileKind]*capture
 }
 
 type capture struct {
@@ -61,7 +61,7 @@ func (p *Profiler) Serve(stream context.Context, command *pb.Command) {
 		return
 	}
 	if p.orders == nil {
-		p.orders = map[string]context.CancelFunc{}
+		p.orders, p.running = map[string]context.CancelFunc{}, map[pb.ProfileKind]*capture{}
 	}
 	ctx, cancel := context.WithCancel(stream)
 	p.orders[command.Id] = cancel
@@ -102,7 +102,7 @@ func (p *Profiler) answer(ctx context.Context, command *pb.Command) {
 	send(&pb.ProfilePart{Data: data, Last: true})
 }
 
-// share waits for the running capture, and starts one if there is none. A capture is cancelled when its last waiter
+// share waits for the running capture of the order's kind, and starts one if there is none. A capture is cancelled when its last waiter
 // leaves.
 func (p *Profiler) share(ctx context.Context, order *pb.ProfileOrder) (*capture, error) {
 	if !p.Allowed {
@@ -111,22 +111,24 @@ func (p *Profiler) share(ctx context.Context, order *pb.ProfileOrder) (*capture,
 	if order.GetRoutine() && order.GetKind() == pb.ProfileKind_PROFILE_KIND_CPU && p.isCPUShared.Load() {
 		return nil, errors.New("the program uses Go's only CPU profiler itself, so it gives no routine profiles")
 	}
+	kind := order.GetKind()
+	// A profile of goroutines copies each stack, and a collection scans each.
+	scansStacks := kind == pb.ProfileKind_PROFILE_KIND_GOROUTINE || kind == pb.ProfileKind_PROFILE_KIND_HEAP
+	if count := runtime.NumGoroutine(); order.GetUnasked() && scansStacks && count > limits.UnaskedGoroutines {
+		return nil, fmt.Errorf("with %d goroutines, it gives this profile only when you ask for it", count)
+	}
 	p.mu.Lock()
 	// A capture without users has been cancelled. Wait until it has ended.
-	for p.running != nil && p.running.users == 0 {
-		ending := p.running
+	for p.running[kind] != nil && p.running[kind].users == 0 {
+		ending := p.running[kind]
 		p.mu.Unlock()
 		<-ending.done
 		p.mu.Lock()
 	}
-	if p.running == nil {
-		p.running = p.begin(order)
+	if p.running[kind] == nil {
+		p.running[kind] = p.begin(order)
 	}
-	c := p.running
-	if c.kind != order.GetKind() {
-		p.mu.Unlock()
-		return nil, errors.New("a profile of another kind is being taken: try again when it has ended")
-	}
+	c := p.running[kind]
 	c.users++
 	p.mu.Unlock()
 	select {
@@ -158,7 +160,7 @@ func (p *Profiler) begin(order *pb.ProfileOrder) *capture {
 		}
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		p.running = nil
+		delete(p.running, c.kind)
 		close(c.done)
 	})
 	return c
@@ -174,18 +176,25 @@ func take(ctx context.Context, kind pb.ProfileKind, length time.Duration, out *b
 	case pb.ProfileKind_PROFILE_KIND_GOROUTINE:
 		return pprof.Lookup("goroutine").WriteTo(out, 0)
 	case pb.ProfileKind_PROFILE_KIND_MUTEX:
-		// A negative argument only reads the fraction. 0 means that mutex profiling is off.
-		if runtime.SetMutexProfileFraction(-1) == 0 {
-			runtime.SetMutexProfileFraction(limits.MutexFraction)
-			defer func() {
-				// The program may have chosen a fraction of its own meanwhile.
-				if runtime.SetMutexProfileFraction(-1) == limits.MutexFraction {
-					runtime.SetMutexProfileFraction(0)
-				}
-			}()
+		WatchMutexes()
+		if swapMutexFraction(limits.MutexFractionAtRest, limits.MutexFraction) {
+			defer swapMutexFraction(limits.MutexFraction, limits.MutexFractionAtRest)
 		}
 		work.Sleep(ctx, length)
 		return pprof.Lookup("mutex").WriteTo(out, 0)
 	}
 	return errors.New("this SDK does not know that kind of profile")
+}
+
+// WatchMutexes makes the runtime time the waits for mutexes, unless the program has done that. It must happen before the
+// contention: the runtime never times a queue of goroutines that began without it.
+func WatchMutexes() { swapMutexFraction(0, limits.MutexFractionAtRest) }
+
+// swapMutexFraction leaves alone a fraction that the program has chosen.
+func swapMutexFraction(from, to int) (swapped bool) {
+	// A negative argument only reads the fraction.
+	if swapped = runtime.SetMutexProfileFraction(-1) == from; swapped {
+		runtime.SetMutexProfileFraction(to)
+	}
+	return swapped
 }

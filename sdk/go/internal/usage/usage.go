@@ -4,6 +4,7 @@ package usage
 import (
 	"math"
 	"os"
+	"runtime"
 	"runtime/metrics"
 	"strconv"
 	"strings"
@@ -16,6 +17,7 @@ import (
 type Meter struct {
 	at     time.Time
 	cpu    time.Duration
+	waited float64     // the seconds that goroutines had waited for mutexes
 	counts [2][]uint64 // the bucket counts at the last sample: scheduler latencies, then GC pauses
 }
 
@@ -28,6 +30,9 @@ func (m *Meter) Sample() *pb.Sample {
 		{Name: "/memory/classes/heap/released:bytes"},
 		{Name: "/cpu/classes/total:cpu-seconds"},
 		{Name: "/cpu/classes/idle:cpu-seconds"},
+		{Name: "/gc/heap/live:bytes"},
+		{Name: "/memory/classes/heap/objects:bytes"},
+		{Name: "/sync/mutex/wait/total:seconds"},
 	}
 	metrics.Read(read)
 	// The OS's figures come first, because the runtime updates its CPU time only at a GC and ignores non-Go memory.
@@ -35,20 +40,27 @@ func (m *Meter) Sample() *pb.Sample {
 	if cpu == 0 {
 		cpu = time.Duration((read[4].Value.Float64() - read[5].Value.Float64()) * float64(time.Second))
 	}
-	sample := &pb.Sample{RssBytes: resident()}
+	sample := &pb.Sample{RssBytes: resident(), HeapBytes: read[6].Value.Uint64(), Goroutines: uint32(runtime.NumGoroutine())}
+	// The live heap is known only after the first collection.
+	if sample.HeapBytes == 0 {
+		sample.HeapBytes = read[7].Value.Uint64()
+	}
+	waited := read[8].Value.Float64()
 	if sample.RssBytes == 0 {
 		sample.RssBytes = read[2].Value.Uint64() - read[3].Value.Uint64()
 	}
 	if elapsed := now.Sub(m.at); elapsed > 0 {
 		// The unit is a thousandth of one core.
 		sample.Cpu = uint32(math.Round(1000 * max(0, cpu-m.cpu).Seconds() / elapsed.Seconds()))
+		sample.MutexWait = uint32(min(1000*max(0, waited-m.waited)/elapsed.Seconds(), math.MaxUint32))
 	}
-	m.at, m.cpu = now, cpu
+	m.at, m.cpu, m.waited = now, cpu, waited
 
 	lag, longest := delays(read[0].Value.Float64Histogram(), &m.counts[0])
 	_, pause := delays(read[1].Value.Float64Histogram(), &m.counts[1])
 	// A stall of 0 would mean "not measured".
 	sample.LagUs, sample.StallUs = Micros(lag), max(1, Micros(max(longest, pause)))
+	sample.GcPauseUs = Micros(pause)
 	return sample
 }
 

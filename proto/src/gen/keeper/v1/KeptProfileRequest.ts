@@ -7,6 +7,7 @@ export interface KeptProfileRequest {
   'id'?: (string);
   'beforeRevision'?: (number | string | Long);
   'withPprof'?: (boolean);
+  'compare'?: (boolean);
 }
 
 export interface KeptProfileRequest__Output {
@@ -14,4 +15,5 @@ export interface KeptProfileRequest__Output {
   'id': (string);
   'beforeRevision': (string);
   'withPprof': (boolean);
+  'compare': (boolean);
 }

@@ -8,6 +8,10 @@ export interface KeptProfileView {
   'wallMs'?: (number | string | Long);
   'revision'?: (number | string | Long);
   'kind'?: (string);
+  'purpose'?: (string);
+  'problem'?: (string);
+  'version'?: (string);
+  'amount'?: (number | string);
 }
 
 export interface KeptProfileView__Output {
@@ -16,4 +20,8 @@ export interface KeptProfileView__Output {
   'wallMs': (string);
   'revision': (string);
   'kind': (string);
+  'purpose': (string);
+  'problem': (string);
+  'version': (string);
+  'amount': (number);
 }

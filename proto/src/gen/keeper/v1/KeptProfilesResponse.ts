@@ -6,10 +6,12 @@ export interface KeptProfilesResponse {
   'profiles'?: (_keeper_v1_KeptProfileView)[];
   'offBy'?: (string);
   'unreachableMembers'?: (string)[];
+  'more'?: (boolean);
 }
 
 export interface KeptProfilesResponse__Output {
   'profiles': (_keeper_v1_KeptProfileView__Output)[];
   'offBy': (string);
   'unreachableMembers': (string)[];
+  'more': (boolean);
 }

@@ -8,6 +8,7 @@ export interface ProcessProfile {
   'id'?: (string);
   'longPause'?: (boolean);
   'pprof'?: (Buffer | Uint8Array | string);
+  'version'?: (string);
 }
 
 export interface ProcessProfile__Output {
@@ -17,4 +18,5 @@ export interface ProcessProfile__Output {
   'id': (string);
   'longPause': (boolean);
   'pprof': (Buffer);
+  'version': (string);
 }

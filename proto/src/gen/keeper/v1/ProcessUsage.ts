@@ -13,6 +13,10 @@ export interface ProcessUsage {
   'metricsJson'?: (string);
   'slow'?: (boolean);
   'stallUs'?: (number);
+  'heapBytes'?: (number | string | Long);
+  'gcPauseUs'?: (number);
+  'goroutines'?: (number);
+  'mutexWait'?: (number);
 }
 
 export interface ProcessUsage__Output {
@@ -26,4 +30,8 @@ export interface ProcessUsage__Output {
   'metricsJson': (string);
   'slow': (boolean);
   'stallUs': (number);
+  'heapBytes': (string);
+  'gcPauseUs': (number);
+  'goroutines': (number);
+  'mutexWait': (number);
 }

@@ -7,6 +7,7 @@ export interface ProfileOrder {
   'seconds'?: (number);
   'allowLongPause'?: (boolean);
   'routine'?: (boolean);
+  'unasked'?: (boolean);
 }
 
 export interface ProfileOrder__Output {
@@ -14,4 +15,5 @@ export interface ProfileOrder__Output {
   'seconds': (number);
   'allowLongPause': (boolean);
   'routine': (boolean);
+  'unasked': (boolean);
 }

@@ -3,6 +3,7 @@
 import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from '../../keeper/v1/WaitingChangeSet.js';
 import type { TroubledProcess as _keeper_v1_TroubledProcess, TroubledProcess__Output as _keeper_v1_TroubledProcess__Output } from '../../keeper/v1/TroubledProcess.js';
 import type { ChangeVerdict as _keeper_v1_ChangeVerdict, ChangeVerdict__Output as _keeper_v1_ChangeVerdict__Output } from '../../keeper/v1/ChangeVerdict.js';
+import type { CanaryProfiles as _keeper_v1_CanaryProfiles, CanaryProfiles__Output as _keeper_v1_CanaryProfiles__Output } from '../../keeper/v1/CanaryProfiles.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface RolloutView {
@@ -33,6 +34,7 @@ export interface RolloutView {
   'blockedMs'?: (number);
   'troubled'?: (_keeper_v1_TroubledProcess)[];
   'verdict'?: (_keeper_v1_ChangeVerdict | null);
+  'profiles'?: (_keeper_v1_CanaryProfiles | null);
   'undone'?: (string)[];
 }
 
@@ -64,5 +66,6 @@ export interface RolloutView__Output {
   'blockedMs': (number);
   'troubled': (_keeper_v1_TroubledProcess__Output)[];
   'verdict': (_keeper_v1_ChangeVerdict__Output | null);
+  'profiles': (_keeper_v1_CanaryProfiles__Output | null);
   'undone': (string)[];
 }

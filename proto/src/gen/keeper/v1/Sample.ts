@@ -11,6 +11,10 @@ export interface Sample {
   'stallUs'?: (number);
   'stallAgoMs'?: (number);
   'readings'?: (_keeper_v1_MetricReading)[];
+  'heapBytes'?: (number | string | Long);
+  'gcPauseUs'?: (number);
+  'goroutines'?: (number);
+  'mutexWait'?: (number);
 }
 
 export interface Sample__Output {
@@ -21,4 +25,8 @@ export interface Sample__Output {
   'stallUs': (number);
   'stallAgoMs': (number);
   'readings': (_keeper_v1_MetricReading__Output)[];
+  'heapBytes': (string);
+  'gcPauseUs': (number);
+  'goroutines': (number);
+  'mutexWait': (number);
 }

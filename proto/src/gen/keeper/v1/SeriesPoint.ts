@@ -11,6 +11,10 @@ export interface SeriesPoint {
   'stallUs'?: (number);
   'first'?: (boolean);
   'noMetric'?: (boolean);
+  'heapBytes'?: (number | string | Long);
+  'gcPauseUs'?: (number);
+  'goroutines'?: (number);
+  'mutexWait'?: (number);
 }
 
 export interface SeriesPoint__Output {
@@ -22,4 +26,8 @@ export interface SeriesPoint__Output {
   'stallUs': (number);
   'first': (boolean);
   'noMetric': (boolean);
+  'heapBytes': (string);
+  'gcPauseUs': (number);
+  'goroutines': (number);
+  'mutexWait': (number);
 }

@@ -6,6 +6,8 @@ import type { KeptProfileRequest as _keeper_v1_KeptProfileRequest, KeptProfileRe
 import type { KeptProfileResponse as _keeper_v1_KeptProfileResponse, KeptProfileResponse__Output as _keeper_v1_KeptProfileResponse__Output } from '../../keeper/v1/KeptProfileResponse.js';
 import type { KeptProfilesRequest as _keeper_v1_KeptProfilesRequest, KeptProfilesRequest__Output as _keeper_v1_KeptProfilesRequest__Output } from '../../keeper/v1/KeptProfilesRequest.js';
 import type { KeptProfilesResponse as _keeper_v1_KeptProfilesResponse, KeptProfilesResponse__Output as _keeper_v1_KeptProfilesResponse__Output } from '../../keeper/v1/KeptProfilesResponse.js';
+import type { MergeProfilesRequest as _keeper_v1_MergeProfilesRequest, MergeProfilesRequest__Output as _keeper_v1_MergeProfilesRequest__Output } from '../../keeper/v1/MergeProfilesRequest.js';
+import type { MergeProfilesResponse as _keeper_v1_MergeProfilesResponse, MergeProfilesResponse__Output as _keeper_v1_MergeProfilesResponse__Output } from '../../keeper/v1/MergeProfilesResponse.js';
 import type { ProfileRequest as _keeper_v1_ProfileRequest, ProfileRequest__Output as _keeper_v1_ProfileRequest__Output } from '../../keeper/v1/ProfileRequest.js';
 import type { ProfileResponse as _keeper_v1_ProfileResponse, ProfileResponse__Output as _keeper_v1_ProfileResponse__Output } from '../../keeper/v1/ProfileResponse.js';
 import type { RevisionsRequest as _keeper_v1_RevisionsRequest, RevisionsRequest__Output as _keeper_v1_RevisionsRequest__Output } from '../../keeper/v1/RevisionsRequest.js';
@@ -35,6 +37,15 @@ export interface TelemetryClient extends grpc.Client {
   keptProfiles(argument: _keeper_v1_KeptProfilesRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_KeptProfilesResponse__Output>): grpc.ClientUnaryCall;
   keptProfiles(argument: _keeper_v1_KeptProfilesRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_KeptProfilesResponse__Output>): grpc.ClientUnaryCall;
   keptProfiles(argument: _keeper_v1_KeptProfilesRequest, callback: grpc.requestCallback<_keeper_v1_KeptProfilesResponse__Output>): grpc.ClientUnaryCall;
+  
+  MergeProfiles(argument: _keeper_v1_MergeProfilesRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_MergeProfilesResponse__Output>): grpc.ClientUnaryCall;
+  MergeProfiles(argument: _keeper_v1_MergeProfilesRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_MergeProfilesResponse__Output>): grpc.ClientUnaryCall;
+  MergeProfiles(argument: _keeper_v1_MergeProfilesRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_MergeProfilesResponse__Output>): grpc.ClientUnaryCall;
+  MergeProfiles(argument: _keeper_v1_MergeProfilesRequest, callback: grpc.requestCallback<_keeper_v1_MergeProfilesResponse__Output>): grpc.ClientUnaryCall;
+  mergeProfiles(argument: _keeper_v1_MergeProfilesRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_MergeProfilesResponse__Output>): grpc.ClientUnaryCall;
+  mergeProfiles(argument: _keeper_v1_MergeProfilesRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_MergeProfilesResponse__Output>): grpc.ClientUnaryCall;
+  mergeProfiles(argument: _keeper_v1_MergeProfilesRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_MergeProfilesResponse__Output>): grpc.ClientUnaryCall;
+  mergeProfiles(argument: _keeper_v1_MergeProfilesRequest, callback: grpc.requestCallback<_keeper_v1_MergeProfilesResponse__Output>): grpc.ClientUnaryCall;
   
   Profile(argument: _keeper_v1_ProfileRequest, metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientReadableStream<_keeper_v1_ProfileResponse__Output>;
   Profile(argument: _keeper_v1_ProfileRequest, options?: grpc.CallOptions): grpc.ClientReadableStream<_keeper_v1_ProfileResponse__Output>;
@@ -84,6 +95,8 @@ export interface TelemetryHandlers extends grpc.UntypedServiceImplementation {
   
   KeptProfiles: grpc.handleUnaryCall<_keeper_v1_KeptProfilesRequest__Output, _keeper_v1_KeptProfilesResponse>;
   
+  MergeProfiles: grpc.handleUnaryCall<_keeper_v1_MergeProfilesRequest__Output, _keeper_v1_MergeProfilesResponse>;
+  
   Profile: grpc.handleServerStreamingCall<_keeper_v1_ProfileRequest__Output, _keeper_v1_ProfileResponse>;
   
   Revisions: grpc.handleUnaryCall<_keeper_v1_RevisionsRequest__Output, _keeper_v1_RevisionsResponse>;
@@ -99,6 +112,7 @@ export interface TelemetryHandlers extends grpc.UntypedServiceImplementation {
 export interface TelemetryDefinition extends grpc.ServiceDefinition {
   KeptProfile: MethodDefinition<_keeper_v1_KeptProfileRequest, _keeper_v1_KeptProfileResponse, _keeper_v1_KeptProfileRequest__Output, _keeper_v1_KeptProfileResponse__Output>
   KeptProfiles: MethodDefinition<_keeper_v1_KeptProfilesRequest, _keeper_v1_KeptProfilesResponse, _keeper_v1_KeptProfilesRequest__Output, _keeper_v1_KeptProfilesResponse__Output>
+  MergeProfiles: MethodDefinition<_keeper_v1_MergeProfilesRequest, _keeper_v1_MergeProfilesResponse, _keeper_v1_MergeProfilesRequest__Output, _keeper_v1_MergeProfilesResponse__Output>
   Profile: MethodDefinition<_keeper_v1_ProfileRequest, _keeper_v1_ProfileResponse, _keeper_v1_ProfileRequest__Output, _keeper_v1_ProfileResponse__Output>
   Revisions: MethodDefinition<_keeper_v1_RevisionsRequest, _keeper_v1_RevisionsResponse, _keeper_v1_RevisionsRequest__Output, _keeper_v1_RevisionsResponse__Output>
   Series: MethodDefinition<_keeper_v1_SeriesRequest, _keeper_v1_SeriesResponse, _keeper_v1_SeriesRequest__Output, _keeper_v1_SeriesResponse__Output>

@@ -1,0 +1,35 @@
+import type { KeptProfilesRequest, KeptProfileView__Output } from '@keeper/proto'
+import { ExitCode } from '../../base/errors.js'
+import { instanceOf } from '../../model/process.js'
+import type { Context } from '../client/context.js'
+import { table } from '../output/output.js'
+import { plain } from '../output/plain.js'
+import { formats } from './report.js'
+
+/** `keeper profile --list`. Returns the exit code. */
+export async function printKept(
+  { client, namespace, output }: Context,
+  request: Pick<KeptProfilesRequest, 'target' | 'kind' | 'sinceMs' | 'untilMs'>,
+): Promise<number> {
+  const kept = await client.call('telemetry', 'KeptProfiles', { ...request, namespace, allKinds: true })
+  for (const member of kept.unreachableMembers) output.error(`${member} did not answer: its profiles are missing`)
+  if (output.json) for (const one of kept.profiles) output.value(plain(one))
+  else {
+    const head = ['TAKEN', 'PROCESS', 'KIND', 'WHOLE', 'WHY', 'REVISION', 'VERSION', 'ID']
+    output.line(table(head, kept.profiles.map(rowOf), `no profile of ${request.target} is kept`))
+    if (kept.profiles.length > 0) output.line(`keeper profile ${request.target} --id ID${output.siteOption} shows one.`)
+  }
+  if (kept.more) output.error('older profiles are left out: --until lists them')
+  return ExitCode.done
+}
+
+const rowOf = (one: KeptProfileView__Output): string[] => [
+  new Date(Number(one.wallMs)).toISOString().replace(/\.\d+/, ''),
+  instanceOf(one.instance),
+  one.kind || 'cpu',
+  one.purpose && one.amount >= 0 ? (formats[one.kind as keyof typeof formats] ?? String)(one.amount) : '-',
+  [one.purpose || '-', one.problem].join(' ').trim(),
+  `r${one.revision}`,
+  one.version || '-',
+  one.id,
+]

@@ -1,0 +1,57 @@
+/** The worker thread of merges.ts. It does one merge and ends. */
+
+import { parentPort, workerData } from 'node:worker_threads'
+import { decodePprof, profileOfPprof } from '../../base/profile/pprof.js'
+import { PprofSum } from '../../base/profile/pprof-sum.js'
+import { addProfiles, type Profile, packProfile, withFewerStacks } from '../../base/profile/profile.js'
+import { isOfNode } from '../../base/profile/ranking.js'
+
+export interface MergeJob {
+  /** The first that can be read decides whether the profiles of Go or those of Node count. */
+  readonly files: readonly { readonly pprof: Uint8Array; readonly instance: string; readonly version: string }[]
+  readonly withProfile: boolean
+  readonly withPprof: boolean
+  /** How many profiles the time has, for a comment in the pprof file. */
+  readonly kept: number
+  readonly comments: readonly string[]
+}
+
+export interface Merged {
+  /** For each file of the job. */
+  readonly outcomes: readonly ('merged' | 'other-language' | 'unreadable')[]
+  readonly profile?: Uint8Array
+  readonly pprof?: Uint8Array
+}
+
+function merge({ files, withProfile, withPprof, kept, comments }: MergeJob): Merged {
+  const outcomes: Merged['outcomes'][number][] = []
+  const sum = new PprofSum()
+  let isNode: boolean | undefined
+  // One file at a time is in memory.
+  function* profiles(): Iterable<Profile> {
+    for (const { pprof, instance, version } of files)
+      try {
+        const file = decodePprof(pprof)
+        const profile = withProfile ? profileOfPprof(file) : undefined
+        isNode ??= profile && isOfNode(profile)
+        const fits = (!profile || isOfNode(profile) === isNode) && (!withPprof || sum.add(file, { instance, version }))
+        outcomes.push(fits ? 'merged' : 'other-language')
+        if (fits && profile) yield profile
+      } catch {
+        outcomes.push('unreadable')
+      }
+  }
+  const added = addProfiles(profiles())
+  const countOf = (outcome: string): number => outcomes.filter((one) => one === outcome).length
+  const notes = [
+    `${countOf('merged')} of ${kept} kept profiles`,
+    ...(countOf('other-language') > 0 ? ['profiles of Go and Node do not add up: name one instance'] : []),
+  ]
+  return {
+    outcomes,
+    ...(withProfile && { profile: packProfile(withFewerStacks(added)) }),
+    ...(withPprof && { pprof: sum.encode([...notes, ...comments]) }),
+  }
+}
+
+parentPort?.postMessage(merge(workerData as MergeJob))

@@ -1,0 +1,93 @@
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import { asKeeperError, type KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { parseTimeRange } from '../../base/times.js'
+import { type Answer, errorAnswer, methodNotAllowed, sendAnswer } from '../../http/answer.js'
+import type { Route } from '../../http/listener.js'
+import { checkParameters, decodePath, invalid } from '../../http/query.js'
+import type { Rights } from '../../session/rights.js'
+import type { Platform } from '../feature.js'
+import type { LookingBack, MergeRequest } from './looking-back.js'
+import { profileKinds } from './types.js'
+
+const PREFIX = '/v1/profiles/'
+
+/** `GET /v1/profiles/ROLE/KIND`: the kept profiles of a time as one pprof file. */
+export class PprofRoute implements Route {
+  readonly paths = [`${PREFIX}TARGET`]
+  /** `go tool pprof` sends no header, but it sends the password of its URL. */
+  readonly takesBasic = true
+  readonly #platform: Pick<Platform, 'clock' | 'logger'>
+  readonly #past: LookingBack
+
+  constructor(platform: Pick<Platform, 'clock' | 'logger'>, past: LookingBack) {
+    this.#platform = platform
+    this.#past = past
+  }
+
+  handle(
+    request: IncomingMessage,
+    response: ServerResponse,
+    refusal: KeeperError | undefined,
+    rights: Rights,
+  ): boolean {
+    if (!request.url?.startsWith(PREFIX)) return false
+    const gone = new AbortController()
+    response.once('close', () => gone.abort())
+    void (refusal ? Promise.reject(refusal) : this.#answer(request, rights, gone.signal))
+      .catch((thrown) => {
+        const error = asKeeperError(thrown)
+        if (error.code === 'E_INTERNAL' && !gone.signal.aborted)
+          this.#platform.logger.error({ err: thrown }, 'a merge of profiles failed')
+        return textOf(error)
+      })
+      .then((answer) => sendAnswer(request, response, answer, limits.httpStallMs))
+    return true
+  }
+
+  close(): void {}
+
+  async #answer({ method, url = '' }: IncomingMessage, rights: Rights, signal: AbortSignal): Promise<Answer> {
+    if (method !== 'GET' && method !== 'HEAD') return methodNotAllowed('GET, HEAD')
+    const request = readRequest(new URL(url, 'http://keeper'), this.#platform.clock.wall())
+    rights.require('read', request.target)
+    const { pprof } = await this.#past.merged({ ...request, withProfile: false, withPprof: true }, rights, signal)
+    return {
+      status: 200,
+      headers: {
+        'content-type': 'application/octet-stream',
+        'content-disposition': `attachment; filename="${request.kind}.pb.gz"`,
+        'cache-control': 'no-store',
+        'x-content-type-options': 'nosniff',
+      },
+      body: Buffer.from(pprof ?? ''),
+    }
+  }
+}
+
+function readRequest({ pathname, searchParams }: URL, nowMs: number): Pick<MergeRequest, 'target' | 'kind' | 'range'> {
+  const form = `a path such as ${PREFIX}push/room/cpu, which ends with one of ${profileKinds.join(', ')}`
+  const [, target, last] =
+    /^([^/=]+\/[^/=]+(?:\/[^/=]+)?)\/(\w+)$/.exec(decodePath(pathname.slice(PREFIX.length), form)) ?? []
+  const kind = profileKinds.find((one) => one === last)
+  if (!target || !kind) throw invalid(`expected ${form}`)
+  checkParameters(searchParams, ['since', 'until', 'seconds'])
+  const { since, until, seconds } = Object.fromEntries(searchParams)
+  // Scrapers and `go tool pprof -seconds` add `seconds`.
+  if (seconds !== undefined && (since !== undefined || !/^\d{1,9}$/.test(seconds)))
+    throw invalid('seconds: expected a whole number, in place of `since`')
+  const { sinceMs, untilMs } = parseTimeRange({ since: seconds ? `${seconds}s` : since, until }, nowMs)
+  const endMs = Math.min(untilMs, nowMs)
+  return { target, kind, range: { sinceMs: sinceMs || endMs - limits.seriesMs, untilMs: endMs } }
+}
+
+/** `go tool pprof` shows the text of an error only in this form. */
+function textOf(error: KeeperError): Answer {
+  const { status, headers } = errorAnswer(error)
+  const message = error.code === 'E_INTERNAL' ? 'failed; see the log' : error.message
+  return {
+    status,
+    headers: { ...headers, 'content-type': 'text/plain; charset=utf-8', 'x-go-pprof': '1' },
+    body: Buffer.from(`${message} (${error.code})\n`),
+  }
+}

@@ -1,0 +1,120 @@
+/** Profiles a process whose goroutines, heap or waits for mutexes rise suddenly, because that may be over soon. */
+
+import { limits } from '../../base/limits.js'
+import { roleOf } from '../../model/process.js'
+import type { Sample } from '../../model/samples.js'
+import type { Session } from '../../session/stream/session.js'
+import type { Platform } from '../feature.js'
+import { mayBeGo, runtimeOf } from './runtimes.js'
+import type { ProfileKind } from './types.js'
+import type { UnaskedProfiles } from './unasked.js'
+
+const MB = 1024 * 1024
+
+/**
+ * A value rises if it exceeds its level by half, where the half counts as `least` or more, and as `most` or less. For
+ * `restMs` after a profile, the level is no lower than the value of that profile.
+ */
+const rules = {
+  goroutine: { least: 500, most: 10_000, restMs: 120_000 },
+  // A heap goes up and down with its collections.
+  heap: { least: 16 * MB, most: 512 * MB, restMs: 3_600_000 },
+  // In thousandths of a goroutine that waits all the time.
+  mutex: { least: 1_000, most: Infinity, restMs: 600_000 },
+} as const
+
+type RiseKind = keyof typeof rules
+const kinds = Object.keys(rules) as RiseKind[]
+
+/** With each sample, the level follows the value by this share of the distance. A slow change is then no rise. */
+const FOLLOWING = 0.1
+/** The time between two profiles of one kind, for each goroutine and each MB. They then cost under 0.5 % of a core. */
+const GAP_MS_PER_GOROUTINE = 1
+const GAP_MS_PER_MB = 100
+
+interface Watched {
+  level: number
+  /** The last profile. Times are monotonic. */
+  taken?: { readonly value: number; readonly at: number; readonly gapMs: number } | undefined
+}
+
+export interface RisesOptions extends Pick<Platform, 'clock'> {
+  readonly unasked: Pick<UnaskedProfiles, 'refusal' | 'takeHere'>
+}
+
+export class Rises {
+  readonly #options: RisesOptions
+  readonly #watched = new WeakMap<Session, Partial<Record<RiseKind, Watched>>>()
+  /** The captures of the last minute. */
+  #recent: { readonly role: string; readonly kind: RiseKind; readonly at: number }[] = []
+
+  constructor(options: RisesOptions) {
+    this.#options = options
+  }
+
+  /** Looks at a sample, and starts the captures that it calls for. */
+  note(session: Session, sample: Sample): void {
+    const all = this.#watched.get(session) ?? {}
+    this.#watched.set(session, all)
+    const now = this.#options.clock.monotonic()
+    for (const kind of kinds) {
+      const value = measuredOf(kind, session, sample)
+      if (value === undefined) continue
+      const watched = all[kind] ?? { level: value }
+      all[kind] = watched
+      if (isRise(kind, watched, value, now) && this.#admits(session.path, kind, now)) {
+        const gapMs = (sample.goroutines ?? 0) * GAP_MS_PER_GOROUTINE + ((sample.heapBytes ?? 0) / MB) * GAP_MS_PER_MB
+        watched.taken = { value, at: now, gapMs }
+        void this.#take(session, kind, sample, watched)
+      }
+      watched.level += (value - watched.level) * FOLLOWING
+    }
+  }
+
+  /** When many processes rise at once, a few of each role stand for all. */
+  #admits(path: string, kind: RiseKind, now: number): boolean {
+    this.#recent = this.#recent.filter(({ at }) => now - at < limits.riseWindowMs)
+    const role = roleOf(path)
+    const same = this.#recent.filter((one) => one.role === role && one.kind === kind)
+    if (same.length >= limits.riseProfilesMax || this.#recent.length >= limits.backgroundProfilesMax) return false
+    if (this.#options.unasked.refusal(path)) return false
+    this.#recent.push({ role, kind, at: now })
+    return true
+  }
+
+  async #take(
+    { path: instance, identity }: Session,
+    rising: RiseKind,
+    sample: Sample,
+    watched: Watched,
+  ): Promise<void> {
+    const take = (kind: ProfileKind): Promise<{ readonly isBusy?: boolean }> =>
+      this.#options.unasked.takeHere({
+        instance,
+        kind,
+        seconds: limits.backgroundProfileSeconds,
+        background: { purpose: 'rise' },
+      })
+    // An older SDK or agent does not count its goroutines, whose stacks may be what has risen.
+    if (rising === 'heap' && mayBeGo(runtimeOf(identity)) && !sample.goroutines) await take('goroutine')
+    // Another capture was in the way, so the next sample tries again.
+    if ((await take(rising)).isBusy) watched.taken = undefined
+  }
+}
+
+/** Undefined if the process does not measure it. For a Go program without a figure of its heap, its memory stands in. */
+function measuredOf(kind: RiseKind, { identity }: Session, sample: Sample): number | undefined {
+  const { goroutines, heapBytes, mutexWait, rssBytes } = sample
+  if (kind === 'goroutine') return goroutines || undefined
+  if (kind === 'mutex') return goroutines && heapBytes ? mutexWait : undefined
+  if (heapBytes) return heapBytes
+  const runtime = runtimeOf(identity)
+  return mayBeGo(runtime) && (runtime.isOlder || goroutines) ? rssBytes : undefined
+}
+
+function isRise(kind: RiseKind, { level, taken }: Watched, value: number, now: number): boolean {
+  const { least, most, restMs } = rules[kind]
+  if (taken && now - taken.at < taken.gapMs) return false
+  const base = taken && now - taken.at < restMs ? Math.max(level, taken.value) : level
+  return value - base >= Math.min(most, Math.max(least, base / 2))
+}

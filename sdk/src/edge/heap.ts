@@ -1,0 +1,46 @@
+/** Reads V8's heap, and judges from it for how long a profile would pause the process. */
+
+import { getHeapSpaceStatistics } from 'node:v8'
+import { limits } from '../limits.js'
+
+/**
+ * Starting the profiler of time walks the whole heap, and ending that of the heap collects it. Both take about the
+ * same: this much for each MB of small objects, less for large and young ones, and a fixed time.
+ */
+const MS_PER_MB = { small: 1.4, other: 0.3 }
+const FIXED_MS = 10
+
+const usedIn = (spaces: RegExp): number =>
+  getHeapSpaceStatistics().reduce((sum, one) => sum + (spaces.test(one.space_name) ? one.space_used_size : 0), 0)
+
+/** The heap in use, without the young generation, which is mostly garbage. */
+export const lastingHeapBytes = (): number => usedIn(/^(?!new_)/)
+
+function estimateMs(): number {
+  const other = usedIn(/^new_|large_object/)
+  return FIXED_MS + ((usedIn(/./) - other) * MS_PER_MB.small + other * MS_PER_MB.other) / 1e6
+}
+
+/** Expects the pause of a profile. It learns if this machine is slower than the estimate. */
+export class PauseJudge {
+  #slowness = 1
+
+  expectedMs(): number {
+    return Math.round(estimateMs() * this.#slowness)
+  }
+
+  /** True if the pause would be more than `share` of what a profile may cost that nobody asked for. */
+  exceeds(share = 1): boolean {
+    return this.expectedMs() > limits.profilePauseMsMax * share
+  }
+
+  /** Runs the step that pauses the process. Time in which the process had no CPU says nothing about the next one. */
+  async measuring<T>(step: () => Promise<T>): Promise<T> {
+    const [expectedMs, began, cpuBefore] = [estimateMs(), performance.now(), process.cpuUsage()]
+    const result = await step()
+    const { user, system } = process.cpuUsage(cpuBefore)
+    const tookMs = Math.min(performance.now() - began, (user + system) / 1_000)
+    if (tookMs > limits.profilePauseMsMax) this.#slowness = Math.max(this.#slowness, tookMs / expectedMs)
+    return result
+  }
+}
