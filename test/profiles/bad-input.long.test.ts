@@ -2,10 +2,11 @@
 
 import { readdirSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
-import { gzipSync } from 'node:zlib'
+import { gunzipSync, gzipSync } from 'node:zlib'
 import { pprofOf } from '@keeper/proto'
+import { Profile } from 'pprof-format'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { decodePprof, readPprof } from '../../keeper/src/base/profile/pprof.js'
+import { readPprof } from '../../keeper/src/base/profile/pprof.js'
 import { chromiumPath, launchBrowser, visit } from '../console/browser.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { go, hasGo } from '../harness/go.js'
@@ -17,6 +18,7 @@ beforeEach(async () => {
 })
 afterEach(() => teams.close())
 
+const decodePprof = (bytes) => Profile.decode(gunzipSync(bytes))
 const figures = { stacks: [[[0], 500_000]], samples: 50, durationMs: 1_000, pauseMs: 0 }
 const ofGo = { ...figures, frames: [['main.sign', 'main.go', 3]], cpuMs: 500 }
 const ofNode = { ...figures, frames: [['sign', 'a.js', 3]], wall: true }

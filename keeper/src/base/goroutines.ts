@@ -1,5 +1,5 @@
 import type { Plain } from '@keeper/proto'
-import { decodePprof } from './profile/pprof.js'
+import { decodePprof } from './profile/pprof-file.js'
 import { isRuntime } from './profile/ranking.js'
 
 /** True if the frame is in Go's standard library, gRPC or Keeper's SDK. */
@@ -14,20 +14,14 @@ const rankOf = ({ frames }: Plain.StackThread): number =>
  * The stacks of a gzipped goroutine profile, with each frame's current line. Throws if the bytes are not a profile.
  */
 export function readGoroutines(bytes: Uint8Array): Plain.StackThread[] {
-  const profile = decodePprof(bytes)
-  const text = (index: number | bigint = 0): string => profile.stringTable.strings[Number(index)] ?? ''
-  const functions = new Map(profile.function.map((one) => [one.id, one]))
-  const locations = new Map(profile.location.map(({ id, line }) => [id, line]))
-  return profile.sample
-    .map(({ locationId, value }) => {
-      const frames = locationId
-        .flatMap((id) => locations.get(id) ?? [])
-        .map(({ functionId, line }) => {
-          const found = functions.get(functionId)
-          // `>>> 0` forces an unsigned 32-bit integer, whatever the profile holds.
-          return { name: text(found?.name), file: text(found?.filename), line: Number(line) >>> 0 }
-        })
-      const thread = { count: Number(value[0]) >>> 0, frames, omittedFrames: 0 }
+  const { samples, locations } = decodePprof(bytes)
+  return samples
+    .map(({ stack, values: [count = 0] }) => {
+      // `>>> 0` forces an unsigned 32-bit integer, whatever the profile holds.
+      const frames = stack
+        .flatMap((at) => locations[at] ?? [])
+        .map(({ of: { name, file }, line }) => ({ name, file, line: line >>> 0 }))
+      const thread = { count: count >>> 0, frames, omittedFrames: 0 }
       return { thread, rank: rankOf(thread) }
     })
     .sort((a, b) => a.rank - b.rank || b.thread.count - a.thread.count)

@@ -1,106 +1,194 @@
-/** Adds up pprof files with their lines and all their sample types, for the tools that read pprof. */
+/** Joins pprof files with their lines and all their sample types, for the tools that read pprof. */
 
-import { gzipSync } from 'node:zlib'
-import { type FunctionInput, type LineInput, Profile, StringTable, type ValueType } from 'pprof-format'
-import { decodePprof } from './pprof.js'
+import { constants, gzipSync } from 'node:zlib'
+import {
+  decodePprof,
+  field,
+  LOCATION_ID,
+  LOCATION_LINE,
+  type PprofFile,
+  type PprofFunction,
+  type PprofLine,
+  SAMPLE_LOCATION,
+  SAMPLE_VALUE,
+  type ValueType,
+  wireType,
+} from './pprof-file.js'
 
-type Numeric = number | bigint
+const [LOCATION_MAPPING, SAMPLE_LABEL] = [2, 3]
+/** The one mapping has an id, and says that the file has functions, files, lines and inlined frames. */
+const MAPPING = [1, 0, 0, 0, 0, 0, 1, 1, 1, 1]
+const VARINT_BYTES_MAX = 10
 
-/** Gives each distinct key a number, from 1 on, as pprof's ids are. */
-class Numbered<Item> {
-  readonly items: Item[] = []
-  readonly #ids = new Map<string, number>()
+/** Writes protobuf from front to back. */
+class Writer {
+  #bytes = Buffer.allocUnsafe(64 * 1024)
+  #at = 0
 
-  idOf(key: string, make: (id: number) => Item): number {
-    const id = this.#ids.get(key) ?? this.items.push(make(this.items.length + 1))
-    this.#ids.set(key, id)
-    return id
+  get written(): Buffer {
+    return this.#bytes.subarray(0, this.#at)
+  }
+
+  number(number: number, value: number): void {
+    this.varint((number << 3) | wireType.varint)
+    this.varint(value)
+  }
+
+  /** Writes a field of bytes, whose content `write` writes. */
+  bytes(number: number, write: () => void): void {
+    this.varint((number << 3) | wireType.bytes)
+    this.varint(0)
+    const begin = this.#at
+    write()
+    const length = this.#at - begin
+    // The length has got one byte. If it needs more, the content moves back.
+    let more = 0
+    for (let rest = length; rest >= 0x80; rest >>>= 7) more++
+    this.#reserve(2 * VARINT_BYTES_MAX)
+    if (more > 0) this.#bytes.copyWithin(begin + more, begin, this.#at)
+    this.#at = begin - 1
+    this.varint(length)
+    this.#at += length
+  }
+
+  /** Writes a message of single numbers, from field 1 on. */
+  message(number: number, values: readonly number[]): void {
+    this.bytes(number, () => {
+      for (const [at, value] of values.entries()) if (value > 0) this.number(at + 1, value)
+    })
+  }
+
+  raw(bytes: Uint8Array): void {
+    this.#reserve(bytes.length)
+    this.#bytes.set(bytes, this.#at)
+    this.#at += bytes.length
+  }
+
+  /** A negative number becomes 0. */
+  varint(value: number): void {
+    this.#reserve(VARINT_BYTES_MAX)
+    let rest = value > 0 ? value : 0
+    for (; rest >= 0x80; rest = rest < 2 ** 31 ? rest >> 7 : Math.floor(rest / 0x80))
+      this.#bytes[this.#at++] = (rest & 0x7f) | 0x80
+    this.#bytes[this.#at++] = rest
+  }
+
+  #reserve(length: number): void {
+    if (this.#at + length > this.#bytes.length) this.#bytes = Buffer.concat([this.written], 2 * (this.#at + length))
   }
 }
 
-/** The one mapping. It tells the tools that they need no executable to look up the functions. */
-const MAPPING = { id: 1, hasFunctions: true, hasFilenames: true, hasLineNumbers: true, hasInlineFrames: true }
+/** Returns the id of a key, from 1 on. For a new key it calls `write`. */
+function idOf<Key>(ids: Map<Key, number>, key: Key, write: (id: number) => void): number {
+  const known = ids.get(key)
+  if (known !== undefined) return known
+  ids.set(key, ids.size + 1)
+  write(ids.size)
+  return ids.size
+}
 
-/** The files' own labels are dropped, because a program may put its users' data there. */
+/**
+ * The files' own labels are dropped, because a program may put its users' data there. Equal stacks of two files stay
+ * two samples, which the tools add up.
+ */
 export class PprofSum {
-  readonly #strings = new StringTable()
-  readonly #functions = new Numbered<FunctionInput>()
-  readonly #locations = new Numbered<{ id: number; mappingId: number; line: LineInput[] }>()
-  readonly #samples = new Numbered<{ locationId: number[]; value: number[]; label: { key: number; str: number }[] }>()
-  #head: (Pick<Profile, 'period' | 'timeNanos'> & { types: string; sampleType: Type[]; periodType: Type }) | undefined
+  readonly #out = new Writer()
+  readonly #strings = new Map([['', 0]])
+  readonly #functions = new Map<string, number>()
+  readonly #locations = new Map<string, number>()
+  #sampleTypes: string | undefined
   #durationNanos = 0
 
-  /**
-   * Adds a file, each of whose samples gets the `labels`. With the `sign` -1 it is subtracted. Returns false, and adds
-   * nothing, if its sample types are not those of the first file.
-   */
-  add(file: Profile, labels: Readonly<Record<string, string>> = {}, sign: 1 | -1 = 1): boolean {
-    const text = (index: Numeric = 0): number => this.#strings.dedup(file.stringTable.strings[Number(index)] ?? '')
-    const typeOf = (one?: ValueType): Type => ({ type: text(one?.type), unit: text(one?.unit) })
-    const [sampleType, { period, timeNanos }] = [file.sampleType.map(typeOf), file]
-    const types = JSON.stringify(sampleType)
-    this.#head ??= { types, sampleType, periodType: typeOf(file.periodType), period, timeNanos }
-    if (types !== this.#head.types) return false
-    const functions = new Map<Numeric, number>()
-    for (const one of file.function) {
-      const [name, filename, { startLine }] = [text(one.name), text(one.filename), one]
-      const make = (id: number): FunctionInput => ({ id, name, systemName: name, filename, startLine })
-      functions.set(one.id, this.#functions.idOf(`${name} ${filename} ${startLine}`, make))
-    }
-    const locations = new Map<Numeric, number>()
-    for (const one of file.location) {
-      const line = one.line.flatMap(({ functionId, line }) => {
-        const id = functions.get(functionId)
-        return id ? { functionId: id, line } : []
+  /** Adds a file, each of whose samples gets the `labels`. Returns false if its sample types are not the first one's. */
+  add(file: PprofFile, labels: Readonly<Record<string, string>> = {}): boolean {
+    const out = this.#out
+    if (this.#sampleTypes === undefined) this.#begin(file)
+    if (this.#sampleTypes !== file.sampleTypes.join()) return false
+    const functions = new Map<PprofFunction, number>()
+    const ids = file.locations.map((lines) => this.#locationId(lines, functions))
+    const label = new Writer()
+    for (const [key, value] of Object.entries(labels))
+      if (value !== '') label.message(SAMPLE_LABEL, [this.#text(key), this.#text(value)])
+    const { written: labelBytes } = label
+    for (const { stack, values } of file.samples)
+      out.bytes(field.sample, () => {
+        out.bytes(SAMPLE_LOCATION, () => {
+          for (const at of stack) out.varint(ids[at] ?? 0)
+        })
+        out.bytes(SAMPLE_VALUE, () => {
+          for (let at = 0; at < file.sampleTypes.length; at++) out.varint(values[at] ?? 0)
+        })
+        out.raw(labelBytes)
       })
-      const key = line.map((place) => `${place.functionId}:${place.line}`).join()
-      locations.set(
-        one.id,
-        this.#locations.idOf(key, (id) => ({ id, mappingId: MAPPING.id, line })),
-      )
-    }
-    const label = Object.entries(labels)
-      .filter(([, value]) => value !== '')
-      .map(([key, value]) => ({ key: this.#strings.dedup(key), str: this.#strings.dedup(value) }))
-    const labelKey = JSON.stringify(label)
-    for (const one of file.sample) {
-      const locationId = one.locationId.map((id) => locations.get(id) ?? 0).filter((id) => id > 0)
-      const id = this.#samples.idOf(labelKey + locationId.join(), () => ({ locationId, label, value: [] }))
-      const value = this.#samples.items[id - 1]?.value ?? []
-      for (const at of sampleType.keys()) value[at] = (value[at] ?? 0) + sign * Number(one.value[at] ?? 0)
-    }
-    this.#durationNanos += Number(file.durationNanos)
+    this.#durationNanos += file.durationNanos
     return true
   }
 
-  /** The gzipped file. `comments` are what `go tool pprof -comments` shows. */
-  encode(comments: readonly string[] = [], durationNanos: number = this.#durationNanos): Buffer {
-    const { types: _, ...head } = this.#head ?? { types: '' }
-    const sum = new Profile({
-      ...head,
-      durationNanos,
-      comment: comments.map((one) => this.#strings.dedup(one)),
-      stringTable: this.#strings,
-      mapping: [MAPPING],
-      function: this.#functions.items,
-      location: this.#locations.items,
-      sample: this.#samples.items.filter(({ value }) => value.some((one) => one > 0)),
-    })
-    return gzipSync(sum.encode(), { level: FAST_GZIP })
+  /** Ends the sum, and returns the gzipped file. `comments` are what `go tool pprof -comments` shows. */
+  encode(comments: readonly string[] = []): Buffer {
+    const out = this.#out
+    out.number(field.durationNanos, this.#durationNanos)
+    for (const comment of comments) out.number(field.comment, this.#text(comment))
+    for (const text of this.#strings.keys()) out.bytes(field.string, () => out.raw(Buffer.from(text)))
+    return gzipSync(out.written, { level: constants.Z_BEST_SPEED })
   }
-}
 
-const FAST_GZIP = 3
+  #begin({ sampleTypes, periodType, period, timeNanos }: PprofFile): void {
+    const textsOf = (type: ValueType): number[] => type.map((text) => this.#text(text))
+    this.#sampleTypes = sampleTypes.join()
+    for (const type of sampleTypes) this.#out.message(field.sampleType, textsOf(type))
+    this.#out.message(field.periodType, textsOf(periodType))
+    this.#out.number(field.period, period)
+    this.#out.number(field.timeNanos, timeNanos)
+    this.#out.message(field.mapping, MAPPING)
+  }
 
-interface Type {
-  readonly type: number
-  readonly unit: number
+  #text(text: string): number {
+    return this.#strings.get(text) ?? this.#strings.set(text, this.#strings.size).size - 1
+  }
+
+  /** `functions` has the ids of the functions of the same file that were looked up before. */
+  #locationId(lines: readonly PprofLine[], functions: Map<PprofFunction, number>): number {
+    const out = this.#out
+    let key = ''
+    for (const { of, line } of lines) {
+      if (!functions.has(of)) functions.set(of, this.#functionId(of))
+      key += `${functions.get(of)}:${line} `
+    }
+    return idOf(this.#locations, key, (id) =>
+      out.bytes(field.location, () => {
+        out.number(LOCATION_ID, id)
+        out.number(LOCATION_MAPPING, 1)
+        for (const { of, line } of lines) out.message(LOCATION_LINE, [functions.get(of) ?? 0, line])
+      }),
+    )
+  }
+
+  #functionId(one: PprofFunction): number {
+    const [name, file] = [this.#text(one.name), this.#text(one.file)]
+    const write = (id: number): void => this.#out.message(field.function, [id, name, name, file, one.startLine])
+    return idOf(this.#functions, `${name} ${file} ${one.startLine}`, write)
+  }
 }
 
 /** What a process has added to a cumulative profile in `seconds`, given its files from before and after. */
 export function pprofBetween(before: Uint8Array, after: Uint8Array, seconds: number): Buffer {
+  const [earlier, later] = [decodePprof(before), decodePprof(after)]
+  const growths = new Map<string, { stack: readonly number[]; values: number[] }>()
+  for (const [file, sign] of [
+    [later, 1],
+    [earlier, -1],
+  ] as const) {
+    const places = file.locations.map((lines) => lines.map(({ of, line }) => `${of.name}:${line}`).join())
+    for (const { stack, values } of file.samples) {
+      const key = stack.map((at) => places[at]).join()
+      const growth = growths.get(key) ?? { stack, values: [] }
+      for (const [at, value] of values.entries()) growth.values[at] = (growth.values[at] ?? 0) + sign * value
+      growths.set(key, growth)
+    }
+  }
+  const samples = [...growths.values()].filter(({ values }) => values.some((value) => value > 0))
   const sum = new PprofSum()
-  sum.add(decodePprof(after))
-  sum.add(decodePprof(before), {}, -1)
-  return sum.encode([], seconds * 1e9)
+  sum.add({ ...later, samples, durationNanos: seconds * 1e9 })
+  return sum.encode()
 }

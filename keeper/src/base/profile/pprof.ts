@@ -1,7 +1,5 @@
-import { gunzipSync } from 'node:zlib'
 import { type Profile, pprofOf } from '@keeper/proto/wire'
-import { Profile as PprofProfile } from 'pprof-format'
-import { limits } from '../limits.js'
+import { decodePprof, type PprofFile, type PprofFunction, unzipped } from './pprof-file.js'
 import { isValidProfile, malformed, unpackProfile, withSampledCpu } from './profile.js'
 import { type Frame, isGo } from './ranking.js'
 
@@ -29,8 +27,6 @@ export function readCaptured({ bytes, pauseMs }: { readonly bytes: Buffer; reado
   }
 }
 
-const unzipped = (bytes: Uint8Array): Buffer => gunzipSync(bytes, { maxOutputLength: limits.profileUnpackedBytesMax })
-
 /** For each pprof sample type: the fields that mark it in a `Profile`, and the divisor that converts its unit. */
 const kinds = [
   { type: 'inuse_space', mark: { heap: true }, divisor: 1 },
@@ -40,54 +36,51 @@ const kinds = [
   { type: 'goroutine', mark: { kind: 'goroutine' }, divisor: 1 },
 ] as const
 
-/** Decodes a gzipped pprof file. Throws if it is damaged or too large. */
-export const decodePprof = (bytes: Uint8Array): PprofProfile => PprofProfile.decode(unzipped(bytes))
-
 /** Reads a gzipped profile of CPU, wall time, heap, mutexes or goroutines. Throws for anything else. */
 export const readPprof = (bytes: Uint8Array): Profile => profileOfPprof(decodePprof(bytes))
 
 /** Like `readPprof`, for a decoded file. */
-export function profileOfPprof(profile: PprofProfile): Profile {
-  const text = (index: number | bigint = 0): string => profile.stringTable.strings[Number(index)] ?? ''
-  const types = profile.sampleType.map(({ type }) => text(type))
+export function profileOfPprof(file: PprofFile): Profile {
+  const types = file.sampleTypes.map(([type]) => type)
   const kind = kinds.find(({ type }) => types.includes(type))
   if (!kind) throw new Error('it has neither times, bytes nor goroutines')
   const at = types.indexOf(kind.type)
-  const functions = new Map(profile.function.map((one) => [Number(one.id), one]))
   // Go has a location for each line. A frame is a whole function, so that its time is not split.
-  const firstLines = new Map<number, number>()
-  for (const { functionId, line } of profile.location.flatMap((location) => location.line))
-    firstLines.set(Number(functionId), Math.min(Number(line), firstLines.get(Number(functionId)) ?? Infinity))
-  const frames = [...firstLines].map(([id, line]): Frame => {
-    const found = functions.get(id)
-    // An anonymous JavaScript function is named `anonymous@file:line:column`. The column tells those on a line apart.
-    const name = text(found?.name).replace(/^anonymous@.*/s, '(anonymous)')
-    const frame = [name || '(unknown)', text(found?.filename), Number(found?.startLine) || line] as const
-    const column = Number(text(found?.name).split(`anonymous@${frame[1]}:${frame[2]}:`)[1])
-    return column > 0 ? [...frame, column] : frame
-  })
-  const frameOf = new Map([...firstLines.keys()].map((id, frame) => [id, frame]))
-  const framesAt = new Map(
-    profile.location.map(({ id, line }) => [
-      Number(id),
-      line.map(({ functionId }) => frameOf.get(Number(functionId)) ?? 0),
-    ]),
+  const functions = new Map<PprofFunction, { readonly frame: number; firstLine: number }>()
+  const framesAt = file.locations.map((lines) =>
+    lines.map(({ of, line }) => {
+      const known = functions.get(of) ?? { frame: functions.size, firstLine: line }
+      functions.set(of, known)
+      known.firstLine = Math.min(known.firstLine, line)
+      return known.frame
+    }),
   )
-  const stacks = profile.sample.map(({ locationId, value }): [number[], number] => [
-    locationId.flatMap((id) => framesAt.get(Number(id)) ?? []),
-    Math.max(0, Math.round(Number(value[at] ?? 0) / kind.divisor)),
-  ])
+  const frames = Array.from(functions, ([one, { firstLine }]) => frameOf(one, firstLine))
+  const stacks = file.samples.map(({ stack, values }): [number[], number] => {
+    const path: number[] = []
+    for (const location of stack) for (const frame of framesAt[location] ?? []) path.push(frame)
+    return [path, Math.max(0, Math.round((values[at] ?? 0) / kind.divisor))]
+  })
   // The first value of a sample is its count.
-  const counted = profile.sample.reduce((sum, { value }) => sum + Math.max(0, Number(value[0] ?? 0)), 0)
+  const counted = file.samples.reduce((sum, { values }) => sum + Math.max(0, values[0] ?? 0), 0)
   const samples = kind.type === 'inuse_space' ? stacks.length : counted
-  const comment = profile.comment.map((index) => text(index)).find((one) => one.startsWith('keeper {'))
-  const isOfOlderSdk = kind.type === 'cpu' && Number(profile.period) === NODE_PERIOD_NS && !frames.some(isGo)
+  const comment = file.comments.find((one) => one.startsWith('keeper {'))
+  const isOfOlderSdk = kind.type === 'cpu' && file.period === NODE_PERIOD_NS && !frames.some(isGo)
   // Keeper's own files carry extra fields in a comment. An older Node SDK wrote none, and sampled wall time.
   const facts = comment ? factsOf(comment) : isOfOlderSdk && ({ wall: true, pauseUnknown: true } as const)
-  const durationMs = Number(profile.durationNanos) / 1e6
+  const durationMs = file.durationNanos / 1e6
   const read: Profile = { pauseMs: 0, ...facts, frames, stacks, samples, durationMs, ...kind.mark }
-  if (!isValidProfile(read)) throw new Error('its figures are malformed')
+  // The stacks are valid as they were made.
+  if (!isValidProfile({ ...read, stacks: [] })) throw new Error('its figures are malformed')
   return kind.type === 'cpu' && !facts ? withSampledCpu(read) : read
+}
+
+function frameOf({ name, file, startLine }: PprofFunction, firstLine: number): Frame {
+  const line = startLine || firstLine
+  if (!name.startsWith('anonymous@')) return [name || '(unknown)', file, line]
+  // An anonymous JavaScript function is named `anonymous@file:line:column`. The column tells those on a line apart.
+  const column = Number(name.split(`anonymous@${file}:${line}:`)[1])
+  return column > 0 ? ['(anonymous)', file, line, column] : ['(anonymous)', file, line]
 }
 
 /** The sampling period of Node's SDK, 97 Hz. It identifies that SDK's files. */

@@ -65,19 +65,26 @@ type Stack = [frames: readonly number[], value: number]
 
 /** Stacks with their values. Equal stacks become one. */
 class StackSums {
-  readonly #stacks = new Map<string, Stack>()
+  readonly all: Stack[] = []
+  /** By a hash of their frames, because a text as the key takes five times as long. */
+  readonly #byHash = new Map<number, Stack[]>()
 
   add(frames: readonly number[], value: number): void {
-    const key = frames.join()
-    const known = this.#stacks.get(key)
+    let hash = frames.length
+    for (const frame of frames) hash = Math.imul(hash ^ frame, HASH_FACTOR) ^ (hash >>> 15)
+    const same = this.#byHash.get(hash >> 2)
+    const known = same?.find(([one]) => one.length === frames.length && one.every((frame, at) => frame === frames[at]))
     if (known) known[1] += value
-    else this.#stacks.set(key, [frames, value])
-  }
-
-  all(): Stack[] {
-    return [...this.#stacks.values()]
+    else {
+      const stack: Stack = [frames, value]
+      this.all.push(stack)
+      if (same) same.push(stack)
+      else this.#byHash.set(hash >> 2, [stack])
+    }
   }
 }
+
+const HASH_FACTOR = 0x9e3779b1
 
 /** Adds up profiles of one kind. They may be sums themselves, and of different builds. It reads each once. */
 export function addProfiles(given: Iterable<Profile & { readonly profiles?: number }>): AddedProfile {
@@ -92,7 +99,7 @@ export function addProfiles(given: Iterable<Profile & { readonly profiles?: numb
       )
     profiles.push(figures)
   }
-  const [{ frames }, stacks] = [functions, sums.all()]
+  const [{ frames }, stacks] = [functions, sums.all]
   const sum = (read: (profile: (typeof profiles)[number]) => number) =>
     profiles.reduce((all, one) => all + read(one), 0)
   const allHave = (name: keyof (typeof profiles)[number]): boolean => profiles.every((one) => one[name] !== undefined)
@@ -131,6 +138,6 @@ export function withFewerStacks(profile: AddedProfile): AddedProfile {
   return {
     ...profile,
     frames: [...profile.frames, ['(rare stacks)', '', 0]],
-    stacks: [...sorted.slice(0, limits.mergedStacksMax), ...rare.all()],
+    stacks: [...sorted.slice(0, limits.mergedStacksMax), ...rare.all],
   }
 }

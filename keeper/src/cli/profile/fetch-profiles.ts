@@ -1,7 +1,7 @@
 /** Gets the profiles for `keeper profile`: new ones, a stored one, or those of a time. */
 
 import type { KeptProfileView__Output, ProcessProfile__Output, ProfileKind__Output } from '@keeper/proto'
-import { decodePprof } from '../../base/profile/pprof.js'
+import { decodePprof } from '../../base/profile/pprof-file.js'
 import { PprofSum } from '../../base/profile/pprof-sum.js'
 import { type Profile, unpackProfile } from '../../base/profile/profile.js'
 import { isOfNode } from '../../base/profile/ranking.js'

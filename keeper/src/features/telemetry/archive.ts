@@ -149,13 +149,16 @@ export class Archive {
     }
   }
 
-  /** The pprof files by id. A file is missing if it is gone, or if its member has stopped answering. */
-  async files(all: InRange['candidates']): Promise<Map<string, Buffer>> {
-    const files = new Map<string, Buffer>()
+  /**
+   * The pprof files by id, each in memory of its own, which a thread can take over. A file is missing if it is gone, or
+   * if its member has stopped answering.
+   */
+  async files(all: InRange['candidates']): Promise<Map<string, Uint8Array<ArrayBuffer>>> {
+    const files = new Map<string, Uint8Array<ArrayBuffer>>()
     const fetchFrom = async (member: number, profiles: readonly KeptProfile[]): Promise<void> => {
       for (const ids of batchesOfIds(profiles))
         for (const [id, text] of Object.entries(await this.#files.at(member, ids)))
-          files.set(id, Buffer.from(text, 'base64'))
+          files.set(id, new Uint8Array(Buffer.from(text, 'base64')))
     }
     await Promise.allSettled(
       Array.from(

@@ -79,7 +79,7 @@ export class LookingBack {
       const files = await this.#archive.files(chosen)
       return {
         files: chosen.map(({ id, instance, version = '' }) => ({
-          pprof: files.get(id) ?? Buffer.of(),
+          pprof: files.get(id) ?? new Uint8Array(),
           instance: instanceOf(instance),
           version,
         })),
@@ -89,7 +89,7 @@ export class LookingBack {
         comments: found.unreachableMembers.map((name) => `keeper ${name} did not answer: its profiles are missing`),
       }
     }
-    const { outcomes, profile = [], pprof = [] } = await this.#merges.run(load, signal)
+    const { outcomes, profile = new Uint8Array(), pprof = new Uint8Array() } = await this.#merges.run(load, signal)
     const merged = chosen.filter((_, at) => outcomes[at] === 'merged').reverse()
     if (merged.length === 0) throw new KeeperError('E_NOT_FOUND', 'the files of these profiles are damaged or gone')
     const countOf = (outcome: string): number => outcomes.filter((one) => one === outcome).length
@@ -98,8 +98,8 @@ export class LookingBack {
       ? await this.#archive.before({ ...filter, target: soleRoleOf(merged) ?? target }, beforeRevision)
       : await this.#earlierStates(shown, filter)
     return {
-      profile: Buffer.from(profile),
-      pprof: Buffer.from(pprof),
+      profile,
+      pprof,
       before: baselines.before,
       merged: merged.map(infoOf),
       kept: found.kept,

@@ -1,14 +1,19 @@
 /** The worker thread of merges.ts. It does one merge and ends. */
 
 import { parentPort, workerData } from 'node:worker_threads'
-import { decodePprof, profileOfPprof } from '../../base/profile/pprof.js'
+import { profileOfPprof } from '../../base/profile/pprof.js'
+import { decodePprof } from '../../base/profile/pprof-file.js'
 import { PprofSum } from '../../base/profile/pprof-sum.js'
 import { addProfiles, type Profile, packProfile, withFewerStacks } from '../../base/profile/profile.js'
 import { isOfNode } from '../../base/profile/ranking.js'
 
 export interface MergeJob {
   /** The first that can be read decides whether the profiles of Go or those of Node count. */
-  readonly files: readonly { readonly pprof: Uint8Array; readonly instance: string; readonly version: string }[]
+  readonly files: readonly {
+    readonly pprof: Uint8Array<ArrayBuffer>
+    readonly instance: string
+    readonly version: string
+  }[]
   readonly withProfile: boolean
   readonly withPprof: boolean
   /** How many profiles the time has, for a comment in the pprof file. */

@@ -40,6 +40,7 @@ export class Merges {
   #inThread(job: MergeJob, signal: AbortSignal): Promise<Merged> {
     const worker = new Worker(threadFile(import.meta.url, 'merge-thread'), {
       workerData: job,
+      transferList: job.files.map(({ pprof }) => pprof.buffer),
       resourceLimits: { maxOldGenerationSizeMb: limits.mergeHeapMegabytes, maxYoungGenerationSizeMb: YOUNG_MEGABYTES },
     })
     const end = (): void => void worker.terminate()
