@@ -51,7 +51,7 @@ export async function profilesBench(argv: readonly string[]): Promise<void> {
   const rows = [
     ...(go
       ? [
-          [`samples and profiles of ${goroutines} goroutines`, percent(go.cores)],
+          [`a program with ${goroutines} goroutines and the SDK`, percent(go.cores)],
           ['the same program without the SDK', percent(go.bareCores)],
         ]
       : []),
@@ -67,7 +67,7 @@ export async function profilesBench(argv: readonly string[]): Promise<void> {
   await give(values, table(['WHAT', 'FIGURE'], rows), { go, merge })
 }
 
-/** `cores` is the CPU above that of the same program without the SDK, which also pays for Go's own collections. */
+/** All CPU of the program with the SDK, and of the same one without, which pays for Go's own collections too. */
 async function goCost(
   folder: string,
   goroutines: number,
@@ -94,7 +94,7 @@ async function goCost(
     const [cores = 0, bareCores = 0] = (await used()).map((spent, at) => (spent - (before[at] ?? 0)) / seconds)
     const rounds = (await list()).match(/goroutine .* routine/g)?.length ?? 0
     if (rounds <= Math.floor((seconds * 1_000) / limits.profileIntervalMs)) throw new Error('a period had no profile')
-    return { cores: cores - bareCores, bareCores }
+    return { cores, bareCores }
   } finally {
     for (const child of children) child.kill('SIGKILL')
     await keeper.kill('SIGTERM')
@@ -110,11 +110,9 @@ async function writeDay(folder: string, kept: string, count: number): Promise<vo
     const file = join(folder, `cpu-${at % DISTINCT_PROFILES}.pb.gz`)
     await copyFile(file, join(kept, `p${at}.pb.gz`))
     const wallMs = Date.now() - Math.round(((count - at) * DAY_MS) / (count + 1))
-    // With a version for each, no two files share a sample, as no two real ones are equal.
     return {
       id: `p${at}`,
       instance: `push/room/room-${at % 30}`,
-      version: `${at}`,
       revision: 1,
       wallMs,
       bytes: (await stat(file)).size,

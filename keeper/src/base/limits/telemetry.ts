@@ -69,7 +69,8 @@ export const telemetryLimits = {
   pastProfilesMax: 12,
   mergedProfilesMax: 500, // profiles in one merge; of more, it takes an even sample
   mergedBytesMax: 24 * 1024 * 1024, // their files together
-  mergedStacksMax: 5_000, // stacks that a merge shows whole; its pprof file has all
+  mergeReadStacksMax: 100_000, // stacks that the list of a merge is made from; of more, it takes a sample. Its pprof file has all.
+  mergedStacksMax: 8_000, // stacks that stand for those in the answer
   mergesWaitingMax: 64, // merges that wait at a member, which runs one at a time
   mergeMs: 30_000, // time of one merge
   mergeHeapMegabytes: 512,

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest'
+import { limits } from '../limits.js'
 import { seededRandom } from '../testing/seeded-random.js'
 import { compareFunctions } from './comparison.js'
-import { addProfiles, withFewerStacks } from './profile.js'
-import { rankFunctions } from './ranking.js'
+import { profileOfPprof } from './pprof.js'
+import { addProfiles } from './profile.js'
+import { rankFunctions, wholeOf } from './ranking.js'
+import { thinnedFile, thinnedSum } from './thinning.js'
 
 /** Each function is a stack of its own below `main`, with a percent of a second. */
 function profileOf(functions, more = {}) {
@@ -86,19 +89,23 @@ test.each([
   ])
 })
 
-test('a sum with too many stacks keeps the cost and the own time of each function', () => {
-  const frames = Array.from({ length: 60 }, (_, at) => [`f${at}`, at < 30 ? 'node:fs' : 'a.js', at])
-  const stacks = Array.from({ length: 27_000 }, (_, at) => [
-    [at % 30, 30 + (Math.floor(at / 30) % 30), 30 + Math.floor(at / 900), 59, 58],
-    1 + (at % 7),
+test('a merge of too many stacks keeps the whole, and the shares of each function within a point', () => {
+  const random = seededRandom(1)
+  const locations = Array.from({ length: 60 }, (_, at) => [
+    { of: { name: `f${at}`, file: at < 30 ? 'node:fs' : 'a.js', startLine: 1 }, line: 1 },
   ])
-  const all = addProfiles([{ frames, stacks, samples: 1, durationMs: 1, pauseMs: 0 }])
-  const figuresOf = (profile) =>
-    rankFunctions(profile)
-      .flatMap(({ name, self, cost }) => (self + cost > 0 ? `${name} ${self} ${cost}` : []))
-      .sort()
-  expect(withFewerStacks(all).stacks.length).toBeLessThan(6_000)
-  expect(figuresOf(withFewerStacks(all))).toEqual(figuresOf(all))
+  const sampleOf = () => ({
+    stack: [0, 30, 30, 30].map((from) => from + random.below(1 + random.below(30))),
+    values: [(1 + random.below(5)) * 1e7],
+  })
+  const head = { sampleTypes: [['wall', 'nanoseconds']], comments: [], locations, durationNanos: 45e9 }
+  const files = Array.from({ length: 100 }, () => ({ ...head, samples: Array.from({ length: 1_500 }, sampleOf) }))
+  const exact = addProfiles(files.map(profileOfPprof))
+  const merged = thinnedSum(addProfiles(files.map((file, at) => profileOfPprof(thinnedFile(file, at, files.length)))))
+  expect(merged.stacks.length).toBeLessThanOrEqual(limits.mergedStacksMax + 1)
+  expect(wholeOf(merged)).toBeCloseTo(wholeOf(exact), 4)
+  for (const { before, cost, self, total } of compareFunctions(exact, merged))
+    expect(Math.max(...[cost - before.cost, self - before.self, total - before.total].map(Math.abs))).toBeLessThan(0.01)
 })
 
 test('a profile with 20,000 anonymous functions in one file is compared', () => {

@@ -67,7 +67,7 @@ class Writer {
   /** A negative number becomes 0. */
   varint(value: number): void {
     this.#reserve(VARINT_BYTES_MAX)
-    let rest = value > 0 ? value : 0
+    let rest = Math.max(0, value)
     for (; rest >= 0x80; rest = rest < 2 ** 31 ? rest >> 7 : Math.floor(rest / 0x80))
       this.#bytes[this.#at++] = (rest & 0x7f) | 0x80
     this.#bytes[this.#at++] = rest

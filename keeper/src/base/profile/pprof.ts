@@ -63,7 +63,7 @@ export function profileOfPprof(file: PprofFile): Profile {
   })
   // The first value of a sample is its count.
   const counted = file.samples.reduce((sum, { values }) => sum + Math.max(0, values[0] ?? 0), 0)
-  const samples = kind.type === 'inuse_space' ? stacks.length : counted
+  const samples = kind.type === 'inuse_space' ? stacks.length : Math.round(counted)
   const comment = file.comments.find((one) => one.startsWith('keeper {'))
   const isOfOlderSdk = kind.type === 'cpu' && file.period === NODE_PERIOD_NS && !frames.some(isGo)
   // Keeper's own files carry extra fields in a comment. An older Node SDK wrote none, and sampled wall time.

@@ -3,7 +3,7 @@ import type { Profile } from '@keeper/proto/wire'
 import { KeeperError } from '../errors.js'
 import { limits } from '../limits.js'
 import { Functions } from './identity.js'
-import { isGo, ownersOf } from './ranking.js'
+import { isGo } from './ranking.js'
 
 export type { Profile }
 
@@ -71,7 +71,7 @@ class StackSums {
 
   add(frames: readonly number[], value: number): void {
     let hash = frames.length
-    for (const frame of frames) hash = Math.imul(hash ^ frame, HASH_FACTOR) ^ (hash >>> 15)
+    for (let at = 0; at < frames.length; at++) hash = Math.imul(hash ^ (frames[at] ?? 0), HASH_FACTOR) ^ (hash >>> 15)
     const same = this.#byHash.get(hash >> 2)
     const known = same?.find(([one]) => one.length === frames.length && one.every((frame, at) => frame === frames[at]))
     if (known) known[1] += value
@@ -120,24 +120,5 @@ export function addProfiles(given: Iterable<Profile & { readonly profiles?: numb
     ...(profiles[0]?.kind && { kind: profiles[0].kind }),
     busyMs: stacks.reduce((all, [, us]) => all + us, 0) / 1_000,
     profiles: sum((one) => one.profiles ?? 1),
-  }
-}
-
-/**
- * Bounds the size of a sum. The lightest stacks keep only the function that ran, the one that it is charged to, and
- * that one's callee. So each function keeps its `self` and its `cost`.
- */
-export function withFewerStacks(profile: AddedProfile): AddedProfile {
-  if (profile.stacks.length <= limits.mergedStacksMax) return profile
-  const sorted = profile.stacks.toSorted(([, a], [, b]) => b - a)
-  const [ownerOf, rare, root] = [ownersOf(profile), new StackSums(), profile.frames.length]
-  for (const [stack, value] of sorted.slice(limits.mergedStacksMax)) {
-    const depth = stack.indexOf(ownerOf(stack) ?? -1)
-    rare.add([...stack.filter((_, at) => at === 0 || at === depth - 1 || at === depth), root], value)
-  }
-  return {
-    ...profile,
-    frames: [...profile.frames, ['(rare stacks)', '', 0]],
-    stacks: [...sorted.slice(0, limits.mergedStacksMax), ...rare.all],
   }
 }

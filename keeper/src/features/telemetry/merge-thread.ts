@@ -4,8 +4,9 @@ import { parentPort, workerData } from 'node:worker_threads'
 import { profileOfPprof } from '../../base/profile/pprof.js'
 import { decodePprof } from '../../base/profile/pprof-file.js'
 import { PprofSum } from '../../base/profile/pprof-sum.js'
-import { addProfiles, type Profile, packProfile, withFewerStacks } from '../../base/profile/profile.js'
+import { addProfiles, type Profile, packProfile } from '../../base/profile/profile.js'
 import { isOfNode } from '../../base/profile/ranking.js'
+import { thinnedFile, thinnedSum } from '../../base/profile/thinning.js'
 
 export interface MergeJob {
   /** The first that can be read decides whether the profiles of Go or those of Node count. */
@@ -34,10 +35,10 @@ function merge({ files, withProfile, withPprof, kept, comments }: MergeJob): Mer
   let isNode: boolean | undefined
   // One file at a time is in memory.
   function* profiles(): Iterable<Profile> {
-    for (const { pprof, instance, version } of files)
+    for (const [at, { pprof, instance, version }] of files.entries())
       try {
         const file = decodePprof(pprof)
-        const profile = withProfile ? profileOfPprof(file) : undefined
+        const profile = withProfile ? profileOfPprof(thinnedFile(file, at, files.length)) : undefined
         isNode ??= profile && isOfNode(profile)
         const fits = (!profile || isOfNode(profile) === isNode) && (!withPprof || sum.add(file, { instance, version }))
         outcomes.push(fits ? 'merged' : 'other-language')
@@ -54,7 +55,7 @@ function merge({ files, withProfile, withPprof, kept, comments }: MergeJob): Mer
   ]
   return {
     outcomes,
-    ...(withProfile && { profile: packProfile(withFewerStacks(added)) }),
+    ...(withProfile && { profile: packProfile(thinnedSum(added)) }),
     ...(withPprof && { pprof: sum.encode([...notes, ...comments]) }),
   }
 }

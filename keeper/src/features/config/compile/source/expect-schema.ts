@@ -20,7 +20,7 @@ export const expectSchema = {
   },
   description:
     'Bounds for the program’s own metrics, as `{ latency_ms: { below: 200 } }`: a gauge’s value, a ' +
-    'histogram’s p99 or a counter’s rate per second. A miss is a problem, and takes a rollout back.',
+    'histogram’s p99 or a counter’s rate per second. SDKs add `heap_bytes`, `gc_pause_ms` and `goroutines`. A miss is a problem, and takes a rollout back.',
 }
 
 const isOfExpect = (name: string, pointer = '/expect'): boolean =>
