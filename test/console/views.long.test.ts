@@ -121,11 +121,11 @@ describe.skipIf(!chromiumPath)('the console of three keepers', () => {
     )
   })
 
-  test('a slow process has the change before it, and five charts with a line at the revision', async () => {
+  test('a slow process has the change before it, and seven charts with a line at the revision', async () => {
     await tab.go('process/room-1')
     await tab.shows(/room-1 is slow.*Beforer\d+ push/, 'article')
     await tab.shows(new RegExp(`connections.*${revision}`), '.chart')
-    expect(await page.locator('.chart path').count()).toBe(5)
+    expect(await page.locator('.chart path').count()).toBe(7)
     await page.getByRole('slider').press('ArrowLeft')
     await tab.shows(/\d\d:\d\d:\d\d/, '.chart b')
   })

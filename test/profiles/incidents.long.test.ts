@@ -168,10 +168,11 @@ describe.runIf(isLinux && hasGo && chromiumPath)('incidents', { timeout }, () =>
 
   test.concurrent('`expect` bounds the goroutines, and the ended problem leads to its profiles', async () => {
     const events = async () => (await keeper('events', '--kind', 'resolved', '--target', 'pile-0')).stdout
-    const [, words] = await soon('the end of the problem', async () =>
-      /keeper (profile \S+ --list)/.exec(await events()),
-    )
-    const [, id] = /goroutine +44\d\d\d +problem unmet .* (\w+)$/m.exec((await keeper(...words.split(' '))).stdout)
+    await soon('the end of the problem', async () => /keeper profile shop\/pile --/.test(await events()))
+    const { stdout } = await keeper('profile', 'shop/pile', '--list')
+    const [, id] = /goroutine +44\d\d\d +problem unmet .* (\w+)$/m.exec(stdout)
+    // A problem may end while its profile of time is being taken.
+    expect(await events()).toMatch(new RegExp(`goroutine: --id ${id}|--list`))
     expect((await profile('shop/pile', '--id', id)).ranked[0].name).toBe('main.callBilling')
   })
 

@@ -1,23 +1,31 @@
-import type { KeptProfilesRequest, KeptProfileView__Output } from '@keeper/proto'
+import type { KeptProfileView__Output } from '@keeper/proto'
 import { ExitCode } from '../../base/errors.js'
 import { instanceOf } from '../../model/process.js'
 import type { Context } from '../client/context.js'
 import { table } from '../output/output.js'
 import { plain } from '../output/plain.js'
+import type { ProfileQuery } from './fetch-profiles.js'
 import { formats } from './report.js'
 
 /** `keeper profile --list`. Returns the exit code. */
 export async function printKept(
   { client, namespace, output }: Context,
-  request: Pick<KeptProfilesRequest, 'target' | 'kind' | 'sinceMs' | 'untilMs'>,
+  request: Pick<ProfileQuery, 'target' | 'kind'> & { readonly sinceMs: number; readonly untilMs: number },
 ): Promise<number> {
   const kept = await client.call('telemetry', 'KeptProfiles', { ...request, namespace, allKinds: true })
   for (const member of kept.unreachableMembers) output.error(`${member} did not answer: its profiles are missing`)
-  if (output.json) for (const one of kept.profiles) output.value(plain(one))
+  // A keeper before 0.14.0 ignores the kind and the time.
+  const profiles = kept.profiles.filter(
+    ({ kind, wallMs }) =>
+      ['PROFILE_KIND_UNSPECIFIED', `PROFILE_KIND_${kind.toUpperCase() || 'CPU'}`].includes(request.kind) &&
+      Number(wallMs) > request.sinceMs &&
+      Number(wallMs) <= (request.untilMs || Infinity),
+  )
+  if (output.json) for (const one of profiles) output.value(plain(one))
   else {
     const head = ['TAKEN', 'PROCESS', 'KIND', 'WHOLE', 'WHY', 'REVISION', 'VERSION', 'ID']
-    output.line(table(head, kept.profiles.map(rowOf), `no profile of ${request.target} is kept`))
-    if (kept.profiles.length > 0) output.line(`keeper profile ${request.target} --id ID${output.siteOption} shows one.`)
+    output.line(table(head, profiles.map(rowOf), `no profile of ${request.target} is kept`))
+    if (profiles.length > 0) output.line(`keeper profile ${request.target} --id ID${output.siteOption} shows one.`)
   }
   if (kept.more) output.error('older profiles are left out: --until lists them')
   return ExitCode.done

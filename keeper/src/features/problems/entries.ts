@@ -30,9 +30,10 @@ export function entriesOf(before: ProblemRecord | undefined, after: ProblemRecor
 /** The problem's record goes soon, so its last entry leads to its profiles. One that is still being taken has no id. */
 function profileNote({ profile, role }: ProblemRecord): string {
   if (!profile || profile.state === 'none') return ''
+  if (profile.state === 'pending') return ` · keeper profile ${role} --list`
   const before = profile.beforeRevision > 0 ? ` --before r${profile.beforeRevision}` : ''
-  const isOne = profile.state === 'taken' && !profile.others
-  return ` · keeper profile ${isOne ? `${role} --id ${profile.id}${before}` : `${profile.instance || role} --list`}`
+  const others = (profile.others ?? []).map(({ kind, id }) => `, ${kind}: --id ${id}`)
+  return ` · keeper profile ${role} --id ${profile.id}${before}${others.join('')}`
 }
 
 function entryOf(problem: ProblemRecord, kind: TimelineEntry['kind'], when: string): TimelineEntry {

@@ -100,7 +100,7 @@ export function Charts({
     { title: t('Goroutines'), field: 'goroutines', format: count },
     { title: t('Waiting for mutexes'), field: 'mutexWait', format: count },
   ]
-  charts.push(...runtimeCharts.filter(({ field }) => points.some((point) => point[field] > 0)))
+  charts.push(...runtimeCharts.filter(({ field }) => points.some((point) => isMeasured(point, field))))
   if (lagMeasured) charts.push({ title: t('Event-loop lag p99'), field: 'lagMs', format: milliseconds })
   if (points.some(({ stallMs }) => stallMs > 0))
     charts.push({ title: t('Longest stall'), field: 'stallMs', format: milliseconds })
