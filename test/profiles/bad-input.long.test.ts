@@ -93,7 +93,32 @@ test('a range without profiles says when there is one', async () => {
     true,
     expect.stringMatching(/no cpu profile .* that time; one is from 20.* --list/),
   ])
-  expect((await keeper('push/main', '--list', '--heap')).stdout).toBe('no profile of push/main is kept\n')
+  expect((await keeper('push/main', '--list', '--heap')).stdout).toBe(
+    'no profile of push/main is kept that you may read\n',
+  )
+})
+
+test('a scraper gets an empty file for an interval without profiles, and the page the nearest one', async () => {
+  await joinWith('main/a', ofGo)
+  await keeper('push/main')
+  const scraped = await teams.http('push', '/v1/profiles/push/main/cpu?seconds=60&until=1m')
+  expect(decodePprof(Buffer.from(await scraped.arrayBuffer())).sample).toEqual([])
+  expect(await textOf('push', 'push/main/heap?seconds=60')).toMatch(/^404/)
+  const shown = await teams.http('push', `/v1/console/profile?target=push/main&from=${Date.now() + 1}`)
+  expect(await shown.json()).toMatchObject({ isNearest: true, profile: { samples: 50 } })
+})
+
+test('a time that spans a revision is compared without its earlier part, and has the newest lines', async () => {
+  await joinWith('main/a', { ...ofGo, stacks: [[[0], 100_000]] }, { version: '1' })
+  await keeper('a')
+  const { revision } = await teams.apply('push', { 'push/main.yaml': 'size: 2' })
+  await joinWith('main/b', { ...ofGo, frames: [['main.sign', 'main.go', 11]] }, { version: '2' })
+  await keeper('b')
+  expect((await keeper('push/main', '--since', '1h', '--before', `r${revision}`)).stdout).toMatch(
+    /10\.0 % +50\.0 % +main\.sign +main\.go:11/,
+  )
+  expect((await keeper('push/main', '--since', '1h')).stdout).toMatch(/main\.go:11.*several versions: 1, 2/s)
+  expect((await keeper('push/main', '--since', '1h', '--before', 'r99999')).stderr).toContain('after r99999')
 })
 
 test('a role has four processes, of which the output names three', async () => {

@@ -58,8 +58,10 @@ export function measureOf(reading: Reading): Measure | undefined {
   return { min: value, max: value }
 }
 
+export const HEAP_METRIC = 'heap_bytes'
+
 /** The runtime's figures as the metrics that `expect` can bound. */
 export const runtimeReadingsOf = ({ heapBytes, gcPauseUs = 0, goroutines }: RuntimeFigures): Readings => ({
-  ...(heapBytes && { heap_bytes: { value: heapBytes }, gc_pause_ms: { value: gcPauseUs / 1_000 } }),
+  ...(heapBytes && { [HEAP_METRIC]: { value: heapBytes }, gc_pause_ms: { value: gcPauseUs / 1_000 } }),
   ...(goroutines && { goroutines: { value: goroutines } }),
 })

@@ -1,7 +1,7 @@
 /** Turns a profile into the tree for the flame graph and its table. Amounts and order match `keeper profile`. */
 
 import { type ComparedFunction, comparable, rankGrowth } from '../base/profile/comparison.js'
-import { frameOf, keyOf, placeOf, unitOf } from '../base/profile/ranking.js'
+import { frameOf, keyOf, outsideRuntime, placeOf, unitOf } from '../base/profile/ranking.js'
 import type { Stacks } from '../features/console/types.js'
 
 export interface FunctionTime extends ComparedFunction {
@@ -45,7 +45,7 @@ const newCall = (of: FunctionTime, parent?: Call): Call => ({
 })
 
 export function callTreeOf(profile: Stacks, before: Stacks = { ...profile, frames: [], stacks: [] }): CallTree {
-  const [earlier, later] = comparable(before, profile)
+  const [earlier, later] = comparable(outsideRuntime(before), outsideRuntime(profile))
   const functions = rankGrowth([earlier, later]).map((one) => ({ ...one, place: placeOf(frameOf(one)) }))
   const byKey = new Map(functions.map((one) => [keyOf(frameOf(one)), one]))
   const root = newCall(rootFunction)

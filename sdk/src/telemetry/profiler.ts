@@ -88,6 +88,8 @@ export class Profiler {
   #take(command: Command__Output): Promise<Profile> {
     const { id, profile: order } = command
     const goroutines = order?.kind === 'PROFILE_KIND_GOROUTINE' && this.#deps.capture?.goroutines
+    if (order?.kind === 'PROFILE_KIND_MUTEX' && this.#deps.capture?.goroutines)
+      throw refusal('a profile of mutexes needs the Go SDK; --goroutine shows who waits for one')
     return goroutines ? goroutines(new AbortController().signal, order.unasked) : this.#shared(id, requestOf(command))
   }
 

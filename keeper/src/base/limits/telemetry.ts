@@ -67,6 +67,7 @@ export const telemetryLimits = {
   keptProfileBytesMin: 8 * 1024,
   profileProcessesMax: 3,
   pastProfilesMax: 12,
+  nearestProfileMs: 600_000, // distance up to which the page shows the nearest profile for a time that has none
   mergedProfilesMax: 500, // profiles in one merge; of more, it takes an even sample
   mergedBytesMax: 24 * 1024 * 1024, // their files together
   mergeReadStacksMax: 100_000, // stacks that the list of a merge is made from; of more, it takes a sample. Its pprof file has all.

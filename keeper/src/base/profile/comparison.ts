@@ -29,7 +29,7 @@ export function comparable<One extends Sampled>(before: One, now: One): [before:
     return lines.has(keyOf(line)) ? line : frame
   }
   const functions = new Functions()
-  const [earlier = [], later = []] = [before, now].map((one) =>
+  const [later = [], earlier = []] = [now, before].map((one) =>
     functions.add({ stacks: one.stacks, frames: one.frames.map(byLine) }),
   )
   const framesOf = (numbers: readonly number[]): Frame[] => numbers.map((at) => functions.frames[at] ?? ['', '', 0])

@@ -26,7 +26,7 @@ type KnownFile = Map<number, Placed>
 
 /** The functions of several profiles, each once. */
 export class Functions {
-  /** By number. A function has the place that it had in the last profile that contained it. */
+  /** By number. A function has the place that it has in the first profile that contains it. */
   readonly frames: Frame[] = []
   readonly #ofGo = new Map<string, number>()
   /** A file has an entry for each path under which it was seen. */
@@ -43,7 +43,7 @@ export class Functions {
       const paired = pairFunctions(known, given)
       for (const one of given) {
         const number = paired.get(one) ?? this.frames.length
-        this.frames[number] = one.frame
+        this.frames[number] ??= one.frame
         known.set(number, one)
         for (const at of one.indexes) numbers[at] = number
       }
@@ -56,7 +56,7 @@ export class Functions {
     const name = full.replace(/\[.*\]/s, '[...]')
     const number = this.#ofGo.get(name) ?? this.frames.length
     this.#ofGo.set(name, number)
-    this.frames[number] = [name, file, line]
+    this.frames[number] ??= [name, file, line]
     return number
   }
 

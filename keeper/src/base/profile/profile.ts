@@ -86,7 +86,7 @@ class StackSums {
 
 const HASH_FACTOR = 0x9e3779b1
 
-/** Adds up profiles of one kind. They may be sums themselves, and of different builds. It reads each once. */
+/** Adds up profiles of one kind. They may be sums themselves, and of different builds, newest first. It reads each once. */
 export function addProfiles(given: Iterable<Profile & { readonly profiles?: number }>): AddedProfile {
   const [functions, sums] = [new Functions(), new StackSums()]
   const profiles: (Omit<Profile, 'frames' | 'stacks'> & { readonly profiles?: number })[] = []

@@ -176,3 +176,17 @@ export function ranked<One extends RankedFunction>(functions: One[], amountOf: (
     (a, b) => leads(b) - leads(a) || amountOf(b) - amountOf(a) || b.self - a.self || b.total - a.total,
   )
 }
+
+/** Every waiting goroutine is inside Go's runtime, so each stack is cut to its innermost frame outside the runtime. */
+export function outsideRuntime<One extends Sampled>(profile: One): One {
+  if (!profile.kind) return profile
+  const isOutside = profile.frames.map(([name]) => !/^(?:runtime[./]|sync\.|internal\/)/.test(name))
+  const cut = (stack: readonly number[]): readonly number[] =>
+    stack.slice(
+      Math.max(
+        0,
+        stack.findIndex((frame) => isOutside[frame]),
+      ),
+    )
+  return { ...profile, stacks: profile.stacks.map(([stack, value]) => [cut(stack), value]) }
+}

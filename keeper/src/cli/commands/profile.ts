@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { parseTimeRange } from '../../base/times.js'
 import { type Context, withContext } from '../client/context.js'
@@ -104,6 +104,12 @@ function secondsOf({ seconds }: Options): number {
   throw new KeeperError('E_INVALID_ARGUMENT', `--seconds: expected 1 to ${limits.profileSecondsMax}, got "${seconds}"`)
 }
 
+function withHint(thrown: unknown): never {
+  const { code, message, details } = asKeeperError(thrown)
+  if (code !== 'E_PERMISSION') throw thrown
+  throw new KeeperError(code, `${message}. With --since 1h it shows kept profiles, which needs only read`, details)
+}
+
 async function run(context: Context, [target]: [string], options: Options): Promise<number> {
   const { id, since, until, out, yes = false } = options
   if (options.stack) return await printStacks(context, target)
@@ -120,7 +126,7 @@ async function run(context: Context, [target]: [string], options: Options): Prom
             ...range,
             sinceMs: since ? sinceMs : Math.max(0, untilMs - limits.seriesMs),
           })
-        : await takeProfiles(context, query, secondsOf(options), yes)
+        : await takeProfiles(context, query, secondsOf(options), yes).catch(withHint)
   return fetched ? await printProfiles(context, query, fetched, out) : ExitCode.failed
 }
 

@@ -1,6 +1,7 @@
 /** Gets the profiles for `keeper profile`: new ones, a stored one, or those of a time. */
 
 import type { KeptProfileView__Output, ProcessProfile__Output, ProfileKind__Output } from '@keeper/proto'
+import { briefList } from '../../base/brief-list.js'
 import { decodePprof } from '../../base/profile/pprof-file.js'
 import { PprofSum } from '../../base/profile/pprof-sum.js'
 import { type Profile, unpackProfile } from '../../base/profile/profile.js'
@@ -9,6 +10,7 @@ import { instanceOf } from '../../model/process.js'
 import type { Context } from '../client/context.js'
 import { confirmed } from '../input/confirm.js'
 import { counted } from '../output/counted.js'
+import { amountText } from './report.js'
 
 export interface ProfileQuery {
   readonly target: string
@@ -131,9 +133,13 @@ export async function fetchMerged(
   if (unreadable > 0) output.error(`left out: ${counted(unreadable, 'profile')}, whose files are damaged or gone`)
   const profile = unpackProfile(answer.profile)
   const [from, to] = [merged[0], merged.at(-1)].map((one) => isoOf(one?.wallMs))
+  const versions = [...new Set(merged.map(({ version }) => version))].filter((version) => version !== '')
   const note =
     profile.durationMs === 0
-      ? `Each process counts with its largest profile of that time: ${merged.map(peakText).join(', ')}.`
+      ? `Each process counts with its largest profile of that time: ${merged
+          .toSorted((a, b) => b.amount - a.amount)
+          .map(peakText)
+          .join(', ')}.`
       : `${merged.length} of ${counted(kept, 'kept profile')}, from ${from} to ${to}.`
   return {
     profiles: [profile],
@@ -142,10 +148,10 @@ export async function fetchMerged(
     baselines: profilesOf(answer.before),
     baselineTitle: USUAL,
     pprof: () => answer.pprof,
-    notes: output.json ? [] : [note],
+    notes: versions.length > 1 ? [note, `They are of several versions: ${briefList(versions)}.`] : [note],
     json: { merged: merged.map(({ id }) => id), kept },
   }
 }
 
-const peakText = ({ instance, wallMs }: KeptProfileView__Output): string =>
-  `${instanceOf(instance)} at ${isoOf(wallMs)}`
+const peakText = ({ instance, wallMs, kind, amount }: KeptProfileView__Output): string =>
+  `${instanceOf(instance)} ${amount < 0 ? '' : `${amountText(kind, amount)} `}at ${isoOf(wallMs)}`

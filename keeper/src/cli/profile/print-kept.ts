@@ -5,7 +5,7 @@ import type { Context } from '../client/context.js'
 import { table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import type { ProfileQuery } from './fetch-profiles.js'
-import { formats } from './report.js'
+import { amountText } from './report.js'
 
 /** `keeper profile --list`. Returns the exit code. */
 export async function printKept(
@@ -24,7 +24,7 @@ export async function printKept(
   if (output.json) for (const one of profiles) output.value(plain(one))
   else {
     const head = ['TAKEN', 'PROCESS', 'KIND', 'WHOLE', 'WHY', 'REVISION', 'VERSION', 'ID']
-    output.line(table(head, profiles.map(rowOf), `no profile of ${request.target} is kept`))
+    output.line(table(head, profiles.map(rowOf), `no profile of ${request.target} is kept that you may read`))
     if (profiles.length > 0) output.line(`keeper profile ${request.target} --id ID${output.siteOption} shows one.`)
   }
   if (kept.more) output.error('older profiles are left out: --until lists them')
@@ -35,7 +35,7 @@ const rowOf = (one: KeptProfileView__Output): string[] => [
   new Date(Number(one.wallMs)).toISOString().replace(/\.\d+/, ''),
   instanceOf(one.instance),
   one.kind || 'cpu',
-  one.purpose && one.amount >= 0 ? (formats[one.kind as keyof typeof formats] ?? String)(one.amount) : '-',
+  one.purpose && one.amount >= 0 ? amountText(one.kind, one.amount) : '-',
   [one.purpose || '-', one.problem].join(' ').trim(),
   `r${one.revision}`,
   one.version || '-',

@@ -23,7 +23,9 @@ export async function printProfiles(
   const { instances, among } = fetched
   const all = addProfiles(fetched.profiles)
   const report = comparisonOf(context, query, all, fetched) ?? reportOf(all)
-  const title = `${target}  ${processesText(fetched)}, ${report.summary}`
+  // --id finds a profile of any process.
+  const [only = target, other] = instances
+  const title = `${other || only.includes(target) || target.includes('=') ? target : only}  ${processesText(fetched)}, ${report.summary}`
   if (output.json)
     output.value({ target, processes: instances.length, among, instances, ...fetched.json, ...report.json })
   else {

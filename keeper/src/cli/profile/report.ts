@@ -8,6 +8,7 @@ import {
   frameOf,
   isGo,
   isWaiting,
+  outsideRuntime,
   placeOf,
   type RankedFunction,
   RELIABLE_SAMPLES_MIN,
@@ -20,12 +21,15 @@ const percent = (share: number): string => `${(share * 100).toFixed(1)} %`
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
 
 /** How to write the amounts of each kind of profile. */
-export const formats = {
+const formats = {
   cpu: percent,
   heap: megabytes,
   goroutine: (count: number): string => String(Math.round(count)),
   mutex: (us: number): string => `${(us / 1_000).toFixed(1)} ms`,
 }
+
+export const amountText = (kind: string, amount: number): string =>
+  (formats[kind as keyof typeof formats] ?? String)(amount)
 
 const FUNCTIONS_SHOWN = 20
 
@@ -152,19 +156,6 @@ function waiting(all: AddedProfile): Measure {
         ? ['A Go SDK before 0.14.0 misses a queue that began before the capture; --goroutine shows it.']
         : [],
     json: { [isMutex ? 'waitedUs' : 'goroutines']: sum },
-  }
-}
-
-/**
- * Every waiting goroutine is inside Go's runtime, so each stack is attributed to its innermost frame outside the
- * runtime.
- */
-function outsideRuntime(all: AddedProfile): AddedProfile {
-  if (!all.kind) return all
-  const isOutside = (frame: number): boolean => !/^(?:runtime[./]|sync\.|internal\/)/.test(all.frames[frame]?.[0] ?? '')
-  return {
-    ...all,
-    stacks: all.stacks.map(([stack, value]) => [stack.slice(Math.max(0, stack.findIndex(isOutside))), value]),
   }
 }
 

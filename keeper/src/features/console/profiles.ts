@@ -1,7 +1,8 @@
 /** Serves the console's routes for profiles: one by its `id`, or those of a `target` and `kind` in a time. */
 
 import { type MergeProfilesResponse__Output, type ProcessProfile__Output, pprofOf } from '@keeper/proto'
-import { KeeperError } from '../../base/errors.js'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import { addProfiles, unpackProfile } from '../../base/profile/profile.js'
 import { isOfNode } from '../../base/profile/ranking.js'
 import { orderKinds, profileKinds } from '../telemetry/types.js'
@@ -34,7 +35,19 @@ function merge(
   })
 }
 
+/** A rise is profiled when it begins, which may be before the range that somebody drags over its peak. */
 export async function profile(context: RequestContext<'profile'>): Promise<Details['profile']> {
+  try {
+    return await exactProfile(context)
+  } catch (thrown) {
+    const { nearestId: id, nearestDistanceMs } = asKeeperError(thrown).details ?? {}
+    if (typeof id !== 'string' || Number(nearestDistanceMs) > limits.nearestProfileMs) throw thrown
+    const { before } = context.query
+    return { ...(await exactProfile({ ...context, query: { id, ...(before && { before }) } })), isNearest: true }
+  }
+}
+
+async function exactProfile(context: RequestContext<'profile'>): Promise<Details['profile']> {
   const { client, query } = context
   const beforeRevision = wholeNumber(query, 'before')
   const kept = query.target

@@ -376,6 +376,8 @@ export interface Details {
     /** For a merge: its newest profile. */
     readonly info: ProfileInfo
     readonly merge?: Merge
+    /** Set if the time has no profile, and this is the nearest. */
+    readonly isNearest?: true
     /** For a canary: the process without the change, whose profile `before` is. */
     readonly control?: string
     readonly profile: Stacks

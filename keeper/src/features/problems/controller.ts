@@ -240,7 +240,7 @@ class Problems implements Reconciler {
 
   /** True if the exits switched to or from out-of-memory kills, and the earlier suspect cannot be undone. */
   #isOtherCrash(namespace: string, before: ProblemRecord, problem: Finding['problem']): boolean {
-    if (profileKindOf(before) === profileKindOf(problem)) return false
+    if (before.kind !== 'crashing' || profileKindOf(before) === profileKindOf(problem)) return false
     const [suspect] = before.suspects
     return !suspect || this.#options.sources.undoState(namespace, suspect.revision) !== 'possible'
   }

@@ -3,6 +3,7 @@ import { expect, test, vi } from 'vitest'
 import { limits } from '../../base/limits.js'
 import { problemOf } from '../../model/problems/list.js'
 import { encodeRecord, recordKey } from '../../model/records.js'
+import { expectFaults } from '../../model/status/row-faults.js'
 import { ManualClock } from '../../session/testing/manual-clock.js'
 import { makeShop, put } from '../config/testing/shop.js'
 import { ProblemCaptures } from '../telemetry/problem-captures.js'
@@ -114,6 +115,22 @@ test('the successor of a hung process is not profiled in its place', async () =>
   write('run', 'push/room/b', { state: 'running', sinceWallMs: 500 })
   await lead(blocked)()
   expect(captures).toMatchObject([{ instance: 'push/room/b' }])
+})
+
+test('a heap that misses its bound gets a heap profile', async () => {
+  const { problem, lead } = scene()
+  const missed = (metric) => ({
+    metric,
+    below: 1,
+    absentMs: 0,
+    values: [
+      { min: 2, max: 2 },
+      { min: 2, max: 2 },
+    ],
+  })
+  const kindOf = async (metric) =>
+    (await lead({ ...problem('unmet'), ...expectFaults([missed(metric)], 0)[0].facts })()).kind
+  expect([await kindOf('heap_bytes'), await kindOf('latency_ms')]).toEqual(['heap', 'cpu'])
 })
 
 test('a shortage of memory and the kill that follows share one heap profile', async () => {

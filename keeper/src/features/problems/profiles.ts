@@ -39,11 +39,11 @@ const suggestsLackOfMemory = ({ kind, signal, exitCode }: ProcessCause): boolean
 
 /** Returns the kind of profile to capture for a problem; undefined if it gets none. */
 export function profileKindOf(
-  problem: Pick<ProblemRecord, 'kind' | 'reason' | 'cause'>,
+  problem: Pick<ProblemRecord, 'kind' | 'reason' | 'cause' | 'isOfHeap'>,
 ): ProblemProfile['kind'] | undefined {
   const { kind } = problem
   if (kind === 'crashing') return suggestsLackOfMemory(causeOf(problem)) ? 'heap' : undefined
-  if (kind === 'memory') return 'heap'
+  if (kind === 'memory' || problem.isOfHeap) return 'heap'
   return kind === 'slow' || kind === 'errors' || kind === 'unmet' || kind === 'blocked' ? 'cpu' : undefined
 }
 
@@ -138,7 +138,7 @@ export class ProblemProfiles {
     const { process, session, startedWallMs } = chosen
     if (profile.kind === 'cpu') return { instance: process.path, session, seconds: limits.backgroundProfileSeconds }
     // A leaking process must be profiled after its start-up, and before its heap is large or it is killed again.
-    const lifeMs = kind === 'memory' ? clock.wall() - startedWallMs : (currentRun(process)?.exits.at(-1)?.ageMs ?? 0)
+    const lifeMs = kind === 'crashing' ? (currentRun(process)?.exits.at(-1)?.ageMs ?? 0) : clock.wall() - startedWallMs
     const isStarting = Math.abs(clock.wall() - startedWallMs) < Math.min(lifeMs / 20, limits.warmUpMs)
     // Profile for a quarter of the last process's lifetime, and for less after each failed attempt.
     const seconds = Math.min(lifeMs / 4_000, limits.backgroundProfileSeconds) / (1 + failed.length)

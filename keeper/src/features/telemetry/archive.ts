@@ -24,6 +24,8 @@ export interface ProfileFilter {
   /** Default: cpu. */
   readonly kind?: ProfileKind
   readonly range?: TimeRange
+  /** Only those from this revision on, without those of a process that was known to lack a change. */
+  readonly fromRevision?: number
   /** Only the control of the canary with this key. */
   readonly controlOf?: string
 }
@@ -72,9 +74,13 @@ interface Search extends ProfileFilter {
 }
 
 /** Everything of a search that needs neither rights nor labels. */
-const isWanted = (one: KeptProfile, { allKinds, kind = 'cpu', range, controlOf, beforeRevision }: Search): boolean =>
+const isWanted = (
+  one: KeptProfile,
+  { allKinds, kind = 'cpu', range, fromRevision, controlOf, beforeRevision }: Search,
+): boolean =>
   (allKinds || (one.kind ?? 'cpu') === kind) &&
   (!range || isIn(one, range)) &&
+  (!fromRevision || (one.revision >= fromRevision && one.purpose !== 'control')) &&
   (!controlOf || (one.pair === controlOf && one.purpose === 'control')) &&
   (beforeRevision === ANY_REVISION || (!isOfIncident(one) && one.revision < beforeRevision))
 

@@ -66,9 +66,11 @@ export class LookingBack {
   async merged(request: MergeRequest, rights: Rights, signal: AbortSignal): Promise<MergeProfilesResponse> {
     const { target, kind, range, beforeRevision, withProfile, withPprof } = request
     const filter = { target, kind, ...readerOf(rights) }
-    const found = await this.#archive.inRange({ ...filter, range })
+    // What it is compared with must not be part of it.
+    const shownFilter = { ...filter, fromRevision: beforeRevision ?? 0 }
+    const found = await this.#archive.inRange({ ...shownFilter, range })
     const all = found.candidates.filter((one) => isIn(one, range)).sort((a, b) => b.wallMs - a.wallMs)
-    if (!all[0]) throw await this.#nothingIn(request, filter, found)
+    if (!all[0]) throw await this.#nothingIn(request, shownFilter, found)
     // The newest profile decides between Go's heap, which is a state, and Node's.
     const areStates = isState(all[0])
     const everyPeak = areStates ? peaksOf(found.candidates.filter(isState), range) : []
@@ -139,7 +141,7 @@ export class LookingBack {
 
   /** Says what there is in place of the range. */
   async #nothingIn(
-    { target, kind, range }: MergeRequest,
+    { target, kind, range, beforeRevision }: MergeRequest,
     filter: ProfileFilter,
     { unreachableMembers }: InRange,
   ): Promise<KeeperError> {
@@ -147,11 +149,12 @@ export class LookingBack {
     const distanceOf = ({ wallMs }: KeptProfile): number => Math.max(range.sinceMs - wallMs, wallMs - range.untilMs)
     const [nearest] = profiles.sort((a, b) => distanceOf(a) - distanceOf(b))
     const parts = [
-      `no ${kind} profile of ${target} is kept from that time`,
+      `no ${kind} profile of ${target} is kept from that time${beforeRevision ? `, after r${beforeRevision}` : ''}`,
       ...(nearest ? [`one is from ${new Date(nearest.wallMs).toISOString()}`] : []),
       ...(unreachableMembers.length > 0 ? [`${unreachableMembers.join(', ')} did not answer`] : []),
     ]
-    return new KeeperError('E_NOT_FOUND', `${parts.join('; ')}. \`keeper profile ${target} --list\` lists all`)
+    const details = nearest ? { nearestId: nearest.id, nearestDistanceMs: distanceOf(nearest) } : {}
+    return new KeeperError('E_NOT_FOUND', `${parts.join('; ')}. \`keeper profile ${target} --list\` lists all`, details)
   }
 }
 

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { pprofOf } from '@keeper/proto/wire'
 import { asKeeperError, type KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { parseTimeRange } from '../../base/times.js'
@@ -8,7 +9,7 @@ import { checkParameters, decodePath, invalid } from '../../http/query.js'
 import type { Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
 import type { LookingBack, MergeRequest } from './looking-back.js'
-import { profileKinds } from './types.js'
+import { type ProfileKind, profileKinds } from './types.js'
 
 const PREFIX = '/v1/profiles/'
 
@@ -49,9 +50,16 @@ export class PprofRoute implements Route {
 
   async #answer({ method, url = '' }: IncomingMessage, rights: Rights, signal: AbortSignal): Promise<Answer> {
     if (method !== 'GET' && method !== 'HEAD') return methodNotAllowed('GET, HEAD')
-    const request = readRequest(new URL(url, 'http://keeper'), this.#platform.clock.wall())
+    const parsed = new URL(url, 'http://keeper')
+    const request = readRequest(parsed, this.#platform.clock.wall())
     rights.require('read', request.target)
-    const { pprof } = await this.#past.merged({ ...request, withProfile: false, withPprof: true }, rights, signal)
+    const { pprof } = await this.#past
+      .merged({ ...request, withProfile: false, withPprof: true }, rights, signal)
+      .catch((thrown) => {
+        // For a scraper, an interval without a profile is no failure, provided that the role gives this kind.
+        if (!parsed.searchParams.has('seconds') || !asKeeperError(thrown).details?.nearestId) throw thrown
+        return { pprof: emptyPprof(request.kind) }
+      })
     return {
       status: 200,
       headers: {
@@ -63,6 +71,11 @@ export class PprofRoute implements Route {
       body: Buffer.from(pprof ?? ''),
     }
   }
+}
+
+function emptyPprof(kind: ProfileKind): Buffer {
+  const mark = kind === 'cpu' ? {} : kind === 'heap' ? ({ heap: true } as const) : { kind }
+  return pprofOf({ frames: [], stacks: [], samples: 0, durationMs: 0, pauseMs: 0, ...mark })
 }
 
 function readRequest({ pathname, searchParams }: URL, nowMs: number): Pick<MergeRequest, 'target' | 'kind' | 'range'> {

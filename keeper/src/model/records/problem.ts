@@ -109,6 +109,8 @@ export interface ProblemFacts {
   readonly stallMs?: number
   /** The error rate of the worst process, 0 to 1. */
   readonly errors?: number
+  /** For `unmet`: set if the heap misses its bound. */
+  readonly isOfHeap?: true
   /** For `refused`: set if a token or certificate is the cause, and not the access file. */
   readonly isOfCredential?: true
   /** For `crowded`: the instance that should move, if its data folder keeps it from that. */

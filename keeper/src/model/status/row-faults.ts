@@ -4,6 +4,7 @@ import { limits } from '../../base/limits.js'
 import { roleOf } from '../process.js'
 import { AGENT_ROLE } from '../records/deploy.js'
 import type { Refusal } from '../records/process.js'
+import { HEAP_METRIC } from '../samples.js'
 import { type ExpectedMetric, metricText, metricVerdictOf } from './expect.js'
 import type { Fault } from './fault.js'
 import type { LiveRow, UnappliedConfig } from './row.js'
@@ -122,6 +123,7 @@ export function expectFaults(expected: readonly ExpectedMetric[], nowMs: number)
       kind: 'unmet',
       reason: unmet.map(metricText).join('; '),
       sinceMs: sinceOf(unmet) - limits.sampleIntervalMs,
+      ...(unmet.some(({ metric }) => metric === HEAP_METRIC) && { facts: { isOfHeap: true } }),
     })
   if (missing.length > 0) faults.push({ kind: 'no-metric', reason: missing.map(metricText).join('; ') })
   return faults

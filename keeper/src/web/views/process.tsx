@@ -219,7 +219,12 @@ function InstanceDetails({
           {process && configs.length > 0 ? configTable(process, configs) : data && lastConfigs(data)}
         </section>
         <section>
-          <h2>{t('Profiles')}</h2>
+          <h2>
+            {t('Profiles')}
+            <small>
+              <a href={hrefOf('profiles', path)}>{t('all of it')}</a>
+            </small>
+          </h2>
           <ProfileList target={path} isGone={!process} rowsMax={5} lastEvent={summary.lastEvent} />
         </section>
       </div>

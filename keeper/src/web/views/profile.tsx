@@ -177,6 +177,7 @@ function OneProfile({
   unreachable,
   merge,
   control,
+  isNearest,
   which,
   revision,
   search,
@@ -230,6 +231,7 @@ function OneProfile({
           {merge && merge.profiles > 1 ? [clock(Number(which.from)), ' – ', clock(info.wallMs)] : when(info.wallMs)}
         </small>
       </h1>
+      {isNearest && <p role="note">{t('That time has no profile. This is the nearest.')}</p>}
       <p class="lead">{summarySentence(profile, tree, baseline)}</p>
       <p class="dim">
         {merge && mergeNotes(merge, profile.durationMs === 0)} {notesOf(profile, tree.root.total)}
@@ -253,7 +255,11 @@ function OneProfile({
         {revision > 0 && !before && <span class="dim">{t('No profile from before {0} is kept.', `r${revision}`)}</span>}
         <span class="grow" />
         <a href={hrefOf('profiles', info.instance)}>{t('Profiles of {0}', instanceOf(info.instance))}</a>
-        <button type="button" disabled={downloading.isBusy} onClick={() => follow(download(which, info.id))}>
+        <button
+          type="button"
+          disabled={downloading.isBusy}
+          onClick={() => follow(download(merge ? which : { id: info.id }, info.id))}
+        >
           {t('Download pprof')}
         </button>
         {errorLine(downloading.error)}

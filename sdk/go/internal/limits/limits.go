@@ -167,7 +167,10 @@ const (
 	ProfileSeconds = 60
 	ProfileBytes   = 2 << 20
 	ProfilePart    = 48 << 10
-	MutexFraction  = 10 // one in this many contentions is sampled during a capture
+	MutexFraction  = 10 // one in this many contentions is recorded when a capture begins
+	// A capture adapts the fraction at each MutexStep, so that it records about MutexRecordsPerStep.
+	MutexStep           = 100 * time.Millisecond
+	MutexRecordsPerStep = 200
 	// MutexFractionAtRest is no round number, so that it differs from one that a program chooses.
 	MutexFractionAtRest = 997
 	// UnaskedGoroutines is the count up to which a process gives profiles of goroutines and heap that no person asked for.

@@ -176,25 +176,8 @@ func take(ctx context.Context, kind pb.ProfileKind, length time.Duration, out *b
 	case pb.ProfileKind_PROFILE_KIND_GOROUTINE:
 		return pprof.Lookup("goroutine").WriteTo(out, 0)
 	case pb.ProfileKind_PROFILE_KIND_MUTEX:
-		WatchMutexes()
-		if swapMutexFraction(limits.MutexFractionAtRest, limits.MutexFraction) {
-			defer swapMutexFraction(limits.MutexFraction, limits.MutexFractionAtRest)
-		}
-		work.Sleep(ctx, length)
+		sampleMutexes(ctx, length)
 		return pprof.Lookup("mutex").WriteTo(out, 0)
 	}
 	return errors.New("this SDK does not know that kind of profile")
-}
-
-// WatchMutexes makes the runtime time the waits for mutexes, unless the program has done that. It must happen before the
-// contention: the runtime never times a queue of goroutines that began without it.
-func WatchMutexes() { swapMutexFraction(0, limits.MutexFractionAtRest) }
-
-// swapMutexFraction leaves alone a fraction that the program has chosen.
-func swapMutexFraction(from, to int) (swapped bool) {
-	// A negative argument only reads the fraction.
-	if swapped = runtime.SetMutexProfileFraction(-1) == from; swapped {
-		runtime.SetMutexProfileFraction(to)
-	}
-	return swapped
 }
