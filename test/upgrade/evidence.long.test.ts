@@ -55,7 +55,7 @@ describeReleases(
       for (const name of ['n2', 'n3']) await site.restartAsNew(name)
       await checks({ code: 0 })
       await shows(`profile?id=${id}`, { profile: { frames, wall: true, pauseUnknown: true } })
-      expect(await site.run('profile shop/web --since 1h')).toContain('waitForDisk')
+      expect(outputOf(await keeperCommand(['profile', 'shop/web', '--since', '1h', ...atN1]))).toContain('waitForDisk')
       await shows('exits?name=web-0', { missing: [expect.stringContaining('agent of h1 is older')] })
       await shows('roles', { rows: [{ role: 'shop/web', wanted: 1, healthy: 1 }] })
       await expect.poll(async () => atob((await get('logs?name=web-0')).base64 ?? ''), eventually).toContain('serving')

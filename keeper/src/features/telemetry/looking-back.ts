@@ -153,7 +153,11 @@ export class LookingBack {
       ...(nearest ? [`one is from ${new Date(nearest.wallMs).toISOString()}`] : []),
       ...(unreachableMembers.length > 0 ? [`${unreachableMembers.join(', ')} did not answer`] : []),
     ]
-    const details = nearest ? { nearestId: nearest.id, nearestDistanceMs: distanceOf(nearest) } : {}
+    // `nearestId` says that the time is known to have none.
+    const details =
+      nearest && unreachableMembers.length === 0
+        ? { nearestId: nearest.id, nearestDistanceMs: distanceOf(nearest) }
+        : {}
     return new KeeperError('E_NOT_FOUND', `${parts.join('; ')}. \`keeper profile ${target} --list\` lists all`, details)
   }
 }

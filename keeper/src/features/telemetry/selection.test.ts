@@ -27,8 +27,8 @@ const states = [
   state('gone', 60, 1e6),
 ]
 
-test('a process counts with its peak: one with a problem first, then by growth and not by size', () => {
-  expect(chosenOf(states)).toEqual(['sick180 sick110', 'piled120 piled40', 'large150 large50'])
+test('a process counts with its peak: the greatest growth comes first, then one with a problem', () => {
+  expect(chosenOf(states)).toEqual(['piled120 piled40', 'sick180 sick110', 'large150 large50'])
 })
 
 test('the choice is the same however the profiles lie at two members', () => {

@@ -49,13 +49,14 @@ export function peaksOf(states: readonly KeptProfile[], range: TimeRange): Peak[
   return peaks.sort((a, b) => amountOf(b.peak) - amountOf(a.peak))
 }
 
-/** Sorts peaks: those of processes with a problem first, then by their growth. */
+/** Sorts peaks: the one that grew most, those of processes with a problem, and the others by their growth. */
 export function byGrowth(peaks: readonly Peak[]): Peak[] {
   const ordinary = peaks.map(({ peak, base }) => base ?? peak).filter((one) => !isOfIncident(one))
   const usual = ordinary.map(amountOf).sort((a, b) => a - b)[Math.floor(ordinary.length / 2)] ?? 0
   const growthOf = ({ peak, base }: Peak): number =>
     base ? amountOf(peak) - amountOf(base) : isOfIncident(peak) ? amountOf(peak) - usual : 0
-  return peaks.toSorted((a, b) => Number(!!b.ofProblem) - Number(!!a.ofProblem) || growthOf(b) - growthOf(a))
+  const sorted = peaks.toSorted((a, b) => growthOf(b) - growthOf(a))
+  return [...sorted.slice(0, 1), ...sorted.slice(1).sort((a, b) => Number(!!b.ofProblem) - Number(!!a.ofProblem))]
 }
 
 /** False if a comparison would show only noise. */
