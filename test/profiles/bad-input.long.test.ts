@@ -8,6 +8,7 @@ import { Profile } from 'pprof-format'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { readPprof } from '../../keeper/src/base/profile/pprof.js'
 import { chromiumPath, launchBrowser, visit } from '../console/browser.js'
+import { argumentsOf, blocksFor } from '../docs/tested-blocks.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { go, hasGo } from '../harness/go.js'
 import { openTeams, team } from '../teams/two-teams.js'
@@ -57,6 +58,24 @@ test('the route obeys the access file, and labels each sample', async () => {
       code,
       message: expect.not.stringContaining('one is from'),
     })
+})
+
+test.runIf(hasGo)('the commands of the manual show what was kept', async () => {
+  const profile = async (_seconds, _signal, heap) => ({ ...ofGo, ...(heap && { heap: true, durationMs: 0 }) })
+  profile.goroutines = async () => ({ ...ofGo, kind: 'goroutine', durationMs: 0 })
+  await joinWith('main/a', ofGo, { program: { usage() {}, profile } })
+  for (const kind of [[], ['--heap'], ['--goroutine']]) await keeper('push/main', ...kind)
+  const [lookingBack, byHttp] = blocksFor('docs/reference/kept-profiles.md', import.meta.filename)
+  const own = { 'push/room': 'push/main', '1h': 'now', '14:00': '1h', '14:30': 'now' }
+  for (const [, ...args] of argumentsOf([lookingBack], own))
+    expect((await keeper(...args)).stdout).toMatch(/main\.sign|request/)
+  const here = byHttp
+    .replaceAll(/https?:\/\/[^/]*/g, `http://:push@${teams.keeper.addresses.http}`)
+    .replaceAll('push/room', 'push/main')
+    .replace('until=1h', 'until=now')
+    .replace(/^SSL_CERT_FILE=\S+ /m, '')
+  for (const args of argumentsOf([here]))
+    expect(await go(args, undefined, { PPROF_TMPDIR: teams.dataDir })).toMatch(/main\.sign|instance/)
 })
 
 test.runIf(hasGo)('`go tool pprof` takes a token in its URL, and shows a refusal', async () => {
