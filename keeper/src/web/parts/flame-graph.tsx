@@ -105,8 +105,8 @@ export function FlameGraph(props: Props): VNode {
     else return
     event.preventDefault()
   }
-  // The canvas ends at the deepest call that is wide enough to see: more than 1/500 of the zoomed call.
-  const rows = Math.min(rowsMax, (tree.calls.findLast(({ total }) => total > zoom.total / 500)?.depth ?? 0) + 1)
+  // The canvas ends at the deepest call that is wide enough to see: more than 1/100 of the zoomed call.
+  const rows = Math.min(rowsMax, (tree.calls.findLast(({ total }) => total > zoom.total / 100)?.depth ?? 0) + 1)
   return (
     <canvas
       ref={canvas}
