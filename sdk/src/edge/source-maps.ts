@@ -7,6 +7,7 @@ import { isAbsolute } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { Worker } from 'node:worker_threads'
 import { limits } from '../limits.js'
+import { mappingsAt } from './mappings.js'
 import { nameHelperStub } from './stack-thread.js'
 
 /** A function as V8 names it. Lines and columns count from 0. */
@@ -17,6 +18,8 @@ export interface CallFrame {
   readonly columnNumber: number
 }
 
+type Place = Pick<CallFrame, 'lineNumber' | 'columnNumber'>
+
 /** Runs work that blocks the thread. */
 type During = <T>(work: () => T) => T | Promise<T>
 
@@ -24,6 +27,7 @@ interface Tools {
   readonly readFile: typeof readFile
   readonly SourceMap: typeof SourceMap
   readonly during: During
+  readonly mappingsAt: typeof mappingsAt
 }
 
 interface Script {
@@ -31,7 +35,7 @@ interface Script {
   readonly frames: readonly CallFrame[]
 }
 
-/** Returns the frame that each given one has in the sources. A frame without a source map is not in the result. */
+/** Returns the frame that each given one has in the sources. Without a source map it stays as it is. */
 export async function inSources(all: readonly CallFrame[], during: During): Promise<Map<CallFrame, CallFrame>> {
   const byUrl = new Map<string, CallFrame[]>()
   for (const frame of all) byUrl.get(frame.url)?.push(frame) ?? byUrl.set(frame.url, [frame])
@@ -53,7 +57,7 @@ export async function inSources(all: readonly CallFrame[], during: During): Prom
   const compiled = large.filter(({ href }) => /\.[cm]?tsx?$/.test(href))
   for (const script of [...small, ...compiled]) {
     const read = async (): Promise<CallFrame[] | undefined> =>
-      await lookUp({ readFile, SourceMap, during }, script, await during(() => findSourceMap(script.href)))
+      await lookUp({ readFile, SourceMap, during, mappingsAt }, script, await during(() => findSourceMap(script.href)))
     note(script, await read().catch(() => undefined))
   }
   return found
@@ -64,6 +68,7 @@ async function inThread(scripts: readonly Script[]): Promise<(CallFrame[] | unde
   const source = `${nameHelperStub()}
     const { parentPort, workerData } = require('node:worker_threads')
     const tools = { ...require('node:fs/promises'), SourceMap: require('node:module').SourceMap, during: (work) => work() }
+    tools.mappingsAt = ${mappingsAt}
     ;(async () => {
       const found = []
       for (const script of workerData) found.push(await (${lookUp})(tools, script).catch(() => undefined))
@@ -87,6 +92,22 @@ async function inThread(scripts: readonly Script[]): Promise<(CallFrame[] | unde
 async function lookUp(tools: Tools, script: Script, known?: SourceMap): Promise<CallFrame[] | undefined> {
   let [map, base] = [known, new URL(script.href)]
   const text = await tools.readFile(base, 'utf8').catch(() => '')
+  const lines = text.split('\n')
+  /** Where the identifier `word` may stand in the declaration that ends at a function's parameters, nearest first. */
+  const placesOf = (word: string, { lineNumber, columnNumber }: CallFrame): Place[] => {
+    const line = lines[lineNumber] ?? ''
+    const isConstructor = /constructor\s*$/.test(line.slice(Math.max(0, columnNumber - 20), columnNumber))
+    const from = Math.max(0, columnNumber - (isConstructor ? 10_000 : 200))
+    const token = `(?<![\\w$])${word.replaceAll('$', '\\$')}(?![\\w$])`
+    const declaration = isConstructor
+      ? `(?<=class\\s+)${token}|${token}(?=\\s*=\\s*class\\b)`
+      : `${token}(?=(?:\\.[\\w$]+)*\\s*(?:[=:]\\s*(?:async\\s*)?(?:function\\s*\\*?\\s*)?)?$)`
+    const found = line.slice(from, columnNumber).matchAll(new RegExp(declaration, 'g'))
+    return Array.from(found, ({ index }) => ({ lineNumber, columnNumber: from + index }))
+      .reverse()
+      .slice(0, 2)
+  }
+  const words = /[\w$]+/g
   if (!map) {
     const name = /^\/\/# sourceMappingURL=(\S+)\s*$/.exec(text.slice(text.lastIndexOf('//# sourceMappingURL=')))?.[1]
     if (!name) return undefined
@@ -97,23 +118,18 @@ async function lookUp(tools: Tools, script: Script, known?: SourceMap): Promise<
       const payload = JSON.parse(json.toString())
       // Node's SourceMap ignores `sourceRoot`.
       if (payload.sourceRoot) base = new URL(payload.sourceRoot.replace(/\/?$/, '/'), base)
-      return new tools.SourceMap(payload)
+      if (payload.sections) return new tools.SourceMap(payload)
+      const names = script.frames.flatMap((frame) =>
+        (frame.functionName.match(words) ?? []).flatMap((word) => placesOf(word, frame)),
+      )
+      const mappings = tools.mappingsAt(payload.mappings, [...script.frames, ...names])
+      return new tools.SourceMap({ ...payload, sourcesContent: [], mappings })
     })
   }
-  const lines = text.split('\n')
-  /** The name that a map gives to the identifier `word` in the declaration that ends at a function's parameters. */
-  const originalOf = (word: string, { lineNumber, columnNumber }: CallFrame): string => {
-    const line = lines[lineNumber] ?? ''
-    const isConstructor = /constructor\s*$/.test(line.slice(Math.max(0, columnNumber - 20), columnNumber))
-    const from = Math.max(0, columnNumber - (isConstructor ? 10_000 : 200))
-    const token = `(?<![\\w$])${word.replaceAll('$', '\\$')}(?![\\w$])`
-    const declaration = isConstructor
-      ? `(?<=class\\s+)${token}|${token}(?=\\s*=\\s*class\\b)`
-      : `${token}(?=(?:\\.[\\w$]+)*\\s*(?:[=:]\\s*(?:async\\s*)?(?:function\\s*\\*?\\s*)?)?$)`
-    const found = Array.from(line.slice(from, columnNumber).matchAll(new RegExp(declaration, 'g'))).reverse()
-    for (const { index } of found.slice(0, 2)) {
-      const entry = map.findEntry(lineNumber, from + index) as { generatedColumn?: number; name?: string }
-      if (entry.generatedColumn === from + index && entry.name) return entry.name
+  const originalOf = (word: string, frame: CallFrame): string => {
+    for (const { lineNumber, columnNumber } of placesOf(word, frame)) {
+      const entry = map.findEntry(lineNumber, columnNumber) as { generatedColumn?: number; name?: string }
+      if (entry.generatedColumn === columnNumber && entry.name) return entry.name
     }
     return word
   }
@@ -121,7 +137,7 @@ async function lookUp(tools: Tools, script: Script, known?: SourceMap): Promise<
     const entry = map.findEntry(frame.lineNumber, frame.columnNumber)
     if (!('originalSource' in entry) || !URL.canParse(entry.originalSource, base.href)) return frame
     return {
-      functionName: frame.functionName.replace(/[\w$]+/g, (word) => originalOf(word, frame)),
+      functionName: frame.functionName.replace(words, (word) => originalOf(word, frame)),
       url: new URL(entry.originalSource, base).href,
       lineNumber: entry.originalLine,
       columnNumber: entry.originalColumn,

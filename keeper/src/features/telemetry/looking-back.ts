@@ -91,7 +91,11 @@ export class LookingBack {
         comments: found.unreachableMembers.map((name) => `keeper ${name} did not answer: its profiles are missing`),
       }
     }
-    const { outcomes, profile = new Uint8Array(), pprof = new Uint8Array() } = await this.#merges.run(load, signal)
+    const {
+      outcomes,
+      profile = new Uint8Array(),
+      pprof = new Uint8Array(),
+    } = await this.#merges.run(rights.principal, load, signal)
     const merged = chosen.filter((_, at) => outcomes[at] === 'merged').reverse()
     if (merged.length === 0) throw new KeeperError('E_NOT_FOUND', 'the files of these profiles are damaged or gone')
     const countOf = (outcome: string): number => outcomes.filter((one) => one === outcome).length

@@ -2,8 +2,12 @@ import { Worker } from 'node:worker_threads'
 import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { Shares } from '../../base/shares.js'
 import { threadFile } from '../../base/thread-file.js'
 import type { Merged, MergeJob } from './merge-thread.js'
+
+const tooMany = (): KeeperError =>
+  new KeeperError('E_TOO_MANY', `${limits.mergesWaitingMax} merges of profiles wait at this keeper: try again`)
 
 const tooLarge = (): KeeperError =>
   new KeeperError('E_TOO_LARGE', 'these profiles are too large to merge: name a shorter time, or one instance')
@@ -12,29 +16,22 @@ const tooLarge = (): KeeperError =>
 export class Merges {
   readonly #clock: Clock
   #last: Promise<unknown> = Promise.resolve()
-  #waiting = 0
+  readonly #waiting = new Shares()
 
   constructor(clock: Clock) {
     this.#clock = clock
   }
 
   /** `load` runs only when it is this merge's turn. Rejects with E_TOO_MANY, E_TOO_LARGE, or the signal's reason. */
-  async run(load: () => Promise<MergeJob>, signal: AbortSignal): Promise<Merged> {
-    if (this.#waiting >= limits.mergesWaitingMax)
-      throw new KeeperError(
-        'E_TOO_MANY',
-        `${limits.mergesWaitingMax} merges of profiles wait at this keeper: try again`,
-      )
-    this.#waiting++
-    const merged = this.#last.then(async () => {
-      signal.throwIfAborted()
-      return await this.#inThread(await load(), signal)
+  run(principal: string, load: () => Promise<MergeJob>, signal: AbortSignal): Promise<Merged> {
+    return this.#waiting.run(principal, limits.mergesWaitingMax, tooMany, () => {
+      const merged = this.#last.then(async () => {
+        signal.throwIfAborted()
+        return await this.#inThread(await load(), signal)
+      })
+      this.#last = Promise.allSettled([merged]).then(() => undefined)
+      return merged
     })
-    this.#last = merged.then(
-      () => this.#waiting--,
-      () => this.#waiting--,
-    )
-    return await merged
   }
 
   #inThread(job: MergeJob, signal: AbortSignal): Promise<Merged> {

@@ -1,11 +1,12 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { pprofOf } from '@keeper/proto/wire'
-import { asKeeperError, type KeeperError } from '../../base/errors.js'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { parseTimeRange } from '../../base/times.js'
 import { type Answer, errorAnswer, methodNotAllowed, sendAnswer } from '../../http/answer.js'
 import type { Route } from '../../http/listener.js'
 import { checkParameters, decodePath, invalid } from '../../http/query.js'
+import { publicError } from '../../session/grpc/wire-status.js'
 import type { Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
 import type { LookingBack, MergeRequest } from './looking-back.js'
@@ -34,14 +35,9 @@ export class PprofRoute implements Route {
   ): boolean {
     if (!request.url?.startsWith(PREFIX)) return false
     const gone = new AbortController()
-    response.once('close', () => gone.abort())
+    response.once('close', () => gone.abort(new KeeperError('E_UNAVAILABLE', 'the client is gone')))
     void (refusal ? Promise.reject(refusal) : this.#answer(request, rights, gone.signal))
-      .catch((thrown) => {
-        const error = asKeeperError(thrown)
-        if (error.code === 'E_INTERNAL' && !gone.signal.aborted)
-          this.#platform.logger.error({ err: thrown }, 'a merge of profiles failed')
-        return textOf(error)
-      })
+      .catch((thrown) => textOf(publicError(gone.signal.reason ?? thrown, this.#platform.logger)))
       .then((answer) => sendAnswer(request, response, answer, limits.httpStallMs))
     return true
   }
@@ -97,10 +93,9 @@ function readRequest({ pathname, searchParams }: URL, nowMs: number): Pick<Merge
 /** `go tool pprof` shows the text of an error only in this form. */
 function textOf(error: KeeperError): Answer {
   const { status, headers } = errorAnswer(error)
-  const message = error.code === 'E_INTERNAL' ? 'failed; see the log' : error.message
   return {
     status,
     headers: { ...headers, 'content-type': 'text/plain; charset=utf-8', 'x-go-pprof': '1' },
-    body: Buffer.from(`${message} (${error.code})\n`),
+    body: Buffer.from(`${error.message} (${error.code})\n`),
   }
 }

@@ -37,6 +37,11 @@ test.each([
   ['a pile-up beside 200,000 connections', goroutines(200_000, 200_300, 219_000), ['2 goroutine']],
   ['a pile-up that goes on growing', goroutines(50, 1_000, 1_200, 9_000), ['1 goroutine', '3 goroutine']],
   ['a second pile-up', goroutines(50, 5_000, ...times(20, 50), 5_000), ['1 goroutine', '22 goroutine']],
+  [
+    'a growing pile-up beside a large heap',
+    [50, 1_000, 9_000].map((count) => ({ goroutines: count, heapBytes: 9_000 * MB })),
+    ['1 goroutine', '2 goroutine'],
+  ],
   ['the connections of a morning', goroutines(...times(360, (at) => 10_000 + at * 300)), []],
   ['small changes of a small service', goroutines(20, 200, 20, 400), []],
   ['a heap that doubles', heaps(100, 101, 220), ['2 heap']],

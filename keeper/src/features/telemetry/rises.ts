@@ -28,7 +28,7 @@ const kinds = Object.keys(rules) as RiseKind[]
 
 /** With each sample, the level follows the value by this share of the distance. A slow change is then no rise. */
 const FOLLOWING = 0.1
-/** The time between two profiles of one kind, for each goroutine and each MB. They then cost under 0.5 % of a core. */
+/** The time between two profiles of one kind, for each goroutine, and for each MB if it is of the heap. */
 const GAP_MS_PER_GOROUTINE = 1
 const GAP_MS_PER_MB = 100
 
@@ -63,7 +63,8 @@ export class Rises {
       const watched = all[kind] ?? { level: value }
       all[kind] = watched
       if (isRise(kind, watched, value, now) && this.#admits(session.path, kind, now)) {
-        const gapMs = (sample.goroutines ?? 0) * GAP_MS_PER_GOROUTINE + ((sample.heapBytes ?? 0) / MB) * GAP_MS_PER_MB
+        const heapGapMs = kind === 'heap' ? ((sample.heapBytes ?? 0) / MB) * GAP_MS_PER_MB : 0
+        const gapMs = (sample.goroutines ?? 0) * GAP_MS_PER_GOROUTINE + heapGapMs
         watched.taken = { value, at: now, gapMs }
         void this.#take(session, kind, sample, watched)
       }
