@@ -4,6 +4,7 @@ import (
 	"context"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"example.com/keeper/internal/decode"
 	"example.com/keeper/internal/fault"
@@ -18,8 +19,9 @@ type ConfigHandle[T any] struct {
 	decoding *decoding[T] // a pointer, so that handles stay comparable
 }
 
-// Config returns the handle of a config that decodes into T. Fields take their keys from json, toml, yaml and mapstructure
-// tags, and a time.Duration reads "1m30s". docs/reference/go-structs.md has the rules.
+// Config returns the handle of a config that decodes into T. A service that has a config library adds
+// [ConfigHandle.WithDecoder]. Otherwise fields take their keys from json, toml, yaml and mapstructure tags, and a
+// time.Duration reads "1m30s". docs/reference/go-structs.md has the rules.
 func Config[T any](name string) ConfigHandle[T] { return ConfigHandle[T]{name: name} }
 
 // Name returns the config's name.
@@ -37,15 +39,9 @@ func (h ConfigHandle[T]) Watch(ctx context.Context, k *Client, validators ...fun
 	if !settings.IsText(h.name, limits.ConfigNameBytes) {
 		return nil, fault.New(fault.BadName, "config %q: expected a name such as push/room", h.name)
 	}
-	how := h.options()
-	if err := decode.Check[T](how.units); err != nil {
+	w, err := h.options().watcher(h.name, k.log)
+	if err != nil {
 		return nil, fault.Invalid("config %s: %v", h.name, err)
-	}
-	w := &watcher{
-		name:   h.name,
-		ready:  make(chan error, 1),
-		nodes:  decode.Describe[T](how.units),
-		decode: how.decoder(h.name, k.log),
 	}
 	if len(validators) > 0 {
 		w.validate = func(value any) error {
@@ -167,17 +163,26 @@ func (k *Client) Settled(ctx context.Context) error {
 
 // watcher is one call of Watch.
 type watcher struct {
-	name     string
-	nodes    []decode.Node             // the keys that its type takes
-	decode   func([]byte) (any, error) // runs user code: the defaults, and the unmarshal methods of the type
-	validate func(any) error           // runs the validators on a result of decode; nil if there are none
-	ready    chan error
-	warned   sync.Once              // of placeholders that stay text
-	last     atomic.Pointer[loaded] // the newest value, for snapshots that lack this watcher
+	name  string
+	nodes []decode.Node // the keys that its type takes
+	// decode runs user code: the service's decoder, or the defaults and the unmarshal methods of the type.
+	decode       func([]byte) (decodedValue, error)
+	decodeWithin func(size int) time.Duration
+	validate     func(any) error // runs the validators on a decoded value; nil if there are none
+	ready        chan error
+	warned       sync.Once              // of placeholders that stay text
+	last         atomic.Pointer[loaded] // the newest value, for snapshots that lack this watcher
 
 	// Under configs.mu:
-	value  any // decoded from entry.held, or from entry.stored while the config has no current value
-	closed bool
+	decoded decodedValue // from entry.held, or from entry.stored while the config has no current value
+	doubts  []string     // those that the keepers get with its type
+	closed  bool
+}
+
+type decodedValue struct {
+	value any
+	// doubts are the signs that the built-in decoder is the wrong one.
+	doubts []string
 }
 
 type loaded struct {

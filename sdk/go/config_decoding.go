@@ -1,17 +1,22 @@
 package keeper
 
 import (
+	"errors"
 	"log/slog"
+	"reflect"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"example.com/keeper/internal/decode"
+	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/limits"
 )
 
 // decoding holds the options of a handle.
 type decoding[T any] struct {
+	own      *func([]byte) (*T, error) // set by WithDecoder, also to a nil function
 	defaults func() *T
 	units    decode.Units
 }
@@ -21,6 +26,20 @@ func (h ConfigHandle[T]) options() decoding[T] {
 		return decoding[T]{}
 	}
 	return *h.decoding
+}
+
+// WithDecoder returns a handle that decodes each value with the service's own function, in place of the built-in decoder.
+// decoder gets the value as JSON, which is YAML too. Of a config with the format text it gets the text.
+//
+// The process rejects the value if decoder fails, panics, returns nil, or takes more than 10 s and 5 s for each MiB.
+// decoder must return a new T each time and change nothing else, because the old value stays in use after a rejection.
+// A call that has taken too long may run beside the next one.
+//
+//	room, err := keeper.Config[conf.Room]("push/room").WithDecoder(conf.Parse).Watch(ctx, k)
+func (h ConfigHandle[T]) WithDecoder(decoder func(data []byte) (*T, error)) ConfigHandle[T] {
+	how := h.options()
+	how.own = &decoder
+	return ConfigHandle[T]{h.name, &how}
 }
 
 // WithDefaults returns a handle that decodes each value over a new result of defaults. A key that the config lacks, or
@@ -53,24 +72,85 @@ func (h ConfigHandle[T]) WithUnit(unit time.Duration, paths ...string) ConfigHan
 	return ConfigHandle[T]{h.name, &how}
 }
 
-// decoder returns the decoding function of one watch. It logs each warning once.
-func (how decoding[T]) decoder(name string, log *slog.Logger) func([]byte) (any, error) {
-	var mu sync.Mutex // A call that has timed out may still run.
-	logged := map[decode.Warning]bool{}
-	return func(data []byte) (any, error) {
+// watcher returns a watcher that decodes in this way, or an error for options that do not fit T or each other.
+func (how decoding[T]) watcher(name string, log *slog.Logger) (*watcher, error) {
+	w := &watcher{name: name, ready: make(chan error, 1)}
+	log = log.With("config", name)
+	if how.own == nil {
+		if err := decode.Check[T](how.units); err != nil {
+			return nil, err
+		}
+		warnings := &warningLog{log: log, logged: map[decode.Warning]bool{}}
+		// The tags may be the cause if no value passes, so their doubts do not wait for one.
+		w.nodes, w.doubts = decode.Describe[T](how.units), warnings.note(decode.Doubts[T]())
+		w.decode = how.builtIn(warnings, w.doubts)
+		w.decodeWithin = func(int) time.Duration { return limits.Decoding }
+		return w, nil
+	}
+	if *how.own == nil {
+		return nil, errors.New("the function of WithDecoder is nil")
+	}
+	if how.defaults != nil || len(how.units) > 0 {
+		return nil, errors.New("WithDefaults and WithUnit are for the built-in decoder: set defaults and units in the function of WithDecoder")
+	}
+	// Only the function knows which keys it reads, so the process counts as taking all.
+	w.nodes, w.decode = decode.Describe[any](nil), ownDecoder(*how.own, log)
+	w.decodeWithin = func(size int) time.Duration { return limits.Validation + time.Duration(size>>20)*limits.DecodingPerMiB }
+	return w, nil
+}
+
+func ownDecoder[T any](decoder func([]byte) (*T, error), log *slog.Logger) func([]byte) (decodedValue, error) {
+	var last atomic.Pointer[T]
+	warnOfReuse := sync.OnceFunc(func() {
+		log.Warn("the decoder has returned one pointer twice, so a rejected value would replace the old one: decode into a new struct each time")
+	})
+	return func(data []byte) (decodedValue, error) {
+		value, err := decoder(decode.Unquoted(data))
+		switch {
+		case err != nil:
+			return decodedValue{}, err
+		case value == nil:
+			return decodedValue{}, errors.New("the decoder returned neither a value nor an error")
+		case last.Swap(value) == value && reflect.TypeFor[T]().Size() > 0:
+			warnOfReuse()
+		}
+		return decodedValue{value: value}, nil
+	}
+}
+
+func (how decoding[T]) builtIn(log *warningLog, tagDoubts []string) func([]byte) (decodedValue, error) {
+	return func(data []byte) (decodedValue, error) {
 		var defaults *T
 		if how.defaults != nil {
 			defaults = how.defaults()
 		}
 		value, warnings, err := decode.Config(data, defaults, how.units)
-		mu.Lock()
-		defer mu.Unlock()
-		for _, warning := range warnings {
-			if !logged[warning] && len(logged) < limits.WarningsLogged {
-				logged[warning] = true
-				log.Warn("a value may not be what its file means", "config", name, "path", warning.Path, "problem", warning.Problem)
-			}
-		}
-		return value, err
+		return decodedValue{value, slices.Concat(tagDoubts, log.note(warnings))}, err
 	}
+}
+
+// warningLog logs each warning of one watch once.
+type warningLog struct {
+	log    *slog.Logger
+	mu     sync.Mutex // A decoding that has timed out may still run.
+	logged map[decode.Warning]bool
+}
+
+// note logs the new warnings, and returns the first doubts among all of them as text for the ledger.
+func (l *warningLog) note(warnings []decode.Warning) (doubts []string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, warning := range warnings {
+		message := "a value may not be what its file means"
+		if warning.IsDoubt {
+			message = "the built-in decoder may be the wrong one: pass the service's own loader to WithDecoder"
+			doubts = append(doubts, fault.Reason(warning.Path+": "+warning.Problem))
+		}
+		if !l.logged[warning] && len(l.logged) < limits.WarningsLogged {
+			l.logged[warning] = true
+			l.log.Warn(message, "path", warning.Path, "problem", warning.Problem)
+		}
+	}
+	slices.Sort(doubts)
+	return doubts[:min(len(doubts), limits.DoubtsReported)]
 }

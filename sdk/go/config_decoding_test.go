@@ -3,7 +3,6 @@ package keeper_test
 import (
 	"errors"
 	"fmt"
-	"log/slog"
 	"os"
 	"path/filepath"
 	"strings"
@@ -28,14 +27,13 @@ var _ = map[keeper.ConfigHandle[tomlRoom]]bool{}
 
 func TestAServiceKeepsItsStructAndItsDefaults(t *testing.T) {
 	dir := t.TempDir()
-	logFile, err := os.Create(filepath.Join(t.TempDir(), "log"))
-	if err := errors.Join(err, os.Mkdir(filepath.Join(dir, "push"), 0o700), os.WriteFile(filepath.Join(dir, "push/room.toml"),
+	if err := errors.Join(os.Mkdir(filepath.Join(dir, "push"), 0o700), os.WriteFile(filepath.Join(dir, "push/room.toml"),
 		[]byte("max_conns = 5\nidle = '1m30s'\ntimeout = 250\nretry = 7\nadmins = ['9007199254740993']\nzones.bj = true"), 0o600)); err != nil {
 		t.Fatal(err)
 	}
-	defer logFile.Close()
 	keepers := keepertest.Start(t, dir)
-	k := keepers.Join("push/room", keeper.WithLogger(slog.New(slog.NewTextHandler(logFile, nil))))
+	logger, log := logged(t)
+	k := keepers.Join("push/room", logger)
 	handle := keeper.Config[tomlRoom]("push/room").WithDefaults(func() *tomlRoom {
 		return &tomlRoom{MaxConns: 1000, Zones: map[string]bool{"sh": true}}
 	})
@@ -58,7 +56,7 @@ func TestAServiceKeepsItsStructAndItsDefaults(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "both fit the field MaxConns") || fmt.Sprint(*room.Load()) != reduced {
 		t.Errorf("after an ambiguous value it is %v: %v", *room.Load(), err)
 	}
-	if logged, _ := os.ReadFile(logFile.Name()); strings.Count(string(logged), "path=/retry") != 1 || strings.Contains(string(logged), "path=/timeout") {
-		t.Errorf("expected one warning for /retry and none for /timeout:\n%s", logged)
+	if strings.Count(log(), "path=/retry") != 1 || strings.Contains(log(), "path=/timeout") {
+		t.Errorf("expected one warning for /retry and none for /timeout:\n%s", log())
 	}
 }

@@ -104,7 +104,7 @@ func (c *configs) offer(stream *session.Stream, push *pb.Push, changes []*change
 		c.inherit(sent)
 		isMended = c.forgiveIfMended(sent.entry, sent.value) || isMended
 	}
-	decoded := map[*watcher]any{}
+	decoded := map[*watcher]decodedValue{}
 	var taken []*change
 	// The rest of a set that a start has taken back comes with the change that may mend it.
 	if isMended {
@@ -202,7 +202,7 @@ func (c *configs) dropWithheld(e *entry) {
 }
 
 // check runs the validators of a change, and notes what each watcher decoded.
-func (c *configs) check(one *change, decoded map[*watcher]any) (err error) {
+func (c *configs) check(one *change, decoded map[*watcher]decodedValue) (err error) {
 	e := one.entry
 	if one.removed {
 		return nil
@@ -247,7 +247,7 @@ func (c *configs) reject(push *pb.Push, changes []*change, rejected *change, cau
 	}
 }
 
-func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]any) {
+func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]decodedValue) {
 	set.values = map[*entry]uint64{}
 	for _, one := range changes {
 		e := one.entry
@@ -256,7 +256,7 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]a
 		c.move(one)
 		for _, w := range e.watchers {
 			if value, has := decoded[w]; has {
-				w.value = value
+				w.decoded = value
 			}
 		}
 		e.swaps, e.running = e.swaps+1, 0

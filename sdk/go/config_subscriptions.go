@@ -132,14 +132,14 @@ func (c *configs) enqueue(job func()) {
 }
 
 // validate decodes and validates a value for a watcher. It releases the mutex meanwhile.
-func (c *configs) validate(w *watcher, value *lastgood.Value) (any, error) {
+func (c *configs) validate(w *watcher, value *lastgood.Value) (decodedValue, error) {
 	c.mu.Unlock()
 	defer c.mu.Lock()
 	if value.Secret {
 		c.k.secrets.Learn(w.name, value.Bytes, value.ShortSecrets...)
 	}
-	var decoded any
-	err := work.Within(c.k.ctx, limits.Decoding, func() error {
+	var decoded decodedValue
+	err := work.Within(c.k.ctx, w.decodeWithin(len(value.Bytes)), func() error {
 		data, err := c.withProcessValues(w, value.Bytes)
 		if err == nil {
 			decoded, err = w.decode(data)
@@ -147,10 +147,10 @@ func (c *configs) validate(w *watcher, value *lastgood.Value) (any, error) {
 		return err
 	})
 	if err == nil && w.validate != nil {
-		err = work.Within(c.k.ctx, limits.Validation, func() error { return w.validate(decoded) })
+		err = work.Within(c.k.ctx, limits.Validation, func() error { return w.validate(decoded.value) })
 	}
 	if err != nil {
-		return nil, err
+		return decodedValue{}, err
 	}
 	return decoded, nil
 }
@@ -204,7 +204,7 @@ func (c *configs) add(w *watcher) {
 		}
 		var err error
 		if value := cmp.Or(e.held, e.stored); value != nil {
-			w.value, err = c.validate(w, value)
+			w.decoded, err = c.validate(w, value)
 		}
 		switch {
 		case w.closed:
@@ -311,8 +311,9 @@ func (c *configs) publish(entries ...*entry) {
 		}
 		status := ConfigStatus{Revision: e.held.Revision, LastGood: e.fromDisk, Removed: e.removed, Secret: e.held.Secret}
 		for _, w := range e.watchers {
-			values[w] = &loaded{w.value, e.version, status}
+			values[w] = &loaded{w.decoded.value, e.version, status}
 		}
+		c.sendNewDoubts(e)
 		watchers = append(watchers, e.watchers...)
 	}
 	c.current.Store(&Snapshot{values})

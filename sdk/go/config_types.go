@@ -1,6 +1,8 @@
 package keeper
 
 import (
+	"slices"
+
 	"google.golang.org/protobuf/proto"
 
 	"example.com/keeper/internal/decode"
@@ -15,9 +17,9 @@ var wireKinds = map[decode.Kind]pb.TypeKind{
 	decode.Nanoseconds: pb.TypeKind_TYPE_KIND_NANOSECONDS,
 }
 
-func wireType(nodes []decode.Node) *pb.ConfigType {
-	sent := new(pb.ConfigType)
-	for _, node := range nodes {
+func wireType(w *watcher) *pb.ConfigType {
+	sent := &pb.ConfigType{Doubts: w.doubts}
+	for _, node := range w.nodes {
 		one := &pb.TypeNode{Kind: wireKinds[node.Kind], Element: uint32(node.Element), Inferred: node.Inferred}
 		for _, field := range node.Fields {
 			one.Fields = append(one.Fields, &pb.TypeField{Keys: field.Keys, Node: uint32(field.Node), Spare: field.Spare})
@@ -28,17 +30,20 @@ func wireType(nodes []decode.Node) *pb.ConfigType {
 }
 
 // types describes the types of the config's watchers, so that the keepers know which keys the process takes.
-// Types that are too large for a frame are left out. The process then counts as taking every key.
+// Of types that are too large for a frame it keeps only the doubts. The process then counts as taking every key.
 func (e *entry) types() *pb.ConfigTypes {
 	report := &pb.ConfigTypes{Name: e.name}
 	known := map[*decode.Node]bool{} // Watchers of one type share their nodes.
 	for _, w := range e.watchers {
 		if !known[&w.nodes[0]] {
-			known[&w.nodes[0]], report.Types = true, append(report.Types, wireType(w.nodes))
+			known[&w.nodes[0]], report.Types = true, append(report.Types, wireType(w))
 		}
 	}
 	if proto.Size(report) > limits.TypesBytes {
-		report.Types = nil
+		report.Types = slices.DeleteFunc(report.Types, func(one *pb.ConfigType) bool { return len(one.Doubts) == 0 })
+		for _, one := range report.Types {
+			one.Nodes = nil
+		}
 	}
 	return report
 }
@@ -64,4 +69,16 @@ func (c *configs) sendTypes(e *entry) {
 	c.lastSubscribeID++
 	frame := &pb.Subscribe{Id: c.lastSubscribeID, Types: []*pb.ConfigTypes{e.types()}}
 	c.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Subscribe{Subscribe: frame}})
+}
+
+// sendNewDoubts reports the types of a config again if its current value raises other doubts than the one before.
+func (c *configs) sendNewDoubts(e *entry) {
+	isNew := false
+	for _, w := range e.watchers {
+		isNew = isNew || !slices.Equal(w.doubts, w.decoded.doubts)
+		w.doubts = w.decoded.doubts
+	}
+	if isNew {
+		c.sendTypes(e)
+	}
 }

@@ -43,7 +43,8 @@ func TestAServiceLeavesNoGoroutine(t *testing.T) {
 	before := runtime.NumGoroutine()
 	k := keepers.Join("push/room", quiet, keeper.WithStateDir(t.TempDir()))
 	config, peers := must(roomConfig.Watch(ctx, k)), must(k.Discover(ctx, "push/room"))
-	if count := testing.AllocsPerRun(1000, func() { _, _ = config.Load(), config.In(k.Snapshot()) }); count != 0 {
+	own := must(roomConfig.WithDecoder(func([]byte) (*room, error) { return new(room), nil }).Watch(ctx, k))
+	if count := testing.AllocsPerRun(1000, func() { _, _, _ = config.Load(), config.In(k.Snapshot()), own.Load() }); count != 0 {
 		t.Errorf("Load makes %v allocations", count)
 	}
 	k.ReportLoad(func() float64 { return 0.5 })

@@ -36,16 +36,16 @@ func (c *configs) load(e *entry, w *watcher) {
 
 // inherit takes the earlier value of the role or instance, if the process has no last good one.
 func (c *configs) inherit(one *change) {
-	e, good, decoded := one.entry, one.lastRun, map[*watcher]any{}
+	e, good, decoded := one.entry, one.lastRun, map[*watcher]decodedValue{}
 	if good == nil || e.held != nil || e.saved != nil || c.check(&change{entry: e, value: good}, decoded) != nil {
 		return
 	}
 	// The instance has run the published value, and only a start needs the earlier one.
-	if published := (map[*watcher]any{}); one.isLastStart && c.check(&change{entry: e, value: one.value}, published) == nil {
+	if published := (map[*watcher]decodedValue{}); one.isLastStart && c.check(&change{entry: e, value: one.value}, published) == nil {
 		good, decoded = one.value.WithEarlier(nil, one.lastRun), published
 	}
 	for w, value := range decoded {
-		w.value = value
+		w.decoded = value
 	}
 	e.restore(good)
 	e.stored = e.saved
@@ -65,7 +65,7 @@ func (c *configs) orEarlier(sent *change) *change {
 }
 
 // dueSwaps returns the changes that give each config the value and the report that its failures call for.
-func (c *configs) dueSwaps(except []*entry, decoded map[*watcher]any) (changes []*change) {
+func (c *configs) dueSwaps(except []*entry, decoded map[*watcher]decodedValue) (changes []*change) {
 	// Validators run without the mutex, so the loop is over a copy.
 	for _, e := range slices.Collect(maps.Values(c.entries)) {
 		if e.held == nil || e.removed || c.start.phase == phaseLeft || slices.Contains(except, e) {
@@ -83,11 +83,11 @@ func (c *configs) dueSwaps(except []*entry, decoded map[*watcher]any) (changes [
 
 // swapDue swaps those changes in, without a push. If there are any, then is called after their callbacks; it may be nil.
 func (c *configs) swapDue(then func()) {
-	decoded := map[*watcher]any{}
+	decoded := map[*watcher]decodedValue{}
 	c.replace(c.dueSwaps(nil, decoded), decoded, then)
 }
 
-func (c *configs) replace(changes []*change, decoded map[*watcher]any, then func()) {
+func (c *configs) replace(changes []*change, decoded map[*watcher]decodedValue, then func()) {
 	if len(changes) == 0 {
 		return
 	}
@@ -99,7 +99,7 @@ func (c *configs) replace(changes []*change, decoded map[*watcher]any, then func
 
 // swapAtUp is swapDue for a process that has just come up.
 func (c *configs) swapAtUp() {
-	decoded := map[*watcher]any{}
+	decoded := map[*watcher]decodedValue{}
 	changes := c.dueSwaps(nil, decoded)
 	for _, one := range changes {
 		c.demandRestart(one)

@@ -2833,6 +2833,11 @@ function readConfigSelectors(reader: WireReader, end: number): ConfigSelectors__
 }
 
 function writeConfigType(writer: WireWriter, message: ConfigType): void {
+  if (message.doubts) for (let at = message.doubts.length - 1; at >= 0; at--) {
+    const item = message.doubts[at] as NonNullable<(typeof message.doubts)[number]>
+    writer.string(item)
+    writer.byte(18)
+  }
   if (message.nodes) for (let at = message.nodes.length - 1; at >= 0; at--) {
     const item = message.nodes[at] as NonNullable<(typeof message.nodes)[number]>
     const before = writer.size
@@ -2844,15 +2849,17 @@ function writeConfigType(writer: WireWriter, message: ConfigType): void {
 
 function readConfigType(reader: WireReader, end: number): ConfigType__Output {
   const nodes: Mutable<ConfigType__Output['nodes']> = []
+  const doubts: Mutable<ConfigType__Output['doubts']> = []
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
       case 10: nodes.push(readTypeNode(reader, reader.inner(end))); break
+      case 18: doubts.push(reader.string()); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { nodes } as ConfigType__Output
+  return { nodes, doubts } as ConfigType__Output
 }
 
 function writeConfigTypes(writer: WireWriter, message: ConfigTypes): void {

@@ -3638,6 +3638,11 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "TypeNode",
          "id": 1
+        },
+        "doubts": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 2
         }
        }
       },
@@ -5846,6 +5851,11 @@ export const descriptor: object = {
         "nanoseconds": {
          "type": "KeyList",
          "id": 7
+        },
+        "doubts": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 8
         }
        }
       },

@@ -92,7 +92,7 @@ func (c *testCase) judge(result compiled) (outcome, detail string) {
 		return "refused", err.Error()
 	}
 	paths := result.Warnings
-	for _, warning := range warnings {
+	for _, warning := range slices.DeleteFunc(warnings, func(one decode.Warning) bool { return one.IsDoubt }) {
 		paths = append(paths, warning.Path)
 	}
 	outcome = "equal"

@@ -93,6 +93,7 @@ export interface KeyReport {
   readonly ignored: KeyList | null
   readonly unset: KeyList | null
   readonly nanoseconds: KeyList | null
+  readonly doubts: readonly string[]
 }
 
 /** Who did something, when and why. */

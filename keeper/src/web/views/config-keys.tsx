@@ -10,6 +10,22 @@ function keyList(keys: KeyList | null): ComponentChildren {
   return [mono(keys.first.join(', ')), more > 0 && <span class="dim"> {t('{0} more are not shown.', more)}</span>]
 }
 
+function doubtList(report: KeyReport): VNode {
+  return (
+    <div key={JSON.stringify(report)}>
+      <p>
+        {mono(report.role)}:{' '}
+        {t('The built-in decoder may be the wrong one. Pass the service’s own loader to WithDecoder.')}
+      </p>
+      <ul>
+        {report.doubts.map((doubt) => (
+          <li key={doubt}>{doubt}</li>
+        ))}
+      </ul>
+    </div>
+  )
+}
+
 /** Shows where the live value and the types of its processes differ. */
 export function keysTable(reports: readonly KeyReport[]): VNode {
   const hasNanoseconds = reports.some(({ nanoseconds }) => nanoseconds?.count)
@@ -32,6 +48,7 @@ export function keysTable(reports: readonly KeyReport[]): VNode {
           ...(hasNanoseconds ? [column(t('Read as nanoseconds'), 'nanoseconds')] : []),
         ]}
       />
+      {reports.filter(({ doubts }) => doubts.length > 0).map(doubtList)}
     </>
   )
 }

@@ -17,6 +17,8 @@ type Warning struct {
 	// Path is a JSON Pointer with * for each index and each key of a map.
 	Path    string
 	Problem string
+	// IsDoubt says that the struct seems to be written for another library, and not that the value should change.
+	IsDoubt bool
 }
 
 // Config decodes the value of a config over defaults, which may be nil. docs/reference/go-structs.md has the rules.
@@ -39,6 +41,9 @@ func Into(data []byte, target any, units Units) ([]Warning, error) {
 		return nil, &Misfit{Path: "/", Problem: "it is not valid JSON"}
 	}
 	root := reflect.ValueOf(target).Elem()
+	if raw(bytes.TrimSpace(data)).isString() && root.Kind() == reflect.Struct && methodsAt(root.Type(), place{isPointee: true}) == nil {
+		return nil, &Misfit{Path: "/", Problem: "expected object, got string: a config of the format text needs WithDecoder"}
+	}
 	d := decoder{document: data, isOwnType: root.Kind() == reflect.Map && root.Type().PkgPath() != ""}
 	err := d.value(bytes.TrimSpace(data), root, place{isPointee: true}.under(units.tree()))
 	return d.warnings, err
@@ -164,8 +169,11 @@ func (d *decoder) placed(err error) error {
 	return misfit
 }
 
-// warn records a warning once for each path. Each kind has its own limit, so that a frequent one hides no other.
-func (d *decoder) warn(format string, args ...any) {
+func (d *decoder) warn(format string, args ...any)  { d.note(false, format, args...) }
+func (d *decoder) doubt(format string, args ...any) { d.note(true, format, args...) }
+
+// note records a warning once for each path. Each kind has its own limit, so that a frequent one hides no other.
+func (d *decoder) note(isDoubt bool, format string, args ...any) {
 	paths := d.warned[format]
 	if len(paths) >= limits.WarningsOfAKind {
 		return
@@ -181,5 +189,5 @@ func (d *decoder) warn(format string, args ...any) {
 		d.warned[format] = map[string]bool{}
 	}
 	d.warned[format][path] = true
-	d.warnings = append(d.warnings, Warning{path, fmt.Sprintf(format, args...)})
+	d.warnings = append(d.warnings, Warning{path, fmt.Sprintf(format, args...), isDoubt})
 }

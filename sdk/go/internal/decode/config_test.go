@@ -19,7 +19,9 @@ func outcome[T any](document string, units ...Unit) string {
 	}
 	text := fmt.Sprint(*value)
 	for _, warning := range warnings {
-		text += fmt.Sprintf(" ! %s: %s", warning.Path, warning.Problem)
+		if !warning.IsDoubt {
+			text += fmt.Sprintf(" ! %s: %s", warning.Path, warning.Problem)
+		}
 	}
 	return text
 }

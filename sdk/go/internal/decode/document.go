@@ -109,3 +109,12 @@ func next(inside []byte) (value raw, rest []byte) {
 		}
 	}
 }
+
+// Unquoted returns a copy of valid JSON without the space around it. Of a string it returns the content.
+func Unquoted(data []byte) []byte {
+	value := raw(bytes.TrimSpace(data))
+	if value.isString() {
+		return []byte(value.text())
+	}
+	return bytes.Clone(value)
+}

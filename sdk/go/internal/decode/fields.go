@@ -18,6 +18,7 @@ type field struct {
 	typ       reflect.Type
 	style     libraries // those of its tags, or else those of its neighbours
 	disagrees bool      // its tags give it different keys
+	unknown   []string  // the tags and options that this package does not know
 	hasParts  bool      // its own fields take keys of the outer struct, too
 	claims    []*claim  // those that can win, the strongest first
 }
@@ -47,6 +48,7 @@ type claim struct {
 // table holds the fields of a struct by their keys. Decoding and Describe both read it.
 type table struct {
 	fields  []*field
+	style   libraries // those of all its tags
 	exact   map[string]match
 	folded  map[string]match
 	rest    *field   // the map that takes all other keys
@@ -89,6 +91,7 @@ func tableOf(t reflect.Type) *table {
 			}
 		}
 		for _, f := range c.fields {
+			c.style |= f.libraries
 			f.claims = slices.DeleteFunc(f.claims, func(one *claim) bool { return !c.exact[one.key].names(f) })
 			slices.SortStableFunc(f.claims, func(a, b *claim) int { return cmp.Compare(a.rank, b.rank) })
 		}
@@ -139,6 +142,7 @@ func (c *collector) walk(t reflect.Type, in scope) {
 		f := &field{
 			tags: tags, id: len(c.fields), name: in.prefix + one.Name, goName: one.Name, typ: one.Type,
 			index: append(slices.Clip(in.index), at), style: cmp.Or(tags.libraries, in.style), disagrees: tags.disagree(one.Name),
+			unknown: unknownParts(one),
 		}
 		c.fields = append(c.fields, f)
 		c.add(f, isEmbedded, in)

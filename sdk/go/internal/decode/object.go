@@ -2,6 +2,7 @@ package decode
 
 import (
 	"bytes"
+	"cmp"
 	"reflect"
 	"slices"
 	"strings"
@@ -20,9 +21,12 @@ type taken struct {
 func (d *decoder) object(data raw, v reflect.Value, at place, units map[string]time.Duration) error {
 	t := tableOf(v.Type())
 	start := len(d.members)
-	others := d.sort(t, data)
+	others := d.sort(t, data, cmp.Or(t.style, at.style))
 	defer func() { d.members = d.members[:start] }()
 	members := d.members[start:]
+	if len(members) == 0 {
+		d.doubtUnfilled(data, v, t)
+	}
 	if err := d.settleAll(t, members); err != nil {
 		return err
 	}
@@ -63,9 +67,11 @@ func (f *field) isGivenBy(one taken) bool {
 }
 
 // sort pushes the members that fit a field. It returns the keys and values of those that go into the map for all others.
-func (d *decoder) sort(t *table, data raw) (others [][2]raw) {
+func (d *decoder) sort(t *table, data raw, style libraries) (others [][2]raw) {
 	for key, value := range data.members() {
-		if found, name := t.find(key); found.claim != nil && (found.rank != byTypeName || value.isObject()) {
+		found, name := t.find(key)
+		d.doubtDots(name, style)
+		if found.claim != nil && (found.rank != byTypeName || value.isObject()) {
 			d.members = append(d.members, taken{match: found, name: name, data: value})
 		} else if t.rest != nil {
 			others = append(others, [2]raw{key, value})

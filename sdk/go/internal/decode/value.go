@@ -71,6 +71,9 @@ func (d *decoder) pointee(data raw, v reflect.Value, at place) error {
 
 func (d *decoder) entry(key, data raw, into reflect.Value, at place) error {
 	name := key.text()
+	if into.Type().Key().Kind() == reflect.String {
+		d.doubtMapKey(name, at)
+	}
 	d.enter(step{key: name})
 	defer d.leave()
 	k, v := reflect.New(into.Type().Key()).Elem(), reflect.New(into.Type().Elem()).Elem()
@@ -138,6 +141,9 @@ func (d *decoder) anything(data raw, v reflect.Value, at place) error {
 	}
 	if err != nil {
 		return d.misfit("the number does not fit float64")
+	}
+	if at.style.has(libMapstructure) {
+		d.doubtKeysIn(value, at)
 	}
 	v.Set(reflect.ValueOf(value))
 	return nil

@@ -1083,7 +1083,8 @@ func (x *ConfigTypes) GetTypes() []*ConfigType {
 // The keys that one type takes. Nodes name each other by index, so that a type may contain itself.
 type ConfigType struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Nodes         []*TypeNode            `protobuf:"bytes,1,rep,name=nodes,proto3" json:"nodes,omitempty"` // the first is the type of the whole value
+	Nodes         []*TypeNode            `protobuf:"bytes,1,rep,name=nodes,proto3" json:"nodes,omitempty"`   // the first is the type of the whole value
+	Doubts        []string               `protobuf:"bytes,2,rep,name=doubts,proto3" json:"doubts,omitempty"` // signs that the type was written for another decoder; they name keys, never values
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1121,6 +1122,13 @@ func (*ConfigType) Descriptor() ([]byte, []int) {
 func (x *ConfigType) GetNodes() []*TypeNode {
 	if x != nil {
 		return x.Nodes
+	}
+	return nil
+}
+
+func (x *ConfigType) GetDoubts() []string {
+	if x != nil {
+		return x.Doubts
 	}
 	return nil
 }
@@ -4352,10 +4360,11 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\frunning_hash\x18\v \x01(\tR\vrunningHash\"N\n" +
 	"\vConfigTypes\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12+\n" +
-	"\x05types\x18\x02 \x03(\v2\x15.keeper.v1.ConfigTypeR\x05types\"7\n" +
+	"\x05types\x18\x02 \x03(\v2\x15.keeper.v1.ConfigTypeR\x05types\"O\n" +
 	"\n" +
 	"ConfigType\x12)\n" +
-	"\x05nodes\x18\x01 \x03(\v2\x13.keeper.v1.TypeNodeR\x05nodes\"\x97\x01\n" +
+	"\x05nodes\x18\x01 \x03(\v2\x13.keeper.v1.TypeNodeR\x05nodes\x12\x16\n" +
+	"\x06doubts\x18\x02 \x03(\tR\x06doubts\"\x97\x01\n" +
 	"\bTypeNode\x12'\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x13.keeper.v1.TypeKindR\x04kind\x12,\n" +
 	"\x06fields\x18\x02 \x03(\v2\x14.keeper.v1.TypeFieldR\x06fields\x12\x18\n" +

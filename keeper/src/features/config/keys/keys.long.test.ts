@@ -113,8 +113,18 @@ describe('keys that no process takes', () => {
         ignored: { first: ['/old'], count: 1 },
         unset: { first: ['/regions', '/servers/*/weight'], count: 2 },
         nanoseconds: { first: [], count: 0 },
+        doubts: [],
       },
     ])
+  })
+
+  test('the ledger has the doubts of a type that takes every key, within the limits', async () => {
+    await apply(room({ a: 1 }))
+    const doubts = Array.from({ length: 1_000 }, (_, at) => `${at}: ${'long '.repeat(100)}`)
+    await process('room-1', [{ nodes: [{}], doubts }])
+    await process('room-2', [{ nodes: [{}] }])
+    const first = doubts.slice(0, limits.reportedKeysMax).map((one) => one.slice(0, limits.reportedKeyBytesMax))
+    expect((await ledger()).keys).toMatchObject([{ instances: ['room-1'], doubts: first }])
   })
 
   test('of 100,000 unknown keys the first are named, and the others counted', async () => {

@@ -75,7 +75,9 @@ export class TakenKeys {
   record(outbox: Outbox, reports: readonly ConfigTypes__Output[]): void {
     if (reports.length === 0) return
     let size = outbox.subscriptions.reduce((sum, { types }) => sum + (types?.size ?? 0), 0)
-    for (const { name, types } of reports) {
+    for (const report of reports) {
+      const { name } = report
+      const types = report.types.map(withShortDoubts)
       const subscription = outbox.find(name)
       if (!subscription) continue
       size -= subscription.types?.size ?? 0
@@ -103,15 +105,16 @@ export class TakenKeys {
   async reports(question: Question): Promise<KeyReport[]> {
     const readers = this.#withTypes((await this.#call.all(question)).answers)
     const fitting = readers.map((one) => ({ ...one, fit: this.#fitOf(one.types, one.hash) }))
-    const groups = groupBy(fitting, ({ name, role, fit }) => JSON.stringify([name, role, fit]))
+    const groups = groupBy(fitting, ({ name, role, fit, types }) => JSON.stringify([name, role, fit, types.doubts]))
     return [...groups]
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .flatMap(([, group]) => {
-        const [{ name, role, fit }] = group
-        if (!fit || Object.values(fit).every((keys) => keys?.count === 0)) return []
+        const [{ name, role, fit, types }] = group
+        const doubts = [...types.doubts]
+        if (doubts.length === 0 && !Object.values(fit ?? {}).some((keys) => keys?.count)) return []
         const instances = group.flatMap((one) => one.instances).sort()
         const processes = group.reduce((sum, { count }) => sum + count, 0)
-        return { name, role, processes, instances: instances.slice(0, limits.touchedNamesMax), ...fit }
+        return { name, role, processes, instances: instances.slice(0, limits.touchedNamesMax), ...fit, doubts }
       })
   }
 
@@ -147,6 +150,11 @@ export class TakenKeys {
     return answer
   }
 }
+
+const withShortDoubts = ({ nodes, doubts }: ConfigType__Output): ConfigType__Output => ({
+  nodes,
+  doubts: doubts.slice(0, limits.reportedKeysMax).map(shortKey),
+})
 
 const hasShortKeys = (types: readonly ConfigType__Output[]): boolean =>
   types.every(({ nodes }) =>

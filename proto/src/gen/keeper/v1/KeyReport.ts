@@ -10,6 +10,7 @@ export interface KeyReport {
   'ignored'?: (_keeper_v1_KeyList | null);
   'unset'?: (_keeper_v1_KeyList | null);
   'nanoseconds'?: (_keeper_v1_KeyList | null);
+  'doubts'?: (string)[];
 }
 
 export interface KeyReport__Output {
@@ -20,4 +21,5 @@ export interface KeyReport__Output {
   'ignored': (_keeper_v1_KeyList__Output | null);
   'unset': (_keeper_v1_KeyList__Output | null);
   'nanoseconds': (_keeper_v1_KeyList__Output | null);
+  'doubts': (string)[];
 }
