@@ -76,7 +76,7 @@ test('writes on Keeper are replaced only with force, and a service that has move
   expect(real).toMatchObject(refused(4, 'E_TREE_WRITTEN'))
   expect([dry.code, JSON.parse(dry.stdout).findings]).toMatchObject([
     4,
-    [{ kind: 'written', paths: ['/dc/a/n', '/dc/a/new'] }],
+    [{ kind: 'written', paths: ['/dc/a/n', '/dc/a/new'] }, { kind: 'max-request' }],
   ])
   expect(await zk.names('/dc/a')).toEqual(['n', 'new'])
   expect((await copy('/dc/a', '--replace', '--force')).code).toBe(0)
@@ -109,7 +109,7 @@ test('half an import is neither served nor exported, and a second run completes 
   const write = (root, step, ...paths) =>
     call('Import', { root, run: 'dead', step, nodes: paths.map((path) => ({ path, acl: openAcl })) })
   for (const root of ['/half', '/given-up']) {
-    await call('CloseSubtree', { root, run: 'dead', purpose: 'rehearsal', source: 'zk1:2181' })
+    await call('CloseSubtree', { root, run: 'dead', purpose: 'rehearsal', source: `zk1:2181,${portOf(source)}` })
     await write(root, 1, root, `${root}/stale`)
   }
   await expectClosed(children('/half'))

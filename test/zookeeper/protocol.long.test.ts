@@ -163,7 +163,8 @@ test('four-letter words are answered, also to a client that has ended its side',
   expect(await word('envi')).toContain('zookeeper.version=3.8.0')
   for (const letters of ['srvr', 'stat']) expect(await word(letters)).toContain('Mode: standalone\n')
   expect(await word('conf')).toContain('maxSessionTimeout=90000')
-  expect(await word('crst')).toContain('is not executed')
+  expect(await word('crst')).toMatch(/^crst is not executed .*\nKeeper has no setting .* dump, /)
+  expect(await word('srvr')).toMatch(/^Zookeeper version: [A-Za-z\d.-]+, built on /)
 })
 
 test('a multiRead with too large an answer or too many operations closes the connection', async () => {

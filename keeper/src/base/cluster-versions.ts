@@ -128,4 +128,6 @@ export const sinceVersion = {
   backupPermission: 14,
   /** Members merge each other's profiles, and take those of a canary. */
   mergedProfiles: 14,
+  /** Members tell each other the limits of their ZooKeeper ports. */
+  portLimits: 14,
 } as const

@@ -306,12 +306,12 @@ export const errorKinds = {
   ),
   E_TREE_WRITTEN: kind(
     'failedPrecondition',
-    'Clients wrote these nodes on Keeper: keep them with `--exclude PATH`, or discard them with `--force`. `--dry-run` lists all.',
+    'Clients wrote these nodes on Keeper: keep them with `--exclude PATH` or a free `--prefix`, or discard them with `--force`. `--dry-run` lists all.',
     { exit: 'conflict' },
   ),
   E_TREE_MOVED: kind(
     'failedPrecondition',
-    'These ZooKeeper nodes were migrated, so Keeper has the live data: check the path. `--replace --force` discards all writes since the migration.',
+    'These ZooKeeper nodes were migrated, so Keeper has the live data: check the path. A further ensemble needs `--prefix /NAME`. `--replace --force` discards the live data.',
     { exit: 'conflict' },
   ),
   E_TREE_IN_USE: kind(

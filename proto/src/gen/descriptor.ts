@@ -11130,6 +11130,10 @@ export const descriptor: object = {
         "sourceSession": {
          "type": "int64",
          "id": 2
+        },
+        "withPorts": {
+         "type": "bool",
+         "id": 3
         }
        }
       },
@@ -11156,6 +11160,44 @@ export const descriptor: object = {
         "hasPort": {
          "type": "bool",
          "id": 5
+        },
+        "movesDigest": {
+         "type": "string",
+         "id": 6
+        },
+        "ports": {
+         "rule": "repeated",
+         "type": "MemberPort",
+         "id": 7
+        },
+        "unreachable": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 8
+        },
+        "freeBytes": {
+         "type": "uint64",
+         "id": 9
+        }
+       }
+      },
+      "MemberPort": {
+       "fields": {
+        "member": {
+         "type": "string",
+         "id": 1
+        },
+        "requestBytesMax": {
+         "type": "uint32",
+         "id": 2
+        },
+        "timeoutMsMin": {
+         "type": "uint32",
+         "id": 3
+        },
+        "timeoutMsMax": {
+         "type": "uint32",
+         "id": 4
         }
        }
       },
@@ -11190,6 +11232,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 7
+        },
+        "source": {
+         "type": "string",
+         "id": 8
         }
        }
       },
@@ -11280,6 +11326,10 @@ export const descriptor: object = {
         "author": {
          "type": "string",
          "id": 6
+        },
+        "movesDigest": {
+         "type": "string",
+         "id": 7
         }
        }
       },

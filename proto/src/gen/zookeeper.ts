@@ -10,6 +10,7 @@ import type { InspectTreeResponse as _keeper_v1_InspectTreeResponse, InspectTree
 import type { ListNodesRequest as _keeper_v1_ListNodesRequest, ListNodesRequest__Output as _keeper_v1_ListNodesRequest__Output } from './keeper/v1/ListNodesRequest.js';
 import type { ListNodesResponse as _keeper_v1_ListNodesResponse, ListNodesResponse__Output as _keeper_v1_ListNodesResponse__Output } from './keeper/v1/ListNodesResponse.js';
 import type { ListedNode as _keeper_v1_ListedNode, ListedNode__Output as _keeper_v1_ListedNode__Output } from './keeper/v1/ListedNode.js';
+import type { MemberPort as _keeper_v1_MemberPort, MemberPort__Output as _keeper_v1_MemberPort__Output } from './keeper/v1/MemberPort.js';
 import type { NodeAclEntry as _keeper_v1_NodeAclEntry, NodeAclEntry__Output as _keeper_v1_NodeAclEntry__Output } from './keeper/v1/NodeAclEntry.js';
 import type { OpenSubtreeRequest as _keeper_v1_OpenSubtreeRequest, OpenSubtreeRequest__Output as _keeper_v1_OpenSubtreeRequest__Output } from './keeper/v1/OpenSubtreeRequest.js';
 import type { OpenSubtreeResponse as _keeper_v1_OpenSubtreeResponse, OpenSubtreeResponse__Output as _keeper_v1_OpenSubtreeResponse__Output } from './keeper/v1/OpenSubtreeResponse.js';
@@ -34,6 +35,7 @@ export interface ProtoGrpcType {
       ListNodesRequest: MessageTypeDefinition<_keeper_v1_ListNodesRequest, _keeper_v1_ListNodesRequest__Output>
       ListNodesResponse: MessageTypeDefinition<_keeper_v1_ListNodesResponse, _keeper_v1_ListNodesResponse__Output>
       ListedNode: MessageTypeDefinition<_keeper_v1_ListedNode, _keeper_v1_ListedNode__Output>
+      MemberPort: MessageTypeDefinition<_keeper_v1_MemberPort, _keeper_v1_MemberPort__Output>
       NodeAclEntry: MessageTypeDefinition<_keeper_v1_NodeAclEntry, _keeper_v1_NodeAclEntry__Output>
       OpenSubtreeRequest: MessageTypeDefinition<_keeper_v1_OpenSubtreeRequest, _keeper_v1_OpenSubtreeRequest__Output>
       OpenSubtreeResponse: MessageTypeDefinition<_keeper_v1_OpenSubtreeResponse, _keeper_v1_OpenSubtreeResponse__Output>

@@ -13,6 +13,7 @@ export const zookeeperLimits = {
   zkEphemeralsMax: 100_000, // ephemeral nodes of a session
   zkTimeoutMsMin: 4_000, // shortest session timeout
   zkTimeoutMsMax: 40_000, // longest session timeout, without `--zookeeper-max-timeout`
+  zkTimeoutOptionMsMax: 24 * 3600 * 1000, // highest value of `--zookeeper-max-timeout`
   zkConnectMs: 10_000, // time from a connection to its session
   zkWatchBytesMax: 512 * 1024 * 1024, // watches at one keeper; each counts as 300 bytes and its path
   zkConnectionWatchBytesMax: 128 * 1024 * 1024, // watches of one connection
@@ -22,6 +23,7 @@ export const zookeeperLimits = {
   zkImportBytesMax: 1024 * 1024 * 1024, // their paths and data
   zkSaslBytesMax: 4_096, // a response of SASL DIGEST-MD5
   zkLoginMs: 2_000, // time in which a client that resumes a session with ephemeral nodes must send its credentials
+  zkListedLinesMax: 100_000, // sessions and paths that `dump`, `wchc` or `wchp` looks at
   zkShutOutNamedMax: 50, // ZooKeeper clients that a plan names for each member; it counts the others
   /** Top-level nodes for which a connection remembers its last read and its last write. */
   zkUsedPathsMax: 8,

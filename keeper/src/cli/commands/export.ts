@@ -3,9 +3,11 @@ import { KeeperError } from '../../base/errors.js'
 import { isValidPath } from '../../features/zookeeper/paths.js'
 import { withContext } from '../client/context.js'
 import { parseDuration } from '../input/arguments.js'
+import { Prefix } from '../zookeeper/prefix.js'
 
 interface Flags {
   out?: string
+  prefix?: string
   close?: boolean
   abort?: boolean
   snapshot?: string
@@ -18,6 +20,7 @@ Examples:
   keeper export zookeeper --out ./rehearsal
   keeper export zookeeper --close --out ./back
   keeper export zookeeper /billing --close --out ./back
+  keeper export zookeeper --prefix /chat --close --out ./back
   keeper export zookeeper --snapshot keeper.snapshot --out ./back
   keeper export zookeeper --abort`
 
@@ -33,6 +36,7 @@ const zooKeeperCommand = (): Command =>
     .description('Write the znodes as a ZooKeeper snapshot, with counters, versions, ACLs and zxids')
     .argument('[path]', 'the subtree to export', '/')
     .option('-o, --out <dir>', 'the directory that gets the folder version-2, like ZooKeeper’s dataDir')
+    .option('--prefix <path>', 'the prefix of the import: this node becomes the snapshot’s root')
     .option('--close', 'migrate back: first stop serving the path, and wait until its sessions have ended')
     .option('--wait', 'with --close: wait for the sessions to end (default)')
     .option('--no-wait', 'with --close: fail at once if a session holds an ephemeral node')
@@ -48,15 +52,18 @@ const zooKeeperCommand = (): Command =>
     .addHelpText('after', examples)
     .action(
       withContext<Flags, [string]>(async (context, [path], { out, wait, timeout, ...flags }) => {
-        const root = path.replace(/(?<=.)\/$/, '')
-        if (!isValidPath(root))
+        const given = path.replace(/(?<=.)\/$/, '')
+        if (!isValidPath(given))
           throw new KeeperError('E_INVALID_ARGUMENT', `expected a path such as /billing, got ${path}`)
+        const prefix = new Prefix(flags.prefix)
+        const root = prefix.onKeeper(given)
         if (flags.abort) return (await import('../zookeeper/target.js')).abortMove(context, root)
         if (out === undefined) throw new KeeperError('E_INVALID_ARGUMENT', 'give --out DIR for the snapshot')
         const { exportTree } = await import('../zookeeper/export.js')
         return exportTree(context, {
           ...flags,
           root,
+          prefix,
           out,
           timeoutMs: wait === false ? 0 : parseDuration('--timeout', timeout),
         })

@@ -18,7 +18,7 @@ import { parseSourceAddress } from '../import/source-address.js'
 import { openZooKeeper } from '../import/zookeeper.js'
 import { type Output, paint } from '../output/output.js'
 import { printDiagnostics } from '../output/published.js'
-import type { TreeImportOptions } from '../zookeeper/import.js'
+import type { TreeImportOptions } from '../zookeeper/import-setup.js'
 
 interface Options extends Login, TreeImportOptions {
   out: string
@@ -64,6 +64,7 @@ const kinds: readonly SourceKind[] = [
       'zk1:2181,zk2:2181 --tree --endpoints k1:7400',
       'zk1:2181,zk2:2181/billing --tree --replace --dry-run',
       'zk1:2181,zk2:2181/billing --tree --replace',
+      'chat1:2181,chat2:2181 --tree --prefix /chat --replace',
     ].join('\n  keeper import zookeeper '),
     open: (from, options) => openZooKeeper(parseSourceAddress(from, 2181), digestOf(options)),
   },
@@ -128,10 +129,12 @@ function addTreeOptions(command: Command): void {
       'with --tree: migrate. Waits until the source is unused, and replaces the rehearsal’s copy',
     ),
     new Option('--dry-run', 'with --tree: list what would be lost or would not work, and change nothing'),
-    new Option('--force', 'with --tree: also replace nodes that clients wrote on Keeper'),
-    new Option('--exclude <path>', 'with --tree: leave this subtree unchanged on both sides; repeatable').argParser(
-      (path, before: string[] = []) => [...before, path],
-    ),
+    new Option('--prefix <path>', 'with --tree: copy below this node, which the clients then name as their chroot'),
+    new Option('--force', 'with --tree: also replace a finished move, and nodes that clients wrote on Keeper'),
+    new Option(
+      '--exclude <path>',
+      'with --tree: leave this subtree unchanged on both sides; repeatable; it includes the prefix',
+    ).argParser((path, before: string[] = []) => [...before, path]),
     new Option('--wait', 'with --replace: wait for the source’s sessions to end (default)'),
     new Option('--no-wait', 'with --replace: fail at once if a session holds an ephemeral node'),
     new Option(

@@ -6,8 +6,16 @@ import { versionNumber } from '../../base/version.js'
 import { SITES_FILE } from '../../features/config/compile/source/naming.js'
 import { type Context, withContext } from '../client/context.js'
 import type { Written } from '../init/cluster.js'
-import { ADMIN, endpointOf, type Host, type HostOptions, keepersOf, usageError } from '../init/hosts.js'
-import { shellWord, siteEntry } from '../init/texts.js'
+import {
+  ADMIN,
+  endpointOf,
+  type Host,
+  type HostOptions,
+  keepersOf,
+  usageError,
+  zooKeeperEndpointOf,
+} from '../init/hosts.js'
+import { shellWord, siteEntry, zooKeeperLines } from '../init/texts.js'
 import { table } from '../output/output.js'
 import { rootOf } from '../process-io.js'
 import { isSiteName } from '../sites/file.js'
@@ -24,7 +32,8 @@ const load = () => import('../init/cluster.js')
 
 const addExamples = `  keeper init add cluster --agents h3=10.0.0.6 --team push/ --allow-user push --label zone=bj
   keeper init add cluster --keepers n4=10.0.0.7
-  keeper init add cluster --clients room.push`
+  keeper init add cluster --clients room.push
+  keeper init add cluster --zookeeper --zookeeper-tls off`
 const renewExamples = '  keeper init renew cluster\n  keeper init renew cluster n1 h3 --days 90'
 
 /**
@@ -67,6 +76,10 @@ export function initCommand(): Command {
     .option('--label <labels>', 'labels of these agents: zone=bj,disk=ssd', collect)
     .option('--allow-user <user>', 'a user that their programs may run as; default: keeper-run', collect)
     .option('--allow-dir <dir>', 'a folder with their artefacts; default: /srv/keeper', collect)
+    .option('--zookeeper [port]', 'all keepers also serve ZooKeeper’s clients; default: 2181')
+    .option('--zookeeper-tls <mode>', 'off, on or mutual (default); unchanged clients need off')
+    .option('--zookeeper-max-timeout <duration>', 'their longest session, as in `keeper serve`')
+    .option('--zookeeper-max-request <size>', 'their largest request, as in `keeper serve`')
     .option('--days <number>', 'how many days the certificates are valid', '365')
     .addHelpText(
       'after',
@@ -116,6 +129,20 @@ const clientSteps = (hosts: readonly Host[]): string[] =>
     .filter(({ address }) => address === undefined)
     .map(({ name }) => `Give cert:${name} a line in the access file, and publish the file`)
 
+/** The next steps for the keepers that have got the port for ZooKeeper's clients. */
+function zooKeeperSteps(hosts: readonly Host[], { zookeeper, zookeeperTls }: Options): string[] {
+  if (zookeeper === undefined) return []
+  const endpoints = hosts.flatMap((host) => zooKeeperEndpointOf(host) ?? []).join(',')
+  const tls =
+    zookeeperTls === 'off'
+      ? 'without TLS'
+      : 'with TLS. For unchanged clients, set zookeeperTls: off in each keeper.yaml'
+  return [
+    "Give ZooKeeper’s clients lines in the access file, and publish it: - { who: 'ip:10.0.0.0/8', may: [read, write], on: ['zk:/NAME'] }",
+    `ZooKeeper’s clients connect to ${endpoints}, ${tls}`,
+  ]
+}
+
 async function create(context: Context, [folder]: [string], options: Options): Promise<number> {
   const written = await (await load()).createCluster(folder, options, daysOf(options))
   const keepers = keepersOf(written.hosts)
@@ -132,6 +159,7 @@ async function create(context: Context, [folder]: [string], options: Options): P
       `. ${pathOf(folder, ADMIN, 'env')}`,
       `KEEPER_TOKEN=$(ssh root@${keepers[0]?.address} keeper access init --data-dir /var/lib/keeper/data) ${applyAccess(folder)}`,
       ...clientSteps(written.hosts),
+      ...zooKeeperSteps(written.hosts, options),
       `Keep ${pathOf(folder, ADMIN)} safe, and off the hosts: it has the CAs’ keys and the secret key`,
     ],
     siteLines(folder, written, options),
@@ -150,21 +178,27 @@ function siteLines(folder: string, { hosts }: Written, { site }: Options): strin
 
 async function addHosts(context: Context, [folder]: [string], options: Options): Promise<number> {
   const written = await (await load()).addHosts(folder, options, daysOf(options))
-  const { hosts, newSite } = written
+  const { hosts, newSite, lackingPort = [] } = written
   return report(context, folder, written, [
     ...(newSite
       ? [`Add \`label: site=${newSite}\` to keeper.yaml of each other keeper that lacks it, and restart it`]
       : []),
+    ...lackingPort.map((host) => {
+      const lines = zooKeeperLines(host).trimEnd().split('\n').join('` and `')
+      return `Add \`${lines}\` to keeper.yaml of ${host.name}, here and on the host. Restart it, and wait until \`keeper status\` is clean`
+    }),
     ...accessSteps(folder, written),
     ...keepersOf(hosts).map((host) => `keeper member add ${shellWord(`${host.name}=${endpointOf(host, 'peer')}`)}`),
     ...(hosts.some(({ address }) => address) ? [`${installStep(folder)} ${ARCHIVE}`] : []),
     ...clientSteps(hosts),
+    ...zooKeeperSteps([...lackingPort, ...hosts], options),
   ])
 }
 
 async function renewHosts(context: Context, [folder, names]: [string, string[]], options: Options): Promise<number> {
   const { keepers, alias, agents, clients, team, label, allowUser, allowDir, ca = false } = options
-  if (keepers || alias || agents || clients || team || label || allowUser || allowDir)
+  const hasPort = Object.keys(options).some((name) => name.startsWith('zookeeper'))
+  if (keepers || alias || agents || clients || team || label || allowUser || allowDir || hasPort)
     throw usageError('renew takes only --days and --ca; name the hosts after the folder: keeper init renew cluster n1')
   const written = await (await load()).renewHosts(folder, names, daysOf(options), ca)
   const hasHosts = written.hosts.some(({ address }) => address)
@@ -190,7 +224,7 @@ function report(
   if (output.json) output.value({ folder, hosts, next, ...(site && { siteEntry: site.join('\n') }) })
   else {
     const rows = hosts.map((one) => [one.folder, one.address ?? '-', one.duties.join(', ')])
-    output.line(table(['FOLDER', 'ADDRESS', 'IS'], rows, ''))
+    if (rows.length > 0) output.line(table(['FOLDER', 'ADDRESS', 'IS'], rows, ''))
     if (next.length > 0) output.line(['', 'Next:', ...next.map((step, at) => `  ${at + 1}. ${step}`)])
     if (site)
       output.line([

@@ -6,6 +6,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { addHosts, createCluster, renewHosts } from './cluster.js'
 import { withHosts } from './hosts.js'
+import { zooKeeperLines } from './texts.js'
 
 const ACCESS = 'admin/access/_keeper/access.yaml'
 let folder: string
@@ -144,4 +145,30 @@ test('add gives the backup `all` in an access file of 0.13.0, whose keepers woul
     await addHosts(folder, { keepers: [`${name}=${name}.example`] }, 30)
     expect(parse(read(ACCESS))).toContainEqual({ who: `cert:backup@${name}`, may: ['all'] })
   }
+})
+
+test('--zookeeper gives the port to the keepers of before and after, and keeps their files', async () => {
+  const before = everything()
+  const port = { zookeeper: true, zookeeperTls: 'off', zookeeperMaxTimeout: '90s' }
+  for (const wrong of [{ zookeeperTls: 'off' }, { zookeeper: 'cluster' }, { ...port, zookeeperMaxRequest: '1TiB' }])
+    await expect(addHosts(folder, wrong, 30)).rejects.toMatchObject({ code: 'E_INVALID_ARGUMENT' })
+  const { lackingPort } = await addHosts(folder, port, 30)
+  expect(lackingPort.map((host) => parse(zooKeeperLines(host)).listenZookeeper)).toEqual([
+    '10.0.0.1:2181',
+    '0.0.0.0:2181',
+    '[fd00::3]:2181',
+  ])
+  expect(changedSince(before)).toEqual(['admin/cluster.json'])
+  await addHosts(folder, { keepers: ['n4=10.0.0.1:7600'] }, 30)
+  expect(parse(read('n4/keeper.yaml'))).toMatchObject({
+    listenZookeeper: '10.0.0.1:2182',
+    zookeeperTls: 'off',
+    zookeeperMaxTimeout: '90s',
+  })
+})
+
+test('a new cluster with --zookeeper has the port with TLS', async () => {
+  await createCluster(join(folder, 'new'), { keepers: ['n1=10.0.0.1'], zookeeper: '2281' }, 30)
+  const options = parse(read('new/n1/keeper.yaml'))
+  expect([options.listenZookeeper, options.zookeeperTls]).toEqual(['10.0.0.1:2281', undefined])
 })

@@ -11,6 +11,7 @@ import { exists, type Files, readFile, writeFiles } from './folder.js'
 import { ADMIN, checkHosts, type Host, type HostOptions, keepersOf, usageError, withHosts } from './hosts.js'
 import { installScript } from './install-script.js'
 import { accessHead, accessLine, agentUnit, environment, keeperOptions, keeperUnit } from './texts.js'
+import { withZooKeeper } from './zookeeper.js'
 
 /** `admin/cluster.json`: the hosts of the keeper cluster, for a later `add` or `renew`. */
 interface Inventory {
@@ -37,6 +38,8 @@ export interface Written {
   readonly hasNewAccess: boolean
   /** The label `site` that the hosts from before lack. */
   readonly newSite?: string | undefined
+  /** The keepers from before whose keeper.yaml lacks the port for ZooKeeper's clients. */
+  readonly lackingPort?: readonly Host[]
 }
 
 const INVENTORY = `${ADMIN}/cluster.json`
@@ -50,7 +53,7 @@ export async function createCluster(folder: string, options: HostOptions, days: 
     throw usageError(
       `${folder} has a cluster already: use \`keeper init add\`, \`keeper init renew\` or another folder`,
     )
-  const hosts = withHosts([], options)
+  const hosts = await withZooKeeper(withHosts([], options), options)
   if (keepersOf(hosts).length === 0)
     throw usageError('--keepers: name the keepers’ addresses, such as 10.0.0.1,10.0.0.2,10.0.0.3')
   const id = randomBytes(4).toString('hex')
@@ -79,10 +82,14 @@ export async function addHosts(folder: string, options: HostOptions, days: numbe
   const known = await openCluster(folder, days)
   const site = known.site ?? options.site
   if (site !== (options.site ?? site)) throw usageError(`--site: ${folder} is the site ${site}: leave the option out`)
-  const cluster: Cluster = { ...known, site, hosts: withHosts(known.hosts, { ...options, site }) }
-  // `withHosts` keeps the order, and the same object for each host that it leaves unchanged.
-  const added = cluster.hosts.flatMap((host, at) => (host === known.hosts[at] ? [] : addedParts(host, known.hosts[at])))
-  if (added.length === 0) throw usageError('name what to add: --keepers, --agents or --clients')
+  const named = withHosts(known.hosts, { ...options, site })
+  const cluster: Cluster = { ...known, site, hosts: await withZooKeeper(named, options) }
+  // Both functions keep the order, and the same object for each host that they leave unchanged.
+  const isChanged = (at: number): boolean => named[at] !== known.hosts[at]
+  const added = cluster.hosts.flatMap((host, at) => (isChanged(at) ? addedParts(host, known.hosts[at]) : []))
+  const lackingPort = cluster.hosts.filter((host, at) => host !== named[at] && known.hosts[at]?.keeper)
+  if (added.length + lackingPort.length === 0)
+    throw usageError('name what to add: --keepers, --agents, --clients or --zookeeper')
   const files = {
     ...(await certificates(cluster, added)),
     ...settings(cluster, added, () => readFile(folder, SECRET_KEY)),
@@ -91,13 +98,13 @@ export async function addHosts(folder: string, options: HostOptions, days: numbe
   for (const path of known.hosts.map(({ name }) => `${name}/clients-ca.pem`))
     if (exists(folder, path)) delete files[path]
   // The new install.sh expects the backup's files, which the keeper of a folder from 0.12.0 lacks.
-  const changed = cluster.hosts.filter((host, at) => host !== known.hosts[at])
+  const changed = cluster.hosts.filter((_, at) => isChanged(at))
   const older = changed.filter((host, at) => !added[at]?.keeper && lacksBackup(folder, host))
   const { accessFile, ...access } = withLines(folder, [...older.map(backupAccessLine), ...accessLines(added)])
   for (const host of older)
     Object.assign(files, await backupCertificate(cluster, host), missingBackupFiles(cluster, host))
   writeFiles(folder, files, { ...installScripts(cluster, added), ...accessFile, ...inventoryFile(cluster) })
-  return { hosts: added, ...access, newSite: site === known.site ? undefined : site }
+  return { hosts: added, ...access, lackingPort, newSite: site === known.site ? undefined : site }
 }
 
 /**

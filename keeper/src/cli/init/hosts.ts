@@ -5,6 +5,7 @@ import { hostPortOf, isAnyAddress, parseHostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { parseLabelOption } from '../input/arguments.js'
+import type { PortFlags } from '../input/zookeeper-options.js'
 
 export interface AgentSettings {
   /** The users that programs may run as. */
@@ -16,17 +17,29 @@ export interface AgentSettings {
   readonly on: readonly string[]
 }
 
+/** The port of one keeper for ZooKeeper's clients. The texts are values of the options of `keeper serve`. */
+export interface ZooKeeperSettings extends PortFlags {
+  readonly port: number
+}
+
 /** A host or client that gets a folder. Without `address` it is a client: a person, a service or CI. */
 export interface Host {
   /** The name of its folder, its member, its agent and its certificates. */
   readonly name: string
   readonly address?: string
   /** `joins`: the keeper was added to a running cluster. `aliases`: additional names in its certificates. */
-  readonly keeper?: { readonly port: number; readonly joins: boolean; readonly aliases: readonly string[] }
+  readonly keeper?: {
+    readonly port: number
+    readonly joins: boolean
+    readonly aliases: readonly string[]
+    readonly zookeeper?: ZooKeeperSettings
+  }
   readonly agent?: AgentSettings
 }
 
-export interface HostOptions {
+export interface HostOptions extends PortFlags {
+  /** A port, or true for the usual one. */
+  readonly zookeeper?: string | true
   readonly site?: string | undefined
   readonly keepers?: readonly string[]
   readonly alias?: readonly string[]
@@ -49,6 +62,10 @@ export const usageError = (message: string): KeeperError => new KeeperError('E_I
 /** `host:port` of a keeper. `at` replaces its address. */
 export const endpointOf = ({ address = '', keeper }: Host, port: Port, at: string = address): string =>
   hostPortOf(at, (keeper?.port ?? CLIENT_PORT) + portOffsets[port])
+
+/** `host:port` for ZooKeeper's clients, if the host serves them. `at` replaces its address. */
+export const zooKeeperEndpointOf = ({ address = '', keeper }: Host, at: string = address): string | undefined =>
+  keeper?.zookeeper && hostPortOf(at, keeper.zookeeper.port)
 
 export const keepersOf = (hosts: readonly Host[]): Host[] => hosts.filter(({ keeper }) => keeper)
 
@@ -113,6 +130,8 @@ export function checkHosts(hosts: readonly Host[]): void {
       const endpoint = endpointOf(host, port)
       take(endpoint, `two keepers would listen on ${endpoint}: each takes PORT, PORT + 1 and PORT + 80`)
     }
+    const forZooKeeper = zooKeeperEndpointOf(host)
+    if (forZooKeeper) take(forZooKeeper, `${forZooKeeper} is a port for ZooKeeper’s clients: choose another`)
   }
 }
 

@@ -2,7 +2,15 @@
 
 import { isIP } from 'node:net'
 import { stringify } from 'yaml'
-import { ADMIN, type AgentSettings, endpointOf, endpointsOf, type Host, keepersOf } from './hosts.js'
+import {
+  ADMIN,
+  type AgentSettings,
+  endpointOf,
+  endpointsOf,
+  type Host,
+  keepersOf,
+  zooKeeperEndpointOf,
+} from './hosts.js'
 
 /** Quotes one argument for `sh`. */
 export const shellWord = (text: string): string =>
@@ -12,13 +20,23 @@ export const shellWord = (text: string): string =>
 const unitWord = (text: string): string =>
   /^[\w./:=,-]+$/.test(text) ? text : JSON.stringify(text).replace(/[%$]/g, '$&$&')
 
+/** A keeper listens on all interfaces for a DNS name, because on the host itself it often resolves to loopback. */
+const listenAddressOf = ({ address = '' }: Host): string =>
+  isIP(address) || address === 'localhost' ? address : '0.0.0.0'
+
+/** The lines of keeper.yaml for ZooKeeper's clients; empty for a keeper without that port. */
+export function zooKeeperLines(host: Host): string {
+  if (!host.keeper?.zookeeper) return ''
+  const { port: _, ...flags } = host.keeper.zookeeper
+  return stringify({ listenZookeeper: zooKeeperEndpointOf(host, listenAddressOf(host)), ...flags })
+}
+
 /** The file for `keeper serve -f`. */
 export function keeperOptions(host: Host, hosts: readonly Host[], site?: string): string {
   const { name, address = '', keeper } = host
   // The founding members: those that `keeper init` wrote, and not `keeper init add`.
   const first = keepersOf(hosts).filter((one) => !one.keeper?.joins)
-  // Listen on all interfaces for a DNS name, because on the host itself it often resolves to loopback.
-  const listens = isIP(address) || address === 'localhost' ? address : '0.0.0.0'
+  const listens = listenAddressOf(host)
   const cluster = keeper?.joins
     ? { join: first.map((one) => endpointOf(one, 'peer'))[0] }
     : { initialCluster: first.map((one) => `${one.name}=${endpointOf(one, 'peer')}`).join(',') }
@@ -44,7 +62,7 @@ export function keeperOptions(host: Host, hosts: readonly Host[], site?: string)
     peerKeyFile: '/etc/keeper/peers.key',
     peerTrustedCaFile: '/etc/keeper/peers-ca.pem',
   }
-  return `# /etc/keeper/keeper.yaml: options of \`keeper serve\`, in camelCase\n${stringify(options, { lineWidth: 0 })}`
+  return `# /etc/keeper/keeper.yaml: options of \`keeper serve\`, in camelCase\n${stringify(options, { lineWidth: 0 })}${zooKeeperLines(host)}`
 }
 
 const unit = (name: string, description: string, service: string): string => `# /etc/systemd/system/${name}.service

@@ -7,17 +7,19 @@ import type { ZooKeeperOptions } from '../../features/zookeeper/types.js'
 import { parseDuration } from './arguments.js'
 import { readJaasUsers } from './jaas.js'
 
-export interface ZooKeeperFlags {
-  listenZookeeper?: string
+/** The options that `keeper init` takes too. */
+export interface PortFlags {
   zookeeperTls?: string
   zookeeperMaxRequest?: string
   zookeeperMaxTimeout?: string
+}
+
+export interface ZooKeeperFlags extends PortFlags {
+  listenZookeeper?: string
   zookeeperSuperDigest?: string
   zookeeperJaasFile?: string
   zookeeperSuperUser?: string
 }
-
-const DAY_MS = 24 * 3600 * 1000
 
 const usage = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
@@ -31,7 +33,7 @@ export async function zooKeeperOptions(flags: ZooKeeperFlags): Promise<ZooKeeper
   }
   const timeoutMsMax =
     timeout === undefined ? limits.zkTimeoutMsMax : Math.round(parseDuration('--zookeeper-max-timeout', timeout))
-  if (timeoutMsMax < limits.zkTimeoutMsMin || timeoutMsMax > DAY_MS)
+  if (timeoutMsMax < limits.zkTimeoutMsMin || timeoutMsMax > limits.zkTimeoutOptionMsMax)
     throw usage(`--zookeeper-max-timeout: expected ${limits.zkTimeoutMsMin / 1000}s to 24h, got ${timeout}`)
   if (superDigest !== undefined && !/^[^:]+:[A-Za-z0-9+/]{27}=$/.test(superDigest))
     throw usage('--zookeeper-super-digest: expected USER:HASH, where HASH is the SHA-1 of USER:PASSWORD in base64')

@@ -17,12 +17,15 @@ import { type Acl, type ImportedZnode, type Znode, ZXIDS_PER_EPOCH } from '../..
 import type { StoreReader } from '../../store/types.js'
 import type { Context } from '../client/context.js'
 import { type Finding, findingsOf, printWarnings } from './findings.js'
+import type { Prefix } from './prefix.js'
 import { encodeZooKeeperSnapshot, type SnapshotContent } from './snapshot-file.js'
 import { downloadStore, loadStore } from './store-copy.js'
 import { Target } from './target.js'
 
 export interface ExportOptions {
+  /** Keeper's path, which includes the prefix. */
   readonly root: string
+  readonly prefix: Prefix
   readonly out: string
   readonly close?: boolean
   /** A file of `keeper snapshot save`, in place of running keepers. */
@@ -52,7 +55,8 @@ export async function exportTree(context: Context, options: ExportOptions): Prom
     const closed = store.tree.isClosed(root)
     if (options.close && !closed)
       throw new KeeperError('E_CONFLICT', `another command has opened ${root}: see keeper events`)
-    const { findings, ...content } = contentOf(store, root)
+    const { findings, ...exported } = contentOf(store, root)
+    const content = { ...exported, nodes: withoutPrefix(exported.nodes, options.prefix) }
     // Clients may see later zxids on Keeper, and ZooKeeper refuses a client that is ahead of it.
     const epoch = Math.floor(store.tree.zxid / ZXIDS_PER_EPOCH) + 1
     const zxid = (epoch * ZXIDS_PER_EPOCH).toString(16)
@@ -97,6 +101,18 @@ async function closeAndWait(context: Context, { root, timeoutMs }: ExportOptions
     if (polls === 0) output.error(`waiting up to ${timeoutMs / 1000} s: ${text}`)
     await sleep(POLL_MS)
   }
+}
+
+/** Makes the prefix the root. Parents stay first. Throws E_CONFLICT. */
+export function withoutPrefix(nodes: readonly ImportedZnode[], prefix: Prefix): readonly ImportedZnode[] {
+  if (!prefix.isSet) return nodes
+  const reserved = nodes.find(({ path }) => prefix.isReserved(path))
+  if (reserved)
+    throw new KeeperError('E_CONFLICT', `${reserved.path} would replace ZooKeeper’s own node: export without --prefix`)
+  const own = nodes
+    .filter(({ path }) => isWithin(path, prefix.path))
+    .map((one) => ({ ...one, path: prefix.inEnsemble(one.path) }))
+  return own.concat(nodes.filter(({ path }) => isWithin(path, '/zookeeper')))
 }
 
 const missing = (root: string): KeeperError => new KeeperError('E_NOT_FOUND', `Keeper's tree has no node ${root}`)

@@ -15,6 +15,15 @@ interface Meaning {
 const meanings = {
   absent: { text: 'given to --exclude, and exists on neither side', refusal: 'E_INVALID_ARGUMENT' },
   'has-moved': { text: 'has moved already; the import would overwrite what its clients use', refusal: 'E_TREE_MOVED' },
+  'other-ensemble': {
+    text: 'has moved from another ensemble, and this source has a node of that name too; --exclude leaves it behind',
+    refusal: 'E_TREE_MOVED',
+  },
+  'other-source': {
+    text: 'closed by an import from other servers; wait for its end, or take it over with --force',
+    refusal: 'E_TREE_CLOSED',
+  },
+  'no-space': { text: 'its new nodes do not fit into the keepers’ store', refusal: 'E_NO_SPACE' },
   hidden: {
     text: 'the source hides its data or ACL; give --auth USER:PASSWORD of its admin or of the super user, or --exclude it',
     refusal: 'E_INVALID_ARGUMENT',
@@ -57,7 +66,11 @@ const meanings = {
   'ensemble-tracker': {
     text: 'names the client ports of the old servers; Curator has replaced its connect string with them, so restart its clients',
   },
-  'no-port': { text: 'the keeper that answered does not serve it; start each keeper with --listen-zookeeper' },
+  'no-port': { text: 'start each keeper with --listen-zookeeper' },
+  'max-timeout': { text: 'otherwise a pause that a client survives in the source can end its session' },
+  'min-timeout': { text: 'a client that asks for less than one of them gets another timeout than before' },
+  'max-request': { text: 'give each keeper --zookeeper-max-request with the source’s jute.maxbuffer' },
+  'limits-unknown': { text: 'compare maxSessionTimeout and jute.maxbuffer with the keepers’ options yourself' },
   'older-keepers': {
     text: 'a keeper is older than 0.12.0, so the path is not closed and clients can see half the import',
   },
@@ -82,6 +95,13 @@ export const findingsOf = (found: Partial<Record<Finding['kind'], readonly strin
     const paths = found[kind] ?? []
     return paths.length > 0 ? [{ kind, ...meanings[kind], paths }] : []
   })
+
+/** A finding whose text begins with the facts of its case. */
+export const findingWith = (kind: Finding['kind'], path: string, facts: string): Finding => ({
+  kind,
+  paths: [path],
+  text: `${facts}; ${meanings[kind].text}`,
+})
 
 const lineOf = ({ kind, paths, text }: Finding): string =>
   visible(kind === 'held' ? `${text} ${briefList(paths)}` : `${briefList(paths)}: ${text}`)

@@ -1,58 +1,25 @@
 /** `keeper import zookeeper --tree`: copies a subtree into Keeper, as a rehearsal or as the final move. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { InspectTreeResponse__Output as Inspected, TreeMove__Output } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { listNodes } from '../../features/zookeeper/move/service.js'
-import { isValidPath } from '../../features/zookeeper/paths.js'
-import { Op } from '../../features/zookeeper/wire.js'
 import { closureText } from '../../model/records/tree-move.js'
-import { isWithin } from '../../store/tree/tree.js'
-import { type Subtree, ZXIDS_PER_EPOCH } from '../../store/tree/types.js'
+import { isInSubtree } from '../../store/tree/tree.js'
+import { ZXIDS_PER_EPOCH } from '../../store/tree/types.js'
 import type { Context } from '../client/context.js'
-import { parseSourceAddress, type SourceAddress } from '../import/source-address.js'
-import { parseDuration } from '../input/arguments.js'
+import { parseSourceAddress } from '../import/source-address.js'
 import { counted } from '../output/counted.js'
 import { type Finding, findingsOf, printAll, printWarnings, refusalOf } from './findings.js'
+import { type Setup, setUp, type TreeImportOptions } from './import-setup.js'
 import { type Plan, planImport } from './plan.js'
-import { NodeError, ZooKeeperReader } from './reader.js'
-import { type Copy, Source } from './source.js'
+import { Prefix } from './prefix.js'
+import { ZooKeeperReader } from './reader.js'
+import type { Copy, Source } from './source.js'
+import { requestBytesOf } from './source-limits.js'
 import { downloadStore } from './store-copy.js'
-import { abortMove, Target } from './target.js'
-
-export interface TreeImportOptions {
-  /** `user:password` for the source. */
-  readonly auth?: string | undefined
-  /** True for the final move, false for a rehearsal. */
-  readonly replace?: boolean
-  readonly force?: boolean
-  readonly dryRun?: boolean
-  readonly abort?: boolean
-  readonly exclude?: readonly string[]
-  readonly wait?: boolean
-  readonly timeout?: string
-}
-
-interface Setup {
-  readonly context: Context
-  readonly options: TreeImportOptions
-  readonly place: SourceAddress
-  readonly subtree: Subtree
-  readonly exclude: readonly string[]
-  /** The subtrees that are left out because they have moved. */
-  readonly moved: readonly TreeMove__Output[]
-  readonly timeoutMs: number
-  /** The keepers' response to `Inspect`. Undefined for keepers before 0.12.0, which cannot close a subtree. */
-  readonly inspected: Inspected | undefined
-  /** The record of an earlier import of this root, as it was before this command. */
-  readonly before: TreeMove__Output | undefined
-  /** The findings that do not depend on reading the source. */
-  readonly findings: readonly Finding[]
-  readonly source: Source
-  readonly target: Target
-}
+import { abortMove } from './target.js'
 
 interface Outcome {
   readonly copy: Copy
@@ -69,59 +36,18 @@ const POLL_MS = 500
 
 export async function importTree(context: Context, from: string, options: TreeImportOptions): Promise<number> {
   const place = parseSourceAddress(from, 2181)
-  const root = `/${place.path.join('/')}`
+  const prefix = new Prefix(options.prefix)
+  const root = prefix.onKeeper(`/${place.path.join('/')}`)
+  if (prefix.isReserved(root))
+    throw new KeeperError('E_INVALID_ARGUMENT', '/zookeeper belongs to the server and cannot move')
   if (options.abort) return abortMove(context, root, place.hosts.join(','))
   const reader = new ZooKeeperReader(place.hosts, options.auth)
   try {
-    const setup = await setUp({ context, options, place }, root, reader)
+    const setup = await setUp({ context, options, place, prefix }, root, reader)
     return await (options.dryRun ? dryRun(setup) : run(setup))
   } finally {
     reader.close()
   }
-}
-
-async function setUp(
-  given: Pick<Setup, 'context' | 'options' | 'place'>,
-  root: string,
-  reader: ZooKeeperReader,
-): Promise<Setup> {
-  const { context, options } = given
-  const timeoutMs = options.wait === false ? 0 : parseDuration('--timeout', options.timeout ?? '60s')
-  const excluded = options.exclude?.map((path) => excludedPath(path, root)) ?? []
-  // This opens the session. A ZooKeeper error is ignored here, because reading the tree reports it later.
-  await reader.ask(Op.sync, '/').catch((thrown: unknown) => {
-    if (!(thrown instanceof NodeError)) throw thrown
-  })
-  const request = { root, sourceSession: String(reader.session) }
-  const inspected = await context.client.call('zookeeper', 'Inspect', request).catch((thrown: unknown) => {
-    // Keepers before 0.12.0 lack `Inspect`. The import works without it, except with `--exclude`.
-    if (asKeeperError(thrown).code !== 'E_UNSUPPORTED' || excluded.length > 0) throw thrown
-    return undefined
-  })
-  const before = inspected?.moves.find((move) => move.root === root && move.closedFor !== 'export')
-  const below = inspected?.moves.filter((move) => move.root !== root && isWithin(move.root, root)) ?? []
-  const moved = below.filter(({ hasMoved }) => hasMoved)
-  const movedPaths = moved.map((move) => move.root)
-  const exported = below.filter(({ closedFor }) => closedFor === 'export').map((move) => move.root)
-  const subtree = { root, excluded: [...new Set([...excluded, ...movedPaths, ...exported])] }
-  const findings = findingsOf({
-    'has-moved': before?.hasMoved && !options.replace ? [root] : [],
-    moved: movedPaths,
-    'left-behind': [
-      ...exported,
-      ...moved.flatMap(({ leftOut }) => leftOut).filter((path) => !subtree.excluded.includes(path)),
-    ],
-    'no-port': inspected?.hasPort === false ? [root] : [],
-    'older-keepers': inspected ? [] : [root],
-  })
-  const [source, target] = [new Source(reader, subtree, context), new Target(context, subtree)]
-  return { ...given, subtree, exclude: excluded, timeoutMs, inspected, before, moved, findings, source, target }
-}
-
-function excludedPath(given: string, root: string): string {
-  const path = given.replace(/(?<=.)\/$/, '')
-  if (isValidPath(path) && path !== root && isWithin(path, root)) return path
-  throw new KeeperError('E_INVALID_ARGUMENT', `--exclude: expected a full path below ${root}, got ${given}`)
 }
 
 async function planOf(setup: Setup, copy: Copy): Promise<Plan> {
@@ -134,9 +60,14 @@ async function planOf(setup: Setup, copy: Copy): Promise<Plan> {
     force,
     exclude: setup.exclude,
     hasMoved:
-      inspected?.moves.some((move) => move.hasMoved && !move.closedFor && isWithin(subtree.root, move.root)) ?? false,
+      inspected?.moves.some(
+        ({ hasMoved, partial, root, leftOut }) =>
+          hasMoved && !partial && isInSubtree(subtree.root, { root, excluded: leftOut }),
+      ) ?? false,
+    isMove: replace,
     replaces: replace || force || Boolean(before?.closedFor),
-    nodeBytesMax: inspected?.nodeBytesMax ?? limits.zkFrameBytesMax,
+    nodeBytesMax: (inspected && (requestBytesOf(inspected) ?? inspected.nodeBytesMax)) ?? limits.zkFrameBytesMax,
+    freeBytes: inspected?.ports.length ? Number(inspected.freeBytes) : undefined,
     isAhead: Number((inspected ?? tree)?.zxid) > source.zxid,
   })
 }
@@ -153,7 +84,7 @@ async function checkedPlanOf(setup: Setup, copy: Copy): Promise<Plan> {
  * it must not fail the command.
  */
 async function allFindings(
-  { context, source, moved, findings }: Setup,
+  { context, source, moved, findings, limitFindings }: Setup,
   plan: Plan,
   changed: string[],
 ): Promise<Finding[]> {
@@ -164,7 +95,7 @@ async function allFindings(
     context.output.error(`warning: cannot look for late writes in the source: ${asKeeperError(thrown).message}`)
   }
   const known = Object.fromEntries([...findings, ...plan.findings].map(({ kind, paths }) => [kind, paths]))
-  return findingsOf({ ...known, changed, 'late-write': late.flat() })
+  return [...findingsOf({ ...known, changed, 'late-write': late.flat() }), ...limitFindings]
 }
 
 async function dryRun(setup: Setup): Promise<number> {
@@ -202,14 +133,15 @@ async function run(setup: Setup): Promise<number> {
     copy.ephemerals.length,
     `0x${BigInt(written.zxid).toString(16)}`,
   ]
+  const chroot = setup.prefix.isSet ? `, with the chroot ${setup.prefix.path} (HOST:2181${setup.prefix.path})` : ''
   printWarnings(output, findings)
   if (output.json) output.value({ root, nodes, ephemerals, zxid, moved: options.replace ?? false, findings })
   else {
     output.line(`zookeeper ${place.text} · ${nodes} nodes copied · ${ephemerals} ephemeral left out · zxid ${zxid}`)
     output.error(
       options.replace
-        ? `${root} has moved: point its clients at the keepers, and keep them away from the source. Each lock and election starts anew.`
-        : 'This is a rehearsal, for test instances only: both sides would give the same lock. Move with --replace.',
+        ? `${root} has moved: point its clients at the keepers${chroot}, and keep them away from the source. Each lock and election starts anew.`
+        : `This is a rehearsal, for test instances only${chroot}: both sides would give the same lock. Move with --replace.`,
     )
   }
   return ExitCode.done
@@ -223,7 +155,7 @@ async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
     source: setup.place.hosts.join(','),
     excluded: subtree.excluded,
   } as const
-  const { partial } = await target.close(closure.purpose, closure.source)
+  const { partial } = await target.close(closure.purpose, closure.source, setup.inspected?.movesDigest)
   try {
     const copy = options.replace ? await readUnused(setup, first) : first
     // Clients of Keeper could write until the subtree was closed.

@@ -95,3 +95,10 @@ test('a session that expires during the reading is no change of the source, and 
   const [expired, lockedAgain] = [2, 4].map((cversion) => ({ ...stat, pzxid: 9, cversion }))
   expect([expired, lockedAgain, undefined].map((now) => isUnchanged(held, now))).toEqual([true, false, false])
 })
+
+test('only the nodes that Keeper lacks must fit into the store', () => {
+  const nodes = [theirs('/a'), { ...theirs('/a/new'), data: Buffer.alloc(50) }]
+  const found = (freeBytes, listed = []) => plan(nodes, listed, { freeBytes }).found
+  expect([found(50), found(100), found(undefined)]).toEqual([{ 'no-space': ['/a'] }, {}, {}])
+  expect(found(0, [ours('/a', 'import'), ours('/a/new', 'import')])).toEqual({})
+})

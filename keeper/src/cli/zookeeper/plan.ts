@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { ListedNode__Output as Listed } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { isKnownIdentity } from '../../features/zookeeper/credentials.js'
+import type { Stat } from '../../features/zookeeper/wire.js'
 import { ancestorsOf, isInSubtree, parentOf } from '../../store/tree/tree.js'
 import type { Subtree } from '../../store/tree/types.js'
 import { type Finding, findingsOf } from './findings.js'
@@ -15,11 +16,15 @@ export interface PlanOptions {
   readonly replaces: boolean
   /** Nodes that clients wrote may be replaced too. */
   readonly force: boolean
-  /** The root, or a path above it, has moved. */
+  /** The root belongs to a finished move. */
   readonly hasMoved: boolean
+  /** This is a move, and no rehearsal. */
+  readonly isMove: boolean
   /** The paths of `--exclude`. */
   readonly exclude: readonly string[]
   readonly nodeBytesMax: number
+  /** The room in the store, if the keepers have named it. */
+  readonly freeBytes: number | undefined
   /** Keeper's zxid is above the source's, as after an import from it. */
   readonly isAhead: boolean
 }
@@ -71,10 +76,16 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
     })
   const bridged = copy.nodes.filter(({ path }) => isBridged(path))
   const where = (test: (node: SourceNode) => boolean): string[] => pathsOf(writes.filter(test))
+  // The repetition of a finished move harms nobody.
+  const isRepeated =
+    options.isMove &&
+    written.size + deletes.length === 0 &&
+    writes.every((node) => !isInSubtree(node.path, subtree) || hasContentOf(keeperNodes.get(node.path), node))
+  const newBytes = writes.reduce((sum, node) => sum + (keeperNodes.has(node.path) ? 0 : bytesOf(node)), 0)
   const findings = findingsOf({
     absent: copy.absent.filter((path) => options.exclude.includes(path) && !keeperNodes.has(path)),
-    'has-moved':
-      options.hasMoved && !force && (options.replaces ? written.size : occupants.length) > 0 ? [subtree.root] : [],
+    'has-moved': options.hasMoved && !force && occupants.length > 0 && !isRepeated ? [subtree.root] : [],
+    'no-space': newBytes > (options.freeBytes ?? newBytes) ? [subtree.root] : [],
     hidden: copy.hidden,
     'too-large': where((node) => bytesOf(node) > options.nodeBytesMax),
     held: pathsOf(replaced.filter(({ ephemeral }) => ephemeral)),
@@ -97,17 +108,24 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
   return { writes, deletes: deletes.reverse(), findings }
 }
 
-const copyFields = ['czxid', 'mzxid', 'pzxid', 'ctime', 'aversion'] as const
+/** True if both are one node: an import keeps the zxid and the time of its creation. */
+export const isSameNode = (own: Listed, stat: Stat): boolean =>
+  Number(own.czxid) === stat.czxid && Number(own.ctime) === stat.ctime
+
+/** True if Keeper's node has the data and ACL of the source's. */
+const hasContentOf = (own: Listed | undefined, { stat }: SourceNode): own is Listed =>
+  own !== undefined && isSameNode(own, stat) && Number(own.mzxid) === stat.mzxid && own.aversion === stat.aversion
 
 /**
  * True if Keeper already has this exact node. False for a node whose data needs several requests, because a crashed
  * import may have written only part of the data.
  */
-const isCopyOf = (own: Listed | undefined, { stat, data }: SourceNode, creates: number): boolean =>
-  own?.origin === 'import' &&
+const isCopyOf = (own: Listed | undefined, node: SourceNode, creates: number): boolean =>
+  hasContentOf(own, node) &&
+  own.origin === 'import' &&
   own.creates === creates &&
-  (data?.length ?? 0) <= limits.zkImportPieceBytes &&
-  copyFields.every((field) => Number(own[field]) === stat[field])
+  Number(own.pzxid) === node.stat.pzxid &&
+  (node.data?.length ?? 0) <= limits.zkImportPieceBytes
 
 /** True if Keeper's node holds a client's write that the source lacks. */
 function isWritten(node: Listed, source: SourceNode | undefined, isAhead: boolean): boolean {
@@ -118,9 +136,8 @@ function isWritten(node: Listed, source: SourceNode | undefined, isAhead: boolea
   if (!source) return true
   // Both sides may hold the same node after an export, or after an import by a release that did not mark imported
   // nodes.
-  const { czxid, ctime, aversion, mzxid, pzxid } = source.stat
-  const isSameNode = Number(node.czxid) === czxid && Number(node.ctime) === ctime && node.aversion === aversion
-  if (!isSameNode || (isAhead && node.origin === 'edited')) return true
+  const { aversion, mzxid, pzxid } = source.stat
+  if (!isSameNode(node, source.stat) || node.aversion !== aversion || (isAhead && node.origin === 'edited')) return true
   // If Keeper is ahead, only a greater zxid is a write on Keeper. Otherwise any difference counts as one.
   const lacks = (own: string, inSource: number): boolean =>
     isAhead ? Number(own) > inSource : Number(own) !== inSource

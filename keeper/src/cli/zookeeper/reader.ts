@@ -9,7 +9,12 @@ const Xid = { ping: -2, auth: -4 } as const
 /** The read requests that have no watch flag after their path. */
 const withoutWatch: readonly number[] = [Op.sync, Op.getAcl]
 
-const request = (xid: number, type: number): JuteWriter => new JuteWriter().begin().int(xid).int(type)
+export const request = (xid: number, type: number): JuteWriter => new JuteWriter().begin().int(xid).int(type)
+
+/** The request for a new session. */
+export const connectRequest = (lastZxid: number, timeoutMs: number): JuteWriter =>
+  // Fields: protocol version, last seen zxid, timeout, session id (0 for a new session), password, read-only flag.
+  new JuteWriter().begin().int(0).long(lastZxid).int(timeoutMs).id(0n).buffer(Buffer.alloc(16)).boolean(false)
 
 /** A response with a ZooKeeper error code. */
 export class NodeError extends Error {
@@ -36,6 +41,8 @@ export class ZooKeeperReader {
   zxid = 0
   /** The session id of the last connection. */
   session = 0n
+  /** The server of the last connection. */
+  server = ''
   readonly #servers: readonly string[]
   readonly #credentials: string | undefined
   readonly #pending = new Map<number, Waiter>()
@@ -103,15 +110,14 @@ export class ZooKeeperReader {
     if (this.#closed) return
     const server = this.#servers[this.#attempts % this.#servers.length] ?? ''
     const socket = connect({ ...parseHostPort(server), noDelay: true })
+    this.server = server
     this.#socket = socket
     this.#state = 'connecting'
     const frames = new Frames()
     socket.setTimeout(limits.importTimeoutMs, () => socket.destroy(new Error('no answer in time')))
     socket.once('connect', () => {
       this.#state = 'greeted'
-      // Fields: protocol version, last seen zxid, timeout, session id (0 for a new session), password, read-only flag.
-      const hello = new JuteWriter().begin().int(0).long(this.zxid).int(sessionTimeoutMs)
-      this.#write(hello.id(0n).buffer(Buffer.alloc(16)).boolean(false))
+      this.#write(connectRequest(this.zxid, sessionTimeoutMs))
     })
     socket.on('data', (chunk: Buffer) => {
       frames.push(chunk)

@@ -8,6 +8,7 @@ import { type JuteReader, Op, type Stat } from '../../features/zookeeper/wire.js
 import { ancestorsOf, folderOf, isInSubtree, isWithin } from '../../store/tree/tree.js'
 import { type Acl, Code, type Subtree } from '../../store/tree/types.js'
 import type { Context } from '../client/context.js'
+import type { Prefix } from './prefix.js'
 import { NodeError, type ZooKeeperReader } from './reader.js'
 
 export interface SourceNode {
@@ -47,13 +48,16 @@ export const createsOf = ({ cversion, children }: Stat): number => (cversion + c
 export const isUnchanged = (before: Stat, now: Stat | undefined): boolean =>
   now?.mzxid === before.mzxid && now.aversion === before.aversion && createsOf(now) === createsOf(before)
 
+/** All paths that it takes and gives are Keeper's, so they begin with the prefix. */
 export class Source {
   readonly #reader: ZooKeeperReader
+  readonly #prefix: Prefix
   readonly #subtree: Subtree
   readonly #context: Context
 
-  constructor(reader: ZooKeeperReader, subtree: Subtree, context: Context) {
+  constructor(reader: ZooKeeperReader, prefix: Prefix, subtree: Subtree, context: Context) {
     this.#reader = reader
+    this.#prefix = prefix
     this.#subtree = subtree
     this.#context = context
   }
@@ -73,10 +77,10 @@ export class Source {
     for (let level = [root]; level.length > 0; )
       level = await this.#each(level, progress, async (path) => {
         const children = (await this.#addNode(copy, path))?.children ? await this.#children(path) : []
-        return children.filter((child) => isInSubtree(child, this.#subtree))
+        return children.filter((child) => isInSubtree(child, this.#subtree) && !this.#prefix.isReserved(child))
       })
     if (copy.hidden.length === 0 && !copy.nodes.some(({ path }) => path === root))
-      throw new KeeperError('E_NOT_FOUND', `the source has no persistent node ${root}`)
+      throw new KeeperError('E_NOT_FOUND', `the source has no persistent node ${this.#prefix.inEnsemble(root)}`)
     return copy
   }
 
@@ -86,7 +90,7 @@ export class Source {
     const own = nodes.filter(({ path }) => isWithin(path, this.#subtree.root))
     const progress = (done: number): string => `${done} of ${own.length} nodes compared with the source`
     return this.#each(own, progress, async ({ path, stat }) => {
-      const now = await this.#stat(path)
+      const now = await this.stat(path)
       return isUnchanged(stat, now) ? [] : [path]
     })
   }
@@ -97,17 +101,21 @@ export class Source {
     const progress = (): string => `looking for late writes below ${root}`
     for (let level = [root]; level.length > 0; )
       level = await this.#each(level, progress, async (path) => {
-        const stat = await this.#stat(path)
+        const stat = await this.stat(path)
         if (stat && stat.mzxid > zxid) written.push(path)
         return stat?.children ? await this.#children(path) : []
       })
     return written
   }
 
+  async stat(path: string): Promise<Stat | undefined> {
+    return (await this.#ask(Op.exists, path))?.stat()
+  }
+
   /** The given nodes that still exist. */
   existing<Node extends { readonly path: string }>(nodes: readonly Node[]): Promise<Node[]> {
     const progress = (): string => `${nodes.length} ephemeral nodes left in the source`
-    return this.#each(nodes, progress, async (node) => ((await this.#stat(node.path)) ? [node] : []))
+    return this.#each(nodes, progress, async (node) => ((await this.stat(node.path)) ? [node] : []))
   }
 
   async #each<Item, Found>(
@@ -126,8 +134,9 @@ export class Source {
 
   async #settings(): Promise<Pick<Copy, 'servers' | 'quotas' | 'absent'>> {
     const { root, excluded } = this.#subtree
-    const config = String((await this.#ask(Op.getData, '/zookeeper/config'))?.buffer() ?? '')
-    const quotas = (await this.#children('/zookeeper/quota')).map((path) => path.slice('/zookeeper/quota'.length))
+    const config = String((await this.#ask(Op.getData, this.#prefix.onKeeper('/zookeeper/config')))?.buffer() ?? '')
+    const quota = this.#prefix.onKeeper('/zookeeper/quota')
+    const quotas = (await this.#children(quota)).map((path) => this.#prefix.onKeeper(path.slice(quota.length)))
     const answers = await Promise.all(excluded.map((path) => this.#ask(Op.exists, path)))
     return {
       absent: excluded.filter((_, at) => answers[at] === undefined),
@@ -141,10 +150,6 @@ export class Source {
     return from?.list(() => folderOf(path) + from.text()).sort() ?? []
   }
 
-  async #stat(path: string): Promise<Stat | undefined> {
-    return (await this.#ask(Op.exists, path))?.stat()
-  }
-
   /** Reads a node into `copy` and returns its stat. Returns undefined if it is ephemeral, hidden or just deleted. */
   async #addNode(copy: Copy, path: string): Promise<Stat | undefined> {
     if (!isValidPath(path)) throw new KeeperError('E_INVALID_ARGUMENT', `${path.slice(0, 200)} is not a valid path`)
@@ -154,7 +159,7 @@ export class Source {
     if (value === undefined || rules === undefined) return undefined
     const [data = null, acl] = [value?.buffer(), rules?.acl()]
     // The node is hidden if a read got NoAuth, or if ZooKeeper has masked the hash of a digest in its ACL as `x`.
-    const stat = value?.stat() ?? (await this.#stat(path))
+    const stat = value?.stat() ?? (await this.stat(path))
     if (stat?.owner) copy.ephemerals.push({ path, session: stat.owner })
     else if (!value || !stat || !acl || acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x')))
       copy.hidden.push(path)
@@ -178,7 +183,7 @@ export class Source {
   /** The response body; undefined for NoNode, null for NoAuth. */
   async #ask(type: number, path: string): Promise<JuteReader | null | undefined> {
     try {
-      return await this.#reader.ask(type, path)
+      return await this.#reader.ask(type, this.#prefix.inEnsemble(path))
     } catch (thrown) {
       if (!(thrown instanceof NodeError)) throw thrown
       if (thrown.code === Code.noNode) return undefined

@@ -45,10 +45,11 @@ export class Target {
     }
   }
 
-  async close(purpose: MovePurpose, source: string): Promise<TreeMove__Output> {
+  /** With `movesDigest` of `Inspect`, it rejects with E_CONFLICT if another run has begun or ended since. */
+  async close(purpose: MovePurpose, source: string, movesDigest = ''): Promise<TreeMove__Output> {
     const { root, excluded } = this.#subtree
     const request = { root, run: this.#run, purpose, source, excluded: [...excluded], author: await authorOf() }
-    return this.#client.call('zookeeper', 'CloseSubtree', request)
+    return this.#client.call('zookeeper', 'CloseSubtree', { ...request, movesDigest })
   }
 
   /** Applies the deletes and writes, and raises the tree's zxid to `zxid`. */

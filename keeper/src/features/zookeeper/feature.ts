@@ -11,6 +11,7 @@ import type { Feature, Platform } from '../feature.js'
 import { LockoutCheck } from './lockout-check.js'
 import { moveService } from './move/service.js'
 import { type PortOptions, ZooKeeperPort } from './port.js'
+import { portsCall } from './port-limits.js'
 import { proposeTree } from './propose.js'
 
 export interface ZooKeeperFeature extends Feature {
@@ -26,8 +27,11 @@ export interface ZooKeeperFeature extends Feature {
 export function zooKeeperFeature(platform: Platform, options: PortOptions | undefined): ZooKeeperFeature {
   const port = options && new ZooKeeperPort(platform, options)
   const lockoutCheck = new LockoutCheck(platform, port)
+  const ports = portsCall(platform, options)
   return {
-    services: [{ definition: services.zookeeper, handlers: (calls) => moveService(platform, calls, options) }],
+    services: [
+      { definition: services.zookeeper, handlers: (calls) => moveService(platform, calls, { port: options, ports }) },
+    ],
     metrics: port ? readings(platform, port) : [],
     async listen() {
       await port?.open()
@@ -38,7 +42,10 @@ export function zooKeeperFeature(platform: Platform, options: PortOptions | unde
     start: () => port?.start(),
     stop: () => port?.close(),
     shutOutBy: (lines) => lockoutCheck.warnings(lines),
-    close: () => lockoutCheck.close(),
+    close() {
+      lockoutCheck.close()
+      ports.close()
+    },
   }
 }
 

@@ -5,6 +5,8 @@ import { limits } from '../../base/limits.js'
 import type { Platform } from '../feature.js'
 import type { Credentials } from './credentials.js'
 import type { Lease } from './liveness.js'
+import type { ConnectedClient } from './lockout-check.js'
+import { type SessionPaths, sessionDump, watchesByPath, watchesBySession } from './path-listings.js'
 import type { Meter, Traffic } from './traffic.js'
 import type { Watches } from './watches.js'
 import { hexOf, Op } from './wire.js'
@@ -27,6 +29,7 @@ export interface WordContext extends Pick<Platform, 'member' | 'clock' | 'versio
   readonly watches: Watches
   readonly traffic: Traffic
   connections(): readonly ConnectionFigures[]
+  clients(): Iterable<ConnectedClient>
 }
 
 /** Decodes a connection's first length field as a four-letter word; undefined if it is none. */
@@ -35,8 +38,12 @@ export function wordOf(length: number): string | undefined {
   return /^[a-z]{4}$/.test(word) ? word : undefined
 }
 
-/** Returns a version in ZooKeeper's format. Clients choose their features by the number, and some parse the date. */
-const versionOf = ({ version }: WordContext): string => `3.8.0-keeper-${version}, built on 01/01/1970 00:00 UTC`
+/**
+ * Returns a version in ZooKeeper's format. Clients choose their features by the number, and some parse the date.
+ * go-zookeeper takes only letters, digits, dots and hyphens.
+ */
+const versionOf = ({ version }: WordContext): string =>
+  `3.8.0-keeper-${version.replace(/[^a-z\d.]+/gi, '-')}, built on 01/01/1970 00:00 UTC`
 
 function modeOf({ member }: WordContext): string {
   const { role, identity } = member.status()
@@ -137,7 +144,25 @@ function monitoring(context: WordContext): string[] {
   }).map(([name, value]) => `zk_${name}\t${value}`)
 }
 
-const reports: Readonly<Record<string, (context: WordContext) => string[]>> = {
+/** The last part of `dump`: which client of this member has which session. */
+function connectionDump(context: WordContext): string[] {
+  const lines = context.connections().map(({ socket, session }) => {
+    const address = `/${socket.remoteAddress ?? '0.0.0.0'}:${socket.remotePort ?? 0}`
+    return `\tip: ${address} sessionId: ${hexOf(session?.session ?? 0)}`
+  })
+  return ['Connections dump:', `Connections Sets (1)/(${lines.length}):`, ...lines]
+}
+
+function* watchedPaths(context: WordContext): Generator<SessionPaths> {
+  for (const { session, watched } of context.clients()) yield { session, paths: watched }
+}
+
+function watchSummary({ watches }: WordContext): string[] {
+  const { connections, paths } = watches.spread()
+  return [`${connections} connections watching ${paths} paths`, `Total watches:${watches.count()}`]
+}
+
+const reports: Readonly<Record<string, (context: WordContext, client: Credentials) => string[]>> = {
   envi: (context) => ['Environment:', `zookeeper.version=${versionOf(context)}`, `keeper.version=${context.version}`],
   srvr: (context) => [`Zookeeper version: ${versionOf(context)}`, ...summary(context)],
   stat: (context) => [
@@ -148,6 +173,10 @@ const reports: Readonly<Record<string, (context: WordContext) => string[]>> = {
     ...summary(context),
   ],
   mntr: monitoring,
+  dump: (context, client) => [...sessionDump(context.member.store.tree, client), ...connectionDump(context)],
+  wchs: watchSummary,
+  wchc: (context, client) => watchesBySession(watchedPaths(context), context.member.store.tree, client),
+  wchp: (context, client) => watchesByPath(watchedPaths(context), context.member.store.tree, client),
   cons: (context) => [...context.connections().map((one) => clientLine(one, sessionFigures(one, context))), ''],
   conf: ({ member, port, isTls, timeoutMsMax, requestBytesMax }) =>
     assignments({
@@ -172,11 +201,15 @@ export function answerWord(word: string, context: WordContext, client: Credentia
   if (word === 'ruok') return 'imok'
   if (word === 'isro') return serves ? 'rw' : 'null'
   const report = reports[word]
-  if (!report) return `${word} is not executed because it is not in the whitelist.\n`
+  if (!report) {
+    // Tools know an absent word by the first line, which is ZooKeeper's.
+    const known = ['ruok', 'isro', ...Object.keys(reports)].sort().join(', ')
+    return `${word} is not executed because it is not in the whitelist.\nKeeper has no setting for that list, and answers ${known}.\n`
+  }
   if (word !== 'envi' && !client.may('read', MONITORED)) {
     client.refuse('read', MONITORED)
     return `${word} is not executed because it needs the permission read on zk:${MONITORED}.\n`
   }
   if (word !== 'envi' && !serves) return 'This ZooKeeper instance is not currently serving requests\n'
-  return `${report(context).join('\n')}\n`
+  return `${report(context, client).join('\n')}\n`
 }

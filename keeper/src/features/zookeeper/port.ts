@@ -16,6 +16,7 @@ import { answerWord, type ConnectionFigures } from './four-letters.js'
 import { newListener } from './listener.js'
 import { Renewals } from './liveness.js'
 import type { ConnectedClient } from './lockout-check.js'
+import { limitsOf } from './port-limits.js'
 import { Traffic } from './traffic.js'
 import type { ZooKeeperOptions } from './types.js'
 import { Watches } from './watches.js'
@@ -56,11 +57,10 @@ export class ZooKeeperPort {
     this.#host = {
       ...platform,
       mutual,
-      requestBytesMax: options.requestBytesMax ?? limits.zkFrameBytesMax - 1,
+      ...limitsOf(options),
       superDigest: options.superDigest,
       users: options.users,
       superUsers: options.superUsers,
-      timeoutMsMax: options.timeoutMsMax ?? limits.zkTimeoutMsMax,
       watches: new Watches(),
       renewals: new Renewals(platform),
       bySession: new Map(),
@@ -70,7 +70,7 @@ export class ZooKeeperPort {
       answerWord: (word, client) => {
         const connections = (): ConnectionFigures[] =>
           [...this.#connections].filter(({ socket }) => socket.writable).map((one) => one.figures())
-        const port = { port: this.address.port, isTls: tls !== undefined, connections }
+        const port = { port: this.address.port, isTls: tls !== undefined, connections, clients: () => this.clients() }
         return answerWord(word, { ...platform, ...this.#host, ...port }, client)
       },
       report,

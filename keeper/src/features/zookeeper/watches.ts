@@ -47,6 +47,12 @@ export class Watches {
     return [...this.#byWatcher.values()].reduce((sum, { paths }) => sum + paths.size, 0)
   }
 
+  /** Counts the connections that watch something, and the different paths that they watch. */
+  spread(): { readonly connections: number; readonly paths: number } {
+    const connections = [...this.#byWatcher.values()].filter(({ paths }) => paths.size > 0).length
+    return { connections, paths: this.#byPath.size }
+  }
+
   pathsOf(watcher: Watcher): string[] {
     return [...(this.#byWatcher.get(watcher)?.paths ?? [])]
   }

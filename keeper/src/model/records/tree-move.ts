@@ -27,6 +27,7 @@ export interface Closure {
 export interface Moved {
   /** A later zxid on a node of the source shows that a client still writes there. */
   readonly sourceZxid: number
+  /** The subtrees that the move left out, and those that a later import has written. */
   readonly excluded: readonly string[]
 }
 

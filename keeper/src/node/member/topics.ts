@@ -47,6 +47,7 @@ export const topicSince = {
   'telemetry.range': sinceVersion.mergedProfiles,
   'telemetry.files': sinceVersion.mergedProfiles,
   'telemetry.unasked': sinceVersion.mergedProfiles,
+  'zookeeper.limits': sinceVersion.portLimits,
 } as const
 
 export type Topic = keyof typeof topicSince

@@ -227,5 +227,6 @@ export interface TreeReader {
   /** Paths of containers and TTL nodes greater than `after`, in order. */
   expirable(after: string, limit: number): string[]
   session(id: bigint): TreeSession | undefined
+  sessionIds(): bigint[]
   size(): { readonly sessions: number; readonly nodes: number; readonly bytes: number }
 }

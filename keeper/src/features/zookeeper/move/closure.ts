@@ -52,9 +52,26 @@ function save(tx: Tx, purpose: MovePurpose, record: TreeMoveRecord): void {
 export const isExportedBy = ({ root, closure }: TreeMoveRecord, path: string): boolean =>
   closure?.purpose === 'export' && isInSubtree(path, { ...closure, root })
 
-/** Closes a subtree, or takes it over from an earlier run. Throws E_TREE_CLOSED, E_TOO_MANY. */
-export function closeSubtree(tx: Tx, root: string, closing: Closing): TreeMoveRecord {
+/** A hash of the finished moves and the open runs that overlap `root`. */
+export function movesDigest(moves: readonly TreeMoveRecord[], root: string): string {
+  const states = moves
+    .filter((move) => isWithin(move.root, root) || isWithin(root, move.root))
+    .map((move) => JSON.stringify([move.root, move.moved?.sourceZxid, move.closure?.run]))
+  return createHash('sha256').update(states.sort().join()).digest('hex')
+}
+
+/**
+ * Closes a subtree, or takes it over from an earlier run. `inspected` is the `movesDigest` on which the command has
+ * made its plan, or empty. Throws E_TREE_CLOSED, E_CONFLICT, E_TOO_MANY.
+ */
+export function closeSubtree(tx: Tx, root: string, closing: Closing, inspected = ''): TreeMoveRecord {
   const [moves, key] = [tx.list('tree-move'), keyOf(root, closing.purpose)]
+  const records = moves.map(({ record }) => record)
+  if (inspected !== '' && inspected !== movesDigest(records, root))
+    throw new KeeperError(
+      'E_CONFLICT',
+      `another import or export at ${root} has begun or ended meanwhile, so this one has changed nothing: see keeper events --kind zookeeper`,
+    )
   const before = tx.get('tree-move', key)
   if (!before && moves.length >= limits.zkMovesMax)
     throw new KeeperError('E_TOO_MANY', `${limits.zkMovesMax} subtrees have moved or are closed, which is the limit`)
@@ -104,10 +121,20 @@ export function importStep(tx: Tx, { root, run, step, zxid, nodes, deletes }: Im
   const large = nodes.find(({ data }) => (data?.length ?? 0) > limits.zkRequestBytesMax)
   if (large) throw new KeeperError('E_TOO_LARGE', `${large.path} has over ${limits.zkRequestBytesMax} bytes`)
 
+  if (!closure.isPartial) leaveOutOfMoves(tx, root)
   tx.set('tree-move', keyOf(root, closure.purpose), { ...record, closure: { ...closure, step, isPartial: true } })
   for (const path of deletes) tx.treeEdits.push({ kind: 'delete', path })
   const marked = nodes.map((one): ImportedZnode => ({ ...one, node: { ...one.node, origin: 'import' } }))
   tx.treeEdits.push({ kind: 'import', root, zxid, nodes: marked })
+}
+
+/** The nodes at `root` are no longer those of a finished move above it, so that move does not protect them. */
+function leaveOutOfMoves(tx: Tx, root: string): void {
+  for (const { path, record } of tx.list('tree-move')) {
+    const { moved } = record
+    if (moved && record.root !== root && isInSubtree(root, { root: record.root, excluded: moved.excluded }))
+      tx.set('tree-move', path, { ...record, moved: { ...moved, excluded: [...moved.excluded, root] } })
+  }
 }
 
 /** Ends a run and reopens its subtree. Throws E_CONFLICT if the run is already over. */

@@ -15,15 +15,22 @@ import type { ImportedZnode, TreeReader } from '../../../store/tree/types.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Platform } from '../../feature.js'
 import { isValidPath } from '../paths.js'
+import type { PortsCall } from '../port-limits.js'
 import { beginTree, proposeTree } from '../propose.js'
 import type { ZooKeeperOptions } from '../types.js'
-import { closeSubtree, importStep, isExportedBy, openSubtree } from './closure.js'
+import { closeSubtree, importStep, isExportedBy, movesDigest, openSubtree } from './closure.js'
 
 /** The greatest imported zxid or time. It leaves room for increments below `Number.MAX_SAFE_INTEGER`. */
 const NUMBER_MAX = 2 ** 52
 
+interface Ports {
+  /** This member's options; undefined if it has no port. */
+  readonly port: ZooKeeperOptions | undefined
+  readonly ports: PortsCall
+}
+
 /** Serves moves: migrations of a subtree between ZooKeeper and Keeper. Every method is idempotent. */
-export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOptions | undefined): ZooKeeperHandlers {
+export function moveService(platform: Platform, calls: Calls, { port, ports }: Ports): ZooKeeperHandlers {
   const { member } = platform
   const { store } = member
   const newestTree = async (root: string): Promise<TreeReader> => {
@@ -33,7 +40,8 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
     return store.tree
   }
   return {
-    Inspect: calls.unary(async ({ root, sourceSession }) => {
+    Inspect: calls.unary(async ({ root, sourceSession, withPorts }) => {
+      const asked = withPorts ? await ports.all(undefined, limits.peerAskTimeoutMs) : undefined
       const tree = await newestTree(root)
       // `sourceSession` is the command's session at the source. If it exists here, the source is this cluster.
       if (tree.session(BigInt(sourceSession)))
@@ -52,6 +60,12 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
         zxid: tree.zxid,
         nodeBytesMax: port?.requestBytesMax ?? limits.zkFrameBytesMax,
         hasPort: port !== undefined,
+        movesDigest: movesDigest(moves, root),
+        ...(asked && {
+          ports: asked.answers,
+          unreachable: asked.unreachable,
+          freeBytes: Math.max(0, limits.storeBytesMax - store.bytesInUse()),
+        }),
       }
     }),
     ListNodes: calls.unary(async ({ root, after }) => {
@@ -70,7 +84,7 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
         throw invalid(`excluded: expected paths below ${root}`)
       await newestTree(root)
       const closing = { run, purpose, source, excluded, author: author || caller.principal }
-      return moveOf(await transact(platform, caller, (tx) => closeSubtree(tx, root, closing)))
+      return moveOf(await transact(platform, caller, (tx) => closeSubtree(tx, root, closing, given.movesDigest)))
     }),
     Import: calls.unary(async ({ root, run, step, deletes, ...given }, { principal }) => {
       const count = given.nodes.length + deletes.length
@@ -126,6 +140,7 @@ const moveOf = ({ root, moved, closure }: TreeMoveRecord): TreeMove => ({
   closedFor: closure?.purpose ?? '',
   excluded: [...(closure?.excluded ?? [])],
   partial: closure?.isPartial ?? false,
+  source: closure?.source ?? '',
 })
 
 /** The nodes at and below `root` that follow the path `after`, which may be empty. */

@@ -8,6 +8,7 @@ export interface CloseSubtreeRequest {
   'source'?: (string);
   'excluded'?: (string)[];
   'author'?: (string);
+  'movesDigest'?: (string);
 }
 
 export interface CloseSubtreeRequest__Output {
@@ -17,4 +18,5 @@ export interface CloseSubtreeRequest__Output {
   'source': (string);
   'excluded': (string)[];
   'author': (string);
+  'movesDigest': (string);
 }

@@ -5,9 +5,11 @@ import type { Long } from '@grpc/proto-loader';
 export interface InspectTreeRequest {
   'root'?: (string);
   'sourceSession'?: (number | string | Long);
+  'withPorts'?: (boolean);
 }
 
 export interface InspectTreeRequest__Output {
   'root': (string);
   'sourceSession': (string);
+  'withPorts': (boolean);
 }

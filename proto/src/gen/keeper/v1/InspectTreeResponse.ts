@@ -1,6 +1,7 @@
 // Original file: proto/keeper/v1/zookeeper.proto
 
 import type { TreeMove as _keeper_v1_TreeMove, TreeMove__Output as _keeper_v1_TreeMove__Output } from '../../keeper/v1/TreeMove.js';
+import type { MemberPort as _keeper_v1_MemberPort, MemberPort__Output as _keeper_v1_MemberPort__Output } from '../../keeper/v1/MemberPort.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface InspectTreeResponse {
@@ -9,6 +10,10 @@ export interface InspectTreeResponse {
   'zxid'?: (number | string | Long);
   'nodeBytesMax'?: (number);
   'hasPort'?: (boolean);
+  'movesDigest'?: (string);
+  'ports'?: (_keeper_v1_MemberPort)[];
+  'unreachable'?: (string)[];
+  'freeBytes'?: (number | string | Long);
 }
 
 export interface InspectTreeResponse__Output {
@@ -17,4 +22,8 @@ export interface InspectTreeResponse__Output {
   'zxid': (string);
   'nodeBytesMax': (number);
   'hasPort': (boolean);
+  'movesDigest': (string);
+  'ports': (_keeper_v1_MemberPort__Output)[];
+  'unreachable': (string)[];
+  'freeBytes': (string);
 }

@@ -10,6 +10,7 @@ export interface TreeMove {
   'partial'?: (boolean);
   'sourceZxid'?: (number | string | Long);
   'leftOut'?: (string)[];
+  'source'?: (string);
 }
 
 export interface TreeMove__Output {
@@ -20,4 +21,5 @@ export interface TreeMove__Output {
   'partial': (boolean);
   'sourceZxid': (string);
   'leftOut': (string)[];
+  'source': (string);
 }

@@ -1,0 +1,138 @@
+/** What an import knows before it reads the tree: its subtree, the earlier moves, and the limits of both sides. */
+
+import type { InspectTreeResponse__Output as Inspected, TreeMove__Output } from '@keeper/proto'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { isValidPath } from '../../features/zookeeper/paths.js'
+import { Op } from '../../features/zookeeper/wire.js'
+import { isWithin } from '../../store/tree/tree.js'
+import type { Subtree } from '../../store/tree/types.js'
+import type { Context } from '../client/context.js'
+import type { SourceAddress } from '../import/source-address.js'
+import { parseDuration } from '../input/arguments.js'
+import { type Finding, findingsOf } from './findings.js'
+import { isSameNode } from './plan.js'
+import type { Prefix } from './prefix.js'
+import { NodeError, type ZooKeeperReader } from './reader.js'
+import { Source } from './source.js'
+import { limitFindings, measureSource } from './source-limits.js'
+import { Target } from './target.js'
+
+export interface TreeImportOptions {
+  /** `user:password` for the source. */
+  readonly auth?: string | undefined
+  /** The node on Keeper that stands for the source's root. */
+  readonly prefix?: string
+  /** True for the final move, false for a rehearsal. */
+  readonly replace?: boolean
+  readonly force?: boolean
+  readonly dryRun?: boolean
+  readonly abort?: boolean
+  readonly exclude?: readonly string[]
+  readonly wait?: boolean
+  readonly timeout?: string
+}
+
+export interface Setup {
+  readonly context: Context
+  readonly options: TreeImportOptions
+  readonly place: SourceAddress
+  readonly prefix: Prefix
+  /** Its paths are Keeper's, like all others here. */
+  readonly subtree: Subtree
+  readonly exclude: readonly string[]
+  /** The subtrees that are left out because they have moved from this source. */
+  readonly moved: readonly TreeMove__Output[]
+  readonly timeoutMs: number
+  /** The keepers' response to `Inspect`. Undefined for keepers before 0.12.0, which cannot close a subtree. */
+  readonly inspected: Inspected | undefined
+  /** The record of an earlier import of this root, as it was before this command. */
+  readonly before: TreeMove__Output | undefined
+  /** The findings that do not depend on reading the source. */
+  readonly findings: readonly Finding[]
+  /** Those about the limits of both sides. They refuse nothing. */
+  readonly limitFindings: readonly Finding[]
+  readonly source: Source
+  readonly target: Target
+}
+
+type Given = Pick<Setup, 'context' | 'options' | 'place' | 'prefix'>
+
+export async function setUp(given: Given, root: string, reader: ZooKeeperReader): Promise<Setup> {
+  const { context, options, place, prefix } = given
+  const timeoutMs = options.wait === false ? 0 : parseDuration('--timeout', options.timeout ?? '60s')
+  const exclude = options.exclude?.map((path) => excludedPath(path, root)) ?? []
+  const inspected = await inspect(context, root, reader, exclude.length > 0)
+  const before = inspected?.moves.find((move) => move.root === root && move.closedFor !== 'export')
+  const below = inspected?.moves.filter((move) => move.root !== root && isWithin(move.root, root)) ?? []
+  const finished = below.filter(({ hasMoved }) => hasMoved)
+  const finishedPaths = finished.map((move) => move.root)
+  const exported = below.filter(({ closedFor }) => closedFor === 'export').map((move) => move.root)
+  const subtree = { root, excluded: [...new Set([...exclude, ...finishedPaths, ...exported])] }
+  const source = new Source(reader, prefix, subtree, context)
+  const foreign = await movedFromElsewhere(context, source, finishedPaths)
+  const isOtherSource = before?.source && !before.source.split(',').some((host) => place.hosts.includes(host))
+  const findings = findingsOf({
+    'has-moved': before?.hasMoved && !options.replace ? [root] : [],
+    'other-ensemble': foreign.filter((path) => !exclude.some((other) => isWithin(path, other))),
+    'other-source': isOtherSource && !options.force ? [root] : [],
+    moved: finishedPaths,
+    'left-behind': [
+      ...exported,
+      ...finished.flatMap(({ leftOut }) => leftOut).filter((path) => !subtree.excluded.includes(path)),
+    ],
+    // Newer keepers name the members that lack the port, among the limits.
+    'no-port': inspected?.hasPort === false && inspected.ports.length === 0 ? [root] : [],
+    'older-keepers': inspected ? [] : [root],
+  })
+  const measured = inspected?.ports.length ? await measureSource(reader.server, inspected) : undefined
+  return {
+    ...given,
+    subtree,
+    exclude,
+    timeoutMs,
+    inspected,
+    before,
+    moved: finished.filter((move) => !foreign.includes(move.root)),
+    findings,
+    limitFindings: limitFindings(root, measured, inspected),
+    source,
+    target: new Target(context, subtree),
+  }
+}
+
+async function inspect(
+  { client }: Context,
+  root: string,
+  reader: ZooKeeperReader,
+  excludes: boolean,
+): Promise<Inspected | undefined> {
+  // This opens the session. A ZooKeeper error is ignored here, because reading the tree reports it later.
+  await reader.ask(Op.sync, '/').catch((thrown: unknown) => {
+    if (!(thrown instanceof NodeError)) throw thrown
+  })
+  const request = { root, sourceSession: String(reader.session), withPorts: true }
+  return client.call('zookeeper', 'Inspect', request).catch((thrown: unknown) => {
+    // Keepers before 0.12.0 lack `Inspect`. The import works without it, except with `--exclude`.
+    if (asKeeperError(thrown).code !== 'E_UNSUPPORTED' || excludes) throw thrown
+    return undefined
+  })
+}
+
+/** The moved paths at which the source has another node than the one that Keeper has imported. */
+async function movedFromElsewhere({ client }: Context, source: Source, paths: readonly string[]): Promise<string[]> {
+  const foreign: string[] = []
+  for (const path of paths) {
+    const stat = await source.stat(path)
+    if (!stat) continue
+    const [own] = (await client.call('zookeeper', 'ListNodes', { root: path })).nodes
+    // A node that a client has made anew on Keeper says nothing about its ensemble.
+    if (own && own.origin !== 'client' && !isSameNode(own, stat)) foreign.push(path)
+  }
+  return foreign
+}
+
+function excludedPath(given: string, root: string): string {
+  const path = given.replace(/(?<=.)\/$/, '')
+  if (isValidPath(path) && path !== root && isWithin(path, root)) return path
+  throw new KeeperError('E_INVALID_ARGUMENT', `--exclude: expected a full path below ${root}, got ${given}`)
+}
