@@ -38,7 +38,8 @@ async function scene(...names) {
 
 test('a finished move is repeated without force, and changed only with it', async () => {
   const { sources, copy, move, zk } = await scene('push', 'chat')
-  expect([(await move('push')).code, (await move('push')).code]).toEqual([0, 0])
+  expect((await move('push')).code).toBe(0)
+  expect(await move('push')).toMatchObject({ code: 0, stdout: expect.stringContaining('were copied before') })
   await sources[0].must(create('/push/late'))
   const mistakes = [
     move('push'),

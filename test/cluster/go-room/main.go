@@ -14,7 +14,7 @@ import (
 
 type config struct {
 	Listen   string        `toml:"listen"`
-	Buckets  int           `toml:"buckets"`
+	Buckets  int           `toml:"buckets" validate:"min=0"`
 	MaxConns int           `toml:"max_conns"`
 	Timeout  time.Duration `toml:"timeout"`
 }

@@ -40,7 +40,7 @@ const meanings = {
     refusal: 'E_CONFLICT',
   },
   discarded: { text: 'written on Keeper; --force discards these writes' },
-  deleted: { text: 'only in the copy of an earlier import; this import deletes it' },
+  deleted: { text: 'on Keeper from an earlier import, and not in this source; this import deletes it' },
   moved: { text: 'left out, because it has had a move of its own' },
   'left-behind': {
     text: 'not copied, because an earlier move excluded it or it has gone back to ZooKeeper; move it by its own path',

@@ -121,12 +121,15 @@ async function run(setup: Setup): Promise<number> {
   const [{ output }, { root }] = [context, setup.subtree]
   // Read and check everything first, so that a refused import closes nothing.
   const first = await source.read()
-  await checkedPlanOf(setup, first)
+  const firstPlan = await checkedPlanOf(setup, first)
+  // Clients may use the path on Keeper already, so a repeated move must not close it again.
+  const isDone = firstPlan.isRepeated && setup.before?.hasMoved && !setup.before.closedFor && !options.force
   // A rehearsal only warns about changes in the source. A move checks for them later, and fails on any.
   const changed = options.replace ? [] : await sleep(POLL_MS).then(() => source.changedSince(first))
-  const { copy, plan, ...written } = await (setup.inspected
-    ? copyClosed(setup, first)
-    : copyWithoutClosing(setup, first))
+  const write = setup.inspected ? copyClosed : copyWithoutClosing
+  const { copy, plan, ...written } = isDone
+    ? { copy: first, plan: firstPlan, zxid: setup.inspected?.zxid ?? '0' }
+    : await write(setup, first)
   const findings = await allFindings(setup, plan, changed)
   const [nodes, ephemerals, zxid] = [
     plan.writes.length,
@@ -137,7 +140,9 @@ async function run(setup: Setup): Promise<number> {
   printWarnings(output, findings)
   if (output.json) output.value({ root, nodes, ephemerals, zxid, moved: options.replace ?? false, findings })
   else {
-    output.line(`zookeeper ${place.text} · ${nodes} nodes copied · ${ephemerals} ephemeral left out · zxid ${zxid}`)
+    output.line(
+      `zookeeper ${place.text} · ${nodes} nodes ${isDone ? 'were copied before' : 'copied'} · ${ephemerals} ephemeral left out · zxid ${zxid}`,
+    )
     output.error(
       options.replace
         ? `${root} has moved: point its clients at the keepers${chroot}, and keep them away from the source. Each lock and election starts anew.`

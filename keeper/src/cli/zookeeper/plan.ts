@@ -42,6 +42,8 @@ export interface Plan {
   /** Children first. */
   readonly deletes: readonly string[]
   readonly findings: readonly Finding[]
+  /** It repeats a finished move, and both sides have the same nodes. */
+  readonly isRepeated: boolean
 }
 
 const pathsOf = (nodes: readonly { readonly path: string }[]): string[] => nodes.map(({ path }) => path)
@@ -76,8 +78,8 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
     })
   const bridged = copy.nodes.filter(({ path }) => isBridged(path))
   const where = (test: (node: SourceNode) => boolean): string[] => pathsOf(writes.filter(test))
-  // The repetition of a finished move harms nobody.
   const isRepeated =
+    options.hasMoved &&
     options.isMove &&
     written.size + deletes.length === 0 &&
     writes.every((node) => !isInSubtree(node.path, subtree) || hasContentOf(keeperNodes.get(node.path), node))
@@ -105,7 +107,7 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
     quota: copy.quotas,
     'ensemble-tracker': copy.servers.length > 0 ? ['/zookeeper/config'] : [],
   })
-  return { writes, deletes: deletes.reverse(), findings }
+  return { writes, deletes: deletes.reverse(), findings, isRepeated }
 }
 
 /** True if both are one node: an import keeps the zxid and the time of its creation. */
