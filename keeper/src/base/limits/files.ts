@@ -25,6 +25,8 @@ export const fileLimits = {
   yamlScalarsMax: 1_000_000, // keys and values written in a YAML file, about 8 MB of records; JSON has no such limit
   yamlAliasedBytesMax: 128 * 1024 * 1024, // text that the aliases of a YAML file repeat
   valuesPerFileMax: 2_000_000, // values in a file other than JSON and TOML, with YAML's aliases written out
+  documentsPerFileMax: 2_000, // documents of a YAML or `.properties` file
+  profilesPerFileMax: 4_000, // Spring's profiles and the members of their groups, in a file with several documents
   overlayCombinationsMax: 1_024, // combinations of overlays of one config
   diagnosticsMax: 1_000, // errors that one check reports
   warningsPerFileMax: 100, // warnings about one file

@@ -23,7 +23,9 @@ async function imported(files: Pairs | Buffer) {
   const options = { out: join(folder, 'out'), cluster: 'top', signal: new AbortController().signal, progress: () => {} }
   const { examples: left, notes } = await runImport(await openApollo(from, 'PRO'), options)
   const output = compileTree(await readTree(options.out))
-  expect(output.diagnostics.filter(({ severity }) => severity !== 'note')).toEqual([])
+  expect(output.diagnostics.filter(({ severity, rule }) => severity !== 'note' && !rule.startsWith('spring/'))).toEqual(
+    [],
+  )
   const get = (name: string, idc = 'none', app = name.split('/')[0]) =>
     effective(output, name, `cluster=${app} role=any idc=${idc}`)
   return { get, left, notes: Object.fromEntries(notes.map(({ reason, paths }) => [reason, paths])) }

@@ -73,9 +73,9 @@ describe('YAML', () => {
     expect(refusal('push/a.yaml', text)).toEqual([expected])
   })
 
-  test('several documents', () => {
-    expect(refusal('push/a.yaml', 'a: 1\n---\nb: 2\n')).toEqual([
-      'error push/a.yaml:3:1: several documents in one file: only the first may lack spring.config.activate.on-profile; merge this one into it',
+  test('several documents that are no maps', () => {
+    expect(refusal('push/a.yaml', 'a: 1\n---\n- b\n')).toEqual([
+      'error push/a.yaml:3:1: several documents in one file are merged, and this one is no map: give each its own file, or name the format text in the settings',
     ])
   })
 

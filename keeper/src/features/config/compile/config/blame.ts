@@ -33,31 +33,23 @@ export function blame(
       const source = sourceOf(fault, set)
       const what = `${fault.rule} ${fault.pointer} ${fault.message}`
       if (!isNew(isContainer && !source.isExact ? what : `${source.file} ${what}`)) return []
-      return [
-        {
-          severity: 'error',
-          ...issue,
-          file: source.file,
-          ...(source.anchor !== undefined && { anchor: source.anchor }),
-        },
-      ]
+      return [{ severity: 'error', ...issue, file: source.file, anchor: source.anchor }]
     })
 
   /** `anchor` is the pointer to show in the file. `isExact` means that this file set the faulty value itself. */
-  function sourceOf(fault: SchemaFault, set: readonly number[]): { file: string; anchor?: string; isExact: boolean } {
+  function sourceOf(fault: SchemaFault, set: readonly number[]): { file: string; anchor: string; isExact: boolean } {
+    const place = fault.anchor ?? fault.pointer
     for (const index of set.toReversed()) {
       const overlay = overlays[index]
       if (!overlay) continue
       const touch = touches(overlay.value, fault.pointer)
       const file = overlay.file.path
-      if (touch === 'deleted') return { file, anchor: overlay.at + fault.pointer, isExact: true }
-      if (touch === 'set' || touches(overlay.value, fault.anchor ?? fault.pointer) === 'set') {
-        const anchor = overlay.at === '' ? undefined : overlay.at + (fault.anchor ?? fault.pointer)
-        return { file, ...(anchor !== undefined && { anchor }), isExact: touch === 'set' }
-      }
+      if (touch === 'deleted') return { file, anchor: overlay.anchorOf(fault.pointer), isExact: true }
+      if (touch === 'set' || touches(overlay.value, place) === 'set')
+        return { file, anchor: overlay.anchorOf(place), isExact: touch === 'set' }
     }
-    if (at(base.value, fault.anchor ?? fault.pointer) !== undefined || schemaPath === undefined || schema === undefined)
-      return { file: base.file.path, isExact: false }
+    if (at(base.value, place) !== undefined || schemaPath === undefined || schema === undefined)
+      return { file: base.file.path, anchor: base.anchorOf(place), isExact: false }
     return { file: schemaPath, anchor: defaultPointer(schema, fault.schemaPointer), isExact: true }
   }
 }

@@ -7,6 +7,8 @@ import { type ConfigGroup, ignoredRule } from '../source/group.js'
 import { isRoleOverlay, nameOf, settingsPath } from '../source/naming.js'
 import { defaultSettings, readSettings, type Settings } from '../source/settings.js'
 import { TreeGroups } from '../source/tree-groups.js'
+import { withoutEnvRule } from '../spring/activation.js'
+import { siblingWarnings } from '../spring/siblings.js'
 import { canonicalJson, hashOf, sha256 } from '../text/canonical.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../types.js'
 import type { ConfigContext } from './context.js'
@@ -73,6 +75,7 @@ export class IncrementalCompiler {
     this.#saved = undefined
     schemas.evictUnused()
     const results = names.map((name) => this.#units.get(name)?.result as ConfigResult)
+    const allHaveEnv = context.settings.environments.length > 0 || Object.hasOwn(context.labels, 'env')
     return treeResult(config ? [config, ...results] : results, [
       ...problems.map((problem) => withLeftOutError(problem, context.settings)),
       ...locate(findings, () => undefined),
@@ -80,7 +83,8 @@ export class IncrementalCompiler {
       ...context.settings.problemsWith(names),
       ...context.settings.unusedFormats(files),
       ...bridgedSecrets(this.#units),
-      ...results.flatMap((result) => result.diagnostics),
+      ...siblingWarnings(this.#units, context.settings.environments),
+      ...results.flatMap((result) => result.diagnostics).filter(({ rule }) => rule !== withoutEnvRule || !allHaveEnv),
     ])
   }
 

@@ -59,7 +59,7 @@ export function compileConfig(reader: ConfigReader, context: ConfigContext, refe
   const diagnostics = locate(findings, (file) => reader.textOf(file))
   if (!variants || isBlocked || findings.some(({ severity }) => severity === 'error'))
     return { blobs: new Map(), diagnostics }
-  return { ...assemble(reader, variants, values), diagnostics }
+  return { ...assemble(reader, variants, values), diagnostics, ...(reader.spring && { spring: reader.spring }) }
 }
 
 /** The value for processes that match exactly these overlays (indices, ascending). */

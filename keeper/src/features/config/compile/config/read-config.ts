@@ -9,24 +9,25 @@ import { listedOverlays } from '../overlays/overlay-list.js'
 import { byPrecedence, whenKey } from '../overlays/overlays.js'
 import { eachTemplate, placeholdersIn, type Ref } from '../refs/placeholders.js'
 import { typesOf, typeText } from '../schema/convert.js'
-import { withIndexedLists } from '../schema/indexed-lists.js'
 import { letterCaseIssues } from '../schema/letter-case.js'
 import type { ConfigSchema, SchemaResult } from '../schema/schema.js'
 import { schemasAt } from '../schema/walk.js'
 import { accessProblems } from '../source/access-checks.js'
 import { bridgeProblems } from '../source/bridge-file.js'
 import { type ConfigGroup, filesOf, type GroupFile, groupProblems } from '../source/group.js'
+import { keeperFolder } from '../source/naming.js'
 import { builtInSchema } from '../source/role-files.js'
+import { type Anchored, severityIn } from '../spring/documents.js'
+import { type SpringFacts, springFindings, type WrittenFile } from '../spring/unread.js'
+import { anchorIn } from '../spring/value-tree.js'
 import { type Finding, inFile } from '../text/finding.js'
 import { isArray, isObject, type Json, at as valueAt } from '../text/json.js'
 import { decodeSource } from '../text/text.js'
 import type { ConfigContext } from './context.js'
-import { type FileKind, readFile } from './read-file.js'
+import { type FileKind, type ParsedFile, readFile } from './read-file.js'
 
 /** A file that parsed, with its value. */
-export interface ReadFile extends GroupFile {
-  readonly value: Json
-}
+export interface ReadFile extends GroupFile, Anchored {}
 
 /** An overlay, from its own file or from a list. `when` omits the labels that every process of this keeper has. */
 export interface ReadOverlay extends ReadFile {
@@ -58,9 +59,12 @@ export class ConfigReader {
   readonly refs: readonly WrittenRef[]
   /** The labels in the conditions of all overlays, even of those that no process of this keeper can match. */
   readonly labels: ReadonlySet<string>
+  readonly spring: SpringFacts | undefined
   readonly #context: ConfigContext
   /** The overlays inside the base file. */
   readonly #profiles: ReadOverlay[] = []
+  /** The base and the overlay files that parsed. */
+  readonly #written: WrittenFile[] = []
 
   /** Pass the `schemaResult` of an earlier reader of the same group as `schema` to skip compiling it again. */
   constructor(group: ConfigGroup, context: ConfigContext, schema?: SchemaResult) {
@@ -82,6 +86,7 @@ export class ConfigReader {
     this.labels = overlays.length === 0 ? noLabels : new Set(overlays.flatMap(({ when }) => Object.keys(when)))
     this.overlays = this.#matchable(overlays)
     this.refs = this.#writtenRefs()
+    this.spring = this.#checkSpring()
   }
 
   textOf(path: string): LocatableText | undefined {
@@ -92,25 +97,53 @@ export class ConfigReader {
 
   /** Parses the base file. Returns undefined unless there is exactly one and it parses. */
   #readBase(): ReadFile | undefined {
-    const read = this.group.bases.flatMap(({ file, format }): ReadFile[] => {
-      const value = this.#read({ file, format }, 'base')
-      return value === undefined ? [] : [{ file, format, value }]
-    })
-    const [base] = read
+    const [base] = this.group.bases.flatMap((one) => this.#readValue(one, 'base', {}) ?? [])
     return base && this.group.bases.length === 1 ? { ...base, value: this.#typed(base, '') } : undefined
   }
 
   #readOverlays(): ReadOverlay[] {
+    // An overlay file comes after the documents for its profile, and so wins, as in Spring.
     const overlays = [...this.#profiles]
-    for (const { file, format, when } of this.group.overlays) {
-      const value = this.#read({ file, format }, 'overlay')
-      if (value !== undefined) overlays.push({ file, format, value, when, at: '' })
+    for (const one of this.group.overlays) {
+      const read = this.#readValue(one, 'overlay', one.when)
+      if (read) overlays.push({ ...read, when: one.when, at: '' })
     }
     for (const { file, format } of this.group.overlayLists) {
-      const list = this.#read({ file, format }, 'overlays') ?? []
-      for (const { value, when, at } of listedOverlays(list)) overlays.push({ file, format, value, when, at })
+      const list = this.#read({ file, format }, 'overlays').value ?? []
+      for (const { value, when, at } of listedOverlays(list))
+        overlays.push({ file, format, value, when, at, anchorOf: (pointer) => at + pointer })
     }
     return overlays
+  }
+
+  /** Reads a base or an overlay file. Returns undefined if it does not parse. */
+  #readValue({ file, format }: GroupFile, kind: FileKind, when: When): ReadFile | undefined {
+    const {
+      value,
+      documents,
+      profiles = [],
+      anchorOf = (pointer: string) => pointer,
+    } = this.#read({ file, format }, kind)
+    if (value === undefined) return undefined
+    this.#written.push({ path: file.path, format, documents: documents ?? [value], value, when })
+    for (const { isEnvironment, tree, ...profile } of profiles)
+      if (isEnvironment || this.#isKnownEnvironment(profile.when))
+        this.#profiles.push({ file, format, ...profile, anchorOf: (pointer) => anchorIn(tree, pointer) })
+    return { file, format, value, anchorOf }
+  }
+
+  #isKnownEnvironment(when: When): boolean {
+    const { environments } = this.#context.settings
+    return !Object.hasOwn(when, 'env') || environments.length === 0 || environments.includes(when.env ?? '')
+  }
+
+  /** Records what Spring would read otherwise. */
+  #checkSpring(): SpringFacts | undefined {
+    const [base, ...overlays] = this.#written
+    if (!base || !this.base || this.group.name.startsWith(keeperFolder)) return undefined
+    const { spring, findings } = springFindings(base, overlays)
+    this.findings.push(...findings)
+    return spring
   }
 
   #matchable(overlays: readonly ReadOverlay[]): ReadOverlay[] {
@@ -118,28 +151,26 @@ export class ConfigReader {
     const all = byPrecedence(whens, this.#context.settings.overlayOrder)
       .map((at) => overlays[at] as ReadOverlay)
       .filter((one) => this.#fits(one))
-    if (this.#profiles.length > 0 || all.some(({ at }) => at !== '')) this.#reportDuplicates(all)
+    if (this.group.overlayLists.length > 0) this.#reportDuplicates(all.filter(({ file }) => file !== this.base?.file))
     return all.flatMap((overlay): ReadOverlay[] => {
       const when = within(overlay.when, this.#context.labels)
       return when ? [{ ...overlay, value: this.#typed(overlay, overlay.at), when }] : []
     })
   }
 
-  /** Parses and checks one file, and records its findings. Returns undefined if it does not parse. */
-  #read({ file, format }: GroupFile, kind: FileKind): Json | undefined {
+  /** Parses and checks one file, and records its findings. */
+  #read({ file, format }: GroupFile, kind: FileKind): ParsedFile {
     this.#context.onProgress(file.path)
-    const written = readFile({ file, format }, kind)
-    const parsed = withIndexedLists(written, format, this.schema?.source)
-    const { value = null, issues } = parsed
+    const parsed = readFile({ file, format }, kind, this.schema?.source)
+    const { value = null, documents, issues } = parsed
     // Drop the parser's warnings about whether a value is meant as text where the schema expects a string.
     const open = issues.filter(({ rule, pointer = '' }) => {
       if (rule !== ambiguousTextRule) return true
-      const place = written.documents && inDocument(pointer)
-      return !this.#isText(kind, written.documents?.[place?.index ?? 0] ?? value, place?.pointer ?? pointer)
+      const place = documents && inDocument(pointer)
+      return !this.#isText(kind, documents?.[place?.index ?? 0] ?? value, place?.pointer ?? pointer)
     })
-    for (const profile of written.profiles ?? []) this.#profiles.push({ file, format, ...profile })
     this.findings.push(...inFile(file.path, open))
-    return parsed.value
+    return parsed
   }
 
   /** Whether the schema expects a string at `pointer` in a file. */
@@ -152,9 +183,12 @@ export class ConfigReader {
   }
 
   /** Returns a file's value. For a format that has only strings, it converts them to the schema's types. */
-  #typed({ file, value, format }: ReadFile, at: string): Json {
+  #typed({ file, value, format, anchorOf }: ReadFile, at: string): Json {
     if (!this.schema) return value
-    this.findings.push(...inFile(file.path, letterCaseIssues(this.schema.source, value, at)))
+    const issues = letterCaseIssues(this.schema.source, value, at).map(({ pointer = at, ...issue }) => {
+      return { ...issue, pointer, anchor: anchorOf(pointer.slice(at.length)) }
+    })
+    this.findings.push(...inFile(file.path, issues))
     return isTextFormat(format) ? typeText(this.schema.source, value) : value
   }
 
@@ -162,16 +196,16 @@ export class ConfigReader {
   #fits(overlay: ReadOverlay): boolean {
     const { file, at, when, value } = overlay
     const { environments } = this.#context.settings
-    const env = Object.hasOwn(when, 'env') ? when.env : undefined
-    const report = (rule: string, message: string, pointer?: string) => {
-      this.findings.push(...inFile(file.path, [{ rule, message, ...(pointer !== undefined && { pointer }) }]))
+    const report = (rule: string, message: string, pointer?: string, severity: Finding['severity'] = 'error') => {
+      this.findings.push({ severity, rule, file: file.path, message, ...(pointer !== undefined && { pointer }) })
       return false
     }
-    if (env !== undefined && environments.length > 0 && !environments.includes(env))
+    if (!this.#isKnownEnvironment(when))
       return report(
         'overlay/environment',
-        `env=${env} is not one of the environments in the settings: ${environments.join(', ')}`,
+        `env=${when.env} is not one of the environments in the settings: ${environments.join(', ')}`,
         at === '' ? undefined : at,
+        file === this.base?.file ? severityIn(overlay.format) : 'error',
       )
     if (this.base && (this.base.format === 'text') !== (overlay.format === 'text'))
       return report('overlay/type', 'the overlay and its base must both have the format text, or neither', at)
@@ -179,20 +213,16 @@ export class ConfigReader {
     return report('overlay/type', 'the overlay and its base must both be objects, or both arrays', at)
   }
 
-  /** Reports overlays with the same condition, if one is a part of a file. `groupProblems` reports duplicate files. */
+  /** Reports overlays with the same condition, if one is an entry of a list. `groupProblems` reports duplicate files. */
   #reportDuplicates(overlays: readonly ReadOverlay[]): void {
     const first = new Map<string, ReadOverlay>()
-    const isProfile = (overlay: ReadOverlay): boolean => overlay.file === this.base?.file
-    const isWholeFile = (overlay: ReadOverlay): boolean => overlay.at === '' && !isProfile(overlay)
     for (const overlay of overlays) {
       const key = whenKey(overlay.when)
       const known = first.get(key)
       if (!known) first.set(key, overlay)
-      // Several documents may have one profile. The later one wins, as in Spring.
-      else if (![known, overlay].every(isWholeFile) && ![known, overlay].every(isProfile)) {
-        const [{ file, at }, other] = isWholeFile(overlay) ? [known, overlay] : [overlay, known]
-        const part = isProfile(other) ? 'a document of ' : other.at === '' ? '' : `entry ${other.at.split('/')[1]} of `
-        const place = part + other.file.path
+      else if (known.at !== '' || overlay.at !== '') {
+        const [{ file, at }, other] = overlay.at === '' ? [known, overlay] : [overlay, known]
+        const place = (other.at === '' ? '' : `entry ${other.at.split('/')[1]} of `) + other.file.path
         const issue = { rule: 'overlay/twice', pointer: at, message: `the same labels as ${place}: put both into one` }
         this.findings.push(...inFile(file.path, [issue]))
       }
@@ -207,9 +237,8 @@ export class ConfigReader {
 
   #writtenRefs(): WrittenRef[] {
     const refs: WrittenRef[] = []
-    const scan = (file: string, value: Json, at: string) => refsIn(value, at, (one) => refs.push({ ...one, file }))
-    if (this.base) scan(this.base.file.path, this.base.value, '')
-    for (const { file, at, value } of this.overlays) scan(file.path, value, at)
+    for (const { file, value, anchorOf } of this.base ? [this.base, ...this.overlays] : this.overlays)
+      refsIn(value, '', ({ ref, pointer }) => refs.push({ ref, file: file.path, pointer: anchorOf(pointer) }))
     const [schemaFile] = this.group.schemas
     if (schemaFile && this.schema)
       for (const one of refsOfDefaults(this.schema)) refs.push({ ...one, file: schemaFile.file.path })

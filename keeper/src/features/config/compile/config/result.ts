@@ -1,5 +1,6 @@
 import { limits } from '../../../../base/limits.js'
 import { compareText } from '../overlays/overlays.js'
+import type { SpringFacts } from '../spring/unread.js'
 import type { CompiledConfig, CompileOutput, Diagnostic } from '../types.js'
 
 /** What compiling one config gives. */
@@ -8,6 +9,7 @@ export interface ConfigResult {
   readonly config?: CompiledConfig
   /** The file has the path of a role file or of the bridge file, but unrelated content. */
   readonly isIgnored?: true
+  readonly spring?: SpringFacts
   readonly blobs: ReadonlyMap<string, Uint8Array>
   readonly diagnostics: readonly Diagnostic[]
 }

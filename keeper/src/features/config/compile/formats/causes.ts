@@ -26,6 +26,7 @@ const causes: readonly (readonly [formats: RegExp, line: RegExp, cause: string])
   [/yaml/, /^[\s-]*[\p{L}\w."'-]+:(?!\/\/)\S/u, 'a space is missing after the colon'],
   [/yaml/, /^\s*[\w.-]+\s*=/, 'YAML has key: value, not key=value'],
   [/yaml/, /^\s*-[\p{L}"']/u, 'a space is missing after the dash'],
+  [/yaml/, /(?::|^\s*-)\s+@[\w.-]+@/, 'only Maven fills in a placeholder between two @: write the value, or quote it'],
   [/yaml/, /(?::|^\s*-)\s+(?:[@`%]|\{\{|\*(?!\w))/, 'quote a text that begins with *, @, `, % or {{'],
   [/yaml/, /^[^"'{[#:]+: +[^"'{[#\s][^#]*:(?: |$)/, 'quote a text that has a colon before a space or at its end'],
   [/yaml/, /^\p{L}[^:]*$/u, 'the line has no "key:"; a title or comment begins with #'],
@@ -49,7 +50,8 @@ export function withCauses(format: string, text: string, parsed: Parsed): Parsed
     const issue = warning('text/merge-conflict', marker, conflictMessage)
     // In a file that parses, the marker is inside a string and may be intended, so it is only a warning. Among several
     // YAML documents, the markers may parse as a document.
-    if (parsed.value !== undefined && !parsed.documents) return { ...parsed, issues: [issue, ...parsed.issues] }
+    if (parsed.value !== undefined && !(format === 'yaml' && parsed.documents))
+      return { ...parsed, issues: [issue, ...parsed.issues] }
     return { issues: [{ ...issue, severity: 'error' }] }
   }
   if (text.trimStart().startsWith('```'))

@@ -5,7 +5,7 @@ import { child, int64Of, type Json, keyProblem, numberProblem } from '../text/js
 /** The result of a parser: a value, unless there is an error, and all issues. */
 export interface Parsed {
   readonly value?: Json
-  /** All documents of a YAML file that has several. `value` is the first. */
+  /** All documents of a YAML or .properties file that has several. `value` is the first. */
   readonly documents?: readonly Json[]
   readonly issues: readonly Issue[]
 }

@@ -122,12 +122,14 @@ function bigIntIssues(value: Json, pointer: string): Issue[] {
   return Object.entries(value ?? {}).flatMap(([key, part]) => bigIntIssues(part, child(pointer, key)))
 }
 
-/** Refuses a YAML file with several documents. */
+export const documentsRule = 'yaml/documents'
+
+/** Refuses a file with several documents. */
 export const oneDocument = (parsed: Parsed): Parsed =>
   parsed.documents
     ? {
         issues: [
-          { rule: 'yaml/documents', anchor: documentPointer(1), message: 'several documents in one file; write one' },
+          { rule: documentsRule, anchor: documentPointer(1), message: 'several documents in one file; write one' },
         ],
       }
     : parsed

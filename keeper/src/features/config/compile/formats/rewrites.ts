@@ -4,13 +4,17 @@
  */
 
 import { placeholdersIn } from '../refs/placeholders.js'
+import { mergeDocuments } from '../spring/documents.js'
 import type { Issue, Place } from '../text/finding.js'
 import { at, type Json, shown } from '../text/json.js'
 import { type Format, parseUserConfig, placesOf, pointersOf } from './parse.js'
+import { inDocument } from './yaml.js'
 
 /** How a file writes one value. */
 interface Written {
   readonly value: Json | undefined
+  /** Its JSON pointer in the file. */
+  readonly anchor: string
   /** The text just before the key. */
   readonly before: string
   /** The text from the key to the value. */
@@ -103,7 +107,7 @@ export function rewritesOf(format: Format, source: string, pointer: string, rend
   return rules[format].flatMap((rule) => {
     for (const [inner, written] of before) {
       const message = rule(written, after.get(inner))
-      if (message) return [{ rule: 'render/syntax', pointer: pointer + inner, message }]
+      if (message) return [{ rule: 'render/syntax', pointer: pointer + inner, anchor: written.anchor, message }]
     }
     return []
   })
@@ -111,14 +115,20 @@ export function rewritesOf(format: Format, source: string, pointer: string, rend
 
 /** How the text writes each value at or below `part`, by its pointer within the part, in the order of the text. */
 function writtenIn(format: Format, text: string, part: string): Map<string, Written> {
-  const whole = parseUserConfig(format, text).value ?? null
-  const pointers = pointersOf(format, text).filter((one) => `${one}/`.startsWith(`${part}/`))
-  const places = placesOf(format, text, new Set(pointers))
+  const { value: first = null, documents } = parseUserConfig(format, text)
+  const merged = documents && mergeDocuments(documents, { format, kind: 'base' })
+  const whole = merged?.value ?? first
+  const anchorOf = (pointer: string): string => merged?.anchorOf(pointer) ?? pointer
+  const pointers = pointersOf(format, text)
+    .map((one) => (merged ? inDocument(one).pointer : one))
+    .filter((one) => `${one}/`.startsWith(`${part}/`))
+  const places = placesOf(format, text, new Set(pointers.map(anchorOf)))
   const writtenAt = (pointer: string, { key, value }: Place = { key: 0, value: 0 }): Written => ({
     value: at(whole, pointer),
+    anchor: anchorOf(pointer),
     before: text.slice(Math.max(0, key - SAMPLE_CHARS), key),
     key: text.slice(key, value),
     start: text.slice(value, value + SAMPLE_CHARS),
   })
-  return new Map(pointers.map((one) => [one.slice(part.length), writtenAt(one, places.get(one))]))
+  return new Map(pointers.map((one) => [one.slice(part.length), writtenAt(one, places.get(anchorOf(one)))]))
 }

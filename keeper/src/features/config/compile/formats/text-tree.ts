@@ -11,7 +11,10 @@ type Mutable = Record<string, Json>
  */
 export class TextTree {
   readonly issues: Issue[] = []
-  readonly #root: Mutable = {}
+  /** The document that takes the values, and its pointer. */
+  #root: Mutable = {}
+  #at = ''
+  readonly #documents: Mutable[] = [this.#root]
   readonly #onPlace: OnPlace | undefined
   #values = 0
 
@@ -22,7 +25,17 @@ export class TextTree {
 
   /** The value, unless there are errors. */
   get parsed(): Parsed {
-    return this.issues.some(isError) ? { issues: this.issues } : { value: this.#root, issues: this.issues }
+    const { issues } = this
+    const [value = {}, second] = this.#documents
+    return issues.some(isError) ? { issues } : { value, ...(second && { documents: this.#documents }), issues }
+  }
+
+  /** Later values go into a new document, with places below `pointer`. */
+  beginDocument(pointer: string, offset: number): void {
+    this.#root = {}
+    this.#at = pointer
+    this.#documents.push(this.#root)
+    this.#onPlace?.(pointer, offset, offset)
   }
 
   warn(rule: string, offset: number, message: string): void {
@@ -82,7 +95,7 @@ export class TextTree {
   /** Creates the groups above the last name of `path`. After an error it returns no `object`. */
   #parentOf(path: readonly string[], offset: number): { object?: Mutable; name: string; pointer: string } {
     let object = this.#root
-    let pointer = ''
+    let pointer = this.#at
     if (path.length > limits.nestingDepthMax) {
       this.error('limit/nesting', offset, `nested deeper than ${limits.nestingDepthMax} levels`)
       return { name: '', pointer }

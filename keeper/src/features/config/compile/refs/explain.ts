@@ -1,17 +1,18 @@
 import { parseExact } from '@keeper/proto/wire'
 import { decodeText } from '../../../../base/codec.js'
 import { KeeperError } from '../../../../base/errors.js'
+import { groupBy } from '../../../../base/lists.js'
 import { matches } from '../../../../model/audience.js'
 import type { ConfigFile, ConfigOverlay, ConfigVariant } from '../../../../model/records/config.js'
 import { isOwnFile, qualifiedName } from '../../../../model/sources.js'
 import { hasIndexedKeys } from '../formats/indexed-keys.js'
 import { decodeFile, type Format, placesOf, storedFormatOf } from '../formats/parse.js'
-import type { ListedOverlay } from '../overlays/overlay-list.js'
 import { touches } from '../overlays/overlays.js'
-import { profilesOf } from '../overlays/profiles.js'
 import { withIndexedLists } from '../schema/indexed-lists.js'
 import { builtInSchema } from '../source/role-files.js'
 import { parseFile } from '../source/role-literals.js'
+import { type Anchored, mergeDocuments, type ProfileOverlay } from '../spring/documents.js'
+import { anchorIn } from '../spring/value-tree.js'
 import { at, below, child, type Json, steps } from '../text/json.js'
 import { LineIndex, sourceText } from '../text/text.js'
 import { placeholdersIn } from './placeholders.js'
@@ -132,13 +133,29 @@ function overlayLayer(
   source: ExplainSource,
 ): FoundLayer[] {
   const file = readSource(config, path, source)
-  const patch = file.profiles?.find((one) => one.at === inFile)?.value ?? at(file.value, inFile) ?? {}
+  const profile = profileOf(config, file, when, inFile)
+  const patch = profile?.value ?? at(file.value, inFile) ?? {}
   const found = reach(patch, pointer)
   const touch = touches(patch, found.pointer)
   if (touch === 'untouched') return []
-  const location = inFile + found.pointer
+  const location = profile ? anchorIn(profile.tree, found.pointer) : file.anchorOf(inFile + found.pointer)
   const layer: Layer = { kind: 'overlay', file: path, pointer: location, when, ...effect(touch, found.value) }
   return [{ layer: { ...layer, ...place(file, location) }, rest: pointer.slice(found.pointer.length) }]
+}
+
+/** The overlay of a profile. A keeper's own `env` is not in `when`, so the documents that take part tell the profile. */
+function profileOf(
+  { overlays, files }: Explainable,
+  { profiles = [] }: SourceText,
+  when: ConfigOverlay['when'],
+  inFile: string,
+): ProfileOverlay | undefined {
+  const byEnv = groupBy(profiles, (one) => one.when.env ?? '')
+  const documentsOf = (all: readonly { at?: string }[]): string => all.map((one) => one.at ?? '').join()
+  const stored = documentsOf(overlays.filter(({ file, of }) => file === files[0]?.path && of === undefined))
+  const own =
+    when.env === undefined ? [...byEnv.values()].find((all) => documentsOf(all) === stored) : byEnv.get(when.env)
+  return (own ?? profiles).find((one) => one.at === inFile)
 }
 
 function baseLayer(config: Explainable, pointer: string, source: ExplainSource): FoundLayer[] {
@@ -148,8 +165,9 @@ function baseLayer(config: Explainable, pointer: string, source: ExplainSource):
   const file = readSource(config, first.path, source)
   const found = reach(file.value, pointer)
   if (found.value === undefined) return []
-  const layer: Layer = { kind: 'base', file: first.path, pointer: found.pointer, ...effect('set', found.value) }
-  return [{ layer: { ...layer, ...place(file, found.pointer) }, rest: pointer.slice(found.pointer.length) }]
+  const location = file.anchorOf(found.pointer)
+  const layer: Layer = { kind: 'base', file: first.path, pointer: location, ...effect('set', found.value) }
+  return [{ layer: { ...layer, ...place(file, location) }, rest: pointer.slice(found.pointer.length) }]
 }
 
 const isTemplate = (value: Json | undefined): boolean =>
@@ -174,12 +192,11 @@ const effect = (touch: 'set' | 'deleted', value: Json | undefined): Pick<Layer, 
   return { effect: isPatch ? 'merged' : 'set', value }
 }
 
-interface SourceText {
+interface SourceText extends Anchored {
   readonly text: string
   readonly format: Format
-  readonly value: Json
-  /** The overlays among the documents of a YAML file. */
-  readonly profiles?: readonly ListedOverlay[]
+  /** The overlays among the documents of a base file. */
+  readonly profiles?: readonly ProfileOverlay[]
 }
 
 function readSource({ name, files, schemaHash }: Explainable, path: string, source: ExplainSource): SourceText {
@@ -190,13 +207,12 @@ function readSource({ name, files, schemaHash }: Explainable, path: string, sour
   const decoded = decodeFile(bytes, format)
   const text = 'text' in decoded ? decoded.text : ''
   const parsed = parseFile(path, format, text)
-  if (parsed.documents) {
-    const { base, overlays } = profilesOf(parsed.documents)
-    return { text, format, value: base, profiles: overlays }
-  }
-  const schema = hasIndexedKeys(format) && (schemaHash ? source.blob(schemaHash) : builtInSchema(name)?.file.bytes)
-  const { value } = schema ? withIndexedLists(parsed, format, JSON.parse(sourceText(schema))) : parsed
-  return { text, format, value: value ?? parsed.value ?? {} }
+  const blob = hasIndexedKeys(format) && (schemaHash ? source.blob(schemaHash) : builtInSchema(name)?.file.bytes)
+  const schema: Json | undefined = blob ? JSON.parse(sourceText(blob)) : undefined
+  const kind = file === files[0] ? 'base' : 'overlay'
+  if (parsed.documents) return { text, format, ...mergeDocuments(parsed.documents, { format, kind, schema }) }
+  const value = withIndexedLists(parsed, format, schema).value ?? parsed.value ?? {}
+  return { text, format, value, anchorOf: (pointer) => pointer }
 }
 
 /** The line and column of the value, or of the nearest container that has a place. */

@@ -15,19 +15,34 @@ interface Item {
 
 type Report = (item: Item, severity: 'error' | 'warning', message: string) => void
 
-/** Makes the list `hosts` of the keys `hosts[0]` and `hosts[1]`, where the schema asks for a list. */
+/** Applies `listsIn` to a file with one document. */
 export function withIndexedLists(parsed: Parsed, format: Format, root: Json | undefined): Parsed {
-  if (root === undefined || parsed.value === undefined || !hasIndexedKeys(format)) return parsed
-  const issues: Issue[] = [...parsed.issues]
-  const value = walkSchema(root, root, copy(parsed.value), (schemas, part, path) => {
+  if (parsed.value === undefined) return parsed
+  const { value, issues } = listsIn(parsed.value, format, root, '')
+  return { ...(!issues.some(isError) && { value }), issues: [...parsed.issues, ...issues] }
+}
+
+/**
+ * Makes the list `hosts` of the keys `hosts[0]` and `hosts[1]`, where the schema asks for a list. `at` is the pointer of
+ * the document in its file.
+ */
+export function listsIn(
+  document: Json,
+  format: Format,
+  root: Json | undefined,
+  at: string,
+): { value: Json; issues: Issue[] } {
+  const issues: Issue[] = []
+  if (root === undefined || !hasIndexedKeys(format)) return { value: document, issues }
+  const value = walkSchema(root, root, copy(document), (schemas, part, path) => {
     const report: Report = ({ key }, severity, message) => {
       const { name = key, indices = [] } = splitKey(key) ?? {}
-      const pointer = [...path, name, ...indices].reduce<string>(child, '')
+      const pointer = [...path, name, ...indices].reduce<string>(child, at)
       issues.push({ severity, rule: 'text/list', pointer, side: 'key', message: `${key} ${message}` })
     }
     return isObject(part) ? withLists(root, schemas, part, report) : part
   })
-  return issues.some(isError) ? { issues } : { value, issues }
+  return { value, issues }
 }
 
 function withLists(root: Json, schemas: readonly JsonObject[], object: JsonObject, report: Report): Json {

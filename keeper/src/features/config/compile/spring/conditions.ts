@@ -1,0 +1,42 @@
+/** Reads the keys by which a document says when it counts. */
+
+import type { Issue } from '../text/finding.js'
+import { isArray, shown } from '../text/json.js'
+import { type Expression, parseExpression } from './expression.js'
+import type { Property } from './keys.js'
+
+export interface Condition {
+  /** The document counts if one of them holds. */
+  readonly alternatives: readonly Expression[]
+  /** It has the key `spring.profiles`, which only Spring Boot before 2.4 reads. */
+  readonly isLegacy: boolean
+  readonly anchor: string
+}
+
+export const profileRule = 'overlay/profile'
+
+const profileField = 'spring.config.activate.onprofile'
+const legacyField = 'spring.profiles'
+
+export const isCondition = ({ field, value }: Property): boolean =>
+  field.startsWith('spring.config.activate.') || (field === legacyField && value !== null)
+
+/** The condition that the properties state, or why no value of `env` can express it. */
+export function conditionOf(properties: readonly Property[]): Condition | Issue {
+  const alternatives: Expression[] = []
+  for (const { name, field, value, anchor } of properties) {
+    const refusal = (message: string): Issue => ({ rule: profileRule, anchor, message })
+    if (field !== profileField && field !== legacyField)
+      return refusal(`${name} has no label in Keeper: give the document a profile instead`)
+    const items = isArray(value) ? value : [value]
+    if (items.length === 0 || items.some((item) => typeof item !== 'string' && typeof item !== 'number'))
+      return refusal(`expected the name of a profile, or a list of names, got ${shown(value)}`)
+    const text = items.join(',')
+    for (const expression of text.split(',').map(parseExpression)) {
+      if (!expression) return refusal(`expected profiles, e.g. "dev | test" or "!prod & (eu | us)", got ${shown(text)}`)
+      alternatives.push(expression)
+    }
+  }
+  const isLegacy = properties.every(({ field }) => field === legacyField)
+  return { alternatives, isLegacy, anchor: properties[0]?.anchor ?? '' }
+}
