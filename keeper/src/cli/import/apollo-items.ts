@@ -23,7 +23,7 @@ export function namespaceText(bytes: Buffer, extension: string): Buffer | undefi
   if (extension === 'properties') {
     if (!items && /^(?:\[\s*[{["\d]|\{|<)|\n\[\s*\{/.test(text))
       throw new Error('neither a list of Apollo’s items nor lines of key=value')
-    const lines = items ? Buffer.from(lastOfEachKey(items).map(propertyLines).join('')) : bytes
+    const lines = asOneDocument(items ? Buffer.from(lastOfEachKey(items).map(propertyLines).join('')) : bytes)
     return Object.keys(propertiesOf(lines)).length > 0 ? lines : undefined
   }
   if (text === '') return undefined
@@ -41,6 +41,13 @@ export function withInherited(own: Uint8Array, inherited: Uint8Array, owner: str
     .filter(([key]) => !Object.hasOwn(overridden, key))
     .map(([key, value]) => propertyLines({ key, value: String(value) }))
   return Buffer.from(`# From the app ${owner}\n${lines.join('')}\n# Overrides\n${sourceText(own)}`)
+}
+
+/** For Apollo, `#---` is a comment. A space keeps Keeper from reading it as Spring's separator of documents. */
+function asOneDocument(bytes: Buffer): Buffer {
+  const text = sourceText(bytes)
+  const spaced = text.replace(/^([#!])(?=---\s*$)/gm, '$1 ')
+  return spaced === text ? bytes : Buffer.from(spaced)
 }
 
 function propertiesOf(bytes: Uint8Array): JsonObject {

@@ -82,7 +82,9 @@ export class ClusterFiles {
     name: string,
   ): Generator<Item, ConfigFile | Skipped> {
     const path = `${app}/${name}`
-    const { value: after = {}, issues } = parseConfig(format, sourceText(whole.bytes))
+    const { value: after, issues } = parseConfig(format, sourceText(whole.bytes))
+    if (before === undefined || after === undefined)
+      return { path, reason: 'it or its base has several documents, so no overlay can be made of it' }
     if (isArray(before) !== isArray(after)) return { path, reason: 'only one of it and its base is a list' }
     const nullRef = `\${ref:_shared/${app}/${nullConfig}#/value}`
     const patch = patchOf(before, after, nullRef)

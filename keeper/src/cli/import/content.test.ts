@@ -37,6 +37,13 @@ test('a format that is known is not guessed, and what breaks it is told', () => 
   expect(of('{"a": 1,}', 'json')).toMatchObject({ kind: 'unfit', reason: expect.stringContaining('no valid json') })
 })
 
+test('a file with several documents is imported if it is declared as YAML, and if they can be merged', () => {
+  const text = 'a: 1\n---\nspring.config.activate.on-profile: dev\na: 2\n'
+  expect([of(text, 'yml'), of(text)]).toEqual([file('yml'), plain(text)])
+  expect(of('a=1\n#---\nspring.config.activate.on-profile=dev\na=2\n')).toEqual(file('properties'))
+  expect(of('a: 1\n---\n- b', 'yml')).toMatchObject({ kind: 'unfit', reason: expect.stringContaining('no map') })
+})
+
 test('what no config can hold is unfit, with the reason', () => {
   expect(contentOf(Buffer.of(0xff, 0xfe), '')).toMatchObject({ kind: 'unfit', reason: 'binary, or not UTF-8' })
   expect(contentOf(Buffer.from('a\0b'), '')).toMatchObject({ kind: 'unfit' })

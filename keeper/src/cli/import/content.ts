@@ -1,7 +1,16 @@
 import { isUtf8 } from 'node:buffer'
 import { limits } from '../../base/limits.js'
-import { formats, parseConfig } from '../../features/config/compile/formats/parse.js'
-import type { Json } from '../../features/config/compile/text/json.js'
+import type { Parsed } from '../../features/config/compile/formats/json.js'
+import {
+  documentsRule,
+  type Format,
+  formats,
+  parseConfig,
+  parseUserConfig,
+} from '../../features/config/compile/formats/parse.js'
+import { mergeDocuments } from '../../features/config/compile/spring/documents.js'
+import { isError } from '../../features/config/compile/text/finding.js'
+import { hasBigInt, type Json } from '../../features/config/compile/text/json.js'
 import { decodeSource } from '../../features/config/compile/text/text.js'
 
 export interface FileContent {
@@ -57,8 +66,14 @@ const guesses: readonly { readonly extension: string; matches(text: string): boo
   { extension: 'json', matches: (text) => /^\s*[[{]/.test(text) },
   { extension: 'toml', matches: (text) => /^[ \t]*\[[^\]\n]+\]\s*$/m.test(text) && /^[ \t]*[\w.-]+\s*=/m.test(text) },
   { extension: 'properties', matches: isProperties },
-  { extension: 'yaml', matches: (text) => /^(?:---|[ \t]*-\s|[ \t]*[\w."'-]+[ \t]*:(?:\s|$))/m.test(text) },
+  { extension: 'yaml', matches: isYaml },
 ]
+
+/** Several documents do not count, because only a file that is declared as YAML is meant to be merged. */
+function isYaml(text: string): boolean {
+  if (/^---/m.test(text)) return !parseUserConfig('yaml', text).documents
+  return /^(?:[ \t]*-\s|[ \t]*[\w."'-]+[ \t]*:(?:\s|$))/m.test(text)
+}
 
 /**
  * True if every line is empty, a comment, `key=value` or a continuation. Padded base64 does not count, because it has
@@ -73,12 +88,21 @@ function isProperties(text: string): boolean {
 
 function asFile(extension: string, text: string): Content {
   const format = formats.get(extension) ?? 'json'
-  const nested = parseConfig(format, text)
+  const nested = parseBase(format, text)
   if (nested.value !== undefined) return { kind: 'file', extension }
   // Properties whose keys cannot be nested by their dots, such as `a` beside `a.b`, are read with flat keys.
-  const { value, issues } = format === 'properties' ? parseConfig('properties-flat', text) : nested
+  const { value, issues } = format === 'properties' ? parseBase('properties-flat', text) : nested
   if (value !== undefined) return { kind: 'file', extension, isFlat: true }
   return { kind: 'unfit', reason: `no valid ${extension}: ${issues[0]?.message ?? 'it cannot be read'}` }
+}
+
+/** As `parseConfig`, for a base file, which may have several documents. */
+function parseBase(format: Format, text: string): Parsed {
+  const parsed = parseConfig(format, text)
+  const documents = parsed.issues[0]?.rule === documentsRule && parseUserConfig(format, text).documents
+  if (!documents || hasBigInt(documents)) return parsed
+  const { value, issues } = mergeDocuments(documents, { format, kind: 'base' })
+  return issues.some(isError) ? { issues: issues.filter(isError) } : { value, issues }
 }
 
 /** Converts to a number or boolean only if JSON would write it the same way, so `1.10` and `007` stay strings. */

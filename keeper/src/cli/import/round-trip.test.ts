@@ -123,6 +123,25 @@ test('Apollo 2 gives back its items, and each cluster its own values', async () 
   expect(left).toEqual(['PRO/push+default+cut.properties'])
 })
 
+test('Apollo’s comment #--- begins no document, and a cluster with several documents is left out', async () => {
+  const lines = [
+    { key: 'spring.x', value: '1' },
+    { key: '', comment: '#---' },
+    { key: 'a', value: '1' },
+  ]
+  const zip = zipOf({
+    'PRO/push+default+room.properties': JSON.stringify(lines),
+    'PRO/push+default+gate.yml': items({ content: 'a: 1\n---\nb: 1' }),
+    'PRO/push+bj+gate.yml': items({ content: 'a: 2' }),
+  })
+  const { get, left } = await imported(await openApollo(await saved(zip), 'pro'))
+  expect([get('room'), get('gate')]).toEqual([
+    { spring: { x: '1' }, a: '1' },
+    { a: 1, b: 1 },
+  ])
+  expect(left).toEqual(['push/gate@idc=bj'])
+})
+
 test('a namespace of Apollo that was exported alone is one config', async () => {
   const { get } = await imported(await openApollo(await saved(items(texts), 'room.properties'), undefined))
   expect(get('room')).toEqual(texts)
