@@ -39,9 +39,15 @@ test.each(['utf8', 'utf16le'] as const)(
 )
 
 test('in a file that is not Spring’s, the separator is a comment', () => {
-  const files = file('a[0]=1\nmax-size=1', 'a[1]=2\nmaxSize=2')
+  const files = file('a[0]=1\nmax-size=1\nmaxSize=2', 'a[1]=2')
   expect(valueOfFiles(files)).toEqual({ 'a[0]': '1', 'a[1]': '2', 'max-size': '1', maxSize: '2' })
   expect(diagnosticsOf(files)).toEqual([])
+})
+
+test('a key in two documents makes the line a separator, and gets a warning in a file that is not Spring’s', () => {
+  const files = file('max-size=1', 'maxSize=2')
+  expect(valueOfFiles(files)).toEqual({ 'max-size': '2' })
+  expect(diagnosticsOf(files)).toEqual([expect.stringMatching(/^warning .*:3:1: .*replaces an earlier value/)])
 })
 
 test('a profile replaces a whole list, with and without a schema', () => {

@@ -1,7 +1,7 @@
 /** Spring's separators of documents in a .properties file: `#---` and `!---`. */
 
 import type { Comment, Node, Pair } from 'dot-properties'
-import { isSpringKey } from '../spring/keys.js'
+import { fieldOf, indexPattern, isSpringKey } from '../spring/keys.js'
 
 type Line = Required<Node>
 
@@ -45,8 +45,13 @@ export function splitAtSeparators(text: string, lines: readonly Line[]): Split {
     if (!isSeparator) signBefore = sign
   }
   const pairs = documents.flat()
-  const isSplit =
-    documents.length > 1 &&
-    (pairs.some(({ key }) => isSpringKey(key)) || new Set(pairs.map(({ key }) => key)).size < pairs.length)
+  const isSplit = documents.length > 1 && (pairs.some(({ key }) => isSpringKey(key)) || hasKeyTwice(documents))
   return { documents: isSplit ? documents : [pairs], hasIdleSeparator }
+}
+
+/** True if two documents set one value, in any spelling. The first item of a list stands for the list. */
+function hasKeyTwice(documents: Split['documents']): boolean {
+  const nameOf = ({ key }: Pair): string => (indexPattern.test(key.replace(/\[0\]$/, '')) ? key : fieldOf(key))
+  const names = documents.flatMap((pairs) => [...new Set(pairs.map(nameOf))])
+  return new Set(names).size < names.length
 }

@@ -38,7 +38,7 @@ export function propertiesOf(document: Json, at: string): Property[] {
 }
 
 /** Spring takes a key in brackets as it is written. */
-const fieldOf = (name: string): string =>
+export const fieldOf = (name: string): string =>
   name
     .replace(indexPattern, '')
     .replace(/\[([^[\]]*)\]|[^[]+/g, (text: string, exact: string | undefined) =>
