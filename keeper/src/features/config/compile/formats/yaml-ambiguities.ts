@@ -9,7 +9,7 @@ export function ambiguousNumberWarning(source: string, value: number | bigint, p
     return `${source} is ${value} here: write 0o${source.slice(1)} for an octal number, or quote it`
   // A code looks like an id with leading zeros, a phone number, or a hash such as `12e345`.
   const isCode = /^(?:[-+]?0\d+|\+\d{7,}|\d{2,}e\d+|\de\d{2,})$/i.test(source)
-  const isVersion = /\.\d+0$/.test(source) && /version[^/]*(?:\/\d+)?$/i.test(pointer)
+  const isVersion = /\.\d*0$/.test(source) && /version[^/]*(?:\/\d+)?$/i.test(pointer)
   return isCode || isVersion ? `${source} is the number ${value} here: quote it if text is meant` : undefined
 }
 

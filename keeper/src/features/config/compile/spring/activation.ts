@@ -116,6 +116,25 @@ export class Activation {
       }))
   }
 
+  /** Warns if a document that counts by an operator competes with another profile's, because Spring Boot 2.3 has no steady order for them. */
+  unsureOrder(): Issue[] {
+    const hasOperator = ({ condition }: SpringDocument): boolean =>
+      condition?.alternatives.some(({ kind }) => kind !== 'profile') ?? false
+    if (!this.#isLegacy || !this.#documents.some(hasOperator)) return []
+    for (const profiles of [[], ...[...this.names].map((name) => [name])]) {
+      const setters = this.documentsFor(profiles)
+        .filter(({ condition }) => condition)
+        .flatMap((document) => document.properties.map((property) => ({ document, property })))
+      for (const some of groupBy(setters, ({ property }) => property.field).values()) {
+        const first = some.find(({ document }) => hasOperator(document))
+        if (!first || some.every(({ document }) => document === first.document)) continue
+        const message = `two profiles' documents set ${first.property.name}, and Spring Boot before 2.4 may order one with !, & or | otherwise: set the key in one of them, or write spring.config.activate.on-profile`
+        return [{ severity: 'warning', rule: profileRule, anchor: first.property.anchor, message }]
+      }
+    }
+    return []
+  }
+
   /** The properties of the last document without a condition that sets `field`. */
   #setting(field: string): Property[] {
     const written = this.#documents.map((document) => (document.condition ? [] : withField(document, field)))

@@ -174,3 +174,16 @@ test.each([
 ])('names the cause: %#', (files, message) => {
   expect(diagnosticsOf(files)).toEqual([expect.stringMatching(message)])
 })
+
+test('with the key spring.profiles, an operator gets a warning only where two documents compete', () => {
+  const withSecond = (profile: string) =>
+    diagnosticsOf(
+      file('spring.application.name: app', 'spring.profiles: "!db"\na: 1', `spring.profiles: ${profile}\na: 2`),
+    )
+  expect(withSecond('prod')).toEqual([expect.stringContaining('may order one with !, & or | otherwise')])
+  expect(withSecond('db')).toEqual([])
+})
+
+test('a version such as 1.0 gets a warning, because Spring gives a text field its zero', () => {
+  expect(diagnosticsOf(file('version: 1.0\nratio: 1.0'))).toEqual([expect.stringContaining('1.0 is the number 1 here')])
+})

@@ -68,7 +68,7 @@ export function springFindings(
     const all = documents.flat()
     const issues = [
       ...(file === base
-        ? [...activation.withoutEnv(envs), ...activation.unknownMembers()]
+        ? [...activation.withoutEnv(envs), ...activation.unknownMembers(), ...activation.unsureOrder()]
         : [...keysBeside(fields, file), ...memberInFile(members, file)]),
       ...(documents.length === 1 ? conditionAlone(all, file) : []),
       ...documents.flatMap(keysTwice),
