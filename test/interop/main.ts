@@ -2,10 +2,12 @@
 
 import { withFolder } from '../harness/keeper-process.js'
 import { toolOptions, wrongUsage } from '../harness/tool-options.js'
+import { hbase } from './hbase.js'
 import { kafka, kafkaWithSasl } from './kafka.js'
 import { curator, goZookeeper, kazoo } from './libraries.js'
 import { patroni } from './patroni.js'
 import { type Scenario, Site } from './site.js'
+import { solr } from './solr.js'
 
 const help = `npm run interop [-- NAME... OPTIONS]
 
@@ -19,6 +21,8 @@ The first run installs pinned versions into node_modules/.cache/keeper-interop. 
   patroni        Python with venv, PostgreSQL's server
   kafka          a JDK, Maven
   kafka-sasl     the same; the broker has a JAAS login and zookeeper.set.acl=true
+  solr           a JDK, Maven
+  hbase          a JDK, Maven
 
   --quick        neither waits out the session timeout nor restarts the killed keeper; by default runs the first three
   --set-up       only installs
@@ -29,7 +33,7 @@ Examples:
   npm run interop -- patroni kafka`
 
 const libraries = { kazoo, curator, 'go-zookeeper': goZookeeper }
-const scenarios: Record<string, Scenario> = { ...libraries, patroni, kafka, 'kafka-sasl': kafkaWithSasl }
+const scenarios: Record<string, Scenario> = { ...libraries, patroni, kafka, 'kafka-sasl': kafkaWithSasl, solr, hbase }
 
 const { values, positionals } = toolOptions({
   name: 'interop',

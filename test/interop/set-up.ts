@@ -4,6 +4,7 @@ import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { mkdir, rm, writeFile } from 'node:fs/promises'
+import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import type { Argv } from './program.js'
@@ -65,6 +66,13 @@ export async function javaWith(profile: string, ...classes: string[]): Promise<A
   )
   // These short runs gain nothing from the optimising compiler. A killed JVM would leave its perf data file.
   return ['java', '-Xmx512m', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData', '-cp', `${compiled}:${jars}/*`]
+}
+
+/** Gives a `java` command whose temporary files go to `folder`. It takes this host for loopback, and asks no DNS server. */
+export async function confined(java: Argv, folder: string): Promise<Argv> {
+  const hosts = join(folder, 'hosts')
+  await writeFile(hosts, `127.0.0.1 localhost ${hostname()}\n`)
+  return [...java, `-Djdk.net.hosts.file=${hosts}`, `-Djava.io.tmpdir=${folder}`]
 }
 
 /** Gives the program that is built from `go/`. */

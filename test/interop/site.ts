@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import type { SpawnOptionsWithoutStdio } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { hexOf } from '../../keeper/src/features/zookeeper/wire.js'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { asking } from '../harness/asking.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { until } from '../harness/keeper-process.js'
-import { get, sync, ZkClient } from '../zookeeper/client.js'
+import { askWord, exists, get, sync, ZkClient } from '../zookeeper/client.js'
 import { type Argv, hangsAfterMs, Program } from './program.js'
 
 /** Installs a program, and gives its check. The check throws on a fault, and otherwise gives the versions that ran. */
@@ -65,15 +66,18 @@ export class Site {
   }
 
   /** Makes the keeper of the only connected client the leader, so that the kill also breaks that client's connection. */
-  async leadAtClient(): Promise<void> {
-    const cluster = this.#cluster
-    await this.#until('the leadership of the keeper that has the client', async () => {
-      const counts = await Promise.all(cluster.names.map((name) => this.#connectionsAt(name)))
-      const [to, ...others] = cluster.names.filter((_, at) => counts[at])
-      if (!to || others.length > 0) return false
-      if (to === (await cluster.leader())) return true
-      await asking(cluster.process(to).endpoint, (client) => client.call('members', 'TransferLeadership', { to }))
-      return false
+  leadAtClient(): Promise<void> {
+    return this.#leadAt(async (name) => (await this.#connectionsAt(name)) > 0)
+  }
+
+  /** The same for a program with several sessions. It chooses the session that owns the ephemeral node `path`. */
+  async leadAtOwner(path: string, sessionTimeoutMs: number): Promise<void> {
+    const { owner } = await this.withClient(async (client) => (await client.must(exists(path))).stat())
+    await this.#leadAt(async (name) => {
+      const connections = await askWord(this.#ports.get(name) as string, 'cons')
+      const [, granted] = new RegExp(`sid=${hexOf(owner)},.*,to=(\\d+)`).exec(connections) ?? []
+      if (granted) assert.equal(Number(granted), sessionTimeoutMs, `the owner of ${path} has another session timeout`)
+      return granted !== undefined
     })
   }
 
@@ -144,6 +148,18 @@ export class Site {
       return condition()
     }
     return until(what, unlessEnded, hangsAfterMs, 50)
+  }
+
+  async #leadAt(hasClient: (name: string) => Promise<boolean>): Promise<void> {
+    const cluster = this.#cluster
+    await this.#until('the leadership of the keeper that has the client', async () => {
+      const answers = await Promise.all(cluster.names.map(hasClient))
+      const [to, ...others] = cluster.names.filter((_, at) => answers[at])
+      if (!to || others.length > 0) return false
+      if (to === (await cluster.leader())) return true
+      await asking(cluster.process(to).endpoint, (client) => client.call('members', 'TransferLeadership', { to }))
+      return false
+    })
   }
 
   async #connectionsAt(name: string): Promise<number> {

@@ -18,6 +18,14 @@ const goTools = (...names: string[]): Provision => ({
   ),
 })
 
+const interop = 'node --import tsx test/interop/main.ts'
+
+/** The commands of the two suites that share the programs of `npm run interop`. */
+export const interopCommands = {
+  interop: `${interop} kazoo curator go-zookeeper patroni kafka kafka-sasl`,
+  solrAndHbase: `${interop} solr hbase`,
+} as const
+
 const table = {
   /** Every long test file may use these. */
   basics: { packages: ['curl', 'iproute2', 'jq', 'mount', 'openssl', 'procps'] },
@@ -34,7 +42,7 @@ const table = {
     prepare: `${goTools('staticcheck').prepare} && CGO_ENABLED=1 go -C sdk/go build -race ./...`,
   },
   grpcTools: goTools('grpcurl', 'protoc-gen-go', 'protoc-gen-go-grpc'),
-  interop: { usesGo: true, packages: ['maven'], prepare: 'node --import tsx test/interop/main.ts --set-up' },
+  interop: { usesGo: true, packages: ['maven'], prepare: `${interopCommands.interop} --set-up` },
   java: { packages: ['default-jdk-headless'] },
   postgres: { packages: ['postgresql'] },
   prometheus: { packages: ['prometheus'] },
@@ -44,6 +52,7 @@ const table = {
   releases: { prepare: 'if [ "$(git rev-parse --is-shallow-repository)" = true ]; then git fetch --unshallow; fi' },
   shellcheck: { packages: ['shellcheck'] },
   shells: { packages: ['fish', 'zsh'] },
+  solrAndHbase: { packages: ['maven'], prepare: `${interopCommands.solrAndHbase} --set-up` },
   ssh: { packages: ['openssh-client'] },
   systemd: { packages: ['dbus', 'systemd'] },
   toolSets: { packages: ['busybox', 'rust-coreutils'] },

@@ -1,7 +1,7 @@
 /** The suites that `.ci/run` knows. Each test file is in exactly one, and each suite takes under 15 minutes on 2 cores. */
 
 import { aloneFiles, long, longFiles, testFiles } from './files.js'
-import type { Need } from './needs.js'
+import { interopCommands, type Need } from './needs.js'
 
 export interface Suite {
   readonly about: string
@@ -117,7 +117,12 @@ const table = {
   interop: {
     about: 'Kafka, Patroni and other programs that were written for ZooKeeper',
     needs: ['interop', 'java', 'postgres', 'python'],
-    commands: ['node --import tsx test/interop/main.ts'],
+    commands: [interopCommands.interop],
+  },
+  'solr-hbase': {
+    about: "SolrCloud and HBase on the keepers' ZooKeeper ports",
+    needs: ['java', 'solrAndHbase'],
+    commands: [interopCommands.solrAndHbase],
   },
   upgrade: {
     about: 'the data, clients and clusters of every release',
