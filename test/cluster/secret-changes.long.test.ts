@@ -90,7 +90,7 @@ test('with --rollout a value goes by steps, and a process that joins meanwhile g
   await expect.poll(values).toBe('second first first second')
   expect((await join('room', 'steps-room-3'))()).toBe('first')
   expect(await rotate('third-value', '--rollout')).toMatch(/^4 .*E_ROLLING_OUT/s)
-  expect(await apply(2)).toMatch(/^4 .*waits for the end of the rollout/s)
+  expect(await apply(2)).toMatch(/^4 .*waits for the end of the rollout.*an approval needs that undo first/s)
   await keeper('secret', 'rotate')
   await keeper('rollout', 'promote', 'steps/room')
   await expect.poll(values).toBe('second second second second')

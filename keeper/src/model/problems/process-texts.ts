@@ -31,7 +31,15 @@ const configSentence = (phrase: string, { count, config, subject }: Problem): Se
 ]
 
 const restartAfter = ({ withoutAgent }: Problem): Sentence[] =>
-  withoutAgent ? [] : [['With {0} in the role file, an agent restarts it.', { name: 'deploy.restartAfter' }]]
+  withoutAgent
+    ? []
+    : [
+        [
+          '{0} restarts it. With {1} in the role file, its agent does that by itself.',
+          { name: 'keeper restart NAME' },
+          { name: 'deploy.restartAfter' },
+        ],
+      ]
 /** Only an agent keeps the output of a process. */
 const readOutput = (problem: Problem): Pick<ProblemText, 'command'> =>
   problem.withoutAgent ? {} : { command: ['keeper', 'logs', first(problem)] }
@@ -238,7 +246,10 @@ export const processTexts = {
   unknown: (problem) => ({
     title: roleSentence('Nobody can tell how {1} is|Nobody can tell how {0} processes of {2} are', problem),
     detail: [withReason(problem)],
-    advice: [['See whether its host and its agent run:']],
+    advice: [
+      ['If it hangs on a host that runs, {0} replaces it.', { name: 'keeper restart NAME' }],
+      ['See whether its host and its agent run:'],
+    ],
     command: ['keeper', 'host', 'list'],
   }),
   behind: (problem) => ({

@@ -80,7 +80,7 @@ export function planStaging(
   // At once: keep only the roles whose program changes, each as one step that has already begun.
   const roles = isAtOnce ? planned.flatMap((part) => (part.restarts ? { ...part, turns: [[]], step: 1 } : [])) : planned
   const guards = [
-    ...blocking.map((rollout) => rolloutGuard(view, rollout)),
+    ...blocking.map((rollout) => rolloutGuard(view, rollout, drafts)),
     ...holdGuards(changes, change.heldDrafts),
     // `changes` omits the operating drafts. If there are any, recompute with them, because they may lower `count`.
     ...(drafts.length < change.drafts.length ? deployGuards(view, change) : changes.flatMap(shrinkGuards)),
@@ -225,10 +225,12 @@ const titleOf = ({ revision, record }: Rollout): string =>
 
 const RESTORED_ADVICE = ' (it came out of a snapshot: run `keeper control resume` if `keeper status` advises that)'
 
-const rolloutGuard = (view: StagingView, rollout: Rollout): Guard => ({
+const SHARED_ADVICE = '; both change the same names, so an approval needs that undo first'
+
+const rolloutGuard = (view: StagingView, rollout: Rollout, drafts: readonly Draft[]): Guard => ({
   kind: 'rollout',
   behind: rollout.record.id,
-  message: `waits for the end of ${titleOf(rollout)}, which \`keeper undo r${rollout.revision}\` takes back${isRestored(view, rollout) ? RESTORED_ADVICE : ''}`,
+  message: `waits for the end of ${titleOf(rollout)}, which \`keeper undo r${rollout.revision}\` takes back${isRestored(view, rollout) ? RESTORED_ADVICE : ''}${sharedNames(rollout, drafts).length > 0 ? SHARED_ADVICE : ''}`,
 })
 
 /** Parks a new program while a config that it needs is held. */

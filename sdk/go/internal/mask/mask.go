@@ -23,6 +23,7 @@ const stars = "***"
 var (
 	words      = regexp.MustCompile(`[^\s"']+`)
 	colours    = regexp.MustCompile("\x1b(?:\\[[\\d;:]*[mK]|\\(B)")
+	loneSign   = regexp.MustCompile(`^[[:punct:]]$`)
 	insideWord = regexp.MustCompile(`^[[:alnum:]]{2}$`)
 )
 
@@ -61,7 +62,10 @@ func (s *Secrets) Learn(config string, value []byte, short ...string) {
 func collect(value any, into map[string]bool) {
 	switch typed := value.(type) {
 	case string:
-		into[typed] = true
+		// A lone sign, such as the path /, would garble every line. If it is a secret, it is among the short ones.
+		if !loneSign.MatchString(typed) {
+			into[typed] = true
+		}
 	case []any:
 		for _, inner := range typed {
 			collect(inner, into)

@@ -49,3 +49,11 @@ func TestALongErrorIsMaskedBeforeItIsCut(t *testing.T) {
 		t.Error(strings.Join(strings.Fields(text), " "))
 	}
 }
+
+func TestALoneSignIsMaskedOnlyIfItIsASecret(t *testing.T) {
+	var secrets Secrets
+	secrets.Learn("dav", []byte(`{"prefix":"/","pin":"!"}`), "!")
+	if got := secrets.Text("files/dav: /cors is !"); got != "files/dav: /cors is ***" {
+		t.Error(got)
+	}
+}
