@@ -52,7 +52,13 @@ export const curator: Scenario = async () => {
 
 export const goZookeeper: Scenario = async () => {
   const client = await goClient()
-  return (site) => surviveKill(site, [client])
+  return async (site) => {
+    const version = await surviveKill(site, [client])
+    // `mode ADDRESS` gives what the library's parser reads from `srvr`.
+    const monitor = site.start('monitor', [client, site.addresses.join(), String(sessionTimeoutMs)])
+    assert.match(await monitor.ask(`mode ${site.addresses[0]}`), /^(?:leader|follower)$/)
+    return version
+  }
 }
 
 /** The recipes use one keeper, because their sessions read each other's writes without `sync`. */

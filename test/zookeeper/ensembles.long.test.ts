@@ -56,7 +56,9 @@ test('a finished move is repeated without force, and changed only with it', asyn
   await sources[1].must(set('/database', 'newer'))
   expect((await move('chat', '--prefix', '/dc/chat/')).stderr).toContain('with the chroot /dc/chat')
   expect([await zk.names('/dc/chat'), await textAt(zk, '/dc/chat/database')]).toEqual([['chat', 'database'], 'newer'])
-  expect((await move('push', '--force')).code).toBe(0)
+  expect(await move('push', '--force')).toMatchObject({ code: 2, stderr: expect.stringContaining('or --prefix / if') })
+  expect((await copy('chat', '', '--prefix', '/dc/chat', '--abort')).stderr).toContain('has finished')
+  expect((await move('push', '--force', '--prefix', '/')).code).toBe(0)
   expect([await zk.names('/push'), await zk.names('/dc/chat')]).toEqual([
     ['late', 'settings'],
     ['chat', 'database'],

@@ -11236,6 +11236,10 @@ export const descriptor: object = {
         "source": {
          "type": "string",
          "id": 8
+        },
+        "prefix": {
+         "type": "string",
+         "id": 9
         }
        }
       },
@@ -11358,6 +11362,10 @@ export const descriptor: object = {
         "sourceZxid": {
          "type": "uint64",
          "id": 6
+        },
+        "prefix": {
+         "type": "string",
+         "id": 7
         }
        }
       },

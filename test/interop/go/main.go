@@ -58,6 +58,12 @@ func (c *client) answer(name, argument string) (any, error) {
 		return "go-zookeeper " + strings.TrimPrefix(info.Deps[0].Version, "v"), nil
 	case "session":
 		return c.SessionID(), nil
+	case "mode":
+		servers, ok := zk.FLWSrvr([]string{argument}, time.Minute)
+		if !ok {
+			return nil, servers[0].Error
+		}
+		return servers[0].Mode, nil
 	case "lock":
 		return "ok", c.lock(argument)
 	case "unlock":

@@ -19,13 +19,17 @@ const meanings = {
     text: 'has moved from another ensemble, and this source has a node of that name too; --exclude leaves it behind',
     refusal: 'E_TREE_MOVED',
   },
+  'no-prefix': {
+    text: 'the prefix of an earlier move, and this import has none; give --prefix /NAME, or --prefix / if its clients have no chroot',
+    refusal: 'E_INVALID_ARGUMENT',
+  },
   'other-source': {
     text: 'closed by an import from other servers; wait for its end, or take it over with --force',
     refusal: 'E_TREE_CLOSED',
   },
   'no-space': { text: 'its new nodes do not fit into the keepers’ store', refusal: 'E_NO_SPACE' },
   hidden: {
-    text: 'the source hides its data or ACL; give --auth USER:PASSWORD of its admin or of the super user, or --exclude it',
+    text: 'the source hides its data or ACL; give --auth USER:PASSWORD of its admin or of the super user, check that password, or --exclude it',
     refusal: 'E_INVALID_ARGUMENT',
   },
   'too-large': {

@@ -74,6 +74,8 @@ export async function setUp(given: Given, root: string, reader: ZooKeeperReader)
   const findings = findingsOf({
     'has-moved': before?.hasMoved && !options.replace ? [root] : [],
     'other-ensemble': foreign.filter((path) => !exclude.some((other) => isWithin(path, other))),
+    'no-prefix':
+      options.prefix === undefined ? [...new Set(inspected?.moves.flatMap((move) => move.prefix || []))] : [],
     'other-source': isOtherSource && !options.force ? [root] : [],
     moved: finishedPaths,
     'left-behind': [

@@ -168,7 +168,8 @@ async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
     await target.write(plan, zxidAbove(setup.source))
     if (options.replace) await expectUnchanged(setup, copy)
     const discarded = plan.findings.find(({ kind }) => kind === 'discarded')?.paths.length ?? 0
-    const { zxid } = await target.open({ nodes: plan.writes.length, discarded, sourceZxid: setup.source.zxid })
+    const prefix = setup.prefix.isSet ? setup.prefix.path : ''
+    const { zxid } = await target.open({ nodes: plan.writes.length, discarded, sourceZxid: setup.source.zxid, prefix })
     return { copy, plan, zxid }
   } catch (thrown) {
     // After a failure, reopen the subtree only if Keeper's clients use it, it was open before, and no import has

@@ -68,7 +68,7 @@ export class Target {
   }
 
   open(
-    outcome: { aborted: true } | { nodes: number; discarded: number; sourceZxid: number },
+    outcome: { aborted: true } | { nodes: number; discarded: number; sourceZxid: number; prefix: string },
   ): Promise<OpenSubtreeResponse__Output> {
     const request = { root: this.#subtree.root, run: this.#run, ...outcome }
     return this.#context.client.call('zookeeper', 'OpenSubtree', request)
@@ -92,6 +92,11 @@ export async function abortMove(context: Context, root: string, source?: string)
   const move = moves.find(
     (one) => one.root === root && one.closedFor !== '' && (one.closedFor === 'export') === (source === undefined),
   )
+  if (!move && source !== undefined && moves.some((one) => one.root === root && one.hasMoved))
+    throw new KeeperError(
+      'E_NOT_FOUND',
+      `the move of ${root} has finished, so there is nothing to abort. If it was a mistake, delete its nodes with a ZooKeeper client: the source is unchanged`,
+    )
   if (!move) {
     const command = source === undefined ? 'export' : 'import'
     throw new KeeperError('E_NOT_FOUND', `no ${command} has closed ${root}: keeper status lists the closed paths`)

@@ -29,6 +29,8 @@ export interface Moved {
   readonly sourceZxid: number
   /** The subtrees that the move left out, and those that a later import has written. */
   readonly excluded: readonly string[]
+  /** The node that stands for the source's root, unless that is `/`. */
+  readonly prefix?: string
 }
 
 /**

@@ -32,6 +32,8 @@ interface Opening extends Run {
   readonly nodes: number
   readonly discarded: number
   readonly sourceZxid: number
+  /** Empty for `/`. */
+  readonly prefix: string
 }
 
 /** Returns the record key of a move. It hashes the root, because a path may be longer than a key. */
@@ -138,7 +140,7 @@ function leaveOutOfMoves(tx: Tx, root: string): void {
 }
 
 /** Ends a run and reopens its subtree. Throws E_CONFLICT if the run is already over. */
-export function openSubtree(tx: Tx, { root, run, aborted, nodes, discarded, sourceZxid }: Opening): void {
+export function openSubtree(tx: Tx, { root, run, aborted, nodes, discarded, sourceZxid, prefix }: Opening): void {
   const [record, closure] = runOf(tx, { root, run })
   const { purpose, source, excluded, isPartial } = closure
   // An export stays closed once it succeeds, so reopening one always aborts it.
@@ -147,7 +149,11 @@ export function openSubtree(tx: Tx, { root, run, aborted, nodes, discarded, sour
   if (hasMoved) endExports(tx, { root, excluded })
   // A run that has imported any node has overwritten the result of the earlier move.
   const previousMove = isPartial ? undefined : record.moved
-  save(tx, purpose, { v: 1, root, moved: hasMoved ? { sourceZxid, excluded } : previousMove })
+  save(tx, purpose, {
+    v: 1,
+    root,
+    moved: hasMoved ? { sourceZxid, excluded, ...(prefix && { prefix }) } : previousMove,
+  })
   const facts = isUndone
     ? [`has had its ${purpose} aborted`, isPartial && 'its nodes were deleted']
     : [

@@ -107,6 +107,8 @@ export function moveService(platform: Platform, calls: Calls, { port, ports }: P
     }),
     OpenSubtree: calls.unary(async (request, caller) => {
       expectPath(request.root)
+      if (request.prefix && !isWithin(request.root, request.prefix))
+        throw invalid('prefix: expected the root or an ancestor')
       await transact(platform, caller, (tx) =>
         openSubtree(tx, { ...request, sourceZxid: numberOf(request.sourceZxid) }),
       )
@@ -141,6 +143,7 @@ const moveOf = ({ root, moved, closure }: TreeMoveRecord): TreeMove => ({
   excluded: [...(closure?.excluded ?? [])],
   partial: closure?.isPartial ?? false,
   source: closure?.source ?? '',
+  prefix: moved?.prefix ?? '',
 })
 
 /** The nodes at and below `root` that follow the path `after`, which may be empty. */

@@ -9,6 +9,7 @@ export interface OpenSubtreeRequest {
   'nodes'?: (number);
   'discarded'?: (number);
   'sourceZxid'?: (number | string | Long);
+  'prefix'?: (string);
 }
 
 export interface OpenSubtreeRequest__Output {
@@ -18,4 +19,5 @@ export interface OpenSubtreeRequest__Output {
   'nodes': (number);
   'discarded': (number);
   'sourceZxid': (string);
+  'prefix': (string);
 }

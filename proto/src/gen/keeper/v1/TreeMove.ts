@@ -11,6 +11,7 @@ export interface TreeMove {
   'sourceZxid'?: (number | string | Long);
   'leftOut'?: (string)[];
   'source'?: (string);
+  'prefix'?: (string);
 }
 
 export interface TreeMove__Output {
@@ -22,4 +23,5 @@ export interface TreeMove__Output {
   'sourceZxid': (string);
   'leftOut': (string)[];
   'source': (string);
+  'prefix': (string);
 }
