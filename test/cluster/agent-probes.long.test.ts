@@ -96,6 +96,7 @@ beforeAll(async () => {
     pair: { slots: 1, deploy: { count: 2, command: ['sleep', '600'], render: {}, place: { hosts: { host: 'h1' } } } },
     late: { start: '1s' },
     joined: { stop: '1s', deploy: withSdk('h3', await freePort(), { restartAfter: '1s' }) },
+    frozen: { deploy: withSdk('h1', await freePort(), { up: 'http' }) },
     slotted: holders('slotted'),
     stuck: holders('stuck', 'stuck'),
     wrapped: {
@@ -235,6 +236,19 @@ describe.concurrent('up', () => {
     expect((await apply({ holder: { ...file, slots: 2 } })).code).toBe(0)
     await comes('its end', () => !site.pids('holder-0').includes(pid))
     await becomes('holder-0', 'healthy')
+  })
+
+  test('a frozen program with the SDK is hung, although its port still takes connections', async () => {
+    await comes('its join', async () => (await site.keeper('logs', 'frozen-0')).stdout.includes('joined'))
+    await becomes('frozen-0', 'healthy')
+    const [pid = Number.NaN] = site.pids('frozen-0')
+    process.kill(pid, 'SIGSTOP')
+    try {
+      await becomes('frozen-0', 'unhealthy')
+      expect(await healthOf('frozen-0')).toMatchObject({ cause: 'hung' })
+    } finally {
+      process.kill(pid, 'SIGCONT')
+    }
   })
 
   test('a standby without a process is not shown as running', async () => {

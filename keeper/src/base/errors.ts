@@ -134,7 +134,7 @@ export const errorKinds = {
   }),
   E_NOT_IN_AUDIENCE: kind(
     'permissionDenied',
-    'The process is outside the audience of the config: check its cluster, role and labels.',
+    'The process is outside the audience of the config: check its cluster, role and labels. By default `shop/api` is for `cluster=shop,role=api`; `keeper status` shows each audience.',
   ),
   E_INVALID_CONFIG: kind('invalidArgument', 'Correct the errors reported for the files; nothing was changed.', {
     exit: 'invalidConfig',

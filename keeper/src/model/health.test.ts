@@ -22,7 +22,8 @@ const exits = (reason, ageMs, ...seconds) => ({
 })
 const host = (state, seconds = 500) => ({ host: { state, sinceWallMs: ago(seconds) } })
 const lost = { placement, run: run('running', 90, { hasJoined: true }) }
-const ended = (seconds) => ({ ended: { endedWallMs: ago(seconds) } })
+const ended = (seconds, identity = live.identity) => ({ ended: { endedWallMs: ago(seconds), identity } })
+const ofAgent = { sdk: 'node/0.14.0 +program', labels: { deployed: 'true' } }
 const failed = (seconds) => ({ live, life: { state: 'standby', reason: 'no port', failedWallMs: ago(seconds) } })
 const withSlots = { role: { startMs: 60_000, slots: 1 } }
 
@@ -92,6 +93,9 @@ test.each([
   ],
   ['is probed by nobody', { placement: probed, run: run('running', 90) }, {}, 'unknown'],
   ['lives without its session', lost, ended(10), 'hung'],
+  ['has `up`, and lives without its own session', { ...lost, placement: probed }, ended(10), 'hung'],
+  ['has `up`, and has lost its agent’s session', { ...lost, placement: probed }, ended(10, ofAgent), 'unknown'],
+  ['has `up`, and only its predecessor had a session', { ...lost, placement: probed }, ended(95), 'unknown'],
   ['may have died with its host', lost, ended(2), 'unknown'],
   ['may come back with its host', lost, { ...ended(60), ...host('up', 3) }, 'unknown'],
   ['is on a silent host', lost, { ...ended(60), ...host('silent') }, 'unknown'],

@@ -4,7 +4,16 @@ import type { Explained, ProcessCause } from '@keeper/agent'
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
 import type { Process } from './process.js'
-import { currentRun, instanceOf, isUnmanaged, probeFaultOf, readProcess, restartReasonOf, roleOf } from './process.js'
+import {
+  currentRun,
+  instanceOf,
+  isAgentsSession,
+  isUnmanaged,
+  probeFaultOf,
+  readProcess,
+  restartReasonOf,
+  roleOf,
+} from './process.js'
 import { everything, hasRecord, readPaths, readRecord } from './read.js'
 import type { HostRecord, PlacementRecord, RunRecord } from './records/deploy.js'
 import { DEPLOYED_LABEL, isFromBeforeRestore, isSilent, NOT_ADMITTED } from './records/deploy.js'
@@ -52,7 +61,7 @@ export interface HealthContext extends Moment {
   /** The host that the instance is placed on. */
   readonly host: HostRecord | undefined
   /** How the instance's last session ended. */
-  readonly ended: Pick<FinalStateRecord, 'endedWallMs'> | undefined
+  readonly ended: Pick<FinalStateRecord, 'endedWallMs' | 'identity'> | undefined
 }
 
 const health = (state: HealthState, reason: string, sinceMs: number): Health => ({ state, reason, sinceMs })
@@ -205,12 +214,14 @@ function runningHealth(
   if (stray)
     return health('unknown', 'the restored state lacks its role: publish that again, or stop it', run.sinceWallMs)
   if (run.probeFault) return unhealthy('probe', run.probeFault, run.probeFaultWallMs ?? run.sinceWallMs)
-  // The agent keeps the session of a proxied program, which has no SDK.
-  if (isProxied(program) && !run.slotHeir)
+  const { ended } = context
+  const endedMs = ended?.endedWallMs ?? 0
+  const hadOwnSession = ended !== undefined && endedMs >= run.sinceWallMs && !isAgentsSession(ended.identity)
+  // The agent keeps the session of a proxied program, unless that has joined with its own SDK.
+  if (isProxied(program) && !run.slotHeir && !hadOwnSession)
     return health('unknown', run.reason || 'its agent has no session for it', run.sinceWallMs)
   // A program that never joined is not expected to have a session.
   if (!run.hasJoined) return unchecked
-  const endedMs = context.ended?.endedWallMs ?? 0
   // The final state is written a moment after the session has ended.
   if (endedMs < run.sinceWallMs) return health('unknown', 'its session has ended', 0)
   // Wait before reporting a hang: if the whole host is gone, its agent's session ends within one heartbeat too.

@@ -90,7 +90,7 @@ export const isHalted = (verdict: Pick<ChangeVerdict__Output, 'state'> | null): 
   !!verdict && !['pending', 'good', 'bad'].includes(verdict.state)
 
 const repairs = new Map([
-  ['blocked', 'repair what it waits for, or raise `away` in the role file'],
+  ['blocked', 'repair or `keeper restart` what it waits for, or raise `away` in the role file'],
   ['needs-restart', 'restart the process'],
 ])
 
