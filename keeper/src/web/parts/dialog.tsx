@@ -11,8 +11,12 @@ interface DialogProps {
 export function Dialog({ title, onClose, children }: DialogProps): VNode {
   const dialog = useRef<HTMLDialogElement>(null)
   useLayoutEffect(() => dialog.current?.showModal(), [])
+  // The browser reports the closing later, when another dialog may have replaced this one.
+  const closed = (): void => {
+    if (dialog.current?.isConnected) onClose()
+  }
   return (
-    <dialog ref={dialog} aria-label={title} onClose={onClose}>
+    <dialog ref={dialog} aria-label={title} onClose={closed}>
       <h1>{title}</h1>
       {children}
       <p class="buttons">
