@@ -36,7 +36,9 @@ async function joinAs(instance: string, labels = {}) {
 beforeAll(async () => {
   writeFileSync(file, module('  keeper.strategy("by-carrier", = 3)'))
   const listen = ['client', 'peer', 'http'].flatMap((what) => [`--listen-${what}`, '127.0.0.1:0'])
-  serve = followCommand(['serve', '--data-dir', join(folder, 'data'), '--run', file, ...listen])
+  // The module would join the cluster of the developer's shell, and leave its state in the home folder.
+  const env = { KEEPER_ENDPOINTS: '', KEEPER_STATE_DIR: join(folder, 'state') }
+  serve = followCommand(['serve', '--data-dir', join(folder, 'data'), '--run', file, ...listen], env)
   await until('the keeper', () => serve.lines.some((line) => line.includes('ready')))
   address = /127\.0\.0\.1:\d+/.exec(serve.lines.join('\n'))?.[0] ?? ''
 })

@@ -222,7 +222,8 @@ timed.pairs(
     await fresh.ask('send', command('by the newer one'))
     await older.ask('send', command('outside the handler'))
     await stale.end()
-    await stale.ask('send', command('after the handler'))
+    // The driver answers before the handler has returned. Until then the command is refused, and does not run.
+    await expect.poll(() => stale.ask('send', command('after the handler')), eventually).toBeDefined()
     expect(room.all('command').map(({ args }) => args)).toEqual([
       'while it has the event',
       'by the newer one',
