@@ -32,12 +32,18 @@ describe.skipIf(noCertificates())('waves that are interrupted', () => {
 
   /** Kills the command when it has undone the change at bj, and not at staging. */
   async function killInTakeBack() {
+    // The whole take-back follows within moments of the refusal at sh, so a process there stalls the link.
+    const witness = await world.site('sh').join('witness', ({ max }) => {
+      if (max === bad) world.shape('staging', { stalled: true })
+      return false
+    })
+    world.site('sh').rooms.pop()
     const running = world.start(...world.applyAll, '--watch', '1s')
     await running.says('wave 2')
-    world.shape('staging', { stalled: true })
     await until('the undo at bj', async () => (await world.site('bj').live()) === GOOD)
     running.signal('SIGKILL')
     await running.ended()
+    await witness.leave()
     world.links.reset()
     world.links.heal()
   }
