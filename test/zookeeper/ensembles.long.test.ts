@@ -65,6 +65,16 @@ test('a finished move is repeated without force, and changed only with it', asyn
   ])
 })
 
+test('a part of a finished move that has gone back returns without force', async () => {
+  const { keeper, sources, copy, move, zk } = await scene('push')
+  await move('push')
+  const back = ['export', 'zookeeper', '/push', '--close', '--out', await newFolder(), '--endpoints', keeper.endpoint]
+  expect((await keeperCommand(back)).code).toBe(0)
+  await sources[0].must(set('/push/settings', 'meanwhile'))
+  expect(await copy('push', '/push', '--replace')).toMatchObject({ code: 0 })
+  expect(await textAt(zk, '/push/settings')).toBe('meanwhile')
+})
+
 test('a whole tree does not move around a path of its own that has moved from another ensemble', async () => {
   const { copy, move, zk } = await scene('push', 'chat')
   await copy('push', '/database', '--replace')

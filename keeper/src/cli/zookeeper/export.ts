@@ -104,7 +104,7 @@ async function closeAndWait(context: Context, { root, timeoutMs }: ExportOptions
 }
 
 /** Makes the prefix the root. Parents stay first. Throws E_CONFLICT. */
-export function withoutPrefix(nodes: readonly ImportedZnode[], prefix: Prefix): readonly ImportedZnode[] {
+function withoutPrefix(nodes: readonly ImportedZnode[], prefix: Prefix): readonly ImportedZnode[] {
   if (!prefix.isSet) return nodes
   const reserved = nodes.find(({ path }) => prefix.isReserved(path))
   if (reserved)

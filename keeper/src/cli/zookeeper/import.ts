@@ -1,6 +1,7 @@
 /** `keeper import zookeeper --tree`: copies a subtree into Keeper, as a rehearsal or as the final move. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { TreeMove__Output } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -50,6 +51,14 @@ export async function importTree(context: Context, from: string, options: TreeIm
   }
 }
 
+/** True if the path belongs to a finished move, and has not gone back to ZooKeeper since. */
+function isLive(moves: readonly TreeMove__Output[], path: string): boolean {
+  const isExported = moves.some((move) => move.closedFor === 'export' && isInSubtree(path, move))
+  const covers = ({ hasMoved, partial, root, leftOut }: TreeMove__Output): boolean =>
+    hasMoved && !partial && isInSubtree(path, { root, excluded: leftOut })
+  return !isExported && moves.some(covers)
+}
+
 async function planOf(setup: Setup, copy: Copy): Promise<Plan> {
   const { context, subtree, options, inspected, before, source, target } = setup
   const { replace = false, force = false } = options
@@ -59,11 +68,7 @@ async function planOf(setup: Setup, copy: Copy): Promise<Plan> {
     subtree,
     force,
     exclude: setup.exclude,
-    hasMoved:
-      inspected?.moves.some(
-        ({ hasMoved, partial, root, leftOut }) =>
-          hasMoved && !partial && isInSubtree(subtree.root, { root, excluded: leftOut }),
-      ) ?? false,
+    hasMoved: isLive(inspected?.moves ?? [], subtree.root),
     isMove: replace,
     replaces: replace || force || Boolean(before?.closedFor),
     nodeBytesMax: (inspected && (requestBytesOf(inspected) ?? inspected.nodeBytesMax)) ?? limits.zkFrameBytesMax,
