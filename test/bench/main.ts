@@ -21,6 +21,7 @@ import { profileTool } from './profile.js'
 import { profilesBench } from './profiles.js'
 import { pushBench } from './push/bench.js'
 import { isUsageError } from './report.js'
+import { repositoryBench } from './repository/bench.js'
 import { rolloutBench } from './rollout.js'
 import { scaleBench } from './scale.js'
 import { sitesBench } from './sites.js'
@@ -44,6 +45,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   edit: editBench,
   large: largeBench,
   plan: planBench,
+  repository: repositoryBench,
   rollout: rolloutBench,
   scale: scaleBench,
   pauses: pausesBench,
@@ -82,6 +84,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   console    the first view of the web page with 3,000 processes, and what open pages cost a keeper
   large      a value of megabytes of which a line changes
   plan       a plan, an apply and its wait, with thousands of live processes
+  repository check, plan and apply of 300 or 3,000 configs with schemas, beside other sources, near and far
   rollout    the way back after a refusal, and the leader during ten steps
   scale      memory, restart and event-loop delay of a member full of keys, beside etcd
   control    roles, slots, discovery and commands with thousands of instances
