@@ -17,9 +17,22 @@ interface SealingKey {
 }
 
 const keyBytes = 32
-const nonceBytes = 12
+export const nonceBytes = 12
 const tagBytes = 16
 const cipher = 'aes-256-gcm'
+
+/** Returns the ciphertext, followed by the authentication tag. `context` is associated data. */
+export function encrypt(key: Uint8Array, nonce: Uint8Array, plain: Uint8Array, context = ''): Buffer {
+  const sealing = createCipheriv(cipher, key, nonce).setAAD(Buffer.from(context))
+  return Buffer.concat([sealing.update(plain), sealing.final(), sealing.getAuthTag()])
+}
+
+/** Throws unless `encrypt` has made `bytes` with the same key, nonce and context. */
+export function decrypt(key: Uint8Array, nonce: Uint8Array, bytes: Uint8Array, context = ''): Buffer {
+  const opening = createDecipheriv(cipher, key, nonce, { authTagLength: tagBytes })
+  opening.setAAD(Buffer.from(context)).setAuthTag(bytes.subarray(-tagBytes))
+  return Buffer.concat([opening.update(bytes.subarray(0, -tagBytes)), opening.final()])
+}
 
 /**
  * Keys for encryption at rest (AES-256-GCM, a random nonce each time). The first key encrypts; all keys decrypt. To
@@ -52,8 +65,7 @@ export class SealingKeys {
   seal(plain: Uint8Array, context: string): Sealed {
     const key = this.#keys[0] as SealingKey
     const nonce = this.#random.bytes(nonceBytes)
-    const sealing = createCipheriv(cipher, key.bytes, nonce).setAAD(Buffer.from(`${key.id} ${context}`))
-    const bytes = Buffer.concat([sealing.update(plain), sealing.final(), sealing.getAuthTag()])
+    const bytes = encrypt(key.bytes, nonce, plain, `${key.id} ${context}`)
     return { key: key.id, nonce: Buffer.from(nonce).toString('base64'), bytes: bytes.toString('base64') }
   }
 
@@ -61,12 +73,9 @@ export class SealingKeys {
   open(sealed: Sealed, context: string): Uint8Array {
     const key = this.#keys.find(({ id }) => id === sealed.key)
     if (!key) throw new KeeperError('E_SECRET_KEY', `sealed with key ${sealed.key}, which is not here`)
-    const bytes = Buffer.from(sealed.bytes, 'base64')
     try {
       const nonce = Buffer.from(sealed.nonce, 'base64')
-      const opening = createDecipheriv(cipher, key.bytes, nonce, { authTagLength: tagBytes })
-      opening.setAAD(Buffer.from(`${key.id} ${context}`)).setAuthTag(bytes.subarray(-tagBytes))
-      return Buffer.concat([opening.update(bytes.subarray(0, -tagBytes)), opening.final()])
+      return decrypt(key.bytes, nonce, Buffer.from(sealed.bytes, 'base64'), `${key.id} ${context}`)
     } catch (cause) {
       throw new KeeperError('E_CORRUPT', `${context} cannot be decrypted: its bytes were changed`, {}, { cause })
     }

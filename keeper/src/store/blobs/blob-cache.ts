@@ -1,4 +1,5 @@
 import { limits } from '../../base/limits.js'
+import { Lru } from '../../base/lru.js'
 import { asBuffer } from '../pages/page.js'
 
 /** The limit on weak references to large blobs. */
@@ -6,40 +7,23 @@ const REMEMBERED_MAX = 64
 
 /** An LRU cache of blobs, with weak references to large ones. Keys are content hashes, so no entry goes stale. */
 export class BlobCache {
-  /** Least recently used first. */
-  readonly #blobs = new Map<string, Buffer>()
-  readonly #large = new Map<string, WeakRef<Uint8Array>>()
-  #bytes = 0
+  readonly #blobs = new Lru<Buffer>(limits.blobCacheBytes, ({ length }) => length)
+  readonly #large = new Lru<WeakRef<Uint8Array>>(REMEMBERED_MAX, () => 1)
 
   get(hash: string): Buffer | undefined {
-    const found = this.#blobs.get(hash)
-    if (!found) return this.#remembered(hash)
-    this.#blobs.delete(hash)
-    this.#blobs.set(hash, found)
-    return found
+    return this.#blobs.get(hash) ?? this.#remembered(hash)
   }
 
   /** Caches `blob` and returns it. */
   add(hash: string, blob: Buffer): Buffer {
     if (blob.length > limits.blobCachedBytesMax) return this.remember(hash, blob)
     this.#blobs.set(hash, blob)
-    this.#bytes += blob.length
-    for (const [oldest, { length }] of this.#blobs) {
-      if (this.#bytes <= limits.blobCacheBytes) break
-      this.#blobs.delete(oldest)
-      this.#bytes -= length
-    }
     return blob
   }
 
   /** Caches a large blob by weak reference. */
   remember<B extends Uint8Array>(hash: string, blob: B): B {
-    this.#large.delete(hash)
     this.#large.set(hash, new WeakRef(blob))
-    for (const [oldest] of this.#large) {
-      if (this.#large.size <= REMEMBERED_MAX) break
-      this.#large.delete(oldest)
-    }
     return blob
   }
 
