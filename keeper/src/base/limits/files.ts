@@ -34,7 +34,16 @@ export const fileLimits = {
   groupsChangedMax: 2_000,
   compileDeadlineMs: 10_000, // CPU time to compile one file
   compileMegabyteMs: 4_000, // more time for each megabyte of the file
-  compileHeapMegabytes: 1_024, // memory of the compiler
+  compileHeapMegabytes: 1_024, // memory of one thread of the compiler
+  compileQuickMs: 2_000, // a compile that takes longer counts as long
+  quickCompilesMax: 2, // compiles at once that are not long yet
+  longCompilesMax: 2, // long compiles at once, each of another source
+  compileCacheBytes: 128 * 1024 * 1024, // compiled configs that a keeper or `check` keeps for the next compile
+  /** A smaller cache gets no file, because its configs compile at once. */
+  compileCacheBytesMin: 16 * 1024,
+  compileCachesMax: 64, // directories whose compiled configs stay in the user's cache folder
+  /** Characters of the schemas that a thread keeps compiled. Each takes 10 to 25 bytes. */
+  knownSchemaChars: 1536 * 1024,
   /** Threads share files and values of this size or more; smaller ones are copied. */
   largeValueBytesMin: 256 * 1024,
   /**
@@ -44,8 +53,6 @@ export const fileLimits = {
   compileHeavyBytes: 1024 * 1024,
   compileHeavyFilesMax: 20,
   compileRestMs: 5_000,
-  /** The results of a watched directory are saved for the next start after the compiler began this number of files. */
-  compileSaveSteps: 200,
   rescanMs: 10_000, // shortest pause between two scans of a watched directory without `--config-poll`
   configPollMsMin: 100, // shortest `--config-poll`
   configPollMsMax: 3_600_000, // longest `--config-poll`

@@ -91,7 +91,7 @@ async function readRequest(path: string, options: Options, context: Context): Pr
       ...(await sourceHeader(context, path, options)),
       ...(await directoryHeader(path, options, context.output)),
     }
-    return { header: exact<ApplyHeader>()({ ...own, ...common }), tree: await readDirectory(path) }
+    return { header: exact<ApplyHeader>()({ ...own, ...common }), tree: await readDirectory(path, context.output) }
   }
   if (options.source !== undefined || options.takeover || options.release.length > 0 || options.releaseCorrected)
     throw new KeeperError(

@@ -4,7 +4,6 @@ import { Command } from 'commander'
 import { briefList } from '../../base/brief-list.js'
 import { ExitCode, errorKinds, isErrorCode, KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
-import { hasListMark } from '../../model/records/deploy.js'
 import { plainName } from '../../model/sources.js'
 import { type Context, type GlobalOptions, oneSiteError, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
@@ -72,7 +71,7 @@ export function planCommand(): Command {
       withContext<Options, [string]>(
         async (context, [dir], options) => {
           refuseWaveOptions(options)
-          const tree = await readDirectory(dir)
+          const tree = await readDirectory(dir, context.output)
           const { plan, header } = await planAt(context, { dir, tree, origin: await readOrigin(dir, context) }, options)
           if (options.output === 'markdown') showComment(context, plan, dir)
           else show(context, plan, dir)
@@ -113,7 +112,7 @@ async function planAt(
     ...reply.summary.released,
   ])
   if (refusal) throw refusal
-  return { plan: await withPlannedLists(context, reply, tree, options.rendered === true), header }
+  return { plan: await withPlannedLists(context, reply, directory, options.rendered === true), header }
 }
 
 async function planAtSites(chosen: Several, [dir]: [string], given: Options): Promise<number> {
@@ -122,7 +121,7 @@ async function planAtSites(chosen: Several, [dir]: [string], given: Options): Pr
   const { taken, skipped } = (await import('../sites/wave-plan.js')).wavePlanOf(chosen.choice, options)
   const several = chosen.among(taken)
   const secrets = options.check ? (await import('../sites/old-secrets.js')).readOldSecrets(several) : undefined
-  const directory = { dir, tree: await readDirectory(dir), origin: await readOrigin(dir, several) }
+  const directory = { dir, tree: await readDirectory(dir, several.output), origin: await readOrigin(dir, several) }
   const { strayOverlays } = await import('../sites/stray-overlays.js')
   several.output.error(strayOverlays(directory.tree, several.choice.file))
   const plans = new Map<string, Plan>()
@@ -149,12 +148,10 @@ function checkedExitCode(context: Context, plan: Plan, options: Options): number
 }
 
 /** Adds the lists of instances in the changed configs, or with `areShown` in all. */
-async function withPlannedLists(context: Context, plan: Plan, tree: SourceTree, areShown: boolean): Promise<Plan> {
-  // Most directories have no list, and so need no second compile.
-  const mayList = areShown || (plan.configs.length > 0 && tree.files.some(({ bytes }) => hasListMark(bytes)))
-  if (!plan.summary.ok || !mayList) return plan
+async function withPlannedLists(context: Context, plan: Plan, directory: Directory, areShown: boolean): Promise<Plan> {
+  if (!plan.summary.ok || (!areShown && plan.configs.length === 0)) return plan
   const changed = new Set(plan.configs.map(({ name }) => plainName(name)))
-  const texts = await plannedTexts(context, tree, (name) => areShown || changed.has(name))
+  const texts = await plannedTexts(context, directory, (name) => areShown || changed.has(name))
   if (areShown && texts.length === 0) context.output.error('--rendered · no config lists instances')
   return texts.length > 0 ? { ...plan, lists: { texts, areShown } } : plan
 }
@@ -187,7 +184,7 @@ export async function fetchPlan<Header extends Sendable<ApplyHeader>>(
  * `wholeDiffOf` gets a diff, with the largest limit.
  */
 export async function planAgainstLive(context: Context, dir: string, wholeDiffOf: string): Promise<Plan> {
-  const tree = await readDirectory(dir)
+  const tree = await readDirectory(dir, context.output)
   const header = { source: `dir:${resolve(dir)}`, namespace: context.namespace, againstLive: true, wholeDiffOf }
   return fetchPlan(context, header, tree)
 }

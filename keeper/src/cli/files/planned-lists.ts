@@ -10,7 +10,8 @@ import { keeperFolder } from '../../features/config/compile/source/naming.js'
 import type { CompiledConfig, SourceTree } from '../../features/config/compile/types.js'
 import { hasListMark } from '../../model/records/deploy.js'
 import type { Context } from '../client/context.js'
-import { compileTree } from './compiled.js'
+import { withCompiler } from './compiled.js'
+import { listingPart } from './listing-part.js'
 
 /** One text with lists, as a program would get it. Secrets and values of the process stay placeholders. */
 export interface PlannedText {
@@ -30,10 +31,16 @@ type Found = readonly ListedInstance[] | KeeperError
 /** The texts with lists, of the configs that `isWanted` accepts. Overlays that give the same text share an entry. */
 export async function plannedTexts(
   context: Context,
-  tree: SourceTree,
+  { dir, tree }: { readonly dir: string; readonly tree: SourceTree },
   isWanted: (name: string) => boolean,
 ): Promise<PlannedText[]> {
-  const { configs, blobs } = await compileTree(tree)
+  const part = listingPart(tree, isWanted)
+  if (!part) return []
+  const { configs, blobs } = await withCompiler({ dir, output: context.output }, async (compiler) => {
+    const compiled = await compiler.compile(part)
+    // A reference may be written so that its text does not show the target.
+    return compiled.ok ? compiled : await compiler.compile(tree)
+  })
   const found = new Map<string, Found>()
   const texts: PlannedText[] = []
   for (const config of configs.filter(({ name }) => !name.startsWith(keeperFolder) && isWanted(name)))

@@ -2,11 +2,15 @@ import { KeeperError } from '../../base/errors.js'
 import { readTree } from '../../features/config/compile/source/read-tree.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { withCommittedLineEnds } from '../git/working-tree.js'
+import type { Output } from '../output/output.js'
 
 /** Reads a config directory. Throws E_INVALID_ARGUMENT if it cannot be read. */
-export async function readDirectory(dir: string, onProgress?: (files: number) => void): Promise<SourceTree> {
+export async function readDirectory(dir: string, output?: Pick<Output, 'progress'>): Promise<SourceTree> {
   try {
-    return await withCommittedLineEnds(dir, await readTree(dir, onProgress))
+    return await withCommittedLineEnds(
+      dir,
+      await readTree(dir, (files) => output?.progress(`reading · ${files} files`)),
+    )
   } catch (cause) {
     const code = (cause as NodeJS.ErrnoException).code
     const why =

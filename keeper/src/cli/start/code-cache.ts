@@ -3,15 +3,13 @@
  * read-only or another user's, they lie in the user's cache folder. Without either, each run compiles what it needs.
  */
 
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { homedir } from 'node:os'
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
+import { attempt, isOwn, removeOldFiles, userCacheFolder } from './user-cache.js'
 
 /** A file starts with the CRC-32 of its code, because V8 would run damaged code. */
 const CHECKSUM_BYTES = 4
-/** An older file is removed when another is written, so that the code of earlier versions does not pile up. */
-const KEEP_MS = 30 * 24 * 3_600_000
 
 export class CodeCache {
   readonly #bundleFolder: string
@@ -39,31 +37,9 @@ export class CodeCache {
     return join(this.#bundleFolder, 'cache')
   }
 
-  /** Undefined if another user could put code there, as when `sudo` keeps the caller's HOME. */
   get #ofUser(): string | undefined {
-    const { XDG_CACHE_HOME, HOME } = this.#env
-    const base = XDG_CACHE_HOME || HOME || attempt(homedir)
-    if (base === undefined || !isOwn(base)) return undefined
-    return join(base, XDG_CACHE_HOME ? '' : '.cache', 'keeper', 'code')
+    return userCacheFolder(this.#env, 'code')
   }
-}
-
-/** A cache is only a help, so each failure of the file system means that there is none. */
-function attempt<Result>(work: () => Result): Result | undefined {
-  try {
-    return work()
-  } catch {
-    return undefined
-  }
-}
-
-const WRITABLE_BY_OTHERS = 0o002
-
-/** Whether this user owns the folder and others cannot write into it. Windows has no such owners. */
-function isOwn(folder: string): boolean {
-  const stats = attempt(() => statSync(folder))
-  if (!stats || !process.geteuid) return stats !== undefined
-  return stats.uid === process.geteuid() && (stats.mode & WRITABLE_BY_OTHERS) === 0
 }
 
 function checked(file: Buffer): Buffer | undefined {
@@ -85,7 +61,6 @@ function writeInto(folder: string, name: string, compiled: () => Buffer): true {
   } finally {
     rmSync(partial, { force: true })
   }
-  for (const file of readdirSync(folder).map((other) => join(folder, other)))
-    attempt(() => Date.now() - statSync(file).mtimeMs > KEEP_MS && rmSync(file))
+  removeOldFiles(folder)
   return true
 }

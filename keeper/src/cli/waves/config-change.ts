@@ -24,7 +24,7 @@ export async function applyInWaves(
   options: ApplyOptions & WaveOptions,
 ): Promise<number> {
   if (await isPlanFile(dir)) throw oneSiteError('a saved plan')
-  const tree = await readDirectory(dir)
+  const tree = await readDirectory(dir, several.output)
   several.output.error(strayOverlays(tree, several.choice.file))
   const source = sourceNameOf(dir, options)
   const common = { ...runHeader(several.namespace, options), ...(await directoryHeader(dir, options, several.output)) }

@@ -16,6 +16,7 @@ import type { Feature, Platform } from '../feature.js'
 import type { ProblemSources } from '../problems/types.js'
 import { blobCollector } from './cleanup/blob-collector.js'
 import { Sweeper, type SweeperOptions } from './cleanup/sweeper.js'
+import { ResultCache } from './compile/cache/result-cache.js'
 import { hereLabels } from './compile/overlays/audience.js'
 import { gitCommitOf } from './compile/source/git.js'
 import { watchTree } from './compile/source/watcher.js'
@@ -94,9 +95,10 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
   const published = new Listeners<[published: Published]>()
   const outcomes = new Listeners<[outcome: SourceOutcome]>()
   const labels = hereLabels(options.labels ?? {})
-  const compiler = new CompileWorker({ labels })
-  // The watched directory has its own compiler, because an `apply` of other files would replace the cached results.
-  const watchedCompiler = new CompileWorker({ labels, cacheFile: join(options.dataDir, 'compiled.cache') })
+  const cache = new ResultCache({ file: join(options.dataDir, 'compiled.cache') })
+  const compiler = new CompileWorker({ labels, cache })
+  // The watched directory has a thread of its own, which has its files already when one of them is saved.
+  const watchedCompiler = new CompileWorker({ labels, cache })
   const { hub, sealingKeys, onRefused, refusedHere, checkChange, collectChangeWarnings } = options
   const push = new ConfigPush({ ...platform, hub, onRefused, ...(sealingKeys && { sealingKeys }) })
   const publisher = new Publisher({
@@ -187,6 +189,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
       push.close()
       await compiler.close()
       await watchedCompiler.close()
+      await cache.save()
     },
   }
 }

@@ -73,7 +73,14 @@ export interface CompiledConfig {
  * E_STOPPED or E_INTERNAL.
  */
 export interface TreeCompiler {
-  compile(tree: SourceTree): Promise<CompileOutput>
+  compile(tree: SourceTree, claim?: CompileClaim): Promise<CompileOutput>
+}
+
+/** Whom a compile is for. It decides when the compile runs, and never changes the result. */
+export interface CompileClaim {
+  readonly source?: string | undefined
+  /** For an edit or a rollback, which must not wait for any directory. */
+  readonly isUrgent?: boolean
 }
 
 export interface CompileOutput {

@@ -47,6 +47,7 @@ import type {
 import type { Owners, Published, PublishOptions, PublishResult, PublishView, SecretRolloutRequest } from '../types.js'
 import { publishAnswerOf } from './answers.js'
 import { folderOptionsOf } from './folder-options.js'
+import { rehearsed } from './rehearsal.js'
 import { renderWarnings } from './render-warnings.js'
 import { checkPublish, checkRelease, checkRollback, checkUndo, checkVerdict } from './request-checks.js'
 import { reviewed } from './reviewed.js'
@@ -180,10 +181,13 @@ export class Publisher {
     checkRollback(request)
     const options = this.#options(request, { source: 'rollback', action: 'rollback' })
     let warnings: readonly Diagnostic[] = []
+    const planWith = async (view: PublishView, compile: RollbackRequest['compile']) =>
+      withRolledBackDependents(view, planRollback(view, request, options), { ...request, compile }, options)
+    // If this member must not compile, it still rolls the config back, but without its dependents.
+    const given = this.refusedHere() ? undefined : request.compile
+    const compile = given && (await rehearsed(given, (one) => planWith(this.#view(request.namespace), one)))
     const plan = async (view: PublishView) => {
-      // If this member must not compile, it still rolls the config back, but without its dependents.
-      const asked = { ...request, compile: this.refusedHere() ? undefined : request.compile }
-      const found = await withRolledBackDependents(view, planRollback(view, request, options), asked, options)
+      const found = await planWith(view, compile)
       warnings = found.diagnostics
       return found.plan
     }
@@ -223,10 +227,14 @@ export class Publisher {
     checkRollback(request)
     const options = this.#options(request, { source: 'edit', action: 'edit' })
     let warnings: Promise<readonly Diagnostic[]> = Promise.resolve([])
-    const plan = async (view: PublishView) => {
+    const compileWith = async (view: PublishView, compile: EditRequest['compile']) => {
       this.#requireAllowed()
       requireBase(view, request)
-      const output = await compileEdit(view, request)
+      return await compileEdit(view, { ...request, compile })
+    }
+    const compile = await rehearsed(request.compile, (one) => compileWith(this.#view(request.namespace), one))
+    const plan = async (view: PublishView) => {
+      const output = await compileWith(view, compile)
       request.onCompiled?.(output)
       const planned = planEdit(view, output, request, options)
       warnings = warningsOf(view, planned, output, this.#keyWarnings)

@@ -80,7 +80,7 @@ async function gatheredAndPublished(
   const namespace = header.namespace || DEFAULT_NAMESPACE
   // Read before the compile, because a takeover may take only from the sources that were owners at the request.
   const seen = header.takeover ? await context.publisher.owners(namespace) : undefined
-  const output = await context.compiler.compile(tree)
+  const output = await context.compiler.compile(tree, { source: header.source })
   await context.member.linearizableRead({ signal: caller.signal })
   requireDirectory(caller, header, output)
   return { header, result: await publish(context, header, { output, seen }, caller) }

@@ -89,7 +89,7 @@ export function rollbackFromWire({ compiler }: ConfigContext, request: RollbackR
   const { name, namespace, author, reason, stepsBack } = request
   const toRevision = uint('to_revision', request.toRevision)
   const who = { author: author || caller.principal, reason, ...requesterOf(caller) }
-  const compile: RollbackRequest['compile'] = (tree) => compiler.compile(tree)
+  const compile: RollbackRequest['compile'] = (tree) => compiler.compile(tree, { isUrgent: true })
   return { namespace, name, toRevision, stepsBack, spreadMs: spreadOf(request.spreadMs), compile, ...who }
 }
 

@@ -136,7 +136,7 @@ export async function edit(
   const request: EditRequest = {
     ...editOf(header, caller),
     files,
-    compile: (tree) => context.compiler.compile(tree),
+    compile: (tree) => context.compiler.compile(tree, { isUrgent: true }),
     onCompiled(compiled) {
       output = compiled
     },

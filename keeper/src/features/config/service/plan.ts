@@ -46,7 +46,7 @@ export async function plan(
   const namespace = header.namespace || DEFAULT_NAMESPACE
   const { clusterId, storeEpoch } = context.member.status().identity
   checkCluster(header, clusterId)
-  const compiled = await context.compiler.compile(tree)
+  const compiled = await context.compiler.compile(tree, { source: header.source })
   await context.member.linearizableRead({ signal })
   // A comparison with the live configs uses the source that owns them, not the one that the client names.
   const source = header.againstLive ? sourceOfFolder(viewOf(context.member.store, namespace), compiled) : undefined

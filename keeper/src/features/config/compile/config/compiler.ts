@@ -25,8 +25,12 @@ export interface CompileOptions {
   readonly onProgress?: (path: string) => void
 }
 
-/** Saved compile results, by config name. */
-export type SavedUnits = ReadonlyMap<string, SavedUnit>
+/** Results that outlast a compiler. */
+export interface SavedUnits {
+  /** Returns only what `set` got for a group with the same paths, formats and bytes. */
+  get(group: ConfigGroup): SavedUnit | undefined
+  set(group: ConfigGroup, unit: SavedUnit): void
+}
 
 /** The compilers of a thread share it, because Ajv needs longer for its first schema than for a small tree. */
 const schemas = new SchemaCompiler()
@@ -46,34 +50,24 @@ export class IncrementalCompiler {
   readonly #options: CompileOptions
   readonly #groups = new TreeGroups()
   #settings: ReadSettings | undefined
-  /** Config name → its compile state. */
-  readonly #units = new Map<string, ConfigUnit>()
-  #saved: SavedUnits | undefined
+  /** Config name → its compile state, in the order of the names. */
+  #units = new Map<string, ConfigUnit>()
 
-  /** `saved` comes from `save()` of the same compiler version. The first compile reuses its results that are valid. */
-  constructor(options: CompileOptions = {}, saved?: SavedUnits) {
+  constructor(options: CompileOptions = {}) {
     this.#options = options
-    this.#saved = saved
   }
 
-  save(): SavedUnits {
-    const all = new Map<string, SavedUnit>()
-    for (const [name, unit] of this.#units) {
-      const saved = unit.save()
-      if (saved) all.set(name, saved)
-    }
-    return all
+  /** The configs for which the next `compile` of this tree asks its SavedUnits. */
+  unknownIn({ files }: SourceTree): ConfigGroup[] {
+    const { context } = this.#settingsIn(files)
+    return this.#unknown(this.#groups.update(files, context.settings).groups, context)
   }
 
   /** Compiles a tree. A config that did not change is the same object as in the previous result. */
-  compile({ files, problems }: SourceTree): TreeResult {
-    const file = files.find(({ path }) => path === settingsPath)
-    if (!this.#settings || this.#settings.bytes !== file?.bytes) this.#settings = this.#readSettings(file)
-    const { context, diagnostics, config } = this.#settings
+  compile({ files, problems }: SourceTree, saved?: SavedUnits): TreeResult {
+    const { context, diagnostics, config } = this.#settingsIn(files)
     const { groups, names, findings } = this.#groups.update(files, context.settings)
-    this.#compileAll(groups, context)
-    this.#saved = undefined
-    schemas.evictUnused()
+    this.#compileAll(groups, context, saved)
     const results = names.map((name) => this.#units.get(name)?.result as ConfigResult)
     const allHaveEnv = context.settings.environments.length > 0 || Object.hasOwn(context.labels, 'env')
     return treeResult(config ? [config, ...results] : results, [
@@ -88,23 +82,41 @@ export class IncrementalCompiler {
     ])
   }
 
-  #compileAll(groups: readonly ConfigGroup[], context: ConfigContext): void {
-    const units = this.#units
-    for (const group of groups) {
-      const known = units.get(group.name)
-      if (known?.group === group && known.accepts(context)) continue
-      const unit = ConfigUnit.restore(group, context, this.#saved?.get(group.name)) ?? ConfigUnit.read(group, context)
-      // A config with references is compiled below, after the configs that it references.
-      if (unit.refNames.length === 0) unit.compile(units)
-      units.set(group.name, unit)
+  #unknown(groups: readonly ConfigGroup[], context: ConfigContext): ConfigGroup[] {
+    return groups.filter((group) => {
+      const known = this.#units.get(group.name)
+      return known?.group !== group || !known.accepts(context)
+    })
+  }
+
+  #compileAll(groups: readonly ConfigGroup[], context: ConfigContext, saved: SavedUnits | undefined): void {
+    const before = this.#units
+    const fresh = new Map(this.#unknown(groups, context).map((group) => [group, restored(group, context, saved)]))
+    const units = new Map<string, ConfigUnit>()
+    const compile = (unit: ConfigUnit, cycle?: readonly string[]): void => {
+      const result = unit.compile(units, cycle) && saved && unit.save()
+      if (result) saved.set(unit.group, result)
     }
-    if (units.size > groups.length) {
-      const names = new Set(groups.map(({ name }) => name))
-      for (const name of units.keys()) if (!names.has(name)) units.delete(name)
+    const done = new Set<ConfigUnit>()
+    this.#units = units
+    for (const group of groups) {
+      const unit = (fresh.has(group) ? fresh.get(group) : before.get(group.name)) ?? ConfigUnit.read(group, context)
+      // A config that was read holds its parsed files and its schema. So it is compiled at once, if its targets are.
+      if (!unit.result && unit.refNames.every((name) => units.get(name)?.refNames.length === 0)) {
+        compile(unit)
+        done.add(unit)
+      }
+      units.set(group.name, unit)
     }
     const { order, cycles } = orderByRefs(units)
     for (const name of cycles.keys()) units.get(name)?.forgetResult()
-    for (const unit of order) unit.compile(units, cycles.get(unit.group.name))
+    for (const unit of order) if (!done.has(unit)) compile(unit, cycles.get(unit.group.name))
+  }
+
+  #settingsIn(files: readonly SourceFile[]): ReadSettings {
+    const file = files.find(({ path }) => path === settingsPath)
+    if (!this.#settings || this.#settings.bytes !== file?.bytes) this.#settings = this.#readSettings(file)
+    return this.#settings
   }
 
   #readSettings(file: SourceFile | undefined): ReadSettings {
@@ -120,6 +132,11 @@ export class IncrementalCompiler {
       config: file && settingsConfig(settings, file),
     }
   }
+}
+
+function restored(group: ConfigGroup, context: ConfigContext, saved: SavedUnits | undefined): ConfigUnit | undefined {
+  const unit = saved?.get(group)
+  return unit && ConfigUnit.restore(group, context, unit)
 }
 
 /**

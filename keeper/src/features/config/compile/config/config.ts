@@ -138,7 +138,7 @@ class Variants {
     if (refs.length === 0) return schema ? this.#checked(schema, copy(merged), set) : merged
     // The schema runs twice. The first run fills in defaults, which may contain references. The second run converts the
     // referenced values to the schema's units, and checks them.
-    const filled = schema ? schema.check(copy(merged)).value : copy(merged)
+    const filled = schema ? schema.fill(copy(merged)) : copy(merged)
     const resolved = this.#refs.resolve(filled, set)
     this.#findings.push(...this.#blame(set, resolved.faults.map(faultOfRef)))
     return schema ? this.#checked(schema, resolved.value, set, resolved) : resolved.value

@@ -53,7 +53,6 @@ export class ConfigReader {
   readonly base: ReadFile | undefined
   /** The overlays that a process of this keeper can match, the weakest first. */
   readonly overlays: readonly ReadOverlay[]
-  readonly schemaResult: SchemaResult | undefined
   readonly schema: ConfigSchema | undefined
   readonly isSchemaBroken: boolean
   readonly refs: readonly WrittenRef[]
@@ -63,18 +62,19 @@ export class ConfigReader {
   readonly #context: ConfigContext
   /** The overlays inside the base file. */
   readonly #profiles: ReadOverlay[] = []
+  /** The conditions of the profiles that are no environment of the settings. */
+  readonly #leftOut: When[] = []
   /** The base and the overlay files that parsed. */
   readonly #written: WrittenFile[] = []
 
-  /** Pass the `schemaResult` of an earlier reader of the same group as `schema` to skip compiling it again. */
-  constructor(group: ConfigGroup, context: ConfigContext, schema?: SchemaResult) {
+  constructor(group: ConfigGroup, context: ConfigContext) {
     this.group = group
     this.#context = context
     this.findings = groupProblems(group)
     const schemaFile = group.schemas[0] ?? builtInSchema(group.name)
-    this.schemaResult = schema ?? (schemaFile && this.#readSchema(schemaFile))
-    if (schemaFile && this.schemaResult) this.findings.push(...inFile(schemaFile.file.path, this.schemaResult.issues))
-    this.schema = this.schemaResult?.schema
+    const compiled = schemaFile && this.#readSchema(schemaFile)
+    if (schemaFile && compiled) this.findings.push(...inFile(schemaFile.file.path, compiled.issues))
+    this.schema = compiled?.schema
     this.isSchemaBroken = schemaFile !== undefined && this.schema === undefined
     this.base = this.#readBase()
     if (this.base && group.name === BRIDGE_CONFIG)
@@ -83,7 +83,8 @@ export class ConfigReader {
     if (this.base && group.name === ACCESS_CONFIG)
       for (const { file, value } of [this.base, ...overlays])
         this.findings.push(...inFile(file.path, accessProblems(value)))
-    this.labels = overlays.length === 0 ? noLabels : new Set(overlays.flatMap(({ when }) => Object.keys(when)))
+    const whens = [...overlays.map(({ when }) => when), ...this.#leftOut]
+    this.labels = whens.length === 0 ? noLabels : new Set(whens.flatMap(Object.keys))
     this.overlays = this.#matchable(overlays)
     this.refs = this.#writtenRefs()
     this.spring = this.#checkSpring()
@@ -129,6 +130,7 @@ export class ConfigReader {
     for (const { isEnvironment, tree, ...profile } of profiles)
       if (isEnvironment || this.#isKnownEnvironment(profile.when))
         this.#profiles.push({ file, format, ...profile, anchorOf: (pointer) => anchorIn(tree, pointer) })
+      else this.#leftOut.push(profile.when)
     return { file, format, value, anchorOf }
   }
 

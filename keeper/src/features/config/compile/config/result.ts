@@ -1,7 +1,7 @@
 import { limits } from '../../../../base/limits.js'
 import { compareText } from '../overlays/overlays.js'
 import type { SpringFacts } from '../spring/unread.js'
-import type { CompiledConfig, CompileOutput, Diagnostic } from '../types.js'
+import type { CompiledConfig, CompileOutput, Diagnostic, SourceFile } from '../types.js'
 
 /** What compiling one config gives. */
 export interface ConfigResult {
@@ -29,6 +29,23 @@ export interface TreeResult {
 export interface ConfigWithBlobs {
   readonly config: CompiledConfig
   readonly blobs: ReadonlyMap<string, Uint8Array>
+}
+
+/** The blobs of a config without those of its source files, for a receiver that has the files. */
+export function withoutFiles({ config, blobs }: ConfigWithBlobs): Map<string, Uint8Array> {
+  const values = new Map(blobs)
+  for (const { hash } of config.files) values.delete(hash)
+  return values
+}
+
+/** Reverses `withoutFiles`. `files` are by path. */
+export function withFiles(
+  { config, blobs }: ConfigWithBlobs,
+  files: Pick<ReadonlyMap<string, SourceFile>, 'get'>,
+): Map<string, Uint8Array> {
+  const all = new Map(blobs)
+  for (const { path, hash } of config.files) all.set(hash, (files.get(path) as SourceFile).bytes)
+  return all
 }
 
 /** Combines the results of all configs. If any diagnostic is an error, the result has no configs. */

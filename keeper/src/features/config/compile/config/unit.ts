@@ -1,27 +1,21 @@
 import { rankOf } from '../overlays/overlays.js'
-import type { SchemaResult } from '../schema/schema.js'
 import { type ConfigGroup, filesOf } from '../source/group.js'
-import { hashOf } from '../text/canonical.js'
 import { compileConfig } from './config.js'
 import type { ConfigContext } from './context.js'
 import { ConfigReader, type WrittenRef } from './read-config.js'
 import { targetOf } from './references.js'
-import type { ConfigResult, ConfigResults } from './result.js'
+import { type ConfigResult, type ConfigResults, type ConfigWithBlobs, withFiles, withoutFiles } from './result.js'
 
-/** A compiled config with all that its result depends on, as plain data. */
+/** A compiled config with all that its result depends on beside its files, as plain data. */
 export interface SavedUnit {
-  /** `files`, `settings` and `targets` are cache keys for the config's files, settings and reference targets. */
-  readonly files: string
+  /** `settings` and `targets` are cache keys for the config's settings and reference targets. */
   readonly settings: string
   readonly targets: string
   readonly refs: readonly WrittenRef[]
   readonly labels: ReadonlySet<string>
   /** The result, without the blobs of the config's source files. */
-  readonly result: ConfigResult
+  readonly result: ConfigResult & ConfigWithBlobs
 }
-
-const filesKey = (group: ConfigGroup): string =>
-  JSON.stringify(filesOf(group).map(({ file, format }) => [file.path, format, hashOf(file.bytes)]))
 
 /**
  * The compile state of one config, kept between compiles of the directory. The config is recompiled only when its
@@ -34,8 +28,6 @@ export class ConfigUnit {
   readonly #refs: readonly WrittenRef[]
   /** Labels in the conditions of its own overlays. */
   readonly #labels: ReadonlySet<string>
-  /** Kept only if the config has references, because compiling a schema takes longer than compiling a value. */
-  readonly #schema: SchemaResult | undefined
   #context: ConfigContext
   /** Kept only until the first compile, because parsed values take more memory than their files. */
   #reader: ConfigReader | undefined
@@ -49,7 +41,6 @@ export class ConfigUnit {
     this.#reader = read instanceof ConfigReader ? read : undefined
     this.#refs = read.refs
     this.#labels = read.labels
-    this.#schema = this.#refs.length > 0 ? this.#reader?.schemaResult : undefined
     this.refNames = [...new Set(this.#refs.map(({ ref }) => ref.name))]
   }
 
@@ -58,29 +49,26 @@ export class ConfigUnit {
     return new ConfigUnit(group, context, new ConfigReader(group, context))
   }
 
-  /** Rebuilds a unit from a saved result. Returns undefined if its files or settings have changed since. */
-  static restore(group: ConfigGroup, context: ConfigContext, saved: SavedUnit | undefined): ConfigUnit | undefined {
-    if (!saved || saved.files !== filesKey(group)) return undefined
+  /** Rebuilds a unit from the saved result of the same files. Returns undefined if its settings have changed since. */
+  static restore(group: ConfigGroup, context: ConfigContext, saved: SavedUnit): ConfigUnit | undefined {
     const unit = new ConfigUnit(group, context, saved)
     if (unit.#settingsKey(context) !== saved.settings) return undefined
-    const files = filesOf(group).map(({ file }) => [hashOf(file.bytes), file.bytes] as const)
-    unit.#result = { ...saved.result, blobs: new Map([...saved.result.blobs, ...files]) }
+    const files = new Map(filesOf(group).map(({ file }) => [file.path, file]))
+    unit.#result = { ...saved.result, blobs: withFiles(saved.result, files) }
     unit.#targets = saved.targets
     return unit
   }
 
-  /** Returns the result as plain data for the cache file, or undefined if the config has errors. */
+  /** Returns the result as plain data, or undefined if the config has errors. */
   save(): SavedUnit | undefined {
-    if (!this.#result?.config) return undefined
-    const blobs = new Map(this.#result.blobs)
-    for (const { hash } of this.#result.config.files) blobs.delete(hash)
+    const { config, blobs } = this.#result ?? {}
+    if (!this.#result || !config || !blobs) return undefined
     return {
-      files: filesKey(this.group),
       settings: this.#settingsKey(this.#context),
       targets: this.#targets,
       refs: this.#refs,
       labels: this.#labels,
-      result: { ...this.#result, blobs },
+      result: { ...this.#result, config, blobs: withoutFiles({ config, blobs }) },
     }
   }
 
@@ -104,19 +92,20 @@ export class ConfigUnit {
 
   /**
    * Compiles the config unless its result is still valid. The configs that it references must be compiled first, except
-   * those in `circle`, its reference cycle.
+   * those in `cycle`, its reference cycle. Returns whether it has compiled.
    */
-  compile(results: ConfigResults, cycle: readonly string[] = []): void {
+  compile(results: ConfigResults, cycle: readonly string[] = []): boolean {
     const targets = this.#refs.map(({ ref }) => targetOf(ref, results))
     const names = [...cycle, ...targets.map((target) => (typeof target === 'object' ? target.key : target))].join()
     // A result with errors is never reused, because an error names the line of a referenced value, which may move.
-    if (this.#targets === names && this.#result?.diagnostics.every(({ severity }) => severity !== 'error')) return
+    if (this.#targets === names && this.#result?.diagnostics.every(({ severity }) => severity !== 'error')) return false
     // Clear the result first, so that a stale one does not remain if compiling throws.
     this.#result = undefined
     this.#targets = names
-    const reader = this.#reader ?? new ConfigReader(this.group, this.#context, this.#schema)
+    const reader = this.#reader ?? new ConfigReader(this.group, this.#context)
     this.#result = compileConfig(reader, this.#context, { targets, cycle, results })
     this.#reader = undefined
+    return true
   }
 
   /** Cache key of the settings and keeper labels that affect this config. */

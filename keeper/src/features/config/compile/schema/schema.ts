@@ -1,6 +1,7 @@
-import type { Ajv, ErrorObject, Options, ValidateFunction } from 'ajv'
+import type { Ajv, ErrorObject, Options } from 'ajv'
+import { limits } from '../../../../base/limits.js'
+import { Lru } from '../../../../base/lru.js'
 import { parseJson } from '../formats/json.js'
-import { Generations } from '../text/cache.js'
 import type { Issue } from '../text/finding.js'
 import { child, copy, hasBigInt, isObject, type Json, type JsonObject, shown } from '../text/json.js'
 import { ajvDraft07, ajvDraft2020, ajvFormats } from '../text/libraries.js'
@@ -9,6 +10,7 @@ import { applyUnits, usesUnits, withUnitDefaults } from './convert.js'
 import { divides, exactErrors, useExactNumbers, withStandIns } from './exact-numbers.js'
 import { INT64 } from './int64.js'
 import { faultsOf, type SchemaFault } from './messages.js'
+import { quietKeyword, thriftyOptions, type Validators, validatorsOf } from './validators.js'
 import { dataKeywords, namingKeywords } from './walk.js'
 
 /** A JSON Schema ready for use. */
@@ -17,6 +19,8 @@ export interface ConfigSchema {
   readonly source: Json
   /** Fills in defaults, turns quantities into numbers, and checks the result. Changes `value`. */
   check(value: Json): { value: Json; faults: readonly SchemaFault[] }
+  /** Gives the value of `check`, without the work of describing its faults. */
+  fill(value: Json): Json
 }
 
 export interface SchemaResult {
@@ -24,9 +28,15 @@ export interface SchemaResult {
   readonly issues: readonly Issue[]
 }
 
+/** The compiled form of an empty schema takes as much memory as so many characters of a usual one. */
+const emptySchemaChars = 256
+/** A schema above the limit is kept too, because thousands of configs may share it. */
+const sizeOf = (_: SchemaResult, text: string): number =>
+  Math.min(text.length + emptySchemaChars, limits.knownSchemaChars / 2)
+
 const draft07 = /^https?:\/\/json-schema\.org\/draft-07\/schema#?$/
 const draft2020 = /^https?:\/\/json-schema\.org\/draft\/2020-12\/schema#?$/
-/** An Ajv instance keeps some memory for every schema that it compiled, so it is replaced after this many. */
+/** An Ajv instance keeps the unknown formats of every schema that it compiled, so it is replaced after this many. */
 const schemasPerInstance = 2_000
 
 /**
@@ -34,17 +44,14 @@ const schemasPerInstance = 2_000
  * schema.
  */
 export class SchemaCompiler {
-  readonly #known = new Generations<SchemaResult>()
+  readonly #known = new Lru<SchemaResult>(limits.knownSchemaChars, sizeOf)
   readonly #instances = new Map<string, { readonly ajv: Ajv; warnings: string[]; used: number }>()
 
   /** Compiles the text of a schema file. */
   compile(text: string): SchemaResult {
-    return this.#known.get(text, () => this.#read(text))
-  }
-
-  /** Evicts the cached schemas that were not used since the previous call. */
-  evictUnused(): void {
-    this.#known.evictUnused()
+    const result = this.#known.get(text) ?? this.#read(text)
+    this.#known.set(text, result)
+    return result
   }
 
   #read(text: string): SchemaResult {
@@ -71,12 +78,12 @@ export class SchemaCompiler {
       const hasUnits = usesUnits(schema)
       const prepared = (hasUnits ? withUnitDefaults(schema) : schema) as JsonObject
       const unknown = unknownWords(instance.ajv, prepared)
-      const validate = instance.ajv.compile(prepared)
+      const validators = validatorsOf(instance.ajv, prepared)
       const issues = instance.warnings.map(
         (message): Issue => ({ severity: 'warning', rule: 'schema/strict', message }),
       )
       return {
-        schema: configSchema(source, hasUnits ? prepared : undefined, validate, isExact),
+        schema: configSchema(source, hasUnits ? prepared : undefined, validators, isExact),
         issues: [...unknown, ...issues],
       }
     } catch (thrown) {
@@ -89,8 +96,6 @@ export class SchemaCompiler {
             ? thrown.message
             : String(thrown),
       )
-    } finally {
-      instance.ajv.removeSchema(schema)
     }
   }
 
@@ -107,6 +112,7 @@ export class SchemaCompiler {
       verbose: true,
       strict: false,
       strictSchema: 'log',
+      ...thriftyOptions,
       logger: { log: note, warn: note, error: note },
     }
     const ajv = newAjv(draft, options)
@@ -115,6 +121,7 @@ export class SchemaCompiler {
     ajv.addFormat(GO_DURATION, isGoDuration)
     ajv.addKeyword('onChange')
     ajv.addKeyword('drafted')
+    ajv.addKeyword(quietKeyword)
     ajv.removeKeyword('multipleOf')
     ajv.addKeyword({ keyword: 'multipleOf', type: 'number', schemaType: 'number', errors: false, validate: divides })
     if (isExact) useExactNumbers(ajv)
@@ -162,40 +169,45 @@ const invalidSchema = (pointer: string, message: string): SchemaResult => ({
   issues: [{ rule: 'schema/invalid', pointer, message }],
 })
 
+const endlessRecursion: SchemaFault = {
+  rule: 'schema/recursion',
+  pointer: '',
+  schemaPointer: '',
+  isContainer: true,
+  message: endlessRecursionMessage,
+}
+
 function configSchema(
   source: Json,
   unitSchema: Json | undefined,
-  validate: ValidateFunction,
+  { quiet, full }: Validators,
   isExact: boolean,
 ): ConfigSchema {
-  // Under any schema a bigint counts as an integer, so that only `int64Faults` reports a missing format.
-  const errorsOf = (value: Json): ErrorObject[] =>
-    isExact || hasBigInt(value) ? exactErrors(validate, value) : validate(value) ? [] : (validate.errors ?? [])
-  return {
-    source,
-    check(value) {
-      const converted = unitSchema === undefined ? value : applyUnits(unitSchema, unitSchema, value)
-      try {
-        return { value: converted, faults: faultsOf(errorsOf(converted)) }
-      } catch (thrown) {
-        // A RangeError is a stack overflow.
-        if (!(thrown instanceof RangeError)) throw thrown
-        return {
-          value: converted,
-          faults: [
-            {
-              rule: 'schema/recursion',
-              pointer: '',
-              schemaPointer: '',
-              isContainer: true,
-              message: endlessRecursionMessage,
-            },
-          ],
-        }
-      }
-    },
+  const hasDefaults = hasKey(source, 'default')
+  const errorsOf = (value: Json, areWanted: boolean): ErrorObject[] => {
+    // Under any schema a bigint counts as an integer, so that only `int64Faults` reports a missing format.
+    if (isExact || hasBigInt(value)) return exactErrors(full(), value)
+    // A default that the first run fills in could hide an error from the second.
+    const untouched = areWanted && hasDefaults ? copy(value) : value
+    return quiet(value) || !areWanted || full()(untouched) ? [] : (full().errors ?? [])
   }
+  const check = (value: Json, areFaultsWanted: boolean): ReturnType<ConfigSchema['check']> => {
+    const converted = unitSchema === undefined ? value : applyUnits(unitSchema, unitSchema, value)
+    try {
+      return { value: converted, faults: faultsOf(errorsOf(converted, areFaultsWanted)) }
+    } catch (thrown) {
+      // A RangeError is a stack overflow.
+      if (!(thrown instanceof RangeError)) throw thrown
+      return { value: converted, faults: [endlessRecursion] }
+    }
+  }
+  return { source, check: (value) => check(value, true), fill: (value) => check(value, false).value }
 }
+
+const hasKey = (value: Json, key: string): boolean =>
+  typeof value === 'object' &&
+  value !== null &&
+  (Object.hasOwn(value, key) || Object.values(value).some((part) => hasKey(part, key)))
 
 /** Errors for which Ajv gives no place: references to other files, and invalid patterns. */
 function checkStrings(schema: Json, pointer = '', issues: Issue[] = []): Issue[] {

@@ -23,7 +23,7 @@ test('a change while the watch starts is in the reading, and a later one is an e
     writeFileSync(join(dir, 'early.yaml'), '')
     await folders.follow(path, real, id)
   }
-  const { tree } = await new TreeReader(dir, undefined, { follow, done() {} }).read()
+  const { tree } = await new TreeReader(dir, { follow, done() {} }).read()
   writeFileSync(join(dir, 'late.yaml'), '')
   expect(tree.files.map(({ path }) => path)).toEqual(['early.yaml'])
   await vi.waitFor(() => expect(onEvent).toHaveBeenCalledWith('rename', 'late.yaml'), 10_000)

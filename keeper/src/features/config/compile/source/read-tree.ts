@@ -1,5 +1,5 @@
 import { type BigIntStats, constants } from 'node:fs'
-import { type FileHandle, lstat, open, readdir, realpath } from 'node:fs/promises'
+import { lstat, readdir, realpath } from 'node:fs/promises'
 import { dirname, join, sep } from 'node:path'
 import { limits } from '../../../../base/limits.js'
 import { allocateShared } from '../../../../base/shared-bytes.js'
@@ -7,6 +7,7 @@ import { compareText } from '../overlays/overlays.js'
 import type { Finding } from '../text/finding.js'
 import { fileTooLarge } from '../text/text.js'
 import type { Diagnostic, SourceFile, SourceTree } from '../types.js'
+import { blocking, type FileAccess, inBackground, type OpenFile } from './file-access.js'
 import { ignoredNote, shownPath } from './group.js'
 import { formatsIn, type NamedFormats, noFormats } from './named-formats.js'
 import { badPath, keeperFolder, looksLikeConfig, nameOf, settingsPath, whyIgnored } from './naming.js'
@@ -14,10 +15,14 @@ import { badPath, keeperFolder, looksLikeConfig, nameOf, settingsPath, whyIgnore
 /**
  * Reads a directory as a tree of config files. Other files get a note and are not read. Symlinks are followed while
  * they stay inside the directory, as in Kubernetes mounts. An unreadable file becomes a problem of the tree. Rejects
- * only when `dir` itself is not a readable directory.
+ * only when `dir` itself is not a readable directory. It blocks the event loop, so a keeper uses a TreeReader.
+ * `onProgress` gets the number of files read so far, every 200 files.
  */
-export const readTree = async (dir: string, onProgress?: (files: number) => void): Promise<SourceTree> =>
-  (await new TreeReader(dir, onProgress).read()).tree
+export async function readTree(dir: string, onProgress?: (files: number) => void): Promise<SourceTree> {
+  const walk = new TreeWalk(await realpath(dir), new Map(), { access: blocking, onProgress })
+  await walk.folder('', [walk.root])
+  return walk.tree()
+}
 
 /** The rule of the error for a directory that exceeds the limits and is read only in part. */
 export const tooLargeRule = 'limit/tree'
@@ -52,7 +57,6 @@ export interface FolderFollower {
 /** Reads the same directory again and again, and opens only the files whose size, inode or times changed. */
 export class TreeReader {
   readonly #dir: string
-  readonly #onProgress: (files: number) => void
   readonly #follower: FolderFollower | undefined
   #known = new Map<string, CachedFile>()
   #last: Reading | undefined
@@ -60,10 +64,8 @@ export class TreeReader {
   /** The newest read of the whole directory, finished or not. */
   #newest: Pick<TreeWalk, 'formats'> = { formats: noFormats }
 
-  /** `onProgress` gets the number of files read so far, every 200 files. */
-  constructor(dir: string, onProgress: (files: number) => void = () => {}, follower?: FolderFollower) {
+  constructor(dir: string, follower?: FolderFollower) {
     this.#dir = dir
-    this.#onProgress = onProgress
     this.#follower = follower
   }
 
@@ -74,7 +76,7 @@ export class TreeReader {
 
   /** Reads the whole directory. */
   async read(): Promise<Reading> {
-    const walk = new TreeWalk(await realpath(this.#dir), this.#known, this.#onProgress, this.#follower)
+    const walk = new TreeWalk(await realpath(this.#dir), this.#known, { follower: this.#follower })
     walk.formats = this.formats
     this.#newest = walk
     await walk.folder('', [walk.root])
@@ -125,11 +127,18 @@ const idOf = ({ dev, ino, birthtimeNs }: BigIntStats): string => `${dev}:${ino}:
 const foldersAtOnce = 16
 const progressEvery = 200
 
+interface WalkOptions {
+  readonly access?: FileAccess
+  readonly onProgress?: ((files: number) => void) | undefined
+  readonly follower?: FolderFollower | undefined
+}
+
 class TreeWalk {
   readonly root: string
   readonly found = new Map<string, CachedFile>()
   readonly problems: Diagnostic[] = []
   readonly #known: ReadonlyMap<string, CachedFile>
+  readonly #access: FileAccess
   readonly #onProgress: (files: number) => void
   readonly #follower: FolderFollower | undefined
   formats = noFormats
@@ -142,9 +151,9 @@ class TreeWalk {
   constructor(
     root: string,
     known: ReadonlyMap<string, CachedFile>,
-    onProgress: (files: number) => void = () => {},
-    follower?: FolderFollower,
+    { access = inBackground, onProgress = () => {}, follower }: WalkOptions = {},
   ) {
+    this.#access = access
     this.root = root
     this.#known = known
     this.#onProgress = onProgress
@@ -200,12 +209,12 @@ class TreeWalk {
 
   async #visit(path: string, name: string, real: string, folders: readonly string[]): Promise<void> {
     let target = real
-    let stats = await lstat(target, { bigint: true })
+    let stats = await this.#access.lstat(target)
     if (stats.isSymbolicLink()) {
       this.hasLinks = true
       target = await this.#follow(path, real)
       if (target === '') return
-      stats = await lstat(target, { bigint: true })
+      stats = await this.#access.lstat(target)
     }
     if (stats.isDirectory()) return this.#visitFolder(path, name, target, folders, idOf(stats))
     const naming = nameOf(path, this.formats)
@@ -248,7 +257,7 @@ class TreeWalk {
     if (this.#isOver(this.#bytes, limits.treeBytesMax, 'bytes')) return
     const known = this.#known.get(path)
     if (known?.stamp === stampOf(stats)) return void this.found.set(path, known)
-    const read = await readStable(path, target)
+    const read = await readStable(path, await this.#access.open(target, openFlags))
     if ('problem' in read) return this.#problem(path, 'read/file', read.problem)
     this.filesRead++
     if (this.filesRead % progressEvery === 0) this.#onProgress(this.filesRead)
@@ -307,16 +316,15 @@ const stampOf = ({ dev, ino, size, mtimeNs, ctimeNs }: BigIntStats): string =>
 /** O_NONBLOCK: a pipe that took the file's place must not block. O_NOFOLLOW: the path has no symlink left in it. */
 const openFlags = constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOFOLLOW
 
-/** A file's bytes as they were at one moment: read again when it changed meanwhile, and never more than the limit. */
-async function readStable(path: string, realPath: string): Promise<Read> {
-  const handle = await open(realPath, openFlags)
+/** A file's bytes as they were at one moment: read again when it changed meanwhile, and never more than the limit. Closes it. */
+async function readStable(path: string, handle: OpenFile): Promise<Read> {
   try {
     for (let tries = 0; tries < readTries; tries++) {
-      const before = await handle.stat({ bigint: true })
+      const before = await handle.stat()
       if (!before.isFile()) return { problem: 'no regular file' }
       if (before.size > limits.fileBytesMax) return { problem: `larger than ${limits.fileBytesMax} bytes` }
       const bytes = await readAll(handle, Number(before.size))
-      const after = await handle.stat({ bigint: true })
+      const after = await handle.stat()
       if (bytes.length === Number(after.size) && stampOf(before) === stampOf(after))
         return { stamp: stampOf(after), file: { path, bytes } }
     }
@@ -326,11 +334,11 @@ async function readStable(path: string, realPath: string): Promise<Read> {
   }
 }
 
-async function readAll(handle: FileHandle, size: number): Promise<Uint8Array> {
+async function readAll(handle: OpenFile, size: number): Promise<Uint8Array> {
   const bytes = allocateShared(size)
   let length = 0
   while (length < size) {
-    const { bytesRead } = await handle.read(bytes, length, size - length, length)
+    const bytesRead = await handle.read(bytes, length)
     if (bytesRead === 0) break
     length += bytesRead
   }

@@ -101,7 +101,7 @@ class TreeWatcher implements TreeWatch {
       onEvent: (event, path) => this.#onEvent(event, path),
       onError: (error) => this.#onWatchError(error),
     })
-    this.#reader = new TreeReader(dir, undefined, options.pollMs ? undefined : this.#folders)
+    this.#reader = new TreeReader(dir, options.pollMs ? undefined : this.#folders)
     this.#work = Promise.resolve()
     void this.flush()
     this.#scheduleCheck()

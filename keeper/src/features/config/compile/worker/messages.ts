@@ -1,5 +1,11 @@
+import { join } from 'node:path'
+import { bundleFolder } from '../../../../base/bundle-folder.js'
+import type { Entries } from '../cache/result-cache.js'
 import type { ConfigWithBlobs } from '../config/result.js'
 import type { Diagnostic, SourceFile } from '../types.js'
+
+/** The bundle of `entry.ts`. */
+export const threadScript: string = join(bundleFolder, 'compiler.cjs')
 
 /** How a list of named items differs from the one that the other thread has. */
 export interface Changes<T> {
@@ -21,6 +27,11 @@ export function changesBetween<T>(before: ReadonlyMap<string, T>, after: Readonl
   return { changed, ...((hasNew || after.size !== before.size) && { names: [...after.keys()] }) }
 }
 
+export const mapChanges = <T>(changes: Changes<T>, change: (item: T) => T): Changes<T> => ({
+  ...changes,
+  changed: new Map(Array.from(changes.changed, ([name, item]) => [name, change(item)])),
+})
+
 export const withChanges = <T>(
   before: ReadonlyMap<string, T>,
   { changed, names }: Changes<T>,
@@ -36,21 +47,25 @@ export interface CompileRequest {
   readonly problems: readonly Diagnostic[]
 }
 
+/** From the compiler's thread: the slots of the configs that it does not know. The answer is their Entries. */
+export interface CacheQuestion {
+  readonly slots: readonly string[]
+}
+
 /** From the compiler's thread. */
 export type CompileResponse =
   | {
-      readonly ok: true
       readonly diagnostics: readonly Diagnostic[]
-      /** By name; compared with the last response that was ok. */
-      readonly configs: Changes<ConfigWithBlobs>
+      /** By name, `withoutFiles`; compared with the last response that had them. Absent if the tree has errors. */
+      readonly configs?: Changes<ConfigWithBlobs>
+      /** For the cache. */
+      readonly entries: Entries
     }
-  | { readonly ok: false; readonly diagnostics: readonly Diagnostic[] }
   /** The stack of an exception in the compiler, which is a defect. */
   | { readonly failure: string }
 
 export interface ThreadData {
   readonly labels?: Readonly<Record<string, string>>
-  readonly cacheFile: string | undefined
   /** Two Int32: the index of the file that is compiled, −1 for none; and the number of files begun so far. */
   readonly progress: SharedArrayBuffer
 }

@@ -1,18 +1,26 @@
-import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
-import { bundleFolder } from '../../../../base/bundle-folder.js'
 import { KeeperError } from '../../../../base/errors.js'
 import { limits } from '../../../../base/limits.js'
 import { shared } from '../../../../base/shared-bytes.js'
-import { type ConfigWithBlobs, outputOf } from '../config/result.js'
+import type { ResultCache } from '../cache/result-cache.js'
+import { type ConfigWithBlobs, outputOf, withFiles } from '../config/result.js'
 import type { CompileOutput, SourceFile, SourceTree } from '../types.js'
-import { type CompileRequest, type CompileResponse, changesBetween, type ThreadData, withChanges } from './messages.js'
+import {
+  type CacheQuestion,
+  type CompileRequest,
+  type CompileResponse,
+  changesBetween,
+  mapChanges,
+  type ThreadData,
+  threadScript,
+  withChanges,
+} from './messages.js'
 
-export type EndReason = 'deadline' | 'memory' | 'closed'
+export type EndReason = 'deadline' | 'memory' | 'closed' | 'gave-way'
 
 export interface ThreadOptions {
   readonly heapMegabytes: number
-  readonly cacheFile?: string
+  readonly cache: ResultCache
   /** See `CompileOptions.labels`. */
   readonly labels?: Readonly<Record<string, string>>
 }
@@ -31,15 +39,13 @@ export class ThreadEnd extends Error {
   }
 }
 
-/** The bundle of `entry.ts`. */
-const threadScript = join(bundleFolder, 'compiler.cjs')
-
 /**
  * The compiler's thread. Each side keeps the files and configs that were sent, so that only changed ones are sent
  * again.
  */
 export class CompileThread {
   readonly #worker: Worker
+  readonly #cache: ResultCache
   /** Shared with the thread. [0] is the index of the current file, or -1. [1] grows with each file begun. */
   readonly #progress = new Int32Array(new SharedArrayBuffer(8)).fill(-1)
   /** By path. */
@@ -52,10 +58,10 @@ export class CompileThread {
   readonly started: Promise<void>
   hasEnded = false
 
-  constructor({ heapMegabytes, labels, cacheFile }: ThreadOptions) {
+  constructor({ heapMegabytes, labels, cache }: ThreadOptions) {
+    this.#cache = cache
     const workerData: ThreadData = {
       ...(labels && { labels }),
-      cacheFile,
       progress: this.#progress.buffer as SharedArrayBuffer,
     }
     const resourceLimits = { maxOldGenerationSizeMb: heapMegabytes, stackSizeMb: 4 }
@@ -73,6 +79,11 @@ export class CompileThread {
     })
   }
 
+  /** True once it takes no further compile. */
+  get isEnding(): boolean {
+    return this.hasEnded || this.#endedBy !== undefined
+  }
+
   /** A counter that grows whenever the thread begins a file. */
   get steps(): number {
     return Atomics.load(this.#progress, 1)
@@ -81,6 +92,11 @@ export class CompileThread {
   /** The file that it compiles at this moment. */
   get file(): SourceFile | undefined {
     return [...this.#files.values()][Atomics.load(this.#progress, 0)]
+  }
+
+  /** True from the first file that a compile begins. Until then it takes results from the cache. */
+  get hasBegunFile(): boolean {
+    return Atomics.load(this.#progress, 0) >= 0
   }
 
   /** True if the thread's caches cost more memory than they are worth, as with a few large files. */
@@ -104,10 +120,12 @@ export class CompileThread {
     try {
       const response = await this.#answer(request, tree)
       if ('failure' in response) throw new KeeperError('E_INTERNAL', response.failure)
-      const { ok, diagnostics } = response
-      if (!response.ok) return outputOf({ ok, configs: [], diagnostics })
-      this.#configs = withChanges(this.#configs, response.configs)
-      return outputOf({ ok, configs: [...this.#configs.values()], diagnostics })
+      const { configs, diagnostics, entries } = response
+      this.#cache.add(entries)
+      if (!configs) return outputOf({ ok: false, configs: [], diagnostics })
+      const whole = mapChanges(configs, (one) => ({ ...one, blobs: withFiles(one, this.#files) }))
+      this.#configs = withChanges(this.#configs, whole)
+      return outputOf({ ok: true, configs: [...this.#configs.values()], diagnostics })
     } catch (thrown) {
       // This side and the thread no longer agree about the last tree.
       if (!this.hasEnded) await this.end('closed')
@@ -142,9 +160,10 @@ export class CompileThread {
         settle()
         reject(this.#end(path, tree))
       }
-      const onMessage = (response: CompileResponse) => {
+      const onMessage = (message: CacheQuestion | CompileResponse) => {
+        if ('slots' in message) return void this.#cache.find(message.slots).then((found) => worker.postMessage(found))
         settle()
-        resolve(response)
+        resolve(message)
       }
       const settle = () => void worker.off('exit', onExit).off('message', onMessage)
       worker.on('exit', onExit).on('message', onMessage)

@@ -2,16 +2,18 @@ import { type CancelTimer, type Clock, systemClock } from '../../../../base/cloc
 import { processCpuMs } from '../../../../base/cpu-time.js'
 import { KeeperError } from '../../../../base/errors.js'
 import { limits } from '../../../../base/limits.js'
+import { ResultCache } from '../cache/result-cache.js'
 import { formatOf } from '../formats/parse.js'
 import { tooLargeRule } from '../source/read-tree.js'
-import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../types.js'
+import type { CompileClaim, CompileOutput, Diagnostic, SourceFile, SourceTree } from '../types.js'
+import { hasRoom, type InLane, type Lane } from './lanes.js'
 import { CompileThread, ThreadEnd } from './thread.js'
 
 export interface CompileWorkerOptions {
   /** See `CompileOptions.labels`. */
   readonly labels?: Readonly<Record<string, string>>
-  /** Where the results of a large directory are kept from one start to the next. */
-  readonly cacheFile?: string
+  /** Default: one of its own, in memory. */
+  readonly cache?: ResultCache
   /** Default limits.compileDeadlineMs. */
   readonly deadlineMs?: number
   /** Default limits.compileHeapMegabytes. */
@@ -21,25 +23,26 @@ export interface CompileWorkerOptions {
   readonly cpuMs?: () => number
 }
 
-interface Job {
+interface Job extends InLane {
+  lane: Lane
   readonly tree: SourceTree
   readonly resolve: (output: CompileOutput) => void
   readonly reject: (error: KeeperError) => void
 }
 
 /**
- * Runs the compiler in a worker thread with a deadline and a memory cap, so that no file or schema can block the
- * keeper. Compiles run one at a time, and share the thread's cache. If a compile exceeds a limit, the thread is ended.
- * The output then has the `code` E_COMPILE_TIMEOUT or E_TOO_LARGE, and an error diagnostic that names the file.
- * The next compile gets a new thread.
+ * Runs the compiler in worker threads with a deadline and a memory cap, so that no file or schema can block the
+ * keeper. The threads share a cache of results, and `lanes.ts` limits their number. If a compile exceeds a limit, its
+ * thread is ended. The output then has the `code` E_COMPILE_TIMEOUT or E_TOO_LARGE, and an error diagnostic that names
+ * the file.
  */
 export class CompileWorker {
-  readonly #options: Required<Omit<CompileWorkerOptions, 'labels' | 'cacheFile'>> & CompileWorkerOptions
-  readonly #queue: Job[] = []
-  #thread: CompileThread | undefined
-  #isBusy = false
+  readonly #options: Required<Omit<CompileWorkerOptions, 'labels'>> & CompileWorkerOptions
+  readonly #waiting = new Set<Job>()
+  readonly #running = new Map<Job, CompileThread>()
+  /** The last used comes last. Each has the timer that ends it. */
+  readonly #idle = new Map<CompileThread, CancelTimer | undefined>()
   #isClosed = false
-  #cancelIdleTimer: CancelTimer = () => {}
 
   constructor(options: CompileWorkerOptions = {}) {
     this.#options = {
@@ -47,90 +50,128 @@ export class CompileWorker {
       heapMegabytes: limits.compileHeapMegabytes,
       clock: systemClock,
       cpuMs: processCpuMs,
+      cache: new ResultCache(),
       ...options,
     }
   }
 
+  /** Starts a thread ahead of the first compile. It keeps the process alive until that compile, or `close`. */
+  prepare(): void {
+    this.#idle.set(new CompileThread(this.#options), undefined)
+  }
+
   /** Like compileTree. Rejects with E_STOPPED after `close`, and with E_INTERNAL for a bug in the compiler. */
-  compile(tree: SourceTree): Promise<CompileOutput> {
+  compile(tree: SourceTree, { source, isUrgent }: CompileClaim = {}): Promise<CompileOutput> {
     return new Promise((resolve, reject) => {
       if (this.#isClosed) return reject(stopped())
       if (isTooLarge(tree)) return resolve(refused(tree.problems, 'E_TOO_LARGE'))
-      this.#queue.push({ tree, resolve, reject })
-      void this.#next()
+      this.#waiting.add({ tree, source, lane: isUrgent ? 'urgent' : 'quick', resolve, reject })
+      this.#startWaiting()
     })
   }
 
-  /** The path of the file that is compiled at this moment, or ''. */
+  /** The path of the file that the oldest running compile works on, or ''. */
   get worksOn(): string {
-    return this.#thread?.file?.path ?? ''
+    const [thread] = this.#running.values()
+    return thread?.file?.path ?? ''
   }
 
-  /** Ends the thread; compiles that did not end reject with E_STOPPED. */
+  /** Ends the threads; compiles that did not end reject with E_STOPPED. */
   async close(): Promise<void> {
     this.#isClosed = true
-    this.#cancelIdleTimer()
-    for (const job of this.#queue.splice(0)) job.reject(stopped())
-    await this.#thread?.end('closed')
+    for (const job of this.#waiting) job.reject(stopped())
+    this.#waiting.clear()
+    for (const cancel of this.#idle.values()) cancel?.()
+    await Promise.all([...this.#running.values(), ...this.#idle.keys()].map((thread) => thread.end('closed')))
   }
 
-  async #next(): Promise<void> {
-    if (this.#isBusy) return
-    this.#isBusy = true
-    this.#cancelIdleTimer()
-    for (let job = this.#queue.shift(); job; job = this.#queue.shift()) await this.#run(job)
-    this.#isBusy = false
-    if (this.#thread?.isHeavy && !this.#isClosed)
-      this.#cancelIdleTimer = this.#options.clock.setTimer(limits.compileRestMs, () => void this.#endIdleThread())
+  #startWaiting(): void {
+    for (const job of this.#waiting) {
+      if (!hasRoom(job, this.#running.keys())) continue
+      const thread = this.#takeIdle() ?? new CompileThread(this.#options)
+      this.#waiting.delete(job)
+      this.#running.set(job, thread)
+      void this.#run(job, thread)
+    }
   }
 
-  /** Ends the idle thread to free its memory. The next compile starts a new one. */
-  async #endIdleThread(): Promise<void> {
-    const thread = this.#thread
-    this.#thread = undefined
-    await thread?.end('closed')
+  #takeIdle(): CompileThread | undefined {
+    for (const [thread, cancel] of [...this.#idle].reverse()) {
+      cancel?.()
+      this.#idle.delete(thread)
+      if (!thread.hasEnded) return thread
+    }
+    return undefined
   }
 
-  async #run({ tree, resolve, reject }: Job): Promise<void> {
-    const thread = this.#thread && !this.#thread.hasEnded ? this.#thread : new CompileThread(this.#options)
-    this.#thread = thread
+  /** One thread stays for the next compile, unless it is heavy. The others end after a rest, to free their memory. */
+  #rest(thread: CompileThread): void {
+    const isSpare = (): boolean => thread.isHeavy || this.#idle.size + this.#running.size > 1
+    const endIfSpare = (): void => {
+      if (!isSpare()) return
+      this.#idle.delete(thread)
+      void thread.end('closed')
+    }
+    this.#idle.set(thread, undefined)
+    if (isSpare()) this.#idle.set(thread, this.#options.clock.setTimer(limits.compileRestMs, endIfSpare))
+  }
+
+  async #run(job: Job, thread: CompileThread): Promise<void> {
     let cancel: CancelTimer = () => {}
     try {
       // The deadline is for the compile, not for the thread to start on a busy machine.
       await thread.started
-      cancel = this.#enforceDeadline(thread)
-      resolve(await thread.compile(tree))
+      cancel = this.#supervise(job, thread)
+      job.resolve(await thread.compile(job.tree))
     } catch (thrown) {
-      if (thrown instanceof ThreadEnd && thrown.why !== 'closed') resolve(this.#outputOf(thrown))
-      else reject(thrown instanceof KeeperError ? thrown : stopped())
+      this.#settle(job, thrown)
     } finally {
       cancel()
-      if (thread.hasEnded) this.#thread = undefined
+      this.#running.delete(job)
+      // A long compile leaves hundreds of megabytes of garbage, and its results are in the cache.
+      if (job.lane === 'long') void thread.end('closed')
+      if (!thread.isEnding) this.#rest(thread)
+      this.#startWaiting()
     }
   }
 
+  #settle(job: Job, thrown: unknown): void {
+    if (thrown instanceof KeeperError) job.reject(thrown)
+    else if (this.#isClosed || !(thrown instanceof ThreadEnd) || thrown.why === 'closed') job.reject(stopped())
+    else if (thrown.why === 'gave-way') this.#waiting.add(Object.assign(job, { lane: 'long' as const }))
+    else job.resolve(this.#outputOf(thrown))
+  }
+
   /**
-   * Ends the thread if it spends too long on one file. The directory as a whole has no deadline. Time counts only while
-   * this process gets CPU, so that a busy machine does not cause a timeout.
+   * Ends the thread if it spends too long on one file. The directory as a whole has no deadline, but a long compile
+   * leaves the quick lane. Time counts only while this process gets CPU, so that a busy machine does not cause a timeout.
    */
-  #enforceDeadline(thread: CompileThread): CancelTimer {
+  #supervise(job: Job, thread: CompileThread): CancelTimer {
     const { clock, cpuMs, deadlineMs } = this.#options
     let steps = thread.steps
     let last = { wall: clock.monotonic(), cpu: cpuMs() }
-    let spentMs = 0
+    let [onFileMs, onAllFilesMs] = [0, 0]
     let cancel: CancelTimer = () => {}
-    const checkDeadline = () => {
+    const check = (): void => {
       const now = { wall: clock.monotonic(), cpu: cpuMs() }
-      spentMs += Math.min(now.wall - last.wall, now.cpu - last.cpu)
+      const spentMs = Math.min(now.wall - last.wall, now.cpu - last.cpu)
       last = now
-      if (thread.steps !== steps) {
-        steps = thread.steps
-        spentMs = 0
-      } else if (spentMs >= this.#deadlineOf(thread.file)) return void thread.end('deadline')
-      cancel = clock.setTimer(Math.min(deadlineMs, deadlineCheckMs), checkDeadline)
+      onFileMs = thread.steps === steps ? onFileMs + spentMs : 0
+      steps = thread.steps
+      if (thread.hasBegunFile) onAllFilesMs += spentMs
+      if (onFileMs > 0 && onFileMs >= this.#deadlineOf(thread.file)) return void thread.end('deadline')
+      if (job.lane === 'quick' && onAllFilesMs >= limits.compileQuickMs) this.#leaveQuickLane(job, thread)
+      cancel = clock.setTimer(Math.min(deadlineMs, deadlineCheckMs), check)
     }
-    checkDeadline()
+    check()
     return () => cancel()
+  }
+
+  /** Without room in the long lane, the compile is given up, and begins again when there is. */
+  #leaveQuickLane(job: Job, thread: CompileThread): void {
+    if (!hasRoom({ ...job, lane: 'long' }, this.#running.keys())) return void thread.end('gave-way')
+    job.lane = 'long'
+    this.#startWaiting()
   }
 
   #deadlineOf(file: SourceFile | undefined): number {
