@@ -2,6 +2,8 @@
 export const limits = {
   /** The largest frame in either direction. */
   frameBytesMax: 8 * 1024 * 1024,
+  /** The data that a keeper may send ahead on a fast link. */
+  receiveWindowBytesMax: 8 * 1024 * 1024,
   requestBytesMax: 4 * 1024 * 1024 - 1024,
   /** The target size of a frame that batches requests or acks. */
   sentFrameBytes: 1024 * 1024,

@@ -1,6 +1,7 @@
 import { constants, createServer, type ServerHttp2Stream } from 'node:http2'
 import type { AddressInfo, Socket } from 'node:net'
-import { afterEach, describe, expect, test } from 'vitest'
+import { performance } from 'node:perf_hooks'
+import { afterEach, describe, expect, test, vi } from 'vitest'
 import { limits } from '../limits.js'
 import { type CallEvents, GrpcCall, GrpcStatus, type Outcome } from './grpc-call.js'
 import { prefixed } from './message-reader.js'
@@ -61,6 +62,22 @@ const answering =
   }
 
 describe('a call', () => {
+  test('widens its windows for a large message', async () => {
+    // While the clock stands still, all data counts as fast.
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(0)
+    ends.push(() => clock.mockRestore())
+    let served: ServerHttp2Stream | undefined
+    const endpoint = await serving((stream) => {
+      served = stream
+      stream.respond(answerHeaders)
+      stream.write(prefixed(Buffer.alloc(limits.receiveWindowBytesMax / 2)))
+    })
+    await new Promise((onMessage) => calling(endpoint, { onMessage }))
+    const session = served?.session
+    await expect.poll(() => session?.remoteSettings.initialWindowSize).toBeGreaterThan(limits.receiveWindowBytesMax / 2)
+    await expect.poll(() => session?.state.remoteWindowSize).toBeGreaterThan(limits.receiveWindowBytesMax / 4)
+  })
+
   test('hears each message and what is sent, and ends when the other side has ended it', async () => {
     const endpoint = await serving((stream) => {
       stream.respond(answerHeaders, { waitForTrailers: true })

@@ -11,7 +11,8 @@ import {
   type IncomingHttpHeaders,
   type SecureClientSessionOptions,
 } from 'node:http2'
-import { openSocket, placeOf } from '@keeper/proto/wire'
+import { performance } from 'node:perf_hooks'
+import { openSocket, placeOf, ReceiveWindow } from '@keeper/proto/wire'
 import { messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import { MessageFault, MessageReader, prefixed } from './message-reader.js'
@@ -50,6 +51,7 @@ export class GrpcCall {
   readonly #events: CallEvents
   readonly #session: ClientHttp2Session
   readonly #stream: ClientHttp2Stream
+  readonly #window: ReceiveWindow
   readonly #reader = new MessageReader(limits.frameBytesMax)
   readonly #keepalive: NodeJS.Timeout
   #headers: IncomingHttpHeaders = {}
@@ -76,6 +78,7 @@ export class GrpcCall {
           () => this.#ended || events.onConnected?.(),
         ),
     })
+    this.#window = new ReceiveWindow(this.#session, limits.receiveWindowBytesMax)
     this.#stream = this.#session.request({
       ':method': 'POST',
       ':path': path,
@@ -133,6 +136,7 @@ export class GrpcCall {
 
   #take(chunk: Buffer): void {
     if (this.#ended) return
+    this.#window.received(chunk.length, performance.now())
     try {
       this.#reader.take(chunk, (message) => {
         if (!this.#ended) this.#events.onMessage(message)

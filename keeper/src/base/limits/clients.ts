@@ -272,6 +272,14 @@ export const clientLimits = {
   unservedBytesMax: 16 * 1024,
   /** Higher than `watchersMax`, because a client silently queues the calls beyond this limit and sees no refusal. */
   streamsPerConnectionMax: 12_288, // open calls on one connection
+  /**
+   * A call that the keeper has stopped reading holds at most this much, besides the messages that it has read. Only the
+   * uploads of `apply`, `plan` and `edit`, and reflection, are ever paused. A session's stream is always read.
+   */
+  receiveWindowBytesMax: 4 * 1024 * 1024, // data that a client may send ahead on a call; with access control, 64 KiB until it has proved its identity
+  answerWindowBytesMax: 8 * 1024 * 1024, // data that a keeper may send ahead to the command line
+  /** A smaller piece of a session's stream, such as a heartbeat or an ack, does not count towards a larger window. */
+  windowCountedBytesMin: 4 * 1024,
   tlsHandshakeTimeoutMs: 10_000,
   keepalivePingIntervalMs: 30_000,
   drainMs: 5_000,

@@ -14,6 +14,7 @@ import {
 import { readToken, type TokenSource, tokenHeader } from '@keeper/proto/wire'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { growingWindows } from './growing-windows.js'
 import { fromGrpcError } from './grpc-errors.js'
 import { isKeeperFailure, newRequestId, withRetries } from './retry.js'
 
@@ -319,6 +320,7 @@ export class KeeperClient {
     const { credentials, options } = this.#security(endpoint)
     const client = new grpc.Client(endpoint, credentials, {
       ...options,
+      ...growingWindows(),
       'grpc.max_receive_message_length': limits.treeBytesMax,
       'grpc.enable_http_proxy': 0,
       // A new client must not inherit the backoff of an earlier one in this process.

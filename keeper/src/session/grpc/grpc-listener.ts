@@ -23,6 +23,7 @@ import { innerServer } from './grpc-js-inner.js'
 import { requireSecure } from './listen-address.js'
 import { SessionStream, type StreamHost } from './session-stream.js'
 import type { StreamHandler } from './types.js'
+import { Windows } from './windows.js'
 import { publicError, statusTrailers } from './wire-status.js'
 
 export interface GrpcListenerOptions {
@@ -61,6 +62,7 @@ export class GrpcListener implements StreamHost {
   readonly #options: GrpcListenerOptions
   readonly #inner: Http2Server
   readonly #server: NetServer
+  readonly #windows: Windows
   readonly #connections = new Map<ServerHttp2Session, ConnectionState>()
   /** Connections without a call, the longest idle first. A new connection is added only at the next ping round. */
   readonly #idle = new Set<ServerHttp2Session>()
@@ -82,6 +84,7 @@ export class GrpcListener implements StreamHost {
     requireSecure(options.address, { tls: options.tls !== undefined, insecure: options.insecure })
     this.#options = options
     this.#inner = innerServer(options.server)
+    this.#windows = new Windows(options.access ?? openGate, options.clock)
     const http = createServer(options.tls)
     http.setTimeout(0)
     http.on('session', (session: ServerHttp2Session) => this.#connected(session))
@@ -149,6 +152,10 @@ export class GrpcListener implements StreamHost {
     return publicError(thrown, this.#options.logger)
   }
 
+  received(stream: ServerHttp2Stream, bytes: number): void {
+    this.#windows.received(stream, bytes)
+  }
+
   linger(stream: SessionStream, ms: number): void {
     this.#lingering.set(stream, this.#options.clock.monotonic() + ms)
     this.#lingerTimer ??= this.#sweepLater()
@@ -200,13 +207,20 @@ export class GrpcListener implements StreamHost {
     // The client has already reset the stream, so responding would throw.
     if (stream.destroyed || stream.closed) return
     if (rights instanceof KeeperError) return refuse(stream, rights)
+    this.#windows.admit(stream, rights)
     const attaches = headers[':path'] === ATTACH_PATH
     const refusal = this.#refusal(attaches, rights)
     if (refusal) refuse(stream, refusal)
     else if (!attaches)
-      this.#inner.emit('stream', stream, { ...headers, [CALL_NUMBER]: this.#registerCall(stream, rights) }, flags, raw)
+      this.#handOver(stream, { ...headers, [CALL_NUMBER]: this.#registerCall(stream, rights) }, flags, raw)
     else if (!isGrpc(headers['content-type'])) stream.respond({ ':status': 415 }, { endStream: true })
     else this.#attach(stream, rights)
+  }
+
+  #handOver(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, flags: number, raw: unknown): void {
+    this.#inner.emit('stream', stream, headers, flags, raw)
+    // grpc-js listens to a call that it accepts. On one that it has refused, a listener would start the reading.
+    if (stream.listenerCount('data') > 0) stream.on('data', (chunk: Buffer) => this.received(stream, chunk.length))
   }
 
   #registerCall(stream: ServerHttp2Stream, rights: Rights): string {

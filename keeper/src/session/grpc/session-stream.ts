@@ -14,6 +14,8 @@ const OK_TRAILERS = { 'grpc-status': '0' }
 export interface StreamHost {
   /** Converts a thrown value into an error that the client may see. */
   publicError(thrown: unknown): KeeperError
+  /** Counts data towards the receive windows of the stream's connection. */
+  received(stream: ServerHttp2Stream, bytes: number): void
   /** Called when the server has ended the stream. Resets the stream unless the client ends its side within `ms`. */
   linger(stream: SessionStream, ms: number): void
   closed(stream: SessionStream): void
@@ -120,6 +122,7 @@ export class SessionStream implements Connection {
   /** Passes complete messages to the handler, and buffers an incomplete one. */
   take(chunk: Buffer): void {
     if (this.#state !== 'open') return
+    if (chunk.length >= limits.windowCountedBytesMin) this.#host.received(this.#stream, chunk.length)
     // Node sends a second write only after the first has left, so the answers would each cost a system call.
     this.#stream.cork()
     this.#guard(() => {
