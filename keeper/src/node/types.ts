@@ -26,6 +26,8 @@ export interface Proposer {
    * memory on a slow disk.
    */
   flushed?(): Promise<void>
+  /** The member's monotonic clock. Bulk writers size their batches by the time that a commit takes. */
+  monotonic?(): number
 }
 
 /**

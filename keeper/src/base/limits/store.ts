@@ -24,6 +24,10 @@ export const storeLimits = {
   changeSetOperationsMax: 100_000, // record operations of a change set: two for each config, and some more
   rangeLimitDefault: 10_000, // keys that a read returns if it names no limit
   blobChunkBytes: 512 * 1024,
+  /** Bytes of blobs that one publish has in flight between far keepers. Between near ones it is `blobChunkBytes`. */
+  blobBatchBytesMax: 4 * 1024 * 1024,
+  /** Keepers count as near once a batch of blobs or of profiles has taken less than this time. */
+  nearKeepersMs: 40,
   /** Blobs are stored on disk. This cache keeps the most recently read, except large ones. */
   blobCacheBytes: 8 * 1024 * 1024,
   blobCachedBytesMax: 512 * 1024,

@@ -107,6 +107,10 @@ class RunningMember implements StartedMember {
     return this.#parts.flusher.settled()
   }
 
+  monotonic(): number {
+    return this.#options.clock.monotonic()
+  }
+
   async linearizableRead(options: { signal?: AbortSignal } = {}): Promise<void> {
     const refusal = this.#closed() ?? this.#refusal()
     if (refusal) throw refusal

@@ -2,6 +2,8 @@ import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { systemClock } from '../../base/clock.js'
 import { CLUSTER_VERSION } from '../../base/cluster-versions.js'
+import { limits } from '../../base/limits.js'
+import { seededRandom } from '../../base/testing/seeded-random.js'
 import { BlobCollector } from '../../features/config/cleanup/blob-collector.js'
 import { makeShop, type Shop } from '../../features/config/testing/shop.js'
 import { scopeOf } from '../../runtime/testing/scope.js'
@@ -87,4 +89,38 @@ test('what a large value was made of is collected once nothing is made of it any
   expect(await collector.round()).toBe(0)
   expect(await collector.round()).toBe(two?.length)
   expect([...store.blobHashes()]).toEqual([])
+})
+
+/** The bytes of each batch that `blobs` take, if a commit takes `msOf` the bytes of its batch. */
+async function batchesOf(blobs: readonly Buffer[], msOf: (bytes: number) => number): Promise<number[]> {
+  const { shop, proposed } = shopOf(CLUSTER_VERSION)
+  const batches: number[] = []
+  let nowMs = 0
+  const monotonic = (): number => {
+    const bytes = bytesIn(proposed.splice(0))
+    if (bytes === 0) return nowMs
+    batches.push(bytes)
+    nowMs += msOf(bytes)
+    return nowMs
+  }
+  await putBlobs(Object.assign(shop.member, { monotonic }), 'test', blobs.map(blobOf), async () => {})
+  expect(blobs.every((bytes) => holds(shop, bytes))).toBe(true)
+  return batches
+}
+
+const large = Buffer.from(seededRandom(1).bytes(8_000_000))
+
+test('between far keepers a value of 8 MB takes four commits, and 3,000 small ones take eight', async () => {
+  const batches = await batchesOf([large], () => 100)
+  expect(batches).toHaveLength(4)
+  expect(Math.max(...batches)).toBeLessThanOrEqual(limits.blobBatchBytesMax)
+  const small = Array.from({ length: 3_000 }, (_, at) => Buffer.from(`value ${at}`))
+  expect(await batchesOf(small, () => 100)).toHaveLength(8)
+})
+
+test.each([
+  ['near keepers', () => 5],
+  ['keepers on a slow link', (bytes: number) => bytes / 1_000],
+])('between %s batches stay small, so that other writes pass between them', async (_, msOf) => {
+  expect(Math.max(...(await batchesOf([large], msOf)))).toBeLessThanOrEqual(limits.blobChunkBytes)
 })

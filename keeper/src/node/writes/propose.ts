@@ -1,3 +1,4 @@
+import { Pace } from '@keeper/proto/wire'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { versionOf } from '../../store/commands/cluster-version.js'
@@ -32,8 +33,14 @@ export async function putBlob(proposer: Proposer, principal: string, hash: strin
   }
 }
 
-/** How many small blobs are proposed concurrently. */
+/** How many small blobs are proposed concurrently between near keepers. */
 export const BLOBS_IN_FLIGHT = 64
+/** The share of a batch that each small blob takes, whatever its size. */
+const SMALL_BLOB_BYTES = limits.blobChunkBytes / BLOBS_IN_FLIGHT
+
+/** Each batch waits for a commit, so batches grow if the keepers are far apart. */
+const newPace = (): Pace =>
+  new Pace({ bytesMin: limits.blobChunkBytes, bytesMax: limits.blobBatchBytesMax, nearMs: limits.nearKeepersMs })
 
 /**
  * Writes blobs. Small ones go in concurrent batches, so that they share entries; the first batch is proposed
@@ -47,19 +54,39 @@ export async function putBlobs(
   pause: () => Promise<void>,
 ): Promise<void> {
   const small = blobs.filter(isSmall)
-  for (let at = 0; at < small.length; at += BLOBS_IN_FLIGHT)
-    await putTogether(proposer, principal, small.slice(at, at + BLOBS_IN_FLIGHT))
+  const smallPace = newPace()
+  for (let at = 0; at < small.length; ) {
+    const batch = smallBatch(small, at, smallPace)
+    at += batch.length
+    const tookMs = await putTogether(proposer, principal, batch)
+    smallPace.took(batch.length * SMALL_BLOB_BYTES, tookMs)
+  }
+  const pace = newPace()
   for (const blob of blobs) {
     if (isSmall(blob) || proposer.store.hasBlob(blob.hash)) continue
-    if (!(await composeBlob(proposer, principal, blob, pause)))
+    if (!(await composeBlob(proposer, principal, blob, pause, pace)))
       await putBlob(proposer, principal, blob.hash, blob.bytes)
   }
 }
 
 const isSmall = ({ bytes }: Blob): boolean => bytes.length <= limits.blobChunkBytes
 
-const putTogether = (proposer: Proposer, principal: string, blobs: readonly Blob[]) =>
-  Promise.all(blobs.map(({ hash, bytes }) => putBlob(proposer, principal, hash, bytes)))
+/** The batch that begins at `from`: `BLOBS_IN_FLIGHT` blobs, and more while both their count and bytes fit the pace. */
+function smallBatch(blobs: readonly Blob[], from: number, pace: Pace): readonly Blob[] {
+  let bytes = 0
+  return blobs.slice(from, from + Math.floor(pace.bytes / SMALL_BLOB_BYTES)).filter((blob, at) => {
+    bytes += blob.bytes.length
+    return at < BLOBS_IN_FLIGHT || bytes <= pace.bytes
+  })
+}
+
+/** Resolves with the milliseconds until all were committed. */
+async function putTogether(proposer: Proposer, principal: string, blobs: readonly Blob[]): Promise<number> {
+  const nowMs = (): number => proposer.monotonic?.() ?? 0
+  const beganMs = nowMs()
+  await Promise.all(blobs.map(({ hash, bytes }) => putBlob(proposer, principal, hash, bytes)))
+  return nowMs() - beganMs
+}
 
 /** Bytes chunked between two pauses. This takes a few milliseconds. */
 const CUT_BYTES_PER_PAUSE = 2 * 1024 * 1024
@@ -73,10 +100,11 @@ async function composeBlob(
   principal: string,
   { hash, bytes }: Blob,
   pause: () => Promise<void>,
+  pace: Pace,
 ): Promise<boolean> {
   if (versionOf({ kind: 'blobCompose', hash, pieces: [] }) > proposer.store.clusterVersion()) return false
   for (let attempt = 0; attempt < limits.publishAttemptsMax; attempt++) {
-    const pieces = await putPieces(proposer, principal, bytes, pause)
+    const pieces = await putPieces(proposer, principal, bytes, pause, pace)
     if (pieces.length > limits.blobPiecesMax) return false
     const result = await proposer.propose({ principal, body: { kind: 'blobCompose', hash, pieces } })
     if (result.ok) return true
@@ -92,20 +120,20 @@ async function putPieces(
   principal: string,
   bytes: Uint8Array,
   pause: () => Promise<void>,
+  pace: Pace,
 ): Promise<readonly string[]> {
   const hashes: string[] = []
   let [missing, missingBytes, cutBytes]: [Piece[], number, number] = [[], 0, 0]
   const put = async () => {
-    const some = missing
+    if (missing.length > 0) pace.took(missingBytes, await putTogether(proposer, principal, missing))
     missing = []
     missingBytes = 0
-    if (some.length > 0) await putTogether(proposer, principal, some)
     await proposer.flushed?.()
   }
   for (const piece of piecesIn(bytes)) {
     hashes.push(piece.hash)
     if (hashes.length > limits.blobPiecesMax) break
-    if (missingBytes + piece.length > limits.blobChunkBytes) await put()
+    if (missingBytes + piece.length > pace.bytes) await put()
     if (!proposer.store.hasBlob(piece.hash)) {
       missing.push(piece)
       missingBytes += piece.length
