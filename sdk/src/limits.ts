@@ -157,7 +157,9 @@ export const limits = {
   mappedScriptBytesMax: 128 * 1024,
   sourceMapHeapMegabytes: 512,
   sourceMapMs: 10_000,
-  profilePartBytes: 48 * 1024,
+  profilePartBytesMin: 48 * 1024,
+  /** In base64, which keepers before 0.12.0 need, it still fits `sentFrameBytes`. */
+  profilePartBytesMax: 704 * 1024,
   /** The timeout of a pick by a strategy in another process. */
   strategyTimeoutMs: 5_000,
   /** How many discovery lists the last-good file keeps. */

@@ -100,6 +100,7 @@ export class Control {
       send: (frame) => deps.send(frame),
     })
     this.#profiler = new Profiler({
+      runtime,
       capture: deps.captureProfile,
       sendPart: (part) => this.call('profile.part', part),
     })

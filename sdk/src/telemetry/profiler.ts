@@ -1,7 +1,8 @@
 import { gzipSync } from 'node:zlib'
-import { type Command__Output, type Plain, pprofOf, type Profile as Stacks } from '@keeper/proto/wire'
+import { type Command__Output, Pace, type Plain, pprofOf, type Profile as Stacks } from '@keeper/proto/wire'
 import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
+import type { Runtime } from '../runtime.js'
 
 /** Where a process spends its time or memory. */
 export interface Profile extends Stacks {
@@ -28,6 +29,7 @@ export type CaptureProfile = ((
 }
 
 export interface ProfilerDeps {
+  readonly runtime: Pick<Runtime, 'monotonicMs'>
   /** Absent where profiles are forbidden, or there is nothing to profile. */
   readonly capture: CaptureProfile | undefined
   /** Hands a part of a profile, or an error, to the keepers; resolves when they have it. */
@@ -60,15 +62,19 @@ export class Profiler {
   async receive(command: Command__Output, takesPprof: boolean): Promise<void> {
     if (command.cancel) return this.stop(command.id)
     const empty = { id: command.id, data: Buffer.alloc(0), last: false, longPause: false, pauseMs: 0 }
-    const { sendPart } = this.#deps
+    const { runtime, sendPart } = this.#deps
     try {
       const { pprof, ...profile } = await this.#take(command)
       // Keepers before 0.12.0 take only JSON. The sample type is `cpu`, because keepers before 0.12.0 read no other.
       const bytes = takesPprof ? (pprof ?? pprofOf(profile, 'cpu')) : gzipSync(JSON.stringify(profile))
-      // Parts go one at a time, so that heartbeats never queue behind a profile.
-      for (let at = 0; at < bytes.length; at += limits.profilePartBytes) {
-        const end = at + limits.profilePartBytes
-        await sendPart({ ...empty, data: bytes.subarray(at, end), last: end >= bytes.length, pauseMs: profile.pauseMs })
+      // Parts go one at a time, so that heartbeats never queue behind a whole profile.
+      const pace = new Pace({ bytesMin: limits.profilePartBytesMin, bytesMax: limits.profilePartBytesMax })
+      for (let at = 0; at < bytes.length; ) {
+        const data = bytes.subarray(at, at + pace.bytes)
+        at += data.length
+        const sentMs = runtime.monotonicMs()
+        await sendPart({ ...empty, data, last: at === bytes.length, pauseMs: profile.pauseMs })
+        pace.took(data.length, runtime.monotonicMs() - sentMs)
       }
     } catch (error) {
       const longPause = error instanceof KeeperClientError && error.details.longPause === true

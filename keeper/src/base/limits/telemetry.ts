@@ -75,6 +75,8 @@ export const telemetryLimits = {
   mergesWaitingMax: 64, // merges that wait at a member, which runs one at a time
   mergeMs: 30_000, // time of one merge
   mergeHeapMegabytes: 512,
-  /** How many bytes of profiles a member sends to another in one answer, unless a single file has more. */
-  profileBatchBytes: 512 * 1024,
+  /** How many bytes of profiles a member sends to another in its first answer, unless a single file has more. */
+  profileBatchBytesMin: 512 * 1024,
+  /** Answers grow to this size on a fast link. In base64 it still fits `peerAnswerBytesMax`. */
+  profileBatchBytesMax: 2 * 1024 * 1024,
 } as const

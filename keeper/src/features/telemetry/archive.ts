@@ -1,4 +1,5 @@
 import type { KeptProfileView, ProcessProfile } from '@keeper/proto'
+import { Pace } from '@keeper/proto/wire'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { mapYielding } from '../../base/map-yielding.js'
@@ -160,11 +161,28 @@ export class Archive {
    * if its member has stopped answering.
    */
   async files(all: InRange['candidates']): Promise<Map<string, Uint8Array<ArrayBuffer>>> {
+    const { clock } = this.#platform
     const files = new Map<string, Uint8Array<ArrayBuffer>>()
     const fetchFrom = async (member: number, profiles: readonly KeptProfile[]): Promise<void> => {
-      for (const ids of batchesOfIds(profiles))
-        for (const [id, text] of Object.entries(await this.#files.at(member, ids)))
-          files.set(id, new Uint8Array(Buffer.from(text, 'base64')))
+      const pace = new Pace({
+        bytesMin: limits.profileBatchBytesMin,
+        bytesMax: limits.profileBatchBytesMax,
+        nearMs: limits.nearKeepersMs,
+      })
+      for (let at = 0; at < profiles.length; ) {
+        const batch = batchOf(profiles, at, pace.bytes)
+        at += batch.length
+        const askedMs = clock.monotonic()
+        const texts = await this.#files.at(
+          member,
+          batch.map(({ id }) => id),
+        )
+        pace.took(
+          batch.reduce((sum, { bytes }) => sum + bytes, 0),
+          clock.monotonic() - askedMs,
+        )
+        for (const [id, text] of Object.entries(texts)) files.set(id, new Uint8Array(Buffer.from(text, 'base64')))
+      }
     }
     await Promise.allSettled(
       Array.from(
@@ -242,16 +260,11 @@ export interface Baselines {
   readonly unreachableMembers: string[]
 }
 
-function batchesOfIds(profiles: readonly KeptProfile[]): string[][] {
-  const batches: string[][] = []
-  let room = 0
-  for (const { id, bytes } of profiles) {
-    if (bytes > room) {
-      batches.push([])
-      room = limits.profileBatchBytes
-    }
-    batches.at(-1)?.push(id)
-    room -= bytes
-  }
-  return batches
+/** The profiles from `from` on that fit into `bytesMax`, and at least one. */
+function batchOf(profiles: readonly KeptProfile[], from: number, bytesMax: number): KeptProfile[] {
+  let bytes = 0
+  return profiles.slice(from).filter((one, at) => {
+    bytes += one.bytes
+    return at === 0 || bytes <= bytesMax
+  })
 }

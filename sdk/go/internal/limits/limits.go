@@ -168,8 +168,10 @@ const (
 	Buckets        = 256
 	ProfileSeconds = 60
 	ProfileBytes   = 2 << 20
-	ProfilePart    = 48 << 10
-	MutexFraction  = 10 // one in this many contentions is recorded when a capture begins
+	ProfilePartMin = 48 << 10
+	ProfilePartMax = 704 << 10
+	ProfileStep    = 400 * time.Millisecond // the time that a part should take, with its round trip
+	MutexFraction  = 10                     // one in this many contentions is recorded when a capture begins
 	// A capture adapts the fraction at each MutexStep, so that it records about MutexRecordsPerStep.
 	MutexStep           = 100 * time.Millisecond
 	MutexRecordsPerStep = 200

@@ -92,11 +92,20 @@ func (p *Profiler) answer(ctx context.Context, command *pb.Command) {
 		send(&pb.ProfilePart{Error: proto.String(fault.ReasonOf(err))})
 		return
 	}
-	data := taken.data
-	for ; len(data) > limits.ProfilePart; data = data[limits.ProfilePart:] {
-		if !send(&pb.ProfilePart{Data: data[:limits.ProfilePart]}) {
+	sendParts(taken.data, send, time.Now)
+}
+
+// sendParts sends one part at a time, so that heartbeats never wait behind a whole profile. Parts grow on a fast link, so
+// that they cost few round trips.
+func sendParts(data []byte, send func(*pb.ProfilePart) bool, now func() time.Time) {
+	for size := limits.ProfilePartMin; len(data) > size; {
+		sent := now()
+		if !send(&pb.ProfilePart{Data: data[:size]}) {
 			return
 		}
+		data = data[size:]
+		fitting := size * int(limits.ProfileStep.Milliseconds()) / max(int(now().Sub(sent).Milliseconds()), 1)
+		size = min(max(fitting, limits.ProfilePartMin), limits.ProfilePartMax)
 	}
 	// The runtime takes its profiles while the program runs, so there is no pause to report.
 	send(&pb.ProfilePart{Data: data, Last: true})
