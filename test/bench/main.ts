@@ -11,6 +11,7 @@ import { controlBench } from './control.js'
 import { crowdBench } from './crowd/bench.js'
 import { editBench } from './edit.js'
 import { failoverBench } from './failover.js'
+import { farBench } from './far.js'
 import { goBench } from './go.js'
 import { largeBench } from './large.js'
 import { onProductionNode } from './on-production-node.js'
@@ -44,6 +45,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   console: consoleBench,
   edit: editBench,
   large: largeBench,
+  far: farBench,
   plan: planBench,
   repository: repositoryBench,
   rollout: rolloutBench,
@@ -83,6 +85,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   edit       from saving a file to the callback in a process
   console    the first view of the web page with 3,000 processes, and what open pages cost a keeper
   large      a value of megabytes of which a line changes
+  far        the round trips that each kind of large message takes
   plan       a plan, an apply and its wait, with thousands of live processes
   repository check, plan and apply of 300 or 3,000 configs with schemas, beside other sources, near and far
   rollout    the way back after a refusal, and the leader during ten steps
