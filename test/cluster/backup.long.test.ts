@@ -5,6 +5,8 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { Client, credentials } from '@grpc/grpc-js'
+import { services } from '@keeper/proto'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { limits } from '../../keeper/src/base/limits.js'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
@@ -99,7 +101,11 @@ test('a save that is not written, not confirmed or broken off does not count; on
     const put = { key: Buffer.from(`k${at}`), value: randomBytes(limits.snapshotChunkBytes) }
     await client.call('kv', 'Txn', { txn: { success: [{ put }] } })
   }
-  const stalled = await client.watch('snapshots', 'Save', {})
+  // A command line that does not confirm has the fixed windows of grpc-js. Those of `client` would grow to take it all.
+  const older = new Client(keeper.endpoint, credentials.createInsecure(), { 'grpc.enable_http_proxy': 0 })
+  onTestFinished(() => older.close())
+  const { path, requestSerialize, responseDeserialize } = services.snapshots.Save
+  const stalled = older.makeServerStreamRequest(path, requestSerialize, responseDeserialize, {}).on('error', () => {})
   await stalled[Symbol.asyncIterator]().next()
   await sleep(3 * limits.backupSettleMs)
   stalled.cancel()
