@@ -34,9 +34,6 @@ export interface Figures {
   /** Resident, all members together. */
   readonly residentMb: number
   readonly failed: number
-  /** p50 of one loop alone, its connection at the leader and at a follower. */
-  readonly aloneAtLeaderMs: number
-  readonly aloneAtFollowerMs: number
 }
 
 export interface Measured {
@@ -133,8 +130,6 @@ async function sample({ cluster, crew }: Loaded, operation: Operation, options: 
   const seconds = (performance.now() - since) / 1000
   const residentMb = (await cluster.residentBytes()) / 2 ** 20
   await crew.rest()
-  const leader = await cluster.settled()
-  const alone = (at: number) => oneAlone(crew.alone(at), operation, options)
   const figures: Figures = {
     perSecond: done / seconds,
     p50Ms: quantileMs(latencies, 0.5),
@@ -143,24 +138,6 @@ async function sample({ cluster, crew }: Loaded, operation: Operation, options: 
     clientCpuUs: ((clientAfter - clientBefore) * 1e6) / done,
     residentMb,
     failed,
-    aloneAtLeaderMs: await alone(leader),
-    aloneAtFollowerMs: cluster.blueprint.size > 1 ? await alone((leader + 1) % cluster.blueprint.size) : Number.NaN,
   }
   return { kind: cluster.blueprint.name, title: cluster.blueprint.title, operation, figures, failures }
-}
-
-/** p50 of one operation after the other, from one warm load process. NaN if no process is connected to that member. */
-async function oneAlone(
-  one: Crew | undefined,
-  operation: Operation,
-  { measureMs }: ThroughputOptions,
-): Promise<number> {
-  if (!one) return Number.NaN
-  await one.run(operation, 1)
-  await pause(measureMs / 16)
-  await one.mark()
-  await pause(measureMs / 8)
-  const { latencies } = await one.report()
-  await one.rest()
-  return quantileMs(latencies, 0.5)
 }

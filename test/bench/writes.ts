@@ -1,8 +1,9 @@
 import { mkdir } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
+import { type AloneOptions, measureAlone, renderAlone, seats } from './alone.js'
 import type { Operation } from './clients/client.js'
-import { commonHelp, commonOptions, give, positive, releaseHelp, releaseOption, UsageError } from './report.js'
+import { commonHelp, commonOptions, give, oneOf, positive, releaseHelp, releaseOption, UsageError } from './report.js'
 import { subjects } from './subjects/all.js'
 import { table } from './table.js'
 import { type Measured, measureThroughput, type ThroughputOptions } from './throughput.js'
@@ -17,6 +18,10 @@ const loadHelp = `  --loops N         closed loops, all processes together (256)
                     The others idle meanwhile.
 ${commonHelp}
 ${releaseHelp}
+  --alone SEAT      in place of the load: one client at the leader or a follower of a fresh cluster, one call after the other
+  --cold-calls N    with --alone: its first calls, which are the cold ones (300)
+  --warmup-calls N  the calls after them, which do not count (10000)
+  --warm-calls N    the calls after those, which are the warm ones (2000)
   --linearizable    of reads, only the linearizable ones
   --profile DIR     CPU profiles of keepers and load processes: then \`npm run bench -- profile DIR/*\`
 
@@ -26,14 +31,15 @@ take less CPU than any other we know. Servers as they come, fsync on. Figures ar
 const writesHelp = `npm run bench -- writes [OPTIONS]
 
 Writes a second in closed loops on distinct keys, beside etcd and ZooKeeper when installed: CPU for each write in servers
-and clients apart (from /proc), latency, and one writer alone.
+and clients apart (from /proc), and latency. With --alone: the latency of one writer, cold and warm.
 
 ${loadHelp}
 
 Examples:
   npm run bench -- writes
   npm run bench -- writes --only keeper,etcd --rounds 1 --seconds 5
-  npm run bench -- writes --only keeper --keeper 0.12.0 --warm-once
+  npm run bench -- writes --alone leader
+  npm run bench -- writes --only keeper --keeper 0.13.0 --warm-once
   npm run bench -- writes --only keeper --rounds 1 --profile /tmp/profiles`
 
 const readsHelp = `npm run bench -- reads [OPTIONS]
@@ -67,6 +73,10 @@ async function throughputBench(argv: readonly string[], help: string, operations
       bytes: { type: 'string', default: '256' },
       warmup: { type: 'string', default: '45' },
       seconds: { type: 'string', default: '10' },
+      alone: { type: 'string' },
+      'cold-calls': { type: 'string', default: '300' },
+      'warmup-calls': { type: 'string', default: '10000' },
+      'warm-calls': { type: 'string', default: '2000' },
       profile: { type: 'string' },
       linearizable: { type: 'boolean' },
     },
@@ -90,11 +100,23 @@ async function throughputBench(argv: readonly string[], help: string, operations
   if (options.loops % options.processes !== 0)
     throw new UsageError(`--loops ${options.loops} cannot be shared evenly by --processes ${options.processes}`)
   const keeperFlags = values.profile === undefined ? [] : await profileFlags(values.profile, 'keeper')
-  const measured = await measureThroughput(
-    subjects({ only: values.only, keeper: values.keeper, members: number('members'), keeperFlags }),
-    options,
-  )
-  await give(values, render(measured), { options, measured, ratios: ratios(measured) })
+  const chosen = subjects({ only: values.only, keeper: values.keeper, members: number('members'), keeperFlags })
+  if (values.alone === undefined) {
+    const measured = await measureThroughput(chosen, options)
+    return give(values, render(measured), { options, measured, ratios: ratios(measured) })
+  }
+  if (values.profile !== undefined) throw new UsageError('--profile records the full load, so it excludes --alone')
+  const alone: AloneOptions = {
+    operations: options.operations,
+    seat: oneOf('alone', values.alone, seats),
+    coldCalls: positive('cold-calls', values['cold-calls']),
+    warmupCalls: positive('warmup-calls', values['warmup-calls']),
+    warmCalls: positive('warm-calls', values['warm-calls']),
+    bytes: options.bytes,
+    rounds: options.rounds,
+  }
+  const reports = await measureAlone(chosen, alone)
+  await give(values, renderAlone(reports), { options: alone, reports })
 }
 
 async function profileFlags(dir: string, name: string): Promise<string[]> {
@@ -124,15 +146,7 @@ const ratios = (measured: readonly Measured[]) =>
   measured.flatMap((one) => {
     const keeper = counterpart(measured, one)
     if (!keeper) return []
-    const ratio = (name: 'perSecond' | 'aloneAtLeaderMs') => keeper.median[name] / one.median[name]
-    return [
-      {
-        against: one.kind,
-        operation: one.operation,
-        perSecond: ratio('perSecond'),
-        alone: 1 / ratio('aloneAtLeaderMs'),
-      },
-    ]
+    return [{ against: one.kind, operation: one.operation, perSecond: keeper.median.perSecond / one.median.perSecond }]
   })
 
 function render(measured: readonly Measured[]): string {
@@ -150,12 +164,11 @@ function render(measured: readonly Measured[]): string {
       m.clientCpuUs.toFixed(1),
       m.residentMb.toFixed(0),
       String(Object.values(one.failures).reduce((sum, count) => sum + count, 0)),
-      `${m.aloneAtLeaderMs.toFixed(2)} / ${m.aloneAtFollowerMs.toFixed(2)}`,
       keeper ? `${(keeper.median.perSecond / m.perSecond).toFixed(2)} ×` : '',
     ]
   })
   const failures = measured.flatMap((one) =>
     Object.entries(one.failures).map(([name, count]) => `${one.title}, ${one.operation}: ${count} × ${name}`),
   )
-  return [table([...head, 'ONE ALONE p50 ms, leader / follower', 'KEEPER / THIS'], rows), ...failures].join('\n')
+  return [table([...head, 'KEEPER / THIS'], rows), ...failures].join('\n')
 }

@@ -41,15 +41,14 @@ export class Crew {
     }
   }
 
-  /** The process of the spec at this index, as a crew. Undefined if there is none. */
-  alone(at: number): Crew | undefined {
-    const child = this.#children[at]
-    return child && new Crew([child])
-  }
-
   /** `loops` in each process; paced when `paceMs` is not 0, else as fast as answers come. */
   async run(operation: Operation, loops: number, paceMs = 0): Promise<void> {
     await this.#all({ do: 'start', operation, loops, paceMs }, 'started')
+  }
+
+  /** Resolves when each process has made so many calls, one after the other. The next report has only these. */
+  async repeat(operation: Operation, calls: number): Promise<void> {
+    await this.#all({ do: 'repeat', operation, calls }, 'stopped')
   }
 
   /** From here on it counts. */

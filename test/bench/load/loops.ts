@@ -38,8 +38,8 @@ type Act = (key: string) => Promise<void>
 const keyOf = (loop: number, turn: number): string => `${spec.name}-${loop}-${turn % spec.keysPerLoop}`
 
 /** As fast as the answers come. */
-async function closedLoop(act: Act, loop: number): Promise<void> {
-  for (let turn = 0; running; turn++) {
+async function closedLoop(act: Act, loop: number, calls = Number.POSITIVE_INFINITY): Promise<void> {
+  for (let turn = 0; running && turn < calls; turn++) {
     const since = performance.now()
     try {
       await act(keyOf(loop, turn))
@@ -112,6 +112,11 @@ async function obey(client: BenchClient, message: ToLoad): Promise<void> {
       message.paceMs > 0 ? pacedLoop(act, loop, message.paceMs) : closedLoop(act, loop),
     )
     tell({ kind: 'started' })
+  } else if (message.do === 'repeat') {
+    running = true
+    tally = new Tally()
+    await closedLoop(acts(client)[message.operation], 0, message.calls)
+    tell({ kind: 'stopped' })
   } else if (message.do === 'mark') {
     tally = new Tally()
     tell({ kind: 'marked' })

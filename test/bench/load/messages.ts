@@ -15,6 +15,8 @@ export interface LoadSpec {
 
 export type ToLoad =
   | { readonly do: 'start'; readonly operation: Operation; readonly loops: number; readonly paceMs: number }
+  /** One loop makes so many calls, and stops. */
+  | { readonly do: 'repeat'; readonly operation: Operation; readonly calls: number }
   /** From here on it counts. */
   | { readonly do: 'mark' }
   | { readonly do: 'report' }
