@@ -1,19 +1,23 @@
 import { randomBytes } from 'node:crypto'
 import { parseArgs } from 'node:util'
-import { Keeper } from '@keeper/sdk'
-import { KeeperClient } from '../../keeper/src/cli/client/client.js'
-import { give, pause, positive, progress } from './report.js'
+import { until } from '../harness/keeper-process.js'
+import { type BulkClient, bulkPrefix, openEtcdBulk, openKeeperBulk, putsAtOnce } from './clients/bulk.js'
+import type { BenchClient, ClientKind } from './clients/client.js'
+import { openClient } from './clients/open.js'
+import { give, oneOf, pause, positive, progress } from './report.js'
+import { subjects } from './subjects/all.js'
 import { Cluster } from './subjects/cluster.js'
-import { keeperBlueprint } from './subjects/keeper.js'
 import { withScratch } from './subjects/scratch.js'
 import { table } from './table.js'
 
 const help = `npm run bench -- pauses [OPTIONS]
 
 How long other clients wait at the most while one deletes many keys, reads them, or has history compacted, in a cluster
-of three keepers. The others write and read one key after the other, one client at each keeper. Beside it the same
-without any of that, and the memory of all three keepers at its highest.
+of three members, beside etcd when installed. That client is at the leader. The others write and read one key after the
+other, one client at each member, and repeat a call that fails. Beside it the same without any of that, and the memory of
+all three members at its highest. Keeper's SDK reads the keys in pages, and etcd's client in one request.
 
+  --only NAMES      of keeper, etcd, separated by commas (both)
   --keys N          keys of --bytes each (100000)
   --bytes N         bytes of a value (100)
   --json FILE       the figures as JSON, beside the table
@@ -25,9 +29,11 @@ Examples:
 
 const idleMs = 5_000
 const askTimeoutMs = 120_000
-const putsAtOnce = 500
+const restMs = 5
+const members = 3
 
 interface Pause {
+  readonly kind: ClientKind
   readonly during: string
   readonly seconds: number
   readonly longestWriteMs: number
@@ -40,6 +46,7 @@ export async function pausesBench(argv: readonly string[]): Promise<void> {
   const { values } = parseArgs({
     args: [...argv],
     options: {
+      only: { type: 'string', default: 'keeper,etcd' },
       keys: { type: 'string', default: '100000' },
       bytes: { type: 'string', default: '100' },
       json: { type: 'string' },
@@ -49,22 +56,22 @@ export async function pausesBench(argv: readonly string[]): Promise<void> {
   })
   if (values.help) return console.log(help)
   const [keys, bytes] = [positive('keys', values.keys), positive('bytes', values.bytes)]
-  const pauses = await withScratch(async (folder) => {
-    const cluster = await Cluster.start(await keeperBlueprint(folder, 3))
-    try {
-      return await measure(cluster, keys, bytes)
-    } finally {
-      await cluster.stop()
-    }
-  })
+  for (const name of values.only.split(',')) oneOf('only', name, ['keeper', 'etcd'])
+  const pauses: Pause[] = []
+  for (const [, make] of subjects({ only: values.only, members })) {
+    await withScratch(async (folder) => {
+      const cluster = await Cluster.start(await make(folder))
+      pauses.push(...(await measure(cluster, keys, bytes).finally(() => cluster.stop())))
+    })
+  }
   await give(values, render(pauses), { options: { keys, bytes }, pauses })
 }
 
 async function measure(cluster: Cluster, keys: number, bytes: number): Promise<readonly Pause[]> {
-  const { endpoints, compact } = cluster.blueprint
-  const keeper = await Keeper.join({ cluster: 'bench', role: 'load', instance: 'busy', endpoints, stateDir: false })
-  const client = new KeeperClient(endpoints, { deadlineMs: askTimeoutMs })
-  const others = await Promise.all(endpoints.map((endpoint, at) => Other.join(endpoint, at)))
+  const { kind, endpoints, compact } = cluster.blueprint
+  const openBulk = kind === 'etcd' ? openEtcdBulk : openKeeperBulk
+  const bulk = await openBulk(endpoints[await cluster.settled()] as string)
+  const others = await Promise.all(endpoints.map((endpoint, at) => Other.join(kind, endpoint, `other-${at}`)))
   const pauses: Pause[] = []
   const during = async (name: string, act: () => Promise<unknown>) => {
     progress(name)
@@ -87,6 +94,7 @@ async function measure(cluster: Cluster, keys: number, bytes: number): Promise<r
     await Promise.all(others.map((other) => other.round))
     const longest = others.map((other) => other.longest())
     pauses.push({
+      kind,
       during: name,
       seconds,
       longestWriteMs: Math.max(...longest.map(({ write }) => write)),
@@ -95,17 +103,15 @@ async function measure(cluster: Cluster, keys: number, bytes: number): Promise<r
     })
   }
   try {
-    progress(`${keys} keys`)
-    await fill(keeper, keys, bytes)
+    progress(`${kind}: ${keys} keys`)
+    await fill(bulk, keys, bytes)
     await during('idle', () => pause(idleMs))
     await during(`a read of ${keys} keys`, async () => {
-      const { entries } = await keeper.kv.range({ prefix: 'many/' }, { timeoutMs: askTimeoutMs })
-      if (entries.length !== keys) throw new Error(`${entries.length} keys were read`)
+      const read = await bulk.readAll()
+      if (read !== keys) throw new Error(`${read} keys were read`)
     })
     await during(`their delete`, async () => {
-      const range = { key: Buffer.from('many/'), rangeEnd: Buffer.from('many0') }
-      const { txn } = await client.call('kv', 'Txn', { txn: { success: [{ delete: range }] } })
-      const deleted = Number(txn?.results[0]?.delete?.deleted)
+      const deleted = await bulk.deleteAll()
       if (deleted !== keys) throw new Error(`${deleted} keys were deleted`)
     })
     await during('a compaction, and 5 s after it', async () => {
@@ -114,25 +120,37 @@ async function measure(cluster: Cluster, keys: number, bytes: number): Promise<r
     })
     return pauses
   } finally {
-    client.close()
-    await Promise.all([keeper, ...others].map((one) => one.leave()))
+    await Promise.all([bulk, ...others].map((one) => one.close()))
   }
 }
 
-async function fill({ kv }: Keeper, keys: number, bytes: number): Promise<void> {
-  const nameOf = (at: number) => `many/${String(at).padStart(9, '0')}`
+async function fill(bulk: BulkClient, keys: number, bytes: number): Promise<void> {
+  const nameOf = (at: number) => `${bulkPrefix}${String(at).padStart(9, '0')}`
   for (let from = 0; from < keys; from += putsAtOnce) {
     const puts = Array.from({ length: Math.min(putsAtOnce, keys - from) }, (_, i) => ({
-      put: nameOf(from + i),
+      key: nameOf(from + i),
       value: randomBytes(bytes),
     }))
-    await kv.txn({ success: puts })
+    await bulk.putAll(puts)
   }
 }
 
-/** A client that writes a key and reads it, again and again, at one keeper. */
+/** A call that times out must not shorten the wait, so it is repeated. */
+const answered = (call: () => Promise<void>): Promise<boolean> =>
+  until(
+    'an answer',
+    () =>
+      call().then(
+        () => true,
+        () => false,
+      ),
+    askTimeoutMs,
+    restMs,
+  )
+
+/** A client that writes a key and reads it, again and again, at one member. */
 class Other {
-  readonly #keeper: Keeper
+  readonly #client: BenchClient
   readonly #key: string
   /** The write and the read that are in flight. */
   round: Promise<void> = Promise.resolve()
@@ -140,15 +158,13 @@ class Other {
   #write = 0
   #read = 0
 
-  private constructor(keeper: Keeper, key: string) {
-    this.#keeper = keeper
+  private constructor(client: BenchClient, key: string) {
+    this.#client = client
     this.#key = key
   }
 
-  static async join(endpoint: string, at: number): Promise<Other> {
-    const instance = `other-${at}`
-    const options = { cluster: 'bench', role: 'other', instance, endpoints: [endpoint], stateDir: false } as const
-    const other = new Other(await Keeper.join(options), instance)
+  static async join(kind: ClientKind, endpoint: string, name: string): Promise<Other> {
+    const other = new Other(await openClient(kind, [endpoint], name), name)
     void other.#ask()
     return other
   }
@@ -161,25 +177,25 @@ class Other {
     return longest
   }
 
-  async leave(): Promise<void> {
+  async close(): Promise<void> {
     this.#goesOn = false
-    await this.#keeper.leave()
+    await this.round
+    await this.#client.close()
   }
 
   async #ask(): Promise<void> {
     while (this.#goesOn) {
       this.round = this.#writeAndRead()
       await this.round
-      await pause(5)
+      await pause(restMs)
     }
   }
 
   async #writeAndRead(): Promise<void> {
-    const { kv } = this.#keeper
     const begun = performance.now()
-    await kv.put(this.#key, 'x', { timeoutMs: askTimeoutMs }).catch(() => {})
+    await answered(() => this.#client.put(this.#key, Buffer.from('x')))
     const written = performance.now()
-    await kv.get(this.#key, { timeoutMs: askTimeoutMs }).catch(() => {})
+    await answered(() => this.#client.get(this.#key))
     this.#write = Math.max(this.#write, written - begun)
     this.#read = Math.max(this.#read, performance.now() - written)
   }
@@ -187,8 +203,9 @@ class Other {
 
 const render = (pauses: readonly Pause[]): string =>
   table(
-    ['DURING', 'TOOK', 'LONGEST WRITE', 'LONGEST READ', 'MEMORY'],
+    ['', 'DURING', 'TOOK', 'LONGEST WRITE', 'LONGEST READ', 'MEMORY'],
     pauses.map((one) => [
+      one.kind,
       one.during,
       `${one.seconds.toFixed(1)} s`,
       `${one.longestWriteMs} ms`,

@@ -7,6 +7,10 @@ import { onMessages, openStream } from './grpc-stream.js'
 const etcd = loadSync(join(import.meta.dirname, 'etcd.proto'), { longs: String })
 
 export interface EtcdAnswer {
+  readonly header?: { readonly revision: string }
+  /** The keys of a range, and of its delete. */
+  readonly count?: string
+  readonly deleted?: string
   /** Of a lease. */
   readonly id?: string
   /** Of a watch. */

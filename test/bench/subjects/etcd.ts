@@ -1,6 +1,9 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { freePorts } from '../../../keeper/src/transport/testing/free-address.js'
+import { dial } from '../clients/grpc-stream.js'
+import { callEtcd } from '../clients/lean-etcd.js'
+import { authorityOf } from '../clients/line.js'
 import type { Blueprint, ServerTls } from './cluster.js'
 import { readMetrics } from './cluster.js'
 
@@ -42,6 +45,15 @@ export async function etcdBlueprint(folder: string, size: number, tls?: ServerTl
       if (metrics?.get('etcd_server_has_leader') !== 1) return undefined
       const term = metrics.get('etcd_server_leader_changes_seen_total') ?? 0
       return { leader: metrics.get('etcd_server_is_leader') === 1, term }
+    },
+    async compact() {
+      const connection = await dial(client[0] as string, authorityOf({ ca: tls?.ca }))
+      try {
+        const { header } = await callEtcd(connection, 'KV/Range', { key: Buffer.from('bench/none') }).answer
+        await callEtcd(connection, 'KV/Compact', { revision: header?.revision }).answer
+      } finally {
+        connection.close()
+      }
     },
   }
 }
