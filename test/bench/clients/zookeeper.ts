@@ -5,6 +5,9 @@ import { Line, type LineOptions, Waiting } from './line.js'
 
 const OpCode = { create: 1, getData: 4, setData: 5, sync: 9, ping: 11, closeSession: -11 } as const
 const Xid = { notification: -1, ping: -2 } as const
+/** Of an answer: its xid, zxid and error code. */
+const headerBytes = 16
+export const noNode = -101
 const nodeExists = -110
 
 /** Integers of four bytes, then strings and buffers with their length before them. */
@@ -14,6 +17,7 @@ const int = (value: number): Buffer => {
   return bytes
 }
 const sized = (bytes: Buffer): Buffer => Buffer.concat([int(bytes.length), bytes])
+const unsized = (bytes: Buffer, at: number): Buffer => bytes.subarray(at + 4, at + 4 + bytes.readInt32BE(at))
 const text = (value: string): Buffer => sized(Buffer.from(value))
 
 /** `[{ perms: all, id: { scheme: 'world', id: 'anyone' } }]` */
@@ -52,6 +56,9 @@ export class ZooKeeperClient {
   #xid = 0
   #state: 'connecting' | 'greeted' | 'open' = 'connecting'
   #onOpen: () => void = () => {}
+  #onEvent: () => void = () => {}
+  /** Who wants the value in an answer, by its xid. */
+  readonly #readers = new Map<number, (value: Buffer) => void>()
 
   constructor(endpoints: readonly string[], options: LineOptions & { readonly sessionTimeoutMs?: number } = {}) {
     const { sessionTimeoutMs = 10_000 } = options
@@ -96,6 +103,15 @@ export class ZooKeeperClient {
     return this.#ask(OpCode.getData, text(path), Buffer.of(mode ? 1 : 0))
   }
 
+  /** Gives `each` the value of one node, and each later one. A watch fires once and has no value, so each change costs a read. */
+  follow(path: string, each: (value: Buffer) => void): Promise<void> {
+    this.#onEvent = () => void this.follow(path, each)
+    const answered = this.getData(path, 'watch')
+    const xid = this.#xid
+    this.#readers.set(xid, each)
+    return answered.finally(() => this.#readers.delete(xid))
+  }
+
   /** What is read after it on this session is as new as the leader was. */
   sync(path: string): Promise<void> {
     return this.#ask(OpCode.sync, text(path))
@@ -137,8 +153,10 @@ export class ZooKeeperClient {
       return
     }
     const xid = bytes.readInt32BE(at)
+    if (xid === Xid.notification) this.#onEvent()
     if (xid === Xid.ping || xid === Xid.notification) return
     const code = bytes.readInt32BE(at + 12)
+    if (code === 0) this.#readers.get(xid)?.(unsized(bytes, at + headerBytes))
     this.#waiting.settle(xid, code === 0 ? undefined : new ZooKeeperError(code))
   }
 

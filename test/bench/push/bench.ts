@@ -4,6 +4,7 @@ import { serverTls } from '../subjects/cluster.js'
 import { withScratch } from '../subjects/scratch.js'
 import { table } from '../table.js'
 import { renderIdle, runIdle } from './idle.js'
+import { renderReach, runReach } from './reach.js'
 import { type PushReport, runPush, type Subject } from './run.js'
 import { type Pairing, pairings, startSubject } from './subjects.js'
 
@@ -18,6 +19,7 @@ Subjects:
   floor             a bare node:http2 server with a keeper's frames, and lean clients that ack
   etcd              a bare watch, with lean clients
   etcd-ack          each session also writes its ack, which is what a ledger needs
+  zookeeper         a bare watch and the read that it needs, with lean clients
   keeper-types      the sessions report their type as the Go SDK does
 
   --only NAMES      subjects, separated by commas (the first four)
@@ -27,11 +29,13 @@ ${releaseHelp}
   --sessions N      (3000)
   --processes N     that share the sessions (2)
   --bytes N         of the value (1000)
-  --warmup N        updates before the warm ones, with the cold one; etcd gets at most 5 (37)
+  --warmup N        updates before the warm ones, with the cold one (37)
   --updates N       warm updates (40)
   --pace MS         between the warm updates (500)
   --busy N          N programs that only use a processor run beside the warm updates. LOST counts how often a session lost
                     its server, CURRENT the sessions that heard of the last update.
+  --reach N         N members share the sessions, as in the bench plan. It reports only the time until the last session has
+                    the value, for the first --updates after the joins.
   --idle            no updates: the server's CPU without a session, and with all of them at rest, in % of a core.
                     With --sessions 0 the servers of a round rest at the same time.
   --settle S        with --idle: seconds before each measurement (15)
@@ -43,7 +47,8 @@ ${releaseHelp}
 
 Examples:
   npm run bench -- push
-  npm run bench -- push --only keeper,floor --keeper 0.12.0 --updates 10 --rounds 3
+  npm run bench -- push --only keeper,floor --keeper 0.13.0 --updates 10 --rounds 3
+  npm run bench -- push --reach 3 --only etcd,zookeeper --updates 5
   npm run bench -- push --idle --sessions 0 --only keeper,etcd`
 
 /** The push bench: a table, then one JSON line with the same figures. */
@@ -66,6 +71,7 @@ export async function pushBench(argv: readonly string[]): Promise<void> {
       rest: { type: 'string', default: '20' },
       pin: { type: 'boolean', default: false },
       busy: { type: 'string', default: '0' },
+      reach: { type: 'string' },
       idle: { type: 'boolean', default: false },
       tls: { type: 'boolean', default: false },
       types: { type: 'boolean', default: false },
@@ -91,13 +97,15 @@ export async function pushBench(argv: readonly string[]): Promise<void> {
   await withScratch(async (folder) => {
     const keeperFlags = values['node-flags'].split(' ').filter(Boolean)
     const tls = values.tls ? serverTls(folder) : undefined
-    const all = pairings(only.split(','), { keeper: values.keeper, keeperFlags, tls })
+    const members = positive('reach', values.reach ?? '1')
+    const all = pairings(only.split(','), { keeper: values.keeper, keeperFlags, tls }, members)
     const show = async <Report>(figures: Played<Report>, text: (reports: Report[]) => string): Promise<void> => {
       if (!values.json && values.output !== 'json') console.log(text(figures.reports))
       await give({ output: 'json' }, '', { options, ...figures })
     }
     const plan = { rounds: options.rounds, together: values.idle && options.sessions === 0 }
-    if (values.idle) await show(await play(all, plan, (subject) => runIdle(subject, options)), renderIdle)
+    if (values.reach) await show(await play(all, plan, (subject) => runReach(subject, options)), renderReach)
+    else if (values.idle) await show(await play(all, plan, (subject) => runIdle(subject, options)), renderIdle)
     else await show(await play(all, plan, (subject) => runPush(subject, options)), render)
   })
 }

@@ -5,9 +5,10 @@ import { dial } from '../clients/grpc-stream.js'
 import { callEtcd } from '../clients/lean-etcd.js'
 import { joinLean } from '../clients/lean-keeper.js'
 import { authorityOf } from '../clients/line.js'
-import { configName, seqOf } from '../clients/room.js'
+import { configName, configPath, seqOf, ttlMs } from '../clients/room.js'
+import { ZooKeeperClient } from '../clients/zookeeper.js'
 
-export type LoadKind = 'keeper' | 'keeper-types' | 'lean' | 'etcd' | 'etcd-ack'
+export type LoadKind = 'keeper' | 'keeper-types' | 'lean' | 'etcd' | 'etcd-ack' | 'zookeeper'
 
 /** `count` asks how many sessions are done with an update. */
 export type ToLoad = { do: 'report' } | { do: 'end' } | { do: 'count'; seq: number }
@@ -75,7 +76,16 @@ async function joinKeeper(index: number): Promise<void> {
   config.onUpdate((value) => heard((value as { seq: number }).seq))
 }
 
+async function joinZooKeeper(): Promise<void> {
+  const client = new ZooKeeperClient([endpoint], { ca: authority, sessionTimeoutMs: ttlMs })
+  await client.opened()
+  // This member may not have the node yet.
+  await client.sync(configPath)
+  await client.follow(configPath, (value) => heard(seqOf(value)))
+}
+
 async function joinWithoutSdk(index: number): Promise<void> {
+  if (kind === 'zookeeper') return joinZooKeeper()
   const connection = await dial(endpoint, authority)
   connection.on('close', () => lose(index))
   if (kind === 'lean') return joinLean(connection, index, (value) => heard(seqOf(value)))

@@ -10,7 +10,9 @@ import type { LoadKind } from './load.js'
 export interface Subject {
   readonly name: string
   readonly kind: LoadKind
+  /** Of its first member, and of all. */
   readonly endpoint: string
+  readonly endpoints: readonly string[]
   /** With TLS: a file with the authority that signed its certificate. */
   readonly ca?: string | undefined
   /** Of a release: its sessions use its SDK. */
@@ -76,8 +78,6 @@ function pin(server: number, load: readonly number[]): void {
 /** A server finishes the work of an update after the last session has it. */
 const TAIL_MS = 1_500
 const POLL_MS = 50
-/** etcd is compiled ahead of time, so these few updates warm only its connections and its clients. */
-const ETCD_WARMUP = 5
 
 /** So long after the last update of a busy run its spinning programs go on, at the most. */
 const SPIN_ON_MS = 30_000
@@ -91,7 +91,7 @@ function spin(count: number, longestMs: number): ChildProcess[] {
 /** Runs one subject: joins, measures idle memory, then one cold update, and paced warm ones. */
 export async function runPush(subject: Subject, options: PushOptions): Promise<PushReport> {
   const { sessions, updates, bytes } = options
-  const warmup = Math.max(1, isEtcd(subject) ? Math.min(options.warmup, ETCD_WARMUP) : options.warmup)
+  const warmup = Math.max(1, options.warmup)
   await subject.publish(0, bytes)
   const before = await settledMemory(subject.pid)
   const fleet = await Fleet.join(subject.kind, subject.endpoint, sessions, options.processes, subject)
@@ -122,9 +122,7 @@ export async function runPush(subject: Subject, options: PushOptions): Promise<P
   }
 }
 
-export const isEtcd = ({ kind }: Pick<Subject, 'kind'>): boolean => kind === 'etcd' || kind === 'etcd-ack'
-
-const everywhere = (fleet: Fleet, seq: number, sessions: number, timeoutMs = 120_000): Promise<boolean> =>
+export const everywhere = (fleet: Fleet, seq: number, sessions: number, timeoutMs = 120_000): Promise<boolean> =>
   until(`update ${seq} everywhere`, async () => (await fleet.doneWith(seq)) >= sessions, timeoutMs, POLL_MS)
 
 async function measure(

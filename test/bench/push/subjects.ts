@@ -4,7 +4,7 @@ import { Cluster, type SubjectName } from '../subjects/cluster.js'
 import { keeperBlueprint } from '../subjects/keeper.js'
 import { publisherOf } from '../subjects/publish.js'
 import type { LoadKind } from './load.js'
-import { isEtcd, type Subject } from './run.js'
+import type { Subject } from './run.js'
 
 /** A kind of server with the kind of its sessions. */
 export interface Pairing {
@@ -21,6 +21,7 @@ const pairs = {
   floor: ['floor', 'lean'],
   etcd: ['etcd', 'etcd'],
   'etcd-ack': ['etcd', 'etcd-ack'],
+  zookeeper: ['zookeeper', 'zookeeper'],
 } as const satisfies Record<string, readonly [SubjectName, LoadKind]>
 
 const names = Object.keys(pairs) as (keyof typeof pairs)[]
@@ -29,12 +30,13 @@ const names = Object.keys(pairs) as (keyof typeof pairs)[]
 export function pairings(
   wanted: readonly string[],
   choice: Pick<SubjectChoice, 'keeper' | 'keeperFlags' | 'tls'>,
+  members = 1,
 ): Pairing[] {
   const chosen = [...new Set([...wanted, ...(choice.keeper ? ['release'] : [])])].map((one) =>
     oneOf('only', one, names),
   )
   const only = chosen.map((name) => pairs[name][0]).join(',')
-  const servers = new Map(subjects({ ...choice, only, members: 1, hasFloor: true }))
+  const servers = new Map(subjects({ ...choice, only, members, hasFloor: true }))
   return chosen.flatMap((name) => {
     const [server, kind] = pairs[name]
     const make = servers.get(server)
@@ -42,7 +44,7 @@ export function pairings(
   })
 }
 
-/** Starts one server, with fsync where it stores anything. */
+/** Starts the servers, with fsync where they store anything. */
 export async function startSubject({ name, kind, make }: Pairing, folder: string): Promise<Subject> {
   const cluster = await Cluster.start(await make(folder))
   const { endpoints, ca, build } = cluster.blueprint
@@ -51,6 +53,7 @@ export async function startSubject({ name, kind, make }: Pairing, folder: string
     name,
     kind,
     endpoint: endpoints[0] as string,
+    endpoints,
     ca,
     build,
     pid: cluster.pids[0] as number,
@@ -61,7 +64,7 @@ export async function startSubject({ name, kind, make }: Pairing, folder: string
     async stop() {
       publisher.close()
       // A keeper writes its profile when it stops, and etcd would only wait for its watchers.
-      await cluster.stop(isEtcd({ kind }) ? 'SIGKILL' : 'SIGTERM')
+      await cluster.stop(cluster.blueprint.kind === 'etcd' ? 'SIGKILL' : 'SIGTERM')
     },
   }
 }

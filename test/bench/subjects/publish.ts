@@ -7,7 +7,7 @@ import { dial } from '../clients/grpc-stream.js'
 import { callEtcd } from '../clients/lean-etcd.js'
 import { authorityOf } from '../clients/line.js'
 import { configName, configPath, roomValue } from '../clients/room.js'
-import { ZooKeeperClient } from '../clients/zookeeper.js'
+import { noNode, ZooKeeperClient, ZooKeeperError } from '../clients/zookeeper.js'
 import type { Blueprint } from './cluster.js'
 
 export interface Publisher {
@@ -51,11 +51,14 @@ const etcdPublisher = (connection: ClientHttp2Session): Publisher => ({
   close: () => connection.close(),
 })
 
-/** It publishes only once, because no bench updates a config in ZooKeeper. */
 const zooKeeperPublisher = (client: ZooKeeperClient): Publisher => ({
   async publish(seq, bytes) {
     await client.opened()
-    await client.create(configPath, roomValue(seq, bytes))
+    const value = roomValue(seq, bytes)
+    await client.setData(configPath, value).catch((error) => {
+      if (!(error instanceof ZooKeeperError && error.code === noNode)) throw error
+      return client.create(configPath, value)
+    })
   },
   close: () => void client.close(),
 })
