@@ -18,7 +18,7 @@ import { type Row, tables } from './tables.js'
 
 const help = `npm run bench -- all [--write] [--keep FILE]
 
-Measures every figure of docs/performance.md, and prints that page and the time that each bench took. It takes about an hour,
+Measures every figure of docs/performance.md, and prints that page and the time that each bench took. It takes over an hour,
 and needs an idle machine with etcd, ZooKeeper, Go and Chromium. The first etcd on the PATH counts; ZOOKEEPER_HOME names an
 unpacked release of ZooKeeper in place of Debian's. After a bench that fails, the others still run, and no page is made.
 

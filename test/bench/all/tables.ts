@@ -26,8 +26,10 @@ export interface Row {
   readonly digits?: number
   /** The subjects that have this figure, if not all. */
   readonly only?: readonly Subject[]
-  /** The row's label in the README, if it stands there too. */
+  /** The row's label in the README, if it stands there too. Rows with the same one fill one line. */
   readonly headline?: string
+  /** Stands in the README beside each figure of the row. */
+  readonly caveat?: string
 }
 
 export interface Table {
@@ -46,31 +48,51 @@ const rowsOf = (run: string, rounds: Rounds, ...figures: Figure[]): Row[] =>
 
 const withRelease = `--keeper ${newestRelease.version}`
 const keeperOnly = { only: ['keeper'] } as const
+const withEtcd = { only: ['keeper', 'etcd'] } as const
 const seconds = { times: 1e-3 }
 const megabytes = { times: 1e-6 }
 const percent = { times: 100 }
 
+/** Keeper's confirmed change, and the peers' bare watch with the members, changes and value of `plan`. */
+function reachOf(sessions: number, headline: string): Row[] {
+  const count = sessions.toLocaleString('en')
+  return [
+    ...rowsOf(`plan --sessions ${sessions}`, 'own', [
+      `\`apply\` until ${count} processes have confirmed`,
+      'confirmedMs',
+      'ms',
+      { ...keeperOnly, headline },
+    ]),
+    ...rowsOf(`push --reach 3 --sessions ${sessions} --only etcd,zookeeper --updates 5 --bytes 500 --rounds 3`, 'own', [
+      `a write until ${count} bare watches have the value`,
+      'reports $ lastMs',
+      'ms',
+      { only: ['etcd', 'zookeeper'], headline, caveat: 'bare watch, confirms nothing' },
+    ]),
+  ]
+}
+
 const changes: Table = {
   title: 'A change reaches its processes',
   intro:
-    'Each process is a session with a connection of its own. The first rows have three keepers and a directory of 1,000 configs. The others ' +
-    'have one server, 3,000 sessions and a value of 1 KB. Keeper’s use the Node SDK, and the others lean clients. Cold is the first update ' +
-    'on a fresh server. Warm are those after 37 updates, or after 5 in etcd. etcd’s times are those of a bare watch. For its CPU, each ' +
+    'Three members, a value of 500 bytes, and the first five changes after the joins. Each process is a session with a connection of ' +
+    'its own. Keeper publishes a directory of 1,000 configs after its `plan`, and waits until each Node SDK has confirmed. The peers do ' +
+    'less: they write one key, and their lean clients confirm nothing. ZooKeeper’s event has no value, so its time includes a read.',
+  subjects: ['keeper', 'etcd', 'zookeeper'],
+  rows: [
+    ...reachOf(300, 'a change reaches 300 processes, and all confirm it'),
+    ...reachOf(3_000, 'the same for 3,000 processes'),
+  ],
+}
+
+const fanOut: Table = {
+  title: 'What a delivery costs',
+  intro:
+    'One server, 3,000 sessions and a value of 1 KB. Keeper’s sessions use the Node SDK, and the others lean clients. Cold is the first ' +
+    'update on a fresh server. Warm are those after 37 updates. etcd’s times and memory are those of a bare watch. For its CPU, each ' +
     'session confirms by a put.',
   subjects: ['keeper', 'release', 'etcd', 'floor'],
   rows: [
-    ...rowsOf('plan --sessions 300', 'own', [
-      '`apply` until 300 processes have confirmed',
-      'confirmedMs',
-      'ms',
-      { ...keeperOnly, headline: 'a change reaches 300 processes, and all confirm it' },
-    ]),
-    ...rowsOf('plan --sessions 3000', 'own', [
-      '`apply` until 3,000 processes have confirmed',
-      'confirmedMs',
-      'ms',
-      { ...keeperOnly, headline: 'the same for 3,000 processes' },
-    ]),
     ...rowsOf(
       `push --updates 10 --rounds 3 ${withRelease}`,
       'own',
@@ -88,7 +110,10 @@ const changes: Table = {
         'warm: server CPU for each confirmed delivery',
         'reports $ cpuPerDeliveryUs',
         'µs',
-        { paths: { etcd: 'reports etcd-ack cpuPerDeliveryUs' }, headline: 'server CPU for each confirmed delivery' },
+        {
+          paths: { etcd: 'reports etcd-ack cpuPerDeliveryUs' },
+          headline: 'server CPU for each confirmed delivery, warm',
+        },
       ],
       ['server memory for each session', 'reports $ memoryPerSessionKb', 'KB'],
     ),
@@ -103,8 +128,11 @@ const changes: Table = {
 const keys: Table = {
   title: 'Keys',
   intro:
-    'Three members, values of 256 bytes, and 256 closed loops in 8 processes. ZooKeeper’s linearizable read is `sync`, then `getData`. ' +
-    'A single writer waits for several synced writes and event loops in a row. Single gaps differ by a factor of two or more. `scale` has one member. A delete is atomic, so its pause grows with its keys.',
+    'Three members, values of 256 bytes, and 256 closed loops in 8 processes. Keeper’s use the Node SDK, and the others lean clients. ' +
+    'ZooKeeper’s linearizable read is `sync`, then `getData`. One writer alone is a fresh process at the leader of a fresh cluster. ' +
+    'Cold are its first 300 writes. Warm are 2,000 writes after 10,000 more. Each system has its default timeouts, and single gaps ' +
+    'differ by a factor of two or more. `scale` has one member. `pauses` has values of 100 bytes. Keeper’s SDK reads those keys in ' +
+    'pages, and etcd’s client in one request. A delete is atomic, so its pause grows with its keys.',
   subjects: ['keeper', 'release', 'etcd', 'zookeeper'],
   rows: [
     ...rowsOf(
@@ -113,7 +141,14 @@ const keys: Table = {
       ['writes a second', '$ put median perSecond', '', { headline: 'writes a second' }],
       ['their p99', '$ put median p99Ms', 'ms'],
       ['CPU of all members for each', '$ put median serverCpuUs', 'µs'],
-      ['one writer alone, p50', '$ put median aloneAtLeaderMs', 'ms', { headline: 'latency of a single writer' }],
+    ),
+    ...rowsOf(
+      `writes --alone leader --cold-calls 300 --warmup-calls 10000 --warm-calls 2000 ${withRelease}`,
+      'own',
+      ['one writer alone, cold: p50', '$ put coldP50Ms', 'ms', { headline: 'latency of a single writer, cold' }],
+      ['cold: p99', '$ put coldP99Ms', 'ms'],
+      ['warm: p50', '$ put warmP50Ms', 'ms', { headline: 'the same, warm' }],
+      ['warm: p99', '$ put warmP99Ms', 'ms'],
     ),
     ...rowsOf(`reads --linearizable --warm-once --warmup 15 --seconds 3 ${withRelease}`, 'own', [
       'linearizable reads a second',
@@ -136,20 +171,20 @@ const keys: Table = {
     ...rowsOf(
       'scale --keys 300000 --seconds 1',
       'slow',
-      ['300,000 keys: resident memory', '$ residentMegabytes', 'MB', { only: ['keeper', 'etcd'] }],
-      ['time to serve after a restart', '$ restartMs', 's', { ...seconds, only: ['keeper', 'etcd'] }],
+      ['300,000 keys: resident memory', '$ residentMegabytes', 'MB', withEtcd],
+      ['time to serve after a restart', '$ restartMs', 's', { ...seconds, ...withEtcd }],
     ),
     ...rowsOf(
       'pauses',
-      'slow',
+      'inTurn',
       [
         'longest wait of a writer while another client reads 100,000 keys',
-        'a read of .* longestWriteMs',
+        '$ a read of .* longestWriteMs',
         'ms',
-        keeperOnly,
+        withEtcd,
       ],
-      ['while it deletes them', 'their delete longestWriteMs', 'ms', keeperOnly],
-      ['while their history is compacted', 'a compaction.* longestWriteMs', 'ms', keeperOnly],
+      ['while it deletes them', '$ their delete longestWriteMs', 'ms', withEtcd],
+      ['while their history is compacted', '$ a compaction.* longestWriteMs', 'ms', withEtcd],
     ),
   ],
 }
@@ -185,7 +220,7 @@ const crowds: Table = {
       joinOf('node', 'connections for each in Node', 'dialsEach', '', { ...nodeOnes, digits: 3 }),
       joinOf('go', '2,000 join at once, Go clients', 'allMs', 's', {
         ...seconds,
-        headline: '2,000 processes join at once',
+        headline: '2,000 Go processes join at once',
       }),
       joinOf('go', 'connections for each in Go', 'dialsEach', '', { ...exceptEtcd, digits: 3 }),
       joinOf('go', 'server CPU for each join in Go', 'serverCpuMs', 'ms'),
@@ -335,4 +370,4 @@ const sdks: Table = {
   ],
 }
 
-export const tables: readonly Table[] = [changes, keys, crowds, zooKeeper, configs, control, sites, sdks]
+export const tables: readonly Table[] = [changes, fanOut, keys, crowds, zooKeeper, configs, control, sites, sdks]
