@@ -3,6 +3,7 @@ import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import type { Output } from '../output/output.js'
+import { whileSlow } from '../output/while-slow.js'
 import type { StreamCall } from './client.js'
 import type { Context } from './context.js'
 import { newRequestId, withRetries } from './retry.js'
@@ -24,7 +25,12 @@ export async function sendTree<Answer, Header extends Sendable<ApplyHeader>>(
   const send = async (reached: () => void): Promise<Answer[]> => {
     const stream = await open(requestId)
     reached()
-    return await sendAndCollect(stream, header, tree, signal)
+    const sent: Sent = { files: 0 }
+    const textOf = (seconds: number): string =>
+      sent.files < tree.files.length
+        ? `sending · ${sent.files} of ${tree.files.length} files`
+        : `waiting for the keeper, which compiles what has changed · ${seconds} s`
+    return await whileSlow(output, textOf, () => collect(stream, write(stream, header, tree, sent), signal))
   }
   return await withRetries(send, { client, signal, onRetry: reportRetry(output) })
 }
@@ -35,16 +41,15 @@ export const reportRetry =
   ({ message, code }: KeeperError): void =>
     output.error(`${message} (${code}): the next keeper is asked`)
 
-async function sendAndCollect<Answer>(
+async function collect<Answer>(
   stream: TreeStream<Answer>,
-  header: Sendable<ApplyHeader>,
-  tree: SourceTree,
+  writing: Promise<void>,
   signal: AbortSignal,
 ): Promise<Answer[]> {
   const stop = () => stream.cancel()
   signal.addEventListener('abort', stop)
   // A keeper that refuses early ends the call. Its response is more informative than the write error.
-  write(stream, header, tree).catch(() => {})
+  writing.catch(() => {})
   const answers: Answer[] = []
   try {
     for await (const answer of stream) answers.push(answer)
@@ -55,13 +60,24 @@ async function sendAndCollect<Answer>(
   }
 }
 
-async function write(stream: TreeStream<unknown>, header: Sendable<ApplyHeader>, tree: SourceTree): Promise<void> {
+interface Sent {
+  files: number
+}
+
+async function write(
+  stream: TreeStream<unknown>,
+  header: Sendable<ApplyHeader>,
+  tree: SourceTree,
+  sent: Sent,
+): Promise<void> {
   const pace = windowed()
   await pace(stream.write({ header }), 0)
   // Only the compiler sets `missingRef`, so a read error never has it.
   for (const { missingRef: _, ...problem } of tree.problems) await pace(stream.write({ problem }), 0)
-  for (const file of tree.files)
+  for (const file of tree.files) {
     for (const piece of pieces(file)) await pace(stream.write({ file: piece }), piece.bytes.length)
+    sent.files++
+  }
   stream.end()
 }
 

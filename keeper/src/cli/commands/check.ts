@@ -36,11 +36,11 @@ Each file _keeper/tests/*.yaml is a list of tests:
     expectError: schema/type               # a rule or a code; or {rule: …, pointer: …}`,
     )
     .action(
-      withContext<{ label?: string }, [string]>(async ({ output }, [dir], { label }) => {
+      withContext<{ label?: string }, [string]>(async ({ output, signal }, [dir], { label }) => {
         const { tree, compiled } = await compileDirectory(
           dir,
           label === undefined ? undefined : parseLabelOption('--label', label),
-          output,
+          { output, signal },
         )
         const tests = compiled.ok ? await runTests(dir, tree, compiled) : noTests
         const found = [...compiled.diagnostics, ...(await renderWarnings(compiled)), ...tests.diagnostics]

@@ -58,13 +58,13 @@ regions or hosts a map. A field that --out already has keeps its type while the 
 Missing folders of --out are created.`,
     )
     .action(
-      withContext<Options, [string]>(async ({ output }, [dir], options) => {
+      withContext<Options, [string]>(async ({ output, signal }, [dir], options) => {
         if (options.sdk && options.lang !== 'go')
           throw new KeeperError(
             'E_INVALID_ARGUMENT',
             '--sdk writes handles for the Go SDK: add --lang go, or leave it out. The types for TypeScript fit the Node SDK without it',
           )
-        const { tree, compiled } = await compileDirectory(dir, undefined, output)
+        const { tree, compiled } = await compileDirectory(dir, undefined, { output, signal })
         if (!compiled.ok) {
           printCompilerDiagnostics(output, compiled.diagnostics, dir)
           return ExitCode.invalidConfig

@@ -1,17 +1,18 @@
 import { hash } from 'node:crypto'
 import { mkdirSync, realpathSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { ResultCache } from '../../features/config/compile/cache/result-cache.js'
 import type { CompileOutput, Diagnostic, SourceTree, TreeCompiler } from '../../features/config/compile/types.js'
 import { CompileWorker } from '../../features/config/compile/worker/worker.js'
 import type { Output } from '../output/output.js'
 import { printDiagnostics } from '../output/published.js'
+import { type Progress, whileSlow } from '../output/while-slow.js'
 import { attempt, removeOldFiles, userCacheFolder } from '../start/user-cache.js'
 import { readDirectory } from './read-directory.js'
 
 type Labels = Readonly<Record<string, string>>
-type Progress = Pick<Output, 'progress'>
 
 /**
  * Compiles a directory as a keeper would, in a thread with a deadline and a memory cap. It compiles for a keeper with
@@ -20,33 +21,44 @@ type Progress = Pick<Output, 'progress'>
 export const compileDirectory = (
   dir: string,
   labels?: Labels,
-  output?: Progress,
+  user: User = {},
 ): Promise<{ tree: SourceTree; compiled: CompileOutput }> =>
-  withCompiler({ dir, labels, output }, async (compiler) => {
-    const tree = await readDirectory(dir, output)
+  withCompiler({ dir, labels }, user, async (compiler) => {
+    const tree = await readDirectory(dir, user.output)
     return { tree, compiled: await compiler.compile(tree) }
   })
 
-interface CompilerOptions {
-  readonly dir: string
-  readonly labels?: Labels | undefined
-  readonly output?: Progress | undefined
+/** Whoever waits for the compile. */
+interface User {
+  readonly output?: Progress
+  readonly signal?: AbortSignal
 }
 
-/** Runs `body` with a compiler that reuses the results of earlier runs in the directory. */
+/** Runs `body` with a compiler that reuses the results of earlier runs in the directory. Throws E_INTERRUPTED at the signal. */
 export async function withCompiler<Result>(
-  { dir, labels, output }: CompilerOptions,
+  { dir, labels }: { readonly dir: string; readonly labels?: Labels | undefined },
+  { output, signal }: User,
   body: (compiler: TreeCompiler) => Promise<Result>,
 ): Promise<Result> {
   const file = cacheFileOf(dir)
   const cache = new ResultCache({ file })
   const worker = new CompileWorker({ cache, ...(labels && { labels }) })
+  const stop = (): void => void worker.close()
   worker.prepare()
+  signal?.addEventListener('abort', stop)
   try {
     return await body({
-      compile: (tree) => worker.compile(tree).finally(showProgress(worker, tree.files.length, output)),
+      compile: (tree) =>
+        whileSlow(
+          output,
+          () => progressText(tree, worker.worksOn),
+          () => worker.compile(tree),
+        ),
     })
+  } catch (thrown) {
+    throw signal?.aborted ? new KeeperError('E_INTERRUPTED', 'the compile was stopped') : thrown
   } finally {
+    signal?.removeEventListener('abort', stop)
     await Promise.all([worker.close(), cache.save()])
     if (file !== undefined) removeOldFiles(dirname(file), limits.compileCachesMax)
   }
@@ -62,16 +74,11 @@ const cacheFileOf = (dir: string): string | undefined =>
     return join(folder, name)
   })
 
-/** Shows the progress of a slow compile. Returns a function that stops it. */
-function showProgress(worker: CompileWorker, files: number, output: Progress | undefined): () => void {
-  const timer = setInterval(
-    () => output?.progress(`compiling ${files} ${files === 1 ? 'file' : 'files'} · ${worker.worksOn}`),
-    progressMs,
-  )
-  return () => clearInterval(timer)
+/** Configs are compiled in the order of their names, except those that wait for a reference. */
+function progressText({ files }: SourceTree, worksOn: string): string {
+  const at = files.findIndex(({ path }) => path === worksOn)
+  return at < 0 ? 'compiling' : `compiling · file ${at + 1} of ${files.length} · ${worksOn}`
 }
-
-const progressMs = 250
 
 /** Prints the compiler's diagnostics for the files of `dir`. */
 export const printCompilerDiagnostics = (output: Output, diagnostics: readonly Diagnostic[], dir: string): void =>

@@ -36,7 +36,7 @@ export async function plannedTexts(
 ): Promise<PlannedText[]> {
   const part = listingPart(tree, isWanted)
   if (!part) return []
-  const { configs, blobs } = await withCompiler({ dir, output: context.output }, async (compiler) => {
+  const { configs, blobs } = await withCompiler({ dir }, context, async (compiler) => {
     const compiled = await compiler.compile(part)
     // A reference may be written so that its text does not show the target.
     return compiled.ok ? compiled : await compiler.compile(tree)

@@ -2,15 +2,18 @@ import { KeeperError } from '../../base/errors.js'
 import { readTree } from '../../features/config/compile/source/read-tree.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { withCommittedLineEnds } from '../git/working-tree.js'
-import type { Output } from '../output/output.js'
+import { type Progress, whileSlow } from '../output/while-slow.js'
 
 /** Reads a config directory. Throws E_INVALID_ARGUMENT if it cannot be read. */
-export async function readDirectory(dir: string, output?: Pick<Output, 'progress'>): Promise<SourceTree> {
+export async function readDirectory(dir: string, output?: Progress): Promise<SourceTree> {
+  let filesRead = 0
+  const read = (refresh: () => void): Promise<SourceTree> =>
+    readTree(dir, (files) => {
+      filesRead = files
+      refresh()
+    })
   try {
-    return await withCommittedLineEnds(
-      dir,
-      await readTree(dir, (files) => output?.progress(`reading · ${files} files`)),
-    )
+    return await withCommittedLineEnds(dir, await whileSlow(output, () => `reading · ${filesRead} files`, read))
   } catch (cause) {
     const code = (cause as NodeJS.ErrnoException).code
     const why =

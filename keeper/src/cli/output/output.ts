@@ -37,7 +37,7 @@ export interface Output {
   raw(data: string | Uint8Array): Promise<void>
   /** One JSON value per line. */
   value(value: unknown): void
-  /** Replaces the previous progress line. Prints nothing when piped. */
+  /** Replaces the previous progress line. An empty text removes it. Prints nothing when piped. */
   progress(text: string): void
 }
 
@@ -84,7 +84,7 @@ export function createOutput(json: boolean, stdout: Stream = process.stdout, std
     progress(text) {
       if (stderr.isTTY !== true || json) return
       stderr.write(`\r\x1b[2K${shown(text)}`)
-      hasProgressLine = true
+      hasProgressLine = text !== ''
     },
   }
 }

@@ -47,7 +47,7 @@ export class Report {
     const head = this.#head({ name: site, wave })
     return {
       error: (text) => this.#output.error([text].flat().map((line) => `${head}  ${line}`)),
-      progress: (text) => this.#output.progress(`${head}  ${text}`),
+      progress: (text) => this.#output.progress(text && `${head}  ${text}`),
     }
   }
 
