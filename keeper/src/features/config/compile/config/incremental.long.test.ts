@@ -2,6 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { seededRandom } from '../../../../base/testing/seeded-random.js'
+import { ResultCache } from '../cache/result-cache.js'
+import { cachedCompiler } from '../testing/cached.js'
 import { effective } from '../testing/effective.js'
 import { tree } from '../testing/tree.js'
 import type { CompileOutput, SourceFile, SourceTree } from '../types.js'
@@ -193,6 +195,21 @@ test.each([5, 6])('whatever is taken of others, edit after edit gives what compi
   walk(seed, 120, fillings, new Set(['push/refers.yaml', '_shared/a.yaml', '_shared/b.yaml'])),
 )
 
+test.each([7, 8])('cached and fresh compiles agree across edits, sources and labels (seed %d)', async (seed) => {
+  await walkWithCache(seed, texts)
+  await walkWithCache(seed, orders)
+  await walkWithCache(seed, fillings, new Set(['push/refers.yaml', '_shared/a.yaml', '_shared/b.yaml']))
+  await walkWithCache(seed, profiles)
+})
+
+test('they agree while the cache drops entries', () => walkWithCache(9, texts, lastingPaths, 30_000))
+
+test('a Spring profile that was left out counts once the settings name its environment', () => {
+  const folder = new Folder()
+  folder.edit({ 'push/plain.yml': profiles['push/plain.yml']?.[0], [settings]: 'environments: [test]' })
+  expectSame(folder.edit({ [settings]: 'environments: [test, prod]' }), compileTree(folder.tree()))
+})
+
 test('what is taken is turned into the unit of a schema and checked by it, as when it is read', () => {
   const folder = new Folder()
   folder.edit({
@@ -255,22 +272,60 @@ test('a text that a reference brings is never taken for a reference, and a secre
 
 function walk(seed: number, edits: number, texts: Texts, lasting = lastingPaths): void {
   const random = seededRandom(seed)
-  const one = <T>(of: readonly T[]): T => of[random.below(of.length)] as T
   const folder = new Folder()
-  const paths = Object.keys(texts)
   let sound = 0
-  for (const path of paths) if (path !== 'Push/gate.yaml') folder.edit({ [path]: texts[path]?.[0] })
+  for (const [path, text] of Object.entries(firstFiles(texts))) folder.edit({ [path]: text })
   for (let edit = 0; edit < edits; edit++) {
-    const path = one(paths)
-    const goes = !lasting.has(path) && random.below(10) < (path === 'Push/gate.yaml' ? 9 : 1)
-    const [first = '', ...others] = texts[path] ?? []
-    const text = random.below(3) > 0 || others.length === 0 ? first : one(others)
-    const output = folder.edit({ [path]: goes ? undefined : text })
+    const [path, text] = randomEdit(random, texts, lasting)
+    const output = folder.edit({ [path]: text })
     expectSame(output, compileTree(folder.tree()), `edit ${edit}: ${path}`)
     sound += output.ok ? 1 : 0
   }
   // where there are errors, hardly anything is compared
   expect(sound).toBeGreaterThan(edits / 10)
+}
+
+const firstFiles = (texts: Texts) =>
+  Object.fromEntries(
+    Object.entries(texts).flatMap(([path, [text]]) => (path === 'Push/gate.yaml' ? [] : [[path, text]])),
+  )
+
+const oneOf = (random, items) => items[random.below(items.length)]
+
+/** A path, and its new text or undefined. */
+function randomEdit(random, texts: Texts, lasting) {
+  const path = oneOf(random, Object.keys(texts))
+  const goes = !lasting.has(path) && random.below(10) < (path === 'Push/gate.yaml' ? 9 : 1)
+  const [first = '', ...others] = texts[path] ?? []
+  const text = random.below(3) > 0 || others.length === 0 ? first : oneOf(random, others)
+  return [path, goes ? undefined : text]
+}
+
+/** Three sources with the same paths take turns at compilers with several labels, which share one cache and restart. */
+async function walkWithCache(seed: number, texts: Texts, lasting = lastingPaths, bytesMax = undefined) {
+  const random = seededRandom(seed)
+  const cache = new ResultCache({ bytesMax })
+  const sources = [firstFiles(texts), firstFiles(texts), firstFiles(texts)]
+  const keepers = [{}, { labels: {} }, { labels: { env: 'prod' } }, { labels: { env: 'test', zone: 'bj' } }].map(
+    (options) => ({ options, compile: cachedCompiler(cache, options) }),
+  )
+  const edits = 300
+  let [sound, reused] = [0, 0]
+  for (let edit = 0; edit < edits; edit++) {
+    const [files, keeper] = [oneOf(random, sources), oneOf(random, keepers)]
+    const [path, text] = randomEdit(random, texts, lasting)
+    if (text === undefined) delete files[path]
+    else files[path] = text
+    if (random.below(4) === 0) keeper.compile = cachedCompiler(cache, keeper.options)
+    const { output, begun } = await keeper.compile(tree(files))
+    const anew = new Set()
+    const onProgress = (path) => anew.add(path)
+    expectSame(output, compileTree(tree(files), { ...keeper.options, onProgress }), `edit ${edit}: ${path}`)
+    sound += output.ok ? 1 : 0
+    reused += begun.length < anew.size ? 1 : 0
+  }
+  expect(sound).toBeGreaterThan(edits / 20)
+  expect(reused).toBeGreaterThan(edits / 20)
 }
 
 /** Blobs are named by their hashes: in which order they come is nothing. */
@@ -363,4 +418,28 @@ const fillings: Readonly<Record<string, readonly string[]>> = {
     '{}',
   ],
   [settings]: ['overlayOrder: [track, zone]\n', 'audiences: {push/*: {cluster: push, zone: [bj, sh]}}\n', '{}\n'],
+}
+
+const profile = (name: string, text: string) => `---\nspring.config.activate.on-profile: "${name}"\n${text}\n`
+
+/** Files whose reading depends on the settings: Spring's profiles, named formats, flat properties. And warnings. */
+const profiles: Texts = {
+  'push/plain.yml': [
+    `a: 1\n${profile('prod', 'a: 2')}`,
+    `a: 1\n${profile('!prod', 'a: 3')}${profile('dev', 'b: 1')}`,
+    `a: 0644\n${profile('test | dev', 'a: 4')}`,
+  ],
+  'push/plain-prod.yml': ['a: 5\n'],
+  'push/refers.yaml': [`a: "${ref('push/plain#/a')}"\n`, 'a: no\n', `a: "${ref('push/gate')}"\n`],
+  'push/refers@env=prod.yaml': ['b: 1\n', 'a: 1\n'],
+  'push/gate.properties': ['a.b=1\n', 'a.b=1\n#---\nspring.config.activate.on-profile=test\na.b=2\n'],
+  'push/redis.conf': ['port 1\n', 'port=2\n'],
+  [settings]: [
+    'environments: [prod, test]\n',
+    'environments: [prod, test, dev]\nflatProperties: [push/gate]\n',
+    'environments: [test]\n',
+    'formats: {"push/redis.conf": text}\n',
+    'formats: {"push/redis.conf": conf}\n',
+    '{}\n',
+  ],
 }

@@ -2,6 +2,7 @@ import { afterEach, expect, test } from 'vitest'
 import { type Clock, delay, type MonotonicMs, systemClock } from '../../../../base/clock.js'
 import { encodeText } from '../../../../base/codec.js'
 import { limits } from '../../../../base/limits.js'
+import { ResultCache } from '../cache/result-cache.js'
 import { compileTree } from '../config/compiler.js'
 import { tooLargeRule } from '../source/read-tree.js'
 import { formatDiagnostic, tree } from '../testing/tree.js'
@@ -160,4 +161,45 @@ test('says what it works on while it works', async () => {
   while (slow.worksOn !== 'push/room.yaml') await delay(systemClock, 10)
   await slow.close()
   await expect(compiling).rejects.toMatchObject({ code: 'E_STOPPED' })
+})
+
+/** Compiles that never end, on a clock on which they are long at once and have no deadline. */
+function crowded() {
+  const clock: Clock = { ...systemClock, monotonic: () => (systemClock.monotonic() * 50) as MonotonicMs }
+  const compiler = worker({ clock, cpuMs: clock.monotonic, deadlineMs: Number.MAX_SAFE_INTEGER })
+  const block = (source) => compiler.compile(endless, { source }).catch(() => {})
+  return { compiler, block }
+}
+
+test('long compiles of more sources than it has threads hold up no plan and no undo', async () => {
+  const { compiler, block } = crowded()
+  await compiler.compile(good)
+  for (const source of ['a', 'a', 'b', 'c']) void block(source)
+  expect(await compiler.compile(good, { source: 'd' })).toEqual(compileTree(good))
+  expect(await compiler.compile(tree({ 'push/a.json': '{}' }), { isUrgent: true })).toMatchObject({ ok: true })
+})
+
+test('a compile that gave way to a long one of its source ends after that one', async () => {
+  const compiler = worker({ deadlineMs: 2 * limits.compileQuickMs })
+  const outputs = await Promise.all([0, 1].map(() => compiler.compile(endless, { source: 'a' })))
+  expect(outputs.map(({ code }) => code)).toEqual(['E_COMPILE_TIMEOUT', 'E_COMPILE_TIMEOUT'])
+})
+
+test('after another source, and in another worker, a known config is not compiled', async () => {
+  const added = []
+  const cache = new ResultCache()
+  const add = cache.add.bind(cache)
+  cache.add = (entries) => {
+    added.push(entries.size)
+    add(entries)
+  }
+  const compiler = worker({ cache })
+  const edited = { ...good, files: good.files.map((file) => (file.path === other.path ? other : file)) }
+  await compiler.compile(good, { source: 'a' })
+  await compiler.compile(tree({ 'push/room.yaml': 'b: 1' }), { source: 'b' })
+  expect(await compiler.compile(edited, { source: 'a' })).toEqual(compileTree(edited))
+  expect(await worker({ cache }).compile(good)).toEqual(compileTree(good))
+  const labels = { zone: 'bj' }
+  expect(await worker({ cache, labels }).compile(good)).toEqual(compileTree(good, { labels }))
+  expect(added).toEqual([2, 1, 1, 0, 2])
 })
