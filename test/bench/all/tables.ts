@@ -294,6 +294,35 @@ const configs: Table = {
   ],
 }
 
+const repository: Table = {
+  title: 'A repository',
+  intro:
+    'Whole commands, with the release on the same Node. Each config has 26 values and its own schema, and many have overlays and ' +
+    'references. The keeper has four more sources. Far is a round trip of 100 ms, without loss or TCP’s slow start.',
+  subjects: ['keeper', 'release'],
+  rows: [
+    ...rowsOf(
+      `repository --scenes check,waves ${withRelease}`,
+      'own',
+      ['300 configs: `check`, the first run', '$ firstCheckMs', 's', seconds],
+      ['`check` after one edit', '$ checkOfEditMs', 's', seconds],
+      ['`apply --site all` of one edit, at three far sites', '$ applyAtSitesMs', 's', seconds],
+    ),
+    ...rowsOf(
+      `repository --configs 3000 --scenes plan ${withRelease}`,
+      'own',
+      ['3,000 configs: the first `apply`', '$ firstApplyMs', 's', seconds],
+      ['`plan` of another source meanwhile', '$ planBesideFirstMs', 's', seconds],
+      ['`plan` after that of another source', '$ planAfterOtherMs', 's', seconds],
+      ['`plan` of one edit, near', '$ nearPlanMs', 's', seconds],
+      ['`plan` of one edit, far', '$ farPlanMs', 's', seconds],
+      ['`apply` of one edit, near', '$ applyMs', 's', seconds],
+      ['`apply` of a value that 1,500 configs reference', '$ applyOfSharedMs', 's', seconds],
+      ['peak memory of the keeper', '$ peakMb', 'MB'],
+    ),
+  ],
+}
+
 const control: Table = {
   title: 'Roles, rollouts and the console',
   intro: 'Three keepers. The browser runs on the same machine.',
@@ -370,4 +399,15 @@ const sdks: Table = {
   ],
 }
 
-export const tables: readonly Table[] = [changes, fanOut, keys, crowds, zooKeeper, configs, control, sites, sdks]
+export const tables: readonly Table[] = [
+  changes,
+  fanOut,
+  keys,
+  crowds,
+  zooKeeper,
+  configs,
+  repository,
+  control,
+  sites,
+  sdks,
+]
