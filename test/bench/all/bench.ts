@@ -14,7 +14,8 @@ import { nodeOf } from '../subjects/release.js'
 import { zooKeeperVersion } from '../subjects/zookeeper.js'
 import { table } from '../table.js'
 import { headlines, performancePage, type Sitting, section } from './page.js'
-import { type Row, tables } from './tables.js'
+import type { Row } from './rows.js'
+import { tables } from './tables.js'
 
 const help = `npm run bench -- all [--write] [--keep FILE]
 

@@ -1,7 +1,7 @@
 /** Turns measured figures into the text of docs/performance.md and of the README's table. */
 
 import { median } from '../report.js'
-import type { Row, Subject, Table } from './tables.js'
+import type { Row, Subject, Table } from './rows.js'
 
 /** What one sitting measured. */
 export interface Sitting {
