@@ -1,3 +1,5 @@
+import { limits } from '../../../../keeper/src/base/limits.js'
+import type { PlacementRecord } from '../../../../keeper/src/model/records/deploy.js'
 import { decodeRecord } from '../../../../keeper/src/model/records.js'
 import type { DeployedRoom } from '../deployed-room.js'
 import type { Change, Fleet } from '../fleet.js'
@@ -41,7 +43,7 @@ export class AwayChecker {
   #placed({ type, path, kv, prevKv }: Change): void {
     if (type !== 'put') return
     const before = prevKv && decodeRecord('placement', prevKv.value)
-    const { generation, why } = decodeRecord('placement', kv.value)
+    const { generation, why, wallMs } = decodeRecord('placement', kv.value)
     const isNew = !this.#ordered.has(`${path} ${generation}`)
     this.#ordered.add(`${path} ${generation}`)
     if (!isNew) {
@@ -50,7 +52,7 @@ export class AwayChecker {
       return
     }
     const missing = [...this.#restarting.keys()].filter((one) => one !== path)
-    if (before?.host && this.#isKnownToServe(path, before.generation) && missing.length >= this.#away)
+    if (before?.host && this.#isKnownToServe(path, before, wallMs) && missing.length >= this.#away)
       this.#fleet.fail('away', `${path} is taken away (${why}) while ${missing} restarts`)
     this.#restarting.set(path, generation)
   }
@@ -59,13 +61,15 @@ export class AwayChecker {
     return this.#living().some((room) => room.path === path && room.generation === generation && room.isServing)
   }
 
-  #isKnownToServe(path: string, generation: number): boolean {
+  /** Gets the placement before the order, and the time of the order. */
+  #isKnownToServe(path: string, { generation, wasCrashing }: PlacementRecord, wallMs: number): boolean {
     const fleet = this.#fleet
     if (!this.#serves(path, generation) || fleet.keepers.time.now - (this.#reportedAt.get(path) ?? 0) < PLAN_MS)
       return false
     const [run, life] = [fleet.record('run', path), fleet.record('life', path)]
     // A room that has exited again and again counts as missing for some time after its start.
     if (fleet.record('placement', path)?.wasCrashing) return false
+    if (wasCrashing && run && wallMs - run.sinceWallMs <= limits.crashLoopRecoveredMs) return false
     return run?.state === 'running' && life?.state === 'active' && !fleet.record('stopped', path)
   }
 }
