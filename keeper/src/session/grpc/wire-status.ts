@@ -14,6 +14,9 @@ const DETAILS_CHARS_MAX = 2_048
 /** The error that a client may see. The text of an internal error goes only to the keeper's log. */
 export function publicError(thrown: unknown, logger: Logger): KeeperError {
   if (thrown instanceof KeeperError && thrown.code !== 'E_INTERNAL') return thrown
+  // Node's waits throw an AbortError around the reason of their signal.
+  if (thrown instanceof Error && thrown.name === 'AbortError' && thrown.cause instanceof KeeperError)
+    return publicError(thrown.cause, logger)
   logger.error({ err: thrown }, 'a request failed with an internal error')
   return new KeeperError('E_INTERNAL', 'an internal error in the keeper; see its log')
 }
