@@ -2,6 +2,7 @@ import type { FilesRequest } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import type { Context } from './context.js'
 import { withRetries } from './retry.js'
+import { untilStopped } from './until-stopped.js'
 
 /** The text of a source file of a live config. */
 export interface LiveText {
@@ -23,9 +24,9 @@ export function fetchFiles(context: Context, names: readonly string[], source = 
 
 async function fetchOnce(context: Context, wanted: FilesRequest, reached: () => void): Promise<LiveText[]> {
   const { client, namespace, signal } = context
-  const stream = await client.watch('changes', 'Files', { namespace, ...wanted })
+  const call = await client.watch('changes', 'Files', { namespace, ...wanted })
   reached()
-  signal.addEventListener('abort', () => stream.cancel())
+  const stream = untilStopped(call, signal, 'stopped before all files had come')
   const files: LiveText[] = []
   let pieces: Buffer[] = []
   for await (const { path, bytes, last, config, revision, source, format } of stream) {
@@ -37,6 +38,5 @@ async function fetchOnce(context: Context, wanted: FilesRequest, reached: () => 
     files.push({ path, bytes: Buffer.concat(pieces), format, config, revision })
     pieces = []
   }
-  if (signal.aborted) throw new KeeperError('E_STOPPED', 'stopped before all files had come')
   return files
 }

@@ -62,3 +62,24 @@ test('a request that reached no keeper, or was refused, is not sent again', asyn
   const refusing = await asked([{ broken: 'E_TOO_LARGE' }, { answers: ['done'] }])
   expect(refusing).toMatchObject({ outcome: 'E_TOO_LARGE', ids: [expect.any(String)], said: '' })
 })
+
+test.each(['before', 'during'])('a signal %s the call cancels it, and does not blame the keeper', async (when) => {
+  const abort = new AbortController()
+  let cancel = () => {}
+  const cancelled = new Promise<void>((resolve) => {
+    cancel = resolve
+  })
+  const stream = {
+    write: async () => {},
+    end: () => {},
+    cancel,
+    async *[Symbol.asyncIterator]() {
+      abort.abort()
+      await cancelled
+      yield* []
+    },
+  }
+  if (when === 'before') abort.abort()
+  const sent = sendTree({ output: createOutput(true), signal: abort.signal }, async () => stream, {}, tree)
+  await expect(sent).rejects.toMatchObject({ code: 'E_INTERRUPTED' })
+})

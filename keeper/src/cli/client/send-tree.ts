@@ -7,6 +7,7 @@ import { whileSlow } from '../output/while-slow.js'
 import type { StreamCall } from './client.js'
 import type { Context } from './context.js'
 import { newRequestId, withRetries } from './retry.js'
+import { untilStopped } from './until-stopped.js'
 
 type TreeStream<Answer> = StreamCall<Sendable<ApplyRequest>, Answer>
 
@@ -46,19 +47,15 @@ async function collect<Answer>(
   writing: Promise<void>,
   signal: AbortSignal,
 ): Promise<Answer[]> {
-  const stop = () => stream.cancel()
-  signal.addEventListener('abort', stop)
   // A keeper that refuses early ends the call. Its response is more informative than the write error.
   writing.catch(() => {})
   const answers: Answer[] = []
-  try {
-    for await (const answer of stream) answers.push(answer)
-    return answers
-  } finally {
-    signal.removeEventListener('abort', stop)
-    stream.cancel()
-  }
+  for await (const answer of untilStopped(stream, signal, stopped)) answers.push(answer)
+  return answers
 }
+
+const stopped =
+  'stopped before the keeper answered. After an apply, `keeper history --changesets` shows whether it has published'
 
 interface Sent {
   files: number

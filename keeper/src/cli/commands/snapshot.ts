@@ -6,6 +6,7 @@ import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { syncFile, syncFolder } from '../../base/platform.js'
 import type { SnapshotHeader } from '../../node/snapshots/format.js'
 import { type Context, withContext } from '../client/context.js'
+import { untilStopped } from '../client/until-stopped.js'
 import { parseCluster, requireOut } from '../input/arguments.js'
 import type { Output } from '../output/output.js'
 
@@ -107,12 +108,11 @@ function restoreCommand(): Command {
 }
 
 async function save(context: Context, file: string): Promise<number> {
-  const { output, signal } = context
+  const { output } = context
   if (await exists(file)) throw new KeeperError('E_DATA_EXISTS', `${file} is there already`)
   const partial = `${file}.tmp`
   try {
     const { bytes, records } = await writePieces(partial, download(context), output)
-    if (signal.aborted) throw new KeeperError('E_TIMEOUT', 'stopped before the snapshot was complete')
     // Verify the file before the rename, so that only a complete snapshot gets the final name.
     const { examineSnapshot } = await import('../../main.js')
     const header = await examineSnapshot(partial)
@@ -132,14 +132,7 @@ async function save(context: Context, file: string): Promise<number> {
 /** The pieces of a snapshot. The call begins at the first read, so a file that cannot be opened costs no snapshot. */
 async function* download({ client, signal }: Context): AsyncGenerator<SnapshotPiece__Output> {
   const call = await client.watch('snapshots', 'Save', { needsConfirm: true })
-  const cancel = () => call.cancel()
-  signal.addEventListener('abort', cancel)
-  try {
-    yield* call
-  } finally {
-    signal.removeEventListener('abort', cancel)
-    cancel()
-  }
+  yield* untilStopped(call, signal, 'stopped before the snapshot was complete')
 }
 
 /** Tells the cluster of its backup. Returns whether it has recorded that. The file is good either way. */

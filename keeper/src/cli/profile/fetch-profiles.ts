@@ -8,6 +8,7 @@ import { type Profile, unpackProfile } from '../../base/profile/profile.js'
 import { isOfNode } from '../../base/profile/ranking.js'
 import { instanceOf } from '../../model/process.js'
 import type { Context } from '../client/context.js'
+import { untilStopped } from '../client/until-stopped.js'
 import { confirmed } from '../input/confirm.js'
 import { counted } from '../output/counted.js'
 import { amountText } from './report.js'
@@ -60,7 +61,8 @@ export async function takeProfiles(
   // A keeper before 0.12.0 reads only `heap`.
   const heap = kind === 'PROFILE_KIND_HEAP'
   const request = { ...query, namespace, seconds, heap, allowLongPause }
-  for await (const answer of await client.watch('telemetry', 'Profile', request)) {
+  const call = await client.watch('telemetry', 'Profile', request)
+  for await (const answer of untilStopped(call, context.signal, 'stopped before the profiles had come')) {
     if (answer.processes === 0) break
     // `longPause` marks a process that was not profiled, because that would have paused it for too long.
     const large = answer.profiles.find(({ longPause }) => longPause)

@@ -1,11 +1,11 @@
 /** A copy of the keepers' store in the memory of a command. */
 
-import { KeeperError } from '../../base/errors.js'
 import { decodeSnapshot } from '../../node/snapshots/format.js'
 import { createStore } from '../../store/store.js'
 import type { StateReader, StoreReader } from '../../store/types.js'
 import type { Context } from '../client/context.js'
 import { withRetries } from '../client/retry.js'
+import { untilStopped } from '../client/until-stopped.js'
 
 /** Downloads a snapshot, which holds the tree at one moment and does not pause the keeper. */
 export function downloadStore({ client, output, signal }: Context): Promise<StoreReader> {
@@ -13,14 +13,9 @@ export function downloadStore({ client, output, signal }: Context): Promise<Stor
     // No file keeps this snapshot, so it is never confirmed as a backup.
     const call = await client.watch('snapshots', 'Save', { needsConfirm: true })
     reached()
-    try {
-      for await (const { bytes, records } of call) {
-        if (signal.aborted) throw new KeeperError('E_INTERRUPTED', 'stopped')
-        output.progress(`${records} records read`)
-        yield bytes
-      }
-    } finally {
-      call.cancel()
+    for await (const { bytes, records } of untilStopped(call, signal, 'stopped')) {
+      output.progress(`${records} records read`)
+      yield bytes
     }
   }
   return withRetries((reached) => loadStore(pieces(reached)), { client, signal })
