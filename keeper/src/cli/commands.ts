@@ -191,7 +191,7 @@ const groups: Readonly<Record<string, readonly Entry[]>> = {
     ],
     [
       'snapshot',
-      'Save, inspect or restore a backup',
+      'Save a backup, show its status, or restore it',
       async () => (await import('./commands/snapshot.js')).snapshotCommand(),
     ],
     [

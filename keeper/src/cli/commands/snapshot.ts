@@ -13,7 +13,7 @@ import type { Output } from '../output/output.js'
 /** `keeper snapshot`: saves all state to a file, inspects such a file, or restores from it. */
 export const snapshotCommand = (): Command =>
   new Command('snapshot')
-    .description('Save, inspect or restore a snapshot of all state')
+    .description('Save a snapshot of all state, show its status, or restore it')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper snapshot save --out keeper.snapshot\n  keeper snapshot restore keeper.snapshot --data-dir ./data',
