@@ -75,6 +75,21 @@ test('a line of the agent never lands inside a line of the program', async () =>
   expect((await read(10)).text.replace(/^\S+Z /gm, '')).toBe('keeper: first\none line\nkeeper: second\n')
 })
 
+test('a line that was held back is written once the program is quiet', async () => {
+  const { output, relay } = await log.open(process.getuid())
+  log.begin()
+  log.note('held')
+  writeSync(output, 'serving\n')
+  const tended = async () => {
+    await log.tend({ started: { parent: relay, relay } })
+    return (await read(10)).text.replace(/^\S+Z /gm, '')
+  }
+  await expect.poll(tended, { timeout: 5_000 }).toBe('serving\nkeeper: held\n')
+  closeSync(output)
+  await log.end({ relay })
+  expect((await read(10)).text.match(/held/g)).toHaveLength(1)
+})
+
 test.each([
   ['appends', 'a'],
   ['opened the file itself', 'w'],

@@ -106,13 +106,14 @@ export class Log {
   }
 
   /**
-   * Updates the rotation settings, and restarts a dead relay while its program lives. Resolves with true if `started`
-   * has changed. Never rejects.
+   * Writes the buffered lines if the program is quiet, updates the rotation settings, and restarts a dead relay while
+   * its program lives. Resolves with true if `started` has changed. Never rejects.
    */
   async tend({ started }: { readonly started: Started }, logs: Program['logs']): Promise<boolean> {
     if (this.#isBusy) return false
     this.#isBusy = true
     try {
+      if (this.#bufferedNotes && this.#append(this.#bufferedNotes.join(''), true)) this.#bufferedNotes = []
       // Without a parent shell, an older agent started this process, which writes directly to the file.
       if (!started.parent) await copyAndTruncate(this.#file, ...rotationOf(logs))
       if (!started.relay) return false
