@@ -40,7 +40,8 @@ const fanOut: Table = {
   intro:
     'One server, 3,000 sessions and a value of 1 KB. Keeper’s sessions use the Node SDK, and the others lean clients. Cold is the first ' +
     'update on a fresh server. Warm are those after 37 updates. etcd’s times and memory are those of a bare watch. For its CPU, each ' +
-    'session confirms by a put.',
+    'session confirms by a put. Keeper’s sessions have no agent, so each sends a receipt before its callback, by which a hang there ' +
+    'differs from a lost host. The release lacks that second write.',
   subjects: ['keeper', 'release', 'etcd', 'floor'],
   rows: [
     ...rowsOf(
