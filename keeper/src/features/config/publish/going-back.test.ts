@@ -145,7 +145,7 @@ describe('edit', () => {
     expect([shop.value('push/room'), held(shop)]).toEqual([{ max: 1 }, []])
   })
 
-  test('is compiled again when another config was published while it compiled', async () => {
+  test('is not compiled again when an unrelated config was published while it compiled', async () => {
     const shop = makeShop()
     await shop.publish(all)
     let compiles = 0
@@ -154,7 +154,20 @@ describe('edit', () => {
       return compile(tree)
     }
     await edit(shop, 'push/room', room(5), { compile: slow })
-    expect([compiles, shop.value('push/room'), shop.value('other/x')]).toEqual([2, { max: 5 }, { a: 1 }])
+    expect([compiles, shop.value('push/room'), shop.value('other/x')]).toEqual([1, { max: 5 }, { a: 1 }])
+  })
+
+  test('holds up no other change while it compiles, and is compiled again if that changes its files', async () => {
+    const shop = makeShop()
+    await shop.publish(all)
+    let compiles = 0
+    const slow = async (tree: Parameters<typeof compile>[0]) => {
+      // The first compile only finds the references.
+      if (++compiles === 2) await shop.publish({ ...all, 'push/common.yaml': 'a: 2\n' })
+      return compile(tree)
+    }
+    await edit(shop, 'push/room', { 'push/room.yaml': 'max: ${ref:push/common#/a}\n' }, { compile: slow })
+    expect([compiles, shop.value('push/room')]).toEqual([3, { max: 2 }])
   })
 })
 

@@ -2,12 +2,12 @@
 
 import { expect, test } from 'vitest'
 import { seededRandom } from '../../../../base/testing/seeded-random.js'
-import { ResultCache } from '../cache/result-cache.js'
 import { cachedCompiler } from '../testing/cached.js'
 import { effective } from '../testing/effective.js'
 import { tree } from '../testing/tree.js'
 import type { CompileOutput, SourceFile, SourceTree } from '../types.js'
 import { changesBetween, withChanges } from '../worker/messages.js'
+import { ResultCache } from '../worker/result-cache.js'
 import { compileTree, IncrementalCompiler } from './compiler.js'
 import { type ConfigWithBlobs, outputOf } from './result.js'
 

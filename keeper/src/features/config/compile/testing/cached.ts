@@ -1,8 +1,8 @@
-import type { ResultCache } from '../cache/result-cache.js'
-import { SealedUnits } from '../cache/sealed-units.js'
 import { type CompileOptions, IncrementalCompiler } from '../config/compiler.js'
 import { outputOf } from '../config/result.js'
 import type { CompileOutput, SourceTree } from '../types.js'
+import type { ResultCache } from '../worker/result-cache.js'
+import { SealedUnits } from '../worker/sealed-units.js'
 
 export interface Compiled {
   readonly output: CompileOutput

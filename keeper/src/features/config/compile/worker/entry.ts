@@ -4,7 +4,6 @@ import { hash } from 'node:crypto'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
-import { SealedUnits } from '../cache/sealed-units.js'
 import { IncrementalCompiler } from '../config/compiler.js'
 import { type ConfigWithBlobs, withoutFiles } from '../config/result.js'
 import type { SourceFile } from '../types.js'
@@ -18,6 +17,7 @@ import {
   threadScript,
   withChanges,
 } from './messages.js'
+import { SealedUnits } from './sealed-units.js'
 
 const port = parentPort as MessagePort
 const { labels, progress } = workerData as ThreadData

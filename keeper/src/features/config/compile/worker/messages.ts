@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { bundleFolder } from '../../../../base/bundle-folder.js'
-import type { Entries } from '../cache/result-cache.js'
 import type { ConfigWithBlobs } from '../config/result.js'
 import type { Diagnostic, SourceFile } from '../types.js'
+import type { Entries } from './result-cache.js'
 
 /** The bundle of `entry.ts`. */
 export const threadScript: string = join(bundleFolder, 'compiler.cjs')

@@ -2,7 +2,6 @@ import { Worker } from 'node:worker_threads'
 import { KeeperError } from '../../../../base/errors.js'
 import { limits } from '../../../../base/limits.js'
 import { shared } from '../../../../base/shared-bytes.js'
-import type { ResultCache } from '../cache/result-cache.js'
 import { type ConfigWithBlobs, outputOf, withFiles } from '../config/result.js'
 import type { CompileOutput, SourceFile, SourceTree } from '../types.js'
 import {
@@ -15,6 +14,7 @@ import {
   threadScript,
   withChanges,
 } from './messages.js'
+import type { ResultCache } from './result-cache.js'
 
 export type EndReason = 'deadline' | 'memory' | 'closed' | 'gave-way'
 

@@ -2,10 +2,10 @@ import { afterEach, expect, test } from 'vitest'
 import { type Clock, delay, type MonotonicMs, systemClock } from '../../../../base/clock.js'
 import { encodeText } from '../../../../base/codec.js'
 import { limits } from '../../../../base/limits.js'
-import { ResultCache } from '../cache/result-cache.js'
 import { compileTree } from '../config/compiler.js'
 import { tooLargeRule } from '../source/read-tree.js'
 import { formatDiagnostic, tree } from '../testing/tree.js'
+import { ResultCache } from './result-cache.js'
 import { CompileWorker, type CompileWorkerOptions } from './worker.js'
 
 const open: CompileWorker[] = []

@@ -2,11 +2,11 @@ import { type CancelTimer, type Clock, systemClock } from '../../../../base/cloc
 import { processCpuMs } from '../../../../base/cpu-time.js'
 import { KeeperError } from '../../../../base/errors.js'
 import { limits } from '../../../../base/limits.js'
-import { ResultCache } from '../cache/result-cache.js'
 import { formatOf } from '../formats/parse.js'
 import { tooLargeRule } from '../source/read-tree.js'
 import type { CompileClaim, CompileOutput, Diagnostic, SourceFile, SourceTree } from '../types.js'
 import { hasRoom, type InLane, type Lane } from './lanes.js'
+import { ResultCache } from './result-cache.js'
 import { CompileThread, ThreadEnd } from './thread.js'
 
 export interface CompileWorkerOptions {

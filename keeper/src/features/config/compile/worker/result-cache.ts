@@ -18,7 +18,7 @@ export interface ResultCacheOptions {
 }
 
 /** The file has this line, and then the slot, length and bytes of each entry. */
-const firstLine = Buffer.from(`keeper compiled ${version}\n`)
+const firstLine = Buffer.from(`compiled by Keeper ${version}\n`)
 const slotBytes = 32
 const headBytes = slotBytes + 4
 /** The memory of an entry beside its bytes. */
