@@ -8,6 +8,8 @@ export interface StreamEvents {
   /** The keeper has accepted the connection, but has not answered the hello yet. */
   onReached?(): void
   onFrame(frame: ServerFrame__Output): void
+  /** The socket has all frames that were sent. */
+  onSent?(): void
   /** The stream is gone: ended by the keeper (no error), or broken. */
   onClosed(error: KeeperClientError | undefined): void
 }

@@ -250,9 +250,11 @@ export class Client {
       onFailed: (error) => this.#connection.attemptFailed(error),
       onFenced: (error) => this.#fenced(error),
       beforePush: (push) => this.#sendReceipt(push),
-      onPush: (push, clusterId) => {
+      onPush: (push, clusterId, isAnnounced) => {
         takeLastRuns(this.configs, push, clusterId, this.#deps)
         this.applier.receive(push, clusterId)
+        // The ack follows its receipt closely, so that a busy keeper reads both at once.
+        if (isAnnounced) this.#outbox.flush()
       },
       onFrame: (frame) => this.#receive(frame),
       hasPendingRequest: () => this.requests.waiting || this.#calls.waiting,

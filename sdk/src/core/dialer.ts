@@ -11,6 +11,7 @@ export interface DialerDeps extends Pick<SessionDeps, 'runtime' | 'transport' | 
   hello(): Hello
   /** Events of the chosen stream. */
   onFrame(frame: ServerFrame__Output): void
+  onSent(): void
   onClosed(error: KeeperClientError | undefined): void
   /** The endpoint is slow, but the attempt continues. */
   onSlow(error: KeeperClientError): void
@@ -127,6 +128,9 @@ export class Dialer {
       onReached: () => this.#reached(dial),
       onFrame: (frame) => {
         if (this.#chosen === dial) this.#deps.onFrame(frame)
+      },
+      onSent: () => {
+        if (this.#chosen === dial) this.#deps.onSent()
       },
       onClosed: (error) => this.#closed(dial, error),
     })

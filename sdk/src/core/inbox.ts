@@ -1,28 +1,35 @@
 import type { Runtime } from '../runtime.js'
 
-/** Handles the events of a stream in order, also when one of them must wait for the end of the tick. */
+/** Handles the events of a stream in order, also when one of them must wait for a write. */
 export class Inbox {
   readonly #runtime: Pick<Runtime, 'defer'>
   #waiting: (() => void)[] = []
-  #isPaused = false
+  /** The rest of the event that waits for the write. */
+  #paused: (() => void) | undefined
 
   constructor(runtime: Pick<Runtime, 'defer'>) {
     this.#runtime = runtime
   }
 
   take(handle: () => void): void {
-    if (this.#isPaused) this.#waiting.push(handle)
+    if (this.#paused) this.#waiting.push(handle)
     else handle()
   }
 
-  /** Finishes the current event, and handles the later ones, once the socket has what was sent. */
+  /**
+   * Finishes the current event, and handles the later ones, at `resume`. A socket that takes nothing holds them up only
+   * until the end of the tick.
+   */
   afterSending(finish: () => void): void {
     this.#waiting.unshift(finish)
-    this.#isPaused = true
-    this.#runtime.defer(() => {
-      this.#isPaused = false
-      while (!this.#isPaused && this.#waiting.length > 0) this.#waiting.shift()?.()
-    })
+    this.#paused = finish
+    this.#runtime.defer(() => this.#paused === finish && this.resume())
+  }
+
+  /** Call it when the socket has what was sent. */
+  resume(): void {
+    this.#paused = undefined
+    while (!this.#paused && this.#waiting.length > 0) this.#waiting.shift()?.()
   }
 
   clear(): void {

@@ -33,19 +33,17 @@ export class Outbox {
     this.#acks = []
   }
 
-  /** Flushes at the end of this tick. */
+  /** Flushes at the end of this tick, unless a flush comes earlier. */
   flushSoon(): void {
     if (this.#isFlushDue) return
     this.#isFlushDue = true
-    this.#deps.runtime.defer(() => {
-      this.#isFlushDue = false
-      this.flush()
-    })
+    this.#deps.runtime.defer(() => this.#isFlushDue && this.flush())
   }
 
   /** Sends all that waits. It does nothing while the session is not live. */
   flush(): void {
     const { subscriptions, send, isLive, takeRequests } = this.#deps
+    this.#isFlushDue = false
     if (!isLive()) return
     const subscribe = subscriptions.takeChanges()
     if (subscribe) send({ subscribe })

@@ -23,7 +23,8 @@ export interface SessionDeps {
   onFenced(error: KeeperClientError): void
   /** Returns true if it has sent a receipt, which must leave the process before `onPush`. */
   beforePush(push: Push__Output): boolean
-  onPush(push: Push__Output, clusterId: string): void
+  /** `isAnnounced` is the result of `beforePush`. */
+  onPush(push: Push__Output, clusterId: string, isAnnounced: boolean): void
   onFrame(frame: ServerFrame__Output): void
   /** Whether a request or call is pending. */
   hasPendingRequest(): boolean

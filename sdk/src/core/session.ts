@@ -72,6 +72,7 @@ export class Session implements SessionLease {
       ...deps,
       hello: () => this.#hello(),
       onFrame: (frame) => this.#inbox.take(() => this.#receive(() => this.#handle(frame))),
+      onSent: () => this.#inbox.resume(),
       onClosed: (error) => this.#inbox.take(() => this.#closed(error)),
       onSlow: (error) => deps.onFailed(error),
       onTimeout: (error) => this.#onBroken(error),
@@ -227,8 +228,9 @@ export class Session implements SessionLease {
 
   #push(push: Push__Output): void {
     this.#seenRevision = Math.max(this.#seenRevision, toSafe(push.revision))
-    const apply = (): void => this.#deps.onPush(push, this.#clusterId)
-    if (this.#deps.beforePush(push)) this.#inbox.afterSending(() => this.#receive(apply))
+    const isAnnounced = this.#deps.beforePush(push)
+    const apply = (): void => this.#deps.onPush(push, this.#clusterId, isAnnounced)
+    if (isAnnounced) this.#inbox.afterSending(() => this.#receive(apply))
     else apply()
   }
 

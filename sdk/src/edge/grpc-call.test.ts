@@ -92,6 +92,25 @@ describe('a call', () => {
     expect(messages).toEqual(['one', 'two'])
   })
 
+  test('says that its messages are sent only when the socket has the last one', async () => {
+    let served: ServerHttp2Stream | undefined
+    const endpoint = await serving((stream) => {
+      served = stream
+      stream.respond(answerHeaders)
+      stream.write(prefixed(Buffer.from('ready')))
+    })
+    const onSent = vi.fn()
+    const { call, messages } = calling(endpoint, { onSent })
+    await expect.poll(() => messages).toEqual(['ready'])
+    call.send(Buffer.from('small'))
+    // It is larger than the window of a server that does not read.
+    call.send(Buffer.alloc(1_000_000))
+    await expect.poll(() => served?.readableLength).toBeGreaterThan(1_000)
+    expect(onSent).not.toHaveBeenCalled()
+    served?.resume()
+    await expect.poll(() => onSent).toHaveBeenCalled()
+  })
+
   test('is ended by the other side although this one would send more', async () => {
     const { messages, ended } = calling(await serving(answering(prefixed(Buffer.from('bye')), { 'grpc-status': '0' })))
     expect(await ended).toMatchObject({ status: GrpcStatus.ok })

@@ -44,6 +44,8 @@ export interface CallEvents {
   onReached(): void
   /** `message` is a view of the received bytes. Throwing a MessageFault ends the call. */
   onMessage(message: Buffer): void
+  /** The socket has all messages that were sent. */
+  onSent?(): void
   onEnded(outcome: Outcome): void
 }
 
@@ -95,7 +97,11 @@ export class GrpcCall {
   send(message: Uint8Array): void {
     if (this.#ended) return
     if (message.length > limits.frameBytesMax) this.#tooLarge ??= setImmediate(() => this.#refuse(message.length))
-    else if (!this.#tooLarge) this.#stream.write(prefixed(message))
+    else if (!this.#tooLarge) this.#stream.write(prefixed(message), this.#written)
+  }
+
+  readonly #written = (error?: Error | null): void => {
+    if (!error && !this.#ended && this.#stream.writableLength === 0) this.#events.onSent?.()
   }
 
   /** No more messages will be sent. */

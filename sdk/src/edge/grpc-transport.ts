@@ -60,6 +60,7 @@ class GrpcStream implements ClientStream {
       onConnected: () => events.onConnected?.(),
       onReached: () => events.onReached?.(),
       onMessage: (message) => events.onFrame(frameOf(message)),
+      onSent: () => events.onSent?.(),
       onEnded: (outcome) => events.onClosed(errorOf(outcome)),
     }
     try {
