@@ -5,7 +5,7 @@ import { added } from './load/processes.js'
 import { inTurn, medianOfEach, pause, progress } from './report.js'
 import type { MakeBlueprint } from './subjects/all.js'
 import { Cluster, type SubjectName } from './subjects/cluster.js'
-import { withEach, withScratch } from './subjects/scratch.js'
+import { withScratch } from './subjects/scratch.js'
 
 export interface ThroughputOptions {
   readonly operations: readonly Operation[]
@@ -14,8 +14,6 @@ export interface ThroughputOptions {
   readonly keysPerLoop: number
   readonly bytes: number
   readonly warmupMs: number
-  /** Each subject keeps its cluster for all rounds, and only its first round has the whole warm-up. */
-  readonly warmOnce: boolean
   readonly measureMs: number
   readonly rounds: number
   readonly clientFlags: readonly string[]
@@ -59,27 +57,22 @@ interface Loaded {
   readonly crew: Crew
 }
 
-/** A warm cluster that has rested gets so long to fill its queues and heaps again. */
-const rewarmMs = 1_500
-
-/** Every subject alone in its turn, round after round. */
+/**
+ * Every subject alone in its turn, round after round. Each turn has a fresh cluster, because of two clusters that take
+ * turns, the one that was warmed first is slower by a tenth or more.
+ */
 export async function measureThroughput(
   subjects: readonly (readonly [SubjectName, MakeBlueprint])[],
   options: ThroughputOptions,
 ): Promise<Measured[]> {
   const samples: Sample[] = []
-  const makers = subjects.map(([, make]) => make)
-  const withLoaded = (make: MakeBlueprint, body: (loaded: Loaded) => Promise<void>) => withLoad(make, options, body)
-  async function turn(loaded: Loaded, round: number): Promise<void> {
-    progress(`round ${round + 1} of ${options.rounds}: ${loaded.cluster.blueprint.name}`)
-    const warmupMs = options.warmOnce && round > 0 ? rewarmMs : options.warmupMs
-    for (const operation of options.operations) samples.push(await sample(loaded, operation, { ...options, warmupMs }))
-  }
-  async function inRounds<T>(all: readonly T[], play: (one: T, round: number) => Promise<void>): Promise<void> {
-    for (let round = 0; round < options.rounds; round++) for (const one of inTurn(all, round)) await play(one, round)
-  }
-  if (options.warmOnce) await withEach(makers, withLoaded, (all) => inRounds(all, turn))
-  else await inRounds(makers, (make, round) => withLoaded(make, (loaded) => turn(loaded, round)))
+  for (let round = 0; round < options.rounds; round++)
+    for (const [name, make] of inTurn(subjects, round)) {
+      progress(`round ${round + 1} of ${options.rounds}: ${name}`)
+      await withLoad(make, options, async (loaded) => {
+        for (const operation of options.operations) samples.push(await sample(loaded, operation, options))
+      })
+    }
   return subjects.flatMap(([kind]) =>
     options.operations.flatMap((operation) => {
       const own = samples.filter((one) => one.kind === kind && one.operation === operation)

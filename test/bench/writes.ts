@@ -14,8 +14,6 @@ const loadHelp = `  --loops N         closed loops, all processes together (256)
   --bytes N         of each value (256)
   --warmup SECONDS  under the same load, before it counts: Node and Java compile meanwhile, Node for a good half minute (45)
   --seconds N       that count (10)
-  --warm-once       each subject keeps its cluster for all rounds, and only its first round has the whole warm-up.
-                    The others idle meanwhile.
 ${commonHelp}
 ${releaseHelp}
   --alone SEAT      in place of the load: one client at the leader or a follower of a fresh cluster, one call after the other
@@ -39,7 +37,7 @@ Examples:
   npm run bench -- writes
   npm run bench -- writes --only keeper,etcd --rounds 1 --seconds 5
   npm run bench -- writes --alone leader
-  npm run bench -- writes --only keeper --keeper 0.13.0 --warm-once
+  npm run bench -- writes --only keeper --keeper 0.13.0
   npm run bench -- writes --only keeper --rounds 1 --profile /tmp/profiles`
 
 const readsHelp = `npm run bench -- reads [OPTIONS]
@@ -66,7 +64,6 @@ async function throughputBench(argv: readonly string[], help: string, operations
     options: {
       ...commonOptions,
       ...releaseOption,
-      'warm-once': { type: 'boolean', default: false },
       loops: { type: 'string', default: '256' },
       processes: { type: 'string', default: '8' },
       keys: { type: 'string', default: '40' },
@@ -91,7 +88,6 @@ async function throughputBench(argv: readonly string[], help: string, operations
     keysPerLoop: number('keys'),
     bytes: number('bytes'),
     warmupMs: number('warmup') * 1_000,
-    warmOnce: values['warm-once'],
     measureMs: number('seconds') * 1_000,
     rounds: number('rounds'),
     clientFlags: values.profile === undefined ? [] : await profileFlags(values.profile, 'load'),

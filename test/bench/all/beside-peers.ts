@@ -45,7 +45,7 @@ const fanOut: Table = {
   subjects: ['keeper', 'release', 'etcd', 'floor'],
   rows: [
     ...rowsOf(
-      `push --updates 10 --rounds 3 ${withRelease}`,
+      `push --only keeper,keeper-deployed,floor,etcd,etcd-ack --updates 10 --rounds 3 ${withRelease}`,
       'own',
       ['cold: from the request to the median callback', 'reports $ coldP50Ms', 'ms'],
       ['cold: to the last callback', 'reports $ coldLastMs', 'ms'],
@@ -56,6 +56,7 @@ const fanOut: Table = {
         { paths: { etcd: 'reports etcd-ack coldCpuPerDeliveryUs' } },
       ],
       ['warm: from the request to the median callback', 'reports $ p50Ms', 'ms'],
+      ['the same without receipts, as under an agent', 'reports keeper-deployed p50Ms', 'ms', keeperOnly],
       ['warm: to the last callback', 'reports $ lastMs', 'ms'],
       [
         'warm: server CPU for each confirmed delivery',
@@ -87,7 +88,7 @@ const keys: Table = {
   subjects: ['keeper', 'release', 'etcd', 'zookeeper'],
   rows: [
     ...rowsOf(
-      `writes --warm-once --warmup 30 --seconds 4 --rounds 9 ${withRelease}`,
+      `writes --warmup 30 ${withRelease}`,
       'own',
       ['writes a second', '$ put median perSecond', '', { headline: 'writes a second' }],
       ['their p99', '$ put median p99Ms', 'ms'],
@@ -101,7 +102,7 @@ const keys: Table = {
       ['warm: p50', '$ put warmP50Ms', 'ms', { headline: 'the same, warm' }],
       ['warm: p99', '$ put warmP99Ms', 'ms'],
     ),
-    ...rowsOf(`reads --linearizable --warm-once --warmup 15 --seconds 3 ${withRelease}`, 'own', [
+    ...rowsOf(`reads --linearizable --warmup 10 --seconds 5 ${withRelease}`, 'own', [
       'linearizable reads a second',
       '$ get median perSecond',
       '',
