@@ -12,6 +12,10 @@ const jar = '/usr/share/java/zookeeper.jar'
 const debianClassPath = [jar, '/usr/share/java/netty-codec.jar', '/usr/share/java/netty-resolver.jar'].join(':')
 /** An unpacked release to use in place of Debian's. Its `conf` has the settings of the log. */
 const home = process.env.ZOOKEEPER_HOME
+if (home && !existsSync(join(home, 'conf/logback.xml')))
+  throw new Error(
+    `${home} lacks conf/logback.xml, so ZooKeeper would be slowed by debug lines. Unpack a whole release.`,
+  )
 const classPath = home ? `${home}/conf:${home}/lib/*` : debianClassPath
 const java = '/usr/bin/java'
 
