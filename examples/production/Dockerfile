@@ -1,4 +1,4 @@
-# From the root of the repository: docker build -f examples/production/Dockerfile -t keeper:0.14.0 .
+# From the root of the repository: docker build -f examples/production/Dockerfile -t keeper:0.15.0 .
 FROM node:24-slim AS build
 WORKDIR /src
 COPY . .

@@ -30,7 +30,7 @@ import (
 	"example.com/keeper/internal/work"
 )
 
-const version = "0.14.0"
+const version = "0.15.0"
 
 // Client is a process that has joined. A program has one, and shares it.
 type Client struct {

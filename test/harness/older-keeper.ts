@@ -43,6 +43,7 @@ export const releases: readonly Release[] = [
   { version: '0.12.0', commit: 'dbe66b79', clusterVersion: 12, lacksArchive: true },
   // It calls itself 0.12.0. Unlike that release, its keepers and agents report a hash after the number.
   { version: '0.13.0', commit: '3b5b577e', clusterVersion: 13 },
+  { version: '0.14.0', commit: 'aa4ad244', clusterVersion: 14 },
 ]
 
 export const newestRelease = releases.at(-1) as Release

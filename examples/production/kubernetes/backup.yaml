@@ -26,7 +26,7 @@ spec:
             seccompProfile: { type: RuntimeDefault }
           containers:
             - name: backup
-              image: keeper:0.14.0
+              image: keeper:0.15.0
               command: [keeper-backup, /var/lib/keeper-backup, "168"]
               env:
                 - name: KEEPER_ENDPOINTS

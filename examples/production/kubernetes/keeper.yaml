@@ -50,7 +50,7 @@ spec:
                 matchLabels: { app: keeper }
       containers:
         - name: keeper
-          image: keeper:0.14.0
+          image: keeper:0.15.0
           command: [keeper-pod-start]
           env:
             - name: POD_NAME
