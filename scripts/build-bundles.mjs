@@ -93,7 +93,7 @@ function asScript(text) {
 const [launch, program, compiler] = await Promise.all([
   bundle('keeper/dist/cli/start/launch.js'),
   bundle('keeper/dist/cli/program.js'),
-  bundle('keeper/dist/features/config/compile/worker/entry.js'),
+  bundle('keeper/dist/compiler/worker/entry.js'),
 ])
 const notices = noticesOf([launch, program, compiler].flatMap(({ inputs }) => inputs))
 const files = new Map([

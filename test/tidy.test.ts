@@ -18,6 +18,7 @@ const platform: Record<string, readonly string[]> = {
   storage: ['base', 'raft', 'store'],
   transport: ['base', 'raft'],
   model: ['base', 'store'],
+  compiler: ['base', 'store', 'model'],
   node: ['base', 'raft', 'store', 'storage', 'transport', 'model'],
   runtime: ['base', 'store', 'model', 'node'],
   session: ['base', 'store', 'model', 'node', 'runtime'],
@@ -31,19 +32,19 @@ const exceptions: Record<string, readonly string[]> = {}
 const packageFolders: Record<string, readonly string[]> = {
   level: ['storage'],
   'classic-level': ['storage'],
-  ajv: ['features/config', 'features/control'],
-  'ajv-formats': ['features/config'],
-  yaml: ['features/config', 'cli'],
-  chokidar: ['features/config'],
-  mustache: ['features/config'],
-  'smol-toml': ['features/config'],
-  'dot-properties': ['features/config'],
-  'fastest-levenshtein': ['features/config'],
+  ajv: ['compiler', 'features/control'],
+  'ajv-formats': ['compiler'],
+  yaml: ['compiler', 'cli'],
+  chokidar: ['compiler'],
+  mustache: ['compiler'],
+  'smol-toml': ['compiler'],
+  'dot-properties': ['compiler'],
+  'fastest-levenshtein': ['compiler'],
   '@grpc/grpc-js': ['session/grpc', 'cli'],
   pino: ['base/json-logger.ts'],
   'prom-client': ['http'],
   preact: ['web'],
-  diff: ['web', 'features/config/compile/diff/matching.ts'],
+  diff: ['web', 'compiler/diff/matching.ts'],
   'cross-spawn': ['cli'],
   yauzl: ['cli/import/zip.ts'],
   'isomorphic-git': ['cli/git/without-git.ts'],
@@ -51,16 +52,15 @@ const packageFolders: Record<string, readonly string[]> = {
   '@peculiar/x509': ['cli/init/authority.ts'],
   'reflect-metadata': ['cli/init/authority.ts'],
   asn1: ['features/access/revocation-lists.ts'],
-  croner: ['features/config', 'features/control', 'features/deploy'],
-  'jsonc-parser': ['features/config', 'cli'],
+  croner: ['compiler', 'features/control', 'features/deploy'],
+  'jsonc-parser': ['compiler', 'cli'],
 }
 
 /** What a pure module may not touch: time, chance and effects are handed in, so that the simulator owns them. */
 const impure =
   /\b(?:Date\.now|new Date\(\)|performance\.now|Math\.random|setTimeout|setInterval|setImmediate|process\.(?:env|hrtime)|queueMicrotask)\b|from 'node:(?:fs|net|http|http2|timers|child_process|worker_threads)[/']/
 const isPure = (path: string): boolean =>
-  /^(?:raft|store|model)\//.test(path) ||
-  (path.startsWith('features/config/compile/') && !/\/(?:source|worker)\//.test(path))
+  /^(?:raft|store|model)\//.test(path) || (path.startsWith('compiler/') && !/\/(?:source|worker)\//.test(path))
 
 function filesBelow(folder: string): string[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -207,7 +207,7 @@ describe('a feature', () => {
   })
 
   test('does not know the name of a role file', () => {
-    const running = features.filter(({ path }) => !/^features\/(?:access|config\/compile)\//.test(path))
+    const running = features.filter(({ path }) => !/^features\/access\//.test(path))
     expect(linesWith(/['`]_keeper\/roles\/|'_keeper', 'roles'/, running), 'use model/role.ts').toEqual([])
   })
 })

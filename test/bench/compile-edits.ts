@@ -1,4 +1,4 @@
-import { settingsPath } from '../../keeper/src/features/config/compile/source/naming.js'
+import { settingsPath } from '../../keeper/src/compiler/source/naming.js'
 import {
   type Files,
   listOf,

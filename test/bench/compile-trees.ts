@@ -1,4 +1,4 @@
-import type { SourceFile } from '../../keeper/src/features/config/compile/types.js'
+import type { SourceFile } from '../../keeper/src/compiler/types.js'
 
 export interface Sizes {
   readonly configs: number

@@ -10,7 +10,7 @@ import * as grpc from '@grpc/grpc-js'
 import { services } from '@keeper/proto'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { limits } from '../../keeper/src/base/limits.js'
-import { diagnosticsOf } from '../../keeper/src/features/config/compile/testing/effective.js'
+import { diagnosticsOf } from '../../keeper/src/compiler/testing/effective.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess } from '../harness/keeper-process.js'
 

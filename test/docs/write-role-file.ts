@@ -1,7 +1,7 @@
 /** Writes docs/reference/role-file.md from the schema of role files. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { roleSchema } from '../../keeper/src/features/config/compile/source/role-files.js'
+import { roleSchema } from '../../keeper/src/compiler/source/role-files.js'
 
 export const roleFilePath = join(import.meta.dirname, '../../docs/reference/role-file.md')
 

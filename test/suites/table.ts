@@ -20,7 +20,7 @@ export interface Suite {
 const readmeTest = 'npm install && npm test'
 const raftWorlds = 'npx tsx test/sim/run-bundled.ts test/sim/main.ts'
 const fleetWorlds = 'npx tsx test/sim/run-bundled.ts test/sim/fleet/main.ts --keep-going'
-const randomWalks = 'keeper/src/{session/hub/random-walk,store/model,features/config/compile/config/incremental}'
+const randomWalks = 'keeper/src/{session/hub/random-walk,store/model,compiler/config/incremental}'
 const bootedHosts = 'test/install/{production,upgrading}'
 
 const table = {

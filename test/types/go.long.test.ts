@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { compileTree } from '../../keeper/src/features/config/compile/config/compiler.js'
-import { tree } from '../../keeper/src/features/config/compile/testing/tree.js'
-import { goOf } from '../../keeper/src/features/config/compile/typegen/go.js'
+import { compileTree } from '../../keeper/src/compiler/config/compiler.js'
+import { tree } from '../../keeper/src/compiler/testing/tree.js'
+import { goOf } from '../../keeper/src/compiler/typegen/go.js'
 import { go, hasGo } from '../harness/go.js'
 
 const run = promisify(execFile)

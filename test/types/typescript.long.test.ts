@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { compileTree } from '../../keeper/src/features/config/compile/config/compiler.js'
-import { tree } from '../../keeper/src/features/config/compile/testing/tree.js'
-import { typesOf } from '../../keeper/src/features/config/compile/typegen/typescript.js'
+import { compileTree } from '../../keeper/src/compiler/config/compiler.js'
+import { tree } from '../../keeper/src/compiler/testing/tree.js'
+import { typesOf } from '../../keeper/src/compiler/typegen/typescript.js'
 
 const root = resolve(import.meta.dirname, '../..')
 let folder: string

@@ -1,6 +1,6 @@
 /** The hosts of a site, and what starts programs on them. */
 
-import { rendered } from '../../../keeper/src/features/config/compile/render/rendered.js'
+import { rendered } from '../../../keeper/src/compiler/render/rendered.js'
 import { AgentHost, type Program as Launcher } from '../fleet/agent-host.js'
 import type { Computer } from '../fleet/computer.js'
 import type { Fleet } from '../fleet/fleet.js'

@@ -3,7 +3,7 @@ import type { MethodOf, RequestOf, ResponseOf, ServiceName } from '@keeper/proto
 import { type ApplyHeader, type PublishResult__Output, services } from '@keeper/proto'
 import { errorKinds } from '../../../keeper/src/base/errors.js'
 import { pieces } from '../../../keeper/src/cli/client/send-tree.js'
-import { tree } from '../../../keeper/src/features/config/compile/testing/tree.js'
+import { tree } from '../../../keeper/src/compiler/testing/tree.js'
 import { KeeperClientError } from '../../../sdk/src/errors.js'
 import { pick } from '../swarm.js'
 import type { Fleet } from './fleet.js'

@@ -3,7 +3,7 @@
 import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
 import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
-import type { SourceTree } from '../../features/config/compile/types.js'
+import type { SourceTree } from '../../compiler/types.js'
 import { originOf, sendAnswering } from '../git/checkout.js'
 import { olderRefusal } from '../git/incomplete.js'
 import { authorOf } from '../input/author.js'

@@ -1,7 +1,7 @@
 /** What `keeper edit` and `keeper scale` share: the site whose overlay takes the change, and the way into git. */
 
 import { shellWord } from '../../base/safe-text.js'
-import { changedLines } from '../../features/config/compile/diff/hunks.js'
+import { changedLines } from '../../compiler/diff/hunks.js'
 import type { EditedFile } from '../../features/config/editing.js'
 import type { Context } from './types.js'
 

@@ -1,7 +1,7 @@
 import type { ApplyHeader, ApplyRequest, Exact, Sendable } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import type { SourceTree } from '../../features/config/compile/types.js'
+import type { SourceTree } from '../../compiler/types.js'
 import type { Output } from '../output/output.js'
 import { whileSlow } from '../output/while-slow.js'
 import type { StreamCall } from './client.js'

@@ -2,9 +2,9 @@
 
 import { briefList } from '../../base/brief-list.js'
 import { asKeeperError, ExitCode } from '../../base/errors.js'
-import { formatsIn } from '../../features/config/compile/source/named-formats.js'
-import { nameOf, settingsPath } from '../../features/config/compile/source/naming.js'
-import type { SourceTree } from '../../features/config/compile/types.js'
+import { formatsIn } from '../../compiler/source/named-formats.js'
+import { nameOf, settingsPath } from '../../compiler/source/naming.js'
+import type { SourceTree } from '../../compiler/types.js'
 import { BRIDGE_CONFIG } from '../../model/bridge.js'
 import type { Context } from './context.js'
 import type { Changed, Wait } from './waiting.js'

@@ -137,7 +137,7 @@ function agentOptions({ output, namespace }: Context, options: Options): AgentOp
     causeOf,
     newToken: () => `${TOKEN_PREFIX}${randomBytes(32).toString('base64url')}`,
     // Only programs without the SDK need these modules.
-    render: async (...asked) => (await import('../../features/config/compile/render/rendered.js')).rendered(...asked),
+    render: async (...asked) => (await import('../../compiler/render/rendered.js')).rendered(...asked),
     profile: async (...asked) => (await import('../exec/go-profile.js')).goProfile(...asked),
     countGoroutines: async (url) => (await import('../exec/go-profile.js')).countGoroutines(url),
     tell: (line) => (output.json ? output.value({ unixMs: Date.now(), message: line }) : output.line(oneLine(line))),

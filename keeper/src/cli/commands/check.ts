@@ -2,8 +2,8 @@ import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Command } from 'commander'
 import { ExitCode } from '../../base/errors.js'
-import type { TestReport } from '../../features/config/compile/config/expectations.js'
-import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../../features/config/compile/types.js'
+import type { TestReport } from '../../compiler/config/expectations.js'
+import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../../compiler/types.js'
 import { roleOfFile } from '../../model/role.js'
 import { SETTINGS_CONFIG } from '../../model/sources.js'
 import { withContext } from '../client/context.js'
@@ -55,7 +55,7 @@ Each file _keeper/tests/*.yaml is a list of tests:
 
 async function renderWarnings(compiled: CompileOutput): Promise<Diagnostic[]> {
   if (!compiled.configs.some(({ name }) => roleOfFile(name))) return []
-  const { roleNeedWarnings } = await import('../../features/config/compile/render/role-needs.js')
+  const { roleNeedWarnings } = await import('../../compiler/render/role-needs.js')
   return await roleNeedWarnings(compiled)
 }
 
@@ -64,7 +64,7 @@ const noTests: TestReport = { run: 0, failed: 0, diagnostics: [] }
 async function runTests(dir: string, tree: SourceTree, compiled: CompileOutput): Promise<TestReport> {
   const files = await testFiles(dir)
   if (files.length === 0) return noTests
-  const { runConfigTests } = await import('../../features/config/compile/config/expectations.js')
+  const { runConfigTests } = await import('../../compiler/config/expectations.js')
   return runConfigTests(files, tree, compiled)
 }
 

@@ -1,7 +1,7 @@
 import type { Diagnostic__Output, EditHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
-import type { SourceFile } from '../../features/config/compile/types.js'
+import type { SourceFile } from '../../compiler/types.js'
 import { baseOf, type EditedFile, editableText } from '../../features/config/editing.js'
 import { type SiteEdit, siteEditOf } from '../../features/config/site-edit.js'
 import { BRIDGE_CONFIG } from '../../model/bridge.js'

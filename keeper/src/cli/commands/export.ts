@@ -1,6 +1,6 @@
 import { Command, Option } from 'commander'
 import { KeeperError } from '../../base/errors.js'
-import { isValidPath } from '../../features/zookeeper/paths.js'
+import { isValidPath } from '../../model/zookeeper-paths.js'
 import { withContext } from '../client/context.js'
 import { parseDuration } from '../input/arguments.js'
 import { Prefix } from '../zookeeper/prefix.js'

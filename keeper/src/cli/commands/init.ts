@@ -3,7 +3,7 @@ import { basename, join, resolve, sep } from 'node:path'
 import { Command } from 'commander'
 import { limits } from '../../base/limits.js'
 import { versionNumber } from '../../base/version.js'
-import { SITES_FILE } from '../../features/config/compile/source/naming.js'
+import { SITES_FILE } from '../../compiler/source/naming.js'
 import { type Context, withContext } from '../client/context.js'
 import type { Written } from '../init/cluster.js'
 import {

@@ -3,7 +3,7 @@ import type { ApplyHeader, Exact, PlanPiece__Output, Sendable } from '@keeper/pr
 import { Command } from 'commander'
 import { briefList } from '../../base/brief-list.js'
 import { ExitCode, errorKinds, isErrorCode, KeeperError } from '../../base/errors.js'
-import type { SourceTree } from '../../features/config/compile/types.js'
+import type { SourceTree } from '../../compiler/types.js'
 import { plainName } from '../../model/sources.js'
 import { type Context, type GlobalOptions, oneSiteError, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'

@@ -4,7 +4,7 @@ import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'nod
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { makeFolder } from '../../base/make-folder.js'
-import { readTree } from '../../features/config/compile/source/read-tree.js'
+import { readTree } from '../../compiler/source/read-tree.js'
 import { baseOf } from '../../features/config/editing.js'
 import { type Context, withContext } from '../client/context.js'
 import { fetchFiles, type LiveText } from '../client/live-files.js'

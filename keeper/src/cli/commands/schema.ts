@@ -9,10 +9,10 @@ import {
   draftProblem,
   provisionalSchemas,
   withDrafts,
-} from '../../features/config/compile/typegen/draft-files.js'
-import { typedConfigs } from '../../features/config/compile/typegen/typed-configs.js'
-import type { CompileOutput, SourceTree } from '../../features/config/compile/types.js'
-import { CompileWorker } from '../../features/config/compile/worker/worker.js'
+} from '../../compiler/typegen/draft-files.js'
+import { typedConfigs } from '../../compiler/typegen/typed-configs.js'
+import type { CompileOutput, SourceTree } from '../../compiler/types.js'
+import { CompileWorker } from '../../compiler/worker/worker.js'
 import { type Context, withContext } from '../client/context.js'
 import { compileDirectory, printCompilerDiagnostics } from '../files/compiled.js'
 import { exportSchemas } from '../files/editor-files.js'

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: placeholders are what it is about
 
 import { expect, test } from 'vitest'
-import { rendered } from '../../features/config/compile/render/rendered.js'
+import { rendered } from '../../compiler/render/rendered.js'
 import { renderedByExec } from './render.js'
 import { parseTargets } from './targets.js'
 

@@ -1,8 +1,8 @@
 /** Turns a config into the text of a file, for `keeper exec`. */
 
 import type { Lists } from '@keeper/agent'
-import type { Lacks } from '../../features/config/compile/refs/process.js'
-import { type RenderedConfig, rendered } from '../../features/config/compile/render/rendered.js'
+import type { Lacks } from '../../compiler/refs/process.js'
+import { type RenderedConfig, rendered } from '../../compiler/render/rendered.js'
 import type { Target } from './targets.js'
 
 const underExec: Lacks = {

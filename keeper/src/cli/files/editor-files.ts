@@ -5,12 +5,12 @@ import { plainJson } from '@keeper/proto/wire'
 import { applyEdits, modify, type ParseError, parse } from 'jsonc-parser'
 import { KeeperError } from '../../base/errors.js'
 import { withSlashes } from '../../base/platform.js'
-import { testsSchema } from '../../features/config/compile/config/expectations-schema.js'
-import { parseJson } from '../../features/config/compile/formats/json.js'
-import { isObject } from '../../features/config/compile/text/json.js'
-import { sourceText } from '../../features/config/compile/text/text.js'
-import { forEditors } from '../../features/config/compile/typegen/editor-schema.js'
-import type { SourceTree } from '../../features/config/compile/types.js'
+import { testsSchema } from '../../compiler/config/expectations-schema.js'
+import { parseJson } from '../../compiler/formats/json.js'
+import { isObject } from '../../compiler/text/json.js'
+import { sourceText } from '../../compiler/text/text.js'
+import { forEditors } from '../../compiler/typegen/editor-schema.js'
+import type { SourceTree } from '../../compiler/types.js'
 
 /** The files to write for editors. */
 export interface EditorFiles {

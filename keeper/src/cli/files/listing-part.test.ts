@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { tree } from '../../features/config/compile/testing/tree.js'
+import { tree } from '../../compiler/testing/tree.js'
 import { listingPart } from './listing-part.js'
 
 const files = {

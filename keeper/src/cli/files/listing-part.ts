@@ -1,10 +1,10 @@
 /** Finds the part of a directory that its lists of instances need, by the text of the files. */
 
 import { groupBy } from '../../base/lists.js'
-import { formatsIn } from '../../features/config/compile/source/named-formats.js'
-import { nameOf, settingsPath } from '../../features/config/compile/source/naming.js'
-import { sourceText } from '../../features/config/compile/text/text.js'
-import type { SourceTree } from '../../features/config/compile/types.js'
+import { formatsIn } from '../../compiler/source/named-formats.js'
+import { nameOf, settingsPath } from '../../compiler/source/naming.js'
+import { sourceText } from '../../compiler/text/text.js'
+import type { SourceTree } from '../../compiler/types.js'
 import { reach, withDependents } from '../../features/config/plan/dependents.js'
 
 interface Skimmed {

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto'
 import { open, readFile, rename, rm, stat } from 'node:fs/promises'
 import type { ApplyHeader } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
-import type { SourceTree } from '../../features/config/compile/types.js'
+import type { SourceTree } from '../../compiler/types.js'
 
 const FORMAT = 1
 

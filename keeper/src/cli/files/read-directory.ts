@@ -1,6 +1,6 @@
 import { KeeperError } from '../../base/errors.js'
-import { readTree } from '../../features/config/compile/source/read-tree.js'
-import type { SourceTree } from '../../features/config/compile/types.js'
+import { readTree } from '../../compiler/source/read-tree.js'
+import type { SourceTree } from '../../compiler/types.js'
 import { withCommittedLineEnds } from '../git/working-tree.js'
 import { type Progress, whileSlow } from '../output/while-slow.js'
 

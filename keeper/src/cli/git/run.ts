@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
 import { limits } from '../../base/limits.js'
-import type { WorkTree } from '../../features/config/compile/source/git.js'
+import type { WorkTree } from '../../compiler/source/git.js'
 
 /** Git runs no hook and no file monitor, takes no lock to read, and takes no file name for a pattern. */
 const QUIET = [

@@ -1,4 +1,4 @@
-import type { WorkTree } from '../../features/config/compile/source/git.js'
+import type { WorkTree } from '../../compiler/source/git.js'
 
 export interface Commit {
   readonly id: string

@@ -1,7 +1,7 @@
 /** The layout of the archive that Apollo's portal exports. */
 
 import { KeeperError } from '../../base/errors.js'
-import { sourceText } from '../../features/config/compile/text/text.js'
+import { sourceText } from '../../compiler/text/text.js'
 import { openArchive } from './archive.js'
 import type { Skipped } from './item.js'
 import type { ArchivedFile } from './zip.js'

@@ -1,9 +1,9 @@
 /** The files in an export of Apollo 2.0 and later: a JSON array of items for each namespace. */
 
-import { parseConfig } from '../../features/config/compile/formats/parse.js'
-import { printValue } from '../../features/config/compile/formats/print.js'
-import type { JsonObject } from '../../features/config/compile/text/json.js'
-import { decodeSource, sourceText } from '../../features/config/compile/text/text.js'
+import { parseConfig } from '../../compiler/formats/parse.js'
+import { printValue } from '../../compiler/formats/print.js'
+import type { JsonObject } from '../../compiler/text/json.js'
+import { decodeSource, sourceText } from '../../compiler/text/text.js'
 
 interface ApolloItem {
   readonly key?: string | null

@@ -5,17 +5,11 @@ import { dirname, join } from 'node:path'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { makeFolder } from '../../base/make-folder.js'
-import { formats } from '../../features/config/compile/formats/parse.js'
-import { printValue } from '../../features/config/compile/formats/print.js'
-import { foldedName, prefixesOf } from '../../features/config/compile/source/group.js'
-import {
-  badPath,
-  keeperFolder,
-  looksLikeConfig,
-  settingsPath,
-  whyIgnored,
-} from '../../features/config/compile/source/naming.js'
-import { type Json, keyProblem } from '../../features/config/compile/text/json.js'
+import { formats } from '../../compiler/formats/parse.js'
+import { printValue } from '../../compiler/formats/print.js'
+import { foldedName, prefixesOf } from '../../compiler/source/group.js'
+import { badPath, keeperFolder, looksLikeConfig, settingsPath, whyIgnored } from '../../compiler/source/naming.js'
+import { type Json, keyProblem } from '../../compiler/text/json.js'
 import { type Content, contentOf, extensionOf } from './content.js'
 import type { Item, Skipped } from './item.js'
 import { Notes } from './notes.js'

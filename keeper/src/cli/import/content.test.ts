@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { limits } from '../../base/limits.js'
-import { formats } from '../../features/config/compile/formats/parse.js'
+import { formats } from '../../compiler/formats/parse.js'
 import { contentOf } from './content.js'
 
 const file = (extension: string) => ({ kind: 'file', extension })

@@ -1,17 +1,11 @@
 import { isUtf8 } from 'node:buffer'
 import { limits } from '../../base/limits.js'
-import type { Parsed } from '../../features/config/compile/formats/json.js'
-import {
-  documentsRule,
-  type Format,
-  formats,
-  parseConfig,
-  parseUserConfig,
-} from '../../features/config/compile/formats/parse.js'
-import { mergeDocuments } from '../../features/config/compile/spring/documents.js'
-import { isError } from '../../features/config/compile/text/finding.js'
-import { hasBigInt, type Json } from '../../features/config/compile/text/json.js'
-import { decodeSource } from '../../features/config/compile/text/text.js'
+import type { Parsed } from '../../compiler/formats/json.js'
+import { documentsRule, type Format, formats, parseConfig, parseUserConfig } from '../../compiler/formats/parse.js'
+import { mergeDocuments } from '../../compiler/spring/documents.js'
+import { isError } from '../../compiler/text/finding.js'
+import { hasBigInt, type Json } from '../../compiler/text/json.js'
+import { decodeSource } from '../../compiler/text/text.js'
 
 export interface FileContent {
   readonly kind: 'file'

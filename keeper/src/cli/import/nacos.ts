@@ -1,5 +1,5 @@
 import { parse as parseYaml } from 'yaml'
-import { sourceText } from '../../features/config/compile/text/text.js'
+import { sourceText } from '../../compiler/text/text.js'
 import { openArchive, readOrSkip } from './archive.js'
 import { extensionOf } from './content.js'
 import type { ImportEntry, ImportSource } from './item.js'

@@ -1,5 +1,5 @@
-import { printValue } from '../../features/config/compile/formats/print.js'
-import type { Json } from '../../features/config/compile/text/json.js'
+import { printValue } from '../../compiler/formats/print.js'
+import type { Json } from '../../compiler/text/json.js'
 import type { FileContent } from './content.js'
 import type { Item } from './item.js'
 

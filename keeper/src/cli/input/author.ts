@@ -1,7 +1,7 @@
 import { author } from '../../base/host.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
-import { workTreeOf } from '../../features/config/compile/source/git.js'
+import { workTreeOf } from '../../compiler/source/git.js'
 import { cutReason } from '../../session/wire/names.js'
 import { git } from '../git/run.js'
 

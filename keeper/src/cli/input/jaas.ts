@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises'
 import { KeeperError } from '../../base/errors.js'
-import { decodeSource, withLineFeeds } from '../../features/config/compile/text/text.js'
+import { decodeSource, withLineFeeds } from '../../compiler/text/text.js'
 
 interface Token {
   /** `text` for a word or a quoted string, otherwise the character itself. */

@@ -1,6 +1,6 @@
 import { briefList } from '../../base/brief-list.js'
 import { ExitCode } from '../../base/errors.js'
-import type { Diagnostic } from '../../features/config/compile/types.js'
+import type { Diagnostic } from '../../compiler/types.js'
 import { changesBesideValues } from '../../features/config/review/beside-values.js'
 import { changedPairs } from '../../features/config/review/value-pairs.js'
 import type { HeldName, Published, PublishResult } from '../../features/config/types.js'

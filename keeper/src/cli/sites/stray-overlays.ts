@@ -1,4 +1,4 @@
-import type { SourceTree } from '../../features/config/compile/types.js'
+import type { SourceTree } from '../../compiler/types.js'
 import { type SitesFile, unknownSite } from './file.js'
 
 /** Warns of each overlay for a site that the file of sites lacks, because a misspelt one would change nothing. */

@@ -2,8 +2,8 @@
 
 import type { InspectTreeResponse__Output as Inspected, TreeMove__Output } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
-import { isValidPath } from '../../features/zookeeper/paths.js'
 import { Op } from '../../features/zookeeper/wire.js'
+import { isValidPath } from '../../model/zookeeper-paths.js'
 import { isWithin } from '../../store/tree/tree.js'
 import type { Subtree } from '../../store/tree/types.js'
 import type { Context } from '../client/context.js'

@@ -1,7 +1,7 @@
 /** A prefix is the node on Keeper that stands for the root of one ensemble. Its clients name it as their chroot. */
 
 import { KeeperError } from '../../base/errors.js'
-import { isValidPath } from '../../features/zookeeper/paths.js'
+import { isValidPath } from '../../model/zookeeper-paths.js'
 import { isWithin } from '../../store/tree/tree.js'
 
 export class Prefix {

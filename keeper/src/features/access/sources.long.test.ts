@@ -12,9 +12,9 @@ import { sendTree } from '../../cli/client/send-tree.js'
 import { storedName } from '../../cli/client/stored-name.js'
 import { fetchPlan } from '../../cli/commands/plan.js'
 import { createOutput } from '../../cli/output/output.js'
+import { tree } from '../../compiler/testing/tree.js'
 import { startKeeper } from '../../main.js'
 import { tokenHash } from '../../model/records/access.js'
-import { tree } from '../config/compile/testing/tree.js'
 import { baseOf } from '../config/editing.js'
 
 type Files = Record<string, string>

@@ -1,13 +1,13 @@
 /** Helpers with which the command line and the console edit the files of a live config. */
 
 import { KeeperError } from '../../base/errors.js'
+import { formatOf, parseConfig } from '../../compiler/formats/parse.js'
+import { setInText } from '../../compiler/formats/set-value.js'
+import { at, type Json } from '../../compiler/text/json.js'
+import { decodeSource, sourceText } from '../../compiler/text/text.js'
+import type { SourceFile } from '../../compiler/types.js'
 import { roleFileName } from '../../model/role.js'
 import { plainName } from '../../model/sources.js'
-import { formatOf, parseConfig } from './compile/formats/parse.js'
-import { setInText } from './compile/formats/set-value.js'
-import { at, type Json } from './compile/text/json.js'
-import { decodeSource, sourceText } from './compile/text/text.js'
-import type { SourceFile } from './compile/types.js'
 import { type LiveSource, siteEditOf } from './site-edit.js'
 
 const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)

@@ -1,11 +1,11 @@
 /** The requests that change configs. */
 
+import type { CompileOutput, SourceFile, SourceTree } from '../../compiler/types.js'
 import type { Checkout } from '../../model/records/config.js'
 import type { ClientRequest } from '../../model/records/request.js'
 import type { Wave } from '../../model/waves.js'
 import type { Rights } from '../../session/rights.js'
 import type { Compare } from '../../store/types.js'
-import type { CompileOutput, SourceFile, SourceTree } from './compile/types.js'
 import type { ChangeRequest, OnlyBack, Owners, PlannedName } from './types.js'
 
 export interface PublishRequest extends ChangeRequest {

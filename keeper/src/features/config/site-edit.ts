@@ -2,16 +2,16 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { encodeText } from '../../base/codec.js'
-import { type FileKind, readFile } from './compile/config/read-file.js'
-import { type Format, formatOf } from './compile/formats/parse.js'
-import { printFile } from './compile/formats/print-file.js'
-import { setInText, withValue } from './compile/formats/set-value.js'
-import { extensionOf } from './compile/formats/syntax.js'
-import { listedOverlays } from './compile/overlays/overlay-list.js'
-import { mergePatch } from './compile/overlays/overlays.js'
-import { below, isObject, type Json } from './compile/text/json.js'
-import { sourceText } from './compile/text/text.js'
-import type { SourceFile } from './compile/types.js'
+import { type FileKind, readFile } from '../../compiler/config/read-file.js'
+import { type Format, formatOf } from '../../compiler/formats/parse.js'
+import { printFile } from '../../compiler/formats/print-file.js'
+import { setInText, withValue } from '../../compiler/formats/set-value.js'
+import { extensionOf } from '../../compiler/formats/syntax.js'
+import { listedOverlays } from '../../compiler/overlays/overlay-list.js'
+import { mergePatch } from '../../compiler/overlays/overlays.js'
+import { below, isObject, type Json } from '../../compiler/text/json.js'
+import { sourceText } from '../../compiler/text/text.js'
+import type { SourceFile } from '../../compiler/types.js'
 
 /** A file of a live config. A keeper of 0.13.0 names no format. */
 export interface LiveSource extends SourceFile {

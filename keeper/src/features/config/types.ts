@@ -3,6 +3,7 @@
 import type { PutSecretResponse, StatusResponse, PublishResult as WirePublishResult } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
 import type { Sealed } from '../../base/sealing.js'
+import type { Diagnostic } from '../../compiler/types.js'
 import type { PendingDeletes } from '../../model/pending-deletes.js'
 import type { Stored } from '../../model/read.js'
 import type {
@@ -27,7 +28,6 @@ import type { Touches } from '../../model/touches.js'
 import type { Wave } from '../../model/waves.js'
 import type { Rights } from '../../session/rights.js'
 import type { BlobPiece, Compare, Operation } from '../../store/types.js'
-import type { Diagnostic } from './compile/types.js'
 
 /** Limits the share of live processes that a change set may reach without being parked. */
 export interface AffectedLimit {

@@ -2,12 +2,12 @@
 
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { isValidPath } from '../../model/zookeeper-paths.js'
 import { permits } from '../../store/tree/acl.js'
 import { Code, EventType, Permission, type TreeReader, type Znode } from '../../store/tree/types.js'
 import type { StoreReader } from '../../store/types.js'
 import { expectListed } from './bridge/withheld.js'
 import type { Credentials } from './credentials.js'
-import { isValidPath } from './paths.js'
 import { Watch, type Watcher, type Watches } from './watches.js'
 import { eventFrame, type JuteReader, JuteWriter, Malformed, Op } from './wire.js'
 

@@ -1,7 +1,5 @@
 import type { HostPort } from '../../base/address.js'
 
-export { isValidPath } from './paths.js'
-
 /** How a keeper serves ZooKeeper's clients. */
 export interface ZooKeeperOptions {
   readonly listen: HostPort

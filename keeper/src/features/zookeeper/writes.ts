@@ -1,8 +1,8 @@
 /** Decodes ZooKeeper write requests into operations of the store, and encodes their outcomes as responses. */
 
+import { builtInPaths, isValidPath } from '../../model/zookeeper-paths.js'
 import { Code, type Lifetime, type RequestOutcome, type TreeOperation, type Written } from '../../store/tree/types.js'
 import type { Credentials } from './credentials.js'
-import { builtInPaths, isValidPath } from './paths.js'
 import { type JuteReader, type JuteWriter, Malformed, Op } from './wire.js'
 
 export interface WriteRequest {

@@ -5,8 +5,8 @@ import type { Rendering } from '../../../../agent/src/files/file-set.js'
 import { limits } from '../../../../agent/src/limits.js'
 import type { ProbeTarget } from '../../../../agent/src/proxy/probe.js'
 import type { Spent } from '../../../../agent/src/system/tree.js'
-import { tree } from '../../../../keeper/src/features/config/compile/testing/tree.js'
-import type { SourceTree } from '../../../../keeper/src/features/config/compile/types.js'
+import { tree } from '../../../../keeper/src/compiler/testing/tree.js'
+import type { SourceTree } from '../../../../keeper/src/compiler/types.js'
 import { present, type System, systemOf } from './present.js'
 
 const system = (): System => systemOf(present.caller().computer)

@@ -27,7 +27,7 @@ const declarations: Readonly<Record<string, readonly string[]>> = {
   'keeper/src/cli/input/author.ts': ['authorOf'],
   'keeper/src/cli/input/secret-input.ts': ['readSecret'],
   'keeper/src/cli/sites/choice.ts': ['readSitesFile'],
-  'keeper/src/features/config/compile/source/git.ts': ['workTreeOf'],
+  'keeper/src/compiler/source/git.ts': ['workTreeOf'],
 }
 
 const packages: Readonly<Record<string, string>> = {

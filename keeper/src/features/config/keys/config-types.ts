@@ -2,7 +2,7 @@
 
 import type { ConfigType__Output, TypeNode__Output } from '@keeper/proto'
 import { limits } from '../../../base/limits.js'
-import { steps } from '../compile/text/json.js'
+import { steps } from '../../../compiler/text/json.js'
 
 /** One node of a type, with the nodes below it. */
 export interface Shape {

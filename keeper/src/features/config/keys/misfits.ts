@@ -1,8 +1,8 @@
 /** Finds the keys of a value that a type does not take, and the fields that the value leaves unset. Pure. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { below, child, isArray, isObject, type Json, type JsonObject } from '../compile/text/json.js'
-import { keyDistance } from '../compile/text/key-distance.js'
+import { below, child, isArray, isObject, type Json, type JsonObject } from '../../../compiler/text/json.js'
+import { keyDistance } from '../../../compiler/text/key-distance.js'
 import { type Shape, shapesBelow, takesAll } from './config-types.js'
 
 /** Pointers have `*` for the index of a list, so that a fault of all its items counts once. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { limits } from '../../../base/limits.js'
-import { canonicalJson, sha256 } from '../compile/text/canonical.js'
-import type { Json } from '../compile/text/json.js'
+import { canonicalJson, sha256 } from '../../../compiler/text/canonical.js'
+import type { Json } from '../../../compiler/text/json.js'
 import { comparisonOf } from './deltas.js'
 
 const comparing = (before: Json, after: Json) => {

@@ -1,12 +1,12 @@
 import { parseExact, plainJson } from '@keeper/proto/wire'
 import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
+import { diffValues } from '../../../compiler/diff/diff.js'
+import { type TypeChange, typeChanges } from '../../../compiler/diff/type-changes.js'
+import type { Json } from '../../../compiler/text/json.js'
 import type { Stored } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import type { Touches } from '../../../model/touches.js'
-import { diffValues } from '../compile/diff/diff.js'
-import { type TypeChange, typeChanges } from '../compile/diff/type-changes.js'
-import type { Json } from '../compile/text/json.js'
 import type { ConfigDelta, PathDelta, PublishView, Sides } from '../types.js'
 
 /** Where the canonical JSON of values is found, by hash. */

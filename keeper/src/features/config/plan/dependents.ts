@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/lists.js'
+import type { CompiledConfig } from '../../../compiler/types.js'
 import { plainName, SETTINGS_CONFIG } from '../../../model/sources.js'
-import type { CompiledConfig } from '../compile/types.js'
 
 /** The transitive closure of `names` under `next`. */
 export function reach(names: Iterable<string>, next: (name: string) => readonly string[]): Set<string> {

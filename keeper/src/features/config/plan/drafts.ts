@@ -1,8 +1,8 @@
 /** Drafts: the new record of a config, with the record that it replaces. */
 
+import type { CompiledConfig } from '../../../compiler/types.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import type { Draft } from '../../../model/rollout/staging.js'
-import type { CompiledConfig } from '../compile/types.js'
 import { contentOf } from '../records/digest.js'
 import type { PublishOptions, PublishView } from '../types.js'
 import { carryRevisions } from './variants.js'

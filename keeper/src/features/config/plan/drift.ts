@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../compile/types.js'
+import type { Diagnostic } from '../../../compiler/types.js'
 import type { FilesState, HeldName, PublishView } from '../types.js'
 
 /** Reports each config whose unchanged files differ from what is live. `held` lists those that are reported as held. */

@@ -1,6 +1,6 @@
 import { KeeperError } from '../../../base/errors.js'
+import type { CompileOutput, SourceFile } from '../../../compiler/types.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
-import type { CompileOutput, SourceFile } from '../compile/types.js'
 import { digestOf } from '../records/digest.js'
 import type { EditRequest } from '../requests.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'

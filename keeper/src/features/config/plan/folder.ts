@@ -1,6 +1,7 @@
 /** Compares a compiled folder with the earlier revisions of its configs, file by file. */
 
 import { limits } from '../../../base/limits.js'
+import type { CompiledConfig, CompileOutput } from '../../../compiler/types.js'
 import {
   editOf,
   type Fate,
@@ -13,7 +14,6 @@ import {
 } from '../../../model/file-edits.js'
 import type { ConfigFile, HistoryRecord, PublishedTree, SourceRecord } from '../../../model/records/config.js'
 import { isFromFiles } from '../../../model/sources.js'
-import type { CompiledConfig, CompileOutput } from '../compile/types.js'
 import type { PublishView } from '../types.js'
 
 /** A revision of a config. */

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { sinceVersion } from '../../../base/cluster-versions.js'
+import { compileTree } from '../../../compiler/config/compiler.js'
 import { readPaths } from '../../../model/read.js'
 import { allRights } from '../../../session/rights.js'
-import { compileTree } from '../compile/config/compiler.js'
 import { type Files, makeShop, type Shop } from '../testing/shop.js'
 
 const by = { author: 'on-call', reason: 'an incident' }

@@ -2,10 +2,10 @@
 
 import { briefList } from '../../../base/brief-list.js'
 import { limits } from '../../../base/limits.js'
+import { changedLines } from '../../../compiler/diff/hunks.js'
+import { sourceText } from '../../../compiler/text/text.js'
+import type { Diagnostic } from '../../../compiler/types.js'
 import { TO_COMMIT_RULE } from '../../../model/sources.js'
-import { changedLines } from '../compile/diff/hunks.js'
-import { sourceText } from '../compile/text/text.js'
-import type { Diagnostic } from '../compile/types.js'
 import { valuesOf } from '../records/digest.js'
 import type { FilesState, HeldName, PublishOptions, PublishView } from '../types.js'
 import { correctedOf, sinceFiles, undoneLinesOf } from './corrected.js'

@@ -1,7 +1,7 @@
+import { audienceText } from '../../../compiler/overlays/audience.js'
+import type { Diagnostic } from '../../../compiler/types.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { plainName, SETTINGS_CONFIG } from '../../../model/sources.js'
-import { audienceText } from '../compile/overlays/audience.js'
-import type { Diagnostic } from '../compile/types.js'
 import type { PublishView } from '../types.js'
 
 /**

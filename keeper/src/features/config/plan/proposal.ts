@@ -9,10 +9,10 @@
 
 import type { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import type { CompileOutput } from '../../../compiler/types.js'
 import type { Guard, PublishedTree, SourceRecord } from '../../../model/records/config.js'
 import type { Draft } from '../../../model/rollout/staging.js'
 import { isFromFiles, lastPublisherOf } from '../../../model/sources.js'
-import type { CompileOutput } from '../compile/types.js'
 import { contentOf, digestOf } from '../records/digest.js'
 import { type OtherOwner, otherOwnersOf, sourceFinder, staleProblems, treeDigest } from '../records/owners.js'
 import type { FilesState, HeldName, PublishOptions, PublishView } from '../types.js'

@@ -1,8 +1,8 @@
 /** The configs that depend on one that is rolled back. */
 
 import { briefList } from '../../../base/brief-list.js'
+import type { Diagnostic } from '../../../compiler/types.js'
 import { isOwnFile } from '../../../model/sources.js'
-import type { Diagnostic } from '../compile/types.js'
 import { digestOf } from '../records/digest.js'
 import type { RollbackRequest } from '../requests.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'

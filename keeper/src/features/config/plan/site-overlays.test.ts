@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { compileTree } from '../compile/config/compiler.js'
-import { tree } from '../compile/testing/tree.js'
+import { compileTree } from '../../../compiler/config/compiler.js'
+import { tree } from '../../../compiler/testing/tree.js'
 import { digestOf } from '../records/digest.js'
 import { withOperatingKeys } from './operating-keys.js'
 

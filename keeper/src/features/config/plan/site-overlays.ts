@@ -1,13 +1,13 @@
 /** Overlays by the keepers' own labels, such as `room@site=bj.yaml`. Only these count for role files and the access file. */
 
 import { sinceVersion } from '../../../base/cluster-versions.js'
+import { ignoredRule } from '../../../compiler/source/group.js'
+import { isRoleOverlay } from '../../../compiler/source/naming.js'
+import type { CompileOutput, Diagnostic } from '../../../compiler/types.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { ConfigRecord, Guard, SourceRecord } from '../../../model/records/config.js'
 import { roleOfFile } from '../../../model/role.js'
 import type { Draft } from '../../../model/rollout/staging.js'
-import { ignoredRule } from '../compile/source/group.js'
-import { isRoleOverlay } from '../compile/source/naming.js'
-import type { CompileOutput, Diagnostic } from '../compile/types.js'
 import type { PublishView } from '../types.js'
 import { hashAt } from './folder.js'
 

@@ -1,9 +1,9 @@
 /** Finds the changes of a role's slot count in a change set, and warns about them. */
 
+import type { Diagnostic } from '../../../compiler/types.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { decodeRole, roleOfFile } from '../../../model/role.js'
-import type { Diagnostic } from '../compile/types.js'
 import type { PublishView } from '../types.js'
 
 /** The live configs of one namespace. */

@@ -1,6 +1,6 @@
+import type { CompiledConfig } from '../../../compiler/types.js'
 import type { Stored } from '../../../model/read.js'
 import type { ConfigRecord, ConfigVariant } from '../../../model/records/config.js'
-import type { CompiledConfig } from '../compile/types.js'
 
 type When = Readonly<Record<string, string>>
 type Shape = { readonly overlays: readonly { readonly when: When }[] }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { compileTree } from '../compile/config/compiler.js'
-import { tree } from '../compile/testing/tree.js'
+import { compileTree } from '../../../compiler/config/compiler.js'
+import { tree } from '../../../compiler/testing/tree.js'
 import { rehearsed } from './rehearsal.js'
 
 test('after a rehearsal, also a failed one, only other files are compiled', async () => {

@@ -1,6 +1,6 @@
 /** Compiles for an edit or a rollback before its turn to write, so that an undo does not wait for that compile. */
 
-import type { CompileOutput, SourceTree } from '../compile/types.js'
+import type { CompileOutput, SourceTree } from '../../../compiler/types.js'
 import type { EditRequest } from '../requests.js'
 
 type Compile = EditRequest['compile']

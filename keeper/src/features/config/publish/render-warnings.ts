@@ -2,11 +2,11 @@
 
 import { type Clock, delay } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
+import { Spellings } from '../../../compiler/formats/spelling.js'
+import { syntaxOf } from '../../../compiler/formats/syntax.js'
+import { changedFileWarnings, type Pause } from '../../../compiler/render/role-needs.js'
+import type { CompileOutput, Diagnostic } from '../../../compiler/types.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
-import { Spellings } from '../compile/formats/spelling.js'
-import { syntaxOf } from '../compile/formats/syntax.js'
-import { changedFileWarnings, type Pause } from '../compile/render/role-needs.js'
-import type { CompileOutput, Diagnostic } from '../compile/types.js'
 import type { PublishView } from '../types.js'
 import { hiddenChanges } from './hidden-changes.js'
 

@@ -1,10 +1,10 @@
 /** The warnings that come with the result of a publish or an edit. */
 
+import type { CompileOutput, Diagnostic } from '../../../compiler/types.js'
 import { isControlPaused } from '../../../model/read.js'
 import { WAY_BACK_RULE } from '../../../model/sources.js'
 import type { Touch } from '../../../model/touches/kinds.js'
 import type { StoreReader } from '../../../store/types.js'
-import type { CompileOutput, Diagnostic } from '../compile/types.js'
 import type { KeysChange } from '../keys/key-warnings.js'
 import { lostAudiences } from '../plan/lost-audiences.js'
 import { overlayWarnings } from '../plan/site-overlays.js'

@@ -4,6 +4,7 @@
  */
 
 import { limits } from '../../../base/limits.js'
+import { Spellings } from '../../../compiler/formats/spelling.js'
 import { hashFor, inAudience, variantFor } from '../../../model/audience.js'
 import { historyAt, historyRevisions } from '../../../model/history.js'
 import { pathOf, roleOf } from '../../../model/process.js'
@@ -16,7 +17,6 @@ import { DEFAULT_NAMESPACE as namespace, recordKey } from '../../../model/record
 import { type ConfigUse, readRanInstead, readRefusedConfigs, refusedPath } from '../../../model/refused.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { RefusedValue, StartValues, UntriedValue, ValueOfStart } from '../../deploy/types.js'
-import { Spellings } from '../compile/formats/spelling.js'
 import type { LastRunTargets, Outbox, Subscription } from './outbox.js'
 import { keepsSecrets, type Labels, PastValues, type Resolved } from './past-values.js'
 import type { SecretValues } from './secret-values.js'

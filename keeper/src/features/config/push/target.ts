@@ -2,9 +2,9 @@
 
 import { ALL_KEYS } from '@keeper/proto/wire'
 import type { KeeperError } from '../../../base/errors.js'
+import { syntaxOf } from '../../../compiler/formats/syntax.js'
 import type { ConfigRecord, ConfigVariant } from '../../../model/records/config.js'
 import { startOnlyOf } from '../../../model/start-only.js'
-import { syntaxOf } from '../compile/formats/syntax.js'
 import type { Filled } from './secret-values.js'
 
 export interface Target {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
+import type { CompiledConfig } from '../../../compiler/types.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
-import type { CompiledConfig } from '../compile/types.js'
 
 /** The content of a config, from the compiler or the store. */
 type Content = Pick<CompiledConfig, 'name' | 'audience' | 'overlays' | 'variants' | 'files'> & { schemaHash?: string }

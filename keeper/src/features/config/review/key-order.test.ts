@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { limits } from '../../../base/limits.js'
-import { compiled } from '../compile/testing/effective.js'
+import { compiled } from '../../../compiler/testing/effective.js'
 import { keyOrderNotes } from './key-order.js'
 
 const reordered = [expect.stringContaining('only the order of keys changed')]

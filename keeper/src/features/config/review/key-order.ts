@@ -1,10 +1,10 @@
 import { setImmediate } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { limits } from '../../../base/limits.js'
+import { type Format, pointersOf, storedFormatOf } from '../../../compiler/formats/parse.js'
+import { sourceText } from '../../../compiler/text/text.js'
+import type { CompiledConfig, CompileOutput, Diagnostic } from '../../../compiler/types.js'
 import type { ConfigFile } from '../../../model/records/config.js'
-import { type Format, pointersOf, storedFormatOf } from '../compile/formats/parse.js'
-import { sourceText } from '../compile/text/text.js'
-import type { CompiledConfig, CompileOutput, Diagnostic } from '../compile/types.js'
 import type { PublishView } from '../types.js'
 
 type View = Pick<PublishView, 'config' | 'blob'>

@@ -1,11 +1,11 @@
 /** The result of a review: what a change set would change, and for which processes. */
 
 import type { KeeperError } from '../../../base/errors.js'
+import type { TypeChange } from '../../../compiler/diff/type-changes.js'
 import type { ConfigRecord, Guard, Selector } from '../../../model/records/config.js'
 import type { RoleRollout } from '../../../model/records/rollout.js'
 import type { TouchGroup } from '../../../model/touches/kinds.js'
 import type { Operation } from '../../../store/types.js'
-import type { TypeChange } from '../compile/diff/type-changes.js'
 import type { FilesState, HeldName, PathDelta, PlannedName } from '../types.js'
 
 /** A process and the state of its stream. One without a session counts as `connected`. */

@@ -10,6 +10,14 @@ import { parseExact, plainJson } from '@keeper/proto/wire'
 import { decodeText } from '../../../base/codec.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import {
+  type ExplainSource,
+  type Explanation,
+  explainValue,
+  type Layer,
+  leavesOf,
+} from '../../../compiler/refs/explain.js'
+import { at } from '../../../compiler/text/json.js'
 import { inAudience, variantFor } from '../../../model/audience.js'
 import { historyAt } from '../../../model/history.js'
 import { readRecord } from '../../../model/read.js'
@@ -17,8 +25,6 @@ import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { desiredConfig, stagedOf } from '../../../model/rollout/record.js'
 import type { Rights } from '../../../session/rights.js'
 import type { StoreReader } from '../../../store/types.js'
-import { type ExplainSource, type Explanation, explainValue, type Layer, leavesOf } from '../compile/refs/explain.js'
-import { at } from '../compile/text/json.js'
 import type { ConfigContext } from '../context.js'
 import { sourceFinder } from '../records/owners.js'
 import { viewOf } from '../records/view.js'

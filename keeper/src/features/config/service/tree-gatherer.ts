@@ -2,7 +2,7 @@ import type { Diagnostic as WireDiagnostic } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { allocateShared, joinShared } from '../../../base/shared-bytes.js'
-import type { Diagnostic, SourceFile, SourceTree } from '../compile/types.js'
+import type { Diagnostic, SourceFile, SourceTree } from '../../../compiler/types.js'
 
 export interface FilePiece {
   readonly path: string

@@ -1,6 +1,6 @@
 import type { KeeperError } from '../../../base/errors.js'
 import type { Logger } from '../../../base/logger.js'
-import type { Diagnostic } from '../compile/types.js'
+import type { Diagnostic } from '../../../compiler/types.js'
 import type { HeldName } from '../types.js'
 import type { SourceOutcome, SourceState } from './types.js'
 

@@ -1,7 +1,7 @@
 /** What a watched directory reports. */
 
 import type { KeeperError } from '../../../base/errors.js'
-import type { Diagnostic } from '../compile/types.js'
+import type { Diagnostic } from '../../../compiler/types.js'
 import type { HeldName, PublishResult } from '../types.js'
 
 /** The outcome of publishing one tree: the content of a watched directory at one moment. */

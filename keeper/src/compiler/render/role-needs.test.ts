@@ -1,0 +1,118 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: placeholders are what it is about
+
+import { expect, test } from 'vitest'
+import { limits } from '../../base/limits.js'
+import { compiled } from '../testing/effective.js'
+import { formatDiagnostic } from '../testing/tree.js'
+import { roleNeedWarnings } from './role-needs.js'
+
+const ROLE = '_keeper/roles/push/edge'
+
+async function warnings(render: object, files: Record<string, string>, deploy = {}) {
+  const role = JSON.stringify({ deploy: { command: ['edge'], ports: { http: 80 }, render, ...deploy } })
+  const settings = 'formats: {"*.conf": conf}'
+  const output = compiled({ [`${ROLE}.json`]: role, '_keeper/settings.yaml': settings, ...files })
+  return (await roleNeedWarnings(output)).map(formatDiagnostic)
+}
+
+const edge = { 'push/edge#/conf': 'edge.conf' }
+
+test.each([
+  [{ 'push/egde': 'a.json' }, 'conf: a', 'this directory has no config push/egde'],
+  [{ 'push/edge#/cnof': 'a' }, 'conf: a', 'push/edge has nothing at /cnof'],
+  [{ 'push/other': 'a.json' }, 'conf: a', 'push/other is for cluster=push role=other'],
+  [{ '_shared/x': 'a.json' }, 'conf: a', '_shared/x is for nobody'],
+  [edge, 'conf: ${ref:process#/ports/htpp}', 'deploy.ports has no port named htpp'],
+  [edge, 'conf: ${ref:process#/data}', 'add `data: true`'],
+  [{ 'push/edge': 'a.toml' }, 'a: [null]', 'TOML cannot hold the null at /a/0'],
+  [{ 'push/edge': 'a.ini' }, 'a: 1', 'a.ini gets JSON'],
+])('render %j of %j gets a warning at the role file', async (render, text, message) => {
+  const found = await warnings(render, { 'push/edge.yaml': text, 'push/other.yaml': 'a: 1', '_shared/x.yaml': 'a: 1' })
+  expect(found).toEqual([expect.stringContaining(message)])
+  expect(found[0]).toMatch(/^warning _keeper\/roles\/push\/edge.json:1:\d+ /)
+})
+
+test('a role that has what it renders gets no warning, whatever other parts and other hosts need', async () => {
+  const admin = '${ref:process#/ports/admin}'
+  const files = {
+    'push/edge.yaml': `conf: \${ref:process#/address}:\${ref:process#/ports/http}\nother: ${admin}`,
+    'push/edge@zone=sh.yaml': `conf: ${admin}`,
+  }
+  expect(await warnings(edge, files, { place: { hosts: { zone: 'bj' } } })).toEqual([])
+  expect(await warnings(edge, files)).toEqual([expect.stringContaining('admin (with push/edge@zone=sh.yaml)')])
+})
+
+test('a value of an overlay that INI cannot hold is named, with text', async () => {
+  const files = { 'push/edge.ini': 'a = 1', 'push/edge@zone=bj.yaml': 'a: [[1]]' }
+  expect(await warnings({ 'push/edge': 'a.ini' }, files)).toEqual([
+    expect.stringMatching(/INI cannot hold .* \/a: .*format text.*zone=bj/),
+  ])
+})
+
+const schema = (type: object) => JSON.stringify({ properties: { a: type } })
+
+test.each([
+  ['env', 'A=$HOME/x', 'nothing in it is expanded'],
+  ['env', 'export A=1', 'has no export'],
+  ['env', 'a=1', 'in capitals'],
+  ['env', 'A=x?y', 'docker --env-file'],
+  ['properties', 'a=x,y', 'has other keys here', schema({ type: 'array' })],
+  ['toml', 'a = 2024-01-02', 'has a text for this date'],
+  ['toml', 'a = 1.0', 'has an integer for this float'],
+  ['yaml', 'a: 2024-01-02', 'quotes this value'],
+  ['yaml', '80: x', 'quotes this key'],
+])('.%s with %j gets a warning that names text', async (extension, text, message, schemaText = undefined) => {
+  const files = { [`push/edge.${extension}`]: text, ...(schemaText && { 'push/edge.schema.json': schemaText }) }
+  const found = await warnings({ 'push/edge': `out.${extension}` }, files)
+  expect(found[0]).toContain(message)
+  expect(found[0]).toMatch(/^warning push\/edge\.\w+:\d.*give it the format text/)
+})
+
+test.each([
+  ['ini', 'a = 05\nb = "x" ; y'],
+  ['conf', 'include x\npersist-key\na = 5\nb "x y"'],
+  ['csv', 'z;b\n1;2'],
+  ['ini', '; note\nz: 1\na=5\n[s]\nkey = ${secret:k}\nport = ${ref:_shared/x#/a}\nq = " x"'],
+  ['conf', 'port 1\na 5\nsave 9 1\nsave 3 1\nlogfile ""\nHost a\n  User a\nHost *\n  User b'],
+  ['env', "Z=1\nA='$x y'\nB=${secret:k}\nC=${ref:_shared/x#/a}"],
+  ['properties', 'z.y=1\na : 5'],
+  ['toml', 'z = 1.5\na = 5\n[s]\nb = "2024-01-02"'],
+  ['yaml', 'z: "yes"\na: 5\nb: |\n  x\nc: [x, {d: e}]\nf: ${secret:k}'],
+  ['json', '{"z": 1, "a": 5}'],
+])('.%s that keeps its values gets no warning', async (extension, text) => {
+  const files = { [`push/edge.${extension}`]: text, 'push/edge.schema.json': schema({ type: 'integer' }) }
+  expect(await warnings({ 'push/edge': `out.${extension}` }, { ...files, '_shared/x.yaml': 'a: 1' })).toEqual([])
+})
+
+test('a text that only an overlay of another format has is named, because its quotes are a guess', async () => {
+  const files = { 'push/edge.conf': "a = 'x'", 'push/edge@zone=bj.yaml': 'a: y z\nb: y z\nc: 1' }
+  expect(await warnings({ 'push/edge': 'out.conf' }, files)).toEqual([
+    expect.stringMatching(/wrong quotes for \/b, .*zone=bj.*format text/),
+  ])
+})
+
+test.each([
+  [0, []],
+  [1, [expect.stringMatching(/sorted keys and other quotes .* more than \d+ bytes: .*format text/)]],
+])('an INI file %i bytes above the limit of spellings gets %j', async (above, found) => {
+  const files = { 'push/edge.ini': 'a = "x"\n;'.padEnd(limits.spellingBytesMax + above, '-') }
+  expect(await warnings({ 'push/edge': 'out.ini' }, files)).toEqual(found)
+})
+
+test.each([
+  [0, []],
+  [1, [expect.stringMatching(/more than \d+ lines .*format text/), expect.stringMatching(/more than \d+ values/)]],
+])('a config with %i lines or values above the limits of spellings gets %j', async (above, found) => {
+  const lines = { 'push/edge.conf': 'a 1\n'.repeat(limits.spellingLinesMax + above) }
+  // The top and the list count, too.
+  const items = '1,'.repeat(limits.spellingValuesMax - 2 + above)
+  const values = { 'push/edge.conf': `a ${items}`, 'push/edge.schema.json': schema({ type: 'array' }) }
+  const render = { 'push/edge': 'out.conf' }
+  expect([...(await warnings(render, lines)), ...(await warnings(render, values))]).toEqual(found)
+})
+
+test('only the part that is rendered counts', async () => {
+  const files = { 'push/edge.toml': '[a]\nx = 1\n[ab]\nx = 1.0' }
+  expect(await warnings({ 'push/edge#/a': 'a.toml' }, files)).toEqual([])
+  expect(await warnings({ 'push/edge#/ab': 'a.toml' }, files)).toEqual([expect.stringContaining('edge.toml:4:5 /ab/x')])
+})

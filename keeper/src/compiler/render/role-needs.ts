@@ -1,0 +1,276 @@
+/**
+ * Renders each file of `deploy.render` as an agent would, for `check`, `plan` and `apply`. All findings are warnings, because earlier
+ * releases accept these role files, and a config may come from another directory.
+ */
+
+import type { Lists, Program } from '@keeper/agent'
+import { parseExact } from '@keeper/proto/wire'
+import { decodeText } from '../../base/codec.js'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { variantFor, within } from '../../model/audience.js'
+import type { ConfigFile } from '../../model/records/config.js'
+import { roleOfFile } from '../../model/role.js'
+import { type LocatableText, locate } from '../formats/locate.js'
+import { decodeFile, formatOf, isTextFormat, storedFormatOf } from '../formats/parse.js'
+import { printFormatOf } from '../formats/print.js'
+import { printFile, sourceFormatFor } from '../formats/print-file.js'
+import { rewritesOf } from '../formats/rewrites.js'
+import { Spellings } from '../formats/spelling.js'
+import { extensionOf, syntaxOf } from '../formats/syntax.js'
+import { audienceText } from '../overlays/audience.js'
+import type { Finding } from '../text/finding.js'
+import { at, child, type Json } from '../text/json.js'
+import type { CompiledConfig, CompiledVariant, CompileOutput, Diagnostic } from '../types.js'
+import { type RenderTarget, rendered } from './rendered.js'
+
+type Labels = Readonly<Record<string, string>>
+type Deploy = Partial<Program> & { readonly place?: { readonly hosts?: Readonly<Record<string, unknown>> } }
+
+/** One entry of `deploy.render`. */
+interface Need {
+  readonly role: CompiledConfig
+  readonly deploy: Deploy
+  /** The labels that each process of the role has. */
+  readonly labels: Labels
+  readonly what: string
+  readonly target: RenderTarget
+}
+
+/** Lets other work run between two renderings. */
+export type Pause = () => Promise<void>
+
+const noInstances: Lists = { of: async () => [], leftOut() {} }
+const AS_TEXT = 'to keep the file as it is, give it the format text in _keeper/settings.yaml'
+
+/** The warnings about what the role files of a compiled directory render. */
+export async function roleNeedWarnings({ configs, blobs }: CompileOutput): Promise<Diagnostic[]> {
+  const directory = new Directory(configs, blobs, async () => {})
+  const findings: Finding[] = []
+  for (const need of directory.needs()) findings.push(...(await directory.findingsOf(need)))
+  return directory.located(findings)
+}
+
+/**
+ * As `roleNeedWarnings`, for a keeper: only about files whose role or config is in `changed`. A keeper does this on the
+ * thread that runs Raft, so it leaves large configs to `keeper check`, and says so.
+ */
+export async function changedFileWarnings(
+  output: CompileOutput,
+  changed: ReadonlySet<string>,
+  pause: Pause,
+): Promise<Diagnostic[]> {
+  const directory = new Directory(output.configs, output.blobs, pause)
+  const findings: Finding[] = []
+  let renders = 0
+  for (const need of directory.needs()) {
+    const config = directory.configOf(need)
+    if (!config || !(changed.has(config.name) || changed.has(need.role.name))) continue
+    if (!mayNotFit(need.target, config) || within(config.audience, need.labels).nobody) continue
+    const isSmall = directory.isSmall(config) && renders + config.variants.length <= limits.renderChecksMax
+    if (isSmall) renders += config.variants.length
+    const message = `too large for a keeper to check whether ${need.target.file} can hold it: run keeper check, or give it the format text`
+    const unchecked: Finding = {
+      severity: 'note',
+      rule: 'render/unchecked',
+      file: config.files[0]?.path ?? '',
+      message,
+    }
+    findings.push(...(isSmall ? await directory.findingsOf(need) : [unchecked]))
+  }
+  return directory.located(findings)
+}
+
+/** False for a config that is written as it is, or as the JSON that was asked for. */
+function mayNotFit({ file }: RenderTarget, { files: [base] }: CompiledConfig): boolean {
+  const format = base && storedFormatOf(base)
+  return format !== 'text' && printFormatOf(file) !== 'json'
+}
+
+const labelsOf = (config: CompiledConfig, { overlays }: CompiledVariant): Labels =>
+  Object.assign({}, ...overlays.map((index) => config.overlays[index]?.when))
+
+/** The variants that a process with these labels can get. */
+const variantsFor = (config: CompiledConfig, labels: Labels): CompiledVariant[] =>
+  config.variants.filter((variant) => variantFor(config, { ...labelsOf(config, variant), ...labels }) === variant)
+
+function withOverlays(config: CompiledConfig, { overlays }: CompiledVariant): string {
+  const files = overlays.map((index) => config.overlays[index]?.file).join(', ')
+  return files && ` (with ${files})`
+}
+
+class Directory {
+  readonly #configs: ReadonlyMap<string, CompiledConfig>
+  readonly #blobs: CompileOutput['blobs']
+  readonly #pause: Pause
+  readonly #spellings = new Map<CompiledConfig, Spellings>()
+
+  constructor(configs: CompileOutput['configs'], blobs: CompileOutput['blobs'], pause: Pause) {
+    this.#configs = new Map(configs.map((config) => [config.name, config]))
+    this.#blobs = blobs
+    this.#pause = pause
+  }
+
+  needs(): Need[] {
+    return [...this.#configs.values()].flatMap((config) => this.#needsOf(config))
+  }
+
+  configOf({ target }: Need): CompiledConfig | undefined {
+    return this.#configs.get(target.name)
+  }
+
+  isSmall({ files, variants }: CompiledConfig): boolean {
+    const bytesOf = ({ hash }: { hash: string }): number => this.#blobs.get(hash)?.length ?? 0
+    return (
+      files.every((file) => bytesOf(file) <= limits.spellingBytesMax) &&
+      variants.every((variant) => bytesOf(variant) <= limits.renderCheckBytesMax)
+    )
+  }
+
+  /** The findings with their lines, each once. */
+  located(findings: readonly Finding[]): Diagnostic[] {
+    if (findings.length === 0) return []
+    const distinct = new Map(findings.map((finding) => [JSON.stringify(finding), finding]))
+    const files = new Map([...this.#configs.values()].flatMap(({ files }) => files).map((file) => [file.path, file]))
+    return locate([...distinct.values()].slice(0, limits.diagnosticsMax), (path) => this.#textOf(files.get(path)))
+  }
+
+  /** What a config renders. Empty unless it is a role file. */
+  #needsOf(role: CompiledConfig): Need[] {
+    const [cluster, name] = roleOfFile(role.name)?.split('/') ?? []
+    // As in `decodeRole`, the first variant is the role.
+    const [variant] = role.variants
+    if (cluster === undefined || name === undefined || !variant) return []
+    const deploy = (at(this.#valueOf(variant), '/deploy') ?? {}) as Deploy
+    const hosts = Object.entries(deploy.place?.hosts ?? {}).map(([label, value]) => [label, String(value)])
+    const labels = { ...Object.fromEntries(hosts), cluster, role: name }
+    return Object.entries(deploy.render ?? {}).map(([what, file]) => {
+      const [config = '', pointer = ''] = what.split(/#(.*)/s)
+      return { role, deploy, labels, what, target: { name: config, pointer, file } }
+    })
+  }
+
+  async findingsOf(need: Need): Promise<Finding[]> {
+    const { role, labels, what, target } = need
+    const inRoleFile = (rule: string, message: string): Finding => {
+      const pointer = child('/deploy/render', what)
+      return { severity: 'warning', rule, file: role.files[0]?.path ?? '', pointer, side: 'key', message }
+    }
+    const config = this.configOf(need)
+    if (!config) {
+      const message = `this directory has no config ${target.name}: add it, or publish it from another directory`
+      return [inRoleFile('render/config', message)]
+    }
+    if (within(config.audience, labels).nobody) {
+      const message = `${config.name} is for ${audienceText(config.audience)}: add this role under audiences in _keeper/settings.yaml`
+      return [inRoleFile('render/audience', message)]
+    }
+    const failures = await this.#failuresOf(need, config)
+    if (failures.length > 0) return failures.map((message) => inRoleFile('render/value', message))
+    const json = this.#unaskedJson(target, config)
+    if (json) return [inRoleFile('render/format', json)]
+    return [...this.#rewrites(target, config), ...this.#unspelled(need, config)]
+  }
+
+  #textOf(file: ConfigFile | undefined): LocatableText | undefined {
+    const format = file && storedFormatOf(file)
+    const decoded = format && decodeFile(this.#blobs.get(file.hash) ?? new Uint8Array(), format)
+    return decoded && 'text' in decoded ? { text: decoded.text, format } : undefined
+  }
+
+  /** Why an agent would not write the file. Each reason comes once, with the overlays of the first variant that has it. */
+  async #failuresOf({ deploy, labels, target }: Need, config: CompiledConfig): Promise<string[]> {
+    const failures = new Map<string, string>()
+    const samples = {
+      instance: 'instance',
+      address: 'address',
+      data: deploy.data ? '/data' : undefined,
+      port: (name: string) => (Object.hasOwn(deploy.ports ?? {}, name) ? 1 : undefined),
+    }
+    for (const variant of variantsFor(config, labels)) {
+      await this.#pause()
+      const fed = {
+        value: this.#valueOf(variant),
+        bytes: this.#blobs.get(variant.hash),
+        syntax: this.#spellingsOf(config).syntaxOf(variant),
+      }
+      try {
+        await rendered(target, fed, samples, noInstances)
+      } catch (error) {
+        if (!(error instanceof KeeperError)) throw error
+        if (!failures.has(error.message)) failures.set(error.message, withOverlays(config, variant))
+      }
+    }
+    return Array.from(failures, (parts) => parts.join(''))
+  }
+
+  /** Says that a file gets JSON only because its extension chooses no format, where another format was probably meant. */
+  #unaskedJson(
+    { pointer, file }: RenderTarget,
+    { files: [base], variants: [variant] }: CompiledConfig,
+  ): string | undefined {
+    const format = base && storedFormatOf(base)
+    const part = variant && at(this.#valueOf(variant), pointer)
+    if (!format || typeof part !== 'object' || printFormatOf(file) !== 'text') return undefined
+    if (extensionOf(file) === extensionOf(base.path) || !isTextFormat(formatOf(file) ?? format)) return undefined
+    return `${file} gets JSON, because it has not the extension of ${base.path}: give both one extension, or the config the format text`
+  }
+
+  /** Where the file spells the values of the base file otherwise. */
+  #rewrites({ pointer, file }: RenderTarget, config: CompiledConfig): Finding[] {
+    const [base] = config.files
+    const variant = config.variants.find(({ overlays }) => overlays.length === 0)
+    const part = variant && at(this.#valueOf(variant), pointer)
+    const source = this.#textOf(base)
+    if (!base || !source || !variant || typeof part !== 'object' || extensionOf(file) !== extensionOf(base.path))
+      return []
+    const syntax = this.#spellingsOf(config).syntaxOf(variant)
+    if ((sourceFormatFor(file, part, syntax) ?? printFormatOf(file)) !== source.format) return []
+    try {
+      return rewritesOf(source.format, source.text, pointer, printFile(file, part, syntax, pointer)).map((issue) => ({
+        ...issue,
+        severity: 'warning',
+        file: base.path,
+        message: `the rendered ${file} ${issue.message}: ${AS_TEXT}`,
+      }))
+    } catch (error) {
+      // Every variant that the role gets has been printed, so it does not get this one.
+      if (error instanceof KeeperError) return []
+      throw error
+    }
+  }
+
+  /** Where a file in INI or conf cannot follow the spelling of its source. */
+  #unspelled({ labels, target: { pointer, file } }: Need, config: CompiledConfig): Finding[] {
+    const [base] = config.files
+    const messages = new Map<string, string>()
+    for (const variant of variantsFor(config, labels)) {
+      const spelling = this.#spellingsOf(config).of(variant)
+      if (spelling.kind === 'none' || (spelling.kind === 'spelled' && spelling.guessed.length === 0)) continue
+      if (!sourceFormatFor(file, at(this.#valueOf(variant), pointer) ?? null, syntaxOf(base))) continue
+      const found =
+        spelling.kind === 'lost'
+          ? [`has sorted keys and other quotes than its source, because ${spelling.why}`]
+          : spelling.guessed
+              .filter((one) => one.startsWith(`${pointer}/`))
+              .map((one) => `may have the wrong quotes for ${one}, because no file of its format writes that value`)
+      for (const one of found) if (!messages.has(one)) messages.set(one, withOverlays(config, variant))
+    }
+    return Array.from(messages, (parts) => ({
+      severity: 'warning',
+      rule: 'render/syntax',
+      file: base?.path ?? '',
+      message: `the rendered ${file} ${parts.join('')}: ${AS_TEXT}`,
+    }))
+  }
+
+  #spellingsOf(config: CompiledConfig): Spellings {
+    const spellings = this.#spellings.get(config) ?? new Spellings(config, (hash) => this.#blobs.get(hash))
+    this.#spellings.set(config, spellings)
+    return spellings
+  }
+
+  #valueOf({ hash }: CompiledVariant): Json {
+    return parseExact(decodeText(this.#blobs.get(hash) ?? new Uint8Array()))
+  }
+}

@@ -1,0 +1,96 @@
+/** Role files, `_keeper/roles/<cluster>/<role>.yaml`, which say how a role runs. */
+
+import { encodeText } from '../../base/codec.js'
+import { limits } from '../../base/limits.js'
+import { BRIDGE_CONFIG } from '../../model/bridge.js'
+import { ACCESS_CONFIG } from '../../model/records/access.js'
+import { rolloutSchema } from '../../model/rollout/schema.js'
+import type { Json } from '../text/json.js'
+import { accessSchema } from './access-file.js'
+import { bridgeSchema } from './bridge-file.js'
+import { deployProperties } from './deploy-schema.js'
+import { expectSchema } from './expect-schema.js'
+import type { GroupFile } from './group.js'
+
+export const rolesFolder = '_keeper/roles/'
+
+const timeLimit = (description: string) => ({
+  type: 'integer',
+  unit: 'ms',
+  minimum: 1,
+  maximum: 86_400_000,
+  description,
+})
+
+/** `npm run docs` writes the reference of the role file from this schema and its descriptions. */
+export const roleSchema = {
+  type: 'object',
+  additionalProperties: false,
+  properties: {
+    slots: {
+      type: 'integer',
+      minimum: 1,
+      maximum: limits.slotsMax,
+      description:
+        'How many instances are active; the others stand by. A change restarts all holders. Default: all ' +
+        'are active.',
+    },
+    ...deployProperties,
+    onChange: {
+      enum: ['restart'],
+      description:
+        'The program reads its configs only at its start, so every change needs a restart. For single keys, mark them ' +
+        'in the config’s schema.',
+    },
+    rollout: rolloutSchema,
+    expect: expectSchema,
+    whenCutOff: {
+      enum: ['stop', 'keep'],
+      description:
+        'What a slot’s holder does when it reaches no keeper. With `keep` there may be two holders. ' +
+        'Default: stop.',
+    },
+    profile: {
+      type: 'string',
+      pattern: '^(?:off|[1-9][0-9]?%|100%)$',
+      description:
+        'The share of processes that keepers profile every 5 minutes, as `5%`, or `off`. Default: one ' + 'process.',
+    },
+    start: timeLimit('The time limit for `start`, or for a program to be up. Progress restarts it. Default: 60s.'),
+    drain: timeLimit('The time limit for `drain`. Progress restarts it. Default: 30s.'),
+    stop: timeLimit(
+      'The time limit for `stop`, or from the stop signal to SIGKILL. Progress restarts it. Default: ' + '15s.',
+    ),
+  },
+}
+
+const schemaFile = (path: string, content: object): GroupFile => ({
+  file: { path, bytes: encodeText(JSON.stringify(content)) },
+  format: 'json',
+})
+const roleSchemaFile = schemaFile(`${rolesFolder}role.schema.json`, roleSchema)
+const schemaFilesByName: ReadonlyMap<string, GroupFile> = new Map([
+  [ACCESS_CONFIG, schemaFile(`${ACCESS_CONFIG}.schema.json`, accessSchema)],
+  [BRIDGE_CONFIG, schemaFile(`${BRIDGE_CONFIG}.schema.json`, bridgeSchema)],
+])
+
+/** The built-in schema of a role file, the access file or the bridge file. Undefined for any other config. */
+export const builtInSchema = (name: string): GroupFile | undefined =>
+  name.startsWith(rolesFolder) ? roleSchemaFile : schemaFilesByName.get(name)
+
+/** The word, and each variant with one letter deleted. Two words that differ by one typo share one of these forms. */
+const formsOf = (word: string): string[] => [word, ...[...word].map((_, at) => word.slice(0, at) + word.slice(at + 1))]
+const roleKeys = [...Object.keys(roleSchema.properties), 'command'].map((key) => key.toLowerCase())
+
+const isLikeRoleKey = (key: string): boolean =>
+  roleKeys.some((known) => key.length <= known.length + 1 && formsOf(key).some((form) => formsOf(known).includes(form)))
+
+/**
+ * True if the file is an unrelated one that only has a role file's path: it has keys, and none resembles a key of a
+ * role file.
+ */
+export function isForeignToRoles(name: string, value: Json): boolean {
+  if (!name.startsWith(rolesFolder)) return false
+  const keys = Object.keys(value ?? {})
+  return keys.length > 0 && !keys.some((key) => isLikeRoleKey(key.trim().toLowerCase()))
+}
