@@ -5958,6 +5958,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 3
+        },
+        "release": {
+         "type": "string",
+         "id": 4
         }
        }
       },

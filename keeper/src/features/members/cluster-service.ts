@@ -37,7 +37,8 @@ export function clusterService(context: ClusterContext, calls: Calls): Pick<Clus
       const { identity } = context.member.status()
       const isKnown = tokenHash !== '' && (await context.access.knowsToken(tokenHash))
       const endpoints = isKnown ? new AddressBook(context.member.store, identity.memberId).all() : []
-      return { clusterId: identity.clusterId, isTokenUnknown: tokenHash !== '' && !isKnown, endpoints }
+      const isTokenUnknown = tokenHash !== '' && !isKnown
+      return { clusterId: identity.clusterId, isTokenUnknown, endpoints, release: context.version.replace(/\+.*/, '') }
     }),
     Status: calls.unary(async (request, { rights }) => {
       const failing = await context.controllers.warnings()

@@ -5,10 +5,12 @@ export interface IdentifyResponse {
   'clusterId'?: (string);
   'isTokenUnknown'?: (boolean);
   'endpoints'?: (string)[];
+  'release'?: (string);
 }
 
 export interface IdentifyResponse__Output {
   'clusterId': (string);
   'isTokenUnknown': (boolean);
   'endpoints': (string)[];
+  'release': (string);
 }
