@@ -1,6 +1,6 @@
 import type { Ajv, ErrorObject, Options } from 'ajv'
+import { LRUCache } from 'lru-cache'
 import { limits } from '../../base/limits.js'
-import { Lru } from '../../base/lru.js'
 import { parseJson } from '../formats/json.js'
 import type { Issue } from '../text/finding.js'
 import { child, copy, hasBigInt, isObject, type Json, type JsonObject, shown } from '../text/json.js'
@@ -44,7 +44,7 @@ const schemasPerInstance = 2_000
  * schema.
  */
 export class SchemaCompiler {
-  readonly #known = new Lru<SchemaResult>(limits.knownSchemaChars, sizeOf)
+  readonly #known = new LRUCache<string, SchemaResult>({ maxSize: limits.knownSchemaChars, sizeCalculation: sizeOf })
   readonly #instances = new Map<string, { readonly ajv: Ajv; warnings: string[]; used: number }>()
 
   /** Compiles the text of a schema file. */

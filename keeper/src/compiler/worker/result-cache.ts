@@ -1,8 +1,8 @@
 import { readFile, rm, stat, statfs, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
+import { LRUCache } from 'lru-cache'
 import { type CancelTimer, type Clock, systemClock } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
-import { Lru } from '../../base/lru.js'
 import { joinShared } from '../../base/shared-bytes.js'
 import { version } from '../../base/version.js'
 
@@ -17,7 +17,7 @@ export interface ResultCacheOptions {
   readonly bytesMax?: number
 }
 
-/** The file has this line, and then the slot, length and bytes of each entry. */
+/** The file has this line, and then the slot, length and bytes of each entry, the least recently used first. */
 const firstLine = Buffer.from(`compiled by Keeper ${version}\n`)
 const slotBytes = 32
 const headBytes = slotBytes + 4
@@ -30,7 +30,7 @@ const changedShareMin = 1 / 8
 export class ResultCache {
   readonly #file: string | undefined
   readonly #clock: Clock
-  readonly #entries: Lru<Uint8Array>
+  readonly #entries: LRUCache<string, Uint8Array>
   #loaded: Promise<void> | undefined
   #saved: Promise<void> = Promise.resolve()
   #unsavedBytes = 0
@@ -39,12 +39,12 @@ export class ResultCache {
   constructor({ file, clock = systemClock, bytesMax = limits.compileCacheBytes }: ResultCacheOptions = {}) {
     this.#file = file
     this.#clock = clock
-    this.#entries = new Lru(bytesMax, ({ length }) => length + overheadBytes)
+    this.#entries = new LRUCache({ maxSize: bytesMax, sizeCalculation: ({ length }) => length + overheadBytes })
   }
 
   /** The memory that the entries take. */
   get bytes(): number {
-    return this.#entries.size
+    return this.#entries.calculatedSize
   }
 
   /** Reads the file, once. */
@@ -104,7 +104,7 @@ export class ResultCache {
     const { bavail, bsize } = await statfs(dirname(file))
     // Leave the last free disk space to the Raft log.
     if (bavail * bsize - this.bytes > 2 * limits.diskLowBytes)
-      await writeFile(file, piecesOf([...this.#entries.entries]), { mode: 0o600, flag: 'wx' })
+      await writeFile(file, piecesOf([...this.#entries.entries()].reverse()), { mode: 0o600, flag: 'wx' })
   }
 }
 

@@ -1,5 +1,5 @@
+import { LRUCache } from 'lru-cache'
 import { limits } from '../../base/limits.js'
-import { Lru } from '../../base/lru.js'
 import { asBuffer } from '../pages/page.js'
 
 /** The limit on weak references to large blobs. */
@@ -7,8 +7,12 @@ const REMEMBERED_MAX = 64
 
 /** An LRU cache of blobs, with weak references to large ones. Keys are content hashes, so no entry goes stale. */
 export class BlobCache {
-  readonly #blobs = new Lru<Buffer>(limits.blobCacheBytes, ({ length }) => length)
-  readonly #large = new Lru<WeakRef<Uint8Array>>(REMEMBERED_MAX, () => 1)
+  readonly #blobs = new LRUCache<string, Buffer>({
+    maxSize: limits.blobCacheBytes,
+    // The library refuses a size of 0.
+    sizeCalculation: ({ length }) => Math.max(1, length),
+  })
+  readonly #large = new LRUCache<string, WeakRef<Uint8Array>>({ max: REMEMBERED_MAX })
 
   get(hash: string): Buffer | undefined {
     return this.#blobs.get(hash) ?? this.#remembered(hash)
