@@ -10,10 +10,17 @@ export function durationOf(text: string): number {
   return Number(match?.[1]) * (units[match?.[2] ?? ''] ?? Number.NaN)
 }
 
-/** A duration in the largest unit of which it has about two: `45 s`, `60 min`, `8 h`, `3 d`. */
-export function spokenDuration(ms: number): string {
-  const unit = ['d', 'h', 'min'].find((name) => ms >= 1.9 * durationOf(`1${name}`)) ?? 's'
-  return `${Math.round(ms / durationOf(`1${unit}`))} ${unit}`
+/** The largest unit of which a duration has about two; `ms` for a part of a second. */
+export function spokenUnit(ms: number): { readonly name: string; readonly ms: number } {
+  const large = ['d', 'h', 'min'].find((name) => ms >= 1.9 * (units[name] as number))
+  const name = large ?? (ms > 0 && ms < 1_000 ? 'ms' : 's')
+  return { name, ms: units[name] as number }
+}
+
+/** A duration in its `spokenUnit`: `45 s`, `60 min`, `3 d`, or `2.5 h` with one decimal. */
+export function spokenDuration(ms: number, decimalsMax = 0): string {
+  const unit = spokenUnit(ms)
+  return `${Number((ms / unit.ms).toFixed(decimalsMax))} ${unit.name}`
 }
 
 /** The first and the last millisecond that a time names: `14:05` is a minute, and `2026-03-01` a day. Unix time. */

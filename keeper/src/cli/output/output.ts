@@ -4,6 +4,8 @@ import { randomUUID } from 'node:crypto'
 import { stripVTControlCharacters } from 'node:util'
 import { plainJson } from '@keeper/proto/wire'
 import { safeJson, safeLine, safeLines } from '../../base/safe-text.js'
+import { spokenDuration } from '../../base/times.js'
+import { padded, widest } from './width.js'
 
 /** Text to print. Each string is one line. Control characters are escaped, because the text may be untrusted. */
 export type Lines = string | readonly string[]
@@ -119,22 +121,19 @@ export const paint = (output: Output, colour: Colour, text: string): string =>
 /** The lines of a table with aligned columns; only `empty` if there are no rows. */
 export function table(head: readonly string[], given: readonly (readonly string[])[], empty = 'none'): string[] {
   if (given.length === 0) return [empty]
-  const rows = given.map((row) => row.map(safeLine))
-  const widths = head.map((title, at) => Math.max(title.length, ...rows.map((row) => (row[at] ?? '').length)))
+  const rows = [head, ...given.map((row) => row.map(safeLine))]
+  const widths = head.slice(0, -1).map((_, at) => widest(rows.map((row) => row[at] ?? '')))
   const format = (row: readonly string[]) =>
     row
-      .map((cell, at) => (at === row.length - 1 ? cell : cell.padEnd(widths[at] ?? 0)))
+      .map((cell, at) => (at === row.length - 1 ? cell : padded(cell, widths[at] ?? 0)))
       .join('  ')
       .trimEnd()
-  return [head, ...rows].map(format)
+  return rows.map(format)
 }
 
 /** `3 s ago`, `5 min ago`; `-` for never. */
 export function ago(unixMs: number, nowMs: number): string {
   if (unixMs === 0) return '-'
   const seconds = Math.max(0, Math.round((nowMs - unixMs) / 1000))
-  if (seconds < 120) return `${seconds} s ago`
-  if (seconds < 7200) return `${Math.round(seconds / 60)} min ago`
-  if (seconds < 172_800) return `${Math.round(seconds / 3600)} h ago`
-  return `${Math.round(seconds / 86_400)} d ago`
+  return `${spokenDuration(seconds * 1_000)} ago`
 }

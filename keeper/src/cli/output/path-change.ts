@@ -2,6 +2,7 @@
 
 import { briefList } from '../../base/brief-list.js'
 import { shownValue, visible } from '../../base/safe-text.js'
+import { beginning } from './width.js'
 
 /** See `PathChange` in admin.proto. */
 export interface ShortChange {
@@ -44,4 +45,5 @@ function changedItems(...texts: [before: string, after: string]): string[] {
   }
 }
 
-export const cut = (text: string): string => (text.length > 60 ? `${text.slice(0, 57)}…` : text)
+/** Shortens a text that is wider than 60 columns. */
+export const cut = (text: string): string => (beginning(text, 60) === text ? text : `${beginning(text, 57)}…`)

@@ -8,18 +8,10 @@ import type {
 } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
+import { spokenDuration, spokenUnit } from '../../base/times.js'
 import { counted } from './counted.js'
 import { ago, type Output, paint, unbroken } from './output.js'
 import { plain } from './plain.js'
-
-/** Milliseconds and name of the unit in which a time reads best. */
-const unitOf = (ms: number): [number, string] =>
-  ms >= 7_200_000 ? [3_600_000, 'h'] : ms >= 120_000 ? [60_000, 'min'] : ms >= 1_000 ? [1_000, 's'] : [1, 'ms']
-
-function duration(ms: number): string {
-  const [unitMs, unit] = unitOf(ms)
-  return `${Number((ms / unitMs).toFixed(1))} ${unit}`
-}
 
 /** `room-0, then 2, 9 and 18 more · 30 restarts, 3 at a time · about 2 h` */
 export function stepsSummary({ steps, restarts, restartsAtOnce, estimateMs }: PlannedRollout__Output): string {
@@ -31,7 +23,7 @@ export function stepsSummary({ steps, restarts, restartsAtOnce, estimateMs }: Pl
   return [
     `${briefList(first?.instances ?? [])}${counts && `, then ${counts} more`}`,
     ...(restarts > 0 ? [restarts === 1 ? '1 restart' : `${restarts} restarts, ${restartsAtOnce} at a time`] : []),
-    ...(Number(estimateMs) > 0 ? [`about ${duration(Number(estimateMs))}`] : []),
+    ...(Number(estimateMs) > 0 ? [`about ${spokenDuration(Number(estimateMs), 1)}`] : []),
   ].join(' · ')
 }
 
@@ -66,7 +58,7 @@ export function rolloutLine(output: Output, view: RolloutView__Output): string {
 function waitOf(output: Output, { braked, waitsFor, goodMs, watchMs, verdict }: RolloutView__Output): string {
   if (braked) return paint(output, 'yellow', `brake: ${waitsFor}`)
   const state = verdict?.changed && !verdict.changedWell ? 'none is well with it after' : 'good for'
-  return waitsFor || `${state} ${Math.floor(goodMs / unitOf(watchMs)[0])} of ${duration(watchMs)}`
+  return waitsFor || `${state} ${Math.floor(goodMs / spokenUnit(watchMs).ms)} of ${spokenDuration(watchMs, 1)}`
 }
 
 const percent = (share: number): string => `${Number((share * 100).toFixed(2))} %`

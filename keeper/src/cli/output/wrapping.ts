@@ -2,10 +2,9 @@
 
 import { safeLine } from '../../base/safe-text.js'
 import { type Lines, type Output, table, uncoloured } from './output.js'
+import { widthOf } from './width.js'
 
-const doubleWidth = /[\p{sc=Han}\p{Emoji_Presentation}\u3000-\u30ff\uac00-\ud7a3\uff01-\uff60]/gu
-
-const widthOf = (text: string): number => uncoloured(text).replace(doubleWidth, '  ').length
+const fitsIn = (columns: number, line: string): boolean => widthOf(uncoloured(line)) <= columns
 
 /** A word with the spaces before it. Text in backticks is one word, because messages quote commands that way. */
 const words = / *(?:`[^`]*`|[^ ])+/g
@@ -17,7 +16,7 @@ function wrap(text: string, columns: number): string[] {
   const lines: string[] = []
   let line = first
   for (const word of rest) {
-    if (widthOf(line + word) <= columns) line += word
+    if (fitsIn(columns, line + word)) line += word
     else {
       lines.push(line.replace(/ ·$/, ''))
       line = indent + word.trimStart()
@@ -35,7 +34,7 @@ export function wrapping(output: Output): Output {
     error: (text) => output.error(wrapped(text)),
     table({ head, rows, empty }) {
       const lines = table(head, rows, empty)
-      const fits = rows.length === 0 || lines.every((line) => widthOf(line) <= output.columns)
+      const fits = rows.length === 0 || lines.every((line) => fitsIn(output.columns, line))
       const item = (row: readonly string[]): string =>
         row.map((cell, at) => (at === 0 ? cell : `${head[at]?.toLowerCase()} ${cell}`)).join(', ')
       output.line(wrapped(fits ? lines : rows.map(item)))

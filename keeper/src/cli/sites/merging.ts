@@ -4,6 +4,7 @@ import type { ErrorCode, KeeperError } from '../../base/errors.js'
 import { groupBy } from '../../base/lists.js'
 import { isKeeperFailure } from '../client/retry.js'
 import { type Output, paint, table } from '../output/output.js'
+import { padded, widest, widthOf } from '../output/width.js'
 import { failureJson, failureText, type Recorded, type Recording } from './recording.js'
 
 export interface Layout {
@@ -40,7 +41,7 @@ export class Merger {
     this.#output = output
     this.#layout = layout
     this.#nameOf = nameOf
-    this.#width = Math.max(...[SITE, ...sites].map(({ length }) => length))
+    this.#width = widest([SITE, ...sites])
   }
 
   /** Prints what the recordings have got since the last call. */
@@ -68,8 +69,8 @@ export class Merger {
     }))
     const gap: Labelled = above.length > 0 && rows.length > 0 ? [['', '']] : []
     const lines = [...above, ...gap, ...rows, ...this.#grouped(below), ...this.#grouped(failures)]
-    for (const [label] of lines) this.#width = Math.max(this.#width, label.length)
-    output.line(lines.map(([label, line]) => (line === '' ? '' : `${label.padEnd(this.#width)}  ${line}`)))
+    for (const [label] of lines) this.#width = Math.max(this.#width, widthOf(label))
+    output.line(lines.map(([label, line]) => (line === '' ? '' : `${padded(label, this.#width)}  ${line}`)))
     output.error(remediesOf(all.flatMap(({ failure }) => failure ?? [])))
   }
 

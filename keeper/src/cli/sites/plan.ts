@@ -11,6 +11,7 @@ import type { Output } from '../output/output.js'
 import type { ConfigSection, Notice, PlanDescription } from '../output/plan-description.js'
 import { planComment } from '../output/plan-markdown.js'
 import { describePlan, type Plan, printPlan } from '../output/plan-view.js'
+import { padded, widest } from '../output/width.js'
 import { outOfServiceText } from './choice.js'
 import { Merger } from './merging.js'
 import { Recording } from './recording.js'
@@ -109,7 +110,7 @@ function joinedPlans(
       : sections.length > 0
         ? 'the same changes at each'
         : 'nothing to publish'
-  const width = Math.max(0, ...all.map(({ site }) => site.length))
+  const width = widest(all.map(({ site }) => site))
   return {
     headline: ` at ${counted(all.length, 'site')}${all.length > 0 ? `: ${sameness}` : ''}`,
     configs: sections.map(
@@ -117,7 +118,7 @@ function joinedPlans(
         sites.length === all.length ? item : { ...item, title: `${item.title}  only at ${nameOf(sites)}` },
     ),
     effects: all.flatMap(({ site, headline, effects }) => [
-      `${site.padEnd(width)} ${headline}`,
+      `${padded(site, width)} ${headline}`,
       ...effects.map((line) => `  ${line}`),
     ]),
     notices: [

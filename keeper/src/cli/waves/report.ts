@@ -3,6 +3,7 @@
 import { briefList } from '../../base/brief-list.js'
 import { NOTHING_REVERTED } from '../output/files-state.js'
 import type { Output } from '../output/output.js'
+import { padded, widest } from '../output/width.js'
 import type { SiteStage } from '../sites/overview-types.js'
 import { type ShownStage, stagesText } from '../sites/stages.js'
 import type { CheckedSite } from './check.js'
@@ -39,7 +40,7 @@ export class Report {
   constructor(output: Output, names: readonly string[]) {
     this.#output = output
     this.#names = names
-    this.#width = Math.max(...names.map(({ length }) => length))
+    this.#width = widest(names)
   }
 
   /** The output for the steps at one site. Each line says where it is from. */
@@ -52,7 +53,7 @@ export class Report {
   }
 
   #head({ name, wave }: Pick<WaveSite, 'name' | 'wave'>): string {
-    return `wave ${wave}  ${name.padEnd(this.#width)}`
+    return `wave ${wave}  ${padded(name, this.#width)}`
   }
 
   get leavesOut(): boolean {
