@@ -8,6 +8,7 @@ import { kvWatchResponse } from './frames.js'
 import { methods, type Requests, type Responses } from './gen/plain.js'
 import { toSafe } from './numbers.js'
 import { fromExactPlain, fromPlain, toPlain } from './plain.js'
+import { sparseQuestion } from './sparse-question.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: `checked` verifies every value that is read
 type Json = any
@@ -83,27 +84,6 @@ const responses: JsonAdapters<Responses> = {
     // In JSON, the fields of an ask or a task lie at the top level, and `ask` is the ask's id.
     read: (work) => (work.question ? { ask: { ...work, id: work.ask } } : work.event ? { task: work } : work),
   },
-}
-
-/** Converts a discovery question for a custom strategy: `near` and `except` are left out if they are empty. */
-export function sparseQuestion({ near, except, key, ...rest }: Requests['discover.ask']): SparseQuestion {
-  return {
-    ...rest,
-    ...(key !== undefined && { key }),
-    ...(Object.keys(near).length > 0 && { near }),
-    ...(Object.keys(except).length > 0 && { except }),
-  }
-}
-
-type Labels = Readonly<Record<string, string>>
-
-export interface SparseQuestion {
-  readonly role: string
-  readonly strategy: string
-  readonly key?: string
-  readonly count: number
-  readonly near?: Labels
-  readonly except?: Labels
 }
 
 const jsonBytes = (value: unknown): Buffer => Buffer.from(JSON.stringify(value) ?? '')

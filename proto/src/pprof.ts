@@ -15,7 +15,7 @@ export interface Profile {
   readonly durationMs: number
   /** The longest pause that profiling caused in the process. */
   readonly pauseMs: number
-  /** All pauses together: start, stop and reading source maps. SDKs before 0.12.0 do not report it. */
+  /** All pauses together: start, stop and reading source maps. Absent: not measured. */
   readonly pauseTotalMs?: number
   /** Set if `pauseMs` is 0 only because a keeper before 0.12.0 did not store it. */
   readonly pauseUnknown?: true
@@ -65,16 +65,16 @@ const units = {
 
 /**
  * Encodes a profile as gzipped pprof, for `go tool pprof` and speedscope. Figures without a pprof field go into a JSON
- * comment. `wallType` is the sample type for wall time, because keepers before 0.12.0 read only `cpu`.
+ * comment.
  */
-export function pprofOf(profile: Profile, wallType: 'wall' | 'cpu' = 'wall'): Buffer {
+export function pprofOf(profile: Profile): Buffer {
   const { frames, stacks, samples, durationMs, heap, kind } = profile
   const { wall, cpuMs, pauseMs, pauseTotalMs, pauseUnknown, externalBytes, mainPackage } = profile
   const facts = { wall, cpuMs, pauseMs, pauseTotalMs, pauseUnknown, externalBytes, mainPackage }
   const strings = new Map([['', 0]])
   // Returns the index of a string in pprof's string table, and adds the string if it is new.
   const text = (one: string): number => strings.get(one) ?? strings.set(one, strings.size).size - 1
-  const { counted, type, period } = units[kind ?? (heap ? 'heap' : wall ? wallType : 'cpu')]
+  const { counted, type, period } = units[kind ?? (heap ? 'heap' : wall ? 'wall' : 'cpu')]
   const valueType = message(text(type[0]), text(type[1]))
   const sampleTypes = counted ? [message(text(counted), text('count')), valueType] : valueType
   const functions = frames.map(([plain, file, line, column], at) => {

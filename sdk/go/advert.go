@@ -14,15 +14,10 @@ import (
 // DefaultWeight is the weight of a process that has set none.
 const DefaultWeight = 100
 
-// servesAdverts is the bit of Welcome.Serves for metadata and weights.
-const servesAdverts = 16
-
-const oldKeeper = "the keeper is too old for metadata and weights: upgrade the keepers to 0.13.0 or later"
-
 // SetMetadata replaces what callers see in [Instance.Metadata]. It does not block, and lasts across connections and
 // sessions. Changes within a second merge. Metadata has up to 32 keys and 4 KiB, and a key or a value up to 256 bytes.
 //
-// The error is [ErrUnsupported] if the keeper is too old. After an error nothing has changed.
+// After an error nothing has changed.
 func (k *Client) SetMetadata(metadata map[string]string) error {
 	if err := checkMetadata(metadata); err != nil {
 		return err
@@ -80,7 +75,6 @@ type advert struct {
 	metadata map[string]string
 	weight   *uint32
 
-	isUnserved   bool        // the keeper of the current stream is too old
 	pause        *time.Timer // set while further reports must wait
 	isUnreported bool
 }
@@ -92,8 +86,6 @@ func (l *life) advertise(edit func(*advert) (changed bool)) error {
 	switch {
 	case l.k.ctx.Err() != nil:
 		return context.Cause(l.k.ctx)
-	case l.advert.isUnserved && l.stream.Context().Err() == nil:
-		return fault.New(fault.Unsupported, oldKeeper)
 	case edit(&l.advert):
 		l.advert.isUnreported = true
 		if l.advert.pause == nil {
@@ -114,12 +106,4 @@ func (l *life) reportAdvert() {
 		defer l.mu.Unlock()
 		l.reportAdvert()
 	})
-}
-
-// welcomeAdvert notes whether the keeper of a new stream takes the advert.
-func (l *life) welcomeAdvert(serves uint64) {
-	a := &l.advert
-	if a.isUnserved = serves&servesAdverts == 0; a.isUnserved && (len(a.metadata) > 0 || a.weight != nil) {
-		l.k.log.Warn("callers do not see what this process has set, because " + oldKeeper)
-	}
 }

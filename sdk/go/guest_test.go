@@ -28,7 +28,7 @@ func logTo(log *logBuffer) keeper.Option {
 
 func TestChangesOfTheWeightMergeAndOutlastTheSession(t *testing.T) {
 	t.Parallel()
-	s := script(t, &pb.Welcome{Serves: 31})
+	s := script(t, &pb.Welcome{})
 	k := s.join()
 	next := func() *pb.Life {
 		return s.await(func(f *pb.ClientFrame) bool { return f.GetLife().GetWeight() > 0 }).GetLife()
@@ -55,7 +55,7 @@ func TestMetadataThatAKeeperWouldRefuse(t *testing.T) {
 		}
 		return all
 	}
-	k := script(t, &pb.Welcome{Serves: 31}).join()
+	k := script(t, &pb.Welcome{}).join()
 	for at, one := range [][2]error{
 		{k.SetMetadata(entries(32, 128)), nil},
 		{k.SetMetadata(entries(33, 2)), keeper.ErrTooMany},
@@ -63,7 +63,6 @@ func TestMetadataThatAKeeperWouldRefuse(t *testing.T) {
 		{k.SetMetadata(entries(1, 259)), keeper.ErrInvalidArgument},
 		{k.SetMetadata(map[string]string{"a": "\xff"}), keeper.ErrInvalidArgument},
 		{k.SetWeight(-1), keeper.ErrInvalidArgument},
-		{script(t, &pb.Welcome{}).join().SetWeight(1), keeper.ErrUnsupported},
 	} {
 		if !errors.Is(one[0], one[1]) {
 			t.Errorf("case %d: %v", at, one[0])

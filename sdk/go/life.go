@@ -207,7 +207,6 @@ func (l *life) welcome(stream *session.Stream, welcome *pb.Welcome) {
 		l.loseSlot("its session has ended", nil, true)
 	}
 	l.stream, l.outage, l.commandsSent = stream, outageOf(stream), false
-	l.welcomeAdvert(welcome.Serves)
 	l.report()
 	l.update()
 }

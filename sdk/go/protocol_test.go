@@ -35,9 +35,9 @@ import (
 
 func TestAnOldKeeperIsNamedAndLeft(t *testing.T) {
 	t.Parallel()
-	old := script(t, &pb.Welcome{Serves: 7, MemberName: "n1"})
+	old := script(t, &pb.Welcome{Serves: 31})
 	_, err := keeper.Join(t.Context(), old.options()...)
-	if !errors.Is(err, keeper.ErrUnsupported) || !strings.Contains(err.Error(), "n1") || !strings.Contains(err.Error(), "0.12.0") {
+	if !errors.Is(err, keeper.ErrUnsupported) || !strings.Contains(err.Error(), old.endpoint) || !strings.Contains(err.Error(), "upgrade the keepers first") {
 		t.Fatal(err)
 	}
 	old.await(func(f *pb.ClientFrame) bool { return f.GetLeave() != nil })
@@ -46,9 +46,23 @@ func TestAnOldKeeperIsNamedAndLeft(t *testing.T) {
 func TestAnOldKeeperLeadsToANewOne(t *testing.T) {
 	t.Parallel()
 	upgraded := script(t, &pb.Welcome{})
-	old := script(t, &pb.Welcome{Serves: 7, Endpoints: []string{upgraded.endpoint}})
+	old := script(t, &pb.Welcome{Serves: 31, Endpoints: []string{upgraded.endpoint}})
 	if status := old.join().Status(); status.Endpoint != upgraded.endpoint {
 		t.Fatalf("%+v", status)
+	}
+}
+
+func TestARunningProcessLeavesAnOldKeeperOnlyOnceItsLeaseHasRunOut(t *testing.T) {
+	t.Parallel()
+	const ttl = 500 * time.Millisecond
+	old := script(t, &pb.Welcome{Serves: 31, Resumed: true})
+	first := script(t, &pb.Welcome{TtlMs: uint32(ttl.Milliseconds()), Endpoints: []string{old.endpoint}})
+	began := time.Now()
+	k := first.join()
+	first.stop()
+	old.await(func(f *pb.ClientFrame) bool { return f.GetLeave() != nil })
+	if waited := time.Since(began); waited < ttl || k.Status().State != keeper.Away {
+		t.Fatalf("left after %v: %+v", waited, k.Status())
 	}
 }
 

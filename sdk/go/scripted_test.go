@@ -69,12 +69,13 @@ type scripted struct {
 	frames   chan *pb.ClientFrame
 	beats    chan struct{}
 	out      chan *pb.ServerFrame
+	stop     func()
 }
 
 func script(t *testing.T, welcome *pb.Welcome, options ...grpc.ServerOption) *scripted {
 	listener := must(net.Listen("tcp", "127.0.0.1:0"))
-	s := &scripted{t, listener.Addr().String(), make(chan *pb.ClientFrame, 1000), make(chan struct{}), make(chan *pb.ServerFrame, 1000)}
-	welcome.Serves, welcome.TtlMs, welcome.HeartbeatIntervalMs, welcome.SessionId = cmp.Or(welcome.Serves, 15), cmp.Or(welcome.TtlMs, 60_000), 50, 1
+	s := &scripted{t, listener.Addr().String(), make(chan *pb.ClientFrame, 1000), make(chan struct{}), make(chan *pb.ServerFrame, 1000), nil}
+	welcome.Serves, welcome.TtlMs, welcome.HeartbeatIntervalMs, welcome.SessionId = cmp.Or(welcome.Serves, 63), cmp.Or(welcome.TtlMs, 60_000), 50, 1
 	server := grpc.NewServer(append(options, grpc.UnknownServiceHandler(func(_ any, stream grpc.ServerStream) error {
 		own := make(chan *pb.ServerFrame, 1000)
 		go func() {
@@ -113,7 +114,8 @@ func script(t *testing.T, welcome *pb.Welcome, options ...grpc.ServerOption) *sc
 		}
 	}))...)
 	go func() { _ = server.Serve(listener) }()
-	t.Cleanup(server.Stop)
+	s.stop = server.Stop
+	t.Cleanup(s.stop)
 	return s
 }
 

@@ -24,6 +24,7 @@ export type ClientErrorCode =
   | 'E_CORRUPT'
   | 'E_CONNECTION'
   | 'E_TLS'
+  | 'E_UNSUPPORTED'
   | 'E_INTERNAL'
   // Other codes that a keeper sends pass through unchanged.
   | (string & {})

@@ -228,6 +228,7 @@ function joined(client: Client, options: JoinedOptions): Promise<void> {
   const { timeoutMs = limits.joinTimeoutMs, signal, hasJoined, runtime } = options
   return new Promise<void>((resolve, reject) => {
     let cancel = () => {}
+    let tooOld: KeeperClientError | undefined
     const finish = (then: () => void) => {
       stop()
       cancel()
@@ -241,8 +242,9 @@ function joined(client: Client, options: JoinedOptions): Promise<void> {
       })
     const giveUp = (error: unknown) => finish(() => reject(error))
     const check = ({ state, error }: Connection) => {
+      if (error?.code === 'E_UNSUPPORTED') tooOld = error
       if (state === 'live') finish(resolve)
-      else if (error && fatalCodes.has(error.code)) giveUp(error)
+      else if (error && (fatalCodes.has(error.code) || client.everyEndpointIsTooOld)) giveUp(error)
       else if (hasJoined && client.everyEndpointFailed) startOffline()
     }
     const onAbort = () => giveUp(signal?.reason)
@@ -251,7 +253,7 @@ function joined(client: Client, options: JoinedOptions): Promise<void> {
     if (signal?.aborted) return onAbort()
     // A timeout too long for a timer means no limit.
     if (timeoutMs > limits.timerMsMax) return
-    const fail = (waitedMs: number) => giveUp(noKeeper(client.connection.error, waitedMs))
+    const fail = (waitedMs: number) => giveUp(tooOld ?? noKeeper(client.connection.error, waitedMs))
     if (hasJoined) cancel = runtime.setTimer(timeoutMs, startOffline)
     else if (options.timeoutMs === undefined) cancel = expireOutsideQueue(client, options, fail)
     else cancel = runtime.setTimer(timeoutMs, () => fail(timeoutMs))

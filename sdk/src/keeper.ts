@@ -172,8 +172,7 @@ export class Keeper {
 
   /**
    * Replaces the metadata that callers see in this process's `Instance`. It lasts across connections and sessions.
-   * Changes within a second merge. Throws E_INVALID_ARGUMENT, E_TOO_MANY above 32 keys, E_TOO_LARGE above 4 KiB, and
-   * E_UNSUPPORTED if the keeper is too old.
+   * Changes within a second merge. Throws E_INVALID_ARGUMENT, E_TOO_MANY above 32 keys, and E_TOO_LARGE above 4 KiB.
    */
   setMetadata(metadata: Labels): void {
     this.#use.check()

@@ -40,7 +40,7 @@ test('a watch whose stream breaks within a large revision repeats nothing', asyn
 describe('a watch that nobody has read yet', () => {
   async function opened() {
     const scene = await new ScriptedControl().welcomed()
-    const tell = (message) => scene.answer('kv.watch', Buffer.from(kvWatchResponse.encode(message)), true)
+    const tell = (message) => scene.answer('kv.watch', message, true)
     return { scene, tell, watch: scene.keeper.kv.watch({ prefix: '' }) }
   }
 

@@ -56,7 +56,9 @@ test('a keeper that has no leader is asked again, under the same number', async 
   const { keeper, kv, asked, reply } = await started()
   const put = kv.put('a', '1')
   await keeper.runtime.settle()
-  await keeper.send({ replies: { replies: [{ sequence: 1, error: { code: 'E_NOT_LEADER', message: 'n2 leads' } }] } })
+  await keeper.send({
+    replies: { replies: [{ sequence: 1, error: { code: 'E_NOT_LEADER', message: 'n2 leads', retryable: true } }] },
+  })
   await keeper.runtime.advance(200)
   expect(asked().map(([sequences]) => sequences)).toEqual([['1'], ['1']])
   await reply(1, 7)

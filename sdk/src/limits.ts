@@ -138,7 +138,6 @@ export const limits = {
   sampleEveryMs: 10_000,
   /** Event-loop delays that are kept for the next sample: five minutes of them. */
   loopTicksKept: 6_000,
-  sampleBytesMax: 64 * 1024,
   metricsMax: 16,
   /** A metric whose read blocks for longer, `metricSlowReadingsMax` times in a row, is skipped for `metricRestMs`. */
   metricReadMsMax: 10,
@@ -158,7 +157,7 @@ export const limits = {
   sourceMapHeapMegabytes: 512,
   sourceMapMs: 10_000,
   profilePartBytesMin: 48 * 1024,
-  /** In base64, which keepers before 0.12.0 need, it still fits `sentFrameBytes`. */
+  /** It fits `sentFrameBytes`. */
   profilePartBytesMax: 704 * 1024,
   /** The timeout of a pick by a strategy in another process. */
   strategyTimeoutMs: 5_000,

@@ -138,7 +138,7 @@ describe('a process that dials a host which is gone', () => {
     const { keeper, triedAfterMs } = await cutOff({ asks: true })
     await triedAfterMs(3)
     const [, slow, beside] = keeper.attempts
-    const session = { sessionId: '77', clusterId: 'c1', storeEpoch: 1 }
+    const session = { sessionId: '77', clusterId: 'c1', storeEpoch: 1, serves: 63 }
     slow?.peer.send({ welcome: { ...session, ...resumed, ttlMs: 60_000, heartbeatIntervalMs: 20_000 } })
     await keeper.runtime.advance(limits.connectFirstTimeoutMs)
     expect([keeper.keeper.status.endpoint, slow?.closed, beside?.closed]).toEqual([slow?.endpoint, false, true])
@@ -240,7 +240,9 @@ describe('a keeper without a leader', () => {
   test('or with a broken disk, that refuses every call, is left, and the call is put again under its number', async () => {
     const { keeper, home } = await living({ heartbeatIntervalMs: 1_000 })
     const put = keeper.keeper.kv.put('a', '1')
-    const refuse = { replies: { replies: [{ sequence: 1, error: { code: 'E_DISK', message: 'halted' } }] } }
+    const refuse = {
+      replies: { replies: [{ sequence: 1, error: { code: 'E_DISK', message: 'halted', retryable: true } }] },
+    }
     while (keeper.attempts.length === 1) {
       await keeper.send(refuse)
       await keeper.runtime.advance(100)

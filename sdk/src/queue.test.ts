@@ -42,7 +42,7 @@ async function joining(given = {}, isBacklogFull = false) {
 }
 
 const queued = { queued: { ahead: 900, nextWithinMs: 5_000 } }
-const session = { sessionId: '7', sessionSecret: Buffer.alloc(16), clusterId: 'c1', storeEpoch: '1', serves: '0' }
+const session = { sessionId: '7', sessionSecret: Buffer.alloc(16), clusterId: 'c1', storeEpoch: '1', serves: '63' }
 const welcome = {
   welcome: {
     ...session,
@@ -76,7 +76,7 @@ describe('a process whose hello is queued', () => {
     const { dials, runtime, ...process } = await joining()
     dials[0].events.onReached()
     dials[0].events.onFrame(queued)
-    dials[0].events.onFrame({ welcome: { ...welcome.welcome, serves: '15', silenceMs: 600 } })
+    dials[0].events.onFrame({ welcome: { ...welcome.welcome, silenceMs: 600 } })
     await runtime.settle()
     new Keeper(await process.joined).kv.get('a').catch(() => {})
     await runtime.advance(2_500)

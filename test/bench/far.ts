@@ -116,7 +116,7 @@ const goProcess: Kind = async ({ folder, proxied }) => {
 const profiled: Kind = async ({ folder, cluster, proxied }) => {
   const frames = Array.from({ length: FUNCTIONS }, () => [randomText(FUNCTION_NAME_BYTES), 'main.go', 1] as const)
   const stacks = frames.map((_, at) => [[at], 100] as const)
-  const pprof = pprofOf({ frames, stacks, samples: FUNCTIONS, durationMs: 1_000, pauseMs: 0 }, 'cpu')
+  const pprof = pprofOf({ frames, stacks, samples: FUNCTIONS, durationMs: 1_000, pauseMs: 0 })
   const server = createServer((_request, response) => response.end(pprof)).unref()
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const instance = `gate-${randomText(8)}`

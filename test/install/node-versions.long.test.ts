@@ -13,9 +13,8 @@ const versions = [20, 22, 24]
 const pairs = versions.flatMap((first) => versions.map((second) => [first, second] as const))
 const module = JSON.stringify(new URL('../../sdk/dist/edge/host-lock.js', import.meta.url))
 
-/** Programs that take the lock `name`, and print whether they got it. Keeper up to 0.2.0 took it as `released` does. */
+/** A program that takes the lock `name`, and prints whether it got it. */
 const current = `import(${module}).then((sdk) => sdk.takeHostLock(name)).then((lock) => tell(lock !== undefined))`
-const released = `net.createServer().on('error', () => tell(false)).listen('\\0' + name, () => tell(true))`
 
 describe.runIf(process.platform === 'linux')('the lock of an instance name, a port or the folder of an agent', () => {
   let folder: string
@@ -43,16 +42,7 @@ describe.runIf(process.platform === 'linux')('the lock of an instance name, a po
     return got
   }
 
-  test.each(pairs)('held on Node %i, also by a release, is refused on Node %i', async (first, second) => {
-    for (const holder of [current, released])
-      expect(await holders([first, holder], [second, current])).toEqual([true, false])
+  test.each(pairs)('held on Node %i is refused on Node %i', async (first, second) => {
+    expect(await holders([first, current], [second, current])).toEqual([true, false])
   })
-
-  // Node 20 cannot listen on the address that a release uses on a later Node.
-  test.each(pairs.filter(([first, second]) => first > 20 || second === 20))(
-    'held on Node %i is refused to a release on Node %i',
-    async (first, second) => {
-      expect(await holders([first, current], [second, released])).toEqual([true, false])
-    },
-  )
 })

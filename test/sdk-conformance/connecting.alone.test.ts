@@ -1,4 +1,4 @@
-/** Cases that need keepers of a special kind: with TLS and an access file, of old releases, with a clock that jumps. */
+/** Cases that need keepers of a special kind: with TLS and an access file, with a clock that jumps. */
 
 import { mkdtemp, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -6,7 +6,6 @@ import { afterAll, beforeAll, describe, test } from 'vitest'
 import { noCertificates, TestAuthority } from '../harness/certificates.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess } from '../harness/keeper-process.js'
-import { buildRelease, isInClone, releases } from '../harness/older-keeper.js'
 import { writeTree } from '../harness/tree.js'
 import { casesOn, eventually, folder, play } from './declare.js'
 import { sdks } from './sdks.js'
@@ -86,30 +85,6 @@ describe.skipIf(noCertificates())('with TLS and an access file', concurrent, () 
     ])
   })
 })
-
-for (const release of releases)
-  describe.runIf(isInClone(release))(`with a keeper of ${release.version}`, concurrent, () => {
-    let keeper
-    beforeAll(async () => {
-      const { program } = await buildRelease(release)
-      keeper = await KeeperProcess.start({ dataDir: join(folder(), release.version), program })
-    })
-    afterAll(() => keeper.kill('SIGKILL'))
-    const { each } = casesOn(() => keeper.endpoint)
-
-    // An SDK that speaks the JSON form too may use it.
-    each('a lock works, or the keeper is named as too old', async ({ scene, sdk, expect }) => {
-      const lock = async () => {
-        const room = await scene.join(sdk, 'room/a')
-        await room.ask('lock', { name: scene.name('lock') })
-        return room.callbacks
-      }
-      const outcome = await lock().catch((error) => error)
-      if (release.isConfigOnly || (release.lacksGoSdk && outcome instanceof Error))
-        expect(outcome).toMatchObject({ code: 'E_UNSUPPORTED', message: expect.stringMatching(/old.*upgrade/is) })
-      else expect(outcome).toEqual(['lock'])
-    })
-  })
 
 for (const sdk of sdks)
   test.concurrent(`${sdk.name}: a schedule fires with its time`, async (context) => {

@@ -1,4 +1,3 @@
-import { Serves } from '@keeper/proto/wire'
 import { expect, test } from 'vitest'
 import { limits as keeperLimits } from '../../../keeper/src/base/limits.js'
 import { limits } from '../limits.js'
@@ -6,16 +5,8 @@ import { createTestKeeper } from '../testing/test-keeper.js'
 import { drawByWeight, firstByKey } from './pick.js'
 import { ScriptedControl } from './testing/scripted-control.js'
 
-const serves = Serves.control | Serves.receipts | Serves.adverts
-
-async function joined() {
-  const scripted = await new ScriptedControl().welcomed()
-  await scripted.reconnect({ resumed: true, serves })
-  return scripted
-}
-
 test('many changes make one report a second, and a new session gets the last', async () => {
-  const scripted = await joined()
+  const scripted = await new ScriptedControl().welcomed()
   const weights = () => scripted.sent('life').flatMap(({ weight }) => weight ?? [])
   for (let weight = 1; weight <= 30; weight++) {
     scripted.keeper.setWeight(weight)
@@ -24,20 +15,12 @@ test('many changes make one report a second, and a new session gets the last', a
   await scripted.live(3_000)
   expect(weights()).toEqual([1, 20, 30])
   scripted.keeper.setMetadata({ shard: '7' })
-  await scripted.reconnect({ resumed: false, serves })
+  await scripted.reconnect({ resumed: false })
   expect(scripted.sent('life')[0]).toMatchObject({ weight: 30, metadata: { shard: '7' } })
 })
 
-test('an older keeper is named, at the call and after a move to it', async () => {
-  const scripted = await joined()
-  scripted.keeper.setWeight(5)
-  await scripted.reconnect()
-  expect(scripted.lines.join()).toMatch(/callers do not see .* upgrade the keepers/)
-  expect(() => scripted.keeper.setWeight(6)).toThrow(expect.objectContaining({ code: 'E_UNSUPPORTED' }))
-})
-
 test('what a keeper would refuse is refused at the call', async () => {
-  const { keeper } = await joined()
+  const { keeper } = await new ScriptedControl().welcomed()
   const { labelsMax, labelBytesMax, metadataBytesMax, weightMax, advertEveryMs } = keeperLimits
   expect(limits).toMatchObject({ metadataBytesMax, weightMax, advertEveryMs })
   expect(limits).toMatchObject({ metadataKeysMax: labelsMax, metadataTextBytesMax: labelBytesMax })

@@ -2,7 +2,6 @@ import { isDeepStrictEqual } from 'node:util'
 import { checkObject, invalidArgument, shown } from '../arguments.js'
 import { KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
-import type { Logger } from '../logger.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
 import type { Instance, Labels } from './types.js'
 
@@ -21,18 +20,16 @@ export const advertOf = ({
   ...(weight !== undefined && { weight }),
 })
 
-const oldKeeper = 'the keeper is too old for metadata and weights: upgrade the keepers to 0.13.0 or later'
-
 /** This process's own advert. Changes in quick succession merge into one report. */
 export class OwnAdvert {
-  readonly #deps: { readonly runtime: Runtime; readonly log: Logger; report(): void }
+  readonly #deps: { readonly runtime: Runtime; report(): void }
   #value: Advert = {}
-  #keeper: 'away' | 'old' | 'current' = 'away'
+  #isLive = false
   /** Set while further reports must wait. */
   #cancelPause: CancelTimer | undefined
   #isUnreported = false
 
-  constructor(deps: { readonly runtime: Runtime; readonly log: Logger; report(): void }) {
+  constructor(deps: { readonly runtime: Runtime; report(): void }) {
     this.#deps = deps
   }
 
@@ -53,25 +50,22 @@ export class OwnAdvert {
     this.#set({ ...this.#value, weight })
   }
 
-  welcomed(isServed: boolean): void {
-    this.#keeper = isServed ? 'current' : 'old'
-    if (!isServed && Object.keys(this.#value).length > 0)
-      this.#deps.log.warn({}, `keeper: callers do not see what this process has set, because ${oldKeeper}`)
+  welcomed(): void {
+    this.#isLive = true
   }
 
   /** Ends the pause too, because the first report of the next stream has the newest advert. */
   disconnected(): void {
-    this.#keeper = 'away'
+    this.#isLive = false
     this.#cancelPause?.()
     this.#cancelPause = undefined
   }
 
   #set(value: Advert): void {
-    if (this.#keeper === 'old') throw new KeeperClientError('E_UNSUPPORTED', oldKeeper)
     if (isDeepStrictEqual(value, this.#value)) return
     this.#value = value
     this.#isUnreported = true
-    if (this.#keeper === 'current' && !this.#cancelPause) this.#report()
+    if (this.#isLive && !this.#cancelPause) this.#report()
   }
 
   #report(): void {

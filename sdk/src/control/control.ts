@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { type ClientFrame, type Plain, type ServerFrame__Output, Serves } from '@keeper/proto/wire'
+import type { ClientFrame, Plain, ServerFrame__Output } from '@keeper/proto/wire'
 import { checkedJson, checkObject, invalidArgument, waitOf } from '../arguments.js'
 import type { Caller, Calls } from '../core/calls.js'
 import type { Start } from '../core/start/start.js'
@@ -72,9 +72,6 @@ export class Control {
   readonly discovery: Discovery
   readonly hiding: Hiding
   readonly #deps: ControlDeps
-  #keeperServesControl = false
-  /** The keeper accepts typed calls, and not only the older JSON form. */
-  #isTyped = false
   #live = false
   /** What the report has to say that goes out at the end of this turn. */
   #scheduled: Scheduled | undefined
@@ -91,7 +88,7 @@ export class Control {
     const { runtime, log, lease, scope, rememberedPolicy } = deps
     this.metrics = new Metrics(runtime, log)
     this.shares = new Shares(runtime, () => this.#reportLifecycleSoon())
-    this.advert = new OwnAdvert({ runtime, log, report: () => this.#reportLifecycleSoon() })
+    this.advert = new OwnAdvert({ runtime, report: () => this.#reportLifecycleSoon() })
     this.#sampler = new Sampler({
       runtime,
       metrics: { read: async () => ({ ...(await this.metrics.read()), ...this.shares.readings }) },
@@ -205,20 +202,16 @@ export class Control {
     this.#sampler.beat()
   }
 
-  /** Called when a keeper accepts the stream. `serves` has the features that the keeper supports. */
-  welcomed(serves: number): void {
+  /** Called when a keeper accepts the stream. */
+  welcomed(): void {
     this.#live = true
-    this.#isTyped = (serves & Serves.typed) !== 0
-    if (serves & Serves.telemetry) this.#sampler.start(this.#isTyped)
-    this.#keeperServesControl = (serves & Serves.control) !== 0
-    this.hiding.setServed(this.#keeperServesControl)
+    this.#sampler.start()
+    this.hiding.welcomed()
     this.#reportedCommands = ''
-    this.advert.welcomed((serves & Serves.adverts) !== 0)
+    this.advert.welcomed()
     this.#reportLifecycle()
-    if (this.#keeperServesControl) this.discovery.welcomed()
-    // An older keeper never sends an assignment, so the process starts as it would without keepers.
-    else this.lifecycle.startAlone()
-    this.#deps.calls.welcomed(serves)
+    this.discovery.welcomed()
+    this.#deps.calls.welcomed()
   }
 
   /** Called when the stream to the keeper is lost. */
@@ -240,7 +233,7 @@ export class Control {
       this.#deps.holdingChanged()
     }
     for (const command of frame.commands?.commands ?? [])
-      if (command.kind === 'keeper:profile') void this.#profiler.receive(command, this.#isTyped)
+      if (command.kind === 'keeper:profile') void this.#profiler.receive(command)
       else this.#deps.scope.outside(() => this.commands.receive(command))
     for (const result of frame.results?.results ?? []) this.#deps.calls.onResult(result)
     if (frame.presence) this.discovery.receive(frame.presence)
@@ -300,7 +293,7 @@ export class Control {
   /** The process left or was fenced: open and later calls reject with `error`. */
   close(error: KeeperClientError): void {
     this.#deps.scope.disable()
-    this.hiding.setServed(false)
+    this.hiding.close()
     this.shares.stop()
     this.advert.disconnected()
     this.#health?.stop()
@@ -320,7 +313,7 @@ export class Control {
 
   #reportLifecycle(): void {
     this.#scheduled = undefined
-    if (!this.#live || !this.#keeperServesControl) return
+    if (!this.#live) return
     const { state, epoch, needsSlot, reason, hang } = this.lifecycle.report
     const probes = this.#health?.probes ?? this.#probes
     const probeFault = hang ?? this.#health?.fault ?? this.#probeFault

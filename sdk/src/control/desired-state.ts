@@ -13,7 +13,7 @@ export type Goal =
 /** What the keepers want of this process. */
 type Orders =
   | { readonly name: 'awaited' }
-  /** No assignment will come, because no keeper answers, or the keeper is too old. */
+  /** No assignment will come, because no keeper answers. */
   | { readonly name: 'alone' }
   | { readonly name: 'assigned'; readonly assignment: Assignment__Output }
 

@@ -69,7 +69,7 @@ export class Discovery {
     this.#remembered = new Map()
   }
 
-  /** Subscribes again on a new stream to a keeper that serves discovery. */
+  /** Subscribes again on a new stream. */
   welcomed(): void {
     this.#live = true
     for (const followed of this.#followed.values()) this.#follow(followed)

@@ -17,7 +17,7 @@ beforeEach(async () => {
 
 async function handle(handler) {
   scene.keeper.onEvent({ kind: 'instance.left' }, handler)
-  await scene.answer('handlers.serve', { ...fence, event }, true)
+  await scene.answer('handlers.serve', { task: { ...fence, event } }, true)
 }
 
 const kick = () => void outcomeOf(scene.keeper.command('push/gate', 'kick'))
@@ -60,8 +60,8 @@ test('the context of handlers is tracked only while one runs, and not after leav
   onTestFinished(() => disable.mockRestore())
   await handle(({ id }) => id === 'e2' && gate().opened)
   expect(disable).toHaveBeenCalledTimes(1)
-  await scene.answer('handlers.serve', { ...fence, event: { ...event, id: 'e2' } }, true)
-  await scene.answer('handlers.serve', { ...fence, task: 'push/room/2', event }, true)
+  await scene.answer('handlers.serve', { task: { ...fence, event: { ...event, id: 'e2' } } }, true)
+  await scene.answer('handlers.serve', { task: { ...fence, task: 'push/room/2', event } }, true)
   expect(disable).toHaveBeenCalledTimes(1)
   void scene.keeper.leave()
   await scene.live(limits.handlersEndMs)
@@ -73,7 +73,7 @@ test('the fence is on the commands of a later handler too', async () => {
     await null
     kick()
   })
-  await scene.answer('handlers.serve', { ...fence, attempt: 3, event: { ...event, id: 'e2' } }, true)
+  await scene.answer('handlers.serve', { task: { ...fence, attempt: 3, event: { ...event, id: 'e2' } } }, true)
   expect(fences()).toEqual([fence, { ...fence, attempt: 3 }])
 })
 
@@ -99,13 +99,13 @@ test('an attempt that has failed and comes again is reported again, and does not
     throw new Error(`run ${++runs}`)
   })
   await scene.answer('handlers.done')
-  await scene.answer('handlers.serve', { ...fence, event }, true)
+  await scene.answer('handlers.serve', { task: { ...fence, event } }, true)
   expect(scene.calls('handlers.done').map(({ body }) => body.reason)).toEqual(['run 1', 'run 1'])
 })
 
 test('an event whose handler was removed is not reported as done', async () => {
   scene.keeper.onEvent({ kind: 'slot.free' }, () => {})
-  await scene.answer('handlers.serve', { ...fence, event }, true)
+  await scene.answer('handlers.serve', { task: { ...fence, event } }, true)
   expect(scene.calls('handlers.done')[0]?.body.reason).toBe('its handler was removed')
 })
 

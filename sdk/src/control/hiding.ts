@@ -21,9 +21,14 @@ export class Hiding {
     this.#deps = deps
   }
 
-  /** `isServed` is false for a keeper without discovery, and after the session's end. */
-  setServed(isServed: boolean): void {
-    this.#outageAtMs = isServed ? Infinity : -Infinity
+  welcomed(): void {
+    this.#outageAtMs = Infinity
+    this.#reschedule?.()
+  }
+
+  /** Ends the wait, because the session has ended. */
+  close(): void {
+    this.#outageAtMs = -Infinity
     this.#reschedule?.()
   }
 

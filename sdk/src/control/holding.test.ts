@@ -11,7 +11,7 @@ const STEP_MS = 10
 async function holder(ttlMs: number, lateMs: number, isUpdated: boolean) {
   const keeper = new ScriptedKeeper({ endpoints: three })
   const times = { ttlMs, heartbeatIntervalMs: Math.min(5_000, ttlMs / 3), silenceMs: 600, reconnectDelayMs: 50 }
-  await keeper.welcomed({ ...times, serves: 1 })
+  await keeper.welcomed(times)
   if (isUpdated) await keeper.config('push/room', 1, 1)
   const hung = new Set<string>()
   let revision = 1
@@ -26,7 +26,7 @@ async function holder(ttlMs: number, lateMs: number, isUpdated: boolean) {
       if (hung.has(now.endpoint)) continue
       if (now.frames.length === 1 && !seen.has(now)) {
         seen.set(now, 0)
-        if (keeper.attempts.length > 1) await keeper.welcome({ ...times, serves: 1, resumed: true })
+        if (keeper.attempts.length > 1) await keeper.welcome({ ...times, resumed: true })
       }
       for (const { sequence } of now.frames.slice(seen.get(now)).flatMap(({ heartbeat }) => heartbeat ?? []))
         waiting.push({ attempt: now, sequence: Number(sequence), atMs: runtime.monotonicMs() + lateMs })

@@ -41,7 +41,7 @@ test.each([
 
 test.each(['E_NO_SPACE', 'E_TOO_MANY', 'E_UNAVAILABLE'])('a release that meets %s is repeated', async (code) => {
   const released = outcomeOf((await hold()).release())
-  await scene.refuse('lock.release', code)
+  await scene.refuse('lock.release', code, code === 'E_UNAVAILABLE')
   await scene.live(100)
   expect([released.now, scene.calls('lock.release').length]).toEqual(['pending', 2])
   await scene.answer('lock.release')

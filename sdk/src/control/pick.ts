@@ -157,8 +157,7 @@ function scatter(ranked: readonly Instance[], count: number, chosen: readonly In
 
 /**
  * The failure domains of an instance: its zone, its host, and its port, which a firewall may close. Only the first
- * address counts. The decoder keeps their order, so this SDK does not need `Peer.first_address`, which older keepers
- * do not send.
+ * address counts. The decoder keeps their order, so this SDK does not need `Peer.first_address`.
  */
 function failureDomainsOf({ labels, addresses }: Instance): string[] {
   const domains = labels.zone === undefined ? [] : [`zone ${labels.zone}`]

@@ -25,7 +25,7 @@ export interface Holding {
 export interface Slot extends Holding {
   /** From 0 to `of` - 1. */
   readonly number: number
-  /** The role's number of slots. When it changes, each holder restarts. It is 0 with keepers before 0.12.0. */
+  /** The role's number of slots. When it changes, each holder restarts. */
   readonly of: number
 }
 

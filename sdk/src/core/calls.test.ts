@@ -1,4 +1,3 @@
-import { kvWatchResponse } from '@keeper/proto/wire'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { outcomeOf, ScriptedControl } from '../control/testing/scripted-control.js'
 
@@ -38,7 +37,7 @@ describe('a command with timeoutMs', () => {
   test('rejects when the keepers refuse it all the time', async () => {
     const call = kick({ timeoutMs: 2_000 })
     for (let passed = 0; passed < 2_000; passed += 500) {
-      await scene.refuse('command.run', 'E_UNAVAILABLE')
+      await scene.refuse('command.run', 'E_UNAVAILABLE', true)
       await scene.live(500)
     }
     expect(call.now).toBe('E_TIMEOUT')
@@ -53,14 +52,6 @@ describe('a command with timeoutMs', () => {
     await scene.live(6_000)
     await finish()
     expect([call.now, scene.calls('command.run')[0]?.body.timeoutMs]).toEqual([done, 2_000])
-  })
-
-  test('takes as long as its targets need at a keeper that sends no receipts', async () => {
-    await scene.reconnect({ resumed: true, serves: 1 })
-    const call = kick({ timeoutMs: 2_000 })
-    await scene.live(6_000)
-    await finish()
-    expect(call.now).toEqual(done)
   })
 
   test('of a few milliseconds gives a connected keeper time to accept it', async () => {
@@ -94,7 +85,7 @@ describe('a command with timeoutMs', () => {
     kick({ timeoutMs: 2_000 }, args)
     args.user = 2
     await scene.reconnect()
-    expect(scene.calls('command.run')[0]?.body.args).toEqual({ user: 1 })
+    expect(scene.calls('command.run')[0]?.body.argsJson).toBe('{"user":1}')
   })
 })
 
@@ -121,7 +112,7 @@ describe('a hung keeper', () => {
   test('is not looked for by an open watch or by handlers', async () => {
     scene.keeper.kv.watch({ prefix: '' })
     scene.keeper.onEvent({ kind: 'slot.free' }, () => {})
-    await scene.answer('kv.watch', Buffer.from(kvWatchResponse.encode({ created: true, revision: 5 })), true)
+    await scene.answer('kv.watch', { created: true, revision: 5 }, true)
     const before = scene.sent('heartbeat').length
     await scene.live(2_500)
     expect(scene.sent('heartbeat').length - before).toBeLessThanOrEqual(1)

@@ -1,13 +1,9 @@
 import {
-  type CallForm,
   type ClientFrame,
   clientFrame,
-  jsonCalls,
   type Method,
   type Plain,
   type Result__Output,
-  retryableCodes,
-  Serves,
   toSafe,
   typedCalls,
 } from '@keeper/proto/wire'
@@ -43,8 +39,8 @@ export type Caller = <M extends Method>(
 
 interface Call extends Omit<CallOptions<Method>, 'onPart'> {
   readonly method: Method
-  write(form: CallForm): object
-  takePart(form: CallForm, result: Result__Output): void
+  write(): object
+  takePart(result: Result__Output): void
 }
 
 type PendingCall = Pending<Call, Result__Output>
@@ -58,9 +54,7 @@ export class Calls {
   readonly #host: RequestsHost & { send(frame: ClientFrame): void }
   readonly #open: Outstanding<Call, Result__Output>
   readonly #barriers = new Set<PendingCall>()
-  /** The bits of `Welcome.serves`; undefined without a stream. */
-  #serves: number | undefined
-  #form: CallForm = typedCalls
+  #isLive = false
 
   constructor(runtime: Runtime, host: RequestsHost & { send(frame: ClientFrame): void }) {
     this.#runtime = runtime
@@ -82,44 +76,39 @@ export class Calls {
     return this.#barriers.size > 0
   }
 
-  /**
-   * Calls a method of the keepers. Rejects with the keeper's error, the signal's reason, E_TIMEOUT, E_STOPPED, or
-   * E_UNSUPPORTED when the keeper is too old.
-   */
+  /** Calls a method of the keepers. Rejects with the keeper's error, the signal's reason, E_TIMEOUT or E_STOPPED. */
   call<M extends Method>(
     method: M,
     request: RequestOf<M>,
     options: CallOptions<M> = {},
   ): Promise<Plain.Responses[M] | undefined> {
-    const write = (form: CallForm): object =>
-      form.writeCall(method, typeof request === 'function' ? request() : request)
-    const takePart = (form: CallForm, result: Result__Output): void => {
-      const part = form.readResult(method, result)
+    const write = (): object => typedCalls.writeCall(method, typeof request === 'function' ? request() : request)
+    const takePart = (result: Result__Output): void => {
+      const part = typedCalls.readResult(method, result)
       if (part) options.onPart?.(part)
     }
-    const read = (result: Result__Output): unknown => this.#form.readResult(method, result)
+    const read = (result: Result__Output): unknown => typedCalls.readResult(method, result)
     return new Promise<unknown>((resolve, reject) => {
-      checkSize(method, () => write(this.#form))
+      checkSize(method, write)
       const call = new Pending({ ...options, method, write, takePart }, { read, resolve, reject })
       call.isUrgent = !options.isLongLived || options.barrier === true
       // A connected keeper gets a minimum time to acknowledge the call, even if the caller's timeout is shorter.
-      const leastMs = this.#serves === undefined ? 0 : limits.receiptMsMin
+      const leastMs = this.#isLive ? limits.receiptMsMin : 0
       this.#open.add(call, { timeoutMs: Math.max(options.timeoutMs ?? Infinity, leastMs), signal: options.signal })
       if (options.barrier) this.#barriers.add(call)
       this.#send(call)
     }) as Promise<Plain.Responses[M] | undefined>
   }
 
-  welcomed(serves: number): void {
-    this.#form = serves & Serves.typed ? typedCalls : jsonCalls
-    this.#serves = serves
+  welcomed(): void {
+    this.#isLive = true
     this.#open.served()
     for (const call of this.#open.pending.values()) this.#send(call)
   }
 
   /** Called when the stream to the keeper is lost. */
   disconnected(): void {
-    this.#serves = undefined
+    this.#isLive = false
     for (const call of this.#open.pending.values()) {
       call.sent = false
       this.#open.startDeadline(call)
@@ -130,9 +119,9 @@ export class Calls {
     const { id, error, more } = result
     const call = this.#open.pending.get(toSafe(id))
     if (!call) return
-    if (error && (retryableCodes.has(error.code) || (call.body.retriesWhenBusy && busyCodes.has(error.code)))) {
+    if (error && (error.retryable || (call.body.retriesWhenBusy && busyCodes.has(error.code)))) {
       this.#open.startDeadline(call)
-      this.#open.retry(call, error.code)
+      this.#open.retry(call, error)
       return
     }
     this.#open.served()
@@ -145,7 +134,7 @@ export class Calls {
       call.deadlineMs = Infinity
       call.isUrgent = !call.body.isLongLived
       if (this.#barriers.delete(call)) this.#host.wake()
-      call.body.takePart(this.#form, result)
+      call.body.takePart(result)
     }
   }
 
@@ -156,18 +145,9 @@ export class Calls {
   }
 
   #send(call: PendingCall): void {
-    if (this.#serves === undefined) return
-    if (!(this.#serves & Serves.control)) {
-      this.#open.fail(
-        call,
-        new KeeperClientError('E_UNSUPPORTED', 'this keeper is older than the SDK: upgrade the keepers'),
-      )
-      return
-    }
-    // An older keeper does not acknowledge calls, so there is no acknowledgement to time out on.
-    if (!(this.#serves & Serves.receipts)) call.deadlineMs = Infinity
+    if (!this.#isLive) return
     this.#open.sent(call, this.#runtime.monotonicMs())
-    this.#host.send({ calls: { calls: [{ id: call.sequence, ...call.body.write(this.#form) }] } })
+    this.#host.send({ calls: { calls: [{ id: call.sequence, ...call.body.write() }] } })
   }
 }
 

@@ -3,7 +3,6 @@ import {
   type ProcessIdentity,
   type Push__Output,
   type ServerFrame__Output,
-  Serves,
   toSafe,
   type Welcome__Output,
 } from '@keeper/proto/wire'
@@ -60,8 +59,8 @@ export class Client {
   /** The keeper that welcomed this process last, in this run or an earlier one. */
   #goodEndpoint: string | undefined
   #left: Promise<void> | undefined
-  /** Without an agent, only a receipt tells a process that a push has hung from one that is cut off. */
-  #owesReceipts = false
+  /** The endpoints that have proved too old since the last welcome. */
+  readonly #tooOld = new Set<string>()
 
   constructor(deps: ClientDeps) {
     const scope = new HandlerScope()
@@ -158,6 +157,10 @@ export class Client {
     return this.#connection.failedAttempts >= this.#endpoints.size
   }
 
+  get everyEndpointIsTooOld(): boolean {
+    return this.#tooOld.size >= this.#endpoints.size
+  }
+
   /** True if a newer process joined as the same instance. The last-good file then belongs to that process. */
   get fencedOut(): boolean {
     return this.#fencedOut
@@ -247,7 +250,7 @@ export class Client {
       hello: () => this.#hello(),
       onWelcome: (welcome, endpoint) => this.#welcomed(welcome, endpoint),
       onDisconnect: (error) => this.#onDisconnected(error),
-      onFailed: (error) => this.#connection.attemptFailed(error),
+      onFailed: (error) => this.#attemptFailed(error),
       onFenced: (error) => this.#fenced(error),
       beforePush: (push) => this.#sendReceipt(push),
       onPush: (push, clusterId, isAnnounced) => {
@@ -268,8 +271,9 @@ export class Client {
     })
   }
 
+  /** Without an agent, only a receipt tells a process that a push has hung from one that is cut off. */
   #sendReceipt(push: Push__Output): boolean {
-    const isSent = this.#owesReceipts && this.applier.announce(push)
+    const isSent = !this.identity.labels?.deployed && this.applier.announce(push)
     if (isSent) this.#outbox.flush()
     return isSent
   }
@@ -295,11 +299,10 @@ export class Client {
     // This comes first, because the new session's lease must not extend the old session's slots and locks.
     if (!welcome.resumed && !this.#isClaiming) this.control.sessionEnded()
     this.#isClaiming = false
+    this.#tooOld.clear()
     // Unsent acks are dropped, because the hello has reported the state of each config.
     this.#outbox.dropAcks()
     this.#clusterId = welcome.clusterId
-    const serves = Number(BigInt.asUintN(31, BigInt(welcome.serves)))
-    this.#owesReceipts = (serves & Serves.verdicts) !== 0 && !this.identity.labels?.deployed
     if (this.identity.labels?.deployed) this.#restoredEpoch = toSafe(welcome.storeEpoch)
     const before = JSON.stringify(this.#origin.saved([]))
     if (this.#origin.welcomed(welcome)) this.#forgetMemory()
@@ -311,7 +314,7 @@ export class Client {
     this.configs.live()
     this.applier.answered(welcome)
     this.#connection.enter('live', undefined)
-    this.control.welcomed(serves)
+    this.control.welcomed()
     this.#outbox.flushSoon()
   }
 
@@ -319,6 +322,15 @@ export class Client {
     this.configs.forgetGood()
     this.control.discovery.forget()
     this.#deps.goodChanged()
+  }
+
+  #attemptFailed(error: KeeperClientError): void {
+    const { endpoint } = this.session
+    if (error.code === 'E_UNSUPPORTED' && !this.#tooOld.has(endpoint)) {
+      this.#tooOld.add(endpoint)
+      this.#deps.log.warn({ endpoint }, `keeper: ${error.message}`)
+    }
+    this.#connection.attemptFailed(error)
   }
 
   #onDisconnected(error: KeeperClientError): void {

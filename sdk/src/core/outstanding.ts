@@ -1,4 +1,4 @@
-import { retryableCodes } from '@keeper/proto/wire'
+import type { Status__Output } from '@keeper/proto/wire'
 import type { Wait } from '../arguments.js'
 import { KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
@@ -141,7 +141,7 @@ export class Outstanding<Body, Answer> {
   }
 
   /** Sends a refused request again after a backoff. Switches keepers if this one stays unavailable. */
-  retry(request: Pending<Body, Answer>, code: string): void {
+  retry(request: Pending<Body, Answer>, { code, retryable }: Status__Output): void {
     const isAtOnce = request.refused === '' && leaderChangedCodes.has(code)
     request.refused = code
     const meanMs = isAtOnce
@@ -154,7 +154,7 @@ export class Outstanding<Body, Answer> {
     })
     const now = this.#runtime.monotonicMs()
     // A keeper that is only full or busy is no reason to switch. Neither is a request that no caller waits for.
-    if (!retryableCodes.has(code) || !request.isUrgent) return
+    if (!retryable || !request.isUrgent) return
     this.#refusedSinceMs ??= now
     if (now - this.#refusedSinceMs < limits.moveAfterMs) return
     this.#refusedSinceMs = undefined

@@ -1,11 +1,4 @@
-import {
-  type Reply__Output,
-  type Request,
-  type RequestBatch,
-  retryableCodes,
-  roughSize,
-  toSafe,
-} from '@keeper/proto/wire'
+import { type Reply__Output, type Request, type RequestBatch, roughSize, toSafe } from '@keeper/proto/wire'
 import { type Wait, waitOf } from '../arguments.js'
 import { errorOfStatus, KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
@@ -105,8 +98,8 @@ export class Requests {
     const sequence = toSafe(reply.sequence)
     const pending = this.#open.pending.get(sequence)
     if (!pending) return
-    if (reply.error && (retryableCodes.has(reply.error.code) || reply.error.code === 'E_TOO_MANY')) {
-      this.#open.retry(pending, reply.error.code)
+    if (reply.error && (reply.error.retryable || reply.error.code === 'E_TOO_MANY')) {
+      this.#open.retry(pending, reply.error)
       return
     }
     this.#open.served()

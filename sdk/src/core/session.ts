@@ -6,6 +6,7 @@ import {
   type Push__Output,
   type PushChunk__Output,
   type ServerFrame__Output,
+  Serves,
   toBigInt,
   toSafe,
   type Welcome__Output,
@@ -22,8 +23,21 @@ import { Inbox } from './inbox.js'
 import { aliveMs, heartbeatTimeoutMs, type LeaseState, nextHeartbeatMs, Silences } from './liveness.js'
 import type { Resumable, SessionDeps } from './session-deps.js'
 
-/** `waiting`: between two attempts. `greeting`: an attempt awaits its welcome. `over`: left or fenced, for good. */
-type Phase = 'idle' | 'waiting' | 'greeting' | 'live' | 'over'
+/**
+ * `waiting`: between two attempts. `greeting`: an attempt awaits its welcome. `refusing`: the process leaves a keeper
+ * that is too old. `over`: left or fenced, for good.
+ */
+type Phase = 'idle' | 'waiting' | 'greeting' | 'refusing' | 'live' | 'over'
+
+/** The bit of `Welcome.serves` that keepers set in every welcome from 0.14.0 on. A companion gets few of the others. */
+const SUPPORTED_KEEPER = BigInt(Serves.verdicts)
+
+const tooOld = (endpoint: string): KeeperClientError =>
+  new KeeperClientError(
+    'E_UNSUPPORTED',
+    `the keeper at ${endpoint} is older than 0.14.0: upgrade the keepers first, one at a time to 0.14.0, ` +
+      'or all together to this release. See docs/operating/upgrading.md',
+  )
 
 /**
  * Keeps one session alive over one stream at a time: hello, welcome, heartbeats, and a reconnect after each loss, until
@@ -212,7 +226,7 @@ export class Session implements SessionLease {
   #handle(frame: ServerFrame__Output): void {
     this.#heartbeat.frameReceived()
     if (frame.goodbye) this.#goodbye(frame.goodbye)
-    else if (frame.welcome) this.#welcome(frame.welcome)
+    else if (frame.welcome) this.#onWelcome(frame.welcome)
     else if (frame.queued && this.#phase === 'greeting') this.#dialer.queued(frame.queued)
     else if (this.#phase !== 'live') throw new KeeperClientError('E_FRAME_ORDER', 'a frame before welcome')
     else if (frame.push) this.#push(frame.push)
@@ -243,9 +257,33 @@ export class Session implements SessionLease {
       this.move(reply.trouble ? `is sick: ${reply.trouble}` : 'knows no leader')
   }
 
-  #welcome(welcome: Welcome__Output): void {
+  #onWelcome(welcome: Welcome__Output): void {
     if (this.#phase !== 'greeting') throw new KeeperClientError('E_FRAME_ORDER', 'a second welcome')
     this.#dialer.stop()
+    if (toBigInt(welcome.serves) & SUPPORTED_KEEPER) this.#accept(welcome)
+    else this.#refuse(welcome)
+  }
+
+  /**
+   * Takes only the endpoints from a keeper that is too old. The process leaves once its lease has run out: before that,
+   * a leave would free a slot or lock whose work goes on. After that, each hello would keep it from a successor.
+   */
+  #refuse({ endpoints }: Welcome__Output): void {
+    const { runtime } = this.#deps
+    const giveUp = (): void => this.#onBroken(tooOld(this.endpoint))
+    this.#deps.endpoints.learnMore(endpoints)
+    if (this.#ttlMs > 0 && runtime.monotonicMs() < this.#confirmedAtMs + this.#ttlMs) {
+      giveUp()
+      return
+    }
+    this.#phase = 'refusing'
+    this.#forgetSession()
+    this.#cancelTimer = runtime.setTimer(limits.leaveTimeoutMs, giveUp)
+    this.#dialer.stream?.send({ leave: { reason: 'the keeper is too old for this SDK' } })
+    this.#dialer.stream?.end()
+  }
+
+  #accept(welcome: Welcome__Output): void {
     this.#adopt(welcome)
     this.#phase = 'live'
     this.#liveSinceMs = this.#deps.runtime.monotonicMs()
@@ -312,6 +350,7 @@ export class Session implements SessionLease {
 
   #closed(error: KeeperClientError | undefined): void {
     if (this.#phase === 'over') this.#ended()
+    else if (this.#phase === 'refusing') this.#onBroken(tooOld(this.endpoint))
     else this.#onBroken(error ?? new KeeperClientError('E_UNAVAILABLE', `${this.endpoint} ended the stream`))
   }
 

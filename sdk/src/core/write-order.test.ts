@@ -37,7 +37,7 @@ test.each([
   put('elsewhere')
   put('job/1')
   expect(sent()).toEqual([1, 2, 3])
-  requests.onReply({ sequence: '2', error: { code: 'E_PROPOSAL_DROPPED' } })
+  requests.onReply({ sequence: '2', error: { code: 'E_PROPOSAL_DROPPED', retryable: true } })
   expect(sent()).toEqual([2])
   requests.welcomed(true)
   expect(sent()).toEqual([1, 2, 3])
@@ -65,7 +65,7 @@ test.each([
   put('job/1')
   const waited = waitsMs.map(() => {
     expect(sent()).toEqual([1])
-    requests.onReply({ sequence: '1', error: { code } })
+    requests.onReply({ sequence: '1', error: { code, retryable: true } })
     return delaysMs.at(-1)
   })
   expect(waited).toEqual(waitsMs)

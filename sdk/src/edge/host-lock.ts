@@ -4,7 +4,7 @@
  */
 
 import { once } from 'node:events'
-import { mkdir, readFile, rm, rmdir } from 'node:fs/promises'
+import { mkdir, rm, rmdir } from 'node:fs/promises'
 import { connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,35 +15,14 @@ export interface HostLock {
   close(): void
 }
 
-/** Takes the lock `name`. Resolves with undefined if it is held, and rejects if the system forbids the socket. */
-export function takeHostLock(name: string, on: Platform = platform): Promise<HostLock | undefined> {
-  if (on.sockets === 'abstract') return takeAbstract(name)
-  return on.sockets === 'pipe' ? listen(`\\\\.\\pipe\\${name}`) : takeFile(join(tmpdir(), name))
-}
-
 /** The size of `sun_path` on Linux. */
 const addressBytes = 108
 
-/**
- * Takes a lock by listening on Linux abstract sockets. Node 20 pads such an address with zeros and later versions do
- * not, so the padded address is the one that all versions share. The unpadded address is taken too, because Keeper up
- * to 0.2.0 uses it on the later Node versions.
- */
-async function takeAbstract(name: string): Promise<HostLock | undefined> {
-  const padded = await listen(`\0${name}`.padEnd(addressBytes, '\0'))
-  if (!padded) return undefined
-  const unpadded = await listen(`\0${name}`).catch(() => undefined)
-  const close = (): void => {
-    unpadded?.close()
-    padded.close()
-  }
-  if (unpadded) return { close }
-  // On Node 20 the second socket always collides with the first. So the kernel's list of sockets shows whether another
-  // process holds the unpadded address.
-  const sockets = await readFile('/proc/self/net/unix', 'latin1').catch(() => '')
-  if (!sockets.includes(` @${name}\n`)) return { close }
-  close()
-  return undefined
+/** Takes the lock `name`. Resolves with undefined if it is held, and rejects if the system forbids the socket. */
+export function takeHostLock(name: string, on: Platform = platform): Promise<HostLock | undefined> {
+  // Node 20 pads an abstract address with zeros and later versions do not, so all versions share only a padded one.
+  if (on.sockets === 'abstract') return listen(`\0${name}`.padEnd(addressBytes, '\0'))
+  return on.sockets === 'pipe' ? listen(`\\\\.\\pipe\\${name}`) : takeFile(join(tmpdir(), name))
 }
 
 /**

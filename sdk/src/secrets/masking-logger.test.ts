@@ -20,7 +20,8 @@ async function started(validate?: (url: string) => void) {
   let stream: Peer | undefined
   const accept = (peer: Peer) => {
     stream = peer
-    peer.send({ welcome: { clusterId: 'c1', storeEpoch: 1, sessionId: '1', ttlMs: 9_000, heartbeatIntervalMs: 3_000 } })
+    const times = { ttlMs: 9_000, heartbeatIntervalMs: 3_000 }
+    peer.send({ welcome: { clusterId: 'c1', storeEpoch: 1, sessionId: '1', serves: 63, ...times } })
     return { onFrame() {}, onClosed() {} }
   }
   const transport = memoryTransport(accept, runtime.defer)

@@ -18,7 +18,7 @@ async function partsOver(msOf: (bytes: number) => number): Promise<Plain.Profile
       nowMs += msOf(part.data.length)
     },
   })
-  await profiler.receive({ id: 'one', profile: { kind: 'PROFILE_KIND_CPU', seconds: 1 } } as Command__Output, true)
+  await profiler.receive({ id: 'one', profile: { kind: 'PROFILE_KIND_CPU', seconds: 1 } } as Command__Output)
   expect(Buffer.concat(parts.map(({ data }) => data)).equals(pprof)).toBe(true)
   expect(parts.findIndex(({ last }) => last)).toBe(parts.length - 1)
   return parts

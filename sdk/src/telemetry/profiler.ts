@@ -1,4 +1,3 @@
-import { gzipSync } from 'node:zlib'
 import { type Command__Output, Pace, type Plain, pprofOf, type Profile as Stacks } from '@keeper/proto/wire'
 import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
@@ -59,14 +58,13 @@ export class Profiler {
   }
 
   /** Answers the command `keeper:profile` with a profile or an error. Never rejects. */
-  async receive(command: Command__Output, takesPprof: boolean): Promise<void> {
+  async receive(command: Command__Output): Promise<void> {
     if (command.cancel) return this.stop(command.id)
     const empty = { id: command.id, data: Buffer.alloc(0), last: false, longPause: false, pauseMs: 0 }
     const { runtime, sendPart } = this.#deps
     try {
       const { pprof, ...profile } = await this.#take(command)
-      // Keepers before 0.12.0 take only JSON. The sample type is `cpu`, because keepers before 0.12.0 read no other.
-      const bytes = takesPprof ? (pprof ?? pprofOf(profile, 'cpu')) : gzipSync(JSON.stringify(profile))
+      const bytes = pprof ?? pprofOf(profile)
       // Parts go one at a time, so that heartbeats never queue behind a whole profile.
       const pace = new Pace({ bytesMin: limits.profilePartBytesMin, bytesMax: limits.profilePartBytesMax })
       for (let at = 0; at < bytes.length; ) {
@@ -129,9 +127,8 @@ export class Profiler {
 
 const refusal = (message: string) => new KeeperClientError('E_REJECTED', message)
 
-function requestOf({ profile, payload }: Command__Output): Request {
-  // Keepers before 0.12.0 send JSON.
-  if (!profile) return JSON.parse(payload.toString())
+function requestOf({ profile }: Command__Output): Request {
+  if (!profile) throw refusal('the request names no kind of profile')
   const { kind, seconds, allowLongPause, unasked: isUnasked } = profile
   if (kind === 'PROFILE_KIND_CPU') return { seconds, isUnasked }
   if (kind === 'PROFILE_KIND_HEAP') return { seconds, heap: { allowLongPause }, isUnasked }

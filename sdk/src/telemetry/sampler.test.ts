@@ -26,18 +26,16 @@ test('a stall before a new connection is sent, and one before the first is not',
   await expect.poll(() => sent).toEqual([2_000, 5_000_000, 4_000, 2 ** 32 - 1])
 })
 
-test('a gauge of NaN is NaN in a typed sample, and is left out of JSON', async () => {
-  const sampleOf = (isTyped) =>
-    new Promise((resolve) => {
-      const sampler = new Sampler({
-        runtime: { monotonicMs: () => 0, unit: () => 0 },
-        metrics: { read: async () => ({ nan: { value: Number.NaN }, open: { value: 7 } }) },
-        takeUsage: () => ({ cores: 0, rssBytes: 0, lagMs: 1 }),
-        send: (frame) => resolve(clientFrame.decode(clientFrame.encode(frame)).telemetry.list[0]),
-      })
-      sampler.start(isTyped)
-      sampler.beat()
+test('a gauge of NaN is NaN in a sample', async () => {
+  const sample = await new Promise((resolve) => {
+    const sampler = new Sampler({
+      runtime: { monotonicMs: () => 0, unit: () => 0 },
+      metrics: { read: async () => ({ nan: { value: Number.NaN }, open: { value: 7 } }) },
+      takeUsage: () => ({ cores: 0, rssBytes: 0, lagMs: 1 }),
+      send: (frame) => resolve(clientFrame.decode(clientFrame.encode(frame)).telemetry.list[0]),
     })
-  expect((await sampleOf(true)).readings.map(({ value }) => value)).toEqual([Number.NaN, 7])
-  expect(JSON.parse((await sampleOf(false)).metrics)).toEqual({ open: { value: 7 } })
+    sampler.start()
+    sampler.beat()
+  })
+  expect(sample.readings.map(({ value }) => value)).toEqual([Number.NaN, 7])
 })

@@ -1,4 +1,4 @@
-import type { ClientFrame, MetricReading, Sample } from '@keeper/proto/wire'
+import type { ClientFrame, MetricReading } from '@keeper/proto/wire'
 import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
 import type { Metrics, Reading } from './metrics.js'
@@ -40,7 +40,6 @@ export class Sampler {
   readonly #deps: SamplerDeps
   #dueAtMs = Number.POSITIVE_INFINITY
   #hasStarted = false
-  #isTyped = false
   /** The longest stall between the last sample and a reconnect. The next sample has it, as it may be the cause. */
   #unsentStallMs = 0
 
@@ -49,8 +48,7 @@ export class Sampler {
   }
 
   /** Starts sampling on a new stream. The first sample is due after a random delay, to spread the load. */
-  start(isTyped: boolean): void {
-    this.#isTyped = isTyped
+  start(): void {
     this.stop()
     const { runtime, takeUsage } = this.#deps
     if (!takeUsage) return
@@ -94,7 +92,7 @@ export class Sampler {
             ...(stallMs > 0 && { stallUs: microseconds(stallMs), stallAgoMs: Math.round(usage.stallAgoMs ?? 0) }),
             ...(heapBytes && { heapBytes, gcPauseUs: microseconds(gcPauseMs) }),
             ...(goroutines && { goroutines }),
-            ...(this.#isTyped ? { readings: Object.entries(readings).map(readingOf) } : asJson(readings)),
+            readings: Object.entries(readings).map(readingOf),
           },
         ],
       },
@@ -106,11 +104,4 @@ function readingOf([name, reading]: [string, Reading]): MetricReading {
   if (!('buckets' in reading)) return { name, ...reading }
   const buckets = reading.buckets.map(([bound, count]) => ({ upperBound: bound ?? Infinity, count }))
   return { name, histogram: { buckets } }
-}
-
-/** Encodes the readings as JSON, for keepers before 0.12.0. JSON has no NaN or infinity, so such a gauge is left out. */
-function asJson(readings: Record<string, Reading>): Sample {
-  const finite = Object.entries(readings).filter(([, one]) => !('value' in one) || Number.isFinite(one.value))
-  const text = JSON.stringify(Object.fromEntries(finite))
-  return text !== '{}' && text.length <= limits.sampleBytesMax ? { metrics: Buffer.from(text) } : {}
 }

@@ -131,7 +131,7 @@ export class MemoryKeeper {
     const session = { sessionId, attachment: 1, resumed: given === sessionId, ttlMs }
     const heartbeatIntervalMs = Math.floor(Math.min(keeperLimits.heartbeatIntervalMs, ttlMs / 3))
     const place = { clusterId: 'test', memberName: 'test', storeEpoch: 1, revision: this.configs.revision }
-    const serves = String(Serves.control | Serves.receipts | Serves.typed | Serves.adverts)
+    const serves = String(Serves.control | Serves.receipts | Serves.typed | Serves.adverts | Serves.verdicts)
     this.configs.attach(process, peer)
     this.configs.subscribe(process, { names, held, cancel: [] }, (answer) =>
       peer.send({ welcome: { ...session, ...place, ...answer, serves, heartbeatIntervalMs, reconnectDelayMs: 100 } }),

@@ -12,5 +12,10 @@ export const unsupported = (feature: string): KeeperClientError =>
 /** Converts an error to a keeper.v1.Status. */
 export const statusOf = (error: unknown): Status =>
   error instanceof KeeperClientError
-    ? { code: error.code, message: error.message, detailsJson: JSON.stringify(error.details) }
+    ? {
+        code: error.code,
+        message: error.message,
+        detailsJson: JSON.stringify(error.details),
+        retryable: error.code === 'E_UNAVAILABLE',
+      }
     : { code: 'E_INVALID_ARGUMENT', message: messageOf(error) }

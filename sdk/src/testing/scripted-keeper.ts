@@ -1,4 +1,4 @@
-import type { ClientFrame__Output, ConfigChange, ServerFrame } from '@keeper/proto/wire'
+import { type ClientFrame__Output, type ConfigChange, type ServerFrame, Serves } from '@keeper/proto/wire'
 import { Client } from '../core/client.js'
 import type { Memory } from '../core/client-deps.js'
 import { hashOf } from '../core/values.js'
@@ -75,6 +75,11 @@ export class ScriptedKeeper {
     )
   }
 
+  /** As `acks`, without the receipts. */
+  get outcomes(): string[] {
+    return this.acks.filter((ack) => !ack.endsWith(' RECEIVED'))
+  }
+
   /** Starts the process and welcomes it. */
   async welcomed(welcome: ServerFrame['welcome'] = {}): Promise<this> {
     this.client.start()
@@ -86,7 +91,7 @@ export class ScriptedKeeper {
   async welcome(welcome: ServerFrame['welcome'] = {}): Promise<void> {
     const times = { ttlMs: 9_000, heartbeatIntervalMs: 3_000, reconnectDelayMs: 100 }
     const session = { sessionId: '77', sessionSecret: Buffer.alloc(16, 7), clusterId: 'c1', storeEpoch: 1 }
-    await this.send({ welcome: { ...times, ...session, ...welcome } })
+    await this.send({ welcome: { ...times, ...session, serves: Serves.verdicts, ...welcome } })
   }
 
   async send(frame: ServerFrame): Promise<void> {

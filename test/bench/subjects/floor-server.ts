@@ -4,7 +4,7 @@ import { createHash, randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { createSecureServer, createServer, type ServerHttp2Stream } from 'node:http2'
 import { buffer } from 'node:stream/consumers'
-import { clientFrame, type ServerFrame, serverFrame } from '@keeper/proto/wire'
+import { clientFrame, type ServerFrame, Serves, serverFrame } from '@keeper/proto/wire'
 import { prefixed } from '../../../sdk/src/edge/message-reader.js'
 import { onMessages } from '../clients/grpc-stream.js'
 import { attachPath, configName, ttlMs } from '../clients/room.js'
@@ -26,7 +26,7 @@ function attach(stream: ServerHttp2Stream): void {
     const { hello, life, heartbeat } = clientFrame.decode(message)
     if (hello) {
       const session = { sessionId: ++sessionId, sessionSecret: randomBytes(16) }
-      stream.write(framed({ welcome: { ...session, ...timing, revision, pending: 1 } }))
+      stream.write(framed({ welcome: { ...session, ...timing, revision, pending: 1, serves: Serves.verdicts } }))
       if (newest) stream.write(newest)
       streams.add(stream)
     } else if (life && !isAssigned) {

@@ -65,7 +65,9 @@ test.each([
     { '(anonymous) a.js 5 < (anonymous) a.js 9': 50 },
     { pauseMs: 7, pauseTotalMs: 9, mainPackage: 'app', ...more },
   )
-  const { pprof } = readCaptured({ bytes: pprofOf(sent, 'cpu'), pauseMs: 7 })
+  // The Node SDK of 0.14.0 labels wall time as `cpu`.
+  const labelled = gunzipSync(pprofOf(sent)).toString('latin1').replace('\x04wall', '\x03cpu')
+  const { pprof } = readCaptured({ bytes: gzipSync(Buffer.from(labelled, 'latin1')), pauseMs: 7 })
   expect(readPprof(pprof)).toEqual(sent)
   expect(decoded(pprof).stringTable.strings).toContain(type)
 })

@@ -1,10 +1,21 @@
 /** Small frames that are made for one session each. */
 
-import { retryableCodes, type ServerFrame, type Status, serverFrame } from '@keeper/proto'
+import { type ServerFrame, type Status, serverFrame } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
 import type { EncodedFrame } from '../types.js'
 
 export const encodeFrame = (frame: ServerFrame): EncodedFrame => ({ bytes: serverFrame.encode(frame) })
+
+/** The error codes after which a client may send the same request again. */
+const retryableCodes: ReadonlySet<string> = new Set([
+  'E_UNAVAILABLE',
+  'E_NOT_LEADER',
+  'E_PROPOSAL_DROPPED',
+  'E_UNCERTAIN',
+  'E_STOPPED',
+  'E_DISK',
+  'E_HALTED',
+])
 
 /** Converts an error to a keeper.v1.Status. */
 export const statusOf = (error: KeeperError): Required<Status> => ({

@@ -54,19 +54,21 @@ func (s *Session) handshake(st *Stream, limit time.Duration) error {
 		return fault.New(fault.Connection, "%s answered a hello with no welcome", st.endpoint)
 	}
 	s.hadSession = true
-	if welcome.Serves&typedCalls == 0 {
+	if welcome.Serves&supportedKeeper == 0 {
 		return s.refuseOld(st, welcome)
 	}
 	s.accept(st, welcome, sent)
 	return nil
 }
 
+// refuseOld takes only the endpoints from a keeper that is too old. The process leaves once its lease has run out: before
+// that, a leave would free a slot or lock whose work goes on. After that, each hello would keep it from a successor.
 func (s *Session) refuseOld(st *Stream, welcome *pb.Welcome) error {
 	s.mu.Lock()
 	s.learn(welcome.Endpoints)
+	lease := s.lease
 	s.mu.Unlock()
-	// Only a new session sends leave. In a resumed session, leave would free the slot and locks while the work continues.
-	if !welcome.Resumed {
+	if lease.Session == 0 || clock.Now() >= lease.Confirmed+lease.TTL {
 		s.id, s.secret = 0, nil
 		_ = st.call.SendMsg(leaveFrame("the keeper is too old for this SDK"))
 		_ = st.call.CloseSend()
@@ -75,12 +77,17 @@ func (s *Session) refuseOld(st *Stream, welcome *pb.Welcome) error {
 			err = st.call.RecvMsg(new(pb.ServerFrame))
 		}
 	}
-	return fault.New(fault.Unsupported, "keeper %s at %s is too old for the Go SDK: upgrade it to %s or newer",
-		welcome.MemberName, st.endpoint, typedSince)
+	err := fault.New(fault.Unsupported, "the keeper at %s is older than 0.14.0: upgrade the keepers first, one at a time to 0.14.0, "+
+		"or all together to this release. See docs/operating/upgrading.md", st.endpoint)
+	if !s.hasWarnedOfOld {
+		s.hasWarnedOfOld = true
+		s.log.Warn("refused a keeper", "error", err)
+	}
+	return err
 }
 
 func (s *Session) accept(st *Stream, welcome *pb.Welcome, helloSent clock.Time) {
-	s.id, s.seenRevision = welcome.SessionId, welcome.Revision
+	s.id, s.seenRevision, s.hasWarnedOfOld = welcome.SessionId, welcome.Revision, false
 	s.options.Credentials.Accepted(st.credential)
 	s.mu.Lock()
 	if !welcome.Resumed {

@@ -25,14 +25,13 @@ import (
 )
 
 const (
-	protocol       = 1
-	briefDeltas    = 1 | 2    // bits of Hello.features
-	takesQueued    = 8        // a bit of Hello.features
-	knowsStartOnly = 32       // a bit of Hello.features
-	takesSelectors = 64       // a bit of Hello.features
-	takesLastRun   = 256      // a bit of Hello.features
-	typedCalls     = 8        // a bit of Welcome.serves
-	typedSince     = "0.12.0" // the first release with typedCalls
+	protocol        = 1
+	briefDeltas     = 1 | 2 // bits of Hello.features
+	takesQueued     = 8     // a bit of Hello.features
+	knowsStartOnly  = 32    // a bit of Hello.features
+	takesSelectors  = 64    // a bit of Hello.features
+	takesLastRun    = 256   // a bit of Hello.features
+	supportedKeeper = 32    // the bit of Welcome.serves that keepers set in every welcome from 0.14.0 on
 )
 
 // Handler is the rest of the SDK. Its methods must not block.
@@ -98,6 +97,7 @@ type Session struct {
 	isRenewing     bool             // the last stream ended for a renewed token or certificate
 	broken         string           // the endpoint whose stream ended last
 	failures       map[string]error // by endpoint, in this round of connection attempts
+	hasWarnedOfOld bool             // since the last welcome
 	timedOut       bool             // an endpoint of this round did not answer
 
 	mu         sync.Mutex

@@ -1,20 +1,19 @@
-import type { Assignment, Command } from '@keeper/proto/wire'
+import { type Assignment, type Command, type Method, methodOf, type Plain, typedCalls } from '@keeper/proto/wire'
 import { ScriptedKeeper } from '../../testing/scripted-keeper.js'
 
 export const ttlMs = 10_000
 const stepMs = 50
 
-/** A call that the process sent, with its body parsed. */
+/** A call that the process sent, with its request as a plain value. */
 export interface SentCall {
   readonly id: string
-  readonly method: string
-  readonly body: Record<string, unknown>
+  readonly body: Plain.Requests[Method]
 }
 
-/** A scripted keeper with the feature bits `Serves.control` and `Serves.receipts`. */
+/** A scripted keeper for the lifecycle, commands and calls. */
 export class ScriptedControl extends ScriptedKeeper {
   override welcome(welcome: Parameters<ScriptedKeeper['welcome']>[0] = {}): Promise<void> {
-    return super.welcome({ serves: 5, ttlMs, silenceMs: 600, ...welcome })
+    return super.welcome({ ttlMs, silenceMs: 600, ...welcome })
   }
 
   /** Lets time pass, and confirms each heartbeat. */
@@ -71,28 +70,29 @@ export class ScriptedControl extends ScriptedKeeper {
   }
 
   /** The calls of a method on the newest stream. */
-  calls(wanted: string): SentCall[] {
+  calls(method: Method): SentCall[] {
     return this.sent('calls')
       .flatMap(({ calls }) => calls)
-      .filter(({ method }) => method === wanted)
-      .map(({ id, method, body }) => ({ id, method, body: JSON.parse(body.toString()) }))
+      .filter((call) => methodOf(call) === method)
+      .map((call) => ({ id: call.id, body: typedCalls.readCall(method, call) }))
   }
 
   /** Answers the newest call of a method. With `more`, it sends a part. */
-  async answer(method: string, value?: unknown, more = false): Promise<void> {
-    const bytes = Buffer.isBuffer(value) ? value : Buffer.from(JSON.stringify(value) ?? '')
-    await this.send({ results: { results: [{ id: await this.#idOf(method), value: bytes, more }] } })
+  async answer<M extends Method>(method: M, value?: Plain.Responses[M], more = false): Promise<void> {
+    const result = typedCalls.writeResult(method, value)
+    await this.send({ results: { results: [{ id: await this.#idOf(method), ...result, more }] } })
   }
 
-  async refuse(method: string, code: string): Promise<void> {
-    await this.send({ results: { results: [{ id: await this.#idOf(method), error: { code, message: code } }] } })
+  async refuse(method: Method, code: string, retryable = false): Promise<void> {
+    const error = { code, message: code, retryable }
+    await this.send({ results: { results: [{ id: await this.#idOf(method), error }] } })
   }
 
   async fence(): Promise<void> {
     await this.send({ goodbye: { status: { code: 'E_FENCED', message: 'replaced' } } })
   }
 
-  async #idOf(method: string): Promise<string> {
+  async #idOf(method: Method): Promise<string> {
     await this.runtime.settle()
     const call = this.calls(method).at(-1)
     if (!call) throw new Error(`the process has not called ${method}`)
