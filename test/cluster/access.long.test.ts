@@ -165,7 +165,7 @@ describe.skipIf(noCertificates())('a cluster with an access file', () => {
     await expect(as('jobs').call('kv', 'LeaseRevoke', { id })).rejects.toMatchObject(denied)
   })
 
-  test.each(['status', 'events', 'ledger', 'instances', 'ps', 'history --changesets'])(
+  test.each(['status', 'events', 'ledger', 'ps', 'history --changesets'])(
     'shows no hidden name in keeper %s',
     async (command) => {
       expect(await done('admin', ...command.split(' '), '--output', 'json')).toContain('hidden')

@@ -117,7 +117,7 @@ describe.concurrent('a role with data', () => {
     }
     expect(await run('host', 'drain', host)).toMatch(/^[1-9].*has the data of db-0.*keeper stop db-0.*data move db-0/s)
     expect(await run('ps', 'db-0')).toContain(`it cannot leave ${host}: its data is there`)
-    expect(await run('data', 'delete', 'db-0', '--yes')).toContain(`db-0 uses its data on ${host}`)
+    expect(await run('data', 'remove', 'db-0', '--yes')).toContain(`db-0 uses its data on ${host}`)
     expect(await run('data', 'move', 'db-0', '--to', other)).toContain(`${other} has no data folder of db-0`)
     expect(await run('data', 'move', 'db-0', '--empty')).toContain(
       'without its data? There is no terminal to ask at: add --yes',

@@ -293,7 +293,7 @@ describe.concurrent('up', () => {
 test("the agent's session for a program with the SDK is neither an exit nor a fenced process", async () => {
   const [events, instances] = await Promise.all([
     site.keeper('events', '--last', 'all', '--no-fold'),
-    site.keeper('instances'),
+    site.keeper('ps', '--all'),
   ])
   expect(events.stdout).toContain('listed-0')
   // The processes of these two never end. One that does end may give way before its exit is reported.

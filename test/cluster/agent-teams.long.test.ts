@@ -114,7 +114,7 @@ test('a host runs, reads and keeps only what its line and its bindings give to a
   expect(await hostsOf('billing')).not.toContain('h-push')
   expect(await hostsOf('push')).toMatch(/^(?!.*srv\/billing).*h-push.*h-shared/)
   expect((await as('push', 'data', 'move', 'api-0', '--empty')).stderr).toContain('E_NOT_FOUND')
-  expect((await as('push', 'data', 'delete', 'billing/api/api-0')).stderr).toContain('E_PERMISSION')
+  expect((await as('push', 'data', 'remove', 'billing/api/api-0')).stderr).toContain('E_PERMISSION')
   expect((await as('billing', 'data', 'move', 'api-0', '--to', 'h-push', '--empty')).stderr).toContain(
     'keeps billing/api off h-push',
   )

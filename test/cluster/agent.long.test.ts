@@ -280,7 +280,7 @@ describe('several hosts', () => {
 
   test('a host can be forgotten once its agent is gone, though its processes answer', async () => {
     await site.until('shop/web')
-    expect((await site.keeper('host', 'forget', 'h2')).code).toBe(4)
+    expect((await site.keeper('host', 'remove', 'h2')).code).toBe(4)
     const [{ name }] = await site.until('host=h2')
     await site.killAgent('h2', 'SIGTERM')
     await expect.poll(() => keeper('host', 'list')).toMatch(/h2 +no agent/)

@@ -51,7 +51,7 @@ test('apply publishes a directory, waits for its processes, and everything about
   expect((await spawned('ledger', 'one/room')).stdout).toMatch(
     /room-1 +one\/room +r(\d+) +r\1 +applied .*\n1\/1 applied/,
   )
-  expect((await spawned('instances', '--cluster', 'one')).stdout).toMatch(/room-1 +one +room +connected +1\/1/)
+  expect((await spawned('ps', 'cluster=one')).stdout).toMatch(/room-1 +one\/room .* 1\/1/)
   const status = await spawned('status')
   expect(status.stdout).toMatch(/keeper n1 .* leader of term \d+ · clean/)
   expect(status.stdout).toMatch(/one\/room +r\d+ +live +1\/1 +cluster=one,role=room/)
@@ -159,7 +159,7 @@ test('watch prints a line per update, and kv is a key-value store with a watch w
   const after = ['kv', 'watch', 'job/', '--prefix', '--revision', String(revision), '--epoch']
   expect(await run(...after, '7')).toMatchObject({ code: 1, stderr: expect.stringContaining('E_STORE_EPOCH') })
   const events = followCommand([...after, '1'], env)
-  await run('kv', 'del', 'job/a')
+  await run('kv', 'remove', 'job/a')
   await until('three events', () => events.lines.length === 3)
   expect(events.lines.map((line) => JSON.parse(line).type)).toEqual(['put', 'put', 'delete'])
   expect(JSON.parse(events.lines[0] ?? '')).toMatchObject({ key: 'job/a', epoch: 1, revision })

@@ -51,7 +51,6 @@ async function joinAt(name, instance) {
 test.for([
   ['profile', ['profile', 'NAME'], 'NAME was asked'],
   ['ps', ['ps'], 'NAME'],
-  ['instances', ['instances'], 'NAME'],
   ['stop', ['stop', 'NAME'], 'NAME'],
 ])('%s knows a process that has just joined another keeper', async ([command, args, said]) => {
   const instance = `new-${command}`

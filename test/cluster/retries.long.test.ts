@@ -68,7 +68,7 @@ test('a release whose answer is lost says that the name was held', async () => {
 test('keys are written and deleted once', async () => {
   expect((await losing('Kv/Txn', 'kv', 'put', 'once', 'v')).code).toBe(0)
   expect(JSON.parse((await run('kv', 'get', 'once', '--output', 'json')).stdout)).toMatchObject({ version: 1 })
-  expect((await losing('Kv/Txn', 'kv', 'del', 'once')).stdout).toBe('1 deleted\n')
+  expect((await losing('Kv/Txn', 'kv', 'remove', 'once')).stdout).toBe('1 deleted\n')
 })
 
 test('a keeper that hangs after a write leaves the answer to the next one', async () => {
@@ -119,10 +119,10 @@ test('a selector picks whom to wait for, and the output says that everyone gets 
   await run('release', 'push/room')
   for (const instance of ['room-2', 'room-3'])
     await (await counter.join({ cluster: 'push', instance })).config('push/room')
-  const waited = await apply(30, '--selector', 'instance=room-2', '--wait', '100%')
+  const waited = await apply(30, '--wait-for', 'instance=room-2', '--wait', '100%')
   expect(waited.stdout).toContain('2 processes get it · waiting for 1 of them\n1/1 applied\n')
-  const alone = await apply(31, '--selector', 'instance=room-2')
-  expect(alone.stderr).toContain('--selector has no effect without --wait')
+  const alone = await apply(31, '--wait-for', 'instance=room-2')
+  expect(alone.stderr).toContain('--wait-for has no effect without --wait')
 })
 
 test('commands that follow go on at another keeper, without a gap or a repeat', async () => {

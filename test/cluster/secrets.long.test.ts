@@ -155,7 +155,7 @@ test('no command, answer, log or file has its bytes', async () => {
     run('history', 'push/room', '--output', 'json'),
     run('ledger', 'push/room', '--output', 'json'),
     run('status', '--output', 'json'),
-    run('instances', '--output', 'json'),
+    run('ps', '--output', 'json'),
     run('secret', 'list'),
     run('snapshot', 'save', join(work, 'snapshot')),
     run('get', 'push/room', '--path', '/redis/url', '--raw'),
@@ -174,7 +174,7 @@ test('no command, answer, log or file has its bytes', async () => {
     '/healthz',
   ])
     seen.push(await (await fetch(`http://${keeper.ready.http}${path}`)).text())
-  expect(await run('secret', 'rm', 'redis/password')).toMatchObject({
+  expect(await run('secret', 'remove', 'redis/password')).toMatchObject({
     code: 4,
     stderr: expect.stringContaining('push/room names redis/password (E_SECRET_IN_USE)'),
   })

@@ -137,31 +137,28 @@ describe('a snapshot', () => {
 })
 
 describe('a lost quorum', () => {
-  test.each(['--out', '--to'])(
-    'a survivor goes on alone in the folder of %s, after a warning of what may be lost',
-    async (flag) => {
-      await start('old')
-      await run('kv', 'put', 'a', '1')
-      const before = await json('status')
-      await keeper?.kill('SIGKILL')
-      keeper = undefined
-      const flags = ['member', 'recover-quorum', '--data-dir', at('old'), flag, at('new')]
-      const warned = await run(...flags)
-      expect(warned.code).toBe(2)
-      expect(warned.stdout).toMatch(/its log ends at entry \d+ of term 1 .*\n.*lost: every write that the others/)
-      await expect(readFile(at('new/member.json'))).rejects.toMatchObject({ code: 'ENOENT' })
-      const done = await run(...flags, '--yes')
-      expect(done.code).toBe(0)
-      await start('new')
-      expect(await valueAt('a')).toBe('1')
-      const after = await json('status')
-      expect(after.clusterId).not.toBe(before.clusterId)
-      expect(Number(after.storeEpoch)).toBeGreaterThan(2)
-      expect(done.stdout).toContain(`restore FILE --epoch ${Number(after.storeEpoch) + 1}`)
-      // a watch knows clusters by their epochs: of two that are made of the same remains each has its own
-      expect((await recoverQuorum(at('old'), at('other'))).storeEpoch).not.toBe(Number(after.storeEpoch))
-    },
-  )
+  test('a survivor goes on alone in the folder of --out, after a warning of what may be lost', async () => {
+    await start('old')
+    await run('kv', 'put', 'a', '1')
+    const before = await json('status')
+    await keeper?.kill('SIGKILL')
+    keeper = undefined
+    const flags = ['member', 'recover-quorum', '--data-dir', at('old'), '--out', at('new')]
+    const warned = await run(...flags)
+    expect(warned.code).toBe(2)
+    expect(warned.stdout).toMatch(/its log ends at entry \d+ of term 1 .*\n.*lost: every write that the others/)
+    await expect(readFile(at('new/member.json'))).rejects.toMatchObject({ code: 'ENOENT' })
+    const done = await run(...flags, '--yes')
+    expect(done.code).toBe(0)
+    await start('new')
+    expect(await valueAt('a')).toBe('1')
+    const after = await json('status')
+    expect(after.clusterId).not.toBe(before.clusterId)
+    expect(Number(after.storeEpoch)).toBeGreaterThan(2)
+    expect(done.stdout).toContain(`restore FILE --epoch ${Number(after.storeEpoch) + 1}`)
+    // a watch knows clusters by their epochs: of two that are made of the same remains each has its own
+    expect((await recoverQuorum(at('old'), at('other'))).storeEpoch).not.toBe(Number(after.storeEpoch))
+  })
 
   test('a folder that is in use, or is none, is refused', async () => {
     await start('old')

@@ -1,4 +1,4 @@
-/** Each spelling of the command line, and each released spelling that is now a hidden alias. */
+/** Each spelling of the command line. */
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
@@ -35,19 +35,17 @@ async function twoRooms(cluster: string, more = {}) {
   return { joined, configs: await Promise.all(joined.map((one) => one.config<{ n: number }>(`${cluster}/room`))) }
 }
 
-test.each(['remove', 'del'])('kv %s removes a key', async (verb) => {
-  await keeper('kv', 'put', verb, '1')
-  expect(await keeper('kv', verb, verb)).toBe('0 1 deleted\n')
-})
-
 test.each([
-  ['secret', 'rm'],
-  ['host', 'forget'],
-  ['data', 'delete'],
-])('%s remove and its alias %s get the same answer from the keeper', async (noun, alias) => {
-  const answer = await keeper(noun, 'remove', 'absent')
-  expect(answer).toMatch(/^1 keeper: .*\(E_\w+\)/)
-  expect(await keeper(noun, alias, 'absent')).toBe(answer)
+  'instances',
+  'kv del a',
+  'secret rm a',
+  'host forget h1',
+  'data delete db-0',
+  'apply config --wait --selector zone=bj',
+  'events --process room-0',
+  'member recover-quorum --data-dir a --to b',
+])('the removed spelling `%s` is wrong usage', async (words) => {
+  expect(await keeper(...words.split(' '))).toMatch(/^2 error: (unknown command|unknown option|required option)/)
 })
 
 test('pull and snapshot save write to --out, -o and their released forms', async () => {
@@ -66,7 +64,6 @@ test('pull and snapshot save write to --out, -o and their released forms', async
   for (const args of [
     ['pull', '--all'],
     ['snapshot', 'save'],
-    ['member', 'recover-quorum', '--data-dir', at('a')],
   ])
     expect(await keeper(...args)).toMatch(/^2 keeper: give --out/)
 })
@@ -78,8 +75,7 @@ test('a bare --wait waits for all processes, before or after the directory', asy
   expect(await keeper('apply', '--wait', '2', await write('wait', 4))).toMatch(/^0 .*2\/2 applied/s)
   expect(await keeper('apply', await write('wait', 5), '--wait', '--no-wait')).toMatch(/^0 (?!.*applied)/s)
   expect(await keeper('apply', await write('wait', 6), '--wait', '')).toMatch(/^2 .*--wait is empty/)
-  for (const [n, flag] of ['--wait-for', '--selector'].entries())
-    expect(await keeper('apply', await write('wait', 7 + n), '--wait', flag, 'zone=bj')).toMatch(/^0 .*1\/1 applied/s)
+  expect(await keeper('apply', await write('wait', 7), '--wait', '--wait-for', 'zone=bj')).toMatch(/^0 .*1\/1 applied/s)
 })
 
 test('cmd --no-wait returns while the command runs', async () => {
@@ -99,14 +95,13 @@ test('cmd --no-wait returns while the command runs', async () => {
   finish?.()
 })
 
-test('events takes an instance or labels as --target, and --process', async () => {
+test('events takes an instance or labels as --target', async () => {
   await twoRooms('events')
   for (const zone of ['bj', 'sh'])
     await counter.join({ cluster: 'events', role: zone, instance: `${zone}-9`, labels: { zone } })
   await expect.poll(() => keeper('events')).toMatch(/bj-9.*sh-9/s)
   for (const args of [
     ['--target', 'bj-9'],
-    ['--process', 'bj-9'],
     ['--target', 'cluster=events,zone=bj'],
   ]) {
     const shown = await keeper('events', ...args)
@@ -115,11 +110,10 @@ test('events takes an instance or labels as --target, and --process', async () =
   }
 })
 
-test('ps shows what instances shows: current configs, labels and fenced processes', async () => {
+test('ps shows current configs, labels and fenced processes', async () => {
   await twoRooms('ps')
   await expect.poll(() => json('ps', 'ps-bj')).toMatchObject([{ configs: 1, configsCurrent: 1 }])
   expect(await keeper('ps', 'cluster=ps', '--wide')).toMatch(/CURRENT.*LABELS.*ps-bj .* 1\/1 .*zone=bj/s)
-  expect(await keeper('instances', '--cluster', 'ps')).toMatch(/ps-bj +ps +room +connected +1\/1/)
   await counter.join({ cluster: 'ps', instance: 'ps-bj' })
   await expect.poll(() => keeper('ps', 'ps-bj', '--all')).toContain('fenced')
   expect(await json('ps', 'ps-bj')).toHaveLength(1)

@@ -136,7 +136,7 @@ test('a process whose name was taken stands in instances and ledger as fenced', 
   })
   await joinAs('twice')
   await first.says('connection fenced')
-  await until('it is listed', async () => /twice +push +room +fenced/.test((await keeper('instances')).stdout))
+  await until('it is listed', async () => /twice +push\/room +fenced/.test((await keeper('ps', '--all')).stdout))
   expect((await keeper('ledger', 'push/room')).stdout).toMatch(/twice .* fenced .*a newer process has its name/)
 })
 

@@ -64,7 +64,7 @@ describe.concurrent('--wait', () => {
     const broken = { common: {}, web: first.service(1, { command: ['./missing'] }), good: first.service(1) }
     expect(await first.apply(broken, ...all)).toEqual(ended(5, /web-0 {2}first\/web {2}unhealthy: .*missing/))
     expect(await first.apply(broken, ...all)).toEqual(ended(5, /nothing to change[\s\S]*web-0 .*missing/))
-    expect(await first.apply(broken, ...all, '--selector', 'role=good')).toEqual(ended(0, /nothing to change/))
+    expect(await first.apply(broken, ...all, '--wait-for', 'role=good')).toEqual(ended(0, /nothing to change/))
     // A role that does not read the config is not concerned.
     expect(await first.apply({ common: { more: 1 } }, ...all)).toEqual(ended(0, /1\/1 applied\n/))
     const cure = { web: { ...first.service(1), rollout: { watch: '1s' } } }

@@ -13,8 +13,8 @@ const program = await createProgram({})
 const commandLine =
   /(?<![\w@/.$-])(?<!\b(?:an?|the|this|that|no|each|every|any|one|another|older|newer) )(`?)keeper ([a-z](?:(?! -- | {2}|\\n|[,.:] |\bkeeper )[^`'·|&;#()])*)/gi
 
-/** Not advice: the help of a hidden command, and a log line of the SDK. */
-const exceptions = ['cli/commands/instances.ts: keeper instances', 'core/config-set.ts: `keeper refuses config']
+/** Not advice: a log line of the SDK. */
+const exceptions = ['core/config-set.ts: `keeper refuses config']
 
 /** The wrong advice in source text. */
 function wrongAdvice(source: string): string[] {

@@ -37,10 +37,8 @@ test('keeper help shows the overview, a command or the global options, and fails
   expect(await help('aply')).toMatchObject({ code: 2, stdout: '' })
 })
 
-test('help and completion omit the hidden aliases', () => {
-  const texts = [program, ...below(program)].map((command) => command.helpInformation())
-  expect(texts.join('')).not.toMatch(/^ {2}(instances|rm|del|forget|delete|--selector|--process|--to <dir>) /m)
-  expect(completionScript(program, 'bash')).not.toMatch(/\b(instances|rm|del|forget|delete)\b|--selector|--process/)
+test('help and completion omit the command of install.sh', () => {
+  expect(program.helpInformation() + completionScript(program, 'bash')).not.toContain('init-host')
 })
 
 test('every command with --out also takes -o, and every command that waits takes all three options', () => {

@@ -1,17 +1,13 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { noCertificates } from '../harness/certificates.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { until } from '../harness/keeper-process.js'
-import { buildRelease, isInClone, lastReleaseBefore } from '../harness/older-keeper.js'
 import { writeTree } from '../harness/tree.js'
-import { jsonLines, World } from './world.js'
+import { World } from './world.js'
 
-const withoutWaves = lastReleaseBefore(sinceVersion.waves)
-
-describe.skipIf(noCertificates() || !isInClone(withoutWaves))('what stops a change before the first wave', () => {
+describe.skipIf(noCertificates())('what stops a change before the first wave', () => {
   let world: World
   let good = 0
   const rest = { waves: ['a', 'b'] }
@@ -36,8 +32,7 @@ describe.skipIf(noCertificates() || !isInClone(withoutWaves))('what stops a chan
   }
 
   beforeAll(async () => {
-    const { program } = await buildRelease(withoutWaves)
-    world = await World.begin({ a: {}, b: {}, c: {}, old: { program } }, rest)
+    world = await World.begin({ a: {}, b: {}, c: {} }, rest)
   })
   beforeEach(async () => {
     await world.writeSites({}, rest)
@@ -130,32 +125,6 @@ describe.skipIf(noCertificates() || !isInClone(withoutWaves))('what stops a chan
     world.shape('c', { stalled: true })
     await expectStop(6, /^c +unknown: no answer in 3 s/m)
     world.links.heal()
-  })
-
-  test('a site of the last release, which reads and an undo do reach', async () => {
-    await world.write({ max: 13 })
-    expect(await world.run(...world.applyAll)).toMatchObject({
-      code: 1,
-      stdout: expect.stringMatching(/^old .*0\.12\.0 or older.*--skip old/m),
-    })
-    expect(await live()).toEqual([good, good, good])
-    for (const max of [14, 15]) {
-      await world.write({ max })
-      expect((await world.run('apply', world.dir, '--source', 'config', '--site', 'old')).code).toBe(0)
-    }
-    // That release names its cluster to no token of a process.
-    await writeFile(join(world.folder, 'old.room'), world.site('old').tokens.room)
-    await world.writeSites({ old: { tokenFile: 'old.room' } }, rest)
-    const joins = ['--as', 'cluster=push,role=room', '--render', `push/room=${join(world.folder, 'old.json')}`]
-    expect(await world.start('exec', '--site', 'old', ...joins, '--', 'true').ended()).toBe(0)
-    await world.writeSites({}, rest)
-    expect(await world.run('sites')).toMatchObject({
-      code: 0,
-      stdout: expect.stringMatching(/versions differ.* 0\.12\.0 at old/),
-    })
-    expect(jsonLines(await world.run('status', '--site', 'all', '--output', 'json'))).toHaveLength(4)
-    expect((await world.run('undo', '--site', 'all')).code).toBe(0)
-    expect([await world.site('old').live(), ...(await live())]).toEqual([14, good, good, good])
   })
 
   describe('two operators', () => {

@@ -193,7 +193,7 @@ describe.skipIf(noCertificates() || !isInClone(newestRelease))('a site of the la
   })
   afterAll(() => world?.end())
 
-  test('catches up, and its unknown labels are no warning', async () => {
+  test('catches up', async () => {
     await put('push/db', 'first', 'all')
     await world.publish({ max: 1 })
     await world.writeSites({ old: away.b }, rest)

@@ -1,18 +1,15 @@
 import { request } from 'node:http'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { chromiumPath, launchBrowser, visit } from '../console/browser.js'
 import { noCertificates } from '../harness/certificates.js'
 import { until } from '../harness/keeper-process.js'
-import { buildRelease, isInClone, lastReleaseBefore } from '../harness/older-keeper.js'
+import { buildRelease, isInClone, newestRelease } from '../harness/older-keeper.js'
 import { RunningCommand } from '../harness/running-command.js'
 import { World } from './world.js'
 
 const addressesOf = ({ stdout }) => stdout.match(/http:\S+/g) ?? []
 
-const withoutWaves = lastReleaseBefore(sinceVersion.waves)
-
-describe.skipIf(noCertificates() || !chromiumPath || !isInClone(withoutWaves))('keeper console', () => {
+describe.skipIf(noCertificates() || !chromiumPath || !isInClone(newestRelease))('keeper console', () => {
   let world: World
   let browser, served, tab, page
 
@@ -140,7 +137,7 @@ describe.skipIf(noCertificates() || !chromiumPath || !isInClone(withoutWaves))('
   })
 
   test('it shows a site of the last release, and undoes there', async ({ onTestFinished }) => {
-    const older = await World.begin({ old: { program: (await buildRelease(withoutWaves)).program } })
+    const older = await World.begin({ old: { program: (await buildRelease(newestRelease)).program } })
     onTestFinished(() => older.end())
     await older.writeSites({ old: { http: older.site('old').cluster.process('n1').ready.http } })
     for (const room of [{ max: 1 }, { max: 13, refusedAt: 'old' }]) {

@@ -6,9 +6,8 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { noCertificates } from '../harness/certificates.js'
 import { keeperCommand, keeperProcess } from '../harness/command-line.js'
-import { Origin } from '../harness/git.js'
 import { until } from '../harness/keeper-process.js'
-import { buildRelease, isInClone, lastReleaseBefore } from '../harness/older-keeper.js'
+import { buildRelease, isInClone, releases } from '../harness/older-keeper.js'
 import { writeTree } from '../harness/tree.js'
 import { jsonLines, World } from './world.js'
 
@@ -272,51 +271,15 @@ describe.skipIf(noCertificates())('three sites', () => {
   })
 })
 
-const release = lastReleaseBefore(14)
+const release = releases.find(({ version }) => version === '0.13.0')
 
 describe.skipIf(noCertificates() || !isInClone(release))('a site of 0.13.0', () => {
-  let program: string
-  beforeEach(async () => {
-    program = (await buildRelease(release)).program
-    world = await World.begin({ a: {}, old: { program } }, { waves: ['a', 'old'] })
-    await write({ 'push/gate.yaml': 'rate: 1\n', [`${ROLE}.yaml`]: 'slots: 2\n' })
-    await world.publish({ max: 1 })
-  }, 300_000)
-
-  test('gets a change beside a hold, but none that the others leave out', async () => {
-    await edit('a', 'push/room', 's/max: 1/max: 9/')
-    await write({ 'push/gate.yaml': 'rate: 2\n' })
-    expect(await apply()).toMatchObject({ code: 0 })
-    await world.write({ max: 2 }, { 'push/gate.yaml': 'rate: 3\n' })
-    expect(await apply()).toMatchObject({ code: 4, text: expect.stringContaining('cannot leave push/room out') })
-    expect([await world.live(), await valuesOf('push/gate#/rate')]).toEqual([
-      [9, 1],
-      ['2', '2'],
-    ])
-    expect((await edit('old', 'push/gate', 's/rate: 2/rate: 9/')).text).toContain('push/gate.yaml counts for all sites')
-  })
-
-  test.each([
-    ['a config', '!gate.yaml'],
-    ['an overlay', '!*@*'],
-    ['a folder', '!_keeper/'],
-  ])('loses nothing to a sparse checkout without %s', async (_what, pattern) => {
-    const files = { 'push/gate.yaml': 'rate: 1\n', 'push/room.yaml': 'max: 1\n', 'push/room@zone=x.yaml': 'max: 5\n' }
-    const all = { ...files, [`${ROLE}.yaml`]: 'slots: 2\n', 'push/common.yaml': 'log: 1\n' }
-    const clone = new Origin(join(world.folder, 'git')).clone('ann').commit(all)
-    const at = (verb, site, ...more) => run(verb, clone.config, '--source', 'config', '--site', site, ...more)
-    expect(await at('apply', 'old', '--takeover')).toMatchObject({ code: 0 })
-    clone.git('sparse-checkout', 'set', '--no-cone', '/*', pattern)
-    const refused = { code: 4, text: expect.stringMatching(/would change .* git has not brought/) }
-    expect([await at('plan', 'old'), await at('apply', 'old')]).toMatchObject([refused, refused])
-    clone.git('sparse-checkout', 'disable')
-    expect((await at('apply', 'old')).text).toContain('nothing to change')
-  })
-
   test('has ignored an overlay, which needs an approval after its upgrade', async () => {
+    world = await World.begin({ old: { program: (await buildRelease(release)).program } })
     const old = world.site('old')
-    await write({ [`${ROLE}@site=old.yaml`]: 'slots: 30\n' })
-    expect((await apply()).text).toMatch(/old: .*room@site=old.yaml: no config: ignored/)
+    await world.write({ max: 1 }, { [`${ROLE}.yaml`]: 'slots: 2\n', [`${ROLE}@site=old.yaml`]: 'slots: 30\n' })
+    await old.command('apply', world.dir, '--source', 'config')
+    old.program = undefined
     await old.cluster.kill('n1', 'SIGTERM')
     await old.cluster.start('n1', { program: undefined })
     await until(
@@ -328,14 +291,8 @@ describe.skipIf(noCertificates() || !isInClone(release))('a site of 0.13.0', () 
     const { code, text } = await run(...one)
     expect([code, await old.command('get', `${ROLE}#/slots`)]).toEqual([4, '2'])
     await old.command('approve', /keeper approve (\S+)/.exec(text)[1])
-    // A command line of that release does not send the overlay.
-    const env = { ...old.env, KEEPER_TOKEN: old.tokens.ops }
-    expect(said(await keeperCommand(one.slice(0, 4), env, program))).toMatchObject({
-      code: 4,
-      text: expect.stringContaining('is ignored by this command line'),
-    })
     await rm(join(world.dir, `${ROLE}@site=old.yaml`))
     await write({ [`${ROLE}.overlays.yaml`]: '- { when: { site: [old, b] }, set: { slots: 31 } }\n' })
     expect([(await run(...one)).code, await old.command('get', `${ROLE}#/slots`)]).toEqual([0, '31'])
-  })
+  }, 300_000)
 })

@@ -6,12 +6,10 @@ import { createSecureServer, createServer } from 'node:http2'
 import { join } from 'node:path'
 import { services } from '@keeper/proto'
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
-import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { tokenHash } from '../../keeper/src/model/records/access.js'
 import { noCertificates, TestAuthority } from '../harness/certificates.js'
 import { keeperProcess } from '../harness/command-line.js'
 import { until } from '../harness/keeper-process.js'
-import { buildRelease, isInClone, lastReleaseBefore } from '../harness/older-keeper.js'
 import { onTerminal } from '../harness/terminal.js'
 import { World } from './world.js'
 
@@ -163,19 +161,3 @@ describe.skipIf(noCertificates())('the token of a site', () => {
     expect(JSON.parse(stdout), stderr).toMatchObject({ clusterId })
   })
 })
-
-const olderReleases = [sinceVersion.waves, sinceVersion.backupPermission].map(lastReleaseBefore)
-
-test.skipIf(noCertificates() || !olderReleases.every(isInClone)).for(olderReleases)(
-  'a new endpoint of a site of %s needs one confirmation',
-  async (release) => {
-    const world = await World.begin({ old: { program: (await buildRelease(release)).program } })
-    onTestFinished(() => world.end())
-    const ps = async () => (await world.run('ps', '--site', 'old')).code
-    expect(await ps()).toBe(0)
-    await world.writeSites({ old: { endpoints: world.site('old').cluster.endpoints } })
-    expect(await ps()).toBe(2)
-    expect(await world.run('sites', '--trust')).toMatchObject({ code: 0 })
-    expect(await ps()).toBe(0)
-  },
-)

@@ -42,6 +42,8 @@ export class TestSite {
   /** The values of push/room that its processes have. */
   readonly rooms: { readonly value: Room }[] = []
   readonly processes: Keeper[] = []
+  /** The command line of `command`, if it is that of another release. */
+  program: string | undefined
 
   constructor(name: string, cluster: KeeperCluster, endpoints: readonly string[], ca: string) {
     this.name = name
@@ -52,7 +54,8 @@ export class TestSite {
 
   /** Rejects unless the command succeeds. */
   async command(...args: string[]): Promise<string> {
-    const { code, stdout, stderr } = await keeperCommand(args, { ...this.env, KEEPER_TOKEN: this.tokens.ops ?? '' })
+    const env = { ...this.env, KEEPER_TOKEN: this.tokens.ops ?? '' }
+    const { code, stdout, stderr } = await keeperCommand(args, env, this.program)
     if (code !== 0) throw new Error(`keeper ${args.join(' ')} at ${this.name}: ${stdout}${stderr}`)
     return stdout.trim()
   }
@@ -131,6 +134,7 @@ export class World {
     const cluster = await KeeperCluster.begin(join(this.folder, name), members, extra, { program, tls: { ca } })
     const endpoints = await Promise.all(cluster.endpoints.map((endpoint) => this.links.before(name, endpoint)))
     const site = new TestSite(name, cluster, endpoints, ca)
+    site.program = program
     for (const who of ['ci', 'room', 'ops']) site.tokens[who] = await site.command('token', 'create', who)
     for (const who of ['ci', 'ops']) await writeFile(join(this.folder, `${name}.${who}`), site.tokens[who] as string)
     await site.command('apply', join(this.folder, 'access'), '--source', 'access')

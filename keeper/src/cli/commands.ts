@@ -230,9 +230,8 @@ const groups: Readonly<Record<string, readonly Entry[]>> = {
   ],
 }
 
-/** Commands of earlier releases, and the one that install.sh runs. They are absent from help, completion and the manual. */
+/** The command that install.sh runs. It is absent from help, completion and the manual. */
 const hidden: readonly Entry[] = [
-  ['instances', '', async () => (await import('./commands/instances.js')).instancesCommand()],
   ['init-host', '', async () => (await import('./commands/init-host.js')).initHostCommand()],
 ]
 

@@ -40,7 +40,7 @@ export function globalOptionsHelp(program: Command): string {
   return ['Global options:', ...lines].join('\n')
 }
 
-/** The subcommands without hidden aliases, and without the `help` that commander adds. */
+/** The subcommands without the hidden one, and without the `help` that commander adds. */
 export const visibleCommands = (command: Command): Command[] =>
   command
     .createHelp()

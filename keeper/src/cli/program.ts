@@ -147,7 +147,7 @@ function refuseMarkdown(command: Command): void {
 }
 
 /** The options and commands that accept an empty string, which means the whole value, every key, or an empty value. */
-const mayBeBlank = new Set(['get --path', 'kv put', 'kv get', 'kv remove', 'kv del', 'kv watch'])
+const mayBeBlank = new Set(['get --path', 'kv put', 'kv get', 'kv remove', 'kv watch'])
 
 /**
  * Refuses blank options and arguments, because they usually come from an unset shell variable. Throws

@@ -1,11 +1,9 @@
 /** Sends a config directory to Configs.Apply. */
 
 import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../compiler/types.js'
 import { originOf, sendAnswering } from '../git/checkout.js'
-import { olderRefusal } from '../git/incomplete.js'
 import { authorOf } from '../input/author.js'
 import { type GuardOptions, maxAffectedOf } from '../input/guarded.js'
 import type { Output } from '../output/output.js'
@@ -61,30 +59,10 @@ export async function sendApply(
   header: ApplyHeader,
   tree: SourceTree,
 ): Promise<PublishResult__Output> {
-  if (header.onlyRevert) await requireWayBack(context)
-  const refusal = await olderRefusal(context, header, async () => {
-    const { deltas, released } = await send(context, { ...header, dryRun: true }, tree)
-    return [...deltas.map(({ name }) => name), ...released]
-  })
-  if (refusal) throw refusal
-  return send(context, header, tree)
-}
-
-async function send(context: Context, header: ApplyHeader, tree: SourceTree): Promise<PublishResult__Output> {
   const open = (requestId: string) => context.client.stream('configs', 'Apply', requestId)
   // In JSON each diagnostic is a line of its own, and scripts parse the output of a clean apply as one value.
   const answers = await sendTree(context, open, { ...header, reportDrift: !context.output.json }, tree)
   const result = answers.findLast((answer) => answer.result)?.result
   if (!result) throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a result')
   return result
-}
-
-/** An older keeper would ignore `onlyRevert`, and publish all files. */
-async function requireWayBack({ client, namespace }: Context): Promise<void> {
-  const { clusterVersion } = await client.call('cluster', 'Status', { namespace })
-  if (clusterVersion < sinceVersion.wayBack)
-    throw new KeeperError(
-      'E_UNSUPPORTED',
-      'a keeper of 0.13.0 or older does not know a revert by its files: use `keeper undo`',
-    )
 }

@@ -33,14 +33,8 @@ export interface StreamCall<Request, Response> extends ResponseStream<Response> 
 
 /** What a client may ask endpoints before it admits one. */
 export interface Questions {
-  /** Sends no token. Undefined for a keeper of 0.12.0 or older. With a hash that it lacks, a keeper needs a quorum. */
-  identity(
-    endpoint: string,
-    tokenHash?: string,
-    waitMs?: number,
-  ): Promise<ResponseOf<'cluster', 'Identify'> | undefined>
-  /** Sends the token. A keeper of 0.12.0 or older names its cluster only here, to a client that may read. */
-  status(endpoint: string): Promise<ResponseOf<'cluster', 'Status'>>
+  /** Sends no token. With a hash that it lacks, a keeper needs a quorum. */
+  identity(endpoint: string, tokenHash?: string, waitMs?: number): Promise<ResponseOf<'cluster', 'Identify'>>
 }
 
 export interface ClientOptions extends TokenSource {
@@ -113,8 +107,7 @@ export class KeeperClient {
           request: { tokenHash },
           waitMs,
           isAnonymous: true,
-        }).catch((error: KeeperError) => (error.code === 'E_UNSUPPORTED' ? undefined : Promise.reject(error))),
-      status: (at) => this.#unary(at, { ...call, method: 'Status', request: {} }),
+        }),
     })
     this.#admitted.add(endpoint)
   }

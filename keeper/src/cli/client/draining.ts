@@ -16,7 +16,7 @@ type Arrival = 'up' | 'coming' | 'broken' | 'stopped'
 
 const pathOf = ({ role, name }: PlacementView__Output): string => `${role}/${name}`
 const namesOf = (some: readonly PlacementView__Output[]): string => briefList(some.map(({ name }) => name))
-const isStopped = ({ placed, health }: Deployed): boolean => (health?.state ?? placed.state) === 'stopped'
+const isStopped = ({ health }: Deployed): boolean => health.state === 'stopped'
 const isSick = (one: Deployed): boolean => faultOf(one) !== undefined || one.placed.state === 'backoff'
 
 /** A process that ran on the host before the drain. It has the times that one look does not give. */
@@ -127,7 +127,7 @@ function hostText(host: string, progress: DrainProgress): string {
 function reasonLines(some: readonly Moved[]): string[] {
   const lines = some.slice(0, limits.waitsShownMax).map((one) => {
     const { name, role, host, state, reason } = one.placed
-    const why = faultOf(one) ?? (isBack(one) ? 'it has just come up' : reason || one.health?.reason || state)
+    const why = faultOf(one) ?? (isBack(one) ? 'it has just come up' : reason || one.health.reason || state)
     return oneLine(`${name} on ${host || 'no host'}: ${why} · keeper logs ${name} · keeper ps ${role}`)
   })
   const more = some.length - lines.length

@@ -58,9 +58,7 @@ export async function awaitRollout(context: Context, changed: Changed, wait: Wai
   return { rollouts: [] }
 }
 
-/** A keeper of 0.13.0 has no verdict, and says only that a rollout is braked or blocked. */
-const isStill = ({ state, verdict, braked, blockedMs }: RolloutView__Output): boolean =>
-  state === 'paused' || (verdict ? isHalted(verdict) : braked || blockedMs > 0)
+const isStill = ({ state, verdict }: RolloutView__Output): boolean => state === 'paused' || isHalted(verdict)
 
 /** `blockedMs` is the age of a doubt, also before it halts. A bad rollout stays while control is paused. */
 const isInDoubt = (view: RolloutView__Output): boolean =>
@@ -74,9 +72,7 @@ async function isPartialGoalReached(context: Context, changed: Changed, wait: Wa
   // Without a selector the rollout's own counts can rule the goal out, which saves a call.
   if (sum('have') === 0 || (isForAll && (wait.share === 1 || sum('have') < neededOf(sum('processes'), wait))))
     return false
-  const view = await viewNow(context, changed, wait)
-  // An older keeper can filter by labels, but does not report whether programs run.
-  return view?.settling ? view.enough : isForAll || (!changed.names.some(isRoleFile) && view?.enough === true)
+  return (await viewNow(context, changed, wait))?.enough === true
 }
 
 /** At each timeout it starts a new wait, for as long as `extendsTimeout` holds. */

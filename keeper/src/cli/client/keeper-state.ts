@@ -5,7 +5,6 @@ import { problemOf } from '../../model/problems/list.js'
 import { plainWords } from '../../model/problems/texts.js'
 import { problemOfView } from '../../model/problems/wire.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { warningsByKind } from '../../model/sentences.js'
 import type { ProblemReading } from '../output/problem-view.js'
 import type { Context } from './types.js'
 
@@ -43,12 +42,8 @@ export async function readProblems(
     })
     return { problems, notes }
   } catch (thrown) {
-    const { code, message } = asKeeperError(thrown)
-    const { memberName, version } = status
-    const reason =
-      code === 'E_UNSUPPORTED' ? `keeper ${memberName} (${version}) keeps no list of problems: upgrade it.` : message
-    const own = problemsOfKeeper({ ...status, ...warningsByKind(status.warnings) })
-    const problems = [...own, problemOf('unread', memberName, { reason })]
+    const unread = problemOf('unread', status.memberName, { reason: asKeeperError(thrown).message })
+    const problems = [...problemsOfKeeper({ ...status, certificates: [] }), unread]
     return { problems: problems.map((problem) => ({ ...problem, ...plainWords(problem) })) }
   }
 }

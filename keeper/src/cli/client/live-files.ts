@@ -1,5 +1,4 @@
 import type { FilesRequest } from '@keeper/proto'
-import { KeeperError } from '../../base/errors.js'
 import type { Context } from './context.js'
 import { withRetries } from './retry.js'
 import { untilStopped } from './until-stopped.js'
@@ -29,10 +28,7 @@ async function fetchOnce(context: Context, wanted: FilesRequest, reached: () => 
   const stream = untilStopped(call, signal, 'stopped before all files had come')
   const files: LiveText[] = []
   let pieces: Buffer[] = []
-  for await (const { path, bytes, last, config, revision, source, format } of stream) {
-    // An older keeper ignores the `source` filter, and shows that by naming no source in its response.
-    if (wanted.source && source === '')
-      throw new KeeperError('E_UNSUPPORTED', 'this keeper cannot choose files by their source: upgrade it')
+  for await (const { path, bytes, last, config, revision, format } of stream) {
     pieces.push(bytes)
     if (!last) continue
     files.push({ path, bytes: Buffer.concat(pieces), format, config, revision })

@@ -7,29 +7,18 @@ import { groupBy } from '../../base/lists.js'
 import { oneLine } from '../../base/one-line.js'
 import type { Context } from './context.js'
 
-/** The placements that match a target; all for ''. Empty if the keeper is too old to support agents. */
+/** The placements that match a target; all for ''. */
 export async function placementsOf(
   { client, namespace }: Pick<Context, 'client' | 'namespace'>,
   target: string,
-  withUsage = false,
 ): Promise<PlacementView__Output[]> {
   const all: PlacementView__Output[] = []
   let after = ''
-  try {
-    do {
-      const page = await client.call('deploy', 'Placements', {
-        namespace,
-        target,
-        withUsage,
-        after,
-      })
-      all.push(...page.placements)
-      after = page.next
-    } while (after !== '')
-  } catch (thrown) {
-    // Only E_UNSUPPORTED for the first page is ignored: it comes from a keeper without support for agents.
-    if (after !== '' || asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
-  }
+  do {
+    const page = await client.call('deploy', 'Placements', { namespace, target, after })
+    all.push(...page.placements)
+    after = page.next
+  } while (after !== '')
   return all
 }
 

@@ -1,23 +1,21 @@
 /** Waits for the processes that `keeper restart` restarts. */
 
 import type { PlacementView__Output, ProcessHealth__Output, ProcessList__Output } from '@keeper/proto'
-import { asKeeperError, ExitCode } from '../../base/errors.js'
+import { ExitCode } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import type { Context } from './context.js'
-import { olderFault } from './older-keepers.js'
 import { untilFinished } from './placements.js'
 import { listProcesses } from './processes.js'
 
 /** An instance that an agent runs. */
 export interface Deployed {
   readonly placed: PlacementView__Output
-  /** Null from an older keeper. */
-  readonly health: ProcessHealth__Output | null
+  readonly health: ProcessHealth__Output
 }
 
 export const deployedIn = ({ processes }: ProcessList__Output): Deployed[] =>
-  processes.flatMap(({ placement: placed, health }) => (placed ? { placed, health } : []))
+  processes.flatMap(({ placement: placed, health }) => (placed && health ? { placed, health } : []))
 
 /** The processes of a target that have these paths. */
 export const deployedOf = async (context: Context, target: string, paths: ReadonlySet<string>): Promise<Deployed[]> =>
@@ -34,7 +32,7 @@ export class Recovery {
     if (faultOf(seen) === undefined) return false
     this.#failingAt ??= now
     // A process that has got the earlier values counts as crashing for a while.
-    const isTrying = seen.health?.cause === 'crashing' && seen.placed.state === 'running'
+    const isTrying = seen.health.cause === 'crashing' && seen.placed.state === 'running'
     return now - this.#failingAt >= limits.waitRecoveryMs && !isTrying
   }
 }
@@ -75,10 +73,7 @@ export async function untilRestarted(
   return ExitCode.failed
 }
 
-/**
- * Returns the exit code for restarted jobs: failed if the last run of one in `ended` did not succeed. An older keeper
- * lists no runs, which counts as success.
- */
+/** Returns the exit code for restarted jobs: failed if the last run of one in `ended` did not succeed. */
 async function exitCodeOfJobs(
   { client, namespace, output }: Context,
   target: string,
@@ -86,10 +81,7 @@ async function exitCodeOfJobs(
 ): Promise<number> {
   if (ended.size === 0) return ExitCode.done
   const request = { namespace, target, limit: limits.jobRunsListedMax }
-  const { runs } = await client.call('deploy', 'Runs', request).catch((thrown: unknown) => {
-    if (asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
-    return { runs: [] }
-  })
+  const { runs } = await client.call('deploy', 'Runs', request)
   const failed = [...ended]
     .map((path) => runs.find(({ role, name, result }) => `${role}/${name}` === path && result !== 'skipped'))
     .find((run) => run && ['failed', 'timed-out', 'unknown'].includes(run.result))
@@ -104,8 +96,8 @@ async function exitCodeOfJobs(
 
 /** True if it is up and healthy, or is a job between runs. */
 export const isBack = ({ placed, health }: Deployed): boolean =>
-  placed.state === 'scheduled' || (placed.up && (health?.state ?? 'healthy') === 'healthy')
+  placed.state === 'scheduled' || (placed.up && health.state === 'healthy')
 
 /** Why it is unhealthy; undefined if it is not. */
-export const faultOf = ({ placed, health }: Deployed): string | undefined =>
-  health ? (health.state === 'unhealthy' ? health.reason : undefined) : olderFault(placed)
+export const faultOf = ({ health }: Deployed): string | undefined =>
+  health.state === 'unhealthy' ? health.reason : undefined

@@ -23,9 +23,7 @@ async function sendOnce(
   requestId: string,
   reached: () => void,
 ): Promise<PublishResult__Output> {
-  // An older keeper would silently ignore `maxAffected` in Edit, but it refuses GuardedEdit.
-  const method = header.maxAffected === undefined ? 'Edit' : 'GuardedEdit'
-  const stream = await client.stream('changes', method, requestId)
+  const stream = await client.stream('changes', 'Edit', requestId)
   reached()
   const stop = () => stream.cancel()
   signal.addEventListener('abort', stop)

@@ -2,7 +2,7 @@
 
 import type { SetStoppedResponse__Output, StoppingProcess__Output } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
-import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode } from '../../base/errors.js'
 import { groupBy } from '../../base/lists.js'
 import type { Context } from './context.js'
 import { untilFinished } from './placements.js'
@@ -19,7 +19,7 @@ export async function untilStopped(
   const { client, namespace, output } = context
   let left: readonly StoppingProcess__Output[] = []
   const unfinished = async (): Promise<StoppingProcess__Output[]> => {
-    left = (await client.call('operations', 'Stopping', { namespace, processes, revision }).catch(explain)).processes
+    left = (await client.call('operations', 'Stopping', { namespace, processes, revision })).processes
     return left.filter((one) => !isHopeless(one))
   }
   const code = await untilFinished(context, unfinished, timeoutMs)
@@ -27,12 +27,4 @@ export async function untilStopped(
   for (const [reason, all] of groupBy(left, (one) => one.reason))
     output.error(`${briefList(all.map(({ name }) => name))} may still run: ${reason}`)
   return ExitCode.failed
-}
-
-function explain(thrown: unknown): never {
-  if (asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
-  throw new KeeperError(
-    'E_UNSUPPORTED',
-    '--wait needs keepers of 0.14.0 or later: `keeper ps` shows how far the stop is',
-  )
 }

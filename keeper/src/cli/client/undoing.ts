@@ -7,9 +7,8 @@ import type {
   PublishResult__Output,
 } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
-import { roleFileName } from '../../model/role.js'
 import { authorOf } from '../input/author.js'
 import { confirmed } from '../input/confirm.js'
 import { type GuardOptions, maxAffectedOf } from '../input/guarded.js'
@@ -25,10 +24,9 @@ export interface UndoOptions extends WaitOptions, GuardOptions {
   yes?: boolean
 }
 
-/** What to undo. `set` is absent if the keeper is too old to find it in advance. */
+/** What to undo. */
 export interface Target {
-  readonly changeSet: string
-  readonly set?: ChangeSetView__Output
+  readonly set: ChangeSetView__Output
   /** The config, role or secret that the user named. */
   readonly only?: string
 }
@@ -38,7 +36,7 @@ export const isRevision = (text: string): boolean => /^r\d+$/.test(text)
 /** The target for a change set that the user's `what` has selected. */
 export function targetOf(set: ChangeSetView__Output, what: string): Target {
   const isName = !set.id.startsWith(what) && !isRevision(what)
-  return { changeSet: set.id, set, ...(isName && { only: what }) }
+  return { set, ...(isName && { only: what }) }
 }
 
 /** `apply of push/room by ops (more rooms)` */
@@ -101,7 +99,7 @@ export async function undoTarget(
 
 /** The configs of the change set that the undo of a name leaves as they are. */
 function stayingOf({ set, only }: Target, { deltas }: PublishResult__Output): string[] {
-  if (!set || only === undefined || set.secret) return []
+  if (only === undefined || set.secret) return []
   const undone = new Set(deltas.map(({ name }) => name))
   return namesOf(set).filter((name) => !undone.has(name))
 }
@@ -113,7 +111,7 @@ function afterLines(
   siteOption: string,
 ): string[] {
   const held = changed && !secret ? deltas.map(({ name }) => name) : []
-  const rest = `r${set?.revision} also changed these, which stay: ${staying.join(', ')}; \`keeper undo r${set?.revision}${siteOption}\` takes them back`
+  const rest = `r${set.revision} also changed these, which stay: ${staying.join(', ')}; \`keeper undo r${set.revision}${siteOption}\` takes them back`
   return [
     ...(held.length > 0
       ? [`held: ${held.join(', ')}; a hold ends when the files say what is live, or with \`keeper release NAME\``]
@@ -124,48 +122,25 @@ function afterLines(
 
 export const namesOf = ({ names, removed }: ChangeSetView__Output): string[] => [...names, ...removed]
 
-/**
- * Asks the keeper which change set is meant. Returns `{}` for an older keeper, which resolves it only during the undo.
- */
-export async function findChangeSet(
+export type FoundChangeSet = FoundChangeSet__Output & Pick<Target, 'set'>
+
+/** Asks the keeper which change set is meant. Rejects with E_NOT_FOUND. */
+export const findChangeSet = async (
   client: Context['client'],
   request: FindChangeSetRequest,
-): Promise<Partial<FoundChangeSet__Output>> {
-  try {
-    return await client.call('changes', 'FindChangeSet', { ...request, author: await authorOf() })
-  } catch (error) {
-    if (isUnsupported(error)) return {}
-    throw error
-  }
-}
+): Promise<FoundChangeSet> =>
+  (await client.call('changes', 'FindChangeSet', { ...request, author: await authorOf() })) as FoundChangeSet
 
-/** Sends the undo. A name and `--max-affected` use separate RPCs, because an older keeper would ignore a field. */
 async function sendUndo(
   { client, namespace }: Context,
-  { changeSet, set, only }: Target,
+  { set, only }: Target,
   options: UndoOptions,
 ): Promise<PublishResult__Output> {
   const { reason, dryRun = false } = options
-  const undo = { namespace, changeSet, author: await authorOf(), reason, spreadMs: parseSpread(options) }
+  const undo = { namespace, changeSet: set.id, author: await authorOf(), reason, spreadMs: parseSpread(options) }
   const maxAffected = maxAffectedOf(options)
-  if (set && only !== undefined) {
-    try {
-      return await client.call('changes', 'UndoPart', { undo, maxAffected: maxAffected ?? 0, dryRun, name: only })
-    } catch (error) {
-      if (!isUnsupported(error)) throw error
-      requireAlone(set, only)
-    }
-  }
+  if (only !== undefined)
+    return client.call('changes', 'UndoPart', { undo, maxAffected: maxAffected ?? 0, dryRun, name: only })
   if (maxAffected === undefined) return client.call('changes', dryRun ? 'PlanUndo' : 'Undo', undo)
   return client.call('changes', 'GuardedUndo', { undo, maxAffected, dryRun })
-}
-
-const isUnsupported = (error: unknown): boolean => error instanceof KeeperError && error.code === 'E_UNSUPPORTED'
-
-/** Throws E_UNSUPPORTED if the change set has other configs, because a keeper of 0.12.0 would take them back too. */
-function requireAlone(set: ChangeSetView__Output, name: string): void {
-  const others = namesOf(set).filter((one) => one !== name && one !== roleFileName(name))
-  if (others.length === 0) return
-  const message = `this keeper undoes only whole change sets, and r${set.revision} also changed ${briefList(others)}: run \`keeper undo r${set.revision}\`, or \`keeper rollback ${name} --to ~1\``
-  throw new KeeperError('E_UNSUPPORTED', message)
 }

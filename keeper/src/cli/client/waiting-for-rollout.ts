@@ -2,7 +2,6 @@
 
 import type { FollowView__Output, PublishResult__Output } from '@keeper/proto'
 import { ExitCode } from '../../base/errors.js'
-import { roleOfFile } from '../../model/role.js'
 import type { Output } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { printRollouts, rolloutGoesOn } from '../output/rollout-view.js'
@@ -47,8 +46,6 @@ function print(
   const unreached = rollouts.find((one) => one.state === 'done' && isUnreached(one))
   if (unreached) output.error(`no process of ${unreached.role} is known to have the change: all were skipped`)
   if (!view) return
-  if (!view.settling && names.some(roleOfFile))
-    output.error('note · this keeper is too old to report health: --wait does not see whether programs run')
   if (!output.json) output.error(asideLines(view))
   if (view.verdict?.cause === 'vanished') output.error(`inconclusive: ${view.verdict.reason}${shareAdvice(view)}`)
   else if (objectionTo(view)) output.error(objectionLine(output, view, revision))

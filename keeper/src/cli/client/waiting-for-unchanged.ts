@@ -53,11 +53,9 @@ function configsOf(files: SourceTree['files']): Set<string> {
   )
 }
 
-/** The errors of a client that may read nothing, and of a keeper that lacks the method. */
-const withoutAnswer: ReadonlySet<string> = new Set(['E_PERMISSION', 'E_UNSUPPORTED'])
-
+/** For a client that may read nothing. */
 function nothingSeen(thrown: unknown): undefined {
-  if (!withoutAnswer.has(asKeeperError(thrown).code)) throw thrown
+  if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
 }
 
 async function unreadableConfigs({ client, namespace }: Context, own: ReadonlySet<string>): Promise<string[]> {

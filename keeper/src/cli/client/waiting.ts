@@ -9,8 +9,6 @@ export interface WaitOptions {
   /** False after `--no-wait`. */
   wait?: string | false
   waitFor?: string
-  /** An older name of `waitFor`, kept for compatibility. */
-  selector?: string
   timeout?: string
   spread?: string
 }
@@ -36,7 +34,6 @@ export const waitingOptions = (command: Command): Command =>
       '--wait-for <labels>',
       'with --wait: count only processes with these labels (zone=bj,role=room); all processes still get the change',
     )
-    .addOption(new Option('--selector <labels>').hideHelp().conflicts('waitFor'))
     .option(
       '--timeout <duration>',
       'how long to wait (default: 30s plus --spread; no limit for a rollout or a deployment)',
@@ -71,11 +68,11 @@ export interface Wait {
 export function parseWait(options: WaitOptions, output: Pick<Output, 'error'>): Wait | undefined {
   const spreadMs = parseSpread(options)
   const timeoutMs = options.timeout === undefined ? spreadMs + 30_000 : parseDuration('--timeout', options.timeout)
-  const [flag, labels] =
-    options.selector === undefined ? ['--wait-for', options.waitFor] : ['--selector', options.selector]
-  const selector = labels === undefined ? {} : parseLabelOption(flag, labels)
+  const labels = options.waitFor
+  const selector = labels === undefined ? {} : parseLabelOption('--wait-for', labels)
   if (options.wait === undefined || options.wait === false) {
-    if (labels !== undefined) output.error(`note · ${flag} has no effect without --wait: all processes get the change`)
+    if (labels !== undefined)
+      output.error('note · --wait-for has no effect without --wait: all processes get the change')
     return undefined
   }
   return { ...parseGoal(options.wait), selector, timeoutMs, hasDefaultTimeout: options.timeout === undefined }

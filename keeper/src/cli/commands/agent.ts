@@ -209,15 +209,7 @@ async function logs(context: Context, [path]: [string], options: Options & LogOp
       const { base64, ...page } = await askAgent<LogPage>(options, { kind: 'logs', path, ...from })
       return { ...page, text: Buffer.from(base64, 'base64') }
     })
-  const answer = await askAgent<LocalExits | LogPage>(options, {
-    kind: 'logs',
-    path,
-    lines: 0,
-    cursor: '',
-    exits: true,
-  })
-  // An older agent ignores `exits`, and answers with a page of the log.
-  if (!('exits' in answer)) throw new KeeperError('E_UNSUPPORTED', '--exits needs an agent of 0.12.0 or later')
+  const answer = await askAgent<LocalExits>(options, { kind: 'logs', path, lines: 0, cursor: '', exits: true })
   printExitList(context.output, answer.path, answer.exits, linesOf(options.lines))
   return ExitCode.done
 }

@@ -42,7 +42,6 @@ export const dataCommand = (): Command =>
         .addHelpText('after', moveHelp),
     )
     .addCommand(removeCommand())
-    .addCommand(removeCommand().name('delete'), { hidden: true })
 
 const removeCommand = (): Command =>
   changeCommand('delete', 'Permanently delete a data folder that no process uses')

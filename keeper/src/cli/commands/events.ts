@@ -1,5 +1,5 @@
 import type { EventsRequest, EventView__Output } from '@keeper/proto'
-import { Command, Option } from 'commander'
+import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { pathOf } from '../../model/process.js'
@@ -24,8 +24,6 @@ interface Options {
   since?: string
   until?: string
   target?: string
-  /** An older name of `target`, kept for compatibility. */
-  process?: string
   search?: string
   fold: boolean
 }
@@ -45,7 +43,6 @@ export function eventsCommand(): Command {
       '--target <target>',
       `only events of these processes and their configs: ${targetHelp}; labels match only processes that exist now`,
     )
-    .addOption(new Option('--process <target>').hideHelp().conflicts('target'))
     .option('--search <words>', 'only events that contain all these words')
     .option('--no-fold', 'print every event of a crash loop, as --output json does')
     .addHelpText(
@@ -66,7 +63,7 @@ const TIMER_MS_MAX = 2 ** 31 - 1
 async function run(context: Context, _args: [], options: Options): Promise<number> {
   const { output, namespace } = context
   const { passes, sinceMs, untilMs } = timelineFilter(options, Date.now(), '--')
-  const target = options.target ?? options.process
+  const { target } = options
   const [limit, folds] = [limitOf(options), options.fold && !output.json]
   const view = new TimelineView(output, { last: limit, folds })
   let after = options.after === undefined ? 0 : count('--after', options.after)
@@ -106,12 +103,6 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
   }
   try {
     for await (const batch of followStream({ ...context, signal }, 'control', 'Events', request, () => follow)) {
-      // An older keeper ignores the `process` filter, and does not set `byProcess`.
-      if (serverFilter.process && !batch.byProcess)
-        throw new KeeperError(
-          'E_UNSUPPORTED',
-          '--target needs a keeper of 0.12.0 or later; --search works with this one',
-        )
       show(linesOf(batch.events))
       after = Number(batch.revision)
       if (!batch.caughtUp) continue

@@ -202,9 +202,6 @@ export function rollbackCommand(): Command {
     )
 }
 
-/**
- * Sends the rollback. `--max-affected` uses a separate RPC, because an older keeper would ignore it in the plain one.
- */
 async function sendRollback(context: Context, name: string, options: RollbackOptions): Promise<PublishResult__Output> {
   const { reason, dryRun = false } = options
   const { client, namespace } = context

@@ -49,7 +49,6 @@ export const hostCommand = (): Command =>
     )
     .addCommand(changeCommand('resume', 'Let a drained host run processes again', 'takes processes again'))
     .addCommand(changeCommand('remove', removeDescription, 'is removed'))
-    .addCommand(changeCommand('forget', removeDescription, 'is forgotten'), { hidden: true })
 
 const changeCommand = (verb: string, description: string, result: string): Command =>
   new Command(verb)

@@ -23,8 +23,7 @@ interface WatchOptions extends RangeOptions {
 /** `keeper kv`: the key-value store for users, with etcd's data model. */
 export function kvCommand(): Command {
   const kv = new Command('kv').description('Read, write and watch your own keys, in a store with etcd’s data model')
-  for (const command of [putCommand(), getCommand(), removeCommand('remove'), watchCommand()]) kv.addCommand(command)
-  kv.addCommand(removeCommand('del'), { hidden: true })
+  for (const command of [putCommand(), getCommand(), removeCommand(), watchCommand()]) kv.addCommand(command)
   return kv.addHelpText(
     'after',
     '\nExamples:\n  keeper kv put job/leader node-3\n  keeper kv get job/ --prefix\n  keeper kv watch job/ --prefix',
@@ -112,8 +111,8 @@ function getCommand(): Command {
 /** Deleting millions of keys takes longer than the default timeout. */
 const largeDeleteMs = 3_600_000
 
-function removeCommand(name: string): Command {
-  return new Command(name)
+function removeCommand(): Command {
+  return new Command('remove')
     .description('Remove a key, or all keys with a prefix')
     .argument('<key>')
     .option('--prefix', 'match all keys that begin with <key>')

@@ -1,7 +1,6 @@
 import type { PendingSet__Output, VerdictRequest } from '@keeper/proto'
 import { Command } from 'commander'
-import { sinceVersion } from '../../base/cluster-versions.js'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { isWaveId } from '../../model/waves.js'
 import { type Context, withContext } from '../client/context.js'
@@ -12,7 +11,7 @@ import { changeLines, NO_LARGER_DIFF, plainLines } from '../output/diff-view.js'
 import { ago, type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { printPublished } from '../output/published.js'
-import { isUncounted, touchLines, UNCOUNTED } from '../output/touches.js'
+import { touchLines } from '../output/touches.js'
 import { ALL_SITES } from '../sites/overview-types.js'
 import { reportPromotion } from './rollout.js'
 
@@ -72,8 +71,7 @@ function printOne(output: Output, set: PendingSet__Output): void {
   )
   for (const { message } of set.guards) output.line(`${paint(output, 'yellow', 'guard')} · ${message}`)
   for (const delta of set.deltas) {
-    const reach = isUncounted(delta.name, set.touches) ? UNCOUNTED : `reaches ${delta.reaches}`
-    output.line(`${paint(output, 'bold', delta.name)}  ${delta.kind}  ${reach}`)
+    output.line(`${paint(output, 'bold', delta.name)}  ${delta.kind}  reaches ${delta.reaches}`)
     output.line(plainLines(changeLines(output, delta, NO_LARGER_DIFF), 2))
   }
   for (const line of touchLines(set.touches)) output.line(line)
@@ -114,7 +112,7 @@ async function approve(context: Context, id: string, options: ApproveOptions): P
   const { client, output } = context
   const wait = parseWait(options, output)
   const result = await client.call('control', 'Approve', await approvalRequest(context, id, options))
-  // `approve` with a rollout's revision is the older form of `rollout promote`, and changes no config.
+  // The approval of a change set that rolls out promotes it, as in the console. That changes no config.
   if (!result.changed) return reportPromotion(context, id, 'approved', wait)
   const code = printPublished(output, result)
   const where = output.siteOption && isWaveId(result.changeSet) ? ` --site ${ALL_SITES}` : output.siteOption
@@ -123,20 +121,10 @@ async function approve(context: Context, id: string, options: ApproveOptions): P
   return code === ExitCode.done && wait ? waitForPublished(context, result, wait) : code
 }
 
-/** Rejects with E_UNSUPPORTED if the keepers would ignore `--stop`. */
-async function approvalRequest(
-  context: Context,
-  id: string,
-  { reason, stop = false }: ApproveOptions,
-): Promise<VerdictRequest> {
-  const { client, namespace } = context
-  if (stop && (await client.call('cluster', 'Status', { namespace })).clusterVersion < sinceVersion.acrossSites)
-    throw new KeeperError(
-      'E_UNSUPPORTED',
-      'a keeper of 0.13.0 or older would stop nothing: approve it without --stop, and run `keeper stop`',
-    )
-  return { ...(await decisionRequest(context, id, reason)), stop }
-}
+const approvalRequest = async (context: Context, id: string, options: ApproveOptions): Promise<VerdictRequest> => ({
+  ...(await decisionRequest(context, id, options.reason)),
+  stop: options.stop ?? false,
+})
 
 export function rejectCommand(): Command {
   return new Command('reject')

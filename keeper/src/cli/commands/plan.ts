@@ -13,7 +13,6 @@ import { writePlanFile } from '../files/plan-file.js'
 import { plannedTexts } from '../files/planned-lists.js'
 import { readDirectory } from '../files/read-directory.js'
 import { type Origin, originOf, sendAnswering } from '../git/checkout.js'
-import { olderRefusal } from '../git/incomplete.js'
 import { parseShare } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { refuseWaveOptions, skipOption, type WaveOptions } from '../input/waves.js'
@@ -107,11 +106,6 @@ async function planAt(
     (one) => fetchPlan(context, { ...one, reportDrift }, tree),
     ({ summary }) => summary.unseen,
   )
-  const refusal = await olderRefusal(context, header, () => [
-    ...reply.configs.map(({ name }) => name),
-    ...reply.summary.released,
-  ])
-  if (refusal) throw refusal
   return { plan: await withPlannedLists(context, reply, directory, options.rendered === true), header }
 }
 

@@ -52,10 +52,7 @@ const jsonOf = (one: ProcessView__Output) => ({
 /** Decodes the load as a fraction. On the wire 0 means unknown, 1 means no load, and each further step adds 5 %. */
 const loadOf = ({ load }: ProcessView__Output): number | undefined => (load > 0 ? (load - 1) / 20 : undefined)
 
-/**
- * One process: its session, lifecycle state (`live`), own usage report (`used`), agent's report (`placed`) and health.
- * An older keeper sends no health or no status.
- */
+/** One process: its session, lifecycle state (`live`), own usage report (`used`), agent's report (`placed`) and health. */
 interface Row {
   readonly role: string
   readonly name: string

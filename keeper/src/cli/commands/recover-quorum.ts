@@ -1,13 +1,10 @@
-import { Command, Option } from 'commander'
+import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { withContext } from '../client/context.js'
-import { requireOut } from '../input/arguments.js'
 
 interface Flags {
   dataDir: string
-  out?: string
-  /** An older name of `out`, kept for compatibility. */
-  to?: string
+  out: string
   yes?: boolean
 }
 
@@ -16,16 +13,14 @@ export function recoverQuorumCommand(): Command {
   return new Command('recover-quorum')
     .description('Create a one-member cluster from a survivor’s data folder, after most members are permanently lost')
     .requiredOption('--data-dir <dir>', 'the survivor’s data folder; no keeper may be using it, and it is not changed')
-    .option('-o, --out <dir>', 'the new data folder; must be empty or not exist (required)')
-    .addOption(new Option('--to <dir>').hideHelp().conflicts('out'))
+    .requiredOption('-o, --out <dir>', 'the new data folder; must be empty or not exist')
     .option('--yes', 'recover; without this option, only print what may be lost')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper member recover-quorum --data-dir /var/lib/keeper --out /var/lib/keeper-new\n  keeper member recover-quorum --data-dir /var/lib/keeper --out /var/lib/keeper-new --yes\n\nChoose the survivor with the highest last log entry. Each call gives the new cluster a new id, and an epoch above all\nearlier ones. Add the other members again with empty folders. Never start a folder of the old cluster again.',
     )
     .action(
-      withContext<Flags, []>(async ({ output }, _args, { dataDir, yes, ...flags }) => {
-        const out = requireOut(flags.out ?? flags.to, 'DIR')
+      withContext<Flags, []>(async ({ output }, _args, { dataDir, out, yes }) => {
         const { examineRemains, recoverQuorum } = await import('../../main.js')
         const remains = await examineRemains(dataDir)
         const { identity, lastIndex, lastTerm, commit, lastWallMs, writtenWallMs, condition } = remains

@@ -112,7 +112,7 @@ export async function reportPromotion(
   return ExitCode.done
 }
 
-/** The rollouts in progress, for `keeper status`. Empty if the call fails, as at an older keeper. */
+/** The rollouts in progress, for `keeper status`. Empty if the call fails. */
 export const rolloutsInProgress = ({
   client,
   namespace,

@@ -24,7 +24,6 @@ export function secretCommand(): Command {
     .addCommand(rotateCommand())
     .addCommand(listCommand())
     .addCommand(removeCommand())
-    .addCommand(removeCommand().name('rm'), { hidden: true })
     .addCommand(keygenCommand())
 }
 

@@ -155,10 +155,7 @@ async function readSoundKeeper(context: Context): Promise<StatusReading> {
 /** The field `deploy` of the JSON has a line for each problem of these kinds. */
 const deployKinds: readonly ProblemKind[] = ['brake', 'not-running', 'crashing', 'host-silent']
 
-/**
- * Reads automation state, slow processes, drained hosts, versions and rollouts. A part whose call fails is left out,
- * because an older keeper does not know these calls.
- */
+/** Reads automation state, slow processes, drained hosts, versions and rollouts. A part whose call fails is left out. */
 async function readActivity(
   context: Context,
 ): Promise<{ members: MembersResponse__Output | undefined; activity: Activity }> {

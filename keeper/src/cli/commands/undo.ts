@@ -1,4 +1,3 @@
-import type { FoundChangeSet__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
@@ -7,6 +6,7 @@ import {
   AFTER_UNDO,
   changeText,
   confirmUndo,
+  type FoundChangeSet,
   findChangeSet,
   revertDoubt,
   type Target,
@@ -58,20 +58,16 @@ async function resolveTarget(
 ): Promise<Target | undefined> {
   const found = await findChangeSet(client, { namespace, changeSet: what })
   const { set } = found
-  if (!set) return { changeSet: what }
   const doubt = doubtOf(found, what)
   const isMeant = !doubt || (await confirmUndo(output, `r${set.revision}, too: ${changeText(set)}`, doubt, options))
   return isMeant ? targetOf(set, what) : undefined
 }
 
 /** A second undo of a name is deliberate, so only a bare one has a doubt after any undo. */
-function doubtOf(
-  { set, wentBack, afterUndo, afterRevert }: Partial<FoundChangeSet__Output>,
-  what: string,
-): UndoDoubt | undefined {
+function doubtOf({ set, wentBack, afterUndo, afterRevert }: FoundChangeSet, what: string): UndoDoubt | undefined {
   if (what === '' && afterRevert)
     return { text: 'The keepers have taken the newest change back already.', stopsScripts: true }
-  if (set && wentBack) return wentBackDoubt(wentBack, set)
-  if (set?.isRevert && (what === '' || targetOf(set, what).only)) return revertDoubt
+  if (wentBack) return wentBackDoubt(wentBack, set)
+  if (set.isRevert && (what === '' || targetOf(set, what).only)) return revertDoubt
   return what === '' && afterUndo ? { text: AFTER_UNDO, stopsScripts: false } : undefined
 }

@@ -17,7 +17,6 @@ import { CLUSTER_HEADER } from '../../http/listener.js'
 import type { KeeperClient } from '../client/client.js'
 import type { Connection } from '../client/connection.js'
 import { readStatus } from '../client/keeper-state.js'
-import { portOffsets } from '../init/hosts.js'
 import { within } from '../sites/link.js'
 
 /** A new gRPC connection to a site, and how to end it. */
@@ -95,10 +94,8 @@ export class Upstream {
   async #find(): Promise<Target> {
     const { client, connection, http, close } = await this.#dial()
     const status = await within(limits.consoleReadMs, readStatus({ client, namespace: '' })).finally(close)
-    const { host, port } = parseHostPort(client.answeredLast)
-    // A keeper of 0.12.0 or older names neither its HTTP port nor, on that port, its cluster.
-    const isOlder = status.httpPort === 0
-    const own = hostPortOf(host, isOlder ? port + portOffsets.http : status.httpPort)
+    const { host } = parseHostPort(client.answeredLast)
+    const own = hostPortOf(host, status.httpPort)
     const addresses = http.length > 0 ? http : [own]
     const verify = async (address: string): Promise<Target> => {
       const target = { address, connection }
@@ -108,11 +105,9 @@ export class Upstream {
         signal: AbortSignal.timeout(limits.siteAnswerMs),
       })
       answer.resume()
-      const named = answer.headers[CLUSTER_HEADER]
-      const namesCluster = named === status.clusterId || (isOlder && named === undefined)
       // Any server can name the cluster, so only the keeper's own word or this machine's memory admits an address.
       const refusal = address !== own && connection.refusalOf?.(address)
-      if (namesCluster) return refusal ? Promise.reject(refusal) : target
+      if (answer.headers[CLUSTER_HEADER] === status.clusterId) return refusal ? Promise.reject(refusal) : target
       throw new KeeperError(
         'E_WRONG_SITE',
         `${address} is no HTTP port of the cluster ${status.clusterId}: name the right ones in the site’s key http`,

@@ -68,7 +68,7 @@ export function parseLabelOption(option: string, text: string): Record<string, s
   throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected label=value,…, got "${text}"`)
 }
 
-/** Requires `--out` where commander cannot, because an older spelling may replace it. Throws E_INVALID_ARGUMENT. */
+/** Requires `--out` where commander cannot, because an argument may replace it. Throws E_INVALID_ARGUMENT. */
 export function requireOut(out: string | undefined, kind: 'FILE' | 'DIR'): string {
   if (out === undefined) throw new KeeperError('E_INVALID_ARGUMENT', `give --out ${kind}`)
   return out

@@ -27,7 +27,7 @@ export function completionScript(program: Command, shell: Shell): string {
 function nodesOf(command: Command, path: readonly string[]): Completions[] {
   const subcommands = visibleCommands(command).map((sub) => sub.name())
   // Commander's `required` and `optional` below say whether an option takes a value, not whether it must be given.
-  const options = [...command.options, ...inherited(command)].filter((option) => !option.hidden)
+  const options = [...command.options, ...inherited(command)]
   const long = options.flatMap((option) => (option.long ? [option.long] : []))
   const choices = new Map(
     options

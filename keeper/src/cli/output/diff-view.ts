@@ -24,7 +24,7 @@ export const plainLines = (lines: readonly ViewLine[], by = 0): string[] =>
 
 export const fileOf = (path: string): string => path.replace(/^[^(]*\//, '')
 
-/** A change from any keeper. One of 0.12.0 or older sends only `paths`, which it may have cut. */
+/** `paths` stand in for a diff that the client may not read, or whose values are no longer stored. */
 export interface Change {
   readonly diff: Difference | null
   readonly paths: readonly ShortChange[]

@@ -9,7 +9,7 @@ export interface FilesReport {
   readonly diagnostics: readonly Diagnostic__Output[]
 }
 
-/** True if some files differ from what is live. A keeper of 0.12.0 or older says that only in diagnostics. */
+/** True if some files differ from what is live. */
 export const hasDiffering = ({ differing, diagnostics }: FilesReport): boolean =>
   differing.length > 0 || diagnostics.some(({ rule }) => rule === 'source/differs')
 

@@ -1,4 +1,4 @@
-/** A changed path in one short line: for the log of a keeper, and for keepers that send no diffs. */
+/** A changed path in one short line: for the log of a keeper, and for a change without a diff. */
 
 import { briefList } from '../../base/brief-list.js'
 import { shownValue, visible } from '../../base/safe-text.js'

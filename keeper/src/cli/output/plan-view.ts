@@ -26,7 +26,7 @@ import { withLists } from './lists-view.js'
 import { ago, type Output, paint } from './output.js'
 import type { Notice, PlanDescription } from './plan-description.js'
 import { plannedLines } from './rollout-view.js'
-import { isUncounted, someNames, touchLines, UNCOUNTED } from './touches.js'
+import { someNames, touchLines } from './touches.js'
 
 const namesShown = 3
 
@@ -52,7 +52,7 @@ export function describePlan(
     headline: headline(summary, configs),
     configs: configs.map((config) => {
       const rest = liveDiffCommand(config.name, dir)
-      const lines = configLines(output, config, rest, !isForAnySite && !isUncounted(config.name, summary.touches))
+      const lines = configLines(output, config, rest, !isForAnySite)
       return { title: configTitle(output, isForAnySite ? { ...config, fromRevision: '0' } : config), lines, rest }
     }),
     effects: [...touchLines(summary.touches), ...summary.rollouts.flatMap((planned) => plannedLines(output, planned))],
@@ -70,13 +70,12 @@ export function printPlan(output: Output, { headline, configs, effects, notices 
 }
 
 function headline(summary: PlanSummary__Output, configs: readonly PlannedConfig__Output[]): string {
-  const { revision, affected, processes, touches, holds } = summary
+  const { revision, affected, processes, holds } = summary
   const counts = ['added', 'changed', 'removed'].flatMap((kind) => {
     const count = configs.filter((config) => config.kind === kind).length
     return count > 0 ? [`${count} ${kind}`] : []
   })
   const head = ` on r${revision}: ${counts.join(', ') || idleText(summary, holds.length > 0)}`
-  if (configs.some(({ name }) => isUncounted(name, touches))) return `${head} · ${UNCOUNTED}`
   return counts.length === 0 ? head : `${head} · ${affected} of ${counted(processes, 'process')} affected`
 }
 

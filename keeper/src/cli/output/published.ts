@@ -18,7 +18,7 @@ import { pathChange } from './path-change.js'
 import { plain, stateWord } from './plain.js'
 import { stepsSummary } from './rollout-view.js'
 import { secretText } from './secret-change.js'
-import { isUncounted, touchLines, UNCOUNTED } from './touches.js'
+import { touchLines } from './touches.js'
 
 /** `config/push/room.yaml:4:11 /maxConnections: expected integer, got "lots"`. */
 export function diagnosticLine(
@@ -126,7 +126,7 @@ const whenOf = (output: Output, { changed, revision, parked }: PublishResult__Ou
 /** One line for each config, and below it the diff, unless that line says everything. */
 function deltaLines(output: Output, result: PublishResult__Output, folder: string): string[] {
   return result.deltas.flatMap((delta) => {
-    const reach = isUncounted(delta.name, result.touches) ? UNCOUNTED : counted(delta.reaches, 'process')
+    const reach = counted(delta.reaches, 'process')
     const summary = deltaSummary(delta)
     const head = `${whenOf(output, result)} ${delta.name}  ${summary}  ${paint(output, 'dim', reach)}`
     const isWhole = delta.diff ? delta.kind === 'changed' && fitsSummary(delta.diff) : delta.paths.length <= 1

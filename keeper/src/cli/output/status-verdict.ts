@@ -70,7 +70,7 @@ export function sitesVerdict(sites: readonly { name: string; reading: StatusRead
   return { level: worst.level, text: [worst.text, ...rest].join(' · ') }
 }
 
-/** A keeper leaves out what a client may not read. One before 0.14.0 does not say whether it reads all. */
+/** A keeper leaves out what a client may not read. */
 function noProblems(readings: readonly StatusReading[]): string {
   const namespace = readings.find((one) => one.namespace !== DEFAULT_NAMESPACE)?.namespace
   const scope = readings.some(({ hasCredentials, notes }) => hasCredentials && !notes?.readsAll)
@@ -91,9 +91,9 @@ function keeperNotice({ status, members }: StatusReading): string | undefined {
   return away.length > 0 ? `no answer from keeper ${briefList(away)}` : undefined
 }
 
-/** True if a process serves, has done its work, or waits for its schedule. Keepers up to 0.12.0 give only its health. */
-function isWell({ status, health, placement }: ProcessEntry__Output): boolean {
-  if (!status) return health?.state === 'healthy'
+/** True if a process serves, has done its work, or waits for its schedule. */
+function isWell({ status, placement }: ProcessEntry__Output): boolean {
+  if (!status) return false
   const hasNoWork = status.condition === 'scheduled' || placement?.state === 'done'
   return status.level === 'fine' || (status.level === 'idle' && hasNoWork)
 }
@@ -103,7 +103,7 @@ function processNotice({ processes }: StatusReading): string | undefined {
   if (!processes) return 'the state of the processes is unknown'
   const conditions = groupBy(
     processes.filter((one) => !isWell(one)),
-    ({ status, health }) => status?.condition ?? health?.state ?? 'unknown',
+    ({ status }) => status?.condition ?? 'unknown',
   )
   const texts = Array.from(
     conditions,

@@ -5,7 +5,6 @@ import { KeeperError } from '../../base/errors.js'
 import { problemsOfKeeper } from '../../model/problems/keeper.js'
 import { problemOf } from '../../model/problems/list.js'
 import { plainWords } from '../../model/problems/texts.js'
-import { warningsByKind } from '../../model/sentences.js'
 import { printConfigs } from './config-table.js'
 import { createOutput } from './output.js'
 import { sitesVerdict, statusVerdict, verdictLine } from './status-verdict.js'
@@ -28,7 +27,7 @@ const well = {
 } as unknown as StatusResponse__Output
 
 const worded = (status) =>
-  problemsOfKeeper({ ...status, ...warningsByKind(status.warnings) }).map((problem) => ({
+  problemsOfKeeper({ ...status, certificates: [] }).map((problem) => ({
     ...problem,
     ...plainWords(problem),
   }))
@@ -125,7 +124,6 @@ test.each([
   [/^NOTICE.*unknown/, { members: { oldSinceMs: '5', members: [] } }],
   [/^NOTICE.*keeper n3/, { members: { oldSinceMs: '0', members: [{ name: 'n3', active: false }] } }],
   [/^NOTICE.*web-0 \(crashing/, { processes: [{ name: 'web-0', status: { level: 'wrong', condition: 'crashing' } }] }],
-  [/^NOTICE.*web-0 \(unhealthy/, { processes: [{ name: 'web-0', status: null, health: { state: 'unhealthy' } }] }],
   [/^NOTICE.*web-0 \(starting/, { processes: [{ name: 'web-0', status: { level: 'change', condition: 'starting' } }] }],
   [/^NOTICE.*web-0 \(stopped/, { processes: [{ name: 'web-0', status: { level: 'idle', condition: 'stopped' } }] }],
   [/^NOTICE.*processes is unknown · keeper ps --site bj$/, { processes: undefined }],

@@ -3,7 +3,6 @@
 import type { ProcessTouches__Output } from '@keeper/proto'
 import { oneLine } from '../../base/one-line.js'
 import { instanceOf } from '../../model/process.js'
-import { roleOfFile } from '../../model/role.js'
 import { startOnlyText } from '../../model/start-only.js'
 import type { Touch } from '../../model/touches/kinds.js'
 
@@ -49,10 +48,3 @@ export function someNames(names: readonly string[], count: number, shown: number
   const some = names.slice(0, shown)
   return `${some.join(', ')}${count > some.length ? ` and ${count - some.length} more` : ''}`
 }
-
-/** True if the keeper has not counted the processes of a config. One of 0.12.0 or older counts none for a role file. */
-export const isUncounted = (name: string, touches: ProcessTouches__Output | null): boolean =>
-  !touches && roleOfFile(name) !== undefined
-
-/** Stands in for the number of processes of such a config. */
-export const UNCOUNTED = 'this keeper is too old to count the processes'

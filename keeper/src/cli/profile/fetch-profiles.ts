@@ -58,9 +58,8 @@ export async function takeProfiles(
   const { client, namespace, output } = context
   const { target, kind } = query
   output.progress(kind === 'PROFILE_KIND_GOROUTINE' ? `profiling ${target}` : `profiling ${target} for ${seconds} s`)
-  // A keeper before 0.12.0 reads only `heap`.
   const heap = kind === 'PROFILE_KIND_HEAP'
-  const request = { ...query, namespace, seconds, heap, allowLongPause }
+  const request = { ...query, namespace, seconds, allowLongPause }
   const call = await client.watch('telemetry', 'Profile', request)
   for await (const answer of untilStopped(call, context.signal, 'stopped before the profiles had come')) {
     if (answer.processes === 0) break

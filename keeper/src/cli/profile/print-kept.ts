@@ -14,13 +14,7 @@ export async function printKept(
 ): Promise<number> {
   const kept = await client.call('telemetry', 'KeptProfiles', { ...request, namespace, allKinds: true })
   for (const member of kept.unreachableMembers) output.error(`${member} did not answer: its profiles are missing`)
-  // A keeper before 0.14.0 ignores the kind and the time.
-  const profiles = kept.profiles.filter(
-    ({ kind, wallMs }) =>
-      ['PROFILE_KIND_UNSPECIFIED', `PROFILE_KIND_${kind.toUpperCase() || 'CPU'}`].includes(request.kind) &&
-      Number(wallMs) > request.sinceMs &&
-      Number(wallMs) <= (request.untilMs || Infinity),
-  )
+  const { profiles } = kept
   if (output.json) for (const one of profiles) output.value(plain(one))
   else {
     const head = ['TAKEN', 'PROCESS', 'KIND', 'WHOLE', 'WHY', 'REVISION', 'VERSION', 'ID']

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises'
 import { pprofOf } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { ExitCode, KeeperError } from '../../base/errors.js'
-import { type AddedProfile, addProfiles, type Profile } from '../../base/profile/profile.js'
+import { type AddedProfile, addProfiles } from '../../base/profile/profile.js'
 import { isOfNode } from '../../base/profile/ranking.js'
 import { instanceOf } from '../../model/process.js'
 import type { Context } from '../client/context.js'
@@ -54,10 +54,8 @@ function comparisonOf(
   all: AddedProfile,
   { profiles, baselines, baselineTitle = '' }: Fetched,
 ): Report | undefined {
-  // A keeper before 0.14.0 sends profiles of CPU for every kind. The role may also have changed its language.
-  const fits = (one: Profile): boolean =>
-    one.kind === all.kind && one.heap === all.heap && profiles.some((now) => isOfNode(now) === isOfNode(one))
-  const past = baselines.filter(fits)
+  // The role may have changed its language.
+  const past = baselines.filter((one) => profiles.some((now) => isOfNode(now) === isOfNode(one)))
   const revision = `r${beforeRevision}`
   if (past.length > 0)
     return beforeRevision === 0

@@ -1,7 +1,7 @@
 /** The output of `keeper profile --stack` and `keeper logs --exits`. */
 
 import type { KeptExit__Output, Plain, ProcessStack__Output } from '@keeper/proto'
-import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode } from '../../base/errors.js'
 import { shellWord, visible } from '../../base/safe-text.js'
 import type { Context } from '../client/context.js'
 import { ago, type Output } from '../output/output.js'
@@ -14,13 +14,6 @@ const STACK_TIMEOUT_MS = 25_000
 /** A stack from a keeper, or from the agent of this host. */
 type Stack = ProcessStack__Output | Plain.ProcessStack
 type Exit = KeptExit__Output | Plain.KeptExit
-
-const needsNewKeeper =
-  (option: string) =>
-  (thrown: unknown): never => {
-    if (asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
-    throw new KeeperError('E_UNSUPPORTED', `${option} needs a keeper of 0.12.0 or later`)
-  }
 
 const stackJson = ({ instance, wallMs, kind, blockedMs, threads, omittedThreads, error }: Stack): object => ({
   instance,
@@ -48,9 +41,7 @@ function stackLines({ instance, kind, blockedMs, threads, omittedThreads, error 
 /** Takes and prints the stacks of a target. It fails if a process gave an error, and none gave a stack. */
 export async function printStacks({ client, namespace, output }: Context, target: string): Promise<number> {
   output.progress(`taking the stack of ${target}`)
-  const { stacks, processes } = await client
-    .call('stacks', 'Take', { namespace, target }, STACK_TIMEOUT_MS)
-    .catch(needsNewKeeper('--stack'))
+  const { stacks, processes } = await client.call('stacks', 'Take', { namespace, target }, STACK_TIMEOUT_MS)
   if (processes === 0) {
     output.error(`no process matches ${target}: \`keeper ps\` lists processes`)
     return ExitCode.failed
@@ -71,9 +62,11 @@ export async function printExits(
   target: string,
   lines: number,
 ): Promise<number> {
-  const { instance, exits, missing, oldSinceMs } = await client
-    .call('stacks', 'Exits', { namespace, target, orOld: true })
-    .catch(needsNewKeeper('--exits'))
+  const { instance, exits, missing, oldSinceMs } = await client.call('stacks', 'Exits', {
+    namespace,
+    target,
+    orOld: true,
+  })
   warnIfStale(output, oldSinceMs)
   // `missing` lists the data that is unavailable. If it has entries, do not claim that no exit is kept.
   if (exits.length > 0 || missing.length === 0) printExitList(output, instance, exits.reverse(), lines)

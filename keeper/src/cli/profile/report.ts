@@ -101,8 +101,7 @@ function timeNotes(all: AddedProfile): string[] {
       "Much of the CPU is used outside the main thread's functions: by workers, the thread pool or Node itself.",
     !isElsewhere && busy < BUSY_LITTLE && 'Mostly idle: the time is not spent in these functions.',
     isWaiting(all) && 'Much of this time is waiting: in a synchronous call, or for a CPU on a busy host.',
-    cores === undefined &&
-      'Wall time includes synchronous waits. The CPU figure needs SDK and keepers of 0.12.0 or later.',
+    cores === undefined && 'Wall time includes synchronous waits.',
     all.wall && inlining,
   ].filter((note) => typeof note === 'string')
 }
@@ -151,10 +150,7 @@ function waiting(all: AddedProfile): Measure {
     format,
     summary,
     empty: 'no goroutine waited',
-    notes:
-      isMutex && sum === 0
-        ? ['A Go SDK before 0.14.0 misses a queue that began before the capture; --goroutine shows it.']
-        : [],
+    notes: [],
     json: { [isMutex ? 'waitedUs' : 'goroutines']: sum },
   }
 }

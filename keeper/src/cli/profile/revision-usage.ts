@@ -1,5 +1,4 @@
 import type { HistoryEntry__Output, RevisionsResponse__Output, RevisionUsage__Output as Usage } from '@keeper/proto'
-import { asKeeperError } from '../../base/errors.js'
 import type { Context } from '../client/context.js'
 import { lagOf, megabytesOf, percentOf, stallJson } from '../commands/ps.js'
 import { table } from '../output/output.js'
@@ -14,7 +13,7 @@ export class RevisionUsage {
   readonly #answer: RevisionsResponse__Output
   readonly #byRevision: ReadonlyMap<string, Usage>
   readonly #histograms: ReadonlySet<string>
-  /** False if no row has stalls, as with older SDKs and keepers. */
+  /** False if no row has stalls. */
   readonly #hasStalls: boolean
   /** The metrics that differ most between the rows. */
   readonly #metrics: readonly string[]
@@ -36,17 +35,12 @@ export class RevisionUsage {
       .slice(0, METRICS_SHOWN)
   }
 
-  /** Fetches a config's usage, which is empty from an older keeper. Warns about keepers that did not respond. */
+  /** Fetches a config's usage. Warns about keepers that did not respond. */
   static async of({ client, namespace, output }: Context, name: string): Promise<RevisionUsage> {
-    try {
-      const answer = await client.call('telemetry', 'Revisions', { name, namespace })
-      for (const member of answer.unreachableMembers)
-        output.error(`${member} did not answer: what its processes used is unknown`)
-      return new RevisionUsage(answer)
-    } catch (thrown) {
-      if (asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
-      return new RevisionUsage({ revisions: [], versions: [], unreachableMembers: [] })
-    }
+    const answer = await client.call('telemetry', 'Revisions', { name, namespace })
+    for (const member of answer.unreachableMembers)
+      output.error(`${member} did not answer: what its processes used is unknown`)
+    return new RevisionUsage(answer)
   }
 
   /** The column titles. Empty when no revision has samples. */

@@ -4,7 +4,6 @@ import { existsSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
 import type { HostView__Output, SecretSummary__Output, TokenView__Output } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { shellWord } from '../../base/safe-text.js'
@@ -152,7 +151,6 @@ function revokedElsewhere(own: FullReading, all: readonly FullReading[]): string
 
 /** What is wrong with the label `site` of a site's keepers and agents, with the remedy. */
 export function labelWarnings({ site, status, hosts = [] }: FullReading): string[] {
-  if (status.clusterVersion < sinceVersion.statusLabels) return []
   const remedy = `restart each with --label site=${site}`
   const has = status.labels.site === undefined ? 'lack the label' : `have site=${status.labels.site} in place of`
   const agents = hosts.flatMap(({ name, labels }) => (labels.site === site ? [] : name))

@@ -1,7 +1,7 @@
 /** `keeper approve` and `keeper reject` with several sites. One decision counts for all waves of a change. */
 
 import type { PendingSet__Output, VerdictRequest } from '@keeper/proto'
-import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode, KeeperError } from '../../base/errors.js'
 import { isWaveId } from '../../model/waves.js'
 import type { Several, SiteContext } from './several.js'
 
@@ -31,9 +31,11 @@ export async function decideEverywhere(several: Several, given: string, { decide
     const [set] = shown
     const isAhead = ahead && set?.filesDigest && isWaveId(set.id)
     const names = [...new Set(shown.flatMap(({ deltas }) => deltas.map(({ name }) => name)))]
-    const state = isAhead
-      ? await approveAhead(context, { ...(await ahead(context, set.id)), filesDigest: set.filesDigest, names })
-      : 'absent'
+    if (isAhead) {
+      const request = { ...(await ahead(context, set.id)), filesDigest: set.filesDigest, names }
+      await context.client.call('control', 'ApproveAhead', request)
+    }
+    const state = isAhead ? 'approved' : 'absent'
     // The waves may have parked it here since the search.
     const parked = await parkedAt(context, first?.id ?? given)
     if (parked) return decide(context, parked.id)
@@ -47,14 +49,7 @@ export async function decideEverywhere(several: Several, given: string, { decide
 const stateTexts = {
   absent: 'it is not parked here',
   approved: 'approved for its wave, if that is still to come',
-  unsupported: 'it is not parked here; a keeper of 0.13.0 needs the approval again when its wave comes',
 } as const
-
-const approveAhead = ({ client }: SiteContext, request: VerdictRequest): Promise<keyof typeof stateTexts> =>
-  client.call('control', 'ApproveAhead', request).then(
-    () => 'approved',
-    (thrown) => (asKeeperError(thrown).code === 'E_UNSUPPORTED' ? 'unsupported' : Promise.reject(thrown)),
-  )
 
 /** The change set that waits there for a decision. */
 async function parkedAt(

@@ -84,9 +84,7 @@ async function doubtsOf(site: Site, connection: Connection, around: Surroundings
     const mark = join(folder, createHash('sha256').update(pair).digest('hex'))
     const warn = (cause: Error): void =>
       around.output.error(`keeper: the check of ${endpoint} is not saved: ${cause.message}`)
-    const mayGetToken = !connection.refusalOf?.(endpoint)
-    // A keeper of 0.12.0 or older knows the token, but names its cluster only to a client that may read.
-    if (!error || (error.code === 'E_PERMISSION' && mayGetToken)) {
+    if (!error) {
       if (existsSync(mark)) return
       await mkdir(folder, { recursive: true, mode: around.mode })
         .then(() => writeFile(mark, pair, { flush: true }))
@@ -94,7 +92,7 @@ async function doubtsOf(site: Site, connection: Connection, around: Surroundings
     } else if (error.code === 'E_WRONG_SITE') {
       doubts.set(endpoint, error)
       await rm(mark, { force: true }).catch(warn)
-    } else if (!existsSync(mark) || !mayGetToken) doubts.set(endpoint, error)
+    } else if (!existsSync(mark) || connection.refusalOf?.(endpoint)) doubts.set(endpoint, error)
   }
   await Promise.all(connection.endpoints.map(check)).finally(() => client.close())
   return doubts

@@ -53,17 +53,10 @@ export function siteConnection(site: Site, choice: Choice, claims: Claims = new 
     if (clusterId !== (own ?? clusterId)) throw foreign(endpoint, clusterId, which)
   }
   const clusterAt = async (endpoint: string, ask: Questions): Promise<string> => {
-    const named = await ask.identity(endpoint)
-    if (!named) {
-      // Any server can claim to be of 0.12.0, which gets the token before it names its cluster.
-      const refusal = guard?.refusalOf(endpoint)
-      if (refusal && !memory.confirmed.has(name)) throw refusal
-      return (await ask.status(endpoint)).clusterId
-    }
-    const { clusterId } = named
+    const { clusterId } = await ask.identity(endpoint)
     requireOwn(endpoint, clusterId)
     if (!token || (await guard?.recognizes(endpoint, clusterId, ask))) return clusterId
-    if (!(await ask.identity(endpoint, tokenHash(token)))?.isTokenUnknown) return clusterId
+    if (!(await ask.identity(endpoint, tokenHash(token))).isTokenUnknown) return clusterId
     throw foreign(endpoint, clusterId, `which does not know the token of ${name}`)
   }
   const admit = async (endpoint: string, ask: Questions): Promise<void> => {

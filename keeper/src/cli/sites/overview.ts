@@ -110,7 +110,7 @@ function sourceState(source: string, reading: Reading, all: readonly Reading[]):
 const recordOf = (source: string, { status }: Reading): SourceStatus__Output | undefined =>
   status.sources.find((one) => one.source === source)
 
-/** Empty for a keeper of 0.13.0 or older. */
+/** Empty for a publish that a release before 0.14.0 has stored. */
 const filesOf = (source: string, reading: Reading): string => recordOf(source, reading)?.filesDigest ?? ''
 
 /** True if most sites with the same last publish have other files, although no hold explains it. */

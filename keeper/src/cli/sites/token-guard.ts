@@ -76,7 +76,7 @@ export class TokenGuard {
     const allowed = this.#allowed(known)
     const vouch = async (voucher: string): Promise<void> => {
       const named = await ask.identity(voucher, tokenHash(this.#token), limits.siteVouchMs)
-      if (!named?.endpoints.includes(endpoint)) throw new Error(`${voucher} does not name ${endpoint}`)
+      if (!named.endpoints.includes(endpoint)) throw new Error(`${voucher} does not name ${endpoint}`)
       this.#remember(this.#memory.read(this.#token)?.clusterId, [endpoint])
     }
     const isSameCluster = this.#followsRestore || clusterId === known.clusterId

@@ -83,7 +83,7 @@ async function warnOfOtherValues(several: Several, all: readonly Found[]): Promi
   if (name === undefined) return
   const liveAt = async ({ context: { client, namespace, site } }: Found) => {
     const found = await findChangeSet(client, { namespace, changeSet: name }).catch(() => undefined)
-    return { site: site.name, id: found?.set?.id ?? '' }
+    return { site: site.name, id: found?.set.id ?? '' }
   }
   const groups = groupBy(await Promise.all(all.map(liveAt)), ({ id }) => (isWaveId(id) ? id : 'another change'))
   if (groups.size === 1) return
@@ -103,12 +103,11 @@ async function find(several: Several, site: Site, given: string): Promise<Found>
   const context = await several.connect(site)
   const what = await storedName(context, given)
   try {
-    const found = await findChangeSet(context.client, { namespace: context.namespace, changeSet: what })
-    if (found.set) return { ...found, context, what }
-    throw new KeeperError(
-      'E_UNSUPPORTED',
-      `this keeper cannot say what an undo would take back: run it with --site ${site.name}`,
-    )
+    return {
+      ...(await findChangeSet(context.client, { namespace: context.namespace, changeSet: what })),
+      context,
+      what,
+    }
   } catch (thrown) {
     const { code } = asKeeperError(thrown)
     // A client without the permission on all names gets E_PERMISSION for an unknown id.

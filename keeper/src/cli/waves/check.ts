@@ -1,7 +1,5 @@
 /** Before the first wave: every site tries the change, and says what its history has. */
 
-import { briefList } from '../../base/brief-list.js'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { plainName } from '../../model/sources.js'
@@ -47,17 +45,11 @@ export async function checkEverywhere(
   const checkAt = async (site: Site, at: number): Promise<CheckedSite[]> => {
     const context = await several.connect(site, recordings[at]?.output)
     await requireOwnEndpoints(context.client, context.connection)
-    const tried = await change.check(context, needsUndo, leftOut).catch(asKeeperError)
-    if (tried instanceof KeeperError && exitCodeAtSite(tried) === ExitCode.timedOut) throw tried
+    const checked = await change.check(context, needsUndo, leftOut).catch(asKeeperError)
+    if (checked instanceof KeeperError && exitCodeAtSite(checked) === ExitCode.timedOut) throw checked
     // In this order, the history has every change that the check has seen, and the status the holds of every undo.
-    const history = await readHistory(context, limits.undoChangeSetsMax).catch(asKeeperError)
-    const { clusterVersion, version, wallMs, holds, labels } = await context.client.call('cluster', 'Status', {
-      namespace: several.namespace,
-    })
-    if (clusterVersion < sinceVersion.waves) throw tooOld(site, version)
-    if (history instanceof KeeperError) throw history
-    const isOlder = clusterVersion < sinceVersion.acrossSites
-    const checked = isOlder && !(tried instanceof KeeperError) ? withoutAny(site, tried, leftOut) : tried
+    const history = await readHistory(context, limits.undoChangeSetsMax)
+    const { wallMs, holds, labels } = await context.client.call('cluster', 'Status', { namespace: several.namespace })
     if (checked instanceof KeeperError) errors.set(site.name, checked)
     return [
       {
@@ -66,7 +58,7 @@ export async function checkEverywhere(
         context,
         history,
         holds,
-        stalled: [...(isOlder ? [] : stalledAt(change, history)), ...(doubted.get(site.name) ?? [])],
+        stalled: [...stalledAt(change, history), ...(doubted.get(site.name) ?? [])],
         nowMs: Number(wallMs),
         checked: checked instanceof KeeperError ? undefined : checked,
       },
@@ -121,17 +113,3 @@ function misnamed({ site, label }: CheckedSite, all: readonly CheckedSite[]): Ke
     `its keepers have the label site=${label}, and those of ${label} have site=${site}: swap the two entries`,
   )
 }
-
-/** An older keeper publishes all files, so it refuses a change of a config that is left out. */
-function withoutAny({ name }: Site, checked: Checked, leftOut: readonly string[]): Checked | KeeperError {
-  const taken = checked.names.filter((one) => leftOut.includes(plainName(one)))
-  if (taken.length === 0) return checked
-  const message = `it has a keeper of 0.13.0, which cannot leave ${briefList(taken)} out: end the hold, or add --skip ${name}`
-  return new KeeperError('E_HELD', message)
-}
-
-const tooOld = ({ name }: Site, version: string): KeeperError =>
-  new KeeperError(
-    'E_UNSUPPORTED',
-    `it has a keeper of 0.12.0 or older, which takes no change in waves (the one that answered runs ${version}): upgrade the site, or add --skip ${name} and then run the command with --site ${name}`,
-  )

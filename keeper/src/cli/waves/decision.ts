@@ -109,7 +109,7 @@ export function openChange(
   })
 }
 
-/** For a change without a recorded end: it was given up, or its sites or its command are of 0.13.0. */
+/** For a change without a recorded end: it was given up, or a release before 0.14.0 has stored it. */
 function isOver(found: readonly Found[], { watchMs }: Pick<Rules, 'watchMs'>): boolean {
   if (found.some(({ standing }) => standing.stage === 'parked' || standing.stage === 'rolling-out')) return false
   const isEverywhere = found.every(({ standing, checked }) => (standing.set || checked?.isLive) && !hasFailed(standing))

@@ -88,9 +88,6 @@ export class Report {
       all[0] ? `${word}: ${briefList(all, NAMES_SHOWN)}` : [],
     )
     if (texts.length > 0) this.say(texts.join(' · '))
-    // Scripts of 0.13.0 know a hold by this line.
-    for (const site of new Set(this.#output.json && this.waiting.length > 0 ? this.#holds.map((one) => one.site) : []))
-      this.#output.value({ site, error: { code: 'E_HELD', message: this.waitingText } })
   }
 
   /** A line that only people need. */

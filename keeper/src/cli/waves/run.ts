@@ -190,9 +190,8 @@ class Run {
     await site
       .patiently(() => client.call('changes', 'EndWave', { namespace, changeSet: this.#id }))
       .catch((thrown) => {
-        const { code, message } = asKeeperError(thrown)
-        if (code !== 'E_UNSUPPORTED')
-          output.error(`has not recorded that the change is done: ${message} · the same command does that`)
+        const { message } = asKeeperError(thrown)
+        output.error(`has not recorded that the change is done: ${message} · the same command does that`)
       })
   }
 

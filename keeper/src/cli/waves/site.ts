@@ -1,13 +1,13 @@
 /** One site during the waves: it publishes, waits, watches and takes back. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { ChangeVerdict__Output, FollowView__Output } from '@keeper/proto'
 import { asKeeperError, ExitCode, type KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
 import { isMajority } from '../../model/verdict/goal.js'
-import { awaitRollout, isRoleFile, viewNow } from '../client/following.js'
-import { olderVerdict, type Verdict } from '../client/older-keepers.js'
+import { awaitRollout, isRoleFile, neededOf, viewNow } from '../client/following.js'
 import { isKeeperFailure, retryDelay } from '../client/retry.js'
 import { namesOf } from '../client/undoing.js'
 import type { Changed, Wait } from '../client/waiting.js'
@@ -42,6 +42,15 @@ export function failureIn({ stage, later, parked }: Standing): string | undefine
   if (stage === 'rejected') return `rejected by ${parked?.rejectedBy}${because(parked?.rejectedReason)}`
   if (stage !== 'undone') return undefined
   return `${later?.author === KEEPER_AUTHOR ? 'went back' : `undone by ${later?.author}`}${because(later?.reason)}`
+}
+
+type Verdict = Pick<ChangeVerdict__Output, 'state' | 'cause' | 'reason' | 'role'>
+
+/** Keepers give no verdict outside the default namespace, because only that one has roles and their health. */
+function verdictOfCounts(view: FollowView__Output, wait: Wait, isFinal: boolean): Verdict {
+  const isBad = view.rejected + view.failed > Math.max(0, view.processes - neededOf(view.processes, wait))
+  const state = isBad ? 'bad' : !isFinal || view.waiting > 0 ? 'pending' : view.enough ? 'good' : 'inconclusive'
+  return { state, reason: summary(view), role: '', cause: '' }
 }
 
 /** The change sets that a look reads first. */
@@ -165,7 +174,7 @@ export class WaveSite {
     const { context } = this
     const view = await this.patiently(() => viewNow(context, changed, wait, watchMs))
     if (!view) throw context.signal.reason
-    const verdict = view.verdict ?? (await this.patiently(() => olderVerdict(context, set, view, wait, isFinal)))
+    const verdict = view.verdict ?? verdictOfCounts(view, wait, isFinal)
     // The verdict counts only the role that decided.
     const sick = Math.max(
       view.verdict?.sickBeforeCount ?? 0,

@@ -75,9 +75,6 @@ const meanings = {
   'min-timeout': { text: 'a client that asks for less than one of them gets another timeout than before' },
   'max-request': { text: 'give each keeper --zookeeper-max-request with the source’s jute.maxbuffer' },
   'limits-unknown': { text: 'compare maxSessionTimeout and jute.maxbuffer with the keepers’ options yourself' },
-  'older-keepers': {
-    text: 'a keeper is older than 0.12.0, so the path is not closed and clients can see half the import',
-  },
   open: {
     text: 'not closed on Keeper, so the snapshot lacks later writes and both sides can give the same lock; to go back, give --close',
   },

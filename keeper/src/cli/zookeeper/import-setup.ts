@@ -1,7 +1,7 @@
 /** What an import knows before it reads the tree: its subtree, the earlier moves, and the limits of both sides. */
 
 import type { InspectTreeResponse__Output as Inspected, TreeMove__Output } from '@keeper/proto'
-import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { KeeperError } from '../../base/errors.js'
 import { Op } from '../../features/zookeeper/wire.js'
 import { isValidPath } from '../../model/zookeeper-paths.js'
 import { isWithin } from '../../store/tree/tree.js'
@@ -43,8 +43,8 @@ export interface Setup {
   /** The subtrees that are left out because they have moved from this source. */
   readonly moved: readonly TreeMove__Output[]
   readonly timeoutMs: number
-  /** The keepers' response to `Inspect`. Undefined for keepers before 0.12.0, which cannot close a subtree. */
-  readonly inspected: Inspected | undefined
+  /** The keepers' response to `Inspect`. */
+  readonly inspected: Inspected
   /** The record of an earlier import of this root, as it was before this command. */
   readonly before: TreeMove__Output | undefined
   /** The findings that do not depend on reading the source. */
@@ -61,9 +61,9 @@ export async function setUp(given: Given, root: string, reader: ZooKeeperReader)
   const { context, options, place, prefix } = given
   const timeoutMs = options.wait === false ? 0 : parseDuration('--timeout', options.timeout ?? '60s')
   const exclude = options.exclude?.map((path) => excludedPath(path, root)) ?? []
-  const inspected = await inspect(context, root, reader, exclude.length > 0)
-  const before = inspected?.moves.find((move) => move.root === root && move.closedFor !== 'export')
-  const below = inspected?.moves.filter((move) => move.root !== root && isWithin(move.root, root)) ?? []
+  const inspected = await inspect(context, root, reader)
+  const before = inspected.moves.find((move) => move.root === root && move.closedFor !== 'export')
+  const below = inspected.moves.filter((move) => move.root !== root && isWithin(move.root, root))
   const finished = below.filter(({ hasMoved }) => hasMoved)
   const finishedPaths = finished.map((move) => move.root)
   const exported = below.filter(({ closedFor }) => closedFor === 'export').map((move) => move.root)
@@ -74,19 +74,15 @@ export async function setUp(given: Given, root: string, reader: ZooKeeperReader)
   const findings = findingsOf({
     'has-moved': before?.hasMoved && !options.replace ? [root] : [],
     'other-ensemble': foreign.filter((path) => !exclude.some((other) => isWithin(path, other))),
-    'no-prefix':
-      options.prefix === undefined ? [...new Set(inspected?.moves.flatMap((move) => move.prefix || []))] : [],
+    'no-prefix': options.prefix === undefined ? [...new Set(inspected.moves.flatMap((move) => move.prefix || []))] : [],
     'other-source': isOtherSource && !options.force ? [root] : [],
     moved: finishedPaths,
     'left-behind': [
       ...exported,
       ...finished.flatMap(({ leftOut }) => leftOut).filter((path) => !subtree.excluded.includes(path)),
     ],
-    // Newer keepers name the members that lack the port, among the limits.
-    'no-port': inspected?.hasPort === false && inspected.ports.length === 0 ? [root] : [],
-    'older-keepers': inspected ? [] : [root],
   })
-  const measured = inspected?.ports.length ? await measureSource(reader.server, inspected) : undefined
+  const measured = await measureSource(reader.server, inspected)
   return {
     ...given,
     subtree,
@@ -102,22 +98,12 @@ export async function setUp(given: Given, root: string, reader: ZooKeeperReader)
   }
 }
 
-async function inspect(
-  { client }: Context,
-  root: string,
-  reader: ZooKeeperReader,
-  excludes: boolean,
-): Promise<Inspected | undefined> {
+async function inspect({ client }: Context, root: string, reader: ZooKeeperReader): Promise<Inspected> {
   // This opens the session. A ZooKeeper error is ignored here, because reading the tree reports it later.
   await reader.ask(Op.sync, '/').catch((thrown: unknown) => {
     if (!(thrown instanceof NodeError)) throw thrown
   })
-  const request = { root, sourceSession: String(reader.session), withPorts: true }
-  return client.call('zookeeper', 'Inspect', request).catch((thrown: unknown) => {
-    // Keepers before 0.12.0 lack `Inspect`. The import works without it, except with `--exclude`.
-    if (asKeeperError(thrown).code !== 'E_UNSUPPORTED' || excludes) throw thrown
-    return undefined
-  })
+  return client.call('zookeeper', 'Inspect', { root, sourceSession: String(reader.session), withPorts: true })
 }
 
 /** The moved paths at which the source has another node than the one that Keeper has imported. */

@@ -5,7 +5,6 @@ import type { TreeMove__Output } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { listNodes } from '../../features/zookeeper/move/service.js'
 import { closureText } from '../../model/records/tree-move.js'
 import { isInSubtree } from '../../store/tree/tree.js'
 import { ZXIDS_PER_EPOCH } from '../../store/tree/types.js'
@@ -19,7 +18,6 @@ import { Prefix } from './prefix.js'
 import { ZooKeeperReader } from './reader.js'
 import type { Copy, Source } from './source.js'
 import { requestBytesOf } from './source-limits.js'
-import { downloadStore } from './store-copy.js'
 import { abortMove } from './target.js'
 
 interface Outcome {
@@ -60,20 +58,18 @@ function isLive(moves: readonly TreeMove__Output[], path: string): boolean {
 }
 
 async function planOf(setup: Setup, copy: Copy): Promise<Plan> {
-  const { context, subtree, options, inspected, before, source, target } = setup
+  const { subtree, options, inspected, before, source, target } = setup
   const { replace = false, force = false } = options
-  // Older keepers cannot list their nodes.
-  const tree = inspected ? undefined : (await downloadStore(context)).tree
-  return planImport(copy, tree ? listNodes(tree, subtree.root, '', Infinity) : await target.list(), {
+  return planImport(copy, await target.list(), {
     subtree,
     force,
     exclude: setup.exclude,
-    hasMoved: isLive(inspected?.moves ?? [], subtree.root),
+    hasMoved: isLive(inspected.moves, subtree.root),
     isMove: replace,
     replaces: replace || force || Boolean(before?.closedFor),
-    nodeBytesMax: (inspected && (requestBytesOf(inspected) ?? inspected.nodeBytesMax)) ?? limits.zkFrameBytesMax,
-    freeBytes: inspected?.ports.length ? Number(inspected.freeBytes) : undefined,
-    isAhead: Number((inspected ?? tree)?.zxid) > source.zxid,
+    nodeBytesMax: requestBytesOf(inspected) ?? inspected.nodeBytesMax,
+    freeBytes: Number(inspected.freeBytes),
+    isAhead: Number(inspected.zxid) > source.zxid,
   })
 }
 
@@ -131,10 +127,9 @@ async function run(setup: Setup): Promise<number> {
   const isDone = firstPlan.isRepeated && setup.before?.hasMoved && !setup.before.closedFor && !options.force
   // A rehearsal only warns about changes in the source. A move checks for them later, and fails on any.
   const changed = options.replace ? [] : await sleep(POLL_MS).then(() => source.changedSince(first))
-  const write = setup.inspected ? copyClosed : copyWithoutClosing
   const { copy, plan, ...written } = isDone
-    ? { copy: first, plan: firstPlan, zxid: setup.inspected?.zxid ?? '0' }
-    : await write(setup, first)
+    ? { copy: first, plan: firstPlan, zxid: setup.inspected.zxid }
+    : await copyClosed(setup, first)
   const findings = await allFindings(setup, plan, changed)
   const [nodes, ephemerals, zxid] = [
     plan.writes.length,
@@ -165,7 +160,7 @@ async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
     source: setup.place.hosts.join(','),
     excluded: subtree.excluded,
   } as const
-  const { partial } = await target.close(closure.purpose, closure.source, setup.inspected?.movesDigest)
+  const { partial } = await target.close(closure.purpose, closure.source, setup.inspected.movesDigest)
   try {
     const copy = options.replace ? await readUnused(setup, first) : first
     // Clients of Keeper could write until the subtree was closed.
@@ -187,16 +182,6 @@ async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
     if (!isOpen && code !== 'E_CONFLICT') context.output.error(closureText(subtree.root, closure))
     throw thrown
   }
-}
-
-/** Writes the copy while the subtree stays open. Keepers before 0.12.0 cannot close a subtree. */
-async function copyWithoutClosing(setup: Setup, first: Copy): Promise<Outcome> {
-  const { replace = false, force = false } = setup.options
-  const copy = replace ? await readUnused(setup, first) : first
-  const plan = await checkedPlanOf(setup, copy)
-  const zxid = await setup.target.writeWithoutClosing(plan, zxidAbove(setup.source), replace || force)
-  if (replace) await expectUnchanged(setup, copy)
-  return { copy, plan, zxid }
 }
 
 const zxidAbove = ({ zxid }: Source): number => (Math.floor(zxid / ZXIDS_PER_EPOCH) + EPOCHS_AHEAD) * ZXIDS_PER_EPOCH

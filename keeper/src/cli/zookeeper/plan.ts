@@ -23,8 +23,8 @@ export interface PlanOptions {
   /** The paths of `--exclude`. */
   readonly exclude: readonly string[]
   readonly nodeBytesMax: number
-  /** The room in the store, if the keepers have named it. */
-  readonly freeBytes: number | undefined
+  /** The room in the store. */
+  readonly freeBytes: number
   /** Keeper's zxid is above the source's, as after an import from it. */
   readonly isAhead: boolean
 }
@@ -87,7 +87,7 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
   const findings = findingsOf({
     absent: copy.absent.filter((path) => options.exclude.includes(path) && !keeperNodes.has(path)),
     'has-moved': options.hasMoved && !force && occupants.length > 0 && !isRepeated ? [subtree.root] : [],
-    'no-space': newBytes > (options.freeBytes ?? newBytes) ? [subtree.root] : [],
+    'no-space': newBytes > options.freeBytes ? [subtree.root] : [],
     hidden: copy.hidden,
     'too-large': where((node) => bytesOf(node) > options.nodeBytesMax),
     held: pathsOf(replaced.filter(({ ephemeral }) => ephemeral)),

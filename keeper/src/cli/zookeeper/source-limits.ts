@@ -96,16 +96,14 @@ async function probe(
 const seconds = (ms: number): string => `${ms / 1000}s`
 
 /** The limits that clients of `root` would find tighter on some keeper, and those that could not be compared. */
-export function limitFindings(root: string, source: SourceLimits | undefined, keepers: Keepers | undefined): Finding[] {
+export function limitFindings(root: string, source: SourceLimits | undefined, keepers: Keepers): Finding[] {
   const unknown = (why: string): Finding => findingWith('limits-unknown', root, why)
-  if (!keepers?.ports.length) return [unknown('the keepers are older than 0.14.0')]
   const serving = withPort(keepers)
   const names = (ports: readonly Port[]): string => briefList(ports.map(({ member }) => member).sort())
   const findings: Finding[] = []
   const portless = keepers.ports.filter((port) => !serving.includes(port))
   if (portless.length > 0) findings.push(findingWith('no-port', root, `${names(portless)} would not serve it`))
-  if (keepers.unreachable.length > 0)
-    findings.push(unknown(`${briefList(keepers.unreachable)} did not answer, or a keeper is older than 0.14.0`))
+  if (keepers.unreachable.length > 0) findings.push(unknown(`${briefList(keepers.unreachable)} did not answer`))
   if (!source) return [...findings, unknown('the source did not grant a further session')]
 
   const shorter = serving.filter(({ timeoutMsMax }) => timeoutMsMax < source.timeoutMsMax)

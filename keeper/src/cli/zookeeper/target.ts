@@ -73,16 +73,6 @@ export class Target {
     const request = { root: this.#subtree.root, run: this.#run, ...outcome }
     return this.#context.client.call('zookeeper', 'OpenSubtree', request)
   }
-
-  /** Writes the plan to keepers before 0.12.0, which cannot close a subtree. Returns the tree's zxid. */
-  async writeWithoutClosing({ writes }: Plan, zxid: number, replace: boolean): Promise<string> {
-    const { root } = this.#subtree
-    while (!(await this.#client.call('zookeeper', 'PrepareImport', { root, replace })).ready)
-      this.#context.output.progress(`deleting ${root} in Keeper`)
-    for (const nodes of requestsOf(writes)) await this.#client.call('zookeeper', 'Import', { root, nodes })
-    // Raise the zxid last. Until then it is too low, so Keeper refuses the running clients of the old ensemble.
-    return (await this.#client.call('zookeeper', 'Import', { root, zxid })).zxid
-  }
 }
 
 /** `--abort`: opens a closed subtree, and first deletes what an import wrote. An export has no `source`. */

@@ -70,7 +70,7 @@ test('ps and instances list the same process, and instances adds its fenced pred
   await server.join('gate', 'gate-1')
   const second = await server.join('gate', 'gate-1', { labels: { copy: 'second' } })
   second.run({ needsSlot: true })
-  await expect.poll(() => rows('instances', '--role', 'push/gate')).toMatchObject([{ fenced: false }, { fenced: true }])
+  await expect.poll(() => rows('ps', 'push/gate', '--all')).toMatchObject([{ instance: 'gate-1' }, { state: 'fenced' }])
   await expect
     .poll(() => rows('ps', 'push/gate'))
     .toMatchObject([{ labels: { copy: 'second' }, reason: expect.stringContaining('it needs a slot') }])

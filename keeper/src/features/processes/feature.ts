@@ -7,7 +7,7 @@ import { HealthCounts } from './health-counts.js'
 import { type ListSources, listProcesses, listSessions } from './list.js'
 import { roleMetrics } from './role-metrics.js'
 
-/** The one list of processes that `keeper ps`, `keeper instances` and the console read. */
+/** The one list of processes that `keeper ps` and the console read. */
 export function processesFeature(platform: Platform, sources: ListSources): Feature {
   const context = { ...platform, ...sources }
   const operations = (calls: Calls): Pick<OperationsHandlers, 'List'> => ({

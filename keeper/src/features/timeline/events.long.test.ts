@@ -35,11 +35,11 @@ test('a crash loop is one line, and the filters find an ended process with its c
     .poll(() => events('--last', '1', '--kind', 'left'))
     .toMatch(/exited 3 times since .* last: exit code 3\n$/)
   for (const name of ['room-1', 'push/room', 'push/room/room-1']) {
-    const text = await events('--process', name, '--since', since)
+    const text = await events('--target', name, '--since', since)
     expect(text).toMatch(/published .*push\/room.*exited 3 times/s)
     expect(text).not.toContain('gate')
   }
-  expect(await events('--process', 'gate-1', '--last', '1', '--kind', 'published')).toMatch(/: push\/gate( .*)?\n$/)
+  expect(await events('--target', 'gate-1', '--last', '1', '--kind', 'published')).toMatch(/: push\/gate( .*)?\n$/)
   expect(await events('--until', since, '--last', '1')).toMatch(/^(?!.*room-1).+\n$/)
   for (const every of ['--no-fold', '--output=json'])
     expect((await events('--search', 'EXIT code', '--kind', 'left', every)).match(/\n/g)).toHaveLength(3)
@@ -47,7 +47,7 @@ test('a crash loop is one line, and the filters find an ended process with its c
   const follower = followCommand([
     'events',
     '-f',
-    '--process',
+    '--target',
     'room-1',
     '--kind',
     'left,published',
