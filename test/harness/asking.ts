@@ -3,7 +3,7 @@ import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 
 /** Asks one keeper, without a process of the command line in between. */
 export async function asking<T>(endpoint: string, ask: (client: KeeperClient) => Promise<T>): Promise<T> {
-  const client = new KeeperClient([endpoint])
+  const client = new KeeperClient([endpoint], { takesAnyRelease: true })
   return await ask(client).finally(() => client.close())
 }
 

@@ -43,7 +43,7 @@ export class Deployment {
     this.#user = user
     this.folder = folder
     this.cluster = cluster
-    this.client = new KeeperClient(cluster.endpoints, { deadlineMs: PATIENCE_MS })
+    this.client = new KeeperClient(cluster.endpoints, { deadlineMs: PATIENCE_MS, takesAnyRelease: true })
   }
 
   static async begin(members: number, options: DeploymentOptions = {}): Promise<Deployment> {

@@ -169,7 +169,7 @@ export class KeeperCluster {
 
 /** The leader's name as one keeper has it; undefined when it does not say. */
 async function leaderBy(process: KeeperProcess, tls?: TlsFiles): Promise<string | undefined> {
-  const client = new KeeperClient([process.endpoint], { deadlineMs: 1_000, tls })
+  const client = new KeeperClient([process.endpoint], { deadlineMs: 1_000, tls, takesAnyRelease: true })
   try {
     const status = await client.call('cluster', 'Status', {})
     return status.leader || undefined

@@ -48,7 +48,7 @@ export class Scene {
 
   constructor(endpoints: readonly string[], folder: string) {
     this.#endpoints = endpoints
-    this.client = new KeeperClient(endpoints, { deadlineMs: PATIENCE_MS })
+    this.client = new KeeperClient(endpoints, { deadlineMs: PATIENCE_MS, takesAnyRelease: true })
     this.stateDir = join(folder, this.cluster)
   }
 

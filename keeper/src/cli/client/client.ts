@@ -14,12 +14,20 @@ import {
 import { readToken, type TokenSource, tokenHeader } from '@keeper/proto/wire'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { versionNumber } from '../../base/version.js'
 import { growingWindows } from './growing-windows.js'
 import { fromGrpcError } from './grpc-errors.js'
+import { oldKeeperError, requireRelease } from './release-check.js'
 import { isKeeperFailure, newRequestId, withRetries } from './retry.js'
 
 /** The metadata key of the request id. It must match session/grpc/calls.ts. */
 const REQUEST_ID = 'keeper-request-id'
+
+/** The metadata that every call has. */
+const OWN_RELEASE = { 'keeper-release': versionNumber }
+
+/** The usual first calls of commands. They change nothing, so they need not wait for the check of the release. */
+const reads: ReadonlySet<string> = new Set(['Status', 'List', 'Get', 'History', 'Ledger', 'Pending', 'Hosts', 'Range'])
 
 /** The response stream of a call. */
 export interface ResponseStream<Response> extends AsyncIterable<Response> {
@@ -42,20 +50,23 @@ export interface ClientOptions extends TokenSource {
   readonly tls?: TlsFiles | undefined
   /** Runs for each endpoint before the token goes there. It rejects to refuse the endpoint. */
   readonly admit?: (endpoint: string, ask: Questions) => Promise<void>
+  /** Skips the refusal of keepers before 0.14.0. Only for requests that every release understands. */
+  readonly takesAnyRelease?: boolean
 }
 
 interface UnaryCall {
   readonly service: ServiceName
   readonly method: string
   readonly request: object
-  readonly requestId: string
+  readonly requestId?: string
   readonly waitMs: number
   readonly isAnonymous?: boolean
 }
 
 /**
  * A gRPC client that fails over between keepers. Every failure is a KeeperError: the keeper's own if it sent one,
- * E_CONNECTION if no keeper responds, E_TLS if the certificates do not match, E_TIMEOUT after the deadline.
+ * E_CONNECTION if no keeper responds, E_TLS if the certificates do not match, E_TIMEOUT after the deadline,
+ * E_UNSUPPORTED at a keeper before 0.14.0.
  */
 export class KeeperClient {
   /** In the order in which they are tried. An endpoint that fails moves to the end. */
@@ -70,6 +81,10 @@ export class KeeperClient {
   readonly #tls: TlsFiles | undefined
   readonly #admit: ClientOptions['admit']
   readonly #admitted = new Set<string>()
+  readonly #takesAnyRelease: boolean
+  /** By endpoint, so that each is asked once. */
+  readonly #identities = new Map<string, ResponseOf<'cluster', 'Identify'>>()
+  readonly #releaseChecks = new Map<string, Promise<void>>()
 
   constructor(endpoints: readonly string[], options: ClientOptions = {}) {
     this.#token = options
@@ -77,6 +92,7 @@ export class KeeperClient {
     this.#deadlineMs = options.deadlineMs ?? 10_000
     this.#tls = options.tls
     this.#admit = options.admit
+    this.#takesAnyRelease = options.takesAnyRelease ?? false
   }
 
   /** The endpoint that gave the last response. */
@@ -98,18 +114,45 @@ export class KeeperClient {
 
   async #admitAt(endpoint: string): Promise<void> {
     if (!this.#admit || this.#admitted.has(endpoint)) return
-    const call = { service: 'cluster', requestId: newRequestId(), waitMs: this.#deadlineMs } as const
-    await this.#admit(endpoint, {
-      identity: (at, tokenHash = '', waitMs = call.waitMs) =>
-        this.#unary<ResponseOf<'cluster', 'Identify'>>(at, {
-          ...call,
-          method: 'Identify',
-          request: { tokenHash },
-          waitMs,
-          isAnonymous: true,
-        }),
-    })
+    await this.#admit(endpoint, { identity: (...asked) => this.#identity(...asked) })
     this.#admitted.add(endpoint)
+  }
+
+  async #identity(at: string, tokenHash = '', waitMs = this.#deadlineMs): Promise<ResponseOf<'cluster', 'Identify'>> {
+    const call = { service: 'cluster', method: 'Identify', request: { tokenHash }, waitMs, isAnonymous: true } as const
+    const identity = await this.#unary<ResponseOf<'cluster', 'Identify'>>(at, call).catch((error: KeeperError) => {
+      throw error.code === 'E_UNSUPPORTED' ? oldKeeperError(at, 'runs 0.12.0 or older') : error
+    })
+    this.#identities.set(at, identity)
+    return identity
+  }
+
+  /** Calls share one check of an admitted endpoint. One that has failed is repeated by the next call. */
+  async #checkRelease(endpoint: string, waitMs = this.#deadlineMs): Promise<void> {
+    if (this.#takesAnyRelease) return
+    const call = { request: {}, waitMs }
+    const check =
+      this.#releaseChecks.get(endpoint) ??
+      requireRelease(endpoint, {
+        identity: async () => this.#identities.get(endpoint) ?? this.#identity(endpoint, '', waitMs),
+        status: () => this.#unary(endpoint, { ...call, service: 'cluster', method: 'Status' }),
+        newMethod: () => this.#unary(endpoint, { ...call, service: 'telemetry', method: 'MergeProfiles' }),
+      })
+    this.#releaseChecks.set(endpoint, check)
+    await check.catch((error: KeeperError) => {
+      this.#releaseChecks.delete(endpoint)
+      this.#identities.delete(endpoint)
+      throw error
+    })
+  }
+
+  /** A read goes out beside the check of the release, and its outcome counts only after that. */
+  async #checkedCall<Response>(endpoint: string, call: UnaryCall): Promise<Response> {
+    await this.#admitAt(endpoint)
+    const early = reads.has(call.method) ? this.#unary<Response>(endpoint, call) : undefined
+    early?.catch(() => {})
+    await this.#checkRelease(endpoint, Math.min(call.waitMs, this.#deadlineMs))
+    return early ?? this.#unary(endpoint, call)
   }
 
   /**
@@ -155,8 +198,7 @@ export class KeeperClient {
     // If no endpoint connects quickly, each is still tried, which yields the reason for the error.
     for (const endpoint of ready === undefined ? this.#endpoints : inFront(ready, this.#endpoints)) {
       try {
-        await this.#admitAt(endpoint)
-        const response = await this.#unary<Response>(endpoint, unaryCall)
+        const response = await this.#checkedCall<Response>(endpoint, unaryCall)
         this.#failing.clear()
         this.#answeredLast = endpoint
         return response
@@ -235,7 +277,7 @@ export class KeeperClient {
         definition.requestSerialize,
         definition.responseDeserialize,
         request,
-        isAnonymous ? new grpc.Metadata() : this.#metadata(endpoint, requestId),
+        isAnonymous ? grpc.Metadata.fromHttp2Headers(OWN_RELEASE) : this.#metadata(endpoint, requestId),
         { deadline: Date.now() + waitMs },
         (error, response) => (error ? reject(fromGrpcError(error, endpoint)) : resolve(response as Response)),
       )
@@ -244,10 +286,12 @@ export class KeeperClient {
 
   async #connected(service: ServiceName, method: string) {
     const endpoint = await this.#connectedEndpoint()
-    await this.#admitAt(endpoint).catch((error: KeeperError) => {
-      this.#markFailed(endpoint, error)
-      throw error
-    })
+    await this.#admitAt(endpoint)
+      .then(() => this.#checkRelease(endpoint))
+      .catch((error: KeeperError) => {
+        this.#markFailed(endpoint, error)
+        throw error
+      })
     return { client: this.#client(endpoint), definition: methodDefinition(service, method), endpoint }
   }
 
@@ -282,7 +326,11 @@ export class KeeperClient {
   #metadata(endpoint: string, requestId?: string): grpc.Metadata {
     try {
       const header = tokenHeader(readToken(this.#token), endpoint, this.#tls !== undefined)
-      return grpc.Metadata.fromHttp2Headers({ ...header, ...(requestId !== undefined && { [REQUEST_ID]: requestId }) })
+      return grpc.Metadata.fromHttp2Headers({
+        ...OWN_RELEASE,
+        ...header,
+        ...(requestId !== undefined && { [REQUEST_ID]: requestId }),
+      })
     } catch (cause) {
       throw new KeeperError(
         'E_INVALID_ARGUMENT',

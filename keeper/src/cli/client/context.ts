@@ -36,6 +36,8 @@ export interface ContextOptions<Options, Args> {
   readonly namesSite?: boolean
   /** The command itself names the sites that are out of service. */
   readonly showsLeftOut?: boolean
+  /** The command also works with keepers before 0.14.0. */
+  readonly takesAnyRelease?: boolean
   /** For a command that joins with the SDK, which takes its credentials from the variables. */
   readonly joins?: (options: Options) => Promise<Joining>
 }
@@ -118,7 +120,10 @@ async function runAtOne<Options, Args>(
   ofSite?: FromFile,
   siteOption = '',
 ): Promise<number | undefined> {
-  const client = new LazyClient(connection.endpoints, connection)
+  const client = new LazyClient(connection.endpoints, {
+    ...connection,
+    takesAnyRelease: run.how.takesAnyRelease ?? false,
+  })
   try {
     const { output, ...rest } = surroundingsOf(run)
     const context = { ...rest, client, connection, output: { ...output, siteOption: siteOption + output.siteOption } }

@@ -22,7 +22,7 @@ test('a large answer widens the windows of the command line, and of no other con
   })
   await once(server.on('session', (session) => sessions.push(session)).listen(0, '127.0.0.1'), 'listening')
   const endpoint = `127.0.0.1:${(server.address() as AddressInfo).port}`
-  const client = new KeeperClient([endpoint])
+  const client = new KeeperClient([endpoint], { takesAnyRelease: true })
   onTestFinished(() => {
     vi.useRealTimers()
     client.close()

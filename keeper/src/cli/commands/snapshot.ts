@@ -22,26 +22,27 @@ export const snapshotCommand = (): Command =>
     .addCommand(statusCommand())
     .addCommand(restoreCommand())
 
+/** The file may also be an argument, because the backup scripts that `keeper init` has put on hosts give it so. */
 function saveCommand(): Command {
-  return (
-    new Command('save')
-      .usage('--out <file>')
-      // The backup scripts that `keeper init` has put on hosts give the file in this way.
-      .argument('[file]')
-      .option('-o, --out <file>', 'the file to write; must not exist')
-      .description('Write everything that the running cluster has acknowledged to a file')
-      .addHelpText(
-        'after',
-        '\nExamples:\n  keeper snapshot save --out keeper-2026-11-25.snapshot\n  keeper snapshot save --out /backup/now --endpoints 10.0.0.2:7400\n\nOnce the file is written and verified, the cluster records it as its last backup. `keeper status` shows that.',
-      )
-      .action(
-        withContext<{ out?: string }, [string | undefined]>(async (context, [file], { out }) => {
+  return new Command('save')
+    .usage('--out <file>')
+    .argument('[file]')
+    .option('-o, --out <file>', 'the file to write; must not exist')
+    .description('Write everything that the running cluster has acknowledged to a file')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  keeper snapshot save --out keeper-2026-11-25.snapshot\n  keeper snapshot save --out /backup/now --endpoints 10.0.0.2:7400\n\nOnce the file is written and verified, the cluster records it as its last backup. `keeper status` shows that.',
+    )
+    .action(
+      withContext<{ out?: string }, [string | undefined]>(
+        async (context, [file], { out }) => {
           if (file !== undefined && out !== undefined)
             throw new KeeperError('E_INVALID_ARGUMENT', 'give only one file, with --out')
           return save(context, requireOut(out ?? file, 'FILE'))
-        }),
-      )
-  )
+        },
+        { takesAnyRelease: true },
+      ),
+    )
 }
 
 function statusCommand(): Command {

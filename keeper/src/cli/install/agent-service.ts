@@ -90,7 +90,7 @@ async function obstacleOf(name: string, setting: Setting): Promise<Seen | undefi
   }
   const endpoints = parseEndpoints(setting('--endpoints', 'KEEPER_ENDPOINTS') ?? '127.0.0.1:7400')
   const tls = tlsFiles(files as ConnectionOptions)
-  const client = new KeeperClient(endpoints, { tls, tokenFile, deadlineMs: limits.installAskMs })
+  const client = new KeeperClient(endpoints, { tls, tokenFile, deadlineMs: limits.installAskMs, takesAnyRelease: true })
   try {
     const who = `${tokenFile ? 'token' : 'cert'}:${name}`
     return (await client.call('access', 'Check', { who, action: 'agent', name })).allowed ? undefined : REFUSED

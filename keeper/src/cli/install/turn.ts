@@ -37,7 +37,7 @@ export class Turn {
   constructor(keeper: LocalKeeper, operator: Operator) {
     this.#keeper = keeper
     this.#operator = operator
-    this.#client = new KeeperClient([keeper.endpoint], { tls: keeper.tls, token: this.#token })
+    this.#client = new KeeperClient([keeper.endpoint], { tls: keeper.tls, token: this.#token, takesAnyRelease: true })
   }
 
   /** Takes the turn, or keeps it, and checks the quorum anew. Rejects with E_QUORUM_AT_RISK. */
