@@ -1,6 +1,8 @@
+import type { JSONVisitor } from 'jsonc-parser'
 import { limits } from '../../base/limits.js'
 import type { Issue, OnPlace } from '../text/finding.js'
 import { child, int64Of, type Json, keyProblem, numberProblem } from '../text/json.js'
+import { jsonc } from '../text/libraries.js'
 
 /** The result of a parser: a value, unless there is an error, and all issues. */
 export interface Parsed {
@@ -16,52 +18,49 @@ export interface Parsed {
  */
 export type OnLiteral = (literal: string, value: number | boolean | string) => Json
 
-/** Thrown inside a parser that cannot go on. */
-class SyntaxFault {
-  readonly offset: number
-  readonly rule: string
-  readonly message: string
-  constructor(offset: number, rule: string, message: string) {
-    this.offset = offset
-    this.rule = rule
-    this.message = message
-  }
-}
-
 /**
  * Parses JSON (RFC 8259) strictly. Duplicate keys, prototype keys, nesting beyond limits.nestingDepthMax and numbers
  * that JavaScript would alter, other than 64-bit integers, are errors. Calls `onPlace` with the offsets of each key and value.
  */
 export const parseJson = (text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed =>
-  parsed(new JsonParser(text, onPlace, onLiteral, false))
+  new JsonBuilder(text, onPlace, onLiteral, false).parse()
 
 /** JSON with line comments, block comments and trailing commas. */
 export const parseJsonc = (text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed =>
-  parsed(new JsonParser(text, onPlace, onLiteral, true))
+  new JsonBuilder(text, onPlace, onLiteral, true).parse()
 
-function parsed(parser: JsonParser): Parsed {
-  try {
-    const value = parser.document()
-    return parser.issues.length === 0 ? { value, issues: [] } : { issues: parser.issues }
-  } catch (thrown) {
-    if (!(thrown instanceof SyntaxFault)) throw thrown
-    const { rule, offset, message } = thrown
-    return { issues: [...parser.issues, { rule, offset, message }] }
+/** Thrown to stop the library, which would go on after an error, and has no limit on nesting. */
+class Stop {
+  readonly issue: Issue
+  constructor(issue: Issue) {
+    this.issue = issue
   }
 }
 
-const numberPattern = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?/y
-const spacePattern = /[ \t\n\r]*/y
-const commentPattern = /\/\/[^\r\n]*|\/\*[\s\S]*?\*\//y
-const words: Readonly<Record<string, Json>> = { true: true, false: false, null: null }
+/** An object or array that has not ended yet. */
+interface Container {
+  readonly value: Json[] | Record<string, Json>
+  readonly pointer: string
+}
 
-class JsonParser {
-  readonly issues: Issue[] = []
+/** What the text must have next. `separator` is a comma, or the end of the container or the file. */
+type Next = 'value' | 'key' | 'colon' | 'separator'
+
+/** A value without quotes or brackets. */
+const bareValue = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?/y
+
+/** Builds the value from the events of the library's visitor, and words its errors. */
+class JsonBuilder {
   readonly #text: string
   readonly #onPlace: OnPlace | undefined
   readonly #onLiteral: OnLiteral | undefined
   readonly #hasComments: boolean
-  #at = 0
+  readonly #issues: Issue[] = []
+  readonly #open: Container[] = []
+  #root: Json | undefined
+  #next: Next = 'value'
+  #key = ''
+  #keyOffset = 0
 
   constructor(text: string, onPlace: OnPlace | undefined, onLiteral: OnLiteral | undefined, hasComments: boolean) {
     this.#text = text
@@ -70,167 +69,134 @@ class JsonParser {
     this.#hasComments = hasComments
   }
 
-  document(): Json {
-    this.#space()
-    if (this.#at === this.#text.length)
-      throw new SyntaxFault(0, 'json/empty', 'empty file: write {} for a config without values')
-    const value = this.#value('', this.#at, 0)
-    this.#space()
-    if (this.#at < this.#text.length) this.#unexpected('the end of the file')
-    return value
-  }
-
-  /** `key` is the offset of the value's key, or of the value itself if it has no key. */
-  #value(pointer: string, key: number, depth: number): Json {
-    const char = this.#text[this.#at]
-    this.#onPlace?.(pointer, key, this.#at)
-    if (char === '{' || char === '[') {
-      if (depth >= limits.nestingDepthMax)
-        throw new SyntaxFault(this.#at, 'limit/nesting', `nested deeper than ${limits.nestingDepthMax} levels`)
-      return char === '{' ? this.#object(pointer, depth + 1) : this.#array(pointer, depth + 1)
+  parse(): Parsed {
+    const visitor: JSONVisitor = {
+      onObjectBegin: (offset) => this.#begin({}, offset),
+      onArrayBegin: (offset) => this.#begin([], offset),
+      onObjectEnd: (offset) => this.#end(offset),
+      onArrayEnd: (offset) => this.#end(offset),
+      onObjectProperty: (key, offset) => this.#takeKey(key, offset),
+      onLiteralValue: (value: Json, offset, length) =>
+        this.#add(typeof value === 'number' ? this.#number(value, offset, length) : value, offset),
+      onSeparator: (separator) => {
+        this.#next = separator === ':' || this.#isInArray() ? 'value' : 'key'
+      },
+      onError: (_, offset, length) => {
+        throw new Stop(this.#syntaxIssue(offset, length))
+      },
     }
-    if (char === '"') return this.#string()
-    if (char !== undefined && /[-\d]/.test(char)) return this.#number(pointer)
-    return this.#word()
-  }
-
-  #object(pointer: string, depth: number): Json {
-    const object: Record<string, Json> = {}
-    this.#at++
-    this.#space()
-    if (this.#take('}')) return object
-    do {
-      this.#space()
-      if (this.#endsAfterComma('}')) break
-      this.#member(object, pointer, depth)
-      this.#space()
-    } while (this.#take(','))
-    if (!this.#take('}')) this.#unexpected('"," or "}"')
-    return object
-  }
-
-  #member(object: Record<string, Json>, pointer: string, depth: number): void {
-    const offset = this.#at
-    if (this.#text[offset] !== '"') this.#unexpected('a key in double quotes')
-    const key = this.#string()
-    const here = child(pointer, key)
-    const refused = keyProblem(key)
-    if (refused) this.issues.push({ rule: 'value/unsafe-key', offset, pointer: here, message: refused })
-    else if (Object.hasOwn(object, key))
-      this.issues.push({
-        rule: 'json/duplicate-key',
-        offset,
-        pointer: here,
-        message: `duplicate key ${JSON.stringify(key)}`,
+    try {
+      jsonc().visit(this.#text, visitor, {
+        disallowComments: !this.#hasComments,
+        allowTrailingComma: this.#hasComments,
       })
-    this.#space()
-    if (!this.#take(':')) this.#unexpected('":"')
-    this.#space()
-    const value = this.#value(here, offset, depth)
-    if (!refused) object[key] = value
-  }
-
-  #array(pointer: string, depth: number): Json {
-    const items: Json[] = []
-    this.#at++
-    this.#space()
-    if (this.#take(']')) return items
-    do {
-      this.#space()
-      if (this.#endsAfterComma(']')) break
-      items.push(this.#value(this.#itemPointer(pointer, items.length), this.#at, depth))
-      this.#space()
-    } while (this.#take(','))
-    if (!this.#take(']')) this.#unexpected('"," or "]"')
-    return items
-  }
-
-  /** Skips building the pointer of a string item unless `onPlace` needs it, because that is slow for long lists. */
-  #itemPointer(list: string, index: number): string {
-    return this.#onPlace || this.#text[this.#at] !== '"' ? child(list, index) : ''
-  }
-
-  /** Scans to the closing quote. JSON.parse checks the text between. */
-  #string(): string {
-    const start = this.#at
-    let escaped = false
-    for (let end = start + 1; end < this.#text.length; end++) {
-      const code = this.#text.charCodeAt(end)
-      // 0x5c is the backslash, and 0x22 is the double quote.
-      if (code === 0x5c) {
-        escaped = true
-        end++
-      } else if (code === 0x22) {
-        this.#at = end + 1
-        return escaped ? unescaped(this.#text.slice(start, end + 1), start) : this.#text.slice(start + 1, end)
-      } else if (code < 0x20) throw new SyntaxFault(end, 'json/syntax', 'control character in a string')
+    } catch (thrown) {
+      if (!(thrown instanceof Stop)) throw thrown
+      this.#issues.push(thrown.issue)
     }
-    throw new SyntaxFault(start, 'json/syntax', 'unfinished string')
+    return this.#issues.length === 0 ? { value: this.#root as Json, issues: [] } : { issues: this.#issues }
   }
 
-  #number(pointer: string): Json {
-    const offset = this.#at
-    const literal = this.#match(numberPattern)
-    if (literal === undefined) return this.#unexpected('a number')
-    const value = Number(literal)
+  #isInArray(): boolean {
+    return Array.isArray(this.#open.at(-1)?.value)
+  }
+
+  /** The pointer of the value that comes next. */
+  #pointer(): string {
+    const parent = this.#open.at(-1)
+    return parent ? child(parent.pointer, Array.isArray(parent.value) ? parent.value.length : this.#key) : ''
+  }
+
+  #add(value: Json, offset: number): void {
+    const parent = this.#open.at(-1)?.value
+    this.#onPlace?.(this.#pointer(), parent && !Array.isArray(parent) ? this.#keyOffset : offset, offset)
+    if (!parent) this.#root = value
+    else if (Array.isArray(parent)) parent.push(value)
+    else if (!keyProblem(this.#key)) parent[this.#key] = value
+    this.#next = 'separator'
+  }
+
+  #begin(value: Container['value'], offset: number): void {
+    const pointer = this.#pointer()
+    this.#add(value, offset)
+    if (this.#open.length >= limits.nestingDepthMax)
+      throw new Stop({ rule: 'limit/nesting', offset, message: `nested deeper than ${limits.nestingDepthMax} levels` })
+    this.#open.push({ value, pointer })
+    this.#next = Array.isArray(value) ? 'value' : 'key'
+  }
+
+  #end(offset: number): void {
+    // At the end of the file, the library ends a container before it reports that the bracket is missing.
+    if (offset === this.#text.length) return
+    this.#open.pop()
+    this.#next = 'separator'
+  }
+
+  #takeKey(key: string, offset: number): void {
+    this.#key = key
+    this.#keyOffset = offset
+    this.#next = 'colon'
+    const refused = keyProblem(key)
+    if (refused) this.#report('value/unsafe-key', offset, refused)
+    else if (Object.hasOwn((this.#open.at(-1) as Container).value, key))
+      this.#report('json/duplicate-key', offset, `duplicate key ${JSON.stringify(key)}`)
+  }
+
+  #number(value: number, offset: number, length: number): Json {
+    const literal = this.#text.slice(offset, offset + length)
     if (this.#onLiteral) return this.#onLiteral(literal, value)
     const exact = int64Of(literal, value)
     if (exact !== undefined) return exact
     const message = numberProblem(literal, value)
-    if (message) this.issues.push({ rule: 'value/number', offset, pointer, message })
+    if (message) this.#report('value/number', offset, message)
     return value
   }
 
-  #word(): Json {
-    for (const [word, value] of Object.entries(words)) {
-      if (!this.#text.startsWith(word, this.#at)) continue
-      this.#at += word.length
-      return value
-    }
-    return this.#unexpected('a value')
+  #report(rule: string, offset: number, message: string): void {
+    this.#issues.push({ rule, offset, pointer: this.#pointer(), message })
   }
 
-  #space(): void {
-    do this.#match(spacePattern)
-    while (this.#hasComments && this.#match(commentPattern) !== undefined)
+  /** The library names only the token that is wrong. This names the character, and what was expected there. */
+  #syntaxIssue(offset: number, length: number): Issue {
+    const text = this.#text
+    if (offset === text.length && this.#root === undefined)
+      return { rule: 'json/empty', offset: 0, message: 'empty file: write {} for a config without values' }
+    if (text[offset] === '"' && (this.#next === 'value' || this.#next === 'key'))
+      return stringIssue(text, offset, length)
+    bareValue.lastIndex = offset
+    // The token begins well, as `true;` or `1.` does.
+    if (this.#next === 'value' && bareValue.test(text)) return this.#unexpected('separator', bareValue.lastIndex)
+    return this.#unexpected(this.#next, offset)
   }
 
-  /** Whether a trailing comma precedes `end`. Only JSONC, the variant with comments, allows that. */
-  #endsAfterComma(end: string): boolean {
-    return this.#hasComments && this.#text[this.#at] === end
-  }
-
-  #take(char: string): boolean {
-    if (this.#text[this.#at] !== char) return false
-    this.#at++
-    return true
-  }
-
-  #match(pattern: RegExp): string | undefined {
-    pattern.lastIndex = this.#at
-    const found = pattern.exec(this.#text)?.[0]
-    if (found !== undefined) this.#at += found.length
-    return found
-  }
-
-  #unexpected(expected: string): never {
-    const found = this.#at < this.#text.length ? JSON.stringify(this.#text[this.#at]) : 'the end of the file'
-    throw new SyntaxFault(this.#at, 'json/syntax', `expected ${expected}, found ${found}${this.#jsoncHint()}`)
-  }
-
-  #jsoncHint(): string {
-    if (this.#hasComments) return ''
-    const next = this.#text.slice(this.#at, this.#at + 2)
-    if (/^(?:\/[/*]|#)/.test(next)) return ': comments (// and /* */) need the name .jsonc'
-    const isAfterComma = /^[\]}]/.test(next) && this.#text.slice(0, this.#at).trimEnd().endsWith(',')
-    return isAfterComma ? ': delete the comma before it' : ''
+  #unexpected(next: Next, offset: number): Issue {
+    const char = this.#text[offset]
+    const expected = {
+      value: char === '-' ? 'a number' : 'a value',
+      key: 'a key in double quotes',
+      colon: '":"',
+      separator: this.#open.length === 0 ? 'the end of the file' : `"," or "${this.#isInArray() ? ']' : '}'}"`,
+    }[next]
+    const found = char === undefined ? 'the end of the file' : JSON.stringify(char)
+    const hint = this.#hasComments ? '' : jsoncHint(this.#text, offset)
+    return { rule: 'json/syntax', offset, message: `expected ${expected}, found ${found}${hint}` }
   }
 }
 
-function unescaped(quoted: string, offset: number): string {
-  try {
-    return JSON.parse(quoted) as string
-  } catch {
-    throw new SyntaxFault(offset, 'json/syntax', 'string with an escape that JSON does not have')
-  }
+/** What is wrong with the string token at `offset`. The token ends before a line break. */
+function stringIssue(text: string, offset: number, length: number): Issue {
+  const rule = 'json/syntax'
+  const inner = text.slice(offset + 1, offset + length + 1).replace(/\\./gs, '__')
+  const stop = inner.search(/"|[^ -\uffff]/)
+  if (stop < 0) return { rule, offset, message: 'unfinished string' }
+  if (inner[stop] === '"') return { rule, offset, message: 'string with an escape that JSON does not have' }
+  return { rule, offset: offset + 1 + stop, message: 'control character in a string' }
+}
+
+/** Advice for strict JSON that has a comment or a trailing comma at `offset`. */
+function jsoncHint(text: string, offset: number): string {
+  const next = text.slice(offset, offset + 2)
+  if (/^(?:\/[/*]|#)/.test(next)) return ': comments (// and /* */) need the name .jsonc'
+  const isAfterComma = /^[\]}]/.test(next) && text.slice(0, offset).trimEnd().endsWith(',')
+  return isAfterComma ? ': delete the comma before it' : ''
 }
