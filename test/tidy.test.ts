@@ -38,7 +38,6 @@ const packageFolders: Record<string, readonly string[]> = {
   chokidar: ['compiler'],
   mustache: ['compiler'],
   'smol-toml': ['compiler'],
-  'toml-eslint-parser': ['compiler'],
   'lru-cache': ['store/blobs', 'compiler', 'cli/output/width.ts'],
   'string-width': ['cli/output/width.ts'],
   'dot-properties': ['compiler'],

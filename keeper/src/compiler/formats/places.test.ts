@@ -83,6 +83,12 @@ w = 30
   })
 })
 
+test('a TOML file with a string of a megabyte keeps its places and its exact times', () => {
+  const text = `bundle = "${'x'.repeat(1e6)}"\nat = 07:32:00.123456\n`
+  expect(at(parseConfig('toml', text).value, '/at')).toBe('07:32:00.123456')
+  expect(placesOf('toml', text, new Set(['/at'])).get('/at').value).toBe(text.indexOf('07:'))
+})
+
 test('every value of a YAML file is found, those of aliases at the alias', () => {
   const text = 'a: &x {b: 1, c: [2, "3"]}\nd: *x\ne:\n  - 4\n  - f: five\n"g/h": ~x\n'
   const { value = {} } = parseConfig('yaml', text)
