@@ -4,7 +4,7 @@ import { locate } from '../formats/locate.js'
 import { SchemaCompiler } from '../schema/schema.js'
 import { bridgedSecrets } from '../source/bridge-file.js'
 import { type ConfigGroup, ignoredRule } from '../source/group.js'
-import { isRoleOverlay, nameOf, settingsPath } from '../source/naming.js'
+import { nameOf, settingsPath } from '../source/naming.js'
 import { defaultSettings, readSettings, type Settings } from '../source/settings.js'
 import { TreeGroups } from '../source/tree-groups.js'
 import { withoutEnvRule } from '../spring/activation.js'
@@ -140,16 +140,12 @@ function restored(group: ConfigGroup, context: ConfigContext, saved: SavedUnits 
 }
 
 /**
- * A command line that does not know `formats` ignores the files that it names, and sends only a note for each. That
- * note becomes an error, because the publish would remove their configs.
+ * Refuses a tree whose reader has ignored a file that counts, because the publish would remove that file's values. A
+ * command line before 0.14.0 sends such trees.
  */
 function withLeftOutError(problem: Diagnostic, { formats }: Settings): Diagnostic {
   if (problem.rule !== ignoredRule || !('name' in nameOf(problem.file, formats))) return problem
-  // A guard stops its publish if the overlay is live.
-  if (isRoleOverlay(problem.file))
-    return { ...problem, message: 'ignored: this command line is too old to send the overlay of a role' }
-  const message = 'the settings name its format, but this command line is too old to send it: upgrade keeper'
-  return { ...problem, severity: 'error', message }
+  return { ...problem, severity: 'error', message: 'this command line is too old to send the file: upgrade keeper' }
 }
 
 interface ReadSettings {

@@ -56,7 +56,7 @@ test('CSV has a column for each key, and quotes by RFC 4180', () => {
   expect(through('a/a.csv', 'a.csv', [{ a: '' }])).toBe('a\n""\n')
 })
 
-test('.env keeps the names of an .env source, beside the capitals of earlier releases', () => {
+test('.env keeps the names of an .env source, beside the names in capitals', () => {
   const variables = { A: '1', a: '2', http_proxy: 'p', 'db.host': 'h' }
   expect(through('a/a.env', '.env', variables)).toBe('A=1\na=2\nhttp_proxy=p\nDB_HOST=h\nHTTP_PROXY=p\n')
   expect(through('a/a.yaml', '.env', { http_proxy: 'p' })).toBe('HTTP_PROXY=p\n')

@@ -40,7 +40,7 @@ const printersByName: ReadonlyMap<string, SourcePrinter> = new Map(Object.entrie
 
 /**
  * The format of the source if `file` is written in it. An extension that names a printer wins over the settings, and
- * `.ini`, `.csv` and `.conf` alone choose none, because programs of earlier releases read JSON from such files.
+ * `.ini`, `.csv` and `.conf` alone choose none: such a file gets JSON unless its source has that format.
  */
 export function sourceFormatFor(file: string, value: Json, syntax: string | undefined): Format | undefined {
   const format = formatInSyntax(syntax, file)

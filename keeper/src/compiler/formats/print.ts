@@ -125,7 +125,7 @@ const lines = (texts: Named): string => Array.from(texts, ([name, { text }]) => 
 
 /**
  * Prints an .env file whose source is one, with each name that a shell takes as it is. The name in capitals is there
- * too, because programs of earlier releases read that one.
+ * too, so that a program finds it whatever the format of the source.
  */
 export function printVariablesAsNamed(value: Json): string {
   const nameOf = (path: Path): string => (/^[A-Za-z_]\w*$/.test(path.join('.')) ? path.join() : variableName(path))

@@ -82,7 +82,7 @@ test.each([
   [file('a=1', `${on}=a & b | c\nb=2`), /:3:35: no process gets this document/],
   [{ ...file('a=1', `${on}=dev\nb=2`), '_keeper/settings.yaml': 'environments: [prod]' }, /env=dev is not one of/],
   [{ ...file('a=1'), 'push/app@env=prod.properties': `a=1\n#---\n${on}=dev\nb=2` }, /only a base file/],
-])('a file that a release read as one document gets a warning, and no error: %#', (files, message) => {
+])('a file that also reads as one document gets a warning, and no error: %#', (files, message) => {
   expect(diagnosticsOf(files)).toEqual([expect.stringMatching(message)])
   expect(valueIn(files, 'prod')).toEqual({ a: '1' })
 })

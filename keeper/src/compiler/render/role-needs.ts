@@ -1,6 +1,6 @@
 /**
- * Renders each file of `deploy.render` as an agent would, for `check`, `plan` and `apply`. All findings are warnings, because earlier
- * releases accept these role files, and a config may come from another directory.
+ * Renders each file of `deploy.render` as an agent would, for `check`, `plan` and `apply`. All findings are warnings, because a
+ * config may come from another directory.
  */
 
 import type { Lists, Program } from '@keeper/agent'

@@ -292,7 +292,7 @@ function* loginFaults({ from = '', login }: Partial<Artefact> = {}): Iterable<Sc
       'login',
       `all readers of the role would see this login: store it by keeper secret put, and write ${example}`,
     )
-  // Only a warning, because earlier releases accepted such a URL.
+  // Only a warning, because the download works with such a URL.
   if (/^https:\/\/[^/]*@/.test(from))
     yield {
       ...fault('from', `all readers of the role see the login in this URL: write ${example}`),
@@ -300,10 +300,10 @@ function* loginFaults({ from = '', login }: Partial<Artefact> = {}): Iterable<Sc
     }
 }
 
-/** The keys that earlier releases accepted with a port that the role lacks. */
+/** The keys in which a port that the role lacks is only a warning, because the text may be meant for the program. */
 const lenientKeys: readonly string[] = ['command', 'env']
 
-/** Finds placeholders that the agent will not fill in. Those that earlier releases accepted are only warnings. */
+/** Finds placeholders that the agent will not fill in. Those that may be meant as plain text are only warnings. */
 function* placeholderFaults(program: Partial<Program>): Iterable<SchemaFault> {
   const { env = {}, render = {}, ports = {}, data } = program
   const maps = Object.entries({ env: Object.values(env), render: Object.values(render) })

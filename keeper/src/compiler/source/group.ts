@@ -137,7 +137,7 @@ function newPrefixes(name: string, seen: Set<string>): string[] {
 /** Reports a missing base and duplicate files, before any file is parsed. */
 export function groupProblems(group: ConfigGroup): Finding[] {
   const findings: Finding[] = []
-  // Releases up to 0.13.0 ignore the overlays of a role, so a directory with a stray one must still compile.
+  // An overlay without its role file is reported and ignored, like any other stray file among the roles.
   if (group.bases.length === 0 && likeRoleFiles.test(group.name))
     return filesOf(group).map(({ file }) => ignoredNote(file.path, `ignored: ${group.name}.yaml is missing`))
   if (group.bases.length === 0) {

@@ -85,10 +85,11 @@ test.each([
   expect(diagnosticsOf(settings(formats))[0]).toMatch(message)
 })
 
-test('a named file that an older command line left out is an error, so that its config stays', () => {
+test('a file that an older command line left out is an error, so that its values stay', () => {
   const { files } = tree(settings({ '*.conf': 'text' }))
   const isOk = (path: string) => compileTree({ files, problems: [ignoredNote(path, 'unknown')] }).ok
-  expect(['push/a.conf', 'push/README.md', 'push/.a.conf'].map(isOk)).toEqual([false, true, true])
+  expect(['push/a.conf', '_keeper/roles/push/room@site=bj.yaml'].map(isOk)).toEqual([false, false])
+  expect(['push/README.md', 'push/.a.conf'].map(isOk)).toEqual([true, true])
 })
 
 test('a changed setting compiles the unchanged files again', () => {

@@ -133,7 +133,7 @@ function nameOfAccess(path: string): Naming {
 const nameOfRole = (path: string): Naming | undefined =>
   path.split('/').length === 4 ? baseOrOverlay(path) : undefined
 
-/** True for an overlay of a role file. Releases up to 0.13.0 ignore it. */
+/** True for an overlay of a role file. */
 export const isRoleOverlay = (path: string): boolean =>
   likeRoleFiles.test(path) && (nameOfRole(path)?.kind ?? 'base') !== 'base'
 

@@ -43,7 +43,7 @@ export interface MergeOptions {
   readonly schema?: Json | undefined
 }
 
-/** Releases up to 0.13.0 take `#---` for a comment, so a fault in the documents of a .properties file is no error. */
+/** `#---` is also a valid comment, so a fault in the documents of a .properties file is no error. */
 export const severityIn = (format: Format): 'error' | 'warning' => (format === 'yaml' ? 'error' : 'warning')
 
 /** `value` is for a process whose `env` the file does not name. */

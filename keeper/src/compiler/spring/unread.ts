@@ -116,7 +116,7 @@ function replacedValues(file: WrittenFile): Issue[] {
   return []
 }
 
-/** The only document of a file is the config, because a release gave it to every process. */
+/** The only document of a file is the config, and every process gets it whatever its condition says. */
 function conditionAlone(properties: readonly Property[], { when }: WrittenFile): Issue[] {
   const conditions = properties.filter(isCondition)
   const condition = conditionOf(conditions)
