@@ -1,10 +1,9 @@
 import { parseArgs } from 'node:util'
 import type { FollowView__Output } from '@keeper/proto'
+import { fetchPlan } from '../../keeper/src/cli/client/applying.js'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
-import type { Context } from '../../keeper/src/cli/client/context.js'
 import { sendTree } from '../../keeper/src/cli/client/send-tree.js'
-import { fetchPlan } from '../../keeper/src/cli/commands/plan.js'
-import { createOutput } from '../../keeper/src/cli/output/output.js'
+import type { ClientContext } from '../../keeper/src/cli/client/types.js'
 import type { SourceTree } from '../../keeper/src/compiler/types.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { withFolder } from '../harness/keeper-process.js'
@@ -69,9 +68,9 @@ interface Options {
 async function measure(folder: string, options: Options): Promise<Round[]> {
   const cluster = await KeeperCluster.begin(folder, options.members)
   const client = new KeeperClient(cluster.endpoints, { deadlineMs: 60_000 })
-  const context: Context = {
+  const context: ClientContext = {
     client,
-    output: createOutput(true),
+    notify: () => {},
     namespace: 'default',
     signal: new AbortController().signal,
   }
@@ -110,7 +109,7 @@ const treeOf = (configs: number, seq: number): SourceTree => ({
 
 const header = { source: 'bench', author: 'bench', namespace: 'default' }
 
-async function round(context: Context, tree: SourceTree): Promise<Round> {
+async function round(context: ClientContext, tree: SourceTree): Promise<Round> {
   const start = performance.now()
   const { summary } = await fetchPlan(context, header, tree)
   const planned = performance.now()
@@ -128,7 +127,7 @@ async function round(context: Context, tree: SourceTree): Promise<Round> {
   }
 }
 
-async function apply(context: Context, tree: SourceTree): Promise<string> {
+async function apply(context: ClientContext, tree: SourceTree): Promise<string> {
   const open = (requestId: string) => context.client.stream('configs', 'Apply', requestId)
   const [answer] = await sendTree(context, open, header, tree)
   if (!answer?.result?.ok) throw new Error(`refused: ${answer?.result?.status?.message}`)

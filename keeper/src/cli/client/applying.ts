@@ -1,68 +1,82 @@
-/** Sends a config directory to Configs.Apply. */
+/** Sends a config directory to be planned or applied. */
 
-import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
+import type {
+  ApplyHeader,
+  Exact,
+  PlannedConfig__Output,
+  PlanPiece__Output,
+  PlanSummary__Output,
+  PublishResult__Output,
+  Sendable,
+} from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../compiler/types.js'
+import { WAY_BACK_RULE } from '../../model/sources.js'
 import { originOf, sendAnswering } from '../git/checkout.js'
 import { authorOf } from '../input/author.js'
-import { type GuardOptions, maxAffectedOf } from '../input/guarded.js'
-import type { Output } from '../output/output.js'
 import { exact } from './exact.js'
 import { sendTree } from './send-tree.js'
-import type { Context } from './types.js'
-import { parseSpread, type WaitOptions } from './waiting.js'
+import type { ClientContext, Notify } from './types.js'
 
-export interface ApplyOptions extends WaitOptions, GuardOptions {
-  reason: string
-  source?: string
-  dryRun?: boolean
-  takeover?: boolean
-  release: string[]
-  releaseCorrected?: boolean
-  acceptTypes?: boolean
-  onlyRevert?: boolean
-}
-
-/** The fields of the header that a saved plan does not have. Throws E_INVALID_ARGUMENT. */
-export function runHeader(namespace: string, options: ApplyOptions): ApplyHeader {
-  const { reason, dryRun = false } = options
-  const maxAffected = maxAffectedOf(options)
-  const limit = maxAffected === undefined ? {} : { maxAffected }
-  return exact<ApplyHeader>()({ reason, dryRun, namespace, ...limit, spreadMs: parseSpread(options) })
+export interface DirectoryOptions {
+  readonly takeover?: boolean
+  readonly releaseCorrected?: boolean
+  readonly acceptTypes?: boolean
 }
 
 /** The fields of the header that describe a directory, without those of `sourceHeader`. */
-export const directoryHeader = async (dir: string, options: ApplyOptions, output: Output): Promise<ApplyHeader> =>
+export const directoryHeader = async (dir: string, options: DirectoryOptions, notify: Notify): Promise<ApplyHeader> =>
   exact<ApplyHeader>()({
     author: await authorOf(dir),
     takeover: options.takeover ?? false,
     releaseCorrected: options.releaseCorrected ?? false,
     refuseTypeChanges: !options.acceptTypes,
-    ...(await originOf(dir, output)),
+    ...(await originOf(dir, notify)),
   })
 
 /** Sends the apply, and answers the keeper's question about the git history of `dir`. Returns the answered header too. */
 export const applyAnswering = (
-  context: Context,
+  context: ClientContext,
   header: ApplyHeader,
   tree: SourceTree,
   dir: string,
 ): Promise<{ readonly reply: PublishResult__Output; readonly header: ApplyHeader }> =>
   sendAnswering(
-    { dir, header, output: context.output },
+    { dir, header, notify: context.notify },
     (one) => sendApply(context, one, tree),
     ({ unseen }) => unseen,
   )
 
 export async function sendApply(
-  context: Context,
+  context: ClientContext,
   header: ApplyHeader,
   tree: SourceTree,
 ): Promise<PublishResult__Output> {
   const open = (requestId: string) => context.client.stream('configs', 'Apply', requestId)
-  // In JSON each diagnostic is a line of its own, and scripts parse the output of a clean apply as one value.
-  const answers = await sendTree(context, open, { ...header, reportDrift: !context.output.json }, tree)
+  const answers = await sendTree(context, open, header, tree)
   const result = answers.findLast((answer) => answer.result)?.result
   if (!result) throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a result')
   return result
 }
+
+export interface FetchedPlan {
+  readonly summary: PlanSummary__Output
+  readonly configs: readonly PlannedConfig__Output[]
+}
+
+/** Asks a keeper what applying a directory would change. */
+export async function fetchPlan<Header extends Sendable<ApplyHeader>>(
+  context: ClientContext,
+  header: Exact<Header, ApplyHeader>,
+  tree: SourceTree,
+): Promise<FetchedPlan> {
+  const open = (requestId: string) => context.client.stream('changes', 'Plan', requestId)
+  const pieces = await sendTree<PlanPiece__Output, Header>(context, open, header, tree)
+  const summary = pieces.findLast((piece) => piece.summary)?.summary
+  if (!summary) throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a plan')
+  return { summary, configs: pieces.flatMap(({ config }) => config ?? []) }
+}
+
+/** True if the files have taken a rollout back, which needs no change set. */
+export const hasReverted = ({ diagnostics }: PublishResult__Output): boolean =>
+  diagnostics.some(({ rule }) => rule === WAY_BACK_RULE)

@@ -1,6 +1,6 @@
 import type { TlsFiles } from '@keeper/proto'
+import { parseHostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
-import { parseEndpoints } from '../input/arguments.js'
 import type { ClientOptions } from './client.js'
 
 /** The global options that say where the keepers are, and who the client is. */
@@ -52,4 +52,16 @@ export function tlsFiles({ cacert, cert, key, tls, tlsServerName }: ConnectionOp
     ...(cacert === undefined ? {} : { ca: cacert }),
     ...(cert === undefined || key === undefined ? {} : { cert, key }),
   }
+}
+
+/** Parses `127.0.0.1:7400,host:7400`. Throws E_INVALID_ARGUMENT. */
+export function parseEndpoints(text: string): string[] {
+  const endpoints = text
+    .split(',')
+    .map((part) => part.trim())
+    .filter(Boolean)
+  for (const endpoint of endpoints) parseHostPort(endpoint)
+  if (endpoints.length === 0)
+    throw new KeeperError('E_INVALID_ARGUMENT', '--endpoints: expected host:port[,host:port…]')
+  return endpoints
 }

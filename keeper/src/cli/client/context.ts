@@ -5,6 +5,7 @@ import { limits } from '../../base/limits.js'
 import { shellWord } from '../../base/safe-text.js'
 import { checkNamespace } from '../../session/wire/names.js'
 import { followShell } from '../follow-parent.js'
+import { withOutput } from '../output/events.js'
 import { exitWith } from '../output/exit-codes.js'
 import { createOutput } from '../output/output.js'
 import { ioOf, nameOf, rootOf } from '../process-io.js'
@@ -13,10 +14,10 @@ import type { SitesFile } from '../sites/file.js'
 import type { Joining } from '../sites/joining.js'
 import type { Layout } from '../sites/merging.js'
 import type { Several } from '../sites/several.js'
+import type { Context } from '../types.js'
 import { type Connection, type ConnectionOptions, connectionOf, connectionVariables } from './connection.js'
 import { LazyClient } from './lazy-client.js'
 import { stopOnSignals } from './stop-signals.js'
-import type { Context } from './types.js'
 
 export type { Context }
 
@@ -98,7 +99,7 @@ async function runWhereChosen<Options, Args>(run: Run<Options, Args>): Promise<n
   const choice =
     how.namesSite || (globals.site === undefined && !how.prefersSites)
       ? undefined
-      : await (await import('../sites/choice.js')).choiceOf(command, how.prefersSites ?? false)
+      : await (await import('../sites/choosing.js')).choiceOf(command, how.prefersSites ?? false)
   if (!choice) return runAtOne(run, connectionOf(globals, ioOf(command).env.KEEPER_TOKEN))
   const isJoining = how.joins !== undefined
   if (command.opts().trust) for (const { name } of choice.sites) choice.memory.confirmed.add(name)
@@ -106,10 +107,10 @@ async function runWhereChosen<Options, Args>(run: Run<Options, Args>): Promise<n
     await (await import('../sites/confirming.js')).askForChanges(choice, isJoining)
   const { only, file: sitesFile } = choice
   if (!only) return runAtSeveral(run, choice)
-  const { siteConnection, siteOption } = await import('../sites/link.js')
+  const { siteConnection } = await import('../sites/link.js')
+  const { prepareJoin, siteOption } = await import('../sites/choosing.js')
   const connection = siteConnection(only, choice, new Map(), isJoining)
   if (!how.joins) return runAtOne(run, connection, { ...only.options, sitesFile }, siteOption(only))
-  const { prepareJoin } = await import('../sites/joining.js')
   const around = { ...surroundingsOf(run), ...(await how.joins(optionsOf<Options>(command))) }
   return runAtOne(run, connection, { ...(await prepareJoin(only, connection, around)), sitesFile }, siteOption(only))
 }
@@ -126,7 +127,10 @@ async function runAtOne<Options, Args>(
   })
   try {
     const { output, ...rest } = surroundingsOf(run)
-    const context = { ...rest, client, connection, output: { ...output, siteOption: siteOption + output.siteOption } }
+    const context = withOutput(
+      { ...rest, client, connection },
+      { ...output, siteOption: siteOption + output.siteOption },
+    )
     return await run.body(context, run.args, optionsOf<Options>(run.command, ofSite))
   } finally {
     await client.close()
@@ -160,11 +164,8 @@ function surroundingsOf({ command, signal }: { command: Command; signal: AbortSi
   checkNamespace(namespace, limits)
   const created = createOutput(output === 'json', stdout, stderr)
   // Scripts read piped advice, so it keeps its form.
-  return {
-    output: { ...created, siteOption: created.terminal ? typedOptions(rootOf(command)) : '' },
-    namespace,
-    signal,
-  }
+  const siteOption = created.terminal ? typedOptions(rootOf(command)) : ''
+  return withOutput({ namespace, signal }, { ...created, siteOption })
 }
 
 const repeatedInAdvice = [...Object.keys(connectionVariables), 'namespace']

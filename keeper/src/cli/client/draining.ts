@@ -1,22 +1,19 @@
 /** Waits until `keeper host drain` has emptied a host, and the moved processes are up on their new hosts. */
 
 import type { PlacementView__Output } from '@keeper/proto'
-import { briefList } from '../../base/brief-list.js'
-import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { asKeeperError, type KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { oneLine } from '../../base/one-line.js'
 import { roleOf } from '../../model/process.js'
-import type { Context } from './context.js'
 import { placementsOf, untilFinished } from './placements.js'
 import { listProcesses } from './processes.js'
 import { type Deployed, deployedIn, faultOf, isBack, Recovery } from './restarting.js'
+import type { ClientContext } from './types.js'
 
 /** `coming`: it is not up yet, has only just come up, or may still recover. */
 type Arrival = 'up' | 'coming' | 'broken' | 'stopped'
 
 const pathOf = ({ role, name }: PlacementView__Output): string => `${role}/${name}`
-const namesOf = (some: readonly PlacementView__Output[]): string => briefList(some.map(({ name }) => name))
-const isStopped = ({ health }: Deployed): boolean => health.state === 'stopped'
+export const isStopped = ({ health }: Deployed): boolean => health.state === 'stopped'
 const isSick = (one: Deployed): boolean => faultOf(one) !== undefined || one.placed.state === 'backoff'
 
 /** A process that ran on the host before the drain. It has the times that one look does not give. */
@@ -49,12 +46,12 @@ export class Departure {
 }
 
 /** A process that has left the host. */
-interface Moved extends Deployed {
+export interface Moved extends Deployed {
   readonly wasSick: boolean
   readonly arrival: Arrival
 }
 
-interface DrainProgress {
+export interface DrainProgress {
   /** On the host: the processes that can move, and those whose data is there. */
   readonly staying: readonly PlacementView__Output[]
   readonly pinned: readonly PlacementView__Output[]
@@ -62,7 +59,7 @@ interface DrainProgress {
 }
 
 /** By path: the host's processes, without jobs and stopped ones. Call it before the drain, which hides their health. */
-export async function departuresFrom(context: Context, host: string): Promise<Map<string, Departure>> {
+export async function departuresFrom(context: ClientContext, host: string): Promise<Map<string, Departure>> {
   const list = await listProcesses(context, { target: `host=${host}` })
   const jobs = new Set(list.roles.flatMap(({ role, job }) => (job ? role : [])))
   const running = deployedIn(list).filter(
@@ -72,7 +69,7 @@ export async function departuresFrom(context: Context, host: string): Promise<Ma
 }
 
 async function look(
-  context: Context,
+  context: ClientContext,
   host: string,
   departures: ReadonlyMap<string, Departure>,
 ): Promise<DrainProgress> {
@@ -95,16 +92,16 @@ async function look(
   }
 }
 
-async function isResumed({ client, namespace }: Context, host: string): Promise<boolean> {
+async function isResumed({ client, namespace }: ClientContext, host: string): Promise<boolean> {
   const { hosts } = await client.call('deploy', 'Hosts', { namespace })
   return hosts.some(({ name, drainedMs }) => name === host && Number(drainedMs) === 0)
 }
 
 /** The moved processes that the drain answers for. */
-const movedThatAre = ({ moved }: DrainProgress, arrival: Arrival): Moved[] =>
+export const movedThatAre = ({ moved }: DrainProgress, arrival: Arrival): Moved[] =>
   moved.filter((one) => !one.wasSick && one.arrival === arrival)
 
-const runningWithData = ({ pinned }: DrainProgress): PlacementView__Output[] =>
+export const runningWithData = ({ pinned }: DrainProgress): PlacementView__Output[] =>
   pinned.filter(({ state }) => state !== 'stopped')
 
 function awaitedIn(progress: DrainProgress): PlacementView__Output[] {
@@ -116,46 +113,19 @@ function awaitedIn(progress: DrainProgress): PlacementView__Output[] {
   return [...leaving, ...(leaving.length > 0 ? runningWithData(progress) : []), ...coming]
 }
 
-function hostText(host: string, progress: DrainProgress): string {
-  const left = [...progress.staying, ...runningWithData(progress)]
-  if (left.length > 0) return `${host} still has ${namesOf(left)}`
-  return progress.pinned.length > 0
-    ? `${host} runs nothing, and keeps the data of ${namesOf(progress.pinned)}`
-    : `${host} is empty`
-}
+/** `settled`: no process is left that a wait would move or bring up. */
+export type Drained = DrainProgress &
+  (
+    | { readonly state: 'settled' | 'resumed' | 'interrupted' }
+    | { readonly state: 'timed-out'; readonly error: KeeperError }
+  )
 
-function reasonLines(some: readonly Moved[]): string[] {
-  const lines = some.slice(0, limits.waitsShownMax).map((one) => {
-    const { name, role, host, state, reason } = one.placed
-    const why = faultOf(one) ?? (isBack(one) ? 'it has just come up' : reason || one.health.reason || state)
-    return oneLine(`${name} on ${host || 'no host'}: ${why} · keeper logs ${name} · keeper ps ${role}`)
-  })
-  const more = some.length - lines.length
-  return [...lines, ...(more > 0 ? [`and ${more} more: keeper ps`] : [])].map((line) => `  ${line}`)
-}
-
-/** Names the moved processes that are not up. */
-function reportMoved({ output }: Context, host: string, progress: DrainProgress): void {
-  const sick = progress.moved.filter((one) => one.wasSick && !isBack(one) && !isStopped(one))
-  const down = [...movedThatAre(progress, 'broken'), ...movedThatAre(progress, 'coming')]
-  const sections = [
-    ['sick before the drain, and not up:', sick],
-    [`${hostText(host, progress)}, and moved processes are not up:`, down],
-  ] as const
-  for (const [heading, some] of sections)
-    if (some.length > 0) for (const line of [heading, ...reasonLines(some)]) output.error(line)
-}
-
-/**
- * Resolves with the exit code: `rejected` if a moved process does not come up. Rejects with E_TIMEOUT, or with
- * E_CONFLICT if the host is resumed, or if a process with data still runs on it, because those never move.
- */
 export async function untilDrained(
-  context: Context,
+  context: ClientContext,
   host: string,
   departures: ReadonlyMap<string, Departure>,
   timeoutMs: number | undefined,
-): Promise<number> {
+): Promise<Drained> {
   let progress: DrainProgress = { staying: [], pinned: [], moved: [] }
   let isCancelled = false
   const unfinished = async (): Promise<PlacementView__Output[]> => {
@@ -163,22 +133,9 @@ export async function untilDrained(
     isCancelled = progress.staying.length > 0 && (await isResumed(context, host))
     return isCancelled ? [] : awaitedIn(progress)
   }
-  const code = await untilFinished(context, unfinished, timeoutMs).catch((thrown: unknown) => {
-    if (asKeeperError(thrown).code === 'E_TIMEOUT') reportMoved(context, host, progress)
-    throw thrown
-  })
-  if (code !== ExitCode.done) return code
-  reportMoved(context, host, progress)
-  if (isCancelled)
-    throw new KeeperError('E_CONFLICT', `${host} was resumed before it was empty: keeper events says by whom`)
-  if (movedThatAre(progress, 'broken').length > 0) return ExitCode.rejected
-  const running = runningWithData(progress)
-  const one = running[0]?.name
-  if (one)
-    throw new KeeperError(
-      'E_CONFLICT',
-      `${host} is not empty: it has the data of ${namesOf(running)}. For maintenance: keeper stop ${one}${running.length > 1 ? ', and the others' : ''}. To leave for good: keeper data move ${one} --help`,
-    )
-  if (!context.output.json) context.output.line(hostText(host, progress))
-  return code
+  const end = await untilFinished(context, unfinished, timeoutMs).catch(asKeeperError)
+  if (end === 'done') return { ...progress, state: isCancelled ? 'resumed' : 'settled' }
+  if (end === 'interrupted') return { ...progress, state: end }
+  if (end.code !== 'E_TIMEOUT') throw end
+  return { ...progress, state: 'timed-out', error: end }
 }

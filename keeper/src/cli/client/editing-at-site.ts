@@ -3,7 +3,7 @@
 import { shellWord } from '../../base/safe-text.js'
 import { changedLines } from '../../compiler/diff/hunks.js'
 import type { EditedFile } from '../../features/config/editing.js'
-import type { Context } from './types.js'
+import type { Context } from '../types.js'
 
 export interface EditedSite {
   /** The keepers' labels. */

@@ -1,27 +1,41 @@
-/** Waits for a change, shows progress, and returns what the keepers have said last. */
+/** Waits for a change, and returns what the keepers have said last. */
 
 import type { FollowRequest, FollowView__Output, RolloutView__Output } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { isMajority } from '../../model/verdict/goal.js'
-import { isHalted, showRollouts } from '../output/rollout-view.js'
-import { awaitedText, bar, processesText, summary } from '../output/wait-view.js'
-import type { Context } from './context.js'
 import { followStream } from './repeating.js'
-import type { Changed, Wait } from './waiting.js'
+import { isHalted } from './rollouts.js'
+import type { ClientContext } from './types.js'
 
 type Rollouts = readonly RolloutView__Output[]
+
+/** The goal of a wait: a `share` (0 to 1) or, if above 0, a `count` of the processes that match `selector`. */
+export interface Wait {
+  readonly share: number
+  readonly count: number
+  readonly selector: Readonly<Record<string, string>>
+  readonly timeoutMs: number
+  /** The user gave no timeout, so a rollout or a deployment may take longer. */
+  readonly hasDefaultTimeout?: boolean
+}
+
+export interface Changed {
+  readonly names: readonly string[]
+  readonly revision: string | number
+  readonly hasRollout?: boolean
+}
 
 export interface Waited {
   readonly rollouts: Rollouts
   /** Set if a goal below all processes is reached before the rollout ends. `in-doubt` is no success. */
   readonly goal?: 'reached' | 'in-doubt'
-  /** Absent unless the rollout is done, or if the command was stopped. */
+  /** Absent unless the rollout is done, or if the signal has aborted. */
   readonly view?: FollowView__Output | undefined
   /** With a selector: how many processes get the change. */
   readonly allProcesses?: number | undefined
 }
 
-export async function awaitChange(context: Context, changed: Changed, wait: Wait): Promise<Waited> {
+export async function awaitChange(context: ClientContext, changed: Changed, wait: Wait): Promise<Waited> {
   const beganAt = performance.now()
   const rolled = changed.hasRollout ? await awaitRollout(context, changed, wait) : { rollouts: [] }
   if (rolled.rollouts.some((one) => one.state !== 'done' || one.undone.length > 0 || isUnreached(one))) return rolled
@@ -30,10 +44,30 @@ export async function awaitChange(context: Context, changed: Changed, wait: Wait
   return { ...rolled, ...(await awaitProcesses(context, changed, { ...wait, timeoutMs })) }
 }
 
+/** `inconclusive`: the time is over, or a doubt stands against the goal. */
+export type WaitOutcome = 'reached' | 'bad' | 'inconclusive' | 'needs-restart' | 'interrupted'
+
+export function outcomeOf({ rollouts, view, goal }: Waited): WaitOutcome {
+  if (rollouts.some(({ state, undone }) => state === 'reverted' || undone.length > 0)) return 'bad'
+  const objection = view && objectionTo(view)
+  if (objection) return objection
+  if (goal === 'reached' || view?.enough) return 'reached'
+  if (!view) return rollouts.length > 0 ? 'inconclusive' : 'interrupted'
+  if (failuresIn(view) > 0 || view.unbridged.some(({ failed }) => failed)) return 'bad'
+  return view.needsRestart > 0 && view.applied + view.needsRestart === view.processes ? 'needs-restart' : 'inconclusive'
+}
+
+/** A verdict that stands against a reached goal. The goal misses bystanders, and skips the silent. */
+export function objectionTo({ enough, verdict }: FollowView__Output): 'bad' | 'inconclusive' | undefined {
+  if (!enough || !verdict) return undefined
+  if (verdict.state === 'bad') return 'bad'
+  return verdict.cause === 'vanished' || verdict.cause === 'harm' ? 'inconclusive' : undefined
+}
+
 export const isUnreached = ({ have, silent }: RolloutView__Output): boolean => have === 0 && silent > 0
 
 /** A majority waits for the end of a rollout, for as long as that moves. Any other goal ends when it is reached. */
-export async function awaitRollout(context: Context, changed: Changed, wait: Wait): Promise<Waited> {
+export async function awaitRollout(context: ClientContext, changed: Changed, wait: Wait): Promise<Waited> {
   const deadline = wait.hasDefaultTimeout ? Number.POSITIVE_INFINITY : performance.now() + wait.timeoutMs
   const request = () => ({ namespace: context.namespace, target: `r${changed.revision}` })
   let before: Rollouts = []
@@ -52,7 +86,7 @@ export async function awaitRollout(context: Context, changed: Changed, wait: Wai
     if (mayEnd && (await isPartialGoalReached(context, changed, wait, rollouts)))
       return { rollouts, goal: isMajority(wait) && rollouts.some(isInDoubt) ? 'in-doubt' : 'reached' }
     if (isLate) return { rollouts }
-    showRollouts(context.output, rollouts, before)
+    context.notify({ kind: 'rolling-out', rollouts, before })
     before = rollouts
   }
   return { rollouts: [] }
@@ -66,7 +100,12 @@ const isInDoubt = (view: RolloutView__Output): boolean =>
 
 export const isRoleFile = (name: string): boolean => name.startsWith('_keeper/')
 
-async function isPartialGoalReached(context: Context, changed: Changed, wait: Wait, views: Rollouts): Promise<boolean> {
+async function isPartialGoalReached(
+  context: ClientContext,
+  changed: Changed,
+  wait: Wait,
+  views: Rollouts,
+): Promise<boolean> {
   const sum = (field: 'have' | 'processes'): number => views.reduce((all, view) => all + view[field], 0)
   const isForAll = Object.keys(wait.selector).length === 0
   // Without a selector the rollout's own counts can rule the goal out, which saves a call.
@@ -76,13 +115,11 @@ async function isPartialGoalReached(context: Context, changed: Changed, wait: Wa
 }
 
 /** At each timeout it starts a new wait, for as long as `extendsTimeout` holds. */
-async function awaitProcesses(context: Context, changed: Changed, wait: Wait): Promise<Omit<Waited, 'rollouts'>> {
-  const { output } = context
+async function awaitProcesses(context: ClientContext, changed: Changed, wait: Wait): Promise<Omit<Waited, 'rollouts'>> {
   // The selector limits only the waiting. All processes get the change.
   const all =
     Object.keys(wait.selector).length > 0 ? await viewNow(context, changed, { ...wait, selector: {} }) : undefined
   let view: FollowView__Output | undefined
-  let shown = ''
   const isExtended = (): boolean => view !== undefined && extendsTimeout(view, wait)
   do {
     const deadline = performance.now() + wait.timeoutMs
@@ -94,22 +131,18 @@ async function awaitProcesses(context: Context, changed: Changed, wait: Wait): P
       request,
       () => isExtended() || performance.now() < deadline,
     )) {
-      if (!view && all && !output.json)
-        output.line(`${processesText(all.processes)} get it · waiting for ${neededOf(next.processes, wait)} of them`)
+      if (!view && all)
+        context.notify({ kind: 'selected', processes: all.processes, needed: neededOf(next.processes, wait) })
       view = next
-      output.progress(`${bar(view)} ${summary(view)}${awaitedText(view)}`)
+      context.notify({ kind: 'followed', view })
       if (view.ended) break
     }
-    // Without a terminal, print a line whenever a deployment outlasts the default timeout.
-    if (view && isExtended() && !output.terminal && !output.json && awaitedText(view) !== shown) {
-      shown = awaitedText(view)
-      output.error(`${summary(view)}${shown}`)
-    }
+    if (view && isExtended()) context.notify({ kind: 'extended', view })
   } while (isExtended() && !context.signal.aborted)
   return { view, allProcesses: all?.processes }
 }
 
-export const failuresIn = ({ rejected, failed, settling }: FollowView__Output): number =>
+const failuresIn = ({ rejected, failed, settling }: FollowView__Output): number =>
   rejected + failed + (settling?.unhealthy ?? 0)
 
 /** True while agents are starting processes or metrics are awaited, and enough processes could still reach the goal. */
@@ -123,7 +156,7 @@ export const neededOf = (processes: number, { share, count }: Wait): number =>
   count > 0 ? count : Math.ceil(processes * share - 1e-9)
 
 const requestOf = (
-  { namespace }: Context,
+  { namespace }: ClientContext,
   { names, revision }: Changed,
   { share, count, selector }: Wait,
   timeoutMs: number,
@@ -142,7 +175,7 @@ const VIEW_TIMEOUT_MS = 15_000
 
 /** One whole view. With `watchMs`, the keeper keeps its evidence for the next call. */
 export async function viewNow(
-  context: Context,
+  context: ClientContext,
   changed: Changed,
   wait: Wait,
   watchMs?: number,

@@ -1,6 +1,6 @@
 import type { FilesRequest } from '@keeper/proto'
-import type { Context } from './context.js'
 import { withRetries } from './retry.js'
+import type { ClientContext } from './types.js'
 import { untilStopped } from './until-stopped.js'
 
 /** The text of a source file of a live config. */
@@ -17,11 +17,11 @@ export interface LiveText {
  * Fetches the source files of the named configs, or of all if `names` is empty. Each config's base file comes first.
  * `source` limits the result to one source. Rejects with E_NOT_FOUND.
  */
-export function fetchFiles(context: Context, names: readonly string[], source = ''): Promise<LiveText[]> {
+export function fetchFiles(context: ClientContext, names: readonly string[], source = ''): Promise<LiveText[]> {
   return withRetries((reached) => fetchOnce(context, { names: [...names], source }, reached), context)
 }
 
-async function fetchOnce(context: Context, wanted: FilesRequest, reached: () => void): Promise<LiveText[]> {
+async function fetchOnce(context: ClientContext, wanted: FilesRequest, reached: () => void): Promise<LiveText[]> {
   const { client, namespace, signal } = context
   const call = await client.watch('changes', 'Files', { namespace, ...wanted })
   reached()

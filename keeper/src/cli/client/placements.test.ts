@@ -3,9 +3,7 @@ import { limits } from '../../base/limits.js'
 import { untilFinished } from './placements.js'
 
 const timeoutOf = (left) =>
-  untilFinished({ output: {}, signal: new AbortController().signal }, async () => left, -1).catch(
-    ({ message }) => message,
-  )
+  untilFinished({ signal: new AbortController().signal }, async () => left, -1).catch(({ message }) => message)
 
 test('a wait that times out names each process that is left, with its reason', async () => {
   const stuck = (name) => ({ name, state: 'running', reason: 'no other host takes it', up: true })

@@ -1,10 +1,10 @@
 import type { ListProcessesRequest, ProcessList__Output } from '@keeper/proto'
-import type { Context } from './context.js'
+import type { ClientContext } from './types.js'
 
 type ListRequest = Pick<ListProcessesRequest, 'orOld' | 'withAgentUsage'> & { readonly target: string }
 
 /** The keeper's list of processes, in the natural order of their names. */
-export async function listProcesses(context: Context, request: ListRequest): Promise<ProcessList__Output> {
+export async function listProcesses(context: ClientContext, request: ListRequest): Promise<ProcessList__Output> {
   const { client, namespace } = context
   const list = await client.call('operations', 'List', { ...request, namespace })
   const { compare } = new Intl.Collator('en', { numeric: true })

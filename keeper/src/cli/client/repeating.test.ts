@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { type ErrorCode, KeeperError } from '../../base/errors.js'
-import { createOutput } from '../output/output.js'
 import type { StreamCall } from './client.js'
 import type { Client } from './lazy-client.js'
 import { followStream } from './repeating.js'
@@ -41,7 +40,7 @@ function followed(streams: readonly { readonly answers: readonly number[]; reado
   }
   const context = {
     client: { watch } as unknown as Client,
-    output: createOutput(false, { write: () => {} }, { write: () => {} }),
+    notify: () => {},
     signal: new AbortController().signal,
   }
   return { context, asked }

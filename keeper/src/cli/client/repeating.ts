@@ -2,15 +2,15 @@
 
 import type { Exact, MethodOf, RequestOf, ResponseOf, ServiceName } from '@keeper/proto'
 import { asKeeperError } from '../../base/errors.js'
-import type { Context } from './context.js'
 import { retryDelay } from './retry.js'
+import type { ClientContext } from './types.js'
 
-/** The user gets a warning after this long without a response. */
+/** The caller gets an event after this long without a response. */
 const WARN_AFTER_MS = 2_000
 
 /**
  * A server stream that reconnects to another keeper when its keeper fails. It ends when the caller leaves the loop or
- * the command is stopped. `request` is called for each connection, so it can set the position to resume from. `mayWait`
+ * the signal aborts. `request` is called for each connection, so it can set the position to resume from. `mayWait`
  * decides whether to keep retrying after `silentMs` without a response. Rejects with errors that cannot be retried, and
  * with E_CONNECTION if the first connection fails.
  */
@@ -19,7 +19,7 @@ export async function* followStream<
   Method extends MethodOf<Service, 'serverStream'>,
   Given extends RequestOf<Service, Method>,
 >(
-  { client, output, signal }: Pick<Context, 'client' | 'output' | 'signal'>,
+  { client, notify, signal }: Pick<ClientContext, 'client' | 'notify' | 'signal'>,
   service: Service,
   method: Method,
   request: () => Exact<Given, RequestOf<Service, Method>>,
@@ -50,7 +50,7 @@ export async function* followStream<
       const silentMs = performance.now() - failingSince
       if (signal.aborted) return
       if (!isReached || !error.kind.retry || !mayWait(silentMs)) throw thrown
-      if (silentMs >= WARN_AFTER_MS && !hasWarned) output.error(`${error.message} (${error.code}): trying again`)
+      if (silentMs >= WARN_AFTER_MS && !hasWarned) notify({ kind: 'reconnecting', error })
       hasWarned ||= silentMs >= WARN_AFTER_MS
     }
     await retryDelay()

@@ -1,12 +1,10 @@
 /** Waits for the processes that `keeper restart` restarts. */
 
-import type { PlacementView__Output, ProcessHealth__Output, ProcessList__Output } from '@keeper/proto'
-import { ExitCode } from '../../base/errors.js'
+import type { JobRun__Output, PlacementView__Output, ProcessHealth__Output, ProcessList__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
-import { oneLine } from '../../base/one-line.js'
-import type { Context } from './context.js'
 import { untilFinished } from './placements.js'
 import { listProcesses } from './processes.js'
+import type { ClientContext } from './types.js'
 
 /** An instance that an agent runs. */
 export interface Deployed {
@@ -18,7 +16,11 @@ export const deployedIn = ({ processes }: ProcessList__Output): Deployed[] =>
   processes.flatMap(({ placement: placed, health }) => (placed && health ? { placed, health } : []))
 
 /** The processes of a target that have these paths. */
-export const deployedOf = async (context: Context, target: string, paths: ReadonlySet<string>): Promise<Deployed[]> =>
+export const deployedOf = async (
+  context: ClientContext,
+  target: string,
+  paths: ReadonlySet<string>,
+): Promise<Deployed[]> =>
   deployedIn(await listProcesses(context, { target })).filter(({ placed }) =>
     paths.has(`${placed.role}/${placed.name}`),
   )
@@ -37,14 +39,20 @@ export class Recovery {
   }
 }
 
-/** Waits until the processes with these paths have restarted and are healthy. Resolves with the exit code. */
+export type Restarted =
+  | { readonly state: 'done' | 'interrupted' }
+  /** With `isQueued`, other restarts wait for this process. */
+  | { readonly state: 'broken'; readonly process: Deployed; readonly isQueued: boolean }
+  | { readonly state: 'run-failed'; readonly run: JobRun__Output }
+
+/** Waits until the processes with these paths have restarted and are healthy. Rejects with E_TIMEOUT. */
 export async function untilRestarted(
-  context: Context,
+  context: ClientContext,
   target: string,
   paths: ReadonlySet<string>,
   timeoutMs: number | undefined,
   silentMs?: number,
-): Promise<number> {
+): Promise<Restarted> {
   let broken: Deployed | undefined
   let isQueued = false
   // The jobs whose run has ended, so that they wait for their next scheduled run.
@@ -61,37 +69,23 @@ export async function untilRestarted(
     // An empty list ends the wait as soon as one restarted process is broken.
     return broken ? [] : left.map(({ placed }) => placed)
   }
-  const code = await untilFinished(context, unfinished, timeoutMs, silentMs)
-  if (!broken) return code === ExitCode.done ? exitCodeOfJobs(context, target, ended) : code
-  const { name } = broken.placed
-  context.output.error(
-    oneLine(
-      `${name} does not come up, and its agent keeps trying: ${faultOf(broken)} · keeper logs ${name}${context.output.siteOption}`,
-    ),
-  )
-  if (isQueued) context.output.error('the other restarts stay queued, and follow when it is up')
-  return ExitCode.failed
+  const state = await untilFinished(context, unfinished, timeoutMs, silentMs)
+  if (broken) return { state: 'broken', process: broken, isQueued }
+  const run = state === 'done' && ended.size > 0 && (await failedRun(context, target, ended))
+  return run ? { state: 'run-failed', run } : { state }
 }
 
-/** Returns the exit code for restarted jobs: failed if the last run of one in `ended` did not succeed. */
-async function exitCodeOfJobs(
-  { client, namespace, output }: Context,
+/** The last run of a job in `ended` that did not succeed. */
+async function failedRun(
+  { client, namespace }: ClientContext,
   target: string,
   ended: ReadonlySet<string>,
-): Promise<number> {
-  if (ended.size === 0) return ExitCode.done
+): Promise<JobRun__Output | undefined> {
   const request = { namespace, target, limit: limits.jobRunsListedMax }
   const { runs } = await client.call('deploy', 'Runs', request)
-  const failed = [...ended]
+  return [...ended]
     .map((path) => runs.find(({ role, name, result }) => `${role}/${name}` === path && result !== 'skipped'))
     .find((run) => run && ['failed', 'timed-out', 'unknown'].includes(run.result))
-  if (!failed) return ExitCode.done
-  output.error(
-    oneLine(
-      `the run of ${failed.name} did not succeed: ${failed.reason} · keeper logs ${failed.name}${output.siteOption}`,
-    ),
-  )
-  return ExitCode.failed
 }
 
 /** True if it is up and healthy, or is a job between runs. */

@@ -1,23 +1,27 @@
 import type { EditHeader, Exact, PublishResult__Output, Sendable } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
-import type { Context } from './context.js'
 import { newRequestId, withRetries } from './retry.js'
-import { pieces, reportRetry } from './send-tree.js'
+import { pieces } from './send-tree.js'
+import type { ClientContext } from './types.js'
 
 /** Sends the new text of one file of a live config, and retries until a keeper responds. */
 export async function sendEdit<Header extends Sendable<EditHeader>>(
-  context: Context,
+  context: ClientContext,
   header: Exact<Header, EditHeader>,
   file: { readonly path: string; readonly bytes: Uint8Array },
 ): Promise<PublishResult__Output> {
-  const { output, signal } = context
+  const { notify, signal } = context
   const requestId = newRequestId()
   const once = (reached: () => void) => sendOnce(context, header, file, requestId, reached)
-  return await withRetries(once, { client: context.client, signal, onRetry: reportRetry(output) })
+  return await withRetries(once, {
+    client: context.client,
+    signal,
+    onRetry: (error) => notify({ kind: 'retrying', error }),
+  })
 }
 
 async function sendOnce(
-  { client, signal }: Context,
+  { client, signal }: ClientContext,
   header: Sendable<EditHeader>,
   file: { readonly path: string; readonly bytes: Uint8Array },
   requestId: string,

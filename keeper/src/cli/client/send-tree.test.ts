@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { type ErrorCode, KeeperError } from '../../base/errors.js'
-import { createOutput } from '../output/output.js'
 import type { StreamCall } from './client.js'
 import type { Client } from './lazy-client.js'
 import { sendTree } from './send-tree.js'
@@ -14,7 +13,6 @@ type Call = { readonly refused: ErrorCode } | { readonly broken: ErrorCode } | {
 async function asked(calls: readonly Call[]) {
   const said: string[] = []
   const ids: (string | undefined)[] = []
-  const out = { write: (text: string) => said.push(text) }
   const stream = async (_service: string, _method: string, requestId?: string) => {
     const call = calls[ids.length]
     ids.push(requestId)
@@ -32,7 +30,7 @@ async function asked(calls: readonly Call[]) {
   }
   const context = {
     client: { stream } as unknown as Client,
-    output: createOutput(false, out, out),
+    notify: (event) => event.kind === 'retrying' && said.push(event.error.code),
     signal: new AbortController().signal,
   }
   const outcome = await sendTree(context, (id) => context.client.stream('configs', 'Apply', id), {}, tree).catch(
@@ -53,7 +51,7 @@ test('after a keeper dies the others get the same request under the same id, unt
   expect(ids).toHaveLength(4)
   expect(new Set(ids).size).toBe(1)
   expect(ids[0]).toMatch(/^[\w-]{36}$/)
-  expect(said).toBe('no keeper answers at a:7400 (E_CONNECTION): the next keeper is asked\n')
+  expect(said).toBe('E_CONNECTION')
 })
 
 test('a request that reached no keeper, or was refused, is not sent again', async () => {
@@ -80,6 +78,6 @@ test.each(['before', 'during'])('a signal %s the call cancels it, and does not b
     },
   }
   if (when === 'before') abort.abort()
-  const sent = sendTree({ output: createOutput(true), signal: abort.signal }, async () => stream, {}, tree)
+  const sent = sendTree({ notify: () => {}, signal: abort.signal }, async () => stream, {}, tree)
   await expect(sent).rejects.toMatchObject({ code: 'E_INTERRUPTED' })
 })

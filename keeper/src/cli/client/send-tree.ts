@@ -1,12 +1,9 @@
 import type { ApplyHeader, ApplyRequest, Exact, Sendable } from '@keeper/proto'
-import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { SourceTree } from '../../compiler/types.js'
-import type { Output } from '../output/output.js'
-import { whileSlow } from '../output/while-slow.js'
 import type { StreamCall } from './client.js'
-import type { Context } from './context.js'
 import { newRequestId, withRetries } from './retry.js'
+import type { ClientContext } from './types.js'
 import { untilStopped } from './until-stopped.js'
 
 type TreeStream<Answer> = StreamCall<Sendable<ApplyRequest>, Answer>
@@ -17,7 +14,7 @@ type TreeStream<Answer> = StreamCall<Sendable<ApplyRequest>, Answer>
  * this resolves. Rejects as the call does, or with E_CONNECTION if no keeper responds.
  */
 export async function sendTree<Answer, Header extends Sendable<ApplyHeader>>(
-  { client, output, signal }: Pick<Context, 'client' | 'output' | 'signal'>,
+  { client, notify, signal }: Pick<ClientContext, 'client' | 'notify' | 'signal'>,
   open: (requestId: string) => Promise<TreeStream<Answer>>,
   header: Exact<Header, ApplyHeader>,
   tree: SourceTree,
@@ -27,20 +24,12 @@ export async function sendTree<Answer, Header extends Sendable<ApplyHeader>>(
     const stream = await open(requestId)
     reached()
     const sent: Sent = { files: 0 }
-    const textOf = (seconds: number): string =>
-      sent.files < tree.files.length
-        ? `sending · ${sent.files} of ${tree.files.length} files`
-        : `waiting for the keeper, which compiles what has changed · ${seconds} s`
-    return await whileSlow(output, textOf, () => collect(stream, write(stream, header, tree, sent), signal))
+    const ended = collect(stream, write(stream, header, tree, sent), signal)
+    notify({ kind: 'sending', files: tree.files.length, sent: () => sent.files, ended })
+    return await ended
   }
-  return await withRetries(send, { client, signal, onRetry: reportRetry(output) })
+  return await withRetries(send, { client, signal, onRetry: (error) => notify({ kind: 'retrying', error }) })
 }
-
-/** Tells the user about a retry, because it may take long. */
-export const reportRetry =
-  (output: Output) =>
-  ({ message, code }: KeeperError): void =>
-    output.error(`${message} (${code}): the next keeper is asked`)
 
 async function collect<Answer>(
   stream: TreeStream<Answer>,

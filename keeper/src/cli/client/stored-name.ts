@@ -5,7 +5,7 @@ import { briefList } from '../../base/brief-list.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { isOwnFile, plainName, qualifiedName } from '../../model/sources.js'
 import type { SitesFile } from '../sites/file.js'
-import type { Context } from './context.js'
+import type { ClientContext } from './types.js'
 
 /**
  * Resolves a config name that the user typed to its name in the store. Each source can have its own `_shared/redis`.
@@ -13,7 +13,7 @@ import type { Context } from './context.js'
  * the config of exactly that name. `_shared/redis@billing` and `source` select a source. Other names are unchanged.
  * Rejects with E_INVALID_ARGUMENT if several sources match.
  */
-export async function storedName(context: Context, given: string, source?: string): Promise<string> {
+export async function storedName(context: ClientContext, given: string, source?: string): Promise<string> {
   if (!isOwnFile(given)) return given
   const all = await readable(context, given.replace(/@.*/s, ''))
   const fitting = all.filter(
@@ -27,14 +27,12 @@ export async function storedName(context: Context, given: string, source?: strin
     throw new KeeperError('E_INVALID_ARGUMENT', `several sources have ${given}: give one of ${briefList(names)}`, {
       names,
     })
-  const others = briefList(names.filter((name) => name !== given))
-  context.output.error(
-    `note · ${given} is that of the source ${found[names.indexOf(given)]?.source}; there is also ${others}`,
-  )
+  const others = names.filter((name) => name !== given)
+  context.notify({ kind: 'other-sources', name: given, source: found[names.indexOf(given)]?.source ?? '', others })
   return given
 }
 
-interface SourceOptions {
+export interface SourceOptions {
   readonly source?: string
   readonly sitesFile?: SitesFile
 }
@@ -52,7 +50,7 @@ export function sourceNameOf(dir: string, { source, sitesFile }: SourceOptions):
 
 /** The source name of a directory, and the stored names of the configs in `--release`. */
 export async function sourceHeader(
-  context: Context,
+  context: ClientContext,
   dir: string,
   options: SourceOptions & { readonly release: readonly string[] },
 ): Promise<{ source: string; release: string[] }> {
@@ -71,7 +69,7 @@ function spellingsOf({ name, source }: ConfigSummary__Output): string[] {
 }
 
 /** Lists the readable configs whose name has this prefix. Empty for a client without the permission `read`. */
-async function readable(context: Context, prefix: string): Promise<ConfigSummary__Output[]> {
+async function readable(context: ClientContext, prefix: string): Promise<ConfigSummary__Output[]> {
   const { client, namespace } = context
   try {
     return (await client.call('configs', 'List', { namespace, prefix, orOld: true })).configs

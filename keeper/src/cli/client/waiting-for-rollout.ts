@@ -1,14 +1,24 @@
 /** `--wait`: prints what came of a change, and chooses the exit code. */
 
-import type { FollowView__Output, PublishResult__Output } from '@keeper/proto'
+import type { PublishResult__Output } from '@keeper/proto'
 import { ExitCode } from '../../base/errors.js'
+import type { SourceTree } from '../../compiler/types.js'
 import type { Output } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { printRollouts, rolloutGoesOn } from '../output/rollout-view.js'
 import { asideLines, blameLines, lackLines, objectionLine, resultLines, shareAdvice } from '../output/wait-view.js'
 import type { Context } from './context.js'
-import { awaitChange, failuresIn, isRoleFile, isUnreached, type Waited } from './following.js'
-import type { Changed, Wait } from './waiting.js'
+import type { Changed, Wait } from './following.js'
+import {
+  awaitChange,
+  isRoleFile,
+  isUnreached,
+  objectionTo,
+  outcomeOf,
+  type Waited,
+  type WaitOutcome,
+} from './following.js'
+import { awaitUnchanged } from './waiting-for-unchanged.js'
 
 /** Waits for a published change set, and for its rollout if it has one. Returns the exit code. */
 export function waitForPublished(
@@ -28,16 +38,28 @@ export async function waitForSecret(context: Context, { names, revision }: Chang
   return ExitCode.done
 }
 
+/** For a folder whose apply changed nothing. Returns the exit code. */
+export async function waitForUnchanged(context: Context, tree: SourceTree, wait: Wait): Promise<number> {
+  const failureOf = async (changed: Changed): Promise<number | undefined> =>
+    (await waitForChange(context, { ...changed, isResultPrinted: true }, wait)) || undefined
+  return (await awaitUnchanged(context, tree, failureOf)) ?? ExitCode.done
+}
+
+interface ShownChange extends Changed {
+  /** The command has already printed its result, so a successful wait adds nothing to stdout. */
+  readonly isResultPrinted?: boolean
+}
+
 /** Returns the exit code. */
-export async function waitForChange(context: Context, changed: Changed, wait: Wait): Promise<number> {
+export async function waitForChange(context: Context, changed: ShownChange, wait: Wait): Promise<number> {
   const waited = await awaitChange(context, changed, wait)
   print(context.output, changed, waited)
-  return exitCodeOf(waited)
+  return exitCodeOfWait[outcomeOf(waited)]
 }
 
 function print(
   output: Output,
-  { names, revision, hasRollout, isResultPrinted }: Changed,
+  { names, revision, hasRollout, isResultPrinted }: ShownChange,
   { rollouts, view, allProcesses, goal }: Waited,
 ): void {
   printRollouts(output, rollouts)
@@ -57,21 +79,10 @@ function print(
   }
 }
 
-/** The exit code of a verdict that stands against a reached goal. The goal misses bystanders, and skips the silent. */
-function objectionTo({ enough, verdict }: FollowView__Output): number | undefined {
-  if (!enough || !verdict) return undefined
-  if (verdict.state === 'bad') return ExitCode.rejected
-  return verdict.cause === 'vanished' || verdict.cause === 'harm' ? ExitCode.timedOut : undefined
-}
-
-function exitCodeOf({ rollouts, view, goal }: Waited): number {
-  if (rollouts.some(({ state, undone }) => state === 'reverted' || undone.length > 0)) return ExitCode.rejected
-  const objection = view && objectionTo(view)
-  if (objection) return objection
-  if (goal === 'reached' || view?.enough) return ExitCode.done
-  if (!view) return rollouts.length > 0 ? ExitCode.timedOut : ExitCode.failed
-  if (failuresIn(view) > 0 || view.unbridged.some(({ failed }) => failed)) return ExitCode.rejected
-  return view.needsRestart > 0 && view.applied + view.needsRestart === view.processes
-    ? ExitCode.failed
-    : ExitCode.timedOut
+export const exitCodeOfWait: Readonly<Record<WaitOutcome, number>> = {
+  reached: ExitCode.done,
+  bad: ExitCode.rejected,
+  inconclusive: ExitCode.timedOut,
+  'needs-restart': ExitCode.failed,
+  interrupted: ExitCode.failed,
 }

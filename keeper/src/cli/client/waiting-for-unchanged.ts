@@ -1,36 +1,28 @@
-/** `--wait` for a folder whose apply changed nothing. Without it, a pipeline that is rerun after a failed wait would pass. */
-
-import { briefList } from '../../base/brief-list.js'
-import { asKeeperError, ExitCode } from '../../base/errors.js'
+import { asKeeperError } from '../../base/errors.js'
 import { formatsIn } from '../../compiler/source/named-formats.js'
 import { nameOf, settingsPath } from '../../compiler/source/naming.js'
 import type { SourceTree } from '../../compiler/types.js'
 import { BRIDGE_CONFIG } from '../../model/bridge.js'
-import type { Context } from './context.js'
-import type { Changed, Wait } from './waiting.js'
-import { waitForChange } from './waiting-for-rollout.js'
+import type { Changed } from './following.js'
+import type { ClientContext } from './types.js'
 
-/** Waits for the folder's running rollouts, then for its roles and configs. Returns the exit code. */
-export async function waitForUnchanged(
-  context: Context,
+/** Waits for the folder's running rollouts, then for its roles and configs. Returns the first failure of `waiter`. */
+export async function awaitUnchanged<Failure>(
+  context: ClientContext,
   { files }: SourceTree,
-  wait: Wait,
-  waiter = waitForChange,
+  waiter: (changed: Changed) => Promise<Failure | undefined>,
   isWanted: (name: string) => boolean = () => true,
-): Promise<number> {
+): Promise<Failure | undefined> {
   const roles = files.flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? []).filter(isWanted)
   const configs = new Set([...configsOf(files)].filter(isWanted))
   const hidden = await unreadableConfigs(context, configs)
-  if (hidden.length > 0)
-    context.output.error(`note · --wait needs the permission read to see a rollout of ${briefList(hidden)}`)
+  if (hidden.length > 0) context.notify({ kind: 'configs-hidden', names: hidden })
   for (const running of await runningRollouts(context, new Set([...roles, ...configs]))) {
-    const code = await waiter(context, { ...running, hasRollout: true }, wait)
-    if (code !== ExitCode.done) return code
+    const failure = await waiter({ ...running, hasRollout: true })
+    if (failure !== undefined) return failure
   }
-  const waitFor = async (names: readonly string[]): Promise<number> =>
-    names.length === 0
-      ? ExitCode.done
-      : await waiter(context, { names: [...new Set(names)], revision: 0, isResultPrinted: true }, wait)
+  const waitFor = async (names: readonly string[]): Promise<Failure | undefined> =>
+    names.length === 0 ? undefined : await waiter({ names: [...new Set(names)], revision: 0 })
   // The ledger leaves out the hidden configs, but their publisher may follow them.
   const open = [...hidden, ...(await unappliedConfigs(context, configs))]
   try {
@@ -38,7 +30,7 @@ export async function waitForUnchanged(
   } catch (thrown) {
     // The folder may hold role files of other teams, which this client may not read.
     if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
-    context.output.error(`note · --wait does not see whether programs run: ${asKeeperError(thrown).message}`)
+    context.notify({ kind: 'roles-hidden', error: asKeeperError(thrown) })
     return await waitFor(open.filter(isOrdinary))
   }
 }
@@ -58,14 +50,14 @@ function nothingSeen(thrown: unknown): undefined {
   if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
 }
 
-async function unreadableConfigs({ client, namespace }: Context, own: ReadonlySet<string>): Promise<string[]> {
+async function unreadableConfigs({ client, namespace }: ClientContext, own: ReadonlySet<string>): Promise<string[]> {
   const listed = await client.call('configs', 'List', { namespace }).catch(nothingSeen)
   const readable = new Set(listed?.configs.map(({ name }) => name))
   return [...own].filter((name) => isOrdinary(name) && !readable.has(name))
 }
 
 /** The rollouts of these configs that have not ended. They may still go back. */
-async function runningRollouts({ client, namespace }: Context, own: ReadonlySet<string>): Promise<Changed[]> {
+async function runningRollouts({ client, namespace }: ClientContext, own: ReadonlySet<string>): Promise<Changed[]> {
   const listed = await client.call('rollouts', 'List', { namespace }).catch(nothingSeen)
   const running = listed?.rollouts.filter(
     ({ state, names }) => (state === 'running' || state === 'paused') && names.some((name) => own.has(name)),
@@ -75,7 +67,7 @@ async function runningRollouts({ client, namespace }: Context, own: ReadonlySet<
 }
 
 /** The readable configs among these that some process may not have applied. */
-async function unappliedConfigs({ client, namespace }: Context, own: ReadonlySet<string>): Promise<string[]> {
+async function unappliedConfigs({ client, namespace }: ClientContext, own: ReadonlySet<string>): Promise<string[]> {
   const ledger = await client.call('configs', 'Ledger', { namespace, withLost: true }).catch(nothingSeen)
   if (!ledger) return []
   const { rows, joining, unbridged, lostWith } = ledger

@@ -4,6 +4,7 @@ import { type Command, Option } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { parseDuration, parseLabelOption } from '../input/arguments.js'
 import type { Output } from '../output/output.js'
+import type { Wait } from './following.js'
 
 export interface WaitOptions {
   /** False after `--no-wait`. */
@@ -54,16 +55,6 @@ function allowBareWait(command: Command): Command {
   return command
 }
 
-/** The goal of `--wait`: a `share` (0 to 1) or, if above 0, a `count` of the processes that match `selector`. */
-export interface Wait {
-  readonly share: number
-  readonly count: number
-  readonly selector: Readonly<Record<string, string>>
-  readonly timeoutMs: number
-  /** No `--timeout` was given. */
-  readonly hasDefaultTimeout?: boolean
-}
-
 /** Parses the waiting options. Returns undefined without `--wait`. Throws E_INVALID_ARGUMENT. */
 export function parseWait(options: WaitOptions, output: Pick<Output, 'error'>): Wait | undefined {
   const spreadMs = parseSpread(options)
@@ -93,12 +84,4 @@ export function parseGoal(text: string): { share: number; count: number } {
     'E_INVALID_ARGUMENT',
     `--wait: expected a share such as 100% or 0.5, or a number of processes such as 20, got "${text}"`,
   )
-}
-
-export interface Changed {
-  readonly names: readonly string[]
-  readonly revision: string | number
-  readonly hasRollout?: boolean
-  /** The command has already printed its result, so a successful wait adds nothing to stdout. */
-  readonly isResultPrinted?: boolean
 }

@@ -10,15 +10,16 @@ import { oneLine } from '../../base/one-line.js'
 import { version } from '../../base/version.js'
 import { instanceOf } from '../../model/process.js'
 import { causeOf } from '../../model/sentences.js'
-import { tlsFiles } from '../client/connection.js'
+import { parseEndpoints, tlsFiles } from '../client/connection.js'
 import { type Context, type GlobalOptions, withContext } from '../client/context.js'
 import { untilFinished } from '../client/placements.js'
 import { agentName, withNameAdvice } from '../input/agent-name.js'
-import { parseEndpoints, parseLabelOption } from '../input/arguments.js'
+import { parseLabelOption } from '../input/arguments.js'
 import { typedError } from '../input/as-process.js'
 import { ago, table } from '../output/output.js'
 import { printExitList } from '../profile/print-stacks.js'
 import type { Joining } from '../sites/joining.js'
+import { interrupted } from '../waiting/processes.js'
 import { bareLogsCommand, type LogOptions, linesOf, printLog } from './logs.js'
 import { megabytesOf, percentOf } from './ps.js'
 
@@ -220,7 +221,7 @@ async function untilIdle(context: Context, options: Options, path: string): Prom
     (await askAgent<LocalProcess[]>(options, { kind: 'ps' }))
       .filter((one) => one.path === path && one.state === 'stopping')
       .map(({ state, reason }) => ({ name: instanceOf(path), state, reason }))
-  return untilFinished(context, unfinished)
+  return (await untilFinished(context, unfinished)) === 'done' ? ExitCode.done : interrupted(context)
 }
 
 const switchCommand = (kind: 'stop' | 'start', description: string): Command =>

@@ -4,20 +4,20 @@ import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../compiler/types.js'
 import { isCommitId } from '../../model/commits.js'
-import { type ApplyOptions, applyAnswering, directoryHeader, runHeader, sendApply } from '../client/applying.js'
+import { applyAnswering, directoryHeader, hasReverted, sendApply } from '../client/applying.js'
 import { type Context, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
 import { sourceHeader } from '../client/stored-name.js'
 import { parseWait, waitAndSpreadOptions } from '../client/waiting.js'
-import { waitForPublished } from '../client/waiting-for-rollout.js'
-import { waitForUnchanged } from '../client/waiting-for-unchanged.js'
+import { waitForPublished, waitForUnchanged } from '../client/waiting-for-rollout.js'
 import { isPlanFile, readPlanFile } from '../files/plan-file.js'
 import { readDirectory } from '../files/read-directory.js'
 import { answered } from '../git/checkout.js'
+import { type ApplyOptions, runHeader } from '../input/applying.js'
 import { authorOf, commitAuthor } from '../input/author.js'
 import { guardOption } from '../input/guarded.js'
 import { refuseWaveOptions, type WaveOptions, waveOptions } from '../input/waves.js'
-import { hasReverted, NOTHING_REVERTED } from '../output/files-state.js'
+import { NOTHING_REVERTED } from '../output/files-state.js'
 import { printDiagnostics, printPublished } from '../output/published.js'
 
 type Options = ApplyOptions & WaveOptions
@@ -71,7 +71,7 @@ export function applyCommand(): Command {
         },
         {
           atSites: async (several, [dir], options) =>
-            (await import('../waves/config-change.js')).applyInWaves(several, dir, options),
+            (await import('../waves/commands.js')).applyInWaves(several, dir, options),
         },
       ),
     )
@@ -85,11 +85,11 @@ interface ApplyInput {
 /** Reads the directory, or the files that a saved plan contains. */
 async function readRequest(path: string, options: Options, context: Context): Promise<ApplyInput> {
   const { namespace } = context
-  const common = runHeader(namespace, options)
+  const common = runHeader(context, options)
   if (!(await isPlanFile(path))) {
     const own = {
       ...(await sourceHeader(context, path, options)),
-      ...(await directoryHeader(path, options, context.output)),
+      ...(await directoryHeader(path, options, context.notify)),
     }
     return { header: exact<ApplyHeader>()({ ...own, ...common }), tree: await readDirectory(path, context.output) }
   }

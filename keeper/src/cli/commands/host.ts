@@ -4,13 +4,14 @@ import { ExitCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { versionGroups } from '../../model/versions.js'
 import { type Context, withContext } from '../client/context.js'
-import { departuresFrom, untilDrained } from '../client/draining.js'
+import { departuresFrom } from '../client/draining.js'
 import { membersIfKnown } from '../client/fleet.js'
 import { parseDuration } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { ago, paint } from '../output/output.js'
 import { warnIfStale } from '../output/stale.js'
 import { noteIfMixed, versionText } from '../output/versions-view.js'
+import { waitForDrain } from '../waiting/drain.js'
 
 interface Options {
   reason: string
@@ -67,7 +68,7 @@ const changeCommand = (verb: string, description: string, result: string): Comma
         const { processes } = await client.call('deploy', 'ChangeHost', request)
         if (output.json) output.value({ host: name, action, processes })
         else output.line(`${name} ${result}`)
-        return departures ? untilDrained(context, name, departures, timeoutMs) : ExitCode.done
+        return departures ? waitForDrain(context, name, departures, timeoutMs) : ExitCode.done
       }),
     )
 

@@ -1,13 +1,13 @@
 import { resolve } from 'node:path'
-import type { ApplyHeader, Exact, PlanPiece__Output, Sendable } from '@keeper/proto'
+import type { ApplyHeader } from '@keeper/proto'
 import { Command } from 'commander'
 import { briefList } from '../../base/brief-list.js'
 import { ExitCode, errorKinds, isErrorCode, KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../compiler/types.js'
 import { plainName } from '../../model/sources.js'
+import { fetchPlan } from '../client/applying.js'
 import { type Context, type GlobalOptions, oneSiteError, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
-import { sendTree } from '../client/send-tree.js'
 import { sourceHeader, sourceNameOf } from '../client/stored-name.js'
 import { writePlanFile } from '../files/plan-file.js'
 import { plannedTexts } from '../files/planned-lists.js'
@@ -89,9 +89,9 @@ interface Directory {
   readonly origin: Origin & { readonly author: string }
 }
 
-const readOrigin = async (dir: string, { output }: Pick<Context, 'output'>): Promise<Directory['origin']> => ({
+const readOrigin = async (dir: string, { notify }: Pick<Context, 'notify'>): Promise<Directory['origin']> => ({
   author: await authorOf(dir),
-  ...(await originOf(dir, output)),
+  ...(await originOf(dir, notify)),
 })
 
 async function planAt(
@@ -102,7 +102,7 @@ async function planAt(
   const { dir, tree } = directory
   const reportDrift = !context.output.json || options.check === true
   const { reply, header } = await sendAnswering(
-    { dir, header: await headerOf(directory, options, context), output: context.output },
+    { dir, header: await headerOf(directory, options, context), notify: context.notify },
     (one) => fetchPlan(context, { ...one, reportDrift }, tree),
     ({ summary }) => summary.unseen,
   )
@@ -159,19 +159,6 @@ const headerOf = async ({ dir, origin }: Directory, options: Options, context: C
     ...(options.maxAffected !== undefined && { maxAffected: parseShare('--max-affected', options.maxAffected) }),
     ...origin,
   })
-
-/** Asks a keeper what applying a directory would change. */
-export async function fetchPlan<Header extends Sendable<ApplyHeader>>(
-  context: Context,
-  header: Exact<Header, ApplyHeader>,
-  tree: SourceTree,
-): Promise<Plan> {
-  const open = (requestId: string) => context.client.stream('changes', 'Plan', requestId)
-  const pieces = await sendTree<PlanPiece__Output, Header>(context, open, header, tree)
-  const summary = pieces.findLast((piece) => piece.summary)?.summary
-  if (!summary) throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a plan')
-  return { summary, configs: pieces.flatMap(({ config }) => config ?? []) }
-}
 
 /**
  * Compares a folder with the live configs, regardless of what its source last published. Only the config

@@ -3,13 +3,13 @@ import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { shellWord } from '../../base/safe-text.js'
 import { type Context, withContext } from '../client/context.js'
-import { untilRestarted } from '../client/restarting.js'
-import { untilStopped } from '../client/stopping.js'
+import type { ClientContext } from '../client/types.js'
 import { parseDuration, parseLabelOption, targetHelp } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { confirmed } from '../input/confirm.js'
 import { refuseWaveOptions, skipOption, type WaveOptions, watchOption } from '../input/waves.js'
 import type { Several } from '../sites/several.js'
+import { waitForRestart, waitForStop } from '../waiting/processes.js'
 import { printPeers } from './ps.js'
 
 interface WaitOptions {
@@ -26,7 +26,7 @@ interface StopOptions extends WaitOptions {
 
 const counted = ({ length }: readonly string[]): string => `${length} ${length === 1 ? 'process' : 'processes'}`
 
-async function askStop({ client, namespace }: Context, target: string, options: StopOptions, dryRun: boolean) {
+async function askStop({ client, namespace }: ClientContext, target: string, options: StopOptions, dryRun: boolean) {
   const { reason, now: atOnce = false } = options
   const request = { namespace, target, stopped: true, reason, atOnce, author: await authorOf(), dryRun }
   return client.call('operations', 'SetStopped', request)
@@ -42,7 +42,7 @@ async function stop(context: Context, [target]: [string], options: StopOptions):
   const { processes, revision } = answer
   if (output.json) output.value({ target, stopped: true, processes, revision: Number(revision) })
   else output.line(`${target} stops · ${counted(processes)}`)
-  const code = options.wait ? await untilStopped(context, answer, timeoutMs) : ExitCode.done
+  const code = options.wait ? await waitForStop(context, answer, timeoutMs) : ExitCode.done
   if (code !== ExitCode.done || output.json) return code
   const until = `until \`keeper start ${shellWord(target)}${output.siteOption}\``
   output.line(options.wait ? `${target} is stopped ${until}` : `the stop lasts ${until}; --wait waits for the end`)
@@ -119,7 +119,12 @@ export const restartCommand = (): Command =>
     )
     .action(withContext<WaitOptions & WaveOptions, [string]>(restartAtOne, { atSites: restartAtSites }))
 
-async function askRestart({ client, namespace }: Context, target: string, { reason }: WaitOptions, dryRun: boolean) {
+async function askRestart(
+  { client, namespace }: ClientContext,
+  target: string,
+  { reason }: WaitOptions,
+  dryRun: boolean,
+) {
   return (await client.call('deploy', 'Restart', { namespace, target, reason, author: await authorOf(), dryRun }))
     .processes
 }
@@ -131,7 +136,7 @@ function restartAtOne(context: Context, [target]: [string], options: WaitOptions
 
 async function restartAtSites(several: Several, [target]: [string], options: WaitOptions): Promise<number> {
   const { restartInWaves } = await import('../sites/restart.js')
-  const dryRun = (context: Context): Promise<string[]> => askRestart(context, target, options, true)
+  const dryRun = (context: ClientContext): Promise<string[]> => askRestart(context, target, options, true)
   const run = (context: Context) => restart(context, target, { ...options, yes: true }, limits.waveSilentMs)
   return restartInWaves(several, { target, dryRun, run }, options)
 }
@@ -145,7 +150,7 @@ async function restart(context: Context, target: string, options: WaitOptions, s
   if (output.json) output.value({ target, processes })
   else output.line(`${target} restarts · ${counted(processes)}`)
   if (options.wait === false) return ExitCode.done
-  const code = await untilRestarted(context, target, new Set(processes), timeoutMs, silentMs)
+  const code = await waitForRestart(context, target, new Set(processes), timeoutMs, silentMs)
   if (code === ExitCode.done && !output.json) output.line(`${target} has restarted`)
   return code
 }

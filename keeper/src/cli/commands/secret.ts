@@ -126,7 +126,7 @@ async function putInWaves(
   mustExist: boolean,
 ): Promise<number> {
   if (name === undefined) throw oneSiteError('`keeper secret rotate` without a name')
-  const { secretInWaves } = await import('../waves/secret-change.js')
+  const { secretInWaves } = await import('../waves/commands.js')
   return secretInWaves(several, { name, mustExist, value: await readValue(name, options, several.output) }, options)
 }
 

@@ -6,7 +6,8 @@ import { hasUncommittedEdits } from '../../model/commits.js'
 import { withContext } from '../client/context.js'
 import { counted } from '../output/counted.js'
 import { ago, type Output, paint } from '../output/output.js'
-import { type FullReading, type Lack, labelWarnings, lacksOf, readFully } from '../sites/catching-up.js'
+import { type AdvisedLack, labelWarnings, withCommands } from '../sites/advice.js'
+import { type FullReading, type Lack, lacksOf, readFully } from '../sites/catching-up.js'
 import { noFileError, outOfServiceText } from '../sites/choice.js'
 import { Merger } from '../sites/merging.js'
 import { overviewOf } from '../sites/overview.js'
@@ -76,11 +77,8 @@ async function showSites(several: Several): Promise<number> {
   const answered = names
     .map((name) => readings.get(name))
     .filter((one): one is FullReading => !(one instanceof KeeperError))
-  const lacks = lacksOf(
-    several,
-    overview,
-    answered.filter(({ history }) => history),
-  )
+  const current = answered.filter(({ history }) => history)
+  const lacks = withCommands(several, lacksOf(choice.file, overview, current), current)
   const warnings = new Map(answered.map((one) => [one.site, labelWarnings(one)]))
   if (output.json) {
     for (const row of overview.sites) {
@@ -133,7 +131,7 @@ function notesOf(
   several: Several,
   { sites, changes }: Overview,
   warnings: ReadonlyMap<string, readonly string[]>,
-  lacks: readonly Lack[],
+  lacks: readonly AdvisedLack[],
 ): string[] {
   const { output } = several
   const answered = sites.filter((row): row is AnsweredSite => !('error' in row))

@@ -87,7 +87,7 @@ async function showSites(several: Several, options: StatusOptions): Promise<numb
   if (!several.output.terminal)
     return several.runAtEach((context) => showStatus(context, options), { heading: 'STATUS' })
   // These load gRPC, which `--help` does without.
-  const { siteOption } = await import('../sites/link.js')
+  const { siteOption } = await import('../sites/choosing.js')
   const { remediesOf } = await import('../sites/merging.js')
   const { exitCodeAtSite, worstOf } = await import('../sites/several.js')
   const sites = await Promise.all(
@@ -141,7 +141,8 @@ async function readSoundKeeper(context: Context): Promise<StatusReading> {
     const [listed, { members, activity }, found, processes] = await Promise.all([
       client.call('configs', 'List', { namespace, orOld: true }).catch((thrown: unknown) => asKeeperError(thrown)),
       hasLeader(status) ? readActivity(context) : { members: undefined, activity: noActivity },
-      readProblems(context, status),
+      // A terminal gets the namespace with the other typed options.
+      readProblems(context, status, !context.output.terminal),
       context.output.terminal && hasLeader(status)
         ? listProcesses(context, { target: '' }).catch(() => undefined)
         : undefined,

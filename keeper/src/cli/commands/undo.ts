@@ -2,22 +2,19 @@ import { Command } from 'commander'
 import { ExitCode } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
 import { storedName } from '../client/stored-name.js'
+import { type FoundChangeSet, findChangeSet, type Target, targetOf } from '../client/undoing.js'
+import { parseWait, waitAndSpreadOptions } from '../client/waiting.js'
+import { guardOption } from '../input/guarded.js'
 import {
   AFTER_UNDO,
   changeText,
   confirmUndo,
-  type FoundChangeSet,
-  findChangeSet,
   revertDoubt,
-  type Target,
-  targetOf,
   type UndoDoubt,
   type UndoOptions,
   undoTarget,
   wentBackDoubt,
-} from '../client/undoing.js'
-import { parseWait, waitAndSpreadOptions } from '../client/waiting.js'
-import { guardOption } from '../input/guarded.js'
+} from '../undoing.js'
 
 /** `keeper undo`: reverts a change set, or the part of it that belongs to one config or role. */
 export function undoCommand(): Command {

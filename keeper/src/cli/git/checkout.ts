@@ -4,9 +4,9 @@ import { realpath } from 'node:fs/promises'
 import type { ApplyHeader, UnseenPublish__Output } from '@keeper/proto'
 import { placeOf } from '../../base/host.js'
 import { limits } from '../../base/limits.js'
-import { commitIdOf, commitText, lackingText } from '../../model/commits.js'
+import { commitIdOf, commitText } from '../../model/commits.js'
+import type { Notify } from '../client/types.js'
 import { commitAuthor } from '../input/author.js'
-import type { Output } from '../output/output.js'
 import { isAheadOfRemotes, nestingOf, pathFrom } from './repository.js'
 import { git } from './run.js'
 import { seenOf } from './seen.js'
@@ -15,13 +15,13 @@ import { lackingIn } from './working-tree.js'
 /** The fields of a header that say where the files come from. It has an author if the files are those of a commit. */
 export type Origin = Pick<ApplyHeader, 'gitCommit' | 'checkout' | 'place' | 'author'>
 
-export async function originOf(dir: string, output: Output): Promise<Origin> {
+export async function originOf(dir: string, notify: Notify): Promise<Origin> {
   const place = placeOf(dir)
   const nesting = await nestingOf(dir)
   if (!nesting) return { place, gitCommit: '' }
   const { innermost, judge, outermost } = nesting
   const [id] = judge.ancestors
-  if (judge.gitError) output.error(`note · ${id ? WITHOUT_GIT : WITHOUT_HISTORY}: ${judge.gitError}`)
+  if (judge.gitError) notify({ kind: 'without-git', gitError: judge.gitError, hasHistory: id !== undefined })
   if (id === undefined) return { place, gitCommit: '' }
   const real = await realpath(dir)
   const [{ parents, committedMs, author, email }, user, hasEdits, absent, isAhead] = await Promise.all([
@@ -32,7 +32,7 @@ export async function originOf(dir: string, output: Output): Promise<Origin> {
     isAheadOfRemotes(judge),
   ])
   const lacking = absent.map((path) => pathFrom(real, path))
-  if (lacking.length > 0) output.error(`warning · ${lackingText(lacking)}`)
+  if (lacking.length > 0) notify({ kind: 'lacking', paths: lacking })
   // A plain clone of a submodule's repository finds the publish by the submodule's commit.
   const all = [id, ...parents, ...innermost.ancestors.slice(0, 1), ...judge.ancestors]
   const commits = [...new Set(all.map(commitIdOf))].slice(0, limits.checkoutCommitsMax)
@@ -43,10 +43,6 @@ export async function originOf(dir: string, output: Output): Promise<Origin> {
   const checkout = { commits, committedMs, emails, lacking, branch, isUnpushed: hasEdits || isAhead }
   return { place, gitCommit: commitText(id, hasEdits), checkout, ...(!hasEdits && { author: commitAuthor(author) }) }
 }
-
-const WITHOUT_GIT = 'Keeper reads the repository without git, and cannot fetch more of its history'
-const WITHOUT_HISTORY =
-  'the history cannot be read, so only a config that equals an older revision is refused as outdated'
 
 /** A header that the keeper decides on without a question. */
 export const answered = <Header extends ApplyHeader>(header: Header, seen: readonly string[] = []): Header =>
@@ -61,7 +57,7 @@ let lastSearch: Promise<unknown> = Promise.resolve()
  * directory again. Returns the last reply, and the header with the answer.
  */
 export async function sendAnswering<Reply>(
-  { dir, header, output }: { readonly dir: string; readonly header: ApplyHeader; readonly output: Output },
+  { dir, header, notify }: { readonly dir: string; readonly header: ApplyHeader; readonly notify: Notify },
   send: (header: ApplyHeader) => Promise<Reply>,
   unseenOf: (reply: Reply) => readonly UnseenPublish__Output[],
 ): Promise<{ readonly reply: Reply; readonly header: ApplyHeader }> {
@@ -69,7 +65,7 @@ export async function sendAnswering<Reply>(
   const unseen = unseenOf(reply)
   if (unseen.length === 0) return { reply, header }
   // Several sites may ask at once, and git locks a shallow clone while it fetches.
-  const seen = lastSearch.then(() => seenOf(dir, unseen, output))
+  const seen = lastSearch.then(() => seenOf(dir, unseen, notify))
   lastSearch = seen.catch(() => {})
   const withAnswer = answered(header, await seen)
   return { reply: await send(withAnswer), header: withAnswer }

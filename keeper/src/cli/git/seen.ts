@@ -9,7 +9,7 @@ import { limits } from '../../base/limits.js'
 import { textOf } from '../../compiler/source/git.js'
 import { commitIdOf, isCommitId } from '../../model/commits.js'
 import { type Fate, fateOf, piecesOf } from '../../model/file-edits.js'
-import type { Output } from '../output/output.js'
+import type { Notify } from '../client/types.js'
 import { holderOf, isAncestor, nestingOf, pathFrom, repositoryOf } from './repository.js'
 import { git, gitLines, runGit } from './run.js'
 import type { Commit, Repository } from './types.js'
@@ -19,9 +19,9 @@ type Publish = UnseenPublish__Output
 const OVERWRITTEN: Fate = 'overwritten'
 
 /** Returns the ids of the publishes that the checkout has seen. A shallow clone first fetches more of its history. */
-export async function seenOf(dir: string, publishes: readonly Publish[], output: Output): Promise<string[]> {
+export async function seenOf(dir: string, publishes: readonly Publish[], notify: Notify): Promise<string[]> {
   const first = (await nestingOf(dir))?.judge
-  const repository = first && isShallow(first) ? await deepened(first, output) : first
+  const repository = first && isShallow(first) ? await deepened(first, notify) : first
   if (!repository) return []
   const folder = pathFrom(repository.root, await realpath(dir))
   const seen: string[] = []
@@ -31,31 +31,26 @@ export async function seenOf(dir: string, publishes: readonly Publish[], output:
     else if (await isBeyondHistory(repository, publish)) {
       // The edits of a pipeline come again in its next run. Those of a person may never have been pushed.
       const isSeen = !publish.isUnpushed || (await isSameUser(repository, publish))
-      output.error(`warning · ${unprovenText(publish, isSeen)}`)
+      notify({ kind: 'unproven', gitCommit: publish.gitCommit, isSeen })
       if (isSeen) seen.push(publish.id)
     }
   }
   return seen
 }
 
-function unprovenText({ gitCommit }: Publish, isSeen: boolean): string {
-  const why = isSeen ? 'so it counts as newer' : 'which was not pushed or merged at that time'
-  return `this shallow clone does not reach back to the publish of ${gitCommit || 'a folder without git'}, ${why}; clone with full history to be sure`
-}
-
 const isShallow = ({ commonDir }: Repository): boolean => existsSync(join(commonDir, 'shallow'))
 
 /** Fetches ancestors of HEAD. It changes no branch and no file. */
-async function deepened(repository: Repository, output: Output): Promise<Repository | undefined> {
+async function deepened(repository: Repository, notify: Notify): Promise<Repository | undefined> {
   const remotes = await gitLines(repository, 'remote')
   const remote = remotes.includes('origin') ? 'origin' : remotes[0]
   if (remote === undefined) return repository
-  output.error(`note · fetching history from ${remote}, to see whether this shallow clone has the published changes`)
+  notify({ kind: 'fetching', remote })
   const options = ['--quiet', '--no-tags', '--no-recurse-submodules', `--deepen=${limits.deepenedCommits}`]
   // HEAD may be a local commit, but the commits at which the history ends came from the remote.
   const ends = (await repository.ends()).map(({ id }) => id)
   const fetched = await runGit(repository, 'fetch', ...options, '--', remote, ...ends)
-  if (fetched instanceof Error) output.error(`note · git cannot fetch, so clone with full history: ${fetched.message}`)
+  if (fetched instanceof Error) notify({ kind: 'fetch-failed', error: fetched })
   return repositoryOf(repository.root)
 }
 

@@ -6,18 +6,6 @@ import { parseLabels } from '../../model/selector.js'
 /** The grammar of `<target>`, which `parseSelector` reads. */
 export const targetHelp = 'a role (push/room), an instance (room-7 or push/room/room-7) or labels (role=room,zone=bj)'
 
-/** Parses `127.0.0.1:7400,host:7400`. Throws E_INVALID_ARGUMENT. */
-export function parseEndpoints(text: string): string[] {
-  const endpoints = text
-    .split(',')
-    .map((part) => part.trim())
-    .filter(Boolean)
-  for (const endpoint of endpoints) parseHostPort(endpoint)
-  if (endpoints.length === 0)
-    throw new KeeperError('E_INVALID_ARGUMENT', '--endpoints: expected host:port[,host:port…]')
-  return endpoints
-}
-
 /** Parses `n1=127.0.0.1:7401,n2=…` into members and their peer addresses. */
 export function parseCluster(text: string): { name: string; peer: string }[] {
   const members = text.split(',').map((part) => {

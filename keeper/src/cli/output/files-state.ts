@@ -2,7 +2,6 @@
 
 import type { Diagnostic__Output } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
-import { WAY_BACK_RULE } from '../../model/sources.js'
 
 export interface FilesReport {
   readonly differing: readonly string[]
@@ -23,6 +22,3 @@ export const releasedText = (released: readonly string[]): string => `the hold o
 const NAMES_SHOWN = 10
 
 export const NOTHING_REVERTED = 'the files revert no change that is on its way'
-
-export const hasReverted = ({ diagnostics }: FilesReport): boolean =>
-  diagnostics.some(({ rule }) => rule === WAY_BACK_RULE)

@@ -8,6 +8,7 @@ import type {
 } from '@keeper/proto'
 import { errorKinds, isErrorCode } from '../../base/errors.js'
 import { joined } from '../../model/difference.js'
+import type { FetchedPlan } from '../client/applying.js'
 import type { PlannedText } from '../files/planned-lists.js'
 import { counted } from './counted.js'
 import {
@@ -30,9 +31,7 @@ import { someNames, touchLines } from './touches.js'
 
 const namesShown = 3
 
-export interface Plan {
-  readonly summary: PlanSummary__Output
-  readonly configs: readonly PlannedConfig__Output[]
+export interface Plan extends FetchedPlan {
   /** The texts that list instances, and whether to show them whole. */
   readonly lists?: { readonly texts: readonly PlannedText[]; readonly areShown: boolean }
 }

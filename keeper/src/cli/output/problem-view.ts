@@ -1,23 +1,15 @@
 /** Formats the problems in `keeper status`. */
 
-import type { ProblemList__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { shellWord } from '../../base/safe-text.js'
 import type { Sentence } from '../../model/problems/sentence.js'
-import { inEnglish, type PlainProblemText, problemTextOf } from '../../model/problems/texts.js'
+import { inEnglish, problemTextOf } from '../../model/problems/texts.js'
 import { instanceOf } from '../../model/process.js'
 import { FAILURE, type Problem, type Suspect } from '../../model/records/problem.js'
+import type { DescribedProblem, ProblemReading } from '../client/keeper-state.js'
 import { ago, type Output, paint, unbroken } from './output.js'
 import { cut } from './path-change.js'
-
-export type DescribedProblem = Problem & PlainProblemText
-
-export interface ProblemReading {
-  readonly problems: readonly DescribedProblem[]
-  /** What only a terminal shows. Absent if the keeper has given no list. */
-  readonly notes?: Omit<ProblemList__Output, 'problems'>
-}
 
 /** The command that shows what a cut list leaves out. Piped, it keeps its released form. */
 export const statusOfAll = (output: Output): string =>

@@ -9,6 +9,7 @@ import type {
 import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
 import { spokenDuration, spokenUnit } from '../../base/times.js'
+import { isHalted } from '../client/rollouts.js'
 import { counted } from './counted.js'
 import { ago, type Output, paint, unbroken } from './output.js'
 import { plain } from './plain.js'
@@ -37,8 +38,6 @@ export const plannedLines = (output: Output, planned: PlannedRollout__Output): s
     return `    step ${at + 1}: ${instances.slice(0, NAMES_SHOWN).join(', ')}${more}`
   }),
 ]
-
-export const isInProgress = ({ state }: RolloutView__Output): boolean => state === 'running' || state === 'paused'
 
 /** `push/room  r51 "room 1.8.2"  step 2 of 4  3/30  good for 4 of 10 min · exits 0` */
 export function rolloutLine(output: Output, view: RolloutView__Output): string {
@@ -76,10 +75,6 @@ const advised = (output: Output, words: string): string => unbroken(output, `kee
 
 export const rolloutGoesOn = (output: Output): string =>
   `the rollout has not ended, and may still go back: ${advised(output, 'rollout')}`
-
-/** A verdict of a newer keeper is neither good nor bad for this client. */
-export const isHalted = (verdict: Pick<ChangeVerdict__Output, 'state'> | null): boolean =>
-  !!verdict && !['pending', 'good', 'bad'].includes(verdict.state)
 
 const repairs = new Map([
   ['blocked', 'repair or `keeper restart` what it waits for, or raise `away` in the role file'],

@@ -4,7 +4,8 @@ import type { FollowView__Output, UnsettledProcess__Output } from '@keeper/proto
 import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
 import { pathOf } from '../../model/process.js'
-import { deliveryAdvice, deliverySummary } from './delivery.js'
+import { headline } from '../client/summary.js'
+import { deliveryAdvice } from './delivery.js'
 import { type Output, paint } from './output.js'
 import { isUnconfirmed } from './published.js'
 import { troubledLine } from './rollout-view.js'
@@ -27,34 +28,13 @@ export function bar({ applied, processes, rejected, failed, settling }: FollowVi
   return `[${'█'.repeat(done)}${'×'.repeat(Math.min(bad, BAR_CELLS - done))}${'░'.repeat(Math.max(0, BAR_CELLS - done - bad))}]`
 }
 
-/** `187/200 applied, 1 rejected, 12 not yet`. */
-export function summary(view: Omit<FollowView__Output, 'missing' | 'unreachableMembers'>): string {
-  const notYet = view.pending - view.waiting - view.needsRestart
-  const rest = [
-    [view.rejected, 'rejected'],
-    [view.failed, 'failed'],
-    [view.settling?.unhealthy ?? 0, 'unhealthy'],
-    [view.away, 'away'],
-    [view.unknown, 'unknown'],
-    [view.waiting, 'waiting for their turn'],
-    [notYet, 'not yet'],
-    [view.needsRestart, view.needsRestart === 1 ? 'needs a restart' : 'need a restart'],
-    [view.settling?.skippedCount ?? 0, 'skipped'],
-  ] as const
-  const otherCounts = rest.filter(([count]) => count > 0).map(([count, what]) => `, ${count} ${what}`)
-  const nodes = view.unbridged.length > 0 ? `, ${view.unbridged.length} not bridged` : ''
-  const stillJoining = view.joining > 0 ? `, at least ${view.joining} still joining` : ''
-  return `${deliverySummary(view)}${otherCounts.join('')}${stillJoining}${nodes}`
-}
-
 const missingShown = 50
 
 export function resultLines(view: FollowView__Output): string[] {
-  const { unchecked, skippedCount } = view.settling ?? {}
-  const isEmpty = view.processes + view.joining + view.unbridged.length === 0 && !skippedCount
+  const unchecked = view.settling?.unchecked
   const advice = 'only known to run; use the SDK or deploy.up for a health check'
   return [
-    isEmpty ? 'no process concerned' : summary(view),
+    headline(view),
     ...deliveryAdvice(view),
     ...(unchecked ? [`not checked: ${processesText(unchecked)}, ${advice}`] : []),
   ]

@@ -2,8 +2,10 @@
 
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { confirmed } from '../input/confirm.js'
+import { withOutput } from '../output/events.js'
 import type { Site } from './file.js'
 import type { Several, SiteContext } from './several.js'
+import type { SiteClient } from './sites.js'
 
 export interface Act {
   /** The command without `keeper` and `--site`, quoted for a shell. */
@@ -23,7 +25,7 @@ function unlessAbsent(thrown: unknown): [] {
   return []
 }
 
-export const countAtEach = (several: Several, dryRun: (context: SiteContext) => Promise<string[]>): Promise<Counts> =>
+export const countAtEach = (several: Several, dryRun: (context: SiteClient) => Promise<string[]>): Promise<Counts> =>
   several.askEach((context) => dryRun(context).catch(unlessAbsent))
 
 /** Asks once for all sites, if they have more than one process together. */
@@ -58,7 +60,7 @@ export async function actEverywhere(several: Several, { command, target, run }: 
   const lacking = new Set<Site>()
   const siteOption = ` --site ${several.nameOf()}${several.output.siteOption}`
   const runAt = async ({ output, ...context }: SiteContext): Promise<number> => {
-    const code = await run({ ...context, output: { ...output, siteOption } }).catch((thrown) => {
+    const code = await run(withOutput(context, { ...output, siteOption })).catch((thrown) => {
       unlessAbsent(thrown)
       lacking.add(context.site)
       if (output.json) output.value({ changed: false, state: 'absent' })

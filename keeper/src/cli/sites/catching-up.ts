@@ -1,12 +1,8 @@
-/** Finds what a site lacks of what the others have, and the commands that bring it there. */
+/** Finds what a site lacks of what the others have. */
 
-import { existsSync } from 'node:fs'
-import { dirname, relative, resolve } from 'node:path'
 import type { HostView__Output, SecretSummary__Output, TokenView__Output } from '@keeper/proto'
-import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
-import { shellWord } from '../../base/safe-text.js'
 import { prefixOf } from '../../model/sources.js'
 import { isWaveId } from '../../model/waves.js'
 import { hostsIfKnown } from '../client/fleet.js'
@@ -16,7 +12,7 @@ import { type ChangeSet, isSameChange, secretSubject, sourceSubject, subjectOf }
 import { oldSecrets } from './old-secrets.js'
 import { type Reading, readSite } from './overview.js'
 import type { AnsweredSite, Overview, SourceState } from './overview-types.js'
-import type { Several, SiteContext } from './several.js'
+import type { SiteClient } from './sites.js'
 
 /** A list is undefined if the client may not read it. */
 export interface FullReading extends Reading {
@@ -26,7 +22,7 @@ export interface FullReading extends Reading {
   readonly hosts: readonly HostView__Output[] | undefined
 }
 
-export async function readFully(context: SiteContext): Promise<FullReading> {
+export async function readFully(context: SiteClient): Promise<FullReading> {
   const { client, namespace, site } = context
   const reading = await readSite(context, limits.undoChangeSetsMax)
   const [secrets, tokens, hosts] = await Promise.all([
@@ -43,31 +39,20 @@ export interface Lack {
   readonly name: string
   /** The sites that lack it. */
   readonly sites: readonly string[]
-  readonly command: string
 }
 
 const setsOf = ({ history }: Reading): readonly ChangeSet[] => history?.sets ?? []
 
-/** In the order in which to run the commands. `all` are the sites that have a quorum. */
-export function lacksOf(several: Several, overview: Overview, all: readonly FullReading[]): Lack[] {
-  const found = all.map((own) => ({ site: own.site, ...namesLacked(several.choice.file, overview, own, all) }))
-  const release = all.some(({ status }) => status.holds.length > 0) ? ['--release-corrected'] : []
-  const words: Readonly<Record<Lack['kind'], (name: string) => string[]>> = {
-    secret: (name) => ['secret', 'put', name],
-    undo: (name) => ['undo', name],
-    source: (name) => ['apply', ...directoryOf(several.choice.file, name), ...release],
-    token: (name) => ['token', 'revoke', name],
-  }
-  return (Object.keys(words) as Lack['kind'][]).flatMap((kind) => {
+/** In the order in which to catch up. `all` are the sites that have a quorum. */
+export function lacksOf(file: SitesFile, overview: Overview, all: readonly FullReading[]): Lack[] {
+  const found = all.map((own) => ({ site: own.site, ...namesLacked(file, overview, own, all) }))
+  return (['secret', 'undo', 'source', 'token'] as const).flatMap((kind) => {
     // Each site may need its own value of a secret, and its own order of undos.
     const groups = groupBy(found, (one) => (kind === 'secret' ? one.site : kind === 'undo' ? one.undo.join() : ''))
     return [...groups.values()].flatMap((group) =>
       [...new Set(group.flatMap((one) => one[kind]))].map((name) => {
         const sites = group.flatMap((one) => (one[kind].includes(name) ? one.site : []))
-        // With the other sites in its waves, a publish gets their id, by which the next comparison knows it.
-        const where = several.nameOf(kind === 'source' ? all.map(({ site }) => site) : sites)
-        const command = `keeper ${words[kind](name).map(shellWord).join(' ')} --site ${where}${several.output.siteOption}`
-        return { kind, name, sites, command }
+        return { kind, name, sites }
       }),
     )
   })
@@ -133,13 +118,6 @@ function takenBackElsewhere(
   return { undos, reverted }
 }
 
-/** The arguments of `keeper apply`. Unless the file names it, the directory is a folder of that name beside the file. */
-function directoryOf({ path, source: named }: SitesFile, source: string): string[] {
-  const dir = named?.name === source ? named.dir : resolve(dirname(path), source.replace(/^dir:/, ''))
-  const shown = existsSync(dir) ? relative(process.cwd(), dir) || '.' : 'DIRECTORY'
-  return named?.name === source ? [shown] : [shown, '--source', source]
-}
-
 /** A site that also has a valid token of that name has only renewed it. */
 function revokedElsewhere(own: FullReading, all: readonly FullReading[]): string[] {
   const named = ({ tokens = [] }: FullReading, wanted: string): string[] =>
@@ -147,19 +125,4 @@ function revokedElsewhere(own: FullReading, all: readonly FullReading[]): string
   return named(own, 'valid').filter((name) =>
     all.some((other) => named(other, 'revoked').includes(name) && !named(other, 'valid').includes(name)),
   )
-}
-
-/** What is wrong with the label `site` of a site's keepers and agents, with the remedy. */
-export function labelWarnings({ site, status, hosts = [] }: FullReading): string[] {
-  const remedy = `restart each with --label site=${site}`
-  const has = status.labels.site === undefined ? 'lack the label' : `have site=${status.labels.site} in place of`
-  const agents = hosts.flatMap(({ name, labels }) => (labels.site === site ? [] : name))
-  return [
-    ...(status.labels.site === site
-      ? []
-      : [
-          `its keepers ${has} site=${site}, so its overlays do not apply: ${remedy}${status.labels.site ? ', or correct the entry' : ''}`,
-        ]),
-    ...(agents.length > 0 ? [`the agents of ${briefList(agents)} lack the label site=${site}: ${remedy}`] : []),
-  ]
 }

@@ -2,13 +2,11 @@
 
 import { readFile, stat } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import type { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { SITES_FILE } from '../../compiler/source/naming.js'
-import { connectionVariables } from '../client/connection.js'
-import { ioOf, nameOf, rootOf } from '../process-io.js'
+import type { Notify } from '../client/types.js'
 import { parseSitesFile, type Site, type SitesFile, unknownSite } from './file.js'
 import { ALL_SITES } from './overview-types.js'
 import { TokenMemory } from './token-memory.js'
@@ -26,26 +24,21 @@ export interface Choice {
   readonly memory: TokenMemory
 }
 
-/** These commands call no keeper of `--endpoints`, so a pipeline's KEEPER_SITE does not concern them. */
-const localCommands =
-  /^(?:check|dev|types|schema|init|serve|completion|secret keygen|access init|agent .*|snapshot (?!save))/
-
 const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
-/** Undefined if the command takes its keepers from `--endpoints`. Rejects with E_INVALID_ARGUMENT. */
-export async function choiceOf(command: Command, prefersSites: boolean): Promise<Choice | undefined> {
-  const { env } = ioOf(command)
-  const root = rootOf(command)
-  const isTyped = (option: string): boolean => root.getOptionValueSource(option) === 'cli'
-  if (!isTyped('site') && (isTyped('endpoints') || localCommands.test(nameOf(command)))) return undefined
-  const text: string | undefined = root.getOptionValue('site')
-  const path = env.KEEPER_SITES ? resolve(env.KEEPER_SITES) : await findFile(process.cwd())
-  if (path === undefined && text === undefined) return undefined
-  if (path === undefined) throw noFileError()
-  const other = root.options.find((one) => one.attributeName() in connectionVariables && isTyped(one.attributeName()))
-  if (other) throw usageError(`${other.long} does not go with a site: ${path} says how to reach each site`)
+/** The path of the file of sites, if there is one. Rejects with E_INVALID_ARGUMENT. */
+export const findSitesFile = async (env: NodeJS.ProcessEnv): Promise<string | undefined> =>
+  env.KEEPER_SITES ? resolve(env.KEEPER_SITES) : findFile(process.cwd())
+
+/** `text` is a name, a list of names or `all`, which is the default. Rejects with E_INVALID_ARGUMENT. */
+export async function chooseSites(
+  path: string,
+  text: string | undefined,
+  env: NodeJS.ProcessEnv,
+  notify: Notify,
+): Promise<Choice> {
   const file = parseSitesFile(path, await readSitesFile(path))
-  const memory = new TokenMemory(ioOf(command))
+  const memory = new TokenMemory(env, notify)
   if (text === undefined || text === ALL_SITES) {
     const leftOut = file.sites.filter((site) => !isInService(site))
     if (leftOut.length === file.sites.length)
@@ -53,7 +46,7 @@ export async function choiceOf(command: Command, prefersSites: boolean): Promise
     return { file, sites: file.sites.filter(isInService), leftOut, only: undefined, env, memory }
   }
   const sites = sitesNamed('--site', text, file)
-  return { file, sites, leftOut: [], only: prefersSites || text.includes(',') ? undefined : sites[0], env, memory }
+  return { file, sites, leftOut: [], only: text.includes(',') ? undefined : sites[0], env, memory }
 }
 
 export const isInService = ({ outOfService }: Site): boolean => outOfService === undefined

@@ -36,6 +36,16 @@ export interface SitesFile {
   readonly source: { readonly name: string; readonly dir: string } | undefined
 }
 
+/** The waves of one run. */
+export interface WavePlan {
+  /** Without the sites that are not chosen, or skipped. */
+  readonly waves: readonly (readonly Site[])[]
+  /** The same sites, in the order of the file. */
+  readonly taken: readonly Site[]
+  readonly skipped: readonly string[]
+  readonly watchMs: number
+}
+
 type Place = readonly (string | number)[]
 
 /** A fault at a place in the document. */

@@ -4,8 +4,8 @@ import type { ChangeSetView__Output, PendingSet__Output, RolloutView__Output } f
 import { hasUncommittedEdits } from '../../model/commits.js'
 import { SECRET_ACTION } from '../../model/records/secret.js'
 import { sourceParts } from '../../model/sources.js'
-import type { Context } from '../client/types.js'
-import { isInProgress } from '../output/rollout-view.js'
+import { isInProgress } from '../client/rollouts.js'
+import type { ClientContext } from '../client/types.js'
 import type { Stage } from './overview-types.js'
 
 export type ChangeSet = ChangeSetView__Output
@@ -19,7 +19,7 @@ export interface History {
 
 /** Rejects at a site without a quorum, so that an old answer never counts as evidence. */
 export async function readHistory(
-  { client, namespace }: Pick<Context, 'client' | 'namespace'>,
+  { client, namespace }: Pick<ClientContext, 'client' | 'namespace'>,
   limit: number,
 ): Promise<History> {
   // In this order, a change set that is approved meanwhile is in both lists, and never in neither.

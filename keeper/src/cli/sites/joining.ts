@@ -1,5 +1,5 @@
 /**
- * Prepares a command that joins a site with the SDK. No SDK asks an endpoint for its cluster, and the programs that the
+ * Checks the endpoints for a command that joins a site with the SDK. No SDK asks an endpoint for its cluster, and the programs that the
  * command starts inherit its endpoints. So they get only endpoints that have answered as this site, in this run or earlier.
  */
 
@@ -11,9 +11,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { KeeperClient } from '../client/client.js'
-import { type Connection, type ConnectionOptions, connectionVariables } from '../client/connection.js'
+import type { Connection } from '../client/connection.js'
 import { isKeeperFailure } from '../client/retry.js'
-import type { Context } from '../client/types.js'
+import type { ClientContext } from '../client/types.js'
 import type { Site } from './file.js'
 import { within } from './link.js'
 import { UnconfirmedChange } from './token-guard.js'
@@ -27,29 +27,11 @@ export interface Joining {
   readonly waitMs: number
 }
 
-type Surroundings = Joining & Pick<Context, 'output' | 'signal'>
-
-/** Returns the site's options with its checked endpoints, and sets them as this process's variables. */
-export async function prepareJoin(
-  site: Site,
-  connection: Connection,
-  around: Surroundings,
-): Promise<ConnectionOptions> {
-  const options = { ...site.options, endpoints: (await checkedEndpoints(site, connection, around)).join(',') }
-  const given = Object.entries(options).map(([key, value]) => [
-    connectionVariables[key as keyof ConnectionOptions],
-    value === true ? 'on' : value,
-  ])
-  for (const [variable, value] of [...given, ['KEEPER_TOKEN', connection.token]] as [string, string | undefined][]) {
-    if (value) process.env[variable] = value
-    else delete process.env[variable]
-  }
-  return options
-}
+export type JoinContext = Joining & Pick<ClientContext, 'notify' | 'signal'>
 
 /** Rejects with E_WRONG_SITE, or with the first endpoint's error if none is known as the site's. */
-async function checkedEndpoints(site: Site, connection: Connection, around: Surroundings): Promise<string[]> {
-  const { output, signal, waitMs } = around
+export async function checkedEndpoints(site: Site, connection: Connection, around: JoinContext): Promise<string[]> {
+  const { notify, signal, waitMs } = around
   const deadline = performance.now() + waitMs
   for (let isFirst = true; ; isFirst = false) {
     const doubts = await doubtsOf(site, connection, around)
@@ -58,15 +40,13 @@ async function checkedEndpoints(site: Site, connection: Connection, around: Surr
     if (foreign) throw foreign
     const checked = connection.endpoints.filter((endpoint) => !doubts.has(endpoint))
     if (checked.length > 0) {
-      for (const [endpoint, { message }] of doubts)
-        output.error(`keeper: ${endpoint} has never answered as ${site.name}, so this run leaves it out: ${message}`)
+      for (const [endpoint, error] of doubts) notify({ kind: 'endpoint-left-out', site: site.name, endpoint, error })
       return checked
     }
     const [{ code, message, details }] = errors as [KeeperError]
-    const why = `no endpoint has ever answered as ${site.name}: ${message}`
-    if (!errors.some(mayPass) || signal.aborted || performance.now() > deadline)
-      throw new KeeperError(code, why, details)
-    if (isFirst) output.error(`keeper: waiting, because ${why}`)
+    const error = new KeeperError(code, `no endpoint has ever answered as ${site.name}: ${message}`, details)
+    if (!errors.some(mayPass) || signal.aborted || performance.now() > deadline) throw error
+    if (isFirst) notify({ kind: 'awaiting-site', error })
     await sleep(limits.siteRetryMs)
   }
 }
@@ -74,7 +54,7 @@ async function checkedEndpoints(site: Site, connection: Connection, around: Surr
 const mayPass = (error: KeeperError): boolean => isKeeperFailure(error) || error.code === 'E_TOO_MANY'
 
 /** Asks all endpoints once. Returns the error of each that is not known as the site's. */
-async function doubtsOf(site: Site, connection: Connection, around: Surroundings): Promise<Map<string, KeeperError>> {
+async function doubtsOf(site: Site, connection: Connection, around: JoinContext): Promise<Map<string, KeeperError>> {
   const client = new KeeperClient(connection.endpoints, connection)
   const doubts = new Map<string, KeeperError>()
   const check = async (endpoint: string): Promise<void> => {
@@ -82,8 +62,7 @@ async function doubtsOf(site: Site, connection: Connection, around: Surroundings
     const pair = `${site.name} ${endpoint}\n`
     const folder = join(around.folder, 'checked-endpoints')
     const mark = join(folder, createHash('sha256').update(pair).digest('hex'))
-    const warn = (cause: Error): void =>
-      around.output.error(`keeper: the check of ${endpoint} is not saved: ${cause.message}`)
+    const warn = (cause: Error): void => around.notify({ kind: 'endpoint-unsaved', endpoint, error: cause })
     if (!error) {
       if (existsSync(mark)) return
       await mkdir(folder, { recursive: true, mode: around.mode })

@@ -12,8 +12,6 @@ import type { Choice } from './choice.js'
 import type { Site } from './file.js'
 import { TokenGuard } from './token-guard.js'
 
-export const siteOption = ({ name }: Pick<Site, 'name'>): string => ` --site ${name}`
-
 /** By cluster id: the site that has answered with it. */
 export type Claims = Map<string, string>
 

@@ -5,7 +5,8 @@ import { groupBy } from '../../base/lists.js'
 import { isKeeperFailure } from '../client/retry.js'
 import { type Output, paint, table } from '../output/output.js'
 import { padded, widest, widthOf } from '../output/width.js'
-import { failureJson, failureText, type Recorded, type Recording } from './recording.js'
+import { failureJson } from './overview.js'
+import { failureText, type Recorded, type Recording } from './recording.js'
 
 export interface Layout {
   /** The heading above lines that are no table. */

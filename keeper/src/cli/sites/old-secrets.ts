@@ -7,7 +7,7 @@ import { SECRET_ACTION } from '../../model/records/secret.js'
 import { isWaveId } from '../../model/waves.js'
 import type { Site } from './file.js'
 import type { ChangeSet } from './history.js'
-import type { Several } from './several.js'
+import type { Sites } from './sites.js'
 
 /** One site's change sets, newest first. */
 type Sets = readonly ChangeSet[]
@@ -47,8 +47,8 @@ const undoneSecrets = (own: Sets, all: readonly Sets[]): string[] =>
   )
 
 /** For `keeper plan --check`. A client that may read no history learns of no secret. */
-export async function readOldSecrets(several: Several): Promise<Map<Site, string[] | KeeperError>> {
-  const answers = await several.askEach(({ client, namespace }) =>
+export async function readOldSecrets(sites: Sites): Promise<Map<Site, string[] | KeeperError>> {
+  const answers = await sites.askEach(({ client, namespace }) =>
     client.call('control', 'ChangeSets', { namespace, limit: limits.undoChangeSetsMax }),
   )
   const all = [...answers.values()].flatMap((one) => (one instanceof KeeperError ? [] : [one.sets]))

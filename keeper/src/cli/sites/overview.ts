@@ -8,9 +8,10 @@ import { prefixOf, sourceParts } from '../../model/sources.js'
 import { versionGroups } from '../../model/versions.js'
 import { attemptOf, isWaveId, WAVE_KEY_CHARS } from '../../model/waves.js'
 import { membersIfKnown } from '../client/fleet.js'
+import type { DescribedProblem } from '../client/keeper-state.js'
 import { isSound, readProblems, readStatus } from '../client/keeper-state.js'
-import type { Context } from '../client/types.js'
-import type { DescribedProblem } from '../output/problem-view.js'
+import { isKeeperFailure } from '../client/retry.js'
+import type { ClientContext } from '../client/types.js'
 import type { Choice } from './choice.js'
 import {
   type ChangeSet,
@@ -23,8 +24,7 @@ import {
   subjectOf,
 } from './history.js'
 import { oldSecrets } from './old-secrets.js'
-import type { Overview, SiteRow, SiteStage, SourceState, Spread } from './overview-types.js'
-import { failureJson } from './recording.js'
+import type { FailedSite, Overview, SiteRow, SiteStage, SourceState, Spread } from './overview-types.js'
 
 export interface Reading {
   readonly status: StatusResponse__Output
@@ -38,7 +38,7 @@ export interface Reading {
 export type Readings = ReadonlyMap<string, Reading | KeeperError>
 
 export async function readSite(
-  context: Pick<Context, 'client' | 'namespace'>,
+  context: Pick<ClientContext, 'client' | 'namespace'>,
   changeSetsMax: number = limits.siteChangeSetsMax,
 ): Promise<Reading> {
   const status = await readStatus(context)
@@ -61,6 +61,12 @@ export function overviewOf(choice: Chosen, readings: Readings): Overview {
   })
   return { names, sites, changes: changesOnTheirWay(choice, readings, answered, sites) }
 }
+
+/** The error of a site as JSON. */
+export const failureJson = (error: KeeperError): Omit<FailedSite, 'site'> => ({
+  ...(isKeeperFailure(error) && { unknown: true }),
+  error: { code: error.code, message: error.message },
+})
 
 function rowOf(site: string, reading: Reading | KeeperError, all: readonly Reading[]): SiteRow {
   if (reading instanceof KeeperError) return { site, ...failureJson(reading) }

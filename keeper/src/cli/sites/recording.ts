@@ -1,7 +1,6 @@
 import type { KeeperError } from '../../base/errors.js'
 import { isKeeperFailure } from '../client/retry.js'
 import type { Output, Table } from '../output/output.js'
-import type { FailedSite } from './overview-types.js'
 
 /** What a command has printed at one site. */
 export interface Recorded {
@@ -19,12 +18,6 @@ const nothing = (): Recorded => ({ lines: [], linesBelow: [], errors: [], values
 /** `unknown: no answer in 3 s`, or the error with its code. */
 export const failureText = (error: KeeperError): string =>
   isKeeperFailure(error) ? `unknown: ${error.message}` : `${error.message} (${error.code})`
-
-/** The same for JSON. */
-export const failureJson = (error: KeeperError): Omit<FailedSite, 'site'> => ({
-  ...(isKeeperFailure(error) && { unknown: true }),
-  error: { code: error.code, message: error.message },
-})
 
 /** Keeps the output of one site until it is printed with that of the others. */
 export class Recording {

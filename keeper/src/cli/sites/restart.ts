@@ -11,11 +11,12 @@ import type { WaveOptions } from '../input/waves.js'
 import { adviseRest, confirmCounts, countAtEach, noSiteHas } from './acting.js'
 import type { Site } from './file.js'
 import type { Several, SiteContext } from './several.js'
+import type { SiteClient } from './sites.js'
 import { noWaitError, wavePlanOf } from './wave-plan.js'
 
 interface Restart {
   readonly target: string
-  readonly dryRun: (context: SiteContext) => Promise<string[]>
+  readonly dryRun: (context: SiteClient) => Promise<string[]>
   /** Restarts the processes of one site, and waits until they are healthy. Returns the exit code. */
   readonly run: (context: SiteContext) => Promise<number>
 }
@@ -41,10 +42,10 @@ export async function restartInWaves(
   const lacking = taken.filter((site) => pathsAt(site).size === 0)
   if (lacking.length === taken.length) throw noSiteHas(several.among(taken), `process of ${target} that an agent runs`)
   if (!(await confirmCounts('Restart', target, counts, options.yes))) return ExitCode.failed
-  const restarted: SiteContext[] = []
+  const restarted: SiteClient[] = []
   const runAt = async (context: SiteContext): Promise<number> => {
     const code = await run(context)
-    if (code === ExitCode.done) restarted.push({ ...context, output: several.output })
+    if (code === ExitCode.done) restarted.push(context)
     return code
   }
   let code: number = ExitCode.done
@@ -73,7 +74,7 @@ interface Trouble {
   readonly text: string
 }
 
-async function look(context: SiteContext, target: string, paths: ReadonlySet<string>): Promise<Trouble[]> {
+async function look(context: SiteClient, target: string, paths: ReadonlySet<string>): Promise<Trouble[]> {
   const site = context.site.name
   const all = await deployedOf(context, target, paths).catch(asKeeperError)
   if (all instanceof KeeperError) return [{ site, result: 'unknown', text: all.message }]

@@ -1,26 +1,20 @@
 /** Runs a command at several sites at once. */
 
-import { setMaxListeners } from 'node:events'
 import { asKeeperError, ExitCode, type KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { KeeperClient } from '../client/client.js'
-import type { Connection } from '../client/connection.js'
 import { isKeeperFailure } from '../client/retry.js'
-import type { Context } from '../client/types.js'
+import { withOutput } from '../output/events.js'
 import type { Output } from '../output/output.js'
-import { type Choice, isInService } from './choice.js'
+import type { Context } from '../types.js'
+import type { Choice } from './choice.js'
+import { siteOption } from './choosing.js'
 import type { Site } from './file.js'
-import { type Claims, reach, siteConnection, siteOption } from './link.js'
 import { type Layout, Merger } from './merging.js'
-import { ALL_SITES } from './overview-types.js'
 import { Recording } from './recording.js'
+import { type SiteClient, Sites } from './sites.js'
 
 /** The context of a command at a site that has answered. */
-export interface SiteContext extends Context {
-  readonly site: Site
-  readonly client: KeeperClient
-  readonly connection: Connection
-}
+export type SiteContext = SiteClient & Context
 
 /** A silent site is neither a failure nor a success. */
 export const exitCodeAtSite = (error: KeeperError): number =>
@@ -29,29 +23,12 @@ export const exitCodeAtSite = (error: KeeperError): number =>
 /** The exit code of several sites is the highest. */
 export const worstOf = (codes: readonly number[]): number => Math.max(ExitCode.done, ...codes)
 
-export class Several {
-  readonly choice: Choice
+export class Several extends Sites {
   readonly output: Output
-  readonly namespace: string
-  readonly signal: AbortSignal
-  readonly #claims: Claims
-  readonly #clients: Set<KeeperClient>
 
-  constructor(choice: Choice, { output, namespace, signal }: Omit<Context, 'client'>, whole?: Several) {
-    this.#claims = whole ? whole.#claims : new Map()
-    this.#clients = whole ? whole.#clients : new Set()
-    this.choice = choice
-    this.output = output
-    this.namespace = namespace
-    this.signal = signal
-    // Each site has streams of its own that listen.
-    setMaxListeners(0, signal)
-  }
-
-  /** Names sites as `--site` takes them. */
-  nameOf(names: readonly string[] = this.choice.sites.map(({ name }) => name)): string {
-    const isAll = this.choice.file.sites.every((site) => names.includes(site.name) === isInService(site))
-    return names.length > 1 && isAll ? ALL_SITES : names.join()
+  constructor(choice: Choice, around: Omit<Context, 'client'>, whole?: Several) {
+    super(choice, around, whole)
+    this.output = around.output
   }
 
   /** The same command at fewer sites. Its connections close with these. */
@@ -59,39 +36,9 @@ export class Several {
     return new Several({ ...this.choice, sites }, this, this)
   }
 
-  /** Asks all sites at once, and waits for each answer or error. */
-  async askEach<Answer>(ask: (context: SiteContext) => Promise<Answer>): Promise<Map<Site, Answer | KeeperError>> {
-    const askAt = async (site: Site) => [site, await this.connect(site).then(ask).catch(asKeeperError)] as const
-    return new Map(await Promise.all(this.choice.sites.map(askAt)))
-  }
-
-  /** Opens a new connection. Rejects unless a keeper of the site's own cluster answers in time. */
+  /** As `open`, for a command that prints to `output`. */
   async connect(site: Site, output: Output = this.output): Promise<SiteContext> {
-    const connection = siteConnection(site, this.choice, this.#claims)
-    const client = new KeeperClient(connection.endpoints, connection)
-    this.#clients.add(client)
-    await reach(client, connection).catch((thrown) => {
-      this.disconnect({ client })
-      throw thrown
-    })
-    const { namespace, signal } = this
-    return {
-      site,
-      client,
-      connection,
-      namespace,
-      signal,
-      output: { ...output, siteOption: siteOption(site) + output.siteOption },
-    }
-  }
-
-  disconnect({ client }: Pick<SiteContext, 'client'>): void {
-    this.#clients.delete(client)
-    client.close()
-  }
-
-  close(): void {
-    for (const client of this.#clients) this.disconnect({ client })
+    return withOutput(await this.open(site), { ...output, siteOption: siteOption(site) + output.siteOption })
   }
 
   /** Runs `body` at each site, and prints their outputs as one. Returns the worst exit code. */
@@ -111,7 +58,7 @@ export class Several {
     const codes: number[] = []
     const run = async (context: SiteContext): Promise<void> => {
       const output = { ...recordings.get(context.site)?.output, siteOption: context.output.siteOption } as Output
-      codes.push((await body({ ...context, output })) ?? ExitCode.done)
+      codes.push((await body(withOutput(context, output))) ?? ExitCode.done)
     }
     const fail = (site: Site, error: KeeperError): void => {
       recordings.get(site)?.fail(error)

@@ -94,7 +94,7 @@ export class TokenGuard {
     }
     const change = known && this.#changeOf(known, clusterId)
     if (!known || change) this.#remember(clusterId, this.#listed)
-    if (change) this.#memory.tell(`the token of ${this.#name} goes to ${change}, as confirmed`)
+    if (change) this.#memory.notify({ kind: 'token-redirected', site: this.#name, change })
   }
 
   #allowed({ addresses }: Acceptance): readonly string[] {

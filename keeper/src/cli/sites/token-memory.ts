@@ -1,12 +1,10 @@
 /** Where this machine has seen each token accepted: one file for each token, in the user's state folder. */
 
-import { createHmac } from 'node:crypto'
-import { readFileSync } from 'node:fs'
+import { createHmac, randomUUID } from 'node:crypto'
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { usualStateDir } from '@keeper/sdk/state-dir'
-import { safeLine } from '../../base/safe-text.js'
-import { writeFiles } from '../init/folder.js'
-import type { ProcessIo } from '../process-io.js'
+import type { Notify } from '../client/types.js'
 
 export interface Acceptance {
   /** Absent if the file is damaged. The token then goes nowhere without a confirmation. */
@@ -22,11 +20,13 @@ const fileOf = (token: string): string => createHmac('sha256', token).update('ac
 export class TokenMemory {
   /** The sites whose next change of cluster, CA or address the operator has confirmed. */
   readonly confirmed: Set<string> = new Set()
-  readonly #io: ProcessIo
+  readonly notify: Notify
+  readonly #env: NodeJS.ProcessEnv
   readonly #unsaved = new Map<string, Acceptance>()
 
-  constructor(io: ProcessIo) {
-    this.#io = io
+  constructor(env: NodeJS.ProcessEnv, notify: Notify) {
+    this.#env = env
+    this.notify = notify
   }
 
   /** Undefined for a token that this machine has not seen accepted. */
@@ -41,24 +41,30 @@ export class TokenMemory {
     return { addresses: {} }
   }
 
-  /** If the file cannot be replaced, it warns once, and remembers until the command ends. */
+  /** If the file cannot be replaced, it notifies once, and remembers until the command ends. */
   write(token: string, acceptance: Acceptance): void {
     try {
-      writeFiles(this.#folder(), {}, { [fileOf(token)]: `${JSON.stringify(acceptance, undefined, 2)}\n` })
+      this.#replace(fileOf(token), `${JSON.stringify(acceptance, undefined, 2)}\n`)
     } catch (cause) {
-      const why = (cause as Error).message
-      if (this.#unsaved.size === 0)
-        this.tell(`this run does not remember where tokens go, so set KEEPER_STATE_DIR: ${why}`)
+      if (this.#unsaved.size === 0) this.notify({ kind: 'tokens-unsaved', error: cause as Error })
       this.#unsaved.set(token, acceptance)
     }
   }
 
-  tell(text: string): void {
-    this.#io.stderr.write(`keeper: ${safeLine(text)}\n`)
+  /** Other commands read the file meanwhile, so it appears by a rename. */
+  #replace(name: string, text: string): void {
+    const path = join(this.#folder(), name)
+    const draft = `${path}.${randomUUID()}`
+    mkdirSync(this.#folder(), { recursive: true, mode: 0o700 })
+    try {
+      writeFileSync(draft, text, { mode: 0o644, flush: true })
+      renameSync(draft, path)
+    } finally {
+      rmSync(draft, { force: true })
+    }
   }
 
   #folder(): string {
-    const { env } = this.#io
-    return join(env.KEEPER_STATE_DIR || usualStateDir(env), 'accepted-tokens')
+    return join(this.#env.KEEPER_STATE_DIR || usualStateDir(this.#env), 'accepted-tokens')
   }
 }

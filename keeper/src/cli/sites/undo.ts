@@ -1,38 +1,29 @@
 /** `keeper undo` with several sites: it takes one change back, at every site that has it, at once. */
 
-import type { FoundChangeSet__Output } from '@keeper/proto'
-import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { isWaveId } from '../../model/waves.js'
-import { storedName } from '../client/stored-name.js'
+import { findChangeSet, isRevision, targetOf } from '../client/undoing.js'
+import { parseWait } from '../client/waiting.js'
 import {
   AFTER_UNDO,
   changeText,
   confirmUndo,
-  findChangeSet,
-  isRevision,
   revertDoubt,
-  targetOf,
   type UndoDoubt,
   type UndoOptions,
   undoTarget,
   wentBackDoubt,
-} from '../client/undoing.js'
-import { parseWait } from '../client/waiting.js'
-import { authorOf } from '../input/author.js'
+} from '../undoing.js'
 import { adviseLeftOut } from './acting.js'
 import type { Site } from './file.js'
 import { type ChangeSet, isSameChange } from './history.js'
 import { within } from './link.js'
 import type { Several, SiteContext } from './several.js'
+import { type FoundAtSite, findAtSite, rejectParked } from './undoing.js'
 
-/** What the user's argument means at one site. Without `set`, the site has no such change. */
-interface Found extends Partial<FoundChangeSet__Output> {
-  readonly context: SiteContext
-  /** The argument, with the site's own name for a shared file. */
-  readonly what: string
-}
+type Found = FoundAtSite<SiteContext>
 
 export async function undoEverywhere(several: Several, what: string, options: UndoOptions): Promise<number> {
   if (isRevision(what))
@@ -41,7 +32,9 @@ export async function undoEverywhere(several: Several, what: string, options: Un
       `${what} is another change at each site: give a name, or the id from \`keeper history --changesets --site all\``,
     )
   const wait = parseWait(options, several.output)
-  const searches = new Map(several.choice.sites.map((site) => [site, find(several, site, what)]))
+  const searches = new Map(
+    several.choice.sites.map((site) => [site, several.connect(site).then((context) => findAtSite(context, what))]),
+  )
   // A search that fails is reported with its site's result.
   for (const search of searches.values()) search.catch(() => {})
   // The id of a change in waves is the same everywhere, so no site has to wait for another.
@@ -99,30 +92,6 @@ const stateTexts = {
   absent: 'never had this change, or has taken it back',
 } as const
 
-async function find(several: Several, site: Site, given: string): Promise<Found> {
-  const context = await several.connect(site)
-  const what = await storedName(context, given)
-  try {
-    return {
-      ...(await findChangeSet(context.client, { namespace: context.namespace, changeSet: what })),
-      context,
-      what,
-    }
-  } catch (thrown) {
-    const { code } = asKeeperError(thrown)
-    // A client without the permission on all names gets E_PERMISSION for an unknown id.
-    const isAbsent =
-      code === 'E_NOT_FOUND' || (code === 'E_PERMISSION' && isWaveId(what) && (await lacks(context, what)))
-    if (isAbsent) return { context, what }
-    throw thrown
-  }
-}
-
-async function lacks({ client, namespace }: SiteContext, id: string): Promise<boolean> {
-  const { sets } = await client.call('control', 'ChangeSets', { namespace, limit: limits.undoChangeSetsMax })
-  return !sets.some((set) => set.id === id)
-}
-
 /**
  * The newest change among the sites' own answers. A site that never got it has named an older one, which must stay.
  * Undefined if no site has one.
@@ -162,16 +131,4 @@ function doubtOf(newest: ChangeSet, answers: readonly Found[], silent: readonly 
   if (skipping?.wentBack) return wentBackDoubt(skipping.wentBack, skipping.set ?? newest)
   if (silent.length === 0) return undefined
   return { text: `The newest change of ${silent.join(', ')} is not known.`, stopsScripts: false }
-}
-
-/** Rejects the change if it waits for approval at this site, because an approval would bring it there. */
-async function rejectParked(
-  { client, namespace }: SiteContext,
-  id: string,
-  { reason, dryRun }: UndoOptions,
-): Promise<boolean> {
-  const { sets } = await client.call('control', 'Pending', { namespace })
-  if (!sets.some((set) => set.id === id && set.rejectedBy === '')) return false
-  if (!dryRun) await client.call('control', 'Reject', { namespace, id, reason, author: await authorOf() })
-  return true
 }

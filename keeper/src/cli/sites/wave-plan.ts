@@ -3,16 +3,7 @@
 import { KeeperError } from '../../base/errors.js'
 import type { WaveOptions } from '../input/waves.js'
 import { type Choice, sitesNamed } from './choice.js'
-import { type Site, WATCH_FORM, watchOf } from './file.js'
-
-export interface WavePlan {
-  /** Without the sites that are not chosen, or skipped. */
-  readonly waves: readonly (readonly Site[])[]
-  /** The same sites, in the order of the file. */
-  readonly taken: readonly Site[]
-  readonly skipped: readonly string[]
-  readonly watchMs: number
-}
+import { WATCH_FORM, type WavePlan, watchOf } from './file.js'
 
 const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 

@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto'
 import { WAVE_KEY_CHARS, type Wave } from '../../model/waves.js'
-import type { Wait } from '../client/waiting.js'
-import type { waitForChange } from '../client/waiting-for-rollout.js'
-import type { SiteContext } from '../sites/several.js'
+import type { Changed } from '../client/following.js'
+import type { SiteClient } from '../sites/sites.js'
 
 /** What goes to the sites: a directory, or the value of a secret. */
 export interface Change {
@@ -12,7 +11,7 @@ export interface Change {
   readonly key: string
   readonly author: string
   /** Tries the change at one site, and writes nothing. Rejects if the site would refuse it. */
-  check(context: SiteContext, needsUndo: boolean, leftOut: string[]): Promise<Checked>
+  check(context: SiteClient, needsUndo: boolean, leftOut: string[]): Promise<Checked>
 }
 
 /** A change that one site would take. */
@@ -33,13 +32,12 @@ export interface Checked {
   readonly waiting?: readonly string[]
   /** Publishes it. It is safe to repeat. */
   publish(wave: Wave): Promise<void>
-  /** `--wait` for these configs, at a site that has the change without a change set of this id. Returns the exit code. */
-  waitForUnchanged(
-    context: SiteContext,
-    wait: Wait,
-    waiter: typeof waitForChange,
+  /** Waits for these configs, at a site that has the change without a change set of this id. */
+  awaitUnchanged?(
+    context: SiteClient,
+    waiter: (changed: Changed) => Promise<undefined>,
     names: ReadonlySet<string>,
-  ): Promise<number>
+  ): Promise<void>
 }
 
 /** A key for these parts. Each counts with its length, so that no two lists give the same text. */

@@ -1,24 +1,23 @@
 /** Before the first wave: every site tries the change, and says what its history has. */
 
-import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { plainName } from '../../model/sources.js'
 import { isKeeperFailure } from '../client/retry.js'
+import type { ClientEvent } from '../client/types.js'
 import { namesOf } from '../client/undoing.js'
 import type { Site } from '../sites/file.js'
 import { type ChangeSet, readHistory, secretSubject } from '../sites/history.js'
 import { requireOwnEndpoints } from '../sites/link.js'
-import { Merger } from '../sites/merging.js'
 import { oldSecrets } from '../sites/old-secrets.js'
-import { Recording } from '../sites/recording.js'
-import { exitCodeAtSite, type Several, type SiteContext, worstOf } from '../sites/several.js'
+import type { SiteClient, Sites } from '../sites/sites.js'
 import type { Change, Checked } from './change.js'
 import { type Seen, stalledAt } from './decision.js'
 
 export interface CheckedSite extends Seen {
   /** Its keepers' label `site`. */
   readonly label: string | undefined
-  readonly context: SiteContext
+  readonly context: SiteClient
   readonly checked: Checked | undefined
 }
 
@@ -27,13 +26,13 @@ export interface Check {
   readonly seen: readonly CheckedSite[]
   /** By site. */
   readonly errors: ReadonlyMap<string, KeeperError>
-  /** Prints the diagnostics and the errors. Returns the worst exit code. */
-  print(): number
+  /** By site, for all sites of the check. They are kept back, because a check may be repeated. */
+  readonly events: ReadonlyMap<string, readonly ClientEvent[]>
 }
 
 /** Repeats the check until all sites leave the same configs out. `doubted` has earlier changes to leave out, by site. */
 export async function checkEverywhere(
-  several: Several,
+  all: Sites,
   sites: readonly Site[],
   change: Change,
   needsUndo: boolean,
@@ -41,15 +40,15 @@ export async function checkEverywhere(
   leftOut: string[] = [],
 ): Promise<Check> {
   const errors = new Map<string, KeeperError>()
-  const recordings = sites.map(({ name }) => new Recording(name, several.output))
-  const checkAt = async (site: Site, at: number): Promise<CheckedSite[]> => {
-    const context = await several.connect(site, recordings[at]?.output)
+  const events = new Map(sites.map(({ name }): [string, ClientEvent[]] => [name, []]))
+  const checkAt = async (site: Site): Promise<CheckedSite[]> => {
+    const context = await all.open(site, (event) => events.get(site.name)?.push(event))
     await requireOwnEndpoints(context.client, context.connection)
     const checked = await change.check(context, needsUndo, leftOut).catch(asKeeperError)
-    if (checked instanceof KeeperError && exitCodeAtSite(checked) === ExitCode.timedOut) throw checked
+    if (checked instanceof KeeperError && isKeeperFailure(checked)) throw checked
     // In this order, the history has every change that the check has seen, and the status the holds of every undo.
     const history = await readHistory(context, limits.undoChangeSetsMax)
-    const { wallMs, holds, labels } = await context.client.call('cluster', 'Status', { namespace: several.namespace })
+    const { wallMs, holds, labels } = await context.client.call('cluster', 'Status', { namespace: all.namespace })
     if (checked instanceof KeeperError) errors.set(site.name, checked)
     return [
       {
@@ -65,8 +64,8 @@ export async function checkEverywhere(
     ]
   }
   const seen = await Promise.all(
-    sites.map((site, at) =>
-      checkAt(site, at).catch((thrown) => {
+    sites.map((site) =>
+      checkAt(site).catch((thrown) => {
         errors.set(site.name, asKeeperError(thrown))
         return []
       }),
@@ -78,8 +77,8 @@ export async function checkEverywhere(
   ]
   const named = new Set([...leftOut, ...seen.flat().flatMap(namedAt)])
   if (named.size > leftOut.length && ![...errors.values()].some(isKeeperFailure)) {
-    for (const { context } of seen.flat()) several.disconnect(context)
-    return checkEverywhere(several, sites, change, needsUndo, doubted, [...named])
+    for (const { context } of seen.flat()) all.disconnect(context)
+    return checkEverywhere(all, sites, change, needsUndo, doubted, [...named])
   }
   for (const one of seen.flat()) {
     const error = misnamed(one, seen.flat())
@@ -88,21 +87,9 @@ export async function checkEverywhere(
       one.history.sets,
       seen.flat().map(({ history }) => history.sets),
     ))
-      if (secretSubject(name) !== change.subject)
-        one.context.output.error(
-          `warning · its secret ${name} is behind another site: \`keeper sites\` prints the command`,
-        )
+      if (secretSubject(name) !== change.subject) one.context.notify({ kind: 'secret-behind', name })
   }
-  const print = (): number => {
-    for (const recording of recordings) {
-      const error = errors.get(recording.site)
-      if (error) recording.fail(error)
-    }
-    const names = sites.map(({ name }) => name)
-    new Merger(several.output, { heading: 'CHECK' }, names, (some) => several.nameOf(some)).print(recordings)
-    return worstOf([...errors.values()].map(exitCodeAtSite))
-  }
-  return { seen: seen.flat(), errors, print }
+  return { seen: seen.flat(), errors, events }
 }
 
 /** Two entries that are mixed up would send the first wave to the wrong site. Sites may share a label, though. */

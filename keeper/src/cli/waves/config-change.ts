@@ -1,39 +1,29 @@
-/** `keeper apply` with several sites. */
+/** A config directory as a change in waves. */
 
-import type { PublishResult__Output } from '@keeper/proto'
+import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
 import { isErrorCode, KeeperError } from '../../base/errors.js'
-import { type ApplyOptions, applyAnswering, directoryHeader, runHeader } from '../client/applying.js'
-import { oneSiteError } from '../client/context.js'
-import { sourceHeader, sourceNameOf } from '../client/stored-name.js'
-import { waitForUnchanged } from '../client/waiting-for-unchanged.js'
-import { isPlanFile } from '../files/plan-file.js'
-import { readDirectory } from '../files/read-directory.js'
-import type { WaveOptions } from '../input/waves.js'
-import { hasReverted } from '../output/files-state.js'
-import { printDiagnostics } from '../output/published.js'
+import type { SourceTree } from '../../compiler/types.js'
+import { applyAnswering, hasReverted } from '../client/applying.js'
+import { sourceHeader } from '../client/stored-name.js'
+import { awaitUnchanged } from '../client/waiting-for-unchanged.js'
 import { sourceSubject } from '../sites/history.js'
-import type { Several } from '../sites/several.js'
-import { strayOverlays } from '../sites/stray-overlays.js'
 import { type Change, keyOf } from './change.js'
 import type { Revertible } from './revert.js'
-import { runWaves } from './run.js'
 
-export async function applyInWaves(
-  several: Several,
+/** `common` is the header without the source and the holds to release, whose names differ between sites. */
+export function directoryChange(
   dir: string,
-  options: ApplyOptions & WaveOptions,
-): Promise<number> {
-  if (await isPlanFile(dir)) throw oneSiteError('a saved plan')
-  const tree = await readDirectory(dir, several.output)
-  several.output.error(strayOverlays(tree, several.choice.file))
-  const source = sourceNameOf(dir, options)
-  const common = { ...runHeader(several.namespace, options), ...(await directoryHeader(dir, options, several.output)) }
+  tree: SourceTree,
+  common: ApplyHeader,
+  options: { readonly source: string; readonly release: readonly string[] },
+): Revertible {
+  const { source } = options
   const files = tree.files.toSorted((a, b) => (a.path < b.path ? -1 : 1))
   const check: Change['check'] = async (context, needsUndo, leftOut) => {
     const around = { leavesOut: true, leftOut }
     const header = { ...common, ...(await sourceHeader(context, dir, options)) }
     const tried = await applyAnswering(context, { ...header, dryRun: true, wave: { needsUndo, ...around } }, tree, dir)
-    printDiagnostics(context.output, tried.reply.diagnostics, dir)
+    context.notify({ kind: 'compiled', dir, diagnostics: tried.reply.diagnostics })
     const { revision, deltas, parked, waiting, differing } = accepted(tried.reply)
     return {
       leftOut: tried.reply.leftOut,
@@ -48,8 +38,8 @@ export async function applyInWaves(
           (await applyAnswering(context, { ...tried.header, dryRun: false, wave: { ...wave, ...around } }, tree, dir))
             .reply,
         ),
-      waitForUnchanged: (at, wait, waiter, names) =>
-        waitForUnchanged(at, tree, wait, waiter, (name) => names.has(name) && !waiting.includes(name)),
+      awaitUnchanged: (at, waiter, names) =>
+        awaitUnchanged(at, tree, waiter, (name) => names.has(name) && !waiting.includes(name)),
     }
   }
   const revert: Revertible['revert'] = async (context, revertedWave) => {
@@ -58,7 +48,7 @@ export async function applyInWaves(
     return result.deltas.length > 0 || hasReverted(result)
   }
   const key = keyOf([source, ...files.flatMap(({ path, bytes }) => [path, bytes])])
-  return runWaves(several, { subject: sourceSubject(source), key, author: common.author ?? '', check, revert }, options)
+  return { subject: sourceSubject(source), key, author: common.author ?? '', check, revert }
 }
 
 /** Throws the refusal of a result. */

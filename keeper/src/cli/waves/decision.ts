@@ -3,8 +3,8 @@
 import { limits } from '../../base/limits.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
 import { attemptOf, isWaveId, waveId } from '../../model/waves.js'
+import { isHalted, isInProgress } from '../client/rollouts.js'
 import { namesOf } from '../client/undoing.js'
-import { isHalted, isInProgress } from '../output/rollout-view.js'
 import {
   type ChangeSet,
   canGoBack,

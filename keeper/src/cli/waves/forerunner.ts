@@ -2,8 +2,8 @@
 
 import { limits } from '../../base/limits.js'
 import { isWaveId } from '../../model/waves.js'
+import { isInProgress } from '../client/rollouts.js'
 import { namesOf } from '../client/undoing.js'
-import { isInProgress } from '../output/rollout-view.js'
 import { type ChangeSet, subjectOf } from '../sites/history.js'
 import type { Seen } from './decision.js'
 

@@ -1,36 +1,30 @@
 /** Before the first wave: files that revert a change on its way take it back at all sites at once. */
 
-import { asKeeperError, ExitCode } from '../../base/errors.js'
+import { asKeeperError, type KeeperError } from '../../base/errors.js'
 import { attemptOf } from '../../model/waves.js'
-import type { Output } from '../output/output.js'
-import { isInProgress } from '../output/rollout-view.js'
+import { isInProgress } from '../client/rollouts.js'
 import { canGoBack, type History, standingOf, subjectOf } from '../sites/history.js'
-import { failureText } from '../sites/recording.js'
-import { exitCodeAtSite, type SiteContext, worstOf } from '../sites/several.js'
+import type { SiteClient } from '../sites/sites.js'
 import type { Change } from './change.js'
 import type { Check } from './check.js'
 import { openChange } from './decision.js'
 
 export interface Revertible extends Change {
   /** Publishes only what reverts a rollout, or the change in waves with this id. Resolves with false if nothing does. */
-  revert?(context: SiteContext, id: string): Promise<boolean>
+  revert?(context: SiteClient, id: string): Promise<boolean>
 }
 
-interface Reverted {
+export interface Reverted {
   /** The sites that have gone back, or in a dry run would. */
   readonly sites: readonly string[]
   /** True if a site may have changed since the check. */
   readonly isTried: boolean
-  readonly code: number
+  /** By site. */
+  readonly errors: ReadonlyMap<string, KeeperError>
 }
 
 /** A site that fails does not stop the others. Each site decides whether the files revert the change. */
-export async function revertEverywhere(
-  output: Output,
-  change: Revertible,
-  { seen }: Check,
-  watchMs: number,
-): Promise<Reverted> {
+export async function revertEverywhere(change: Revertible, { seen }: Check, watchMs: number): Promise<Reverted> {
   const wave = openChange(change, seen, watchMs)
   const { revert } = change
   const isOther = ({ sets }: History, id: string): boolean =>
@@ -40,17 +34,15 @@ export async function revertEverywhere(
       (wave && canGoBack(standingOf(history, wave))) ||
       history.rollouts.some((one) => isInProgress(one) && isOther(history, one.changeSet)),
   )
-  if (!revert) return { sites: [], isTried: false, code: ExitCode.done }
-  const codes: number[] = [ExitCode.done]
+  const errors = new Map<string, KeeperError>()
+  if (!revert) return { sites: [], isTried: false, errors }
   const steps = asked.map(async ({ site, context }) => {
     try {
       return (await revert(context, wave ?? '')) ? [site] : []
     } catch (thrown) {
-      const error = asKeeperError(thrown)
-      codes.push(exitCodeAtSite(error))
-      output.error(`${site}  takes nothing back: ${failureText(error)}`)
+      errors.set(site, asKeeperError(thrown))
       return []
     }
   })
-  return { sites: (await Promise.all(steps)).flat(), isTried: asked.length > 0, code: worstOf(codes) }
+  return { sites: (await Promise.all(steps)).flat(), isTried: asked.length > 0, errors }
 }

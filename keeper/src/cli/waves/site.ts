@@ -1,22 +1,22 @@
 /** One site during the waves: it publishes, waits, watches and takes back. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { ChangeVerdict__Output, FollowView__Output } from '@keeper/proto'
-import { asKeeperError, ExitCode, type KeeperError } from '../../base/errors.js'
+import type { ChangeVerdict__Output, FollowView__Output, PendingSet__Output } from '@keeper/proto'
+import { asKeeperError, type KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
 import { isMajority } from '../../model/verdict/goal.js'
+import type { Changed, Wait } from '../client/following.js'
 import { awaitRollout, isRoleFile, neededOf, viewNow } from '../client/following.js'
 import { isKeeperFailure, retryDelay } from '../client/retry.js'
+import { isHalted, isInProgress } from '../client/rollouts.js'
+import { headline, summary } from '../client/summary.js'
+import type { ClientEvent } from '../client/types.js'
 import { namesOf } from '../client/undoing.js'
-import type { Changed, Wait } from '../client/waiting.js'
-import { evidenceLines, isHalted, isInProgress, rolloutGoesOn } from '../output/rollout-view.js'
-import { asideLines, awaitedText, lackLines, resultLines, shareAdvice, summary } from '../output/wait-view.js'
 import { type ChangeSet, type History, hasFailed, readHistory, type Standing, standingOf } from '../sites/history.js'
 import { within } from '../sites/link.js'
-import { failureText } from '../sites/recording.js'
-import { exitCodeAtSite, type SiteContext } from '../sites/several.js'
+import type { SiteClient } from '../sites/sites.js'
 import type { Checked } from './change.js'
 import type { Forerunner } from './forerunner.js'
 
@@ -24,15 +24,18 @@ import type { Forerunner } from './forerunner.js'
 export class Stop extends Error {
   readonly site: WaveSite
   readonly kind: 'failure' | 'halt'
-  readonly exitCode: number
+  /** `conflict`: another change has come between. An error is that of a call. */
+  readonly why: 'bad' | 'inconclusive' | 'needs-restart' | 'conflict' | KeeperError
   /** The earlier publishes, if only their verdict has stayed inconclusive. */
   doubted: readonly ChangeSet[] = []
+  /** The view that has stayed inconclusive, if a lower goal might be reached. */
+  view: FollowView__Output | undefined
 
-  constructor(site: WaveSite, kind: Stop['kind'], exitCode: number, text: string, cause?: KeeperError) {
-    super(text, { cause })
+  constructor(site: WaveSite, kind: Stop['kind'], why: Stop['why'], message: string) {
+    super(message)
     this.site = site
     this.kind = kind
-    this.exitCode = exitCode
+    this.why = why
   }
 }
 
@@ -53,6 +56,26 @@ function verdictOfCounts(view: FollowView__Output, wait: Wait, isFinal: boolean)
   return { state, reason: summary(view), role: '', cause: '' }
 }
 
+/** What a site has said last. With `isEarly` its goal is reached, but its rollout goes on. */
+export interface Said {
+  readonly view: FollowView__Output
+  readonly verdict: Verdict
+  readonly isEarly: boolean
+}
+
+export const resultOf = ({ view, verdict }: Said): string =>
+  `${headline(view)}${verdict.cause === 'untried' ? ' · nothing tried it' : ''}`
+
+/** What happens at one site. */
+export type WaveSiteEvent =
+  | ClientEvent
+  | { readonly kind: 'parked'; readonly parked: PendingSet__Output }
+  /** The verdict is still open. */
+  | { readonly kind: 'judging'; readonly view: FollowView__Output }
+  /** The change is undone, but not every process is well with the values from before. */
+  | { readonly kind: 'stragglers'; readonly view: FollowView__Output | undefined }
+  | { readonly kind: 'end-unrecorded'; readonly error: KeeperError }
+
 /** The change sets that a look reads first. */
 const RECENT_SETS = 20
 
@@ -64,7 +87,8 @@ interface Followed {
 }
 
 export class WaveSite {
-  readonly context: SiteContext
+  readonly context: SiteClient
+  readonly notify: (event: WaveSiteEvent) => void
   readonly name: string
   /** From 1. */
   readonly wave: number
@@ -80,20 +104,26 @@ export class WaveSite {
   readonly hadIt: boolean
   /** True if the change is undone, and some process has not taken the values from before. */
   hasStragglers = false
-  /** What the site has said last: the result, and then the details. */
-  report: string[] = []
+  /** `ended`: earlier waves have brought the change to its end here. Undefined if it has judged nothing. */
+  said: Said | 'ended' | undefined
   /** The share of its processes that were sick before the change. */
   sickShare = 0
   forerunner: Forerunner | undefined
   /** What it waits for if it has the files already. */
   unproven: ReadonlySet<string> = new Set()
-  /** The option that names all sites of the waves. */
-  allSites = ' --site all'
   #followed: Followed | undefined
   #doubtAt: number | undefined
 
-  constructor(context: SiteContext, wave: number, id: string, history: History, isLive: boolean) {
-    this.context = context
+  constructor(
+    context: SiteClient,
+    wave: number,
+    id: string,
+    history: History,
+    isLive: boolean,
+    notify: WaveSite['notify'],
+  ) {
+    this.context = { ...context, notify }
+    this.notify = notify
     this.name = context.site.name
     this.wave = wave
     this.id = id
@@ -153,19 +183,14 @@ export class WaveSite {
     const standing = await this.read()
     const { stage, parked, later } = standing
     const failure = failureIn(standing)
-    if (failure) throw new Stop(this, 'failure', ExitCode.rejected, failure)
-    const halt = (text: string): Stop => new Stop(this, 'halt', ExitCode.conflict, text)
+    if (failure) throw new Stop(this, 'failure', 'bad', failure)
+    const halt = (text: string): Stop => new Stop(this, 'halt', 'conflict', text)
     if (stage === 'replaced') throw halt(`${later?.author} has published r${later?.revision} after it`)
     if (parked?.stale) throw halt('it is parked, and the configs have changed since')
     if (wasParked && stage === 'absent') throw halt('it was parked, and has expired or given way to another change')
     const { withdrawn } = this
     if (withdrawn)
-      throw new Stop(
-        this,
-        'halt',
-        ExitCode.rejected,
-        `the earlier r${withdrawn.set?.revision}: ${failureIn(withdrawn)}`,
-      )
+      throw new Stop(this, 'halt', 'bad', `the earlier r${withdrawn.set?.revision}: ${failureIn(withdrawn)}`)
     if (this.#followed?.set) await this.#verdict(this.#followed, false)
   }
 
@@ -181,17 +206,9 @@ export class WaveSite {
       view.settling?.unsettled.filter(({ wasSick }) => wasSick).length ?? 0,
     )
     this.sickShare = Math.max(this.sickShare, sick / (view.processes || 1))
-    const [result, ...advice] = resultLines(view)
     const isEarly = verdict.state === 'good' && !isMajority(wait) && this.standing.stage === 'rolling-out'
-    this.report = [
-      `${result}${verdict.cause === 'untried' ? ' · nothing tried it' : ''}`,
-      ...(isEarly ? [`  ${rolloutGoesOn(context.output)}`] : []),
-      ...evidenceLines(view.verdict),
-      ...advice,
-      ...lackLines(context.output, view),
-      ...asideLines(view),
-    ]
-    if (verdict.cause !== 'watching' && isFinal) context.output.progress(`${summary(view)}${awaitedText(view)}`)
+    this.said = { view, verdict, isEarly }
+    if (verdict.cause !== 'watching' && isFinal) this.notify({ kind: 'judging', view })
     if (isFinal || view.verdict) this.#doubtAt = isHalted(verdict) ? (this.#doubtAt ?? performance.now()) : undefined
     const doubtMs = performance.now() - (this.#doubtAt ?? Number.POSITIVE_INFINITY)
     const earlier = set && set.id !== this.id && `the earlier r${set.revision}`
@@ -199,19 +216,18 @@ export class WaveSite {
     if (verdict.state === 'bad') {
       // A site that had the files before says nothing about the change at the others.
       const text = failureIn(await this.read()) ?? why
-      throw new Stop(this, set?.id === this.id ? 'failure' : 'halt', ExitCode.rejected, text)
+      throw new Stop(this, set?.id === this.id ? 'failure' : 'halt', 'bad', text)
     }
-    if (isFinal && verdict.cause === 'needs-restart') throw new Stop(this, 'halt', ExitCode.failed, why)
+    if (isFinal && verdict.cause === 'needs-restart') throw new Stop(this, 'halt', 'needs-restart', why)
     const patienceMs = verdict.cause === 'common-failure' ? limits.waveOutageMs : limits.waveDoubtMs
     if (doubtMs > (wait.hasDefaultTimeout ? patienceMs : wait.timeoutMs)) {
-      const advice = this.standing.stage === 'rolling-out' ? '' : shareAdvice(view)
-      throw this.#timedOut(`${verdict.state}: ${why}${advice}`)
+      throw this.#timedOut(`${verdict.state}: ${why}`, this.standing.stage === 'rolling-out' ? undefined : view)
     }
     return verdict
   }
 
-  #timedOut(text: string): Stop {
-    return Object.assign(new Stop(this, 'halt', ExitCode.timedOut, text), { doubted: this.earlierOnTrial })
+  #timedOut(text: string, view?: FollowView__Output): Stop {
+    return Object.assign(new Stop(this, 'halt', 'inconclusive', text), { doubted: this.earlierOnTrial, view })
   }
 
   /** Looks again and again, until `signal` aborts. */
@@ -263,7 +279,7 @@ export class WaveSite {
     const { set, hasRollout } = this.standing
     // Done is final, so nothing is judged again.
     if (set?.waveEnded) {
-      this.report = ['has it already']
+      this.said = 'ended'
       return undefined
     }
     if (set) {
@@ -276,23 +292,22 @@ export class WaveSite {
       await this.#followForerunner(this.forerunner, wait, signal)
       return this.forerunner.watchMs
     }
-    const follow = async (_: unknown, changed: Changed): Promise<number> => {
-      await this.#follow({ set, changed, wait, watchMs: 0 }, signal)
-      return ExitCode.done
-    }
-    if (this.unproven.size > 0) await checked.waitForUnchanged(this.#waiting(signal), wait, follow, this.unproven)
+    const follow = async (changed: Changed): Promise<undefined> =>
+      void (await this.#follow({ set, changed, wait, watchMs: 0 }, signal))
+    if (this.unproven.size > 0) await checked.awaitUnchanged?.({ ...this.context, signal }, follow, this.unproven)
     this.#followed = undefined
-    this.report = []
+    this.said = undefined
     return undefined
   }
 
   /** For a site whose own change set has passed its watch. */
   async judgeForerunner(wait: Wait): Promise<void> {
     if (!this.forerunner || !this.standing.set) return
-    const [followed, report] = [this.#followed, this.report]
+    const followed = this.#followed
+    const { said } = this
     await this.#followForerunner({ ...this.forerunner, watchMs: 0 }, wait, this.context.signal)
     this.#followed = followed
-    this.report = report
+    this.said = said
   }
 
   /** Each publish may have a rollout to wait for. The oldest comes last, and is watched. */
@@ -308,12 +323,8 @@ export class WaveSite {
     const { changed, wait, watchMs } = followed
     const beganAt = performance.now()
     this.#followed = { ...followed, watchMs: Math.ceil(watchMs) }
-    if (changed.hasRollout) await this.#whileAnswering(() => awaitRollout(this.#waiting(signal), changed, wait))
+    if (changed.hasRollout) await this.#whileAnswering(() => awaitRollout({ ...this.context, signal }, changed, wait))
     await this.until(watchMs > 0 ? 'watching' : 'good', signal, beganAt)
-  }
-
-  #waiting(signal: AbortSignal): SiteContext {
-    return { ...this.context, signal, output: { ...this.context.output, json: false } }
   }
 
   /** Asks until the verdict has come so far. */
@@ -342,16 +353,12 @@ export class WaveSite {
   }
 
   async #untilApproved({ hasDefaultTimeout, timeoutMs }: Wait, signal: AbortSignal): Promise<void> {
-    const { output } = this.context
     const { parked } = this.standing
     if (!parked) return
-    const guards = parked.guards.map(({ message }) => message).join('; ')
-    output.error(
-      `parked: ${guards} · keeper approve ${this.id}${this.allSites} · keeper reject ${this.id}${output.siteOption}`,
-    )
+    this.notify({ kind: 'parked', parked })
     const endMs = hasDefaultTimeout ? Number.POSITIVE_INFINITY : performance.now() + timeoutMs
     while (!this.standing.set) {
-      if (performance.now() > endMs) throw new Stop(this, 'halt', ExitCode.timedOut, 'it is still parked')
+      if (performance.now() > endMs) throw new Stop(this, 'halt', 'inconclusive', 'it is still parked')
       await sleep(limits.wavePollMs, undefined, { signal })
     }
   }
@@ -361,5 +368,5 @@ export class WaveSite {
 export function asStop(site: WaveSite, thrown: unknown): Stop {
   if (thrown instanceof Stop) return thrown
   const error = asKeeperError(thrown)
-  return new Stop(site, 'halt', exitCodeAtSite(error), failureText(error), error)
+  return new Stop(site, 'halt', error, error.message)
 }

@@ -1,9 +1,8 @@
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { waveId } from '../../model/waves.js'
+import type { Wait } from '../client/following.js'
 import { awaitChange } from '../client/following.js'
-import type { Wait } from '../client/waiting.js'
-import { lackLines, summary } from '../output/wait-view.js'
 import { type ChangeSet, canGoBack } from '../sites/history.js'
 import { within } from '../sites/link.js'
 import { takeBackKey } from './change.js'
@@ -32,7 +31,7 @@ export async function takeBack(site: WaveSite, by: Why): Promise<void> {
 }
 
 async function undo(site: WaveSite, by: Why): Promise<void> {
-  const { client, namespace, output } = site.context
+  const { client, namespace } = site.context
   const { id } = site
   const key = takeBackKey(id)
   const takeBackId = waveId(key, lastAttempt(key, [site.history]) + 1)
@@ -40,11 +39,10 @@ async function undo(site: WaveSite, by: Why): Promise<void> {
     client.call('changes', 'Undo', { namespace, changeSet: id, takeBackId, ...by }),
   )
   if (undone?.parked)
-    throw new KeeperError('E_PARKED', `its undo is parked: keeper approve ${undone.parked.id}${output.siteOption}`)
+    throw new KeeperError('E_PARKED', `its undo is parked: keeper approve ${undone.parked.id} --site ${site.name}`)
 }
 
 async function waitForUndo(site: WaveSite, undone: ChangeSet): Promise<void> {
-  const { output } = site.context
   const names = await site.changedNames()
   if (names.length === 0) return
   const hasRollout = site.history.rollouts.some(({ changeSet }) => changeSet === undone.id)
@@ -52,9 +50,7 @@ async function waitForUndo(site: WaveSite, undone: ChangeSet): Promise<void> {
   const waiting = awaitChange(site.context, { names, revision: undone.revision, hasRollout }, wait)
   const { view } = await within(allProcesses.timeoutMs + limits.waveSilentMs, waiting)
   site.hasStragglers = !view?.enough
-  const said = view ? [summary(view), ...lackLines(output, view)] : []
-  if (site.hasStragglers)
-    output.error(['it is undone, but not every process is well with the values from before', ...said])
+  if (site.hasStragglers) site.notify({ kind: 'stragglers', view })
 }
 
 /**

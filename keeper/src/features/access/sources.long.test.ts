@@ -4,14 +4,13 @@ import { join } from 'node:path'
 import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { limits } from '../../base/limits.js'
+import { fetchPlan } from '../../cli/client/applying.js'
 import { KeeperClient, type ServiceName } from '../../cli/client/client.js'
-import type { Context } from '../../cli/client/context.js'
 import { fetchFiles } from '../../cli/client/live-files.js'
 import { sendEdit } from '../../cli/client/send-edit.js'
 import { sendTree } from '../../cli/client/send-tree.js'
 import { storedName } from '../../cli/client/stored-name.js'
-import { fetchPlan } from '../../cli/commands/plan.js'
-import { createOutput } from '../../cli/output/output.js'
+import type { ClientContext } from '../../cli/client/types.js'
 import { tree } from '../../compiler/testing/tree.js'
 import { startKeeper } from '../../main.js'
 import { tokenHash } from '../../model/records/access.js'
@@ -42,11 +41,10 @@ let keeper: Awaited<ReturnType<typeof startKeeper>>
 const clients = new Map<string, KeeperClient>()
 
 /** The text of each token here is its name. */
-function as(token: string, namespace = 'default'): Context {
+function as(token: string, namespace = 'default'): ClientContext {
   const client = clients.get(token) ?? new KeeperClient([keeper.addresses.client], { token })
   clients.set(token, client)
-  const nowhere = { write: () => true }
-  return { client, namespace, signal: new AbortController().signal, output: createOutput(false, nowhere, nowhere) }
+  return { client, namespace, signal: new AbortController().signal, notify: () => {} }
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: the answers of many methods

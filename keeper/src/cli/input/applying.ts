@@ -1,0 +1,24 @@
+import type { ApplyHeader } from '@keeper/proto'
+import type { DirectoryOptions } from '../client/applying.js'
+import { exact } from '../client/exact.js'
+import { parseSpread, type WaitOptions } from '../client/waiting.js'
+import type { Context } from '../types.js'
+import { type GuardOptions, maxAffectedOf } from './guarded.js'
+
+export interface ApplyOptions extends WaitOptions, GuardOptions, DirectoryOptions {
+  reason: string
+  source?: string
+  dryRun?: boolean
+  release: string[]
+  onlyRevert?: boolean
+}
+
+/** The fields of the header that a saved plan does not have. Throws E_INVALID_ARGUMENT. */
+export function runHeader({ namespace, output }: Omit<Context, 'client'>, options: ApplyOptions): ApplyHeader {
+  const { reason, dryRun = false } = options
+  const maxAffected = maxAffectedOf(options)
+  const limit = maxAffected === undefined ? {} : { maxAffected }
+  // In JSON each diagnostic is a line of its own, and scripts parse the output of a clean apply as one value.
+  const reportDrift = !output.json
+  return exact<ApplyHeader>()({ reason, dryRun, namespace, reportDrift, ...limit, spreadMs: parseSpread(options) })
+}

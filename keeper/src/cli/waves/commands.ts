@@ -1,0 +1,54 @@
+/** `keeper apply`, `keeper secret put` and `keeper secret rotate` with several sites. */
+
+import { directoryHeader } from '../client/applying.js'
+import { oneSiteError } from '../client/context.js'
+import { sourceNameOf } from '../client/stored-name.js'
+import { parseWait, type WaitOptions } from '../client/waiting.js'
+import { isPlanFile } from '../files/plan-file.js'
+import { readDirectory } from '../files/read-directory.js'
+import { type ApplyOptions, runHeader } from '../input/applying.js'
+import type { WaveOptions } from '../input/waves.js'
+import { counted } from '../output/counted.js'
+import { atOnceNotes } from '../output/secret-change.js'
+import type { Several } from '../sites/several.js'
+import { strayOverlays } from '../sites/stray-overlays.js'
+import { noWaitError, wavePlanOf } from '../sites/wave-plan.js'
+import { directoryChange } from './config-change.js'
+import { Report } from './report.js'
+import type { Revertible } from './revert.js'
+import { runWaves } from './run.js'
+import { type SecretValue, secretChange } from './secret-change.js'
+
+type RunOptions = WaitOptions & WaveOptions & Pick<ApplyOptions, 'reason' | 'dryRun' | 'onlyRevert'>
+
+export async function applyInWaves(
+  several: Several,
+  dir: string,
+  options: ApplyOptions & WaveOptions,
+): Promise<number> {
+  if (await isPlanFile(dir)) throw oneSiteError('a saved plan')
+  const tree = await readDirectory(dir, several.output)
+  several.output.error(strayOverlays(tree, several.choice.file))
+  const source = sourceNameOf(dir, options)
+  const common = { ...runHeader(several, options), ...(await directoryHeader(dir, options, several.notify)) }
+  return inWaves(several, directoryChange(dir, tree, common, { ...options, source }), options)
+}
+
+export async function secretInWaves(several: Several, secret: SecretValue, options: RunOptions): Promise<number> {
+  const change = await secretChange(secret, options, (site, answer) => {
+    const notes = atOnceNotes(secret.name, answer, ` --site ${several.nameOf()}`)
+    for (const note of notes) several.output.error(`${site}  ${note}`)
+  })
+  return inWaves(several, change, options)
+}
+
+/** Returns the exit code. */
+async function inWaves(several: Several, change: Revertible, options: RunOptions): Promise<number> {
+  const wait = parseWait({ wait: '100%', ...options }, several.output)
+  if (!wait) throw noWaitError()
+  const { keep = false, dryRun = false, onlyRevert = false } = options
+  const plan = { ...wavePlanOf(several.choice, options), wait, keep, dryRun, onlyRevert }
+  several.output.progress(`checking at ${counted(plan.taken.length, 'site')}`)
+  const report = new Report(several, plan, change.subject)
+  return report.end(await runWaves(several, change, plan, (event) => report.show(event)))
+}
