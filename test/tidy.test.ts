@@ -34,7 +34,7 @@ const packageFolders: Record<string, readonly string[]> = {
   'classic-level': ['storage'],
   ajv: ['compiler', 'features/control'],
   'ajv-formats': ['compiler'],
-  yaml: ['compiler', 'cli'],
+  yaml: ['compiler', 'cli/', 'client/sites/file.ts'],
   chokidar: ['compiler'],
   mustache: ['compiler'],
   'smol-toml': ['compiler'],
@@ -42,14 +42,14 @@ const packageFolders: Record<string, readonly string[]> = {
   'string-width': ['cli/output/width.ts'],
   'dot-properties': ['compiler'],
   'fastest-levenshtein': ['compiler'],
-  '@grpc/grpc-js': ['session/grpc', 'cli'],
+  '@grpc/grpc-js': ['session/grpc', 'client/'],
   pino: ['base/json-logger.ts'],
   'prom-client': ['http'],
   preact: ['web'],
   diff: ['web', 'compiler/diff/matching.ts'],
   'cross-spawn': ['cli'],
   yauzl: ['cli/import/zip.ts'],
-  'isomorphic-git': ['cli/git/without-git.ts'],
+  'isomorphic-git': ['client/git/without-git.ts'],
   commander: ['cli'],
   '@peculiar/x509': ['cli/init/authority.ts'],
   'reflect-metadata': ['cli/init/authority.ts'],
@@ -98,11 +98,12 @@ function isAllowed(from: string, to: string): boolean {
   if (['main.ts', 'assemble.ts', 'types.ts'].includes(module) || module === target) return true
   if (target === 'main.ts') return module === 'cli'
   if (module === 'cli') return true
+  if (module === 'client') return target in platform || /^features\/[^/]+\/types\.ts$/.test(to)
   if (module === 'web')
     return [
       'features/console/routes.ts',
       'features/console/types.ts',
-      'cli/sites/overview-types.ts',
+      'client/sites/overview-types.ts',
       'model/difference.ts',
       'model/problems/sentence.ts',
       'model/problems/texts.ts',

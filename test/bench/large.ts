@@ -1,7 +1,7 @@
 import { mkdir, rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { KeeperClient } from '../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../keeper/src/client/client.js'
 import { Keeper } from '../../sdk/src/index.js'
 import { forgetPeak, KeeperProcess, peakBytes, residentBytes, until, withFolder } from '../harness/keeper-process.js'
 import { CountingProxy } from './push/counting-proxy.js'

@@ -6,7 +6,7 @@ import type { InstancesResponse__Output, KvTxnResponse__Output, StatusResponse__
 import { Keeper } from '@keeper/sdk'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { KeeperError } from '../../keeper/src/base/errors.js'
-import { KeeperClient } from '../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../keeper/src/client/client.js'
 import { writeAheadBytes } from '../../keeper/src/storage/files/level-db.js'
 import { followCommand } from '../harness/command-line.js'
 import { KeeperProcess, until } from '../harness/keeper-process.js'

@@ -3,7 +3,7 @@ import { cp, mkdtemp, readdir, readFile, rm, truncate, unlink, writeFile } from 
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { KeeperClient } from '../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../keeper/src/client/client.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess, until } from '../harness/keeper-process.js'
 import { missing, type Written, write } from './kill-loop.js'

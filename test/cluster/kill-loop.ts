@@ -1,5 +1,5 @@
 import { seededRandom } from '../../keeper/src/base/testing/seeded-random.js'
-import { KeeperClient } from '../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../keeper/src/client/client.js'
 import { KeeperProcess, PATIENCE_MS, until } from '../harness/keeper-process.js'
 
 export interface KillLoopReport {

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { silentLogger } from '../../keeper/src/base/logger.js'
-import { KeeperClient } from '../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../keeper/src/client/client.js'
 import { startKeeper } from '../../keeper/src/main.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { withFolder } from '../harness/keeper-process.js'

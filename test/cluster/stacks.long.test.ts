@@ -1,7 +1,7 @@
 import { cp, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { KeeperClient } from '../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../keeper/src/client/client.js'
 import { tokenHash } from '../../keeper/src/model/records/access.js'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { noCertificates, TestAuthority } from '../harness/certificates.js'

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Keeper, silentLogger } from '@keeper/sdk'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { KeeperClient } from '../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../keeper/src/client/client.js'
 import { KeeperProcess, until } from '../harness/keeper-process.js'
 import { writeTree } from '../harness/tree.js'
 

@@ -1,5 +1,5 @@
 import type { StatusResponse__Output } from '@keeper/proto'
-import { KeeperClient } from '../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../keeper/src/client/client.js'
 
 /** Asks one keeper, without a process of the command line in between. */
 export async function asking<T>(endpoint: string, ask: (client: KeeperClient) => Promise<T>): Promise<T> {

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { KeeperClient } from '../../keeper/src/cli/client/client.js'
+import type { KeeperClient } from '../../keeper/src/client/client.js'
 import { until } from './keeper-process.js'
 
 export const hangingProgram: string = join(import.meta.dirname, 'hanging.mjs')

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import type { TlsFiles } from '@keeper/proto'
-import { KeeperClient } from '../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../keeper/src/client/client.js'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { KeeperProcess, until } from './keeper-process.js'
 import type { Links } from './links.js'

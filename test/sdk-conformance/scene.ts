@@ -9,7 +9,7 @@ import type {
   ProcessView__Output,
   PublishResult__Output,
 } from '@keeper/proto'
-import { KeeperClient } from '../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../keeper/src/client/client.js'
 import { PATIENCE_MS, until } from '../harness/keeper-process.js'
 import { Links } from '../harness/links.js'
 import { Driver } from './driver.js'

@@ -3,7 +3,7 @@
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { KeeperClient } from '../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../keeper/src/client/client.js'
 import { noCertificates } from '../harness/certificates.js'
 import { keeperCommand, keeperProcess } from '../harness/command-line.js'
 import { until } from '../harness/keeper-process.js'

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { definition, services } from '@keeper/proto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { ServiceName } from '../../keeper/src/cli/client/client.js'
+import type { ServiceName } from '../../keeper/src/client/client.js'
 import { everything } from '../../keeper/src/model/read.js'
 import { recordPath } from '../../keeper/src/model/records.js'
 import { openTeams, type Teams, team } from './two-teams.js'

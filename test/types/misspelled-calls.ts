@@ -1,11 +1,11 @@
 /** Calls that must not compile. Nothing runs them: `npm run types` fails when a marked line has no error. */
 
 import type { ApplyHeader } from '@keeper/proto'
-import { fetchPlan } from '../../keeper/src/cli/client/applying.js'
-import type { Context } from '../../keeper/src/cli/client/context.js'
-import { exact } from '../../keeper/src/cli/client/exact.js'
-import { followStream } from '../../keeper/src/cli/client/repeating.js'
-import { sendEdit } from '../../keeper/src/cli/client/send-edit.js'
+import type { Context } from '../../keeper/src/cli/context.js'
+import { fetchPlan } from '../../keeper/src/client/applying.js'
+import { exact } from '../../keeper/src/client/exact.js'
+import { followStream } from '../../keeper/src/client/repeating.js'
+import { sendEdit } from '../../keeper/src/client/send-edit.js'
 import { required } from '../../keeper/src/features/console/query.js'
 import type { RequestContext } from '../../keeper/src/features/console/question.js'
 

@@ -33,7 +33,7 @@ test('a command loads itself, and no other', () => {
 
 test('a check loads no gRPC: it asks no keeper', () => {
   const loaded = loadedBy('check', join(import.meta.dirname, '../../../examples/go-service/config'))
-  expect(loaded.some((url) => url.includes('/cli/client/lazy-client.js'))).toBe(true)
+  expect(loaded.some((url) => url.includes('/client/lazy-client.js'))).toBe(true)
   expect(loaded.filter((url) => url.includes('grpc'))).toEqual([])
 })
 

@@ -4,15 +4,15 @@ import type { ChangeSetView__Output, PublishResult__Output } from '@keeper/proto
 import { briefList } from '../base/brief-list.js'
 import { ExitCode } from '../base/errors.js'
 import { oneLine } from '../base/one-line.js'
-import type { Wait } from './client/following.js'
-import { namesOf, sendUndo, stayingOf, type Target } from './client/undoing.js'
-import { parseSpread, type WaitOptions } from './client/waiting.js'
-import { waitForPublished } from './client/waiting-for-rollout.js'
+import type { Wait } from '../client/following.js'
+import { namesOf, sendUndo, stayingOf, type Target } from '../client/undoing.js'
 import { confirmed } from './input/confirm.js'
 import { type GuardOptions, maxAffectedOf } from './input/guarded.js'
+import { parseSpread, type WaitOptions } from './input/waiting.js'
 import type { Output } from './output/output.js'
 import { printPublished } from './output/published.js'
 import type { Context } from './types.js'
+import { waitForPublished } from './waiting/change.js'
 
 export interface UndoOptions extends WaitOptions, GuardOptions {
   reason: string

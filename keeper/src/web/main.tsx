@@ -3,7 +3,7 @@
 import { type ComponentChildren, type ComponentType, options, render, type VNode } from 'preact'
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import { visible } from '../base/safe-text.js'
-import { ALL_SITES } from '../cli/sites/overview-types.js'
+import { ALL_SITES } from '../client/sites/overview-types.js'
 import type { LiveViews } from '../features/console/types.js'
 import { currentAddress, hrefOf, type ViewProps } from './address.js'
 import { type Live, needsLogin, useLive } from './api.js'

@@ -1,6 +1,6 @@
 /** The user's settings: language, time zone and token. */
 
-import { SITE_PATH, UNNAMED_SITE } from '../cli/sites/overview-types.js'
+import { SITE_PATH, UNNAMED_SITE } from '../client/sites/overview-types.js'
 
 type Setting = 'lang' | 'time' | 'token'
 

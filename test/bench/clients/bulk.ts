@@ -1,7 +1,7 @@
 /** Writes, reads and deletes many keys at once, at Keeper and at etcd. */
 
 import { Keeper } from '@keeper/sdk'
-import { KeeperClient } from '../../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../../keeper/src/client/client.js'
 import { dial } from './grpc-stream.js'
 import { callEtcd } from './lean-etcd.js'
 

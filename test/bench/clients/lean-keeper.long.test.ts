@@ -1,6 +1,6 @@
 import { Keeper } from '@keeper/sdk'
 import { expect, test } from 'vitest'
-import { KeeperClient } from '../../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../../keeper/src/client/client.js'
 import { pairings, startSubject } from '../push/subjects.js'
 import { withScratch } from '../subjects/scratch.js'
 import { dial } from './grpc-stream.js'

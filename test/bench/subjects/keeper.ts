@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { versionNumber as version } from '../../../keeper/src/base/version.js'
-import { KeeperClient } from '../../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../../keeper/src/client/client.js'
 import { freePorts } from '../../../keeper/src/transport/testing/free-address.js'
 import { asShipped } from '../../harness/as-shipped.js'
 import type { Release } from '../../harness/older-keeper.js'

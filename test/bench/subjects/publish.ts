@@ -2,7 +2,7 @@
 
 import { once } from 'node:events'
 import type { ClientHttp2Session } from 'node:http2'
-import { KeeperClient } from '../../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../../keeper/src/client/client.js'
 import { dial } from '../clients/grpc-stream.js'
 import { callEtcd } from '../clients/lean-etcd.js'
 import { authorityOf } from '../clients/line.js'

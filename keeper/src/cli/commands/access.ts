@@ -5,7 +5,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { initFile, newToken, writeInitFile } from '../../features/access/init-file.js'
 import { permissions, tokenHash } from '../../model/records/access.js'
-import { type Context, withContext } from '../client/context.js'
+import { type Context, withContext } from '../context.js'
 
 const initExample = '  export KEEPER_TOKEN=$(keeper access init --data-dir /var/lib/keeper)'
 const checkExamples =

@@ -8,17 +8,17 @@ import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { version } from '../../base/version.js'
+import { parseEndpoints, tlsFiles } from '../../client/connection.js'
+import { untilFinished } from '../../client/placements.js'
+import type { Joining } from '../../client/sites/joining.js'
 import { instanceOf } from '../../model/process.js'
 import { causeOf } from '../../model/sentences.js'
-import { parseEndpoints, tlsFiles } from '../client/connection.js'
-import { type Context, type GlobalOptions, withContext } from '../client/context.js'
-import { untilFinished } from '../client/placements.js'
+import { type Context, type GlobalOptions, withContext } from '../context.js'
 import { agentName, withNameAdvice } from '../input/agent-name.js'
 import { parseLabelOption } from '../input/arguments.js'
 import { typedError } from '../input/as-process.js'
 import { ago, table } from '../output/output.js'
 import { printExitList } from '../profile/print-stacks.js'
-import type { Joining } from '../sites/joining.js'
 import { interrupted } from '../waiting/processes.js'
 import { bareLogsCommand, type LogOptions, linesOf, printLog } from './logs.js'
 import { megabytesOf, percentOf } from './ps.js'
@@ -134,7 +134,7 @@ function agentOptions({ output, namespace }: Context, options: Options): AgentOp
     allowDirs: options.allowDir ?? [],
     connection,
     whileAway: async (...given) =>
-      (await import('../client/answer-keepers.js')).answerKeepers(name, connection, ...given),
+      (await import('../../client/answer-keepers.js')).answerKeepers(name, connection, ...given),
     causeOf,
     newToken: () => `${TOKEN_PREFIX}${randomBytes(32).toString('base64url')}`,
     // Only programs without the SDK need these modules.

@@ -8,11 +8,11 @@ import type {
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { safeJson } from '../../base/safe-text.js'
-import { type Context, withContext } from '../client/context.js'
-import { exact } from '../client/exact.js'
-import { followStream } from '../client/repeating.js'
+import { exact } from '../../client/exact.js'
+import { authorOf } from '../../client/git/author.js'
+import { followStream } from '../../client/repeating.js'
+import { type Context, withContext } from '../context.js'
 import { parseDuration, targetHelp } from '../input/arguments.js'
-import { authorOf } from '../input/author.js'
 import { ago, paint, table } from '../output/output.js'
 
 interface Options {

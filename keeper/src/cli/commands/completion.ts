@@ -1,5 +1,5 @@
 import { Argument, Command } from 'commander'
-import { withContext } from '../client/context.js'
+import { withContext } from '../context.js'
 import { completionScript, type Shell, shells } from '../input/completion.js'
 
 /** `keeper completion`: prints a shell completion script. */

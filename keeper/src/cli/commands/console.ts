@@ -1,13 +1,13 @@
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
-import { KeeperClient } from '../client/client.js'
-import { connectionOf } from '../client/connection.js'
-import { type Context, type GlobalOptions, withContext } from '../client/context.js'
+import { KeeperClient } from '../../client/client.js'
+import { connectionOf } from '../../client/connection.js'
+import { ALL_SITES, UNNAMED_SITE } from '../../client/sites/overview-types.js'
 import { SiteReadings } from '../console/readings.js'
 import { serveConsole } from '../console/server.js'
 import { Upstream } from '../console/upstream.js'
+import { type Context, type GlobalOptions, withContext } from '../context.js'
 import { ioOf } from '../process-io.js'
-import { ALL_SITES, UNNAMED_SITE } from '../sites/overview-types.js'
 import type { Several } from '../sites/several.js'
 
 interface Options {

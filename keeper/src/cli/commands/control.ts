@@ -1,7 +1,7 @@
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
-import { type Context, withContext } from '../client/context.js'
-import { authorOf } from '../input/author.js'
+import { authorOf } from '../../client/git/author.js'
+import { type Context, withContext } from '../context.js'
 import { plain } from '../output/plain.js'
 
 interface Options {

@@ -1,8 +1,8 @@
 import type { DataFolderView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode } from '../../base/errors.js'
-import { type Context, withContext } from '../client/context.js'
-import { authorOf } from '../input/author.js'
+import { authorOf } from '../../client/git/author.js'
+import { type Context, withContext } from '../context.js'
 import { confirmed } from '../input/confirm.js'
 import { table } from '../output/output.js'
 

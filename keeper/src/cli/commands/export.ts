@@ -1,7 +1,7 @@
 import { Command, Option } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { isValidPath } from '../../model/zookeeper-paths.js'
-import { withContext } from '../client/context.js'
+import { withContext } from '../context.js'
 import { parseDuration } from '../input/arguments.js'
 import { Prefix } from '../zookeeper/prefix.js'
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
-import { type Context, withContext } from '../client/context.js'
+import { type Context, withContext } from '../context.js'
 import { AGENT_UNIT, KEEPER_UNIT } from '../install/layout.js'
 import type { Operator } from '../install/service.js'
 

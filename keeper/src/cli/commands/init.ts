@@ -3,8 +3,9 @@ import { basename, join, resolve, sep } from 'node:path'
 import { Command } from 'commander'
 import { limits } from '../../base/limits.js'
 import { versionNumber } from '../../base/version.js'
+import { isSiteName } from '../../client/sites/file.js'
 import { SITES_FILE } from '../../compiler/source/naming.js'
-import { type Context, withContext } from '../client/context.js'
+import { type Context, withContext } from '../context.js'
 import type { Written } from '../init/cluster.js'
 import {
   ADMIN,
@@ -18,7 +19,6 @@ import {
 import { shellWord, siteEntry, zooKeeperLines } from '../init/texts.js'
 import { table } from '../output/output.js'
 import { rootOf } from '../process-io.js'
-import { isSiteName } from '../sites/file.js'
 
 interface Options extends HostOptions {
   readonly days: string

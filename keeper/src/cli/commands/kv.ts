@@ -4,9 +4,9 @@ import { type KeyValue__Output, type RangeRequest, rangePages } from '@keeper/pr
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { withContext } from '../client/context.js'
-import { exact } from '../client/exact.js'
-import { followStream } from '../client/repeating.js'
+import { exact } from '../../client/exact.js'
+import { followStream } from '../../client/repeating.js'
+import { withContext } from '../context.js'
 import type { Output } from '../output/output.js'
 
 interface RangeOptions {

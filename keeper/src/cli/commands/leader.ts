@@ -1,5 +1,5 @@
 import { Command } from 'commander'
-import { type Context, withContext } from '../client/context.js'
+import { type Context, withContext } from '../context.js'
 import { printMemberResult } from './member.js'
 
 /** `keeper leader transfer`. */

@@ -3,18 +3,18 @@ import type { ApplyHeader } from '@keeper/proto'
 import { Command } from 'commander'
 import { briefList } from '../../base/brief-list.js'
 import { ExitCode, errorKinds, isErrorCode, KeeperError } from '../../base/errors.js'
+import { fetchPlan } from '../../client/applying.js'
+import { exact } from '../../client/exact.js'
+import { authorOf } from '../../client/git/author.js'
+import { type Origin, originOf, sendAnswering } from '../../client/git/checkout.js'
+import { sourceHeader, sourceNameOf } from '../../client/stored-name.js'
 import type { SourceTree } from '../../compiler/types.js'
 import { plainName } from '../../model/sources.js'
-import { fetchPlan } from '../client/applying.js'
-import { type Context, type GlobalOptions, oneSiteError, withContext } from '../client/context.js'
-import { exact } from '../client/exact.js'
-import { sourceHeader, sourceNameOf } from '../client/stored-name.js'
+import { type Context, type GlobalOptions, oneSiteError, withContext } from '../context.js'
 import { writePlanFile } from '../files/plan-file.js'
 import { plannedTexts } from '../files/planned-lists.js'
 import { readDirectory } from '../files/read-directory.js'
-import { type Origin, originOf, sendAnswering } from '../git/checkout.js'
 import { parseShare } from '../input/arguments.js'
-import { authorOf } from '../input/author.js'
 import { refuseWaveOptions, skipOption, type WaveOptions } from '../input/waves.js'
 import { hasDiffering } from '../output/files-state.js'
 import { plain } from '../output/plain.js'
@@ -114,7 +114,9 @@ async function planAtSites(chosen: Several, [dir]: [string], given: Options): Pr
   const options = { ...given, source: sourceNameOf(dir, given) }
   const { taken, skipped } = (await import('../sites/wave-plan.js')).wavePlanOf(chosen.choice, options)
   const several = chosen.among(taken)
-  const secrets = options.check ? (await import('../sites/old-secrets.js')).readOldSecrets(several) : undefined
+  const secrets = options.check
+    ? (await import('../../client/sites/old-secrets.js')).readOldSecrets(several)
+    : undefined
   const directory = { dir, tree: await readDirectory(dir, several.output), origin: await readOrigin(dir, several) }
   const { strayOverlays } = await import('../sites/stray-overlays.js')
   several.output.error(strayOverlays(directory.tree, several.choice.file))

@@ -1,6 +1,6 @@
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
-import { withContext } from '../client/context.js'
+import { withContext } from '../context.js'
 
 interface Flags {
   dataDir: string

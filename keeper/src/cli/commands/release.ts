@@ -1,11 +1,11 @@
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { authorOf } from '../../client/git/author.js'
+import { storedName } from '../../client/stored-name.js'
+import { namesOf } from '../../client/undoing.js'
 import { isWaveId } from '../../model/waves.js'
-import { type Context, withContext } from '../client/context.js'
-import { storedName } from '../client/stored-name.js'
-import { namesOf } from '../client/undoing.js'
-import { authorOf } from '../input/author.js'
+import { type Context, withContext } from '../context.js'
 
 /** `keeper release`: ends the hold of a config, or those of a change. */
 export const releaseCommand = (): Command =>

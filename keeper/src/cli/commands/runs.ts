@@ -4,7 +4,7 @@ import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
-import { type Context, withContext } from '../client/context.js'
+import { type Context, withContext } from '../context.js'
 import { targetHelp } from '../input/arguments.js'
 import { table } from '../output/output.js'
 

@@ -1,16 +1,16 @@
 import { Command } from 'commander'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { authorOf } from '../../client/git/author.js'
+import { fetchFiles, type LiveText } from '../../client/live-files.js'
+import { sendEdit } from '../../client/send-edit.js'
 import { withCount } from '../../features/config/editing.js'
 import { roleFileName } from '../../model/role.js'
-import { type Context, withContext } from '../client/context.js'
-import { commitAdvice, editedSite } from '../client/editing-at-site.js'
-import { fetchFiles, type LiveText } from '../client/live-files.js'
-import { sendEdit } from '../client/send-edit.js'
-import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions } from '../client/waiting.js'
-import { waitForChange, waitForPublished } from '../client/waiting-for-rollout.js'
-import { authorOf } from '../input/author.js'
+import { type Context, withContext } from '../context.js'
+import { commitAdvice, editedSite } from '../files/editing-at-site.js'
+import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions } from '../input/waiting.js'
 import { printPublished } from '../output/published.js'
+import { waitForChange, waitForPublished } from '../waiting/change.js'
 
 interface Options extends WaitOptions {
   reason?: string

@@ -13,7 +13,7 @@ import {
 import { typedConfigs } from '../../compiler/typegen/typed-configs.js'
 import type { CompileOutput, SourceTree } from '../../compiler/types.js'
 import { CompileWorker } from '../../compiler/worker/worker.js'
-import { type Context, withContext } from '../client/context.js'
+import { type Context, withContext } from '../context.js'
 import { compileDirectory, printCompilerDiagnostics } from '../files/compiled.js'
 import { exportSchemas } from '../files/editor-files.js'
 import { readDirectory } from '../files/read-directory.js'

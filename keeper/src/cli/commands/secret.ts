@@ -1,17 +1,17 @@
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
-import { type Context, oneSiteError, withContext } from '../client/context.js'
-import { parseWait, type WaitOptions, waitingOptions } from '../client/waiting.js'
-import { waitForPublished, waitForSecret } from '../client/waiting-for-rollout.js'
-import { authorOf } from '../input/author.js'
+import { authorOf } from '../../client/git/author.js'
+import { type Context, oneSiteError, withContext } from '../context.js'
 import { addSealingKey } from '../input/sealing-keys.js'
 import { keepNewlineOption, readSecret, withoutNewline } from '../input/secret-input.js'
+import { parseWait, type WaitOptions, waitingOptions } from '../input/waiting.js'
 import { refuseWaveOptions, type WaveOptions, waveOptions } from '../input/waves.js'
 import { ago, type Output, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { printPublished } from '../output/published.js'
 import { atOnceNotes } from '../output/secret-change.js'
 import type { Several } from '../sites/several.js'
+import { waitForPublished, waitForSecret } from '../waiting/change.js'
 
 /** `keeper secret`: manages the secrets that configs refer to as ${secret:NAME}. */
 export function secretCommand(): Command {

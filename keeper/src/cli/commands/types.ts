@@ -7,7 +7,7 @@ import { goSdkModule } from '../../compiler/typegen/go-handles.js'
 import { type GeneratedTypes, staleIn } from '../../compiler/typegen/typed-configs.js'
 import { typesOf } from '../../compiler/typegen/typescript.js'
 import type { CompileOutput, SourceTree } from '../../compiler/types.js'
-import { withContext } from '../client/context.js'
+import { withContext } from '../context.js'
 import { compileDirectory, printCompilerDiagnostics } from '../files/compiled.js'
 import { counted } from '../output/counted.js'
 

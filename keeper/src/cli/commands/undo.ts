@@ -1,10 +1,10 @@
 import { Command } from 'commander'
 import { ExitCode } from '../../base/errors.js'
-import { type Context, withContext } from '../client/context.js'
-import { storedName } from '../client/stored-name.js'
-import { type FoundChangeSet, findChangeSet, type Target, targetOf } from '../client/undoing.js'
-import { parseWait, waitAndSpreadOptions } from '../client/waiting.js'
+import { storedName } from '../../client/stored-name.js'
+import { type FoundChangeSet, findChangeSet, type Target, targetOf } from '../../client/undoing.js'
+import { type Context, withContext } from '../context.js'
 import { guardOption } from '../input/guarded.js'
+import { parseWait, waitAndSpreadOptions } from '../input/waiting.js'
 import {
   AFTER_UNDO,
   changeText,

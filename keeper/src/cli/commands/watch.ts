@@ -1,10 +1,10 @@
 import type { ConfigView__Output, GetConfigRequest } from '@keeper/proto'
 import { parseExact } from '@keeper/proto/wire'
 import { Command } from 'commander'
-import { type Context, withContext } from '../client/context.js'
-import { exact } from '../client/exact.js'
-import { followStream } from '../client/repeating.js'
-import { storedName } from '../client/stored-name.js'
+import { exact } from '../../client/exact.js'
+import { followStream } from '../../client/repeating.js'
+import { storedName } from '../../client/stored-name.js'
+import { type Context, withContext } from '../context.js'
 import { parseAs } from '../input/arguments.js'
 
 /** `keeper watch`: prints the current value, then one JSON line for each update. */

@@ -3,10 +3,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import type { Site } from '../sites/file.js'
-import { within } from '../sites/link.js'
-import { overviewOf, type Reading, readSite, spreadOf } from '../sites/overview.js'
-import type { Overview, Spread } from '../sites/overview-types.js'
+import type { Site } from '../../client/sites/file.js'
+import { within } from '../../client/sites/link.js'
+import { overviewOf, type Reading, readSite, spreadOf } from '../../client/sites/overview.js'
+import type { Overview, Spread } from '../../client/sites/overview-types.js'
 import type { Several, SiteContext } from '../sites/several.js'
 
 export class SiteReadings {

@@ -13,11 +13,11 @@ import { expecting, readToken, secureContext, tokenHeader } from '@keeper/proto/
 import { hostPortOf, parseHostPort } from '../../base/address.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import type { KeeperClient } from '../../client/client.js'
+import type { Connection } from '../../client/connection.js'
+import { readStatus } from '../../client/keeper-state.js'
+import { within } from '../../client/sites/link.js'
 import { CLUSTER_HEADER } from '../../http/listener.js'
-import type { KeeperClient } from '../client/client.js'
-import type { Connection } from '../client/connection.js'
-import { readStatus } from '../client/keeper-state.js'
-import { within } from '../sites/link.js'
 
 /** A new gRPC connection to a site, and how to end it. */
 export interface Dialled {

@@ -9,7 +9,7 @@ import { listTexts, rolesListedIn } from '../../compiler/lists/values.js'
 import { keeperFolder } from '../../compiler/source/naming.js'
 import type { CompiledConfig, SourceTree } from '../../compiler/types.js'
 import { hasListMark } from '../../model/records/deploy.js'
-import type { Context } from '../client/context.js'
+import type { Context } from '../context.js'
 import { withCompiler } from './compiled.js'
 import { listingPart } from './listing-part.js'
 

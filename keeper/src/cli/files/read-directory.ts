@@ -1,7 +1,7 @@
 import { KeeperError } from '../../base/errors.js'
+import { withCommittedLineEnds } from '../../client/git/working-tree.js'
 import { readTree } from '../../compiler/source/read-tree.js'
 import type { SourceTree } from '../../compiler/types.js'
-import { withCommittedLineEnds } from '../git/working-tree.js'
 import { type Progress, whileSlow } from '../output/while-slow.js'
 
 /** Reads a config directory. Throws E_INVALID_ARGUMENT if it cannot be read. */

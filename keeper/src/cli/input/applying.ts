@@ -1,9 +1,9 @@
 import type { ApplyHeader } from '@keeper/proto'
-import type { DirectoryOptions } from '../client/applying.js'
-import { exact } from '../client/exact.js'
-import { parseSpread, type WaitOptions } from '../client/waiting.js'
+import type { DirectoryOptions } from '../../client/applying.js'
+import { exact } from '../../client/exact.js'
 import type { Context } from '../types.js'
 import { type GuardOptions, maxAffectedOf } from './guarded.js'
+import { parseSpread, type WaitOptions } from './waiting.js'
 
 export interface ApplyOptions extends WaitOptions, GuardOptions, DirectoryOptions {
   reason: string

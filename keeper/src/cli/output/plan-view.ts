@@ -7,8 +7,8 @@ import type {
   TypeChange__Output,
 } from '@keeper/proto'
 import { errorKinds, isErrorCode } from '../../base/errors.js'
+import type { FetchedPlan } from '../../client/applying.js'
 import { joined } from '../../model/difference.js'
-import type { FetchedPlan } from '../client/applying.js'
 import type { PlannedText } from '../files/planned-lists.js'
 import { counted } from './counted.js'
 import {

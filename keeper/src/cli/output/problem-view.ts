@@ -3,11 +3,11 @@
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { shellWord } from '../../base/safe-text.js'
+import type { DescribedProblem, ProblemReading } from '../../client/keeper-state.js'
 import type { Sentence } from '../../model/problems/sentence.js'
 import { inEnglish, problemTextOf } from '../../model/problems/texts.js'
 import { instanceOf } from '../../model/process.js'
 import { FAILURE, type Problem, type Suspect } from '../../model/records/problem.js'
-import type { DescribedProblem, ProblemReading } from '../client/keeper-state.js'
 import { ago, type Output, paint, unbroken } from './output.js'
 import { cut } from './path-change.js'
 

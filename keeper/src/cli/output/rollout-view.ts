@@ -9,7 +9,7 @@ import type {
 import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
 import { spokenDuration, spokenUnit } from '../../base/times.js'
-import { isHalted } from '../client/rollouts.js'
+import { isHalted } from '../../client/rollouts.js'
 import { counted } from './counted.js'
 import { ago, type Output, paint, unbroken } from './output.js'
 import { plain } from './plain.js'

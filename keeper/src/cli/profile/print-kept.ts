@@ -1,7 +1,7 @@
 import type { KeptProfileView__Output } from '@keeper/proto'
 import { ExitCode } from '../../base/errors.js'
 import { instanceOf } from '../../model/process.js'
-import type { Context } from '../client/context.js'
+import type { Context } from '../context.js'
 import { table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import type { ProfileQuery } from './fetch-profiles.js'

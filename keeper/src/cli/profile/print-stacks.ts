@@ -3,7 +3,7 @@
 import type { KeptExit__Output, Plain, ProcessStack__Output } from '@keeper/proto'
 import { ExitCode } from '../../base/errors.js'
 import { shellWord, visible } from '../../base/safe-text.js'
-import type { Context } from '../client/context.js'
+import type { Context } from '../context.js'
 import { ago, type Output } from '../output/output.js'
 import { warnIfStale } from '../output/stale.js'
 import { logText } from './log-text.js'

@@ -1,6 +1,6 @@
 import type { HistoryEntry__Output, RevisionsResponse__Output, RevisionUsage__Output as Usage } from '@keeper/proto'
-import type { Context } from '../client/context.js'
 import { lagOf, megabytesOf, percentOf, stallJson } from '../commands/ps.js'
+import type { Context } from '../context.js'
 import { table } from '../output/output.js'
 
 type Entry = Pick<HistoryEntry__Output, 'revision' | 'action' | 'hash' | 'removed'>

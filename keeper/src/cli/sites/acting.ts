@@ -1,11 +1,11 @@
 /** `keeper stop`, `start`, `restart` and `token revoke` with several sites. Only some sites may have the target. */
 
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import type { Site } from '../../client/sites/file.js'
+import type { SiteClient } from '../../client/sites/sites.js'
 import { confirmed } from '../input/confirm.js'
 import { withOutput } from '../output/events.js'
-import type { Site } from './file.js'
 import type { Several, SiteContext } from './several.js'
-import type { SiteClient } from './sites.js'
 
 export interface Act {
   /** The command without `keeper` and `--site`, quoted for a shell. */

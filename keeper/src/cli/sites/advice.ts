@@ -4,8 +4,8 @@ import { existsSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
 import { briefList } from '../../base/brief-list.js'
 import { shellWord } from '../../base/safe-text.js'
-import type { FullReading, Lack } from './catching-up.js'
-import type { SitesFile } from './file.js'
+import type { FullReading, Lack } from '../../client/sites/catching-up.js'
+import type { SitesFile } from '../../client/sites/file.js'
 import type { Several } from './several.js'
 
 export type AdvisedLack = Lack & { readonly command: string }

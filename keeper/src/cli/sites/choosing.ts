@@ -2,13 +2,13 @@
 
 import type { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
-import { type Connection, type ConnectionOptions, connectionVariables } from '../client/connection.js'
+import { type Connection, type ConnectionOptions, connectionVariables } from '../../client/connection.js'
+import { type Choice, chooseSites, findSitesFile, noFileError } from '../../client/sites/choice.js'
+import type { Site } from '../../client/sites/file.js'
+import type { JoinContext } from '../../client/sites/joining.js'
 import { eventPrinter } from '../output/events.js'
 import { createOutput } from '../output/output.js'
 import { ioOf, nameOf, rootOf } from '../process-io.js'
-import { type Choice, chooseSites, findSitesFile, noFileError } from './choice.js'
-import type { Site } from './file.js'
-import type { JoinContext } from './joining.js'
 
 export const siteOption = ({ name }: Pick<Site, 'name'>): string => ` --site ${name}`
 
@@ -39,7 +39,7 @@ export async function choiceOf(command: Command, prefersSites: boolean): Promise
 /** Returns the site's options with its checked endpoints, and sets them as this process's variables. */
 export async function prepareJoin(site: Site, connection: Connection, around: JoinContext): Promise<ConnectionOptions> {
   // It loads gRPC, which only a command that joins needs so early.
-  const { checkedEndpoints } = await import('./joining.js')
+  const { checkedEndpoints } = await import('../../client/sites/joining.js')
   const options = { ...site.options, endpoints: (await checkedEndpoints(site, connection, around)).join(',') }
   const given = Object.entries(options).map(([key, value]) => [
     connectionVariables[key as keyof ConnectionOptions],

@@ -1,12 +1,12 @@
 /** Asks at a terminal before a token goes to a new cluster, CA or address. */
 
 import { limits } from '../../base/limits.js'
-import { KeeperClient } from '../client/client.js'
+import { KeeperClient } from '../../client/client.js'
+import type { Choice } from '../../client/sites/choice.js'
+import type { Site } from '../../client/sites/file.js'
+import { requireOwnEndpoints, siteConnection } from '../../client/sites/link.js'
+import { UnconfirmedChange } from '../../client/sites/token-guard.js'
 import { confirmed } from '../input/confirm.js'
-import type { Choice } from './choice.js'
-import type { Site } from './file.js'
-import { requireOwnEndpoints, siteConnection } from './link.js'
-import { UnconfirmedChange } from './token-guard.js'
 
 /** It runs before the command, so that no timeout and no output interrupts a question. The command reports all errors. */
 export async function askForChanges(choice: Choice, isJoining: boolean): Promise<void> {

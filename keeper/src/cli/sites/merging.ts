@@ -2,10 +2,10 @@
 
 import type { ErrorCode, KeeperError } from '../../base/errors.js'
 import { groupBy } from '../../base/lists.js'
-import { isKeeperFailure } from '../client/retry.js'
+import { isKeeperFailure } from '../../client/retry.js'
+import { failureJson } from '../../client/sites/overview.js'
 import { type Output, paint, table } from '../output/output.js'
 import { padded, widest, widthOf } from '../output/width.js'
-import { failureJson } from './overview.js'
 import { failureText, type Recorded, type Recording } from './recording.js'
 
 export interface Layout {

@@ -1,5 +1,5 @@
 import type { KeeperError } from '../../base/errors.js'
-import { isKeeperFailure } from '../client/retry.js'
+import { isKeeperFailure } from '../../client/retry.js'
 import type { Output, Table } from '../output/output.js'
 
 /** What a command has printed at one site. */

@@ -2,16 +2,16 @@
 
 import { asKeeperError, ExitCode, type KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { isKeeperFailure } from '../client/retry.js'
+import { isKeeperFailure } from '../../client/retry.js'
+import type { Choice } from '../../client/sites/choice.js'
+import type { Site } from '../../client/sites/file.js'
+import { type SiteClient, Sites } from '../../client/sites/sites.js'
 import { withOutput } from '../output/events.js'
 import type { Output } from '../output/output.js'
 import type { Context } from '../types.js'
-import type { Choice } from './choice.js'
 import { siteOption } from './choosing.js'
-import type { Site } from './file.js'
 import { type Layout, Merger } from './merging.js'
 import { Recording } from './recording.js'
-import { type SiteClient, Sites } from './sites.js'
 
 /** The context of a command at a site that has answered. */
 export type SiteContext = SiteClient & Context

@@ -1,5 +1,5 @@
 import { groupBy } from '../../base/lists.js'
-import type { SiteStage } from './overview-types.js'
+import type { SiteStage } from '../../client/sites/overview-types.js'
 
 /** For each stage, in the order of a summary: its words for some sites. */
 const words: Readonly<Record<SiteStage['stage'] | 'had-it', (sites: string) => string>> = {

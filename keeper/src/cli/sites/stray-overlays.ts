@@ -1,5 +1,5 @@
+import { type SitesFile, unknownSite } from '../../client/sites/file.js'
 import type { SourceTree } from '../../compiler/types.js'
-import { type SitesFile, unknownSite } from './file.js'
 
 /** Warns of each overlay for a site that the file of sites lacks, because a misspelt one would change nothing. */
 export const strayOverlays = ({ files }: SourceTree, { sites }: SitesFile): string[] =>

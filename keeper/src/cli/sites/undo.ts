@@ -3,9 +3,13 @@
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
+import type { Site } from '../../client/sites/file.js'
+import { type ChangeSet, isSameChange } from '../../client/sites/history.js'
+import { within } from '../../client/sites/link.js'
+import { type FoundAtSite, findAtSite, rejectParked } from '../../client/sites/undoing.js'
+import { findChangeSet, isRevision, targetOf } from '../../client/undoing.js'
 import { isWaveId } from '../../model/waves.js'
-import { findChangeSet, isRevision, targetOf } from '../client/undoing.js'
-import { parseWait } from '../client/waiting.js'
+import { parseWait } from '../input/waiting.js'
 import {
   AFTER_UNDO,
   changeText,
@@ -17,11 +21,7 @@ import {
   wentBackDoubt,
 } from '../undoing.js'
 import { adviseLeftOut } from './acting.js'
-import type { Site } from './file.js'
-import { type ChangeSet, isSameChange } from './history.js'
-import { within } from './link.js'
 import type { Several, SiteContext } from './several.js'
-import { type FoundAtSite, findAtSite, rejectParked } from './undoing.js'
 
 type Found = FoundAtSite<SiteContext>
 

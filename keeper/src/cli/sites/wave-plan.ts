@@ -1,9 +1,9 @@
 /** The waves of one command: those of the file, with `--site`, `--skip` and `--watch`. */
 
 import { KeeperError } from '../../base/errors.js'
+import { type Choice, sitesNamed } from '../../client/sites/choice.js'
+import { WATCH_FORM, type WavePlan, watchOf } from '../../client/sites/file.js'
 import type { WaveOptions } from '../input/waves.js'
-import { type Choice, sitesNamed } from './choice.js'
-import { WATCH_FORM, type WavePlan, watchOf } from './file.js'
 
 const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 

@@ -13,8 +13,8 @@ import {
   movedThatAre,
   runningWithData,
   untilDrained,
-} from '../client/draining.js'
-import { faultOf, isBack } from '../client/restarting.js'
+} from '../../client/draining.js'
+import { faultOf, isBack } from '../../client/restarting.js'
 import type { Context } from '../types.js'
 import { interrupted } from './processes.js'
 

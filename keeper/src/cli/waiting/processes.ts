@@ -5,8 +5,8 @@ import { briefList } from '../../base/brief-list.js'
 import { ExitCode } from '../../base/errors.js'
 import { groupBy } from '../../base/lists.js'
 import { oneLine } from '../../base/one-line.js'
-import { faultOf, untilRestarted } from '../client/restarting.js'
-import { untilEnded } from '../client/stopping.js'
+import { faultOf, untilRestarted } from '../../client/restarting.js'
+import { untilEnded } from '../../client/stopping.js'
 import type { Context } from '../types.js'
 
 export function interrupted({ output }: Context): number {

@@ -1,23 +1,23 @@
 /** `keeper apply`, `keeper secret put` and `keeper secret rotate` with several sites. */
 
-import { directoryHeader } from '../client/applying.js'
-import { oneSiteError } from '../client/context.js'
-import { sourceNameOf } from '../client/stored-name.js'
-import { parseWait, type WaitOptions } from '../client/waiting.js'
+import { directoryHeader } from '../../client/applying.js'
+import { sourceNameOf } from '../../client/stored-name.js'
+import { directoryChange } from '../../client/waves/config-change.js'
+import type { Revertible } from '../../client/waves/revert.js'
+import { runWaves } from '../../client/waves/run.js'
+import { type SecretValue, secretChange } from '../../client/waves/secret-change.js'
+import { oneSiteError } from '../context.js'
 import { isPlanFile } from '../files/plan-file.js'
 import { readDirectory } from '../files/read-directory.js'
 import { type ApplyOptions, runHeader } from '../input/applying.js'
+import { parseWait, type WaitOptions } from '../input/waiting.js'
 import type { WaveOptions } from '../input/waves.js'
 import { counted } from '../output/counted.js'
 import { atOnceNotes } from '../output/secret-change.js'
 import type { Several } from '../sites/several.js'
 import { strayOverlays } from '../sites/stray-overlays.js'
 import { noWaitError, wavePlanOf } from '../sites/wave-plan.js'
-import { directoryChange } from './config-change.js'
 import { Report } from './report.js'
-import type { Revertible } from './revert.js'
-import { runWaves } from './run.js'
-import { type SecretValue, secretChange } from './secret-change.js'
 
 type RunOptions = WaitOptions & WaveOptions & Pick<ApplyOptions, 'reason' | 'dryRun' | 'onlyRevert'>
 

@@ -1,11 +1,11 @@
 import { briefList } from '../../base/brief-list.js'
+import type { SiteStage } from '../../client/sites/overview-types.js'
+import type { CheckedSite } from '../../client/waves/check.js'
+import type { WaveSite } from '../../client/waves/site.js'
 import type { Output } from '../output/output.js'
 import { padded, widest } from '../output/width.js'
 import { siteOption } from '../sites/choosing.js'
-import type { SiteStage } from '../sites/overview-types.js'
 import { type ShownStage, stagesText } from '../sites/stages.js'
-import type { CheckedSite } from './check.js'
-import type { WaveSite } from './site.js'
 
 /**
  * `partial`: done, but a change waits for a hold. `failed`: evidence speaks against the change. `stopped`: a second run

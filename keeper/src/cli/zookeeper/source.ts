@@ -7,7 +7,7 @@ import { type JuteReader, Op, type Stat } from '../../features/zookeeper/wire.js
 import { isValidPath } from '../../model/zookeeper-paths.js'
 import { ancestorsOf, folderOf, isInSubtree, isWithin } from '../../store/tree/tree.js'
 import { type Acl, Code, type Subtree } from '../../store/tree/types.js'
-import type { Context } from '../client/context.js'
+import type { Context } from '../context.js'
 import type { Prefix } from './prefix.js'
 import { NodeError, type ZooKeeperReader } from './reader.js'
 

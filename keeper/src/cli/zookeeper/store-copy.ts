@@ -1,11 +1,11 @@
 /** A copy of the keepers' store in the memory of a command. */
 
+import { withRetries } from '../../client/retry.js'
+import { untilStopped } from '../../client/until-stopped.js'
 import { decodeSnapshot } from '../../node/snapshots/format.js'
 import { createStore } from '../../store/store.js'
 import type { StateReader, StoreReader } from '../../store/types.js'
-import type { Context } from '../client/context.js'
-import { withRetries } from '../client/retry.js'
-import { untilStopped } from '../client/until-stopped.js'
+import type { Context } from '../context.js'
 
 /** Downloads a snapshot, which holds the tree at one moment and does not pause the keeper. */
 export function downloadStore({ client, output, signal }: Context): Promise<StoreReader> {

@@ -1,7 +1,7 @@
 import { definition, services } from '@keeper/proto'
 import { expect, test, vi } from 'vitest'
 import { withFolder } from '../../../../test/harness/keeper-process.js'
-import { KeeperClient, type ServiceName } from '../../cli/client/client.js'
+import { KeeperClient, type ServiceName } from '../../client/client.js'
 import { startKeeper } from '../../main.js'
 import { operationOf } from '../../session/grpc/calls.js'
 import { SessionHub } from '../../session/hub/hub.js'

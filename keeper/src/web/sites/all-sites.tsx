@@ -2,7 +2,14 @@
 
 import type { ComponentChildren, VNode } from 'preact'
 import { useEffect } from 'preact/hooks'
-import type { AnsweredSite, Overview, SiteRow, SiteStage, SourceState, Spread } from '../../cli/sites/overview-types.js'
+import type {
+  AnsweredSite,
+  Overview,
+  SiteRow,
+  SiteStage,
+  SourceState,
+  Spread,
+} from '../../client/sites/overview-types.js'
 import type { Health } from '../../features/console/types.js'
 import { siteHref } from '../address.js'
 import { needsLogin } from '../api.js'

@@ -1,7 +1,7 @@
 /** Requests that `keeper console` answers itself. */
 
 import { useEffect, useState } from 'preact/hooks'
-import type { Overview, Spread } from '../../cli/sites/overview-types.js'
+import type { Overview, Spread } from '../../client/sites/overview-types.js'
 import { searchOf } from '../address.js'
 import { asApiError, type Loaded, retryMs, send, usePolling } from '../api.js'
 import { choose, isLocal, settings } from '../settings.js'

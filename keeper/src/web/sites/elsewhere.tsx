@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, VNode } from 'preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import type { SiteStage, Spread } from '../../cli/sites/overview-types.js'
+import type { SiteStage, Spread } from '../../client/sites/overview-types.js'
 import type { ActionResult, Arrival } from '../../features/console/types.js'
 import { siteHref } from '../address.js'
 import { act, getDetail, type Loaded, retryMs, usePolling, useRequest } from '../api.js'

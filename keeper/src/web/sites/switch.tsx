@@ -1,5 +1,5 @@
 import type { VNode } from 'preact'
-import { ALL_SITES } from '../../cli/sites/overview-types.js'
+import { ALL_SITES } from '../../client/sites/overview-types.js'
 import { currentAddress, siteHref } from '../address.js'
 import { site } from '../settings.js'
 import { t } from '../words.js'

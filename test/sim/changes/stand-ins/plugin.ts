@@ -18,15 +18,15 @@ const declarations: Readonly<Record<string, readonly string[]>> = {
   'agent/src/proxy/slot-guard.ts': ['SlotGuard', 'readSlotFile'],
   'agent/src/system/tree.ts': ['Tree'],
   'keeper/src/base/host.ts': ['placeOf'],
-  'keeper/src/cli/client/retry.ts': ['newRequestId'],
+  'keeper/src/client/retry.ts': ['newRequestId'],
   'keeper/src/cli/exec/signal-relay.ts': ['SignalRelay'],
   'keeper/src/cli/exec/targets.ts': ['checkTargets', 'readTarget', 'writeAll'],
   'keeper/src/cli/files/plan-file.ts': ['isPlanFile'],
   'keeper/src/cli/files/read-directory.ts': ['readDirectory'],
   'keeper/src/cli/follow-parent.ts': ['followShell'],
-  'keeper/src/cli/input/author.ts': ['authorOf'],
+  'keeper/src/client/git/author.ts': ['authorOf'],
   'keeper/src/cli/input/secret-input.ts': ['readSecret'],
-  'keeper/src/cli/sites/choice.ts': ['readSitesFile'],
+  'keeper/src/client/sites/choice.ts': ['readSitesFile'],
   'keeper/src/compiler/source/git.ts': ['workTreeOf'],
 }
 
@@ -40,7 +40,7 @@ const packages: Readonly<Record<string, string>> = {
   '@keeper/agent/programs': join(root, 'agent/src/programs.ts'),
 }
 
-const GRPC_CLIENT = join(root, 'keeper/src/cli/client/client.ts')
+const GRPC_CLIENT = join(root, 'keeper/src/client/client.ts')
 const usedCommands = /\/(?:apply|secret|exec|control)\.js$/
 
 function replaced(file: string, source: string, name: string): string {

@@ -1,0 +1,88 @@
+/** `--wait`: prints what came of a change, and chooses the exit code. */
+
+import type { PublishResult__Output } from '@keeper/proto'
+import { ExitCode } from '../../base/errors.js'
+import type { Changed, Wait } from '../../client/following.js'
+import {
+  awaitChange,
+  isRoleFile,
+  isUnreached,
+  objectionTo,
+  outcomeOf,
+  type Waited,
+  type WaitOutcome,
+} from '../../client/following.js'
+import { awaitUnchanged } from '../../client/waiting-for-unchanged.js'
+import type { SourceTree } from '../../compiler/types.js'
+import type { Context } from '../context.js'
+import type { Output } from '../output/output.js'
+import { plain } from '../output/plain.js'
+import { printRollouts, rolloutGoesOn } from '../output/rollout-view.js'
+import { asideLines, blameLines, lackLines, objectionLine, resultLines, shareAdvice } from '../output/wait-view.js'
+
+/** Waits for a published change set, and for its rollout if it has one. Returns the exit code. */
+export function waitForPublished(
+  context: Context,
+  { deltas, revision, rollouts, secret }: PublishResult__Output,
+  wait: Wait,
+): Promise<number> {
+  const changed = { names: deltas.map(({ name }) => name), revision, hasRollout: rollouts.length > 0 }
+  return (secret && !changed.hasRollout ? waitForSecret : waitForChange)(context, changed, wait)
+}
+
+/** Waits for the processes of the configs that name a secret. The keeper lists only those that the client may read. */
+export async function waitForSecret(context: Context, { names, revision }: Changed, wait: Wait): Promise<number> {
+  const configs = names.filter((name) => !isRoleFile(name))
+  if (configs.length > 0) return await waitForChange(context, { names: configs, revision }, wait)
+  context.output.error('note · --wait has nothing to wait for: no config that you may read names the secret')
+  return ExitCode.done
+}
+
+/** For a folder whose apply changed nothing. Returns the exit code. */
+export async function waitForUnchanged(context: Context, tree: SourceTree, wait: Wait): Promise<number> {
+  const failureOf = async (changed: Changed): Promise<number | undefined> =>
+    (await waitForChange(context, { ...changed, isResultPrinted: true }, wait)) || undefined
+  return (await awaitUnchanged(context, tree, failureOf)) ?? ExitCode.done
+}
+
+interface ShownChange extends Changed {
+  /** The command has already printed its result, so a successful wait adds nothing to stdout. */
+  readonly isResultPrinted?: boolean
+}
+
+/** Returns the exit code. */
+export async function waitForChange(context: Context, changed: ShownChange, wait: Wait): Promise<number> {
+  const waited = await awaitChange(context, changed, wait)
+  print(context.output, changed, waited)
+  return exitCodeOfWait[outcomeOf(waited)]
+}
+
+function print(
+  output: Output,
+  { names, revision, hasRollout, isResultPrinted }: ShownChange,
+  { rollouts, view, allProcesses, goal }: Waited,
+): void {
+  printRollouts(output, rollouts)
+  if (goal)
+    output.error(`${goal === 'reached' ? 'note' : 'inconclusive'} · the goal is reached, but ${rolloutGoesOn(output)}`)
+  const unreached = rollouts.find((one) => one.state === 'done' && isUnreached(one))
+  if (unreached) output.error(`no process of ${unreached.role} is known to have the change: all were skipped`)
+  if (!view) return
+  if (!output.json) output.error(asideLines(view))
+  if (view.verdict?.cause === 'vanished') output.error(`inconclusive: ${view.verdict.reason}${shareAdvice(view)}`)
+  else if (objectionTo(view)) output.error(objectionLine(output, view, revision))
+  if (view.enough && !objectionTo(view) && (hasRollout ? names.every(isRoleFile) : isResultPrinted)) return
+  if (output.json) output.value(plain({ ...view, missing: view.enough ? [] : view.missing, allProcesses }))
+  else {
+    output.line(resultLines(view))
+    output.error([...lackLines(output, view), ...(Number(revision) > 0 ? blameLines(view) : [])])
+  }
+}
+
+export const exitCodeOfWait: Readonly<Record<WaitOutcome, number>> = {
+  reached: ExitCode.done,
+  bad: ExitCode.rejected,
+  inconclusive: ExitCode.timedOut,
+  'needs-restart': ExitCode.failed,
+  interrupted: ExitCode.failed,
+}

@@ -1,0 +1,41 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { AgentOptions, Answering } from '@keeper/agent'
+import { type AgentAnswer, fromPlain, type Plain, toPlain } from '@keeper/proto'
+import { limits } from '../base/limits.js'
+import { KeeperClient } from './client.js'
+
+/** Answers each keeper's requests to an agent that has no session, until `signal` aborts. Never rejects. */
+export async function answerKeepers(
+  host: string,
+  { endpoints, tls, tokenFile }: AgentOptions['connection'],
+  answer: Answering,
+  signal: AbortSignal,
+): Promise<void> {
+  // The check of the release would be denied to an agent at 0.14.0, and show in the timeline.
+  const options = { tls, token: process.env.KEEPER_TOKEN || undefined, tokenFile, takesAnyRelease: true }
+  const follow = async (client: KeeperClient): Promise<void> => {
+    const asks = await client.watch('deploy', 'Questions', { host })
+    if (signal.aborted) asks.cancel()
+    const cancel = (): void => asks.cancel()
+    signal.addEventListener('abort', cancel)
+    try {
+      for await (const ask of asks)
+        answer(toPlain('AgentAsk', ask) as Plain.AgentAsk)
+          .then((reply) =>
+            client.call('deploy', 'Answer', { host, answer: fromPlain('AgentAnswer', reply) as AgentAnswer }),
+          )
+          .catch(() => {})
+    } finally {
+      signal.removeEventListener('abort', cancel)
+    }
+  }
+  const serve = async (endpoint: string): Promise<void> => {
+    for (; !signal.aborted; await sleep(limits.agentAnswerMs)) {
+      const client = new KeeperClient([endpoint], options)
+      // The agent's session already logs why a keeper is unreachable.
+      await follow(client).catch(() => {})
+      client.close()
+    }
+  }
+  await Promise.all(endpoints.map(serve))
+}

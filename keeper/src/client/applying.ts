@@ -1,0 +1,82 @@
+/** Sends a config directory to be planned or applied. */
+
+import type {
+  ApplyHeader,
+  Exact,
+  PlannedConfig__Output,
+  PlanPiece__Output,
+  PlanSummary__Output,
+  PublishResult__Output,
+  Sendable,
+} from '@keeper/proto'
+import { KeeperError } from '../base/errors.js'
+import type { SourceTree } from '../compiler/types.js'
+import { WAY_BACK_RULE } from '../model/sources.js'
+import { exact } from './exact.js'
+import { authorOf } from './git/author.js'
+import { originOf, sendAnswering } from './git/checkout.js'
+import { sendTree } from './send-tree.js'
+import type { ClientContext, Notify } from './types.js'
+
+export interface DirectoryOptions {
+  readonly takeover?: boolean
+  readonly releaseCorrected?: boolean
+  readonly acceptTypes?: boolean
+}
+
+/** The fields of the header that describe a directory, without those of `sourceHeader`. */
+export const directoryHeader = async (dir: string, options: DirectoryOptions, notify: Notify): Promise<ApplyHeader> =>
+  exact<ApplyHeader>()({
+    author: await authorOf(dir),
+    takeover: options.takeover ?? false,
+    releaseCorrected: options.releaseCorrected ?? false,
+    refuseTypeChanges: !options.acceptTypes,
+    ...(await originOf(dir, notify)),
+  })
+
+/** Sends the apply, and answers the keeper's question about the git history of `dir`. Returns the answered header too. */
+export const applyAnswering = (
+  context: ClientContext,
+  header: ApplyHeader,
+  tree: SourceTree,
+  dir: string,
+): Promise<{ readonly reply: PublishResult__Output; readonly header: ApplyHeader }> =>
+  sendAnswering(
+    { dir, header, notify: context.notify },
+    (one) => sendApply(context, one, tree),
+    ({ unseen }) => unseen,
+  )
+
+export async function sendApply(
+  context: ClientContext,
+  header: ApplyHeader,
+  tree: SourceTree,
+): Promise<PublishResult__Output> {
+  const open = (requestId: string) => context.client.stream('configs', 'Apply', requestId)
+  const answers = await sendTree(context, open, header, tree)
+  const result = answers.findLast((answer) => answer.result)?.result
+  if (!result) throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a result')
+  return result
+}
+
+export interface FetchedPlan {
+  readonly summary: PlanSummary__Output
+  readonly configs: readonly PlannedConfig__Output[]
+}
+
+/** Asks a keeper what applying a directory would change. */
+export async function fetchPlan<Header extends Sendable<ApplyHeader>>(
+  context: ClientContext,
+  header: Exact<Header, ApplyHeader>,
+  tree: SourceTree,
+): Promise<FetchedPlan> {
+  const open = (requestId: string) => context.client.stream('changes', 'Plan', requestId)
+  const pieces = await sendTree<PlanPiece__Output, Header>(context, open, header, tree)
+  const summary = pieces.findLast((piece) => piece.summary)?.summary
+  if (!summary) throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a plan')
+  return { summary, configs: pieces.flatMap(({ config }) => config ?? []) }
+}
+
+/** True if the files have taken a rollout back, which needs no change set. */
+export const hasReverted = ({ diagnostics }: PublishResult__Output): boolean =>
+  diagnostics.some(({ rule }) => rule === WAY_BACK_RULE)

@@ -1,0 +1,193 @@
+/** Waits for a change, and returns what the keepers have said last. */
+
+import type { FollowRequest, FollowView__Output, RolloutView__Output } from '@keeper/proto'
+import { KeeperError } from '../base/errors.js'
+import { isMajority } from '../model/verdict/goal.js'
+import { followStream } from './repeating.js'
+import { isHalted } from './rollouts.js'
+import type { ClientContext } from './types.js'
+
+type Rollouts = readonly RolloutView__Output[]
+
+/** The goal of a wait: a `share` (0 to 1) or, if above 0, a `count` of the processes that match `selector`. */
+export interface Wait {
+  readonly share: number
+  readonly count: number
+  readonly selector: Readonly<Record<string, string>>
+  readonly timeoutMs: number
+  /** The user gave no timeout, so a rollout or a deployment may take longer. */
+  readonly hasDefaultTimeout?: boolean
+}
+
+export interface Changed {
+  readonly names: readonly string[]
+  readonly revision: string | number
+  readonly hasRollout?: boolean
+}
+
+export interface Waited {
+  readonly rollouts: Rollouts
+  /** Set if a goal below all processes is reached before the rollout ends. `in-doubt` is no success. */
+  readonly goal?: 'reached' | 'in-doubt'
+  /** Absent unless the rollout is done, or if the signal has aborted. */
+  readonly view?: FollowView__Output | undefined
+  /** With a selector: how many processes get the change. */
+  readonly allProcesses?: number | undefined
+}
+
+export async function awaitChange(context: ClientContext, changed: Changed, wait: Wait): Promise<Waited> {
+  const beganAt = performance.now()
+  const rolled = changed.hasRollout ? await awaitRollout(context, changed, wait) : { rollouts: [] }
+  if (rolled.rollouts.some((one) => one.state !== 'done' || one.undone.length > 0 || isUnreached(one))) return rolled
+  // Roles without steps, and processes that the rollout skipped, may not have applied the change yet.
+  const timeoutMs = wait.timeoutMs - (wait.hasDefaultTimeout ? 0 : performance.now() - beganAt)
+  return { ...rolled, ...(await awaitProcesses(context, changed, { ...wait, timeoutMs })) }
+}
+
+/** `inconclusive`: the time is over, or a doubt stands against the goal. */
+export type WaitOutcome = 'reached' | 'bad' | 'inconclusive' | 'needs-restart' | 'interrupted'
+
+export function outcomeOf({ rollouts, view, goal }: Waited): WaitOutcome {
+  if (rollouts.some(({ state, undone }) => state === 'reverted' || undone.length > 0)) return 'bad'
+  const objection = view && objectionTo(view)
+  if (objection) return objection
+  if (goal === 'reached' || view?.enough) return 'reached'
+  if (!view) return rollouts.length > 0 ? 'inconclusive' : 'interrupted'
+  if (failuresIn(view) > 0 || view.unbridged.some(({ failed }) => failed)) return 'bad'
+  return view.needsRestart > 0 && view.applied + view.needsRestart === view.processes ? 'needs-restart' : 'inconclusive'
+}
+
+/** A verdict that stands against a reached goal. The goal misses bystanders, and skips the silent. */
+export function objectionTo({ enough, verdict }: FollowView__Output): 'bad' | 'inconclusive' | undefined {
+  if (!enough || !verdict) return undefined
+  if (verdict.state === 'bad') return 'bad'
+  return verdict.cause === 'vanished' || verdict.cause === 'harm' ? 'inconclusive' : undefined
+}
+
+export const isUnreached = ({ have, silent }: RolloutView__Output): boolean => have === 0 && silent > 0
+
+/** A majority waits for the end of a rollout, for as long as that moves. Any other goal ends when it is reached. */
+export async function awaitRollout(context: ClientContext, changed: Changed, wait: Wait): Promise<Waited> {
+  const deadline = wait.hasDefaultTimeout ? Number.POSITIVE_INFINITY : performance.now() + wait.timeoutMs
+  const request = () => ({ namespace: context.namespace, target: `r${changed.revision}` })
+  let before: Rollouts = []
+  for await (const { rollouts } of followStream(
+    context,
+    'rollouts',
+    'Watch',
+    request,
+    () => performance.now() < deadline,
+  )) {
+    const state = rollouts[0]?.state
+    if (state === undefined) throw new KeeperError('E_NOT_FOUND', `the rollout r${changed.revision} is no longer known`)
+    if (state === 'reverted' || state === 'done') return { rollouts }
+    const isLate = performance.now() >= deadline
+    const mayEnd = isLate || !isMajority(wait) || rollouts.some(isStill)
+    if (mayEnd && (await isPartialGoalReached(context, changed, wait, rollouts)))
+      return { rollouts, goal: isMajority(wait) && rollouts.some(isInDoubt) ? 'in-doubt' : 'reached' }
+    if (isLate) return { rollouts }
+    context.notify({ kind: 'rolling-out', rollouts, before })
+    before = rollouts
+  }
+  return { rollouts: [] }
+}
+
+const isStill = ({ state, verdict }: RolloutView__Output): boolean => state === 'paused' || isHalted(verdict)
+
+/** `blockedMs` is the age of a doubt, also before it halts. A bad rollout stays while control is paused. */
+const isInDoubt = (view: RolloutView__Output): boolean =>
+  isStill(view) || view.braked || view.blockedMs > 0 || view.verdict?.state === 'bad'
+
+export const isRoleFile = (name: string): boolean => name.startsWith('_keeper/')
+
+async function isPartialGoalReached(
+  context: ClientContext,
+  changed: Changed,
+  wait: Wait,
+  views: Rollouts,
+): Promise<boolean> {
+  const sum = (field: 'have' | 'processes'): number => views.reduce((all, view) => all + view[field], 0)
+  const isForAll = Object.keys(wait.selector).length === 0
+  // Without a selector the rollout's own counts can rule the goal out, which saves a call.
+  if (sum('have') === 0 || (isForAll && (wait.share === 1 || sum('have') < neededOf(sum('processes'), wait))))
+    return false
+  return (await viewNow(context, changed, wait))?.enough === true
+}
+
+/** At each timeout it starts a new wait, for as long as `extendsTimeout` holds. */
+async function awaitProcesses(context: ClientContext, changed: Changed, wait: Wait): Promise<Omit<Waited, 'rollouts'>> {
+  // The selector limits only the waiting. All processes get the change.
+  const all =
+    Object.keys(wait.selector).length > 0 ? await viewNow(context, changed, { ...wait, selector: {} }) : undefined
+  let view: FollowView__Output | undefined
+  const isExtended = (): boolean => view !== undefined && extendsTimeout(view, wait)
+  do {
+    const deadline = performance.now() + wait.timeoutMs
+    const request = () => requestOf(context, changed, wait, Math.max(1, Math.ceil(deadline - performance.now())))
+    for await (const next of followStream(
+      context,
+      'changes',
+      'Follow',
+      request,
+      () => isExtended() || performance.now() < deadline,
+    )) {
+      if (!view && all)
+        context.notify({ kind: 'selected', processes: all.processes, needed: neededOf(next.processes, wait) })
+      view = next
+      context.notify({ kind: 'followed', view })
+      if (view.ended) break
+    }
+    if (view && isExtended()) context.notify({ kind: 'extended', view })
+  } while (isExtended() && !context.signal.aborted)
+  return { view, allProcesses: all?.processes }
+}
+
+const failuresIn = ({ rejected, failed, settling }: FollowView__Output): number =>
+  rejected + failed + (settling?.unhealthy ?? 0)
+
+/** True while agents are starting processes or metrics are awaited, and enough processes could still reach the goal. */
+function extendsTimeout(view: FollowView__Output, wait: Wait): boolean {
+  if (!wait.hasDefaultTimeout || view.enough || !view.settling?.deploying) return false
+  return view.processes - failuresIn(view) >= neededOf(view.processes, wait)
+}
+
+/** How many processes the goal needs. The 1e-9 keeps a floating-point error from rounding up to one more. */
+export const neededOf = (processes: number, { share, count }: Wait): number =>
+  count > 0 ? count : Math.ceil(processes * share - 1e-9)
+
+const requestOf = (
+  { namespace }: ClientContext,
+  { names, revision }: Changed,
+  { share, count, selector }: Wait,
+  timeoutMs: number,
+): FollowRequest => ({
+  namespace,
+  revision,
+  share,
+  count,
+  timeoutMs,
+  names: [...names],
+  selector: { ...selector },
+  settled: true,
+})
+
+const VIEW_TIMEOUT_MS = 15_000
+
+/** One whole view. With `watchMs`, the keeper keeps its evidence for the next call. */
+export async function viewNow(
+  context: ClientContext,
+  changed: Changed,
+  wait: Wait,
+  watchMs?: number,
+): Promise<FollowView__Output | undefined> {
+  const request = () => ({ ...requestOf(context, changed, wait, 1), ...(watchMs !== undefined && { watchMs }) })
+  for await (const view of followStream(
+    context,
+    'changes',
+    'Follow',
+    request,
+    (silentMs) => silentMs < VIEW_TIMEOUT_MS,
+  ))
+    if (view.ended) return view
+  return undefined
+}

@@ -1,0 +1,72 @@
+/** Tells a keeper what the git history of a directory contains. */
+
+import { realpath } from 'node:fs/promises'
+import type { ApplyHeader, UnseenPublish__Output } from '@keeper/proto'
+import { placeOf } from '../../base/host.js'
+import { limits } from '../../base/limits.js'
+import { commitIdOf, commitText } from '../../model/commits.js'
+import type { Notify } from '../types.js'
+import { commitAuthor } from './author.js'
+import { isAheadOfRemotes, nestingOf, pathFrom } from './repository.js'
+import { git } from './run.js'
+import { seenOf } from './seen.js'
+import { lackingIn } from './working-tree.js'
+
+/** The fields of a header that say where the files come from. It has an author if the files are those of a commit. */
+export type Origin = Pick<ApplyHeader, 'gitCommit' | 'checkout' | 'place' | 'author'>
+
+export async function originOf(dir: string, notify: Notify): Promise<Origin> {
+  const place = placeOf(dir)
+  const nesting = await nestingOf(dir)
+  if (!nesting) return { place, gitCommit: '' }
+  const { innermost, judge, outermost } = nesting
+  const [id] = judge.ancestors
+  if (judge.gitError) notify({ kind: 'without-git', gitError: judge.gitError, hasHistory: id !== undefined })
+  if (id === undefined) return { place, gitCommit: '' }
+  const real = await realpath(dir)
+  const [{ parents, committedMs, author, email }, user, hasEdits, absent, isAhead] = await Promise.all([
+    judge.commit(id),
+    git(judge, 'config', 'user.email'),
+    innermost.isUncommitted(pathFrom(innermost.root, real)),
+    lackingIn(outermost, real),
+    isAheadOfRemotes(judge),
+  ])
+  const lacking = absent.map((path) => pathFrom(real, path))
+  if (lacking.length > 0) notify({ kind: 'lacking', paths: lacking })
+  // A plain clone of a submodule's repository finds the publish by the submodule's commit.
+  const all = [id, ...parents, ...innermost.ancestors.slice(0, 1), ...judge.ancestors]
+  const commits = [...new Set(all.map(commitIdOf))].slice(0, limits.checkoutCommitsMax)
+  const isShort = (text: string): boolean => Buffer.byteLength(text) <= limits.nameBytesMax
+  // Uncommitted edits are not the work of the commit's author.
+  const emails = (hasEdits ? [user] : [user, email]).filter((one) => one !== '' && isShort(one))
+  const branch = isShort(judge.branch) ? judge.branch : ''
+  const checkout = { commits, committedMs, emails, lacking, branch, isUnpushed: hasEdits || isAhead }
+  return { place, gitCommit: commitText(id, hasEdits), checkout, ...(!hasEdits && { author: commitAuthor(author) }) }
+}
+
+/** A header that the keeper decides on without a question. */
+export const answered = <Header extends ApplyHeader>(header: Header, seen: readonly string[] = []): Header =>
+  header.checkout && !header.checkout.isAnswered
+    ? { ...header, checkout: { ...header.checkout, seen: [...seen], isAnswered: true } }
+    : header
+
+let lastSearch: Promise<unknown> = Promise.resolve()
+
+/**
+ * Sends a directory. If the keeper asks whether its history contains earlier publishes, looks for them and sends the
+ * directory again. Returns the last reply, and the header with the answer.
+ */
+export async function sendAnswering<Reply>(
+  { dir, header, notify }: { readonly dir: string; readonly header: ApplyHeader; readonly notify: Notify },
+  send: (header: ApplyHeader) => Promise<Reply>,
+  unseenOf: (reply: Reply) => readonly UnseenPublish__Output[],
+): Promise<{ readonly reply: Reply; readonly header: ApplyHeader }> {
+  const reply = await send(header)
+  const unseen = unseenOf(reply)
+  if (unseen.length === 0) return { reply, header }
+  // Several sites may ask at once, and git locks a shallow clone while it fetches.
+  const seen = lastSearch.then(() => seenOf(dir, unseen, notify))
+  lastSearch = seen.catch(() => {})
+  const withAnswer = answered(header, await seen)
+  return { reply: await send(withAnswer), header: withAnswer }
+}

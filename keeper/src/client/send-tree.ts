@@ -1,0 +1,96 @@
+import type { ApplyHeader, ApplyRequest, Exact, Sendable } from '@keeper/proto'
+import { limits } from '../base/limits.js'
+import type { SourceTree } from '../compiler/types.js'
+import type { StreamCall } from './client.js'
+import { newRequestId, withRetries } from './retry.js'
+import type { ClientContext } from './types.js'
+import { untilStopped } from './until-stopped.js'
+
+type TreeStream<Answer> = StreamCall<Sendable<ApplyRequest>, Answer>
+
+/**
+ * Sends a header and the files of a directory on the stream that `open` creates, and returns the responses. If the
+ * keeper fails during the call, the next keeper gets the same request under the same id. Every stream is closed when
+ * this resolves. Rejects as the call does, or with E_CONNECTION if no keeper responds.
+ */
+export async function sendTree<Answer, Header extends Sendable<ApplyHeader>>(
+  { client, notify, signal }: Pick<ClientContext, 'client' | 'notify' | 'signal'>,
+  open: (requestId: string) => Promise<TreeStream<Answer>>,
+  header: Exact<Header, ApplyHeader>,
+  tree: SourceTree,
+): Promise<Answer[]> {
+  const requestId = newRequestId()
+  const send = async (reached: () => void): Promise<Answer[]> => {
+    const stream = await open(requestId)
+    reached()
+    const sent: Sent = { files: 0 }
+    const ended = collect(stream, write(stream, header, tree, sent), signal)
+    notify({ kind: 'sending', files: tree.files.length, sent: () => sent.files, ended })
+    return await ended
+  }
+  return await withRetries(send, { client, signal, onRetry: (error) => notify({ kind: 'retrying', error }) })
+}
+
+async function collect<Answer>(
+  stream: TreeStream<Answer>,
+  writing: Promise<void>,
+  signal: AbortSignal,
+): Promise<Answer[]> {
+  // A keeper that refuses early ends the call. Its response is more informative than the write error.
+  writing.catch(() => {})
+  const answers: Answer[] = []
+  for await (const answer of untilStopped(stream, signal, stopped)) answers.push(answer)
+  return answers
+}
+
+const stopped =
+  'stopped before the keeper answered. After an apply, `keeper history --changesets` shows whether it has published'
+
+interface Sent {
+  files: number
+}
+
+async function write(
+  stream: TreeStream<unknown>,
+  header: Sendable<ApplyHeader>,
+  tree: SourceTree,
+  sent: Sent,
+): Promise<void> {
+  const pace = windowed()
+  await pace(stream.write({ header }), 0)
+  // Only the compiler sets `missingRef`, so a read error never has it.
+  for (const { missingRef: _, ...problem } of tree.problems) await pace(stream.write({ problem }), 0)
+  for (const file of tree.files) {
+    for (const piece of pieces(file)) await pace(stream.write({ file: piece }), piece.bytes.length)
+    sent.files++
+  }
+  stream.end()
+}
+
+const WINDOW_BYTES = 1024 * 1024
+/** The overhead that is counted for each message. */
+const MESSAGE_BYTES = 256
+
+/** Waits for a write only when many bytes are in flight, so that small files do not wait for each other. */
+function windowed(): (written: Promise<void>, bytes: number) => Promise<void> {
+  let waiting = 0
+  return async (written, bytes) => {
+    waiting += bytes + MESSAGE_BYTES
+    if (waiting < WINDOW_BYTES) {
+      // A write error also surfaces in the responses, and in the next awaited write.
+      written.catch(() => {})
+      return
+    }
+    waiting = 0
+    await written
+  }
+}
+
+/** Splits a file into chunks that each fit into a message. Only the first has `length`. An empty file gives one. */
+export function* pieces({ path, bytes }: { readonly path: string; readonly bytes: Uint8Array }) {
+  for (let at = 0; at === 0 || at < bytes.length; at += limits.blobChunkBytes) {
+    const last = at + limits.blobChunkBytes >= bytes.length
+    const length = at === 0 ? bytes.length : 0
+    yield { path, bytes: Buffer.from(bytes.subarray(at, at + limits.blobChunkBytes)), last, length }
+  }
+}

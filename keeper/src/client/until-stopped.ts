@@ -1,0 +1,21 @@
+import { KeeperError } from '../base/errors.js'
+import type { ResponseStream } from './client.js'
+
+/** The responses of a call, which ends when their reader does. A signal ends it at once, with E_INTERRUPTED and `message`. */
+export async function* untilStopped<Response>(
+  call: ResponseStream<Response>,
+  signal: AbortSignal,
+  message: string,
+): AsyncGenerator<Response> {
+  const cancel = (): void => call.cancel()
+  signal.addEventListener('abort', cancel)
+  try {
+    // A cancelled call is read too, because its error needs a listener.
+    if (signal.aborted) cancel()
+    yield* call
+    if (signal.aborted) throw new KeeperError('E_INTERRUPTED', message)
+  } finally {
+    signal.removeEventListener('abort', cancel)
+    cancel()
+  }
+}

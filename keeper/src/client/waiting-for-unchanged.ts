@@ -1,0 +1,82 @@
+import { asKeeperError } from '../base/errors.js'
+import { formatsIn } from '../compiler/source/named-formats.js'
+import { nameOf, settingsPath } from '../compiler/source/naming.js'
+import type { SourceTree } from '../compiler/types.js'
+import { BRIDGE_CONFIG } from '../model/bridge.js'
+import type { Changed } from './following.js'
+import type { ClientContext } from './types.js'
+
+/** Waits for the folder's running rollouts, then for its roles and configs. Returns the first failure of `waiter`. */
+export async function awaitUnchanged<Failure>(
+  context: ClientContext,
+  { files }: SourceTree,
+  waiter: (changed: Changed) => Promise<Failure | undefined>,
+  isWanted: (name: string) => boolean = () => true,
+): Promise<Failure | undefined> {
+  const roles = files.flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? []).filter(isWanted)
+  const configs = new Set([...configsOf(files)].filter(isWanted))
+  const hidden = await unreadableConfigs(context, configs)
+  if (hidden.length > 0) context.notify({ kind: 'configs-hidden', names: hidden })
+  for (const running of await runningRollouts(context, new Set([...roles, ...configs]))) {
+    const failure = await waiter({ ...running, hasRollout: true })
+    if (failure !== undefined) return failure
+  }
+  const waitFor = async (names: readonly string[]): Promise<Failure | undefined> =>
+    names.length === 0 ? undefined : await waiter({ names: [...new Set(names)], revision: 0 })
+  // The ledger leaves out the hidden configs, but their publisher may follow them.
+  const open = [...hidden, ...(await unappliedConfigs(context, configs))]
+  try {
+    return await waitFor([...roles, ...open])
+  } catch (thrown) {
+    // The folder may hold role files of other teams, which this client may not read.
+    if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
+    context.notify({ kind: 'roles-hidden', error: asKeeperError(thrown) })
+    return await waitFor(open.filter(isOrdinary))
+  }
+}
+
+/** False for Keeper's own files and for shared ones. No process subscribes to those. */
+const isOrdinary = (name: string): boolean => !name.startsWith('_')
+
+function configsOf(files: SourceTree['files']): Set<string> {
+  const formats = formatsIn(files.find(({ path }) => path === settingsPath)?.bytes)
+  return new Set(
+    files.map(({ path }) => nameOf(path, formats)).flatMap((one) => (one.kind === 'base' ? [one.name] : [])),
+  )
+}
+
+/** For a client that may read nothing. */
+function nothingSeen(thrown: unknown): undefined {
+  if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
+}
+
+async function unreadableConfigs({ client, namespace }: ClientContext, own: ReadonlySet<string>): Promise<string[]> {
+  const listed = await client.call('configs', 'List', { namespace }).catch(nothingSeen)
+  const readable = new Set(listed?.configs.map(({ name }) => name))
+  return [...own].filter((name) => isOrdinary(name) && !readable.has(name))
+}
+
+/** The rollouts of these configs that have not ended. They may still go back. */
+async function runningRollouts({ client, namespace }: ClientContext, own: ReadonlySet<string>): Promise<Changed[]> {
+  const listed = await client.call('rollouts', 'List', { namespace }).catch(nothingSeen)
+  const running = listed?.rollouts.filter(
+    ({ state, names }) => (state === 'running' || state === 'paused') && names.some((name) => own.has(name)),
+  )
+  // A rollout is listed once for each of its roles.
+  return [...new Map(running?.map((one) => [one.revision, one])).values()]
+}
+
+/** The readable configs among these that some process may not have applied. */
+async function unappliedConfigs({ client, namespace }: ClientContext, own: ReadonlySet<string>): Promise<string[]> {
+  const ledger = await client.call('configs', 'Ledger', { namespace, withLost: true }).catch(nothingSeen)
+  if (!ledger) return []
+  const { rows, joining, unbridged, lostWith } = ledger
+  // `standing` is the process's status for this config in the ledger.
+  const unapplied = rows.filter(({ current, standing }) => !current && standing !== 'fenced')
+  // `unbridged` lists the configs that the bridge has not yet written to their ZooKeeper nodes.
+  const ofBridge = unbridged.length > 0 ? [BRIDGE_CONFIG, ...unbridged] : []
+  // Processes that are still joining have no rows yet, so any config may be unapplied.
+  return joining > 0
+    ? [...own]
+    : [...unapplied.map(({ name }) => name), ...ofBridge, ...lostWith].filter((name) => own.has(name))
+}

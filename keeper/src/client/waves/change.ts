@@ -1,0 +1,51 @@
+import { createHash } from 'node:crypto'
+import { WAVE_KEY_CHARS, type Wave } from '../../model/waves.js'
+import type { Changed } from '../following.js'
+import type { SiteClient } from '../sites/sites.js'
+
+/** What goes to the sites: a directory, or the value of a secret. */
+export interface Change {
+  /** The source or the secret, as `subjectOf` names it. */
+  readonly subject: string
+  /** The start of its id. It is the same in every run. */
+  readonly key: string
+  readonly author: string
+  /** Tries the change at one site, and writes nothing. Rejects if the site would refuse it. */
+  check(context: SiteClient, needsUndo: boolean, leftOut: string[]): Promise<Checked>
+}
+
+/** A change that one site would take. */
+export interface Checked {
+  /** The site's revision at the check. */
+  readonly revision: number
+  /** True if the site has these files, or this value. */
+  readonly isLive: boolean
+  /** What would change, for people. */
+  readonly names: readonly string[]
+  /** The guards that would park it. */
+  readonly guards: readonly string[]
+  /** The configs that holds keep out of the waves. */
+  readonly leftOut?: readonly string[]
+  /** Those of them that differ from their files here. */
+  readonly differing?: readonly string[]
+  /** Those of them whose change is not live here. */
+  readonly waiting?: readonly string[]
+  /** Publishes it. It is safe to repeat. */
+  publish(wave: Wave): Promise<void>
+  /** Waits for these configs, at a site that has the change without a change set of this id. */
+  awaitUnchanged?(
+    context: SiteClient,
+    waiter: (changed: Changed) => Promise<undefined>,
+    names: ReadonlySet<string>,
+  ): Promise<void>
+}
+
+/** A key for these parts. Each counts with its length, so that no two lists give the same text. */
+export function keyOf(parts: Iterable<string | Uint8Array>): string {
+  const hash = createHash('sha256')
+  for (const part of parts) hash.update(`${Buffer.byteLength(part)}:`).update(part)
+  return hash.digest('hex').slice(0, WAVE_KEY_CHARS)
+}
+
+/** The key of the undos by which waves take a change back. A second run knows by it that the change has failed. */
+export const takeBackKey = (id: string): string => keyOf(['take back', id])
