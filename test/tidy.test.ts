@@ -85,6 +85,11 @@ const product = filesBelow(keeperSource)
   .filter((file) => !/\.test\.ts$|\/testing\//.test(file))
   .map((file) => ({ path: relative(keeperSource, file), text: readFileSync(file, 'utf8') }))
 
+const linesWith = (pattern: RegExp, files: typeof product): string[] =>
+  files.flatMap(({ path, text }) =>
+    text.split('\n').flatMap((line, at) => (pattern.test(line) ? [`${path}:${at + 1}`] : [])),
+  )
+
 /** `features/kv` of `features/kv/service.ts`; `base` of `base/clock.ts`. */
 const moduleOf = (path: string): string =>
   path
@@ -95,7 +100,8 @@ const moduleOf = (path: string): string =>
 /** May a file of the keeper import another one? */
 function isAllowed(from: string, to: string): boolean {
   const [module, target] = [moduleOf(from), moduleOf(to)]
-  if (['main.ts', 'assemble.ts', 'types.ts'].includes(module) || module === target) return true
+  if (module === target) return true
+  if (['main.ts', 'assemble.ts', 'types.ts'].includes(module)) return target !== 'client' && target !== 'cli'
   if (target === 'main.ts') return module === 'cli'
   if (module === 'cli') return true
   if (module === 'client') return target in platform || /^features\/[^/]+\/types\.ts$/.test(to)
@@ -126,7 +132,10 @@ describe('the modules', () => {
         .filter((target) => !isAllowed(path, target) && !exceptions[path]?.includes(target))
         .map((target) => `${path} imports ${target}`),
     )
-    expect(breaches, 'move the code to the module that owns it, or hand it in from main.ts').toEqual([])
+    expect(
+      breaches,
+      'a module must work without those that use it, as compiler/ without features and client/ without cli/: move the code to its owner, or hand it in',
+    ).toEqual([])
   })
 
   test('have no exception that is not needed', () => {
@@ -180,20 +189,49 @@ describe('the modules', () => {
   })
 })
 
+describe('the floors', () => {
+  const below = (module: string) => product.filter(({ path }) => moduleOf(path) === module)
+
+  test.each([
+    ['compiler/config/a.ts', 'model/role.ts', true],
+    ['compiler/config/a.ts', 'features/config/types.ts', false],
+    ['client/a.ts', 'compiler/types.ts', true],
+    ['client/a.ts', 'features/config/types.ts', true],
+    ['client/a.ts', 'features/config/editing.ts', false],
+    ['client/a.ts', 'cli/output/output.ts', false],
+    ['client/a.ts', 'main.ts', false],
+    ['features/config/a.ts', 'client/types.ts', false],
+    ['session/a.ts', 'client/types.ts', false],
+    ['assemble.ts', 'client/types.ts', false],
+  ])('let %s import %s: %s', (from, to, expected) => expect(isAllowed(from, to)).toBe(expected))
+
+  test('client/ prints nothing, and sets no exit code', () => {
+    const printing =
+      /\bconsole\.\w|\bprocess\.(?:std(?:out|err|in)|exit)|\bExitCode\b|\bkind\.exit\b|node:(?:readline|tty)/
+    expect(
+      linesWith(printing, below('client')),
+      'its caller may have no terminal: return a named state, or notify an event',
+    ).toEqual([])
+  })
+
+  test('cli/ runs no git', () => {
+    const running = /\(\s*['`]git[' `]|client\/git\/run\.js/
+    expect(linesWith(running, below('cli')), 'ask client/git/, which runs git without hooks, prompts or locks').toEqual(
+      [],
+    )
+  })
+})
+
 describe('a feature', () => {
   const features = product.filter(({ path }) => path.startsWith('features/'))
-  const linesWith = (pattern: RegExp, files = features): string[] =>
-    files.flatMap(({ path, text }) =>
-      text.split('\n').flatMap((line, at) => (pattern.test(line) ? [`${path}:${at + 1}`] : [])),
-    )
 
   test('does not listen for leadership', () => {
-    expect(linesWith(/\bonLeadership\b/), 'write a Controller (runtime/controller.ts)').toEqual([])
+    expect(linesWith(/\bonLeadership\b/, features), 'write a Controller (runtime/controller.ts)').toEqual([])
   })
 
   test('asks no member by itself', () => {
     expect(
-      linesWith(/\bonAsk\b|member\.ask\b|'ask' \|| \| 'ask'/),
+      linesWith(/\bonAsk\b|member\.ask\b|'ask' \|| \| 'ask'/, features),
       'use a MemberCall (runtime/member-call.ts)',
     ).toEqual([])
   })

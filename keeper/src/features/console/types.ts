@@ -1,6 +1,6 @@
 /**
  * The JSON of the console's routes. The page imports this file, so it must run in a browser. Times are Unix ms.
- * A field that 0.12.0 lacks is optional, because `keeper console` shows this page for its keepers too.
+ * A field that 0.14.0 lacks is optional, because `keeper console` shows this page for its keepers too.
  */
 
 import type { Difference } from '../../model/difference.js'
@@ -172,7 +172,7 @@ export interface Rollout extends Authored {
   readonly errorsOfOthers: number
   /** True if no step begins, because too many hosts or processes are silent. */
   readonly braked: boolean
-  /** As `ChangeVerdict` in rollout.proto. A keeper of 0.13.0 gives none. */
+  /** As `ChangeVerdict` in rollout.proto. */
   readonly verdict?: {
     readonly state: string
     readonly changed: number
@@ -267,7 +267,7 @@ export interface LiveViews {
     readonly zookeeper: { readonly sessions: number; readonly nodes: number; readonly bytes: number } | null
     readonly counts: Counts
     readonly keepers: readonly KeeperRow[]
-    readonly versions?: Versions
+    readonly versions: Versions
     readonly lastChange: Change | undefined
     readonly events: readonly TimelineEvent[]
   }
@@ -278,7 +278,7 @@ export interface LiveViews {
     readonly total: number
     readonly down: number
     readonly brake: string
-    readonly versions?: Versions
+    readonly versions: Versions
   }
   readonly processes: Paged<ProcessRow> & {
     readonly counts: Counts
@@ -299,7 +299,7 @@ export interface LiveViews {
     readonly progress: ConfigProgress
     /** Some of the processes that are known not to run the live value. */
     readonly exceptions: readonly LedgerRow[]
-    readonly keys?: readonly KeyReport[]
+    readonly keys: readonly KeyReport[]
     /** The problems that a change of this config most likely caused, except those in `exceptions`. */
     readonly problems: readonly Problem[]
     readonly hold: Halt | undefined

@@ -193,7 +193,7 @@ function OneConfig(props: Props): VNode {
       <Problems problems={data.problems} />
       {hold && [haltLine(hold), pullInstructions(name)]}
       {data.exceptions.length > 0 && exceptionTable(data)}
-      {data.keys && data.keys.length > 0 && keysTable(data.keys)}
+      {data.keys.length > 0 && keysTable(data.keys)}
       {past.data && (
         <div class="two uneven">
           {!last?.removed && <LiveValue {...props} />}

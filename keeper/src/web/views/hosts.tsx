@@ -44,7 +44,7 @@ export function Hosts({ data, query }: ViewProps<'hosts'>): VNode {
         <p class="lead wrong">{t('The brake is on: {0}', data.brake)}</p>,
         <Action name="control-resume" target="" />,
       ]}
-      {data.versions?.isMixed && versionLines(data.versions)}
+      {data.versions.isMixed && versionLines(data.versions)}
       <div class="bar">{searchField('name, state, version, label', query.q)}</div>
       <Table
         rows={data.rows}

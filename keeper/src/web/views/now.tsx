@@ -101,7 +101,7 @@ export function Now({ data }: ViewProps<'problems'>): VNode {
           .filter(({ kind }) => kind !== 'paused' || !problems.some((one) => one.kind === kind))
           .map(haltLine)}
         <Counts />
-        {data.versions && versionLines(data.versions)}
+        {versionLines(data.versions)}
         {zookeeper && (
           <p>
             {t(
