@@ -15,7 +15,7 @@ import type { AgentOptions } from './options.js'
 import type { AllowList } from './permissions/allow-list.js'
 import type { Artefact, Following, Inventory, Message } from './protocol.js'
 import { Secrets } from './secrets/secrets.js'
-import { orderWithCause, stateWithCauses } from './state/causes.js'
+import type { Saved } from './state/saved-state.js'
 import { Supervisors } from './supervise/supervisors.js'
 
 /** Connects the parts of an agent: passes each message of the keepers to its part, and runs the periodic work. */
@@ -68,11 +68,11 @@ export class Agent {
   }
 
   /** Adopts the saved instances, and follows the keepers' orders for ever. Rejects as `Link.follow` does. */
-  run(): Promise<never> {
-    const { dataDir, tell, connection, machine } = this.#host
-    for (const saved of machine.readStates(dataDir, tell)) {
+  run(states: readonly Saved[]): Promise<never> {
+    const { tell, connection, machine } = this.#host
+    for (const saved of states) {
       this.#host.secrets.restore(saved)
-      this.#supervisors.add(stateWithCauses(this.#host, saved))
+      this.#supervisors.add(saved)
     }
     this.#startPeriodicWork()
     machine.setTimer(limits.firstOrdersMs, () => {
@@ -138,7 +138,7 @@ export class Agent {
       if (supervisor && this.#host.secrets.store(supervisor.saved)) void supervisor.file.save()
     }
     if (order) {
-      this.#supervisors.follow(orderWithCause(this.#host, order))
+      this.#supervisors.follow({ ...order, cause: this.#host.causeOf({ reason: order.why, cause: order.cause }) })
       this.#prefetches.copyVersion(order)
     }
     if (inventory) this.#takeInventory(inventory)
@@ -175,6 +175,6 @@ export class Agent {
   async #login({ from, login }: Artefact): Promise<string> {
     const answer = (await this.#link.ask('agent.login', { from, login }, undefined, limits.outageMs))?.response
     if (answer?.login !== undefined) return answer.login
-    throw new Error(`cannot get its login: ${answer?.error ?? 'no keeper of 0.12.0 or later answers'}`)
+    throw new Error(`cannot get its login: ${answer?.error ?? 'no keeper answers'}`)
   }
 }

@@ -36,7 +36,7 @@ export const limits = {
   logReadAttempts: 20,
   /** A disk with less room counts as full. */
   fullBytes: 16 * 1024,
-  /** A slot that an agent before 0.12.0 held must be confirmed within this time. */
+  /** A slot without its file `slot` must be confirmed within this time. */
   claimMs: 15_000,
   /** After another session has taken the name of a slot's holder, how long the agent waits to learn whose it is. */
   heirMs: 3_000,
@@ -114,6 +114,8 @@ export const limits = {
   /** How long a start waits for the keepers to store the process's credential. */
   credentialMs: 10_000,
   retryMs: 500,
+  /** The wait after keepers that are too old. Each attempt to join costs them two writes. */
+  tooOldRetryMs: 5_000,
   /** The longest interval between repeats of a preflight check of a program, unless it downloads. */
   preflightMsMax: 5_000,
   /** How many ports in use a preflight reports. */
@@ -150,8 +152,6 @@ export const limits = {
   logBytes: 64 * MiB,
   logsKept: 5,
   logsKeptMax: 100,
-  /** How far a log that is rotated by copy-and-truncate may exceed its size. The rest is dropped. */
-  logExcessBytes: 32 * MiB,
   logPageBytes: 256 * 1024,
   artefactBytesMax: 8 * 1024 * MiB,
   artefactFilesMax: 500_000,

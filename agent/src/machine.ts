@@ -18,7 +18,7 @@ import type { AllowList } from './permissions/allow-list.js'
 import { removeTree } from './permissions/as-user.js'
 import { DataFolders } from './state/data.js'
 import type { Launch, Saved, Started } from './state/saved-state.js'
-import { readStates, StateFile } from './state/state-file.js'
+import { StateFile } from './state/state-file.js'
 import { Exits } from './supervise/exits.js'
 import * as proc from './system/proc.js'
 import { Tree } from './system/tree.js'
@@ -51,7 +51,6 @@ export interface Machine {
   setTimer(delayMs: number, fire: () => void): () => void
   join(options: JoinOptions): Promise<Session>
   spawn(host: AgentOptions, launch: Launch, log: ProgramLog): Promise<Child>
-  readStates(dataDir: string, logLine: (line: string) => void): Saved[]
   openState(folder: string, saved: Saved, logLine: (line: string) => void): SavedFile
   openLog(folder: string): ProgramLog
   openExits(dataDir: string, logLine: (line: string) => void): ExitFiles
@@ -96,7 +95,6 @@ export const thisMachine: Machine = {
   },
   join: (options) => Keeper.join(options),
   spawn: spawnProgram,
-  readStates,
   openState: (folder, saved, logLine) => new StateFile(folder, saved, logLine),
   openLog: (folder) => new Log(folder),
   openExits: (dataDir, logLine) => new Exits(dataDir, logLine),

@@ -44,8 +44,8 @@ export interface AgentOptions extends PprofReader {
    * such as for logs, to `answer` over a connection without a session, until `signal` aborts.
    */
   whileAway?(answer: Answering, signal: AbortSignal): Promise<void>
-  /** Finds the cause in a sentence of an older keeper or state file. Without it, such a cause is `other`. */
-  causeOf?(explained: Explained): ProcessCause
+  /** Gives the cause of an order or a state file, also of an old record that has only its sentence. */
+  causeOf(explained: Explained): ProcessCause
   /** Creates a random token, which a process uses as its credential. */
   newToken(): string
   /** Prints one line of the agent's log. */

@@ -31,7 +31,7 @@ export type Question = Plain.AgentQuestion
 export type Inventory = Plain.AgentInventory
 export type Message = Plain.AgentMessage
 
-/** A sentence for people, and its cause for programs. Releases up to 0.12.0 send and store no cause. */
+/** A sentence for people, and its cause for programs. */
 export interface Explained {
   readonly reason: string
   readonly cause?: ProcessCause | undefined

@@ -1,7 +1,7 @@
 /** Starts an agent on this machine: checks the host, takes the data folder, and runs until it is told to end. */
 
 import { once } from 'node:events'
-import { mkdir, realpath } from 'node:fs/promises'
+import { chmod, mkdir, realpath } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Agent } from './agent.js'
 import { AgentError, reasonOf } from './errors.js'
@@ -9,9 +9,9 @@ import { serveLocally } from './link/local.js'
 import { thisMachine } from './machine.js'
 import type { AgentOptions } from './options.js'
 import { readAllowList } from './permissions/allow-list.js'
-import { closeDataFolder } from './permissions/own-files.js'
 import { isHostStopping, requireLinux } from './platform.js'
 import { withDefaultUser } from './state/default-user.js'
+import { migrate } from './state/migrate.js'
 import { readMarkers } from './system/proc.js'
 import { requireTools } from './system/shell.js'
 
@@ -38,11 +38,16 @@ export async function runAgent(options: AgentOptions, signal: AbortSignal): Prom
     await readMarkers(),
   )
   await serveLocally(options.dataDir, (request) => agent.answer(request))
-  await closeDataFolder(
-    dataDir,
-    allowed,
-    thisMachine.readStates(dataDir, () => {}),
-  ).catch((error: unknown) => options.tell(`cannot set the modes in --data-dir: ${reasonOf(error)}`))
+  await closeDataFolder(dataDir).catch((error: unknown) =>
+    options.tell(`cannot set the modes in --data-dir: ${reasonOf(error)}`),
+  )
+  const states = await migrate({ ...options, dataDir, allowed, machine: thisMachine })
   const ended = stopped.then((isForHost) => (isForHost ? agent.shutDown() : []))
-  await Promise.race([agent.run(), ended]).finally(() => agent.close())
+  await Promise.race([agent.run(states), ended]).finally(() => agent.close())
+}
+
+/** Lets users traverse the agent's folders, but not list them. */
+async function closeDataFolder(dataDir: string): Promise<void> {
+  await mkdir(join(dataDir, 'artefacts'), { recursive: true })
+  for (const name of ['processes', 'artefacts']) await chmod(join(dataDir, name), 0o711)
 }

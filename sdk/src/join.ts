@@ -136,7 +136,8 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
   }
   try {
     const { signal, joinTimeoutMs: timeoutMs } = options
-    const waiting = joined(client, { timeoutMs, signal, hasJoined, runtime, log })
+    const isAgents = options.program !== undefined && isDeployed(options.labels)
+    const waiting = joined(client, { timeoutMs, signal, hasJoined, isAgents, runtime, log })
     client.start()
     await waiting
     return { client, runtime, end, programMemory: store.program }
@@ -216,6 +217,8 @@ interface JoinedOptions {
   readonly signal: AbortSignal | undefined
   /** An earlier run has joined these keepers, so there are last good values to start from. */
   readonly hasJoined: boolean
+  /** An agent joins for its program. It takes keepers that are too old for absent ones, so that the program runs on. */
+  readonly isAgents: boolean
   readonly log: Logger
   readonly runtime: Runtime
 }
@@ -225,7 +228,7 @@ interface JoinedOptions {
  * if neither happens in time, or with the signal's reason. It leaves no timer or listener behind.
  */
 function joined(client: Client, options: JoinedOptions): Promise<void> {
-  const { timeoutMs = limits.joinTimeoutMs, signal, hasJoined, runtime } = options
+  const { timeoutMs = limits.joinTimeoutMs, signal, hasJoined, isAgents, runtime } = options
   return new Promise<void>((resolve, reject) => {
     let cancel = () => {}
     let tooOld: KeeperClientError | undefined
@@ -244,7 +247,7 @@ function joined(client: Client, options: JoinedOptions): Promise<void> {
     const check = ({ state, error }: Connection) => {
       if (error?.code === 'E_UNSUPPORTED') tooOld = error
       if (state === 'live') finish(resolve)
-      else if (error && (fatalCodes.has(error.code) || client.everyEndpointIsTooOld)) giveUp(error)
+      else if (error && (fatalCodes.has(error.code) || (client.everyEndpointIsTooOld && !isAgents))) giveUp(error)
       else if (hasJoined && client.everyEndpointFailed) startOffline()
     }
     const onAbort = () => giveUp(signal?.reason)

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { exists } from '../../agent/src/system/proc.js'
 import { Deployment } from '../harness/deployment.js'
 import { until } from '../harness/keeper-process.js'
-import { buildRelease, isInClone, releasesOfRun } from '../harness/older-keeper.js'
+import { buildRelease, isInClone, newestRelease } from '../harness/older-keeper.js'
 import { writeTree } from '../harness/tree.js'
 
 /** The worker ignores the stop signal, and notes whether an earlier worker still lives. */
@@ -85,15 +85,14 @@ describe.concurrent('a holder without the SDK', { timeout }, () => {
     await until('the end of the first', () => !exists(workers()[0]), 30_000)
   })
 
-  for (const release of releasesOfRun.filter(({ isConfigOnly }) => !isConfigOnly))
-    test.sequential.runIf(isInClone(release))(
-      `keeps its slot while its agent is upgraded from ${release.version}`,
-      async ({ onTestFinished }) => {
-        const { program } = await buildRelease(release)
-        const { site, holder, outlivesTtl } = await scene(onTestFinished, {}, program)
-        await site.killAgent(holder.host, 'SIGTERM')
-        await site.startAgent(holder.host)
-        await outlivesTtl()
-      },
-    )
+  test.sequential.runIf(isInClone(newestRelease))(
+    `keeps its slot while its agent is upgraded from ${newestRelease.version}`,
+    async ({ onTestFinished }) => {
+      const { program } = await buildRelease(newestRelease)
+      const { site, holder, outlivesTtl } = await scene(onTestFinished, {}, program)
+      await site.killAgent(holder.host, 'SIGTERM')
+      await site.startAgent(holder.host)
+      await outlivesTtl()
+    },
+  )
 })

@@ -9,8 +9,11 @@ import { gzipSync } from 'node:zlib'
 import { Header } from 'tar'
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { mayMount, SmallDisk } from '../../../test/harness/small-disk.js'
+import { thisMachine } from '../machine.js'
 import { readAllowList } from '../permissions/allow-list.js'
-import { Artefacts, claimCopies, closeSharedCopies } from './artefacts.js'
+import { migrate } from '../state/migrate.js'
+import { newState } from '../state/state-file.js'
+import { Artefacts } from './artefacts.js'
 
 const isRoot = process.getuid?.() === 0
 const users = isRoot ? ['nobody', 'daemon', 'root'] : []
@@ -35,6 +38,15 @@ beforeEach(async () => {
   artefacts = new Artefacts(at('srv/agent/artefacts'), allowed, async () => '')
 })
 afterEach(() => fs.rmSync(folder, { recursive: true }))
+
+/** Migrates the folder of an agent that has run this program. */
+async function migrateAfter(program) {
+  const state = newState({ path: 'a/b/c', program: { command: ['./Run'], ...program } }, 0)
+  state.report.version = program.version ?? ''
+  fs.mkdirSync(at('srv/agent/processes/a,b,c'), { recursive: true })
+  fs.writeFileSync(at('srv/agent/processes/a,b,c/state.json'), JSON.stringify(state))
+  await migrate({ dataDir: at('srv/agent'), allowed, machine: thisMachine, causeOf() {}, tell: expect.unreachable })
+}
 
 function archiveOf(...entries) {
   const bytes = Buffer.alloc((entries.length + 2) * 512)
@@ -174,7 +186,7 @@ describe('a version', () => {
   test('that ran under an earlier agent keeps that copy, until nothing uses it', async () => {
     const copy = await fetch('app')
     sh('printf two > app/Run')
-    await claimCopies(at('srv/agent/artefacts'), allowed, [wanted('1')])
+    await migrateAfter({ artefact: { from: 'app' }, user: users[0], version: '1' })
     addSpares()
     await artefacts.prune([wanted('1')])
     expect([await fetch('app', { version: '1' }), await runs('1'), await runs('2')]).toEqual([
@@ -221,7 +233,8 @@ describe.runIf(isRoot)('an agent that is root', () => {
       const hash = createHash('sha256').update(`${from}\nundefined`).digest('hex').slice(0, 16)
       return fs.mkdirSync(at(`srv/agent/artefacts/${from}-${hash}`), { recursive: true })
     })
-    await closeSharedCopies(at('srv/agent/artefacts'), allowed, [{ from: 'v2.tgz', user: 'daemon', staysFile: false }])
+    await migrateAfter({ artefact: { from: 'v2.tgz' }, user: 'daemon' })
+    await artefacts.prune([{ from: 'v2.tgz', user: 'daemon', staysFile: false }])
     expect(await fetch('v2.tgz', { user: 'daemon' })).toBe(copy)
     await expect(fetch('v2.tgz')).rejects.toThrow('does not exist')
     expect([mayRead('daemon', copy), mayRead('nobody', copy), mayRead('nobody', spare)]).toEqual([true, false, false])

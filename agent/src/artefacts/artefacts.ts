@@ -1,9 +1,8 @@
 import { createHash, randomUUID } from 'node:crypto'
 import { existsSync, lstatSync, readlinkSync } from 'node:fs'
-import { chmod, chown, lstat, mkdir, readdir, rename, rm, stat, symlink, utimes } from 'node:fs/promises'
+import { chmod, chown, lstat, mkdir, readdir, rename, rm, stat, utimes } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { reasonOf } from '../errors.js'
-import { formatOf } from '../install/formats.js'
 import { limits } from '../limits.js'
 import { type AllowList, allowedFor, allowedUser, offerOf, type User } from '../permissions/allow-list.js'
 import { idsOf, removeTree } from '../permissions/as-user.js'
@@ -18,15 +17,11 @@ export type AskLogin = (artefact: Artefact) => Promise<string>
 
 type OnProgress = (text: string) => void
 
-function nameOf(artefact: Artefact, ...more: unknown[]): string {
+export function nameOf(artefact: Artefact, ...more: unknown[]): string {
   const hash = createHash('sha256').update([artefact.from, String(artefact.sha256), ...more].join('\n'))
   const readable = fileNameOf(artefact).replace(/[^\w.-]/g, '_')
   return `${readable.slice(0, 80)}-${hash.digest('hex').slice(0, 16)}`
 }
-
-/** Returns the folder name that agents up to 0.2.0 used. They made one copy of an artefact for all users. */
-const sharedNameOf = (artefact: Artefact): string => nameOf(artefact)
-const isSharedName = (name: string): boolean => /-[0-9a-f]{16}$/.test(name)
 
 /** Returns extra input for a copy's name, so that roles with different allowed folders share no local artefact. */
 const reachOf = (
@@ -34,26 +29,20 @@ const reachOf = (
   { folders, closed = [] }: { folders: readonly string[]; closed?: readonly string[] },
 ): string[] => (closed.length === 0 || isUrl(from) ? [] : [JSON.stringify([folders[0], closed])])
 
-/** The name of one user's copy. The `.uid` suffix tells it from a shared copy. */
-function ownNameOf(artefact: WantedArtefact, { uid }: User, reach: readonly string[] = []): string {
+/** The name of one user's copy. */
+export function ownNameOf(artefact: WantedArtefact, { uid }: User, reach: readonly string[] = []): string {
   const version = artefact.version === undefined ? [] : [`version ${artefact.version}`]
   return `${nameOf(artefact, artefact.login, artefact.staysFile === true, ...reach, ...version)}.${uid}`
 }
 
 /** The allowed folders of the artefact's role, as input for a copy's name. */
-const reachOfRole = (allowed: AllowList, artefact: WantedArtefact): string[] =>
+export const reachOfRole = (allowed: AllowList, artefact: WantedArtefact): string[] =>
   reachOf(artefact, shareOf(offerOf(allowed), artefact.role ?? ''))
 
-/** The name of the copy that `name` stands for. That is another one if `claimCopies` has made it a link. */
+/** The name of the copy that `name` stands for. That is another one if the migration has made it a link. */
 function targetOf(folder: string, name: string): string {
   const path = join(folder, name)
   return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() ? readlinkSync(path) : name
-}
-
-/** An older agent's shared copy is reused if this user owns it, or if all users may enter it. */
-function mayUseShared(shared: string, user: User, reach: readonly string[]): boolean {
-  const found = reach.length === 0 ? lstatSync(shared, { throwIfNoEntry: false }) : undefined
-  return found !== undefined && (found.uid === user.uid || (found.mode & 0o001) !== 0)
 }
 
 /**
@@ -79,12 +68,7 @@ export class Artefacts {
     const { role, user: named } = artefact
     const program = { artefact, ...(named !== undefined && { user: named }) }
     const allowed = role === undefined ? this.#allowed : allowedFor(this.#allowed, role, program)
-    const [first, ...others] = usersOf(allowed, artefact)
-    // The next user is tried only if the fetch for the previous one fails.
-    return others.reduce(
-      (before, user) => before.catch(() => this.#fetch(artefact, user, allowed, onProgress)),
-      this.#fetch(artefact, first, allowed, onProgress),
-    )
+    return this.#fetch(artefact, allowedUser(allowed, named), allowed, onProgress)
   }
 
   /**
@@ -95,11 +79,7 @@ export class Artefacts {
     const names = used.flatMap((one) => {
       // A copy's name depends on the role's folders. It is kept under its name both with and without them.
       const reach = reachOfRole(this.#allowed, one)
-      const own = possibleUsers(this.#allowed, one).flatMap((user) => [
-        ownNameOf(one, user),
-        ownNameOf(one, user, reach),
-      ])
-      return [sharedNameOf(one), ...own]
+      return possibleUsers(this.#allowed, one).flatMap((user) => [ownNameOf(one, user), ownNameOf(one, user, reach)])
     })
     this.#pruning = this.#pruning
       .then(() => this.#prune([...names, ...running.map((path) => basename(path))]))
@@ -114,12 +94,9 @@ export class Artefacts {
     onProgress: OnProgress | undefined,
   ): Promise<string> {
     await this.#pruning
-    const reach = reachOf(artefact, allowed)
-    const name = ownNameOf(artefact, user, reach)
-    const [own, shared] = [join(this.#folder, name), join(this.#folder, sharedNameOf(artefact))]
+    const name = ownNameOf(artefact, user, reachOf(artefact, allowed))
+    const own = join(this.#folder, name)
     if (existsSync(own)) return join(this.#folder, targetOf(this.#folder, name))
-    const hasShared = artefact.version === undefined && mayUseShared(shared, user, reach)
-    if (hasShared && !isPacked(shared, artefact)) return shared
     let fetching = this.#fetching.get(name)
     if (!fetching) {
       const listeners = new Set<OnProgress>()
@@ -128,11 +105,8 @@ export class Artefacts {
       this.#fetching.set(name, fetching)
     }
     if (onProgress) fetching.listeners.add(onProgress)
-    return fetching.done.then(
-      () => own,
-      // If the install fails, the older agent's copy is used, although it is still packed.
-      (error: unknown) => (hasShared ? shared : Promise.reject(error)),
-    )
+    await fetching.done
+    return own
   }
 
   async #prune(names: readonly string[]): Promise<void> {
@@ -189,60 +163,10 @@ export class Artefacts {
   }
 }
 
-async function giveTo(user: User, folder: string): Promise<void> {
+export async function giveTo(user: User, folder: string): Promise<void> {
   await chmod(folder, idsOf(user) ? 0o500 : 0o700)
   await chown(folder, user.uid, -1)
 }
 
-/**
- * The users to fetch for. A prefetch without `staysFile` comes from keepers up to 0.2.0. They name no user, so each
- * allowed user is tried.
- */
-const usersOf = (allowed: AllowList, { user, staysFile }: WantedArtefact): [User, ...User[]] =>
-  staysFile === undefined ? (allowed.users as [User, ...User[]]) : [allowedUser(allowed, user)]
-
-const possibleUsers = ({ users }: AllowList, { user }: WantedArtefact): User[] =>
+export const possibleUsers = ({ users }: AllowList, { user }: WantedArtefact): User[] =>
   users.filter(({ name }) => user === undefined || name === user)
-
-/** Whether a shared copy is still an archive, because an older agent recognised archives by their name only. */
-function isPacked(shared: string, artefact: WantedArtefact): boolean {
-  const file = join(shared, fileNameOf(artefact))
-  return !artefact.staysFile && lstatSync(file, { throwIfNoEntry: false })?.isFile() === true && !!formatOf(file)
-}
-
-/**
- * Gives the copies of an older agent, which have no version, to the versions that ran in them. Their source may have
- * changed or be gone. A link does it, because a process that runs in a copy knows its path.
- */
-export async function claimCopies(folder: string, allowed: AllowList, ran: readonly WantedArtefact[]): Promise<void> {
-  for (const artefact of ran)
-    for (const user of possibleUsers(allowed, artefact)) {
-      const reach = reachOfRole(allowed, artefact)
-      const link = join(folder, ownNameOf(artefact, user, reach))
-      const own = ownNameOf({ ...artefact, version: undefined }, user, reach)
-      const shared = sharedNameOf(artefact)
-      if (lstatSync(link, { throwIfNoEntry: false })) continue
-      if (existsSync(join(folder, own))) await symlink(own, link)
-      else if (mayUseShared(join(folder, shared), user, reach)) await symlink(shared, link)
-    }
-}
-
-/**
- * Restricts the copies that an older agent left readable by all users. A copy goes to the user whose processes use it,
- * because they may run in it and its source may be gone. A copy that root or several users use stays open until pruned.
- */
-export async function closeSharedCopies(
-  folder: string,
-  allowed: AllowList,
-  used: readonly WantedArtefact[],
-): Promise<void> {
-  for (const name of (await readdir(folder)).filter(isSharedName)) {
-    const path = join(folder, name)
-    if (((await stat(path)).mode & 0o001) === 0) continue
-    const users = used.flatMap((one) => (sharedNameOf(one) === name ? possibleUsers(allowed, one) : []))
-    // An unused copy goes to the only allowed user, unless that is root. Otherwise only the agent may enter it.
-    const [owner, other] = new Set(users.length > 0 ? users : allowed.users)
-    if (owner && !other && owner.uid !== 0) await giveTo(owner, path)
-    else if (users.length === 0) await chmod(path, 0o700)
-  }
-}

@@ -42,7 +42,7 @@ export class Prefetches {
     if (!this.#isWanted(artefact)) return
     this.results = [
       ...this.results.filter((one) => !isSameArtefact(one.artefact, artefact)),
-      { artefact, isForUser: artefact.staysFile !== undefined, isForRole: artefact.role !== undefined, ...outcome },
+      { artefact, isForUser: true, isForRole: true, ...outcome },
     ]
     await this.#host.report()
   }

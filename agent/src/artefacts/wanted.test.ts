@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fileNameOf, isOutcomeFor, wantedBy } from './wanted.js'
+import { fileNameOf, wantedBy } from './wanted.js'
 
 test.each([
   ['app.jar', { command: ['java', '-cp', '*', 'Main'] }, true],
@@ -23,19 +23,7 @@ test.each(['https://ci:pass@files.example', 'https://ci:pa#s@s@files.example/?pa
   (from) => expect(fileNameOf({ from })).toBe('files.example'),
 )
 
-test('the outcome for another user counts only from an agent that has one for all users', () => {
-  const [wanted, artefact] = ['push', 'billing'].map((user) => ({ from: 'app', user, staysFile: false }))
-  expect([true, false].map((isForUser) => isOutcomeFor(wanted, { artefact, isForUser }))).toEqual([false, true])
-})
-
 test('a version tells artefacts apart only where no sum does', () => {
   const versionOf = (artefact) => wantedBy({ command: ['./run'], version: '2', artefact })?.version
   expect([versionOf({ from: 'app' }), versionOf({ from: 'app', sha256: 'ab' })]).toEqual(['2', undefined])
-})
-
-test('the outcome for another version does not count, and that of an agent without versions does', () => {
-  const wanted = { from: 'app', staysFile: false, version: '2' }
-  const counts = (version) =>
-    isOutcomeFor(wanted, { artefact: { ...wanted, version }, isForUser: true, isForRole: true })
-  expect(['1', '2', undefined].map(counts)).toEqual([false, true, true])
 })

@@ -1,7 +1,7 @@
 /** Describes the artefact that a program needs. The keepers use it too, for prefetches ahead of a rollout. */
 
 import { commandsOf } from '../launch/command-keys.js'
-import type { Artefact, Fetched, Program, WantedArtefact } from '../protocol.js'
+import type { Artefact, Program, WantedArtefact } from '../protocol.js'
 
 export const isUrl = (from: string): boolean => /^[a-z]+:\/\//i.test(from)
 
@@ -37,10 +37,3 @@ export function wantedBy(program: Program, role?: string): WantedArtefact | unde
 
 export const isSameArtefact = (a: WantedArtefact, b: WantedArtefact): boolean =>
   (['from', 'sha256', 'login', 'user', 'staysFile', 'role', 'version'] as const).every((key) => a[key] === b[key])
-
-/** Whether a `Fetched` report is about this artefact. Older agents report for all users, roles or versions at once. */
-export function isOutcomeFor(wanted: WantedArtefact, { artefact, isForUser, isForRole }: Fetched): boolean {
-  if (!isForUser) return artefact.from === wanted.from && artefact.sha256 === wanted.sha256
-  const role = isForRole ? artefact.role : wanted.role
-  return isSameArtefact({ ...artefact, role, version: artefact.version ?? wanted.version }, wanted)
-}

@@ -137,8 +137,8 @@ export function rulesOf(
 }
 
 /**
- * Reconstructs the hashes for a program that an older agent started without storing them. That agent signalled each
- * change. A file that is newer than the process is not one that it started with.
+ * Reconstructs the hashes for a running program that has none stored, as when its role gets `render` later.
+ * A file that is newer than the process is not one that it started with.
  */
 export async function filesOnDisk(host: Host, { launch, wallMs }: Started): Promise<ProgramFiles> {
   const [started, told]: [Record<string, string>, Record<string, string>] = [{}, {}]
@@ -159,7 +159,7 @@ async function readOnDisk(
   launch: Launch,
   file: string,
 ): Promise<{ readonly text: string; readonly mtimeMs: number } | undefined> {
-  const folder = (await openFolder(host, launch, file).catch(() => undefined))?.handle
+  const folder = await openFolder(host, launch, file).catch(() => undefined)
   const flags = constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOFOLLOW
   const handle = folder && (await open(join(pathOf(folder), basename(file)), flags).catch(() => undefined))
   await folder?.close()
@@ -173,7 +173,7 @@ async function readOnDisk(
 }
 
 /** Opens a target's folder. It checks the opened descriptor, because a program may swap the folder for a link. */
-async function openFolder(host: Host, launch: Launch, file: string): Promise<Folder> {
+async function openFolder(host: Host, launch: Launch, file: string): Promise<FileHandle> {
   const { user, data, stateDir, marker } = launch
   const allowed = allowedFor(host.allowed, roleOfName(launch.order.path))
   const path = dirname(file)
@@ -188,24 +188,18 @@ async function openFolder(host: Host, launch: Launch, file: string): Promise<Fol
     const cwd = own ?? allowed.folders[0]
     if (idsOf(user) && !(await mayEnter(user, cwd, pathFrom(cwd, real), handle.fd)))
       throw new Error(`user ${user.name} may not enter ${path}`)
-    return { handle, isWork: own === workFolderOf(marker) }
+    return handle
   } catch (error) {
     await handle.close()
     throw error
   }
 }
 
-interface Folder {
-  readonly handle: FileHandle
-  /** True inside the process's own copy of the artefact, where an older agent may have left files of its own. */
-  readonly isWork: boolean
-}
-
-/** Throws unless the target is missing, or is a file that the program's user owns or that lies in its own copy. */
-function requireReplaceable({ user }: Launch, { folder, to }: Draft): void {
+/** Throws unless the target is missing, or is a file that the program's user owns. */
+function requireReplaceable({ user }: Launch, { to }: Draft): void {
   const found = lstatSync(to, { throwIfNoEntry: false })
   if (found?.isDirectory()) throw new Error(`${basename(to)} is a folder`)
-  if (found && found.uid !== user.uid && !folder.isWork)
+  if (found && found.uid !== user.uid)
     throw new Error(`${basename(to)} belongs to uid ${found.uid}: remove it, or give it to user ${user.name}`)
 }
 
@@ -217,7 +211,7 @@ const cannotWrite =
 
 interface Draft {
   readonly rendering: Rendering
-  readonly folder: Folder
+  readonly folder: FileHandle
   /** The temporary file and the target. Both paths go through the descriptor of `folder`. */
   readonly from: string
   readonly to: string
@@ -241,8 +235,8 @@ async function withDrafts<Result>(
   const write = async (rendering: Rendering): Promise<void> => {
     const { file, text } = rendering
     const folder = await openFolder(host, launch, file)
-    const from = join(pathOf(folder.handle), draftNameOf(launch, file))
-    const draft = { rendering, folder, from, to: join(pathOf(folder.handle), basename(file)) }
+    const from = join(pathOf(folder), draftNameOf(launch, file))
+    const draft = { rendering, folder, from, to: join(pathOf(folder), basename(file)) }
     drafts.push(draft)
     requireReplaceable(launch, draft)
     await rm(from, { force: true })
@@ -253,6 +247,6 @@ async function withDrafts<Result>(
     for (const one of files) await write(one).catch(cannotWrite(files))
     return await use(drafts)
   } finally {
-    for (const { folder, from } of drafts) await rm(from, { force: true }).finally(() => folder.handle.close())
+    for (const { folder, from } of drafts) await rm(from, { force: true }).finally(() => folder.close())
   }
 }

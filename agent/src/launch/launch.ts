@@ -46,7 +46,7 @@ export function upTargetOf(launch: Pick<Launch, 'order' | 'ports' | 'address'>):
 
 /** Where a program may listen on the port that `deploy.KEY` names. Throws for an unknown port. */
 function listenerOf(key: string, name: string, { ports, address }: Pick<Launch, 'ports' | 'address'>): Listener {
-  return { host: '127.0.0.1', otherHosts: address ? ['::1', address] : ['::1'], port: portNamed(key, name, ports) }
+  return { host: '127.0.0.1', otherHosts: ['::1', address], port: portNamed(key, name, ports) }
 }
 
 /** Returns the URL from `deploy.pprof`, if set. Throws if it names an unknown port, or is not on loopback. */

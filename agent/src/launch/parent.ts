@@ -115,7 +115,7 @@ function openExitFile(folder: string): number {
   return descriptor ?? openSync('/dev/null', 'w')
 }
 
-/** Reads the exit file. Undefined if the parent was killed, or if an older agent started the program without one. */
+/** Reads the exit file. Undefined if the parent was killed. */
 export function readEnding({ id, launch }: Started): Ending | undefined {
   const file = exitFileOf(launch.marker)
   try {
@@ -132,10 +132,10 @@ export function readEnding({ id, launch }: Started): Ending | undefined {
 }
 
 /** Watches the exit file. Returns a function that stops watching. If the watch fails, polling finds the exit. */
-export function watchEnding({ launch, parent }: Started, onChange: () => void): () => void {
+export function watchEnding({ launch }: Started, onChange: () => void): () => void {
   try {
-    const watcher = parent && watch(exitFileOf(launch.marker), onChange).on('error', () => {})
-    return () => watcher?.close()
+    const watcher = watch(exitFileOf(launch.marker), onChange).on('error', () => {})
+    return () => watcher.close()
   } catch {
     return () => {}
   }

@@ -3,7 +3,7 @@ import { createServer } from 'node:net'
 import { expect, onTestFinished, test } from 'vitest'
 import { prepare } from './prepare.js'
 
-test('a start that waits for its port says so in the sentence that keepers of 0.12.0 match', async () => {
+test('a start that waits for its port names the port', async () => {
   const server = createServer()
   await once(server.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => void server.close())

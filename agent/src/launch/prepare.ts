@@ -34,7 +34,7 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
   const cwd = (await artefactFolder(preparation, user)) ?? allowed.folders[0]
   saved.ports = await freePorts(preparation)
   // Called only to throw early if `deploy.up` names an unknown port.
-  upTargetOf({ order, ports: saved.ports })
+  upTargetOf({ order, ports: saved.ports, address: host.address })
   const data = await dataFolder(preparation, user)
   // A crashed process keeps its credential, so that its restart needs no keeper.
   if (saved.token === '') {
@@ -43,7 +43,7 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
     // The report carries the token's hash, which the keepers need before the process can join with the token.
     await whileWanted(Promise.race([host.report(), sleep(host.machine, limits.credentialMs)]))
   }
-  const stateDir = lastGoodFolder(folder, `state-${user.name}`, saved, order.program)
+  const stateDir = lastGoodFolder(folder, `state-${user.name}`, order.program)
   await removeOldFolders(host.machine, folder, saved, order.program)
   // On a full disk the process runs without the folder.
   await host.machine.makePrivateFolder(stateDir, user.uid)
@@ -95,7 +95,7 @@ async function artefactFolder(
 async function dataFolder({ host, order }: Preparation, user: User): Promise<string | undefined> {
   const { path, program, pin } = order
   if (!program.data) return undefined
-  if (!pin) throw new Error('the keepers have not pinned it to this host: deploy.data needs keepers of 0.12.0 or later')
+  if (!pin) throw new Error('the keepers have not pinned it to this host')
   // A pin ties the instance to this host. `made` means that the folder has existed here before.
   if (pin === 'made' && !(await host.data.list()).includes(path)) {
     const folder = join(host.dataDir, 'data', folderNameOf(path))

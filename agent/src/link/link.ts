@@ -135,9 +135,12 @@ export class Link {
   /** Joins, with endless retries. It prints each new reason of a failure. */
   async #join(): Promise<Session> {
     const { name, labels, connection, version = '', tell } = this.#options
-    const log = (_fields: object, line: string): void => tell(line.replace(/^keeper: /, ''))
+    const log = (fields: object, line: string): void => {
+      // Each attempt to join would repeat the refusal of a keeper that is too old.
+      if (this.#keeper || !('tooOld' in fields)) tell(line.replace(/^keeper: /, ''))
+    }
     const identity = { cluster: '_keeper', role: 'agent', instance: name, labels, version }
-    for (let lastPrinted = ''; ; await sleep(this.#machine, limits.retryMs)) {
+    for (let lastPrinted = ''; ; ) {
       try {
         return await this.#machine.join({
           ...connection,
@@ -151,6 +154,7 @@ export class Link {
         if (codeOf(error) !== lastPrinted)
           tell(`cannot join, and tries on: ${reasonOf((error as Error).cause ?? error)}`)
         lastPrinted = codeOf(error)
+        await sleep(this.#machine, codeOf(error) === 'E_UNSUPPORTED' ? limits.tooOldRetryMs : limits.retryMs)
       }
     }
   }

@@ -12,9 +12,9 @@ import type { KeptExit, LogQuestion, Order, Report, Used } from '../protocol.js'
 
 /** A request to the local agent. `path` is `cluster/role/instance`, or the instance alone. */
 export type LocalRequest =
-  // `exits` is a flag and not a kind, because released agents treat every unknown kind as `start`.
+  // `exits` is a flag and not a kind, because agents of 0.14.0 treat every unknown kind as `start`.
   | (LogQuestion & { readonly exits?: true })
-  // With `link` the answer is a `LocalLink`. A released agent ignores the flag.
+  // With `link` the answer is a `LocalLink`.
   | { readonly kind: 'ps'; readonly link?: true }
   | { readonly kind: 'shutdown' }
   | { readonly kind: 'stop' | 'start'; readonly path: string }

@@ -81,9 +81,8 @@ export class Reporter {
     }
   }
 
-  /** The ability and the preflight results, each if it has changed. Older keepers send no `trials`, and get neither. */
+  /** The ability and the preflight results, each if it has changed. */
   #placementUpdates(): { ability?: Ability; trials?: readonly PreflightResult[] } {
-    if (this.#sources.inventory()?.trials === undefined) return {}
     const ability = this.#ability
     const trials = this.#sources.preflights()
     return {

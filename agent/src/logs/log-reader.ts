@@ -8,7 +8,6 @@ import { codeOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { LogPage, LogQuestion } from '../protocol.js'
 import { type Mask, withoutFillers } from '../secrets/mask.js'
-import { textStartOf } from './old-log.js'
 
 const NEWLINE = 10
 
@@ -71,11 +70,10 @@ function pageOf(parts: readonly LogFile[], { lines, cursor }: Pick<LogQuestion, 
 function positionOf(parts: readonly LogFile[], cursor: string): [age: number, offset: number] {
   const [id = '', text = ''] = cursor.split(':')
   const offset = Math.max(0, Number.parseInt(text, 10) || 0)
-  // An all-digit id is the rotation count of an agent before 0.12.0. It is taken to mean the newest file.
-  const age = /^\d+$/.test(id) ? 0 : parts.findIndex((part) => part.id === id)
+  const age = parts.findIndex((part) => part.id === id)
   if (age < 0) return [parts.length - 1, 0]
-  // An offset beyond the end means that the file was copied and truncated. The copy is the next older file.
-  return [offset > (parts[age]?.size ?? 0) ? age + 1 : age, offset]
+  // An offset beyond the end means that the file was truncated.
+  return [age, offset > (parts[age]?.size ?? 0) ? 0 : offset]
 }
 
 function* pagesFromEnd(parts: readonly LogFile[]): Generator<{ age: number; from: number; bytes: Buffer }> {
@@ -124,7 +122,7 @@ export function readTail(file: string, start: string, mask: Mask | undefined): s
   return Buffer.from(lines.join('\n')).toString()
 }
 
-/** Reads a byte range. It starts after `wanted` if the file begins with a hole (see old-log.ts). */
+/** Reads a byte range. It starts after `wanted` if the file begins with a hole. */
 function readPart({ file, id }: LogFile, wanted: number, to: number): { bytes: Buffer; from: number } {
   const descriptor = openSync(file, 'r')
   try {
@@ -135,4 +133,20 @@ function readPart({ file, id }: LogFile, wanted: number, to: number): { bytes: B
   } finally {
     closeSync(descriptor)
   }
+}
+
+/** The offset at which the text begins. A file that was truncated under its writer begins with a hole. */
+function textStartOf(descriptor: number): number {
+  const { size, blocks } = fstatSync(descriptor)
+  if (blocks * 512 >= size) return 0
+  // It searches for the hole's end, because compression makes the block count unreliable.
+  const byte = Buffer.alloc(1)
+  let start = 0
+  for (let text = size; start < text; ) {
+    const middle = Math.floor((start + text) / 2)
+    readSync(descriptor, byte, 0, 1, middle)
+    if (byte[0] === 0) start = middle + 1
+    else text = middle
+  }
+  return start
 }

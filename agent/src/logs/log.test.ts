@@ -1,10 +1,9 @@
-import { appendFileSync, closeSync, mkdtempSync, openSync, readdirSync, rmSync, statSync, writeSync } from 'node:fs'
+import { closeSync, mkdtempSync, openSync, readdirSync, rmSync, statSync, writeSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { Log } from './log.js'
-import { copyAndTruncate } from './old-log.js'
 
 let folder
 let log
@@ -90,22 +89,9 @@ test('a line that was held back is written once the program is quiet', async () 
   expect((await read(10)).text.match(/held/g)).toHaveLength(1)
 })
 
-test.each([
-  ['appends', 'a'],
-  ['opened the file itself', 'w'],
-])('the log of an earlier agent is rotated under a program that %s', async (_name, flags) => {
-  const output = openSync(join(folder, 'log'), flags)
-  const rounds = [1, 2, 3].map((round) => `round ${round}\n`.repeat(25_001))
-  for (const text of rounds) {
-    writeSync(output, text)
-    await copyAndTruncate(join(folder, 'log'), 100_000, 2)
-  }
+test('a log that was truncated under its writer is read from the end of its hole', async () => {
+  const output = openSync(join(folder, 'log'), 'w')
+  writeSync(output, 'a\nb\n', 10_000_000)
   closeSync(output)
-  expect((await read(1e6)).text === rounds.slice(1).join('')).toBe(true)
-  expect(logs()).toEqual(['log', 'log.1', 'log.2'])
-})
-
-test('a cursor of an earlier agent goes on in the newest file', async () => {
-  appendFileSync(join(folder, 'log'), 'a\nb\n')
-  expect((await read(0, '3:2')).text).toBe('b\n')
+  expect((await read(10)).text).toBe('a\nb\n')
 })

@@ -14,7 +14,6 @@ import { isAlive, type ProcessId } from '../system/proc.js'
 import { killScript, startScript, toolOf } from '../system/shell.js'
 import { readLog, readTail } from './log-reader.js'
 import { LogScrubber } from './log-scrubber.js'
-import { copyAndTruncate } from './old-log.js'
 
 /**
  * The relay: it copies the pipe to the log until the last writer closes the pipe. Each `dd` stops after `count` reads
@@ -114,8 +113,6 @@ export class Log {
     this.#isBusy = true
     try {
       if (this.#bufferedNotes && this.#append(this.#bufferedNotes.join(''), true)) this.#bufferedNotes = []
-      // Without a parent shell, an older agent started this process, which writes directly to the file.
-      if (!started.parent) await copyAndTruncate(this.#file, ...rotationOf(logs))
       if (!started.relay) return false
       this.#writeRotation(logs)
       if (isAlive(started.relay) || !isAlive(started.id)) return false

@@ -47,6 +47,6 @@ export async function filesOfProcess(
       if (saved.started) saved.started.files = files
       save()
     },
-    restartFor: (reason) => save({ restartFor: reason?.slice(0, limits.reasonChars) }),
+    restartFor: (reason) => save({ restartFor: reason?.slice(0, limits.reasonChars) ?? saved.started?.restartFor }),
   })
 }

@@ -238,7 +238,7 @@ export class ProxySession {
       endpoints,
       ...(tls && { tls: { ...(tls.ca && { ca: tls.ca }), ...(tls.serverName && { serverName: tls.serverName }) } }),
       token: launch.token,
-      stateDir: lastGoodFolder(launch.marker, 'configs', saved, program),
+      stateDir: lastGoodFolder(launch.marker, 'configs', program),
       lastGoodKey: saved.lastGoodKey,
       ...(!hasJoinedBefore(saved, program) && { joinTimeoutMs: Number.POSITIVE_INFINITY }),
       logger: {
@@ -249,8 +249,8 @@ export class ProxySession {
       signal: this.#closed.signal,
       program: {
         isCompanion,
-        // The keepers cannot tell the session of an agent before 0.12.0 from a program's own. Its state lacks this time.
-        yields: () => running()?.started.monotonicMs !== undefined,
+        // With `restartFor`, the keepers may take the session of the earlier agent for the program's own.
+        yields: () => running() !== undefined && saved.started?.restartFor === undefined,
         resume() {
           const slot = isCompanion ? undefined : slotOfEarlierAgent(saved, host)
           isResumed = slot !== undefined

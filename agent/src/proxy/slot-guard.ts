@@ -80,7 +80,7 @@ export const wasCutOff = (started: Started): boolean =>
 /** Why the agent or the guard kills a holder. Both do so at the same deadline. */
 export const SLOT_LOSS: Kill = { what: 'the loss of its slot', cause: { kind: 'slot-lost' } }
 
-/** The slot that the previous agent held for the running process. Before 0.12.0 only the order records it. */
+/** The slot that the previous agent held for the running process. After a full disk only the order records it. */
 export function slotOfEarlierAgent(
   { started, order: { holder }, session }: Saved,
   host: Host,

@@ -1,4 +1,7 @@
-/** The types of an agent's state files. Later releases read these files, so their keys must not change. */
+/**
+ * The types of an agent's state files. Later releases read these files, so their keys must not change.
+ * migrate.ts fills in what an earlier release did not store.
+ */
 
 import type { Hashes } from '../files/file-set.js'
 import type { ProgramFiles } from '../files/reader.js'
@@ -16,8 +19,8 @@ export interface Launch {
   /** Its persistent folder, if its role has `data`. */
   readonly data?: string | undefined
   readonly ports: PortNumbers
-  /** The host's address, which the process gets with its ports. Absent if an agent up to 0.12.0 started it. */
-  readonly address?: string
+  /** The host's address, which the process gets with its ports. */
+  readonly address: string
   /** The instance's folder. It is also the process's KEEPER_PROCESS, which its descendants inherit. */
   readonly marker: string
   /** Its credential. */
@@ -25,9 +28,9 @@ export interface Launch {
   /** A folder that its user may write to. */
   readonly stateDir: string
   /** The key that encrypts the secrets in that folder. */
-  readonly lastGoodKey?: string
+  readonly lastGoodKey: string
   /** True if the process has no last good values, so that it cannot run before a keeper answers. */
-  readonly needsKeepers?: boolean
+  readonly needsKeepers: boolean
   /** How long the process before it has lived, if that one has failed by itself. */
   readonly crashedAfterMs?: number | undefined
 }
@@ -44,14 +47,16 @@ export interface Stop {
 /** What an agent must remember of a process to adopt it. */
 export interface Started {
   readonly id: ProcessId
-  /** The shell that records its exit code. Absent if an agent before 0.12.0 started the process. */
+  /** The shell that records its exit code. Without one, that code is lost. */
   readonly parent?: ProcessId | undefined
+  /** Why the process needs a restart, whatever its files are. Only the migration sets it. */
+  readonly restartFor?: string
   /** The script that copies its output to the log. */
   relay?: ProcessId | undefined
   launch: Launch
   readonly wallMs: number
-  /** The same moment by `Machine.monotonicMs`. Absent if an agent up to 0.12.0 started the process. */
-  readonly monotonicMs?: number
+  /** The same moment by `Machine.monotonicMs`. */
+  readonly monotonicMs: number
   files?: ProgramFiles | undefined
   /** The newest `deploy.stopSignal` of its version. */
   stopSignal?: string | undefined
@@ -99,10 +104,8 @@ export interface Saved {
   done?: number
   /** True while a job's process may have started and its end is not counted yet. */
   isAttemptOpen?: true | undefined
-  /** The versions (`keyOf`) that had a session here, newest first. Absent in the state of an older agent. */
-  versions?: readonly string[]
-  /** The version that owns an older agent's last-good folders, which have no version suffix. */
-  firstVersion?: string
+  /** The versions (`keyOf`) that had a session here, newest first. */
+  versions: readonly string[]
   /** The files that passed their check last. */
   checked?: { readonly version: string; readonly files: Hashes }
   /** The rendered files that hold secrets, oldest first, each with the stamp of its last write. */

@@ -7,7 +7,6 @@ import type { SavedFile } from '../machine.js'
 import type { Explained, Order, Report, RunState } from '../protocol.js'
 import { workingOrder } from '../proxy/new-keys.js'
 import { OTHER } from '../state/causes.js'
-import { claimSharedFolders } from '../state/last-good.js'
 import type { Saved } from '../state/saved-state.js'
 import { folderOf } from '../state/state-file.js'
 import type { Running } from './running.js'
@@ -30,7 +29,6 @@ export class Instance {
     this.host = host
     this.saved = saved
     this.wakeups = new Wakeups(host.machine)
-    claimSharedFolders(saved)
     this.folder = folderOf(host.dataDir, saved.order.path)
     this.file = host.machine.openState(this.folder, saved, host.tell)
     this.log = host.machine.openLog(this.folder)

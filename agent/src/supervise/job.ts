@@ -59,8 +59,6 @@ export class Job {
   /** Records the end of an attempt. `stop` says why the agent stopped it. A requested stop uses up no retry. */
   ended(end: AttemptEnd, stop?: Stop): void {
     this.#saved.isAttemptOpen = undefined
-    // An older agent that started the process did not count its attempt.
-    if (!this.#saved.report.job && this.#rules) this.#count(this.#saved.started?.wallMs)
     const { job } = this.#saved.report
     if (!job) return
     const reason = stop?.why ?? end.reason
@@ -76,7 +74,7 @@ export class Job {
     })
     if (!stop && end.code === 0) this.#end('succeeded', '', cause)
     // Without its exit code, the job may have succeeded.
-    else if (cause.kind === 'exit-lost' && this.#rules) this.#end('unknown', reason, cause)
+    else if (cause.kind === 'exit-lost') this.#end('unknown', reason, cause)
     // A crash, a fault, a timeout and a host shutdown each use up a retry.
     else if (!stop || stop.isFault || hasTimedOut || cause.kind === 'host-shutdown')
       this.#update({ failures: job.failures + 1 })
@@ -97,7 +95,7 @@ export class Job {
     return { why, cause: { kind: 'job-timeout', limitMs: timeoutMs }, isFault: true }
   }
 
-  /** The timeout and retry limits. Older keepers send none, and then only exit code 0 ends a run. */
+  /** The timeout and retry limits. Undefined once the order is for another run. */
   get #rules(): JobRules | undefined {
     const { order, report } = this.#saved
     return order.generation === report.generation ? order.job : undefined
@@ -109,12 +107,10 @@ export class Job {
       : this.#machine.wallMs() - startedWallMs
   }
 
-  /** `earlierWallMs`: the start of an attempt that an older agent made. */
-  #count(earlierWallMs?: number): void {
+  #count(): void {
     const { report } = this.#saved
-    const startedWallMs = earlierWallMs ?? this.#machine.wallMs()
-    if (!report.job && earlierWallMs === undefined)
-      this.#began = { wallMs: startedWallMs, monotonicMs: this.#machine.monotonicMs() }
+    const startedWallMs = this.#machine.wallMs()
+    if (!report.job) this.#began = { wallMs: startedWallMs, monotonicMs: this.#machine.monotonicMs() }
     const job = report.job ?? { attempts: 0, failures: 0, startedWallMs, reason: '', cause: OTHER }
     this.#saved.report = { ...report, job: { ...job, attempts: job.attempts + 1 } }
   }

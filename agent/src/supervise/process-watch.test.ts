@@ -11,7 +11,7 @@ const order = { path: 'a/b/c', want: 'run', generation: 1, why: '', program: {},
 async function adoptWhileNamed(holder) {
   const started = { id: { pid: 20 }, launch: { order } }
   const fresh = newState(order, 0)
-  const saved = { ...fresh, report: { ...fresh.report, state: 'running' }, session: earlier.session, started }
+  const saved = { ...fresh, report: { ...fresh.report, state: 'running' }, session: 'known', started }
   const find = async () => {
     saved.order = { ...order, holder }
     return [20, 21]
@@ -53,5 +53,5 @@ test.for([
 
 test('a session of a stranger that is named during a search stops the process', async () => {
   const stranger = { session: 'new', machine: 'h1', pid: 30 }
-  expect(await adoptWhileNamed(stranger)).toEqual({ session: 'old', stoppedFor: 'name-taken' })
+  expect(await adoptWhileNamed(stranger)).toEqual({ session: 'known', stoppedFor: 'name-taken' })
 })

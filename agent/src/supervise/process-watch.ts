@@ -123,9 +123,7 @@ export class ProcessWatch {
     const { saved, host } = this.#instance
     const { holder } = saved.order
     const { hostname, pid: agentPid } = host.machine
-    // An agent before 0.12.0 did not save `hasSdk`.
-    const isKnown = holder?.session === saved.session && started.hasSdk !== undefined
-    if (!holder || isKnown || holder.machine !== hostname()) return
+    if (!holder || holder.session === saved.session || holder.machine !== hostname()) return
     if (holder.pid !== pid && holder.pid !== agentPid && !(await tree.find()).includes(holder.pid)) return
     saved.session = holder.session
     saved.sessions = [...new Set([holder.session, ...(saved.sessions ?? [])])].slice(0, limits.sessionsKeptMax)

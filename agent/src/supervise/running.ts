@@ -95,7 +95,7 @@ export class Running {
     // The monotonic clock begins anew at a boot, which a living process has not seen.
     const isSameBoot = child !== undefined || machine.proc.isAlive(started.id)
     const byWallMs = machine.monotonicMs() - Math.max(0, machine.wallMs() - started.wallMs)
-    this.#beganMs = isSameBoot ? (started.monotonicMs ?? byWallMs) : byWallMs
+    this.#beganMs = isSameBoot ? started.monotonicMs : byWallMs
     this.#measured = { ...(child && { cpuSeconds: 0 }), atMs: machine.monotonicMs() }
     this.ended = new Promise<ProcessExit>((resolve) => {
       this.#resolveEnded = resolve
@@ -270,7 +270,6 @@ export class Running {
     const peakBytes = Math.round(this.#peakBytes)
     const memory = peakBytes > 0 ? `, with ${megabytes(peakBytes)} at most` : ''
     this.exit = {
-      // Keepers up to 0.12.0 parse this sentence, so its form must stay.
       reason: `${how} after ${(ageMs / 1_000).toFixed(1)} s${memory}`,
       cause: { ...cause, ageMs, ...(peakBytes > 0 && { peakBytes }) },
       code,

@@ -10,7 +10,6 @@ import { OTHER } from '../state/causes.js'
 import type { Saved, Stop } from '../state/saved-state.js'
 import type { Running } from './running.js'
 
-// Keepers up to 0.12.0 match the beginnings of these sentences, so they must stay.
 const shutdown = { why: 'its host shuts down', cause: { kind: 'host-shutdown' } } as const
 const stoppedHere = { why: 'stopped on its host', cause: { kind: 'stopped-on-host' } } as const
 const late = (limitMs: number, reason: string): Stop => ({

@@ -80,12 +80,11 @@ export class Supervisor {
     this.#instance.wakeups.wake()
   }
 
-  /** Checks whether the process has exited, and rotates its log. The agent calls it every `limits.pollMs`. */
+  /** Checks whether the process has exited, and tends its log. The agent calls it every `limits.pollMs`. */
   poll(): void {
     const { running } = this
-    if (!running) return
-    // The log is tended on full checks (`poll` is true). Without a parent shell, each poll must rotate it.
-    if (!running.poll() && running.started.parent) return
+    // The log is tended only on full checks.
+    if (!running?.poll()) return
     void this.log.tend(running, this.saved.order.program.logs).then((isChanged) => {
       if (isChanged) void this.file.save()
     })

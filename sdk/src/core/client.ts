@@ -328,7 +328,7 @@ export class Client {
     const { endpoint } = this.session
     if (error.code === 'E_UNSUPPORTED' && !this.#tooOld.has(endpoint)) {
       this.#tooOld.add(endpoint)
-      this.#deps.log.warn({ endpoint }, `keeper: ${error.message}`)
+      this.#deps.log.warn({ endpoint, tooOld: true }, `keeper: ${error.message}`)
     }
     this.#connection.attemptFailed(error)
   }

@@ -89,7 +89,7 @@ export class AgentHost {
     const survivors = new Set([...this.#children.values()].map(({ marker }) => marker))
     this.agent = service
     this.local = new Agent(options, this.#machine(service), allowed, survivors)
-    this.local.run().catch((error: Error) => {
+    this.local.run([...this.#states.values()].map((text) => JSON.parse(text))).catch((error: Error) => {
       service.note(error.message)
       service.exit(1)
     })
@@ -129,7 +129,6 @@ export class AgentHost {
           this.#rewriting(session),
         ),
       spawn: async (host, launch) => this.#spawn(agent, host, launch),
-      readStates: () => [...this.#states.values()].map((text) => JSON.parse(text)),
       openState: (folder, saved) => {
         let isRemoved = false
         return {

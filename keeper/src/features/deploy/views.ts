@@ -1,6 +1,6 @@
 /** Builds the views of hosts and deployed instances for the command line and for rollouts. */
 
-import { isOutcomeFor } from '@keeper/agent/wanted'
+import { isSameArtefact } from '@keeper/agent/wanted'
 import type { HostsResponse, PlacementView } from '@keeper/proto'
 import { currentRun, instanceOf, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
@@ -120,7 +120,7 @@ export function deployments({ member }: Platform, waitOf: Deployments['waitOf'])
       for (const [name, host] of readHosts(member.store)) {
         if (host.state !== 'up' || !used.has(name)) continue
         const all = readRecord(member.store, namespace, 'fetched', name)?.record.artefacts
-        const fetched = all?.find((one) => isOutcomeFor(newArtefact, one))
+        const fetched = all?.find(({ artefact }) => isSameArtefact(newArtefact, artefact))
         if (fetched?.error !== undefined) return { missing: [name], fault: `${name}: ${fetched.error}` }
         if (!fetched) missing.push(name)
       }

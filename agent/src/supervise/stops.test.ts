@@ -1,26 +1,11 @@
 import { expect, test } from 'vitest'
-import { reasonNotToStart, reasonToStop } from '../supervise/stops.js'
-import { stateWithCauses } from './causes.js'
-import { newState } from './state-file.js'
+import { newState } from '../state/state-file.js'
+import { reasonNotToStart, reasonToStop } from './stops.js'
 
 const order = { path: 'a/b/c', want: 'run', generation: 1, why: '', startMs: 30_000, program: { up: 'http' } }
 const host = { machine: { hostname: () => 'h1' } }
 
-test('the state file of a release gets a cause beside each sentence', () => {
-  const { report, ...rest } = newState({ ...order, why: 'order' }, 0)
-  const stored = {
-    ...rest,
-    report: { ...report, reason: 'run', cause: undefined, exits: [{ reason: 'exit' }], job: { reason: 'job' } },
-    started: { stop: { why: 'stop' } },
-  }
-  expect(stateWithCauses({ causeOf: ({ reason }) => ({ kind: reason }) }, stored)).toMatchObject({
-    order: { cause: { kind: 'order' } },
-    report: { cause: { kind: 'run' }, exits: [{ cause: { kind: 'exit' } }], job: { cause: { kind: 'job' } } },
-    started: { stop: { why: 'stop', cause: { kind: 'stop' } } },
-  })
-})
-
-test('a late start and a taken name have the sentences that keepers up to 0.12.0 need', () => {
+test('a late start and a taken name each have a sentence and a cause', () => {
   const saved = newState(order, 0)
   const launching = { ...saved, report: { ...saved.report, state: 'launching', reason: 'http does not answer' } }
   const running = { started: { launch: { order } }, ageMs: 31_000, startTimeoutPausedMs: 0 }
