@@ -68,6 +68,14 @@ describe.skipIf(noCertificates())('the token of a site', () => {
     expect(tokens).toEqual([])
   })
 
+  test('does not go to a server that claims to be old, even at its first use', async () => {
+    await rm(file('accepted-tokens'), { recursive: true })
+    const { address, tokens } = await stranger(world.ca, grpcStatus.unimplemented)
+    await world.writeSites({ a: { endpoints: [address], clusterId } })
+    expect(await ps()).toMatchObject({ code: 1, stderr: expect.stringContaining('runs 0.12.0 or older') })
+    expect(tokens).toEqual([])
+  })
+
   test('does not go there under another name, file, CA or without TLS, until that is confirmed', async () => {
     const { address, tokens } = await stranger(new TestAuthority(world.folder, 'other'))
     const plain = await stranger(undefined)

@@ -51,6 +51,14 @@ describe.skipIf(noCertificates())('a change in waves', () => {
     expect(await Promise.all(world.sites.map(async (site) => (await site.changeSets())[0]))).toEqual(newest)
   })
 
+  test('reaches every site in another namespace, where keepers give no verdict', async () => {
+    await world.publish({ max: 1 }, '--namespace', 'other')
+    expect(await world.run('get', 'push/room#/max', '--site', 'all', '--namespace', 'other')).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(/^all +1$/m),
+    })
+  })
+
   test('that the third wave refuses reaches no later site, and is back and held at the earlier ones', async () => {
     await world.write({ max: 13, refusedAt: 'sh' })
     const { code, stdout } = await apply()

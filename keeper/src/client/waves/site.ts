@@ -8,7 +8,7 @@ import { oneLine } from '../../base/one-line.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
 import { isMajority } from '../../model/verdict/goal.js'
 import type { Changed, Wait } from '../following.js'
-import { awaitRollout, isRoleFile, neededOf, viewNow } from '../following.js'
+import { awaitRollout, isRoleFile, viewNow } from '../following.js'
 import { isKeeperFailure, retryDelay } from '../retry.js'
 import { isHalted, isInProgress } from '../rollouts.js'
 import { type ChangeSet, type History, hasFailed, readHistory, type Standing, standingOf } from '../sites/history.js'
@@ -49,12 +49,13 @@ export function failureIn({ stage, later, parked }: Standing): string | undefine
 
 type Verdict = Pick<ChangeVerdict__Output, 'state' | 'cause' | 'reason' | 'role'>
 
-/** Keepers give no verdict outside the default namespace, because only that one has roles and their health. */
-function verdictOfCounts(view: FollowView__Output, wait: Wait, isFinal: boolean): Verdict {
-  const isBad = view.rejected + view.failed > Math.max(0, view.processes - neededOf(view.processes, wait))
-  const state = isBad ? 'bad' : !isFinal || view.waiting > 0 ? 'pending' : view.enough ? 'good' : 'inconclusive'
-  return { state, reason: summary(view), role: '', cause: '' }
-}
+/** Keepers give no verdict outside the default namespace, because only that one has processes. */
+const verdictOfCounts = (view: FollowView__Output): Verdict => ({
+  state: view.enough ? 'good' : 'inconclusive',
+  reason: summary(view),
+  role: '',
+  cause: '',
+})
 
 /** What a site has said last. With `isEarly` its goal is reached, but its rollout goes on. */
 export interface Said {
@@ -199,7 +200,7 @@ export class WaveSite {
     const { context } = this
     const view = await this.patiently(() => viewNow(context, changed, wait, watchMs))
     if (!view) throw context.signal.reason
-    const verdict = view.verdict ?? verdictOfCounts(view, wait, isFinal)
+    const verdict = view.verdict ?? verdictOfCounts(view)
     // The verdict counts only the role that decided.
     const sick = Math.max(
       view.verdict?.sickBeforeCount ?? 0,
