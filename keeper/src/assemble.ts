@@ -168,7 +168,6 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     rows,
     lifecycles: control.lifecycles,
     placements: deploy.placements,
-    older: { hub, ledger: config.clusterLedger, usage: telemetry.usage, loads: control.processes },
   })
   const certificates = (): string[] => [tls, peerTls].flatMap((one) => one?.ending() ?? [])
   const warnings = (): string[] => [...access.warnings(), ...(hub.stats().crowd > 0 ? [joinBurstWarning] : [])]

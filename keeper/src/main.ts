@@ -3,18 +3,16 @@
  * keeper begin here; nothing else imports it.
  */
 
-import { rm } from 'node:fs/promises'
 import { uptime } from 'node:os'
-import { join } from 'node:path'
 import { assemble, type Host, raftIntervals } from './assemble.js'
 import { hostPortOf, isAnyAddress } from './base/address.js'
 import { type CertificateFiles, FileCertificates } from './base/certificate-files.js'
 import { CleanupStack } from './base/cleanup-stack.js'
 import { type Clock, delay, systemClock } from './base/clock.js'
 import { ClusterClock } from './base/cluster-clock.js'
+import { previousRelease } from './base/cluster-versions.js'
 import { Timings } from './base/durations.js'
 import { KeeperError } from './base/errors.js'
-import { limits } from './base/limits.js'
 import { type Logger, silentLogger } from './base/logger.js'
 import { systemRandom } from './base/random.js'
 import { setUpMember } from './features/members/setup.js'
@@ -26,6 +24,7 @@ import { LoopDelays } from './http/loop-delays.js'
 import { createRegistry } from './http/metrics.js'
 import { isUnready } from './node/health/trouble.js'
 import { startMember } from './node/member/member.js'
+import { oldDataReason } from './node/member/old-data.js'
 import type { Member } from './node/types.js'
 import { ClockSync } from './runtime/clock-sync.js'
 import { requireSecure } from './session/grpc/listen-address.js'
@@ -94,8 +93,6 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
     onWaiting: (names) => waiting.set(names),
   })
   cleanup.onClose(() => setup.close())
-  // Older versions kept the large files of an apply in this folder.
-  await rm(join(options.dataDir, 'incoming'), { recursive: true, force: true }).catch(() => {})
   const timings = new Timings()
   const member = await startMember({
     timings,
@@ -142,9 +139,7 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
     cleanup,
   )
 
-  // A new cluster refuses much until it has a version. A founder that is lost meanwhile must not block the others.
-  const versionDueAt = clock.monotonic() + limits.firstVersionMs
-  const awaitsVersion = (): boolean => clock.monotonic() < versionDueAt && member.store.clusterVersion() === 0
+  const awaitsVersion = (): boolean => member.store.clusterVersion() < previousRelease.clusterVersion
   const isReady = (): boolean => {
     const { condition, leader, isStuck, trouble } = member.status()
     // `clean`: neither recovering nor halted. Leader 0: none is known. `isStuck`: no room for a needed snapshot.
@@ -165,7 +160,13 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
   })
   cleanup.onClose(() => api.close())
   cleanup.onClose(member.onLeadership(() => api.refreshHealth()))
-  void until(() => !awaitsVersion(), clock).then(() => api.refreshHealth())
+  if (awaitsVersion()) {
+    const stop = member.onApplied(() => {
+      if (!awaitsVersion()) stop()
+      api.refreshHealth()
+    })
+    cleanup.onClose(member.onReplaced(() => api.refreshHealth()))
+  }
   clients.push(...advertisedAddresses(options, api.port, logger))
   const loopDelays = new LoopDelays(clock)
   cleanup.onClose(() => loopDelays.close())
@@ -268,7 +269,7 @@ function notReady(member: Member, waiting: WaitingFor): string {
   const { condition, leader, isStuck, trouble } = member.status()
   if (isStuck) return 'member is behind, and its disk has no room for a snapshot'
   if (condition !== 'clean') return `member is ${condition}`
-  if (leader === 0) return `no leader: ${waiting.reason}`
+  if (leader === 0) return `no leader: ${oldDataReason(member.store) ?? waiting.reason}`
   if (trouble && isUnready(trouble)) return `${trouble.kind}: ${trouble.reason}`
-  return 'the cluster has no version yet: it waits until each member has said which it understands'
+  return 'the cluster has not committed its version yet'
 }

@@ -1,6 +1,5 @@
 /** For each kind of record: whether a full store accepts it, and when it is deleted. The table is exhaustive. */
 
-import { sinceVersion } from '../base/cluster-versions.js'
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
 import { raiseFloor } from './epoch.js'
@@ -209,8 +208,8 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
     whenFull: 'allow',
     retention: [
       {
-        // Unused: nobody holds the lock, and all members know the epoch floor, which preserves its epoch.
-        unused: (store) => (lock) => lock.session === '' && store.clusterVersion() >= sinceVersion.holders,
+        // Unused: nobody holds the lock. The epoch floor preserves its epoch.
+        unused: () => (lock) => lock.session === '',
         keptMax: 0,
         also: raiseFloor,
       },

@@ -88,13 +88,6 @@ export const readConfigs = (store: StoreReader, namespace: string): Stored<Confi
 export const readInstances = (store: StoreReader, namespace: string): InstanceRecord[] =>
   readRecords(store, namespace, 'instance').map(({ record }) => record)
 
-/** The members whose records show that they do not support cluster version `since`. */
-export const readOlderMembers = (store: StoreReader, since: number): string[] =>
-  readRecords(store, DEFAULT_NAMESPACE, 'member').flatMap(({ record: { name, version, format, wanted } }) =>
-    // An empty version means that the member has not announced itself, so its format is unknown.
-    wanted !== 'removed' && version !== '' && format < since ? [name] : [],
-  )
-
 /** The subtrees of ZooKeeper's tree that are closed for a migration, or have been migrated. */
 export const readMoves = (store: StoreReader): TreeMoveRecord[] =>
   readRecords(store, DEFAULT_NAMESPACE, 'tree-move').map(({ record }) => record)

@@ -1,6 +1,5 @@
 /** The writes that change a secret. Each change is a change set, so that the history lists it and an undo finds it. */
 
-import { sinceVersion } from '../base/cluster-versions.js'
 import type { Sealed } from '../base/sealing.js'
 import type { StoreReader } from '../store/types.js'
 import { readRecord, type Stored } from './read.js'
@@ -15,7 +14,6 @@ import type { Writes } from './writes.js'
 export interface SecretsView {
   readonly namespace: string
   readonly revision: number
-  readonly clusterVersion: number
   secret(name: string): Stored<SecretRecord> | undefined
   retired(name: string): Stored<RetiredRecord> | undefined
   rollouts(): readonly Rollout[]
@@ -24,7 +22,6 @@ export interface SecretsView {
 export const secretsViewOf = (store: StoreReader, namespace: string): SecretsView => ({
   namespace,
   revision: store.revision('system'),
-  clusterVersion: store.clusterVersion(),
   secret: (name) => readRecord(store, namespace, 'secret', name),
   retired: (name) => readRecord(store, namespace, 'retired', name),
   rollouts: () => readRollouts(store, namespace),
@@ -48,7 +45,7 @@ export function writeSecret(
   const before = view.secret(name)
   const key = recordKey(view.namespace, 'secret', name)
   writes.expect(key, before)
-  if (before && view.clusterVersion >= sinceVersion.retiredSecrets) {
+  if (before) {
     const retired = view.retired(name)
     const retiredKey = recordKey(view.namespace, 'retired', name)
     const end = { untilWallMs: wallMs, revisions: [before.modRevision, view.revision], endedBy: changeSet } as const

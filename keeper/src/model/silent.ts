@@ -3,7 +3,6 @@
  * keepers, so discovery lists them as unknown while they are part of a majority of their role.
  */
 
-import { sinceVersion } from '../base/cluster-versions.js'
 import type { Operation, StoreReader } from '../store/types.js'
 import { throughAgentRestart } from './agent-restart.js'
 import { heldSlotOf, type LiveProcess, pathOf, readProcess } from './process.js'
@@ -22,7 +21,7 @@ export type ListedProcess = LiveProcess & { readonly unknown?: true }
  */
 export function writesAtExpiry(store: StoreReader, lease: bigint): Operation[] {
   const session = readRecord(store, DEFAULT_NAMESPACE, 'session', String(lease))?.record
-  if (!session || store.clusterVersion() < sinceVersion.silent) return []
+  if (!session) return []
   const process = readProcess(store, pathOf(session.identity))
   const { path, live, life, stopped } = process
   if (live?.session !== String(lease) || life?.state !== 'active' || stopped || heldSlotOf(process)) return []

@@ -1,6 +1,8 @@
 /** Which version each keeper and agent runs. An empty version is unknown. */
 
+import { previousRelease } from '../base/cluster-versions.js'
 import { groupBy } from '../base/lists.js'
+import { AGENT_ROLE } from './records/deploy.js'
 import type { ProcessIdentity } from './records/process.js'
 import type { MemberRecord } from './records.js'
 
@@ -25,6 +27,33 @@ export function agentVersion({ sdk, version = '' }: Pick<ProcessIdentity, 'sdk' 
   const [, ofBuild] = /^(.+)\+[\da-f]{8}$/.exec(version) ?? []
   return ofBuild === number ? withTrueNumber(version) : number
 }
+
+/** An SDK or agent from before the previous release. */
+export interface Outdated {
+  readonly kind: 'agent' | 'sdk'
+  /** An SDK of 0.2.0 or 0.13.0 reports the number of the release before, and nothing that tells them apart. */
+  readonly release: string
+  /** True if keepers refuse what it needs: the calls of an SDK, or the orders of an agent. */
+  readonly isRefused: boolean
+}
+
+/** The oldest releases that work without code of their own. An older SDK sends its calls as JSON. An older agent would
+ * skip `deploy.init` and `deploy.verify`. */
+const oldestWorking = { sdk: '0.12.0', agent: '0.13.0' } as const
+
+/** Undefined for a process that is new enough, and for a client that is none of Keeper's SDKs. */
+export function outdatedOf(
+  identity: Pick<ProcessIdentity, 'cluster' | 'role' | 'sdk' | 'version'>,
+): Outdated | undefined {
+  const [, number] = /^(?:@keeper\/sdk|keeper-go) (\d+\.\d+\.\d+)/.exec(identity.sdk) ?? []
+  if (number === undefined || compare(number, previousRelease.number) >= 0) return undefined
+  const kind = `${identity.cluster}/${identity.role}` === AGENT_ROLE ? 'agent' : 'sdk'
+  const [release = number] = kind === 'agent' ? agentVersion(identity).split('+') : []
+  return { kind, release, isRefused: compare(release, oldestWorking[kind]) < 0 }
+}
+
+export const agentTooOld = ({ release }: Outdated): string =>
+  `its agent runs ${release}, and must be upgraded to ${previousRelease.number} or later`
 
 interface Versioned {
   readonly name: string

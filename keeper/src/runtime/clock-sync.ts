@@ -5,7 +5,6 @@ import type { ClusterClock } from '../base/cluster-clock.js'
 import { limits } from '../base/limits.js'
 import type { Logger } from '../base/logger.js'
 import { differs, type Measurement, majorityOf, measure, nearest } from '../model/clocks.js'
-import { topicSince } from '../node/member/topics.js'
 import { isTimingSomething } from './clock-steps.js'
 import type { Controller } from './controller.js'
 import { type CallingMember, MemberCall, otherMembers } from './member-call.js'
@@ -98,7 +97,7 @@ export class ClockSync {
   /** Asks the other members for the time, for `clockFirstMs` at most. Call it before the keeper serves. */
   async prime(): Promise<void> {
     await this.#compare()
-    while (this.#isStarting && this.#canAsk) {
+    while (this.#isStarting) {
       await delay(this.clock, limits.clockRetryMs)
       await this.#compare()
     }
@@ -110,10 +109,6 @@ export class ClockSync {
 
   get #isStarting(): boolean {
     return !this.isSet && this.clock.monotonic() - this.#startedAt < limits.clockFirstMs
-  }
-
-  get #canAsk(): boolean {
-    return this.#options.member.store.clusterVersion() >= topicSince['clock.read']
   }
 
   /** The time that the monotonic clock has missed, plus a constant. */
@@ -138,8 +133,6 @@ export class ClockSync {
     const request = { hasNews: this.#hasNews }
     this.#hasNews = this.#isRequested = false
     this.#compared = { at: clock.monotonic(), leader: member.status().leader, machineAheadMs: clock.machineAheadMs }
-    // Older members go by their machines' clocks, so this one does too.
-    if (!this.#canAsk && otherMembers(member).length > 0) return this.#move(clock.machineAheadMs)
     const { answers } = await this.#call.others((id) => this.#read(id, request))
     this.#note(answers)
     // An answer that waited while this process was paused says little about the time.

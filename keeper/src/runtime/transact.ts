@@ -48,7 +48,7 @@ export class Tx extends Writes {
   /** Lease grants, which run before the writes. The lease revocations in `revokes` run after them. */
   readonly grants: Operation[] = []
   readonly revokes: Operation[] = []
-  /** Changes of ZooKeeper's tree. They need the cluster version `sinceVersion.treeEdits`. */
+  /** Changes of ZooKeeper's tree. */
   readonly treeEdits: TreeEdit[] = []
   readonly #compared = new Set<string>()
 

@@ -3,7 +3,7 @@ import { openSocket, tlsTrouble } from '@keeper/proto'
 import { parseHostPort } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import { encodeText } from '../base/codec.js'
-import { KeeperError } from '../base/errors.js'
+import { asKeeperError, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { Certificates } from '../base/tls.js'
 import { Connection } from './connection.js'
@@ -110,17 +110,24 @@ function open(options: DialOptions, first: (challenge: Challenge) => Buffer): Pr
 
 /**
  * Connects and handshakes. Call `handOver` on the result at once. Rejects with E_CONNECTION, E_TIMEOUT or the
- * peer's error.
+ * peer's error, and with the error that `refusalOf` finds in the welcome.
  */
 export async function dial(
   options: DialOptions,
   hello: (challenge: Challenge) => Hello,
+  refusalOf?: (welcome: Welcome) => KeeperError | undefined,
 ): Promise<{ connection: Connection; welcome: Welcome }> {
   const [connection, found] = await open(options, (challenge) => helloFrame(hello(challenge)))
-  if (found.kind === 'welcome') return { connection, welcome: readWelcome(found.body) }
-  const wrong = new KeeperError('E_FRAME_ORDER', `${found.kind} instead of a welcome`)
-  connection.close(wrong)
-  throw wrong
+  try {
+    if (found.kind !== 'welcome') throw new KeeperError('E_FRAME_ORDER', `${found.kind} instead of a welcome`)
+    const welcome = readWelcome(found.body)
+    const refusal = refusalOf?.(welcome)
+    if (refusal) throw refusal
+    return { connection, welcome }
+  } catch (thrown) {
+    connection.close(asKeeperError(thrown))
+    throw thrown
+  }
 }
 
 /** Sends one request to the process at an address, which need not be a member. Rejects like `dial`. */

@@ -33,6 +33,8 @@ export interface Hello {
   readonly address: string
   /** Bit flags for optional features that the dialler supports. */
   readonly features: number
+  /** The number of the dialler's release. Keepers before 0.15.0 name none. */
+  readonly release?: string
   /** One stream carries the member's messages. Each snapshot gets its own. */
   readonly purpose: 'messages' | 'snapshot'
   /** Identifies the snapshot transfer, so that it can resume after a broken connection. */
@@ -42,6 +44,8 @@ export interface Hello {
 export interface Welcome {
   readonly protocol: number
   readonly features: number
+  /** As `Hello.release`. */
+  readonly release?: string
   /** The number of the snapshot chunk that the receiver needs next. */
   readonly next?: number
 }
@@ -77,14 +81,20 @@ export function readHello(body: Uint8Array): Hello {
     incarnation: readText(parsed.incarnation, 'incarnation'),
     address: readText(parsed.address, 'address'),
     features: readNatural(parsed.features, 'features'),
+    ...releaseIn(parsed),
     purpose,
     ...(transfer === undefined ? {} : { transfer: readText(transfer, 'transfer') }),
   }
 }
 
 export function readWelcome(body: Uint8Array): Welcome {
-  const { protocol, features, next } = fields(body)
-  const welcome = { protocol: readNatural(protocol, 'protocol'), features: readNatural(features, 'features') }
+  const parsed = fields(body)
+  const { protocol, features, next } = parsed
+  const welcome = {
+    protocol: readNatural(protocol, 'protocol'),
+    features: readNatural(features, 'features'),
+    ...releaseIn(parsed),
+  }
   return next === undefined ? welcome : { ...welcome, next: readNatural(next, 'next') }
 }
 
@@ -94,6 +104,9 @@ export function readRefusal(body: Uint8Array): KeeperError {
   const known = typeof code === 'string' && isErrorCode(code) ? code : 'E_UNAVAILABLE'
   return new KeeperError(known, readText(message, 'message'))
 }
+
+const releaseIn = ({ release }: Record<string, unknown>): Pick<Hello, 'release'> =>
+  release === undefined ? {} : { release: readText(release, 'release') }
 
 const json = (value: object): Uint8Array => encodeText(JSON.stringify(value))
 

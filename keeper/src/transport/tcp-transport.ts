@@ -3,6 +3,7 @@ import { KeeperError } from '../base/errors.js'
 import type { Logger } from '../base/logger.js'
 import type { Random } from '../base/random.js'
 import type { Certificates } from '../base/tls.js'
+import { versionNumber as release } from '../base/version.js'
 import type { MemberId, Message } from '../raft/types.js'
 import type { Connection } from './connection.js'
 import { connectTimeoutMs, dial, dialTimeoutMs } from './dial.js'
@@ -58,6 +59,8 @@ export class TcpTransport implements Transport {
   readonly #superseded = new Map<MemberId, string>()
   /** The addresses that members announced in their hellos. */
   readonly #announcedAddresses = new Map<MemberId, string>()
+  /** The members whose newest greeting named no release. */
+  readonly #unnamed = new Set<MemberId>()
   readonly #incarnations = new Incarnations()
   readonly #displacement: Displacement
   /** A random id of this process, new at each start. */
@@ -105,11 +108,15 @@ export class TcpTransport implements Transport {
 
   /** Closes the streams of a member that left the cluster. */
   forget(id: MemberId): void {
-    const reason = new KeeperError('E_MEMBER_UNKNOWN', `member ${id} is not in this cluster`)
     this.#announcedAddresses.delete(id)
-    this.#outbound.get(id)?.close(reason)
-    this.#outbound.delete(id)
-    this.#inbound.get(id)?.close(reason)
+    this.#closeStreams(id, new KeeperError('E_MEMBER_UNKNOWN', `member ${id} is not in this cluster`))
+  }
+
+  recheckPeers(): void {
+    for (const id of this.#unnamed) {
+      const refusal = this.#receiver?.refusalOfUnnamed?.(id)
+      if (refusal) this.#closeStreams(id, refusal)
+    }
   }
 
   async close(): Promise<void> {
@@ -120,6 +127,19 @@ export class TcpTransport implements Transport {
     for (const outbound of this.#outbound.values()) outbound.close(reason)
     for (const inbound of [...this.#inbound.values()]) inbound.close(reason)
     for (const snapshot of [...this.#snapshots.values()]) snapshot.abort(reason)
+  }
+
+  #closeStreams(id: MemberId, reason: KeeperError): void {
+    this.#outbound.get(id)?.close(reason)
+    this.#outbound.delete(id)
+    this.#inbound.get(id)?.close(reason)
+  }
+
+  /** Notes what a peer's hello or welcome says of its release. Returns the error if the peer is too old. */
+  #refusalOf(id: MemberId, greeting: Pick<Hello, 'release'>): KeeperError | undefined {
+    if (greeting.release !== undefined) return void this.#unnamed.delete(id)
+    this.#unnamed.add(id)
+    return this.#receiver?.refusalOfUnnamed?.(id)
   }
 
   #outboundTo(to: MemberId): Outbound {
@@ -175,10 +195,11 @@ export class TcpTransport implements Transport {
       incarnation: this.#incarnation,
       address: own.address,
       features,
+      release,
       ...purpose,
     })
     const waits = { connectTimeoutMs: connectTimeoutMs(electionTimeoutMs), timeoutMs: dialTimeoutMs(electionTimeoutMs) }
-    return dial({ address, clock, ...waits, tls, signal }, hello)
+    return dial({ address, clock, ...waits, tls, signal }, hello, (welcome) => this.#refusalOf(to, welcome))
   }
 
   /** Validates a hello and takes over the connection. Throws the error with which to refuse it. */
@@ -204,6 +225,8 @@ export class TcpTransport implements Transport {
     if (hello.to !== own.id)
       throw new KeeperError('E_MEMBER_UNKNOWN', `member ${hello.to} was dialled, but here is ${own.name} (${own.id})`)
     admit(hello)
+    const refusal = this.#refusalOf(hello.from, hello)
+    if (refusal) throw refusal
     const before = this.#inbound.get(hello.from)
     if (before && before.folder !== hello.folder)
       throw new KeeperError(
@@ -221,7 +244,7 @@ export class TcpTransport implements Transport {
     if (hello.purpose === 'snapshot') this.#acceptSnapshot(hello, connection, features)
     else {
       this.#acceptMessages(hello, connection)
-      connection.send(welcomeFrame({ protocol: peerProtocol, features }))
+      connection.send(welcomeFrame({ protocol: peerProtocol, features, release }))
       // A peer that reaches this member can probably be reached too.
       this.#outboundTo(hello.from).peerConnected()
     }
@@ -278,7 +301,7 @@ export class TcpTransport implements Transport {
       }
       this.#snapshots.set(key, snapshot)
     }
-    connection.send(welcomeFrame({ protocol: peerProtocol, features, next: snapshot.next }))
+    connection.send(welcomeFrame({ protocol: peerProtocol, features, release, next: snapshot.next }))
     snapshot.attach(connection)
   }
 }

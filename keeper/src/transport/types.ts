@@ -22,7 +22,7 @@ export type PeerMessage =
       readonly keyspace: 'user' | 'system'
       readonly leases: readonly bigint[]
     }
-  /** As `renew`, with the time for which each renewal has waited. It needs cluster version 13. */
+  /** As `renew`, with the time for which each renewal has waited. */
   | {
       readonly kind: 'renewDelayed'
       readonly id: string
@@ -69,6 +69,8 @@ export interface PeerReceiver {
   unreachable(to: MemberId): void
   /** Peers refuse this process, because another one is connected under this member's identity. */
   displaced?(error: KeeperError): void
+  /** The error for a peer whose greeting names no release, as before 0.15.0; undefined if it may connect. */
+  refusalOfUnnamed?(peer: MemberId): KeeperError | undefined
 }
 
 /**
@@ -83,5 +85,7 @@ export interface Transport {
   send(to: MemberId, messages: readonly PeerMessage[], atOnce?: boolean): void
   /** Resolves when the peer has the whole snapshot. Rejects if the transfer fails. */
   sendSnapshot(to: MemberId, message: Message, records: AsyncIterable<StateRecord>): Promise<void>
+  /** Asks `refusalOfUnnamed` again for each connected peer, and closes the streams of the refused ones. */
+  recheckPeers?(): void
   close(): Promise<void>
 }

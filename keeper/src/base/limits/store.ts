@@ -137,7 +137,6 @@ export const storeLimits = {
   removalLingerMs: 30_000,
   membersRetryMs: 50,
   membersIntervalMs: 500,
-  firstVersionMs: 10_000, // time for which a keeper of a new cluster is not ready, unless the cluster has got its version
   promoteLagEntriesMax: 1_000,
   snapshotBlockBytesMax: 512 * 1024 * 1024,
   peerAnswerBytesMax: 4 * 1024 * 1024,

@@ -4,11 +4,8 @@
  * a role, a process or another resource. The *cluster version* is the feature level that all members support.
  */
 
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { Grants, linesOf } from '../../model/grants.js'
-import { isPortPrincipal } from '../../model/port-principals.js'
-import { readOlderMembers } from '../../model/read.js'
 import { ACCESS_CONFIG, type AccessLine, type Permission, principalOf } from '../../model/records/access.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { ALL_NAMES, type Gate, type Rights } from '../../session/rights.js'
@@ -40,13 +37,8 @@ export function checkChange(context: ChangeContext, change: Change): string[] {
   if (!file) return []
   if (namespace !== DEFAULT_NAMESPACE)
     throw refused(`it counts only in the namespace ${DEFAULT_NAMESPACE}, for all namespaces`)
-  requireKnownToAll(context.store, sinceVersion.access, 'it')
   // A variant is a config's value for one set of labels. The access file is read from its first variant.
   const lines = linesOf(change.blob(file.variants[0]?.hash ?? ''))
-  if (lines.some(({ who }) => isPortPrincipal(who)))
-    requireKnownToAll(context.store, sinceVersion.portPrincipals, 'its lines for digest:, sasl:, ip: and anonymous')
-  if (lines.some(({ may }) => may.includes('backup')))
-    requireKnownToAll(context.store, sinceVersion.backupPermission, 'the permission backup')
   // Only a client's change has `rights`. A directory that a keeper watches can fix the file without an administrator.
   if (rights && !hasAdmin(context, lines))
     throw refused(
@@ -105,17 +97,6 @@ function recheckSecrets({ store, gate }: ChangeContext, author: string, { record
   // Only the configs that the author may still publish are checked.
   const own = records.filter(({ name }) => rights.may('publish', name))
   requireSecrets(store, rights, 'publish', { records: own, namespace })
-}
-
-/** Throws unless all members support the cluster version `since`. `what` names the feature in the error. */
-function requireKnownToAll(store: StoreReader, since: number, what: string): void {
-  if (store.clusterVersion() >= since) return
-  const older = readOlderMembers(store, since)
-  if (older.length > 0) throw refused(`${older.join(', ')} would ignore ${what}: upgrade every member first`)
-  throw new KeeperError(
-    'E_UNAVAILABLE',
-    `${ACCESS_CONFIG} waits until every member has reported that it supports this file`,
-  )
 }
 
 /** Whether some client could still authenticate as an administrator under these lines. */

@@ -1,6 +1,5 @@
 /** Assigns the slots of each role to its standbys. */
 
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { nextEpoch } from '../../model/epoch.js'
 import type { LiveProcess } from '../../model/process.js'
@@ -135,10 +134,8 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): SlotPlan {
     return { ...slot, waitMs }
   })
   const taken = all.filter(({ waitMs }) => waitMs > 0)
-  // A key must not have two holders, so a resize waits until all old holders have stopped. Members older than
-  // `sinceVersion.holders` never stop their holders for a resize, so there is no wait while such members may run.
-  const isResizing =
-    store.clusterVersion() >= sinceVersion.holders && taken.some(({ record }) => isResized(record, slots))
+  // A key must not have two holders, so a resize waits until all old holders have stopped.
+  const isResizing = taken.some(({ record }) => isResized(record, slots))
   const numbers = new Set(taken.map(({ number }) => number))
   const free = Array.from({ length: slots }, (_, number) => number).filter((number) => !numbers.has(number))
   const unhealthy = taken.filter(({ isUnhealthy }) => isUnhealthy)
@@ -187,8 +184,7 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): SlotPlan {
       if (handOver) demote(tx, `${role}/${record.instance}`)
     }
   }
-  const replaceable =
-    store.clusterVersion() >= sinceVersion.withheldHeartbeats ? untaken.slice(0, Math.max(0, spare)) : []
+  const replaceable = untaken.slice(0, Math.max(0, spare))
   return {
     waitMs: Math.min(...taken.map(({ waitMs }) => waitMs), endDemotions(tx, role, taken)),
     untaken: replaceable.map(({ record }) => record.session),
@@ -197,7 +193,6 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): SlotPlan {
 
 /** A standby without a program looks healthy, so only this record says that it was sick. */
 function demote(tx: Tx, path: string): void {
-  if (tx.store.clusterVersion() < sinceVersion.demoted) return
   tx.set('demoted', path, { v: 1, sinceWallMs: tx.get('demoted', path)?.sinceWallMs ?? tx.wallMs, wallMs: tx.wallMs })
 }
 

@@ -3,7 +3,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Discover__Output } from '@keeper/proto'
 import type { Omission } from '@keeper/sdk'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { hashFor } from '../../model/audience.js'
 import { hasRecord, readRecord } from '../../model/read.js'
@@ -65,8 +64,6 @@ export class UnlistedReports implements Controller {
   }
 
   async #write({ transact }: Scope): Promise<number | undefined> {
-    if (this.#store.clusterVersion() < sinceVersion.unlisted)
-      return this.#due.size > 0 ? limits.problemFlickerMs : undefined
     for (const [path, report] of [...this.#due]) {
       await transact((tx) => plan(tx, path, report))
       if (this.#due.get(path) === report) this.#due.delete(path)

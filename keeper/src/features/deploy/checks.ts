@@ -8,6 +8,7 @@ import { bindingFault, shareOf } from '@keeper/agent/programs'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
 import { type AbilityRecord, preflightPath } from '../../model/records/placing.js'
+import { agentTooOld, outdatedOf } from '../../model/versions.js'
 import type { DeployedInstance, Fleet } from './fleet.js'
 import { PortAllocator, portsOf } from './port-allocator.js'
 import type { Release } from './roles.js'
@@ -17,9 +18,6 @@ export type Verdict =
   | { readonly state: 'pending'; readonly askedWallMs: number }
   /** `isCommand` is true if the only fault is a missing command. */
   | { readonly state: 'unable'; readonly why: string; readonly isCommand?: boolean }
-
-export const TOO_OLD = 'its agent or a keeper is older than 0.12.0'
-export const AGENT_TOO_OLD = 'its agent is older than 0.13.0'
 
 function userFault(ability: AbilityRecord, role: string, program: Program): string | undefined {
   // With `bindings`, the agent allows some users only for certain roles. `shareOf` selects those of this role.
@@ -43,13 +41,13 @@ export class HostChecks {
     this.ports = new PortAllocator(fleet)
   }
 
-  /** Returns why the host's agent would refuse a program. An older agent reports no allow-lists, and passes. */
+  /** Returns why the host's agent would refuse a program. */
   refusal(host: string, role: string, program: Program): string | undefined {
-    // An `ability` record lists the features, users and folders that the host's agent supports and allows.
+    const agent = this.#fleet.agents.get(host)
+    const outdated = agent && outdatedOf(agent)
+    if (outdated?.isRefused) return agentTooOld(outdated)
+    // An `ability` record lists the users and folders that the host's agent allows.
     const ability = this.#fleet.abilities?.get(host)
-    if (program.data && !ability?.features.includes('data')) return `${TOO_OLD}, and knows no deploy.data`
-    const unknown = (['init', 'verify'] as const).find((key) => program[key] && !ability?.features.includes(key))
-    if (unknown) return `${AGENT_TOO_OLD}, and knows no deploy.${unknown}`
     return ability && (bindingFault(ability, role, program) ?? userFault(ability, role, program))
   }
 
@@ -67,8 +65,7 @@ export class HostChecks {
     const joinedMs = hosts.get(host)?.sinceWallMs ?? 0
     if (abilities && !abilities.has(host) && Math.abs(nowMs - joinedMs) < limits.hostSettleMs)
       return { state: 'pending', askedWallMs: joinedMs }
-    // An agent that is too old for preflights passes without one.
-    if (!abilities?.get(host)?.features.includes('trials')) return { state: 'able' }
+    if (!abilities?.has(host)) return { state: 'able' }
     const path = preflightPath(host, roleOf(instance.path), revision)
     this.neededPreflights.set(path, program)
     const { result, wallMs = nowMs } = preflights?.get(path) ?? {}

@@ -2,18 +2,12 @@
 
 import type { ChangeDataRequest__Output, ChangeDataResponse, DataFoldersResponse, DataFolderView } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
-import { readOlderMembers } from '../../model/read.js'
-import { decodeRole, type RoleSpec, roleOfFile } from '../../model/role.js'
 import { type Tx, transact } from '../../runtime/transact.js'
 import type { Caller } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
-import { versionTooLow } from '../../store/commands/cluster-version.js'
-import type { StoreReader } from '../../store/types.js'
-import type { Change } from '../access/types.js'
 import type { Platform } from '../feature.js'
 import { HostChecks } from './checks.js'
 import { type DeployedInstance, type Fleet, isBarred, readAll, readFleet } from './fleet.js'
@@ -77,12 +71,10 @@ export function listData(platform: Deploying, after: string, rights: Rights): Da
 
 /**
  * Moves an instance to another data folder, or deletes a folder.
- * Rejects with E_PERMISSION, E_NOT_FOUND, E_INVALID_ARGUMENT, E_CONFLICT, E_HOST_SILENT or E_UNSUPPORTED.
+ * Rejects with E_PERMISSION, E_NOT_FOUND, E_INVALID_ARGUMENT, E_CONFLICT or E_HOST_SILENT.
  */
 export async function changeData(context: Context, given: Request, caller: Caller): Promise<ChangeDataResponse> {
   const { member, questions } = context
-  if (member.store.clusterVersion() < sinceVersion.placing)
-    throw versionTooLow(member.store.clusterVersion(), sinceVersion.placing)
   if (!['move', 'delete'].includes(given.action))
     throw new KeeperError('E_INVALID_ARGUMENT', 'action: expected move or delete')
   const request = {
@@ -206,28 +198,4 @@ function note(tx: Tx, { author, reason, action }: Request, path: string, text: s
     ...(reason && { reason }),
     ...about,
   })
-}
-
-/** Refuses a role file that uses a key unknown to some member. As leader, that member would misplace instances. */
-export function requireKeysKnown(store: StoreReader, { records, blob }: Change): void {
-  const keys = [
-    { key: 'deploy.data', since: sinceVersion.placing, isIn: ({ deploy }: RoleSpec) => deploy?.program.data },
-    { key: 'deploy.stacks', since: sinceVersion.stacks, isIn: ({ deploy }: RoleSpec) => deploy?.stacks !== undefined },
-    { key: 'expect', since: sinceVersion.status, isIn: ({ expect }: RoleSpec) => expect.length > 0 },
-  ]
-  for (const { key, since, isIn } of keys) {
-    if (store.clusterVersion() >= since) continue
-    const file = records.find((one) => roleOfFile(one.name) && isIn(decodeRole(one, blob)))
-    if (!file) continue
-    const older = readOlderMembers(store, since)
-    if (older.length === 0)
-      throw new KeeperError(
-        'E_UNAVAILABLE',
-        `${file.name} waits until every member has reported that it supports ${key}`,
-      )
-    throw new KeeperError(
-      'E_UNSUPPORTED',
-      `${file.name}: ${briefList(older)} would ignore ${key}: upgrade every member first`,
-    )
-  }
 }

@@ -1,20 +1,19 @@
 import type { Used } from '@keeper/agent'
 import type { PlacementView } from '@keeper/proto'
 import { services } from '@keeper/proto'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { AGENT_ROLE, isSilent } from '../../model/records/deploy.js'
 import type { Crowding } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { agentTooOld, outdatedOf } from '../../model/versions.js'
 import { Leading } from '../../runtime/controller.js'
 import type { Rights } from '../../session/rights.js'
 import type { Session } from '../../session/stream/session.js'
 import type { Change } from '../access/types.js'
 import type { Feature, Platform } from '../feature.js'
 import type { Deployments } from '../rollout/types.js'
-import { requireKeysKnown } from './data-service.js'
 import { readHosts } from './fleet.js'
 import { endHostStops } from './host-stops.js'
 import { loginFor } from './logins.js'
@@ -39,7 +38,7 @@ export interface DeployFeature extends Feature {
   usageAt(host: string): Promise<Record<string, Used>>
   /** Starts the instances that were stopped on their hosts. Rejects with E_CONFLICT if one stays stopped. */
   endHostStops(paths: readonly string[]): Promise<void>
-  /** Throws for a role file that some member is too old to run correctly. Returns warnings for the client. */
+  /** The warnings for the client about a change of role files. */
   checkChange(change: Change): readonly string[]
   /** The deployed instances of a target that the client may read. `withUsage` queries their agents. */
   placements(target: string, rights: Rights, withUsage: boolean): Promise<PlacementView[]>
@@ -55,8 +54,6 @@ export function deployFeature(base: Platform, options: DeployOptions): DeployFea
   const agentOf = ({ identity, namespace, rights }: Session): Agent => {
     if (`${identity.cluster}/${identity.role}` !== AGENT_ROLE || namespace !== DEFAULT_NAMESPACE)
       throw new KeeperError('E_PERMISSION', `only a process that joined as ${AGENT_ROLE} may call this`)
-    if (member.store.clusterVersion() < sinceVersion.agents)
-      throw new KeeperError('E_UNSUPPORTED', 'agents wait until every keeper is upgraded')
     const { instance: host, labels } = identity
     return { host, labels, mayRun: (role) => !hostRule(host, rights.principals).bars(role) }
   }
@@ -76,10 +73,7 @@ export function deployFeature(base: Platform, options: DeployOptions): DeployFea
     },
     usageAt: (host) => questions.ask(host, { kind: 'usage' }),
     endHostStops: (paths) => endHostStops(member.store, questions, paths),
-    checkChange(change) {
-      requireKeysKnown(member.store, change)
-      return hostWarnings(member.store, hostRule, change)
-    },
+    checkChange: (change) => hostWarnings(member.store, hostRule, change),
     async placements(target, rights, withUsage) {
       const views = placementViews(platform, target, rights)
       if (withUsage) await addUsage(questions, views)
@@ -99,6 +93,9 @@ export function deployFeature(base: Platform, options: DeployOptions): DeployFea
         'agent.follow'(session, following, stream) {
           const [agent, hosts] = [agentOf(session), readHosts(member.store)]
           const { host } = agent
+          const outdated = outdatedOf(session.identity)
+          if (outdated?.isRefused)
+            throw new KeeperError('E_UNSUPPORTED', `${host} gets no orders: ${agentTooOld(outdated)}`)
           if (!hosts.has(host) && hosts.size >= limits.hostsMax)
             throw new KeeperError('E_TOO_MANY', `there are ${limits.hostsMax} hosts already: keeper host remove`)
           questions.attach(host, stream)

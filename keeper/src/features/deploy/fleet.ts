@@ -1,7 +1,6 @@
 /** The scheduler's input: hosts, roles and instances, read from the store. Every member can read it. */
 
 import type { Holder } from '@keeper/agent'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { groupBy } from '../../base/lists.js'
 import { type Health, healthOf, type Moment } from '../../model/health.js'
 import type { Process } from '../../model/process.js'
@@ -71,8 +70,6 @@ export interface Fleet extends Moment {
   readonly isPaused: boolean
   /** Set if a restore found other programs running than the snapshot wants. `keeper control resume` clears it. */
   readonly restore: PausedRecord | undefined
-  /** True if every keeper knows `JobState.fired`. */
-  readonly keepsFiredSpans?: boolean
 }
 
 export const mayRun = (fleet: Pick<Fleet, 'rightsOf'>, host: string, role: string): boolean =>
@@ -174,7 +171,6 @@ export class FleetCache {
       brake: readBrake(store),
       isPaused: isControlPaused(store),
       restore: readRecord(store, namespace, 'paused', 'restore')?.record,
-      keepsFiredSpans: store.clusterVersion() >= sinceVersion.firedSpans,
     }
   }
 

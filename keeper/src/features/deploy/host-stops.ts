@@ -1,12 +1,9 @@
 /** Ends the stops by `keeper agent stop`. Only the agent stores such a stop, so that it holds without the keepers. */
 
 import { briefList } from '../../base/brief-list.js'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { groupBy } from '../../base/lists.js'
 import { instanceOf, readProcess } from '../../model/process.js'
-import { readRecord } from '../../model/read.js'
-import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { causeOf } from '../../model/sentences.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Questions } from './questions.js'
@@ -27,7 +24,6 @@ export async function endHostStops(store: StoreReader, questions: Questions, pat
   const outcomes = await Promise.all(
     Array.from(byHost, ([host, all]) =>
       startOn(
-        store,
         questions,
         host,
         all.map(({ path }) => path),
@@ -44,16 +40,7 @@ export async function endHostStops(store: StoreReader, questions: Questions, pat
   )
 }
 
-async function startOn(
-  store: StoreReader,
-  questions: Questions,
-  host: string,
-  paths: readonly string[],
-): Promise<Refusal | undefined> {
-  // An older keeper could not pass the request on, and an older agent would end its stream at it.
-  if (store.clusterVersion() < sinceVersion.status) return { host, paths, why: 'not every keeper is upgraded' }
-  if (!readRecord(store, namespace, 'ability', host)?.record.features.includes('start'))
-    return { host, paths, why: `the agent of ${host} is of 0.12.0 or older` }
+async function startOn(questions: Questions, host: string, paths: readonly string[]): Promise<Refusal | undefined> {
   for (const [at, path] of paths.entries()) {
     try {
       await questions.ask(host, { kind: 'start', path })

@@ -12,11 +12,7 @@ import { ANONYMOUS } from '../../session/rights.js'
 import type { Fleet } from './fleet.js'
 
 /** Returns the host records that must change. A host is silent if its agent and all its processes lack a session. */
-export function changedHosts(
-  { hosts, agents, instances, nowMs }: Fleet,
-  /** False while the cluster version is too old for `principals` in host records. */
-  keepsPrincipals = true,
-): Map<string, HostRecord> {
+export function changedHosts({ hosts, agents, instances, nowMs }: Fleet): Map<string, HostRecord> {
   const withLiveProcess = new Set(
     [...instances.values()]
       .flat()
@@ -35,7 +31,7 @@ export function changedHosts(
       machine: agent?.host ?? before?.machine ?? '',
       state,
       sinceWallMs: state === before?.state ? before.sinceWallMs : nowMs,
-      ...(keepsPrincipals && principals.length > 0 && { principals }),
+      ...(principals.length > 0 && { principals }),
       ...(before?.drained && { drained: before.drained }),
     }
     if (!isDeepStrictEqual(host, before)) changed.set(name, host)

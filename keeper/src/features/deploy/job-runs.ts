@@ -1,7 +1,6 @@
 /** Writes the history of job runs, and lists it for `keeper runs`. */
 
 import type { JobRun, RunsRequest__Output, RunsResponse } from '@keeper/proto'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { attemptsOf, endOf } from '../../model/job.js'
@@ -15,7 +14,6 @@ import { selectPlaced } from '../../model/selector.js'
 import type { Tx } from '../../runtime/transact.js'
 import { causeOnWire } from '../../session/grpc/cause-on-wire.js'
 import type { Rights } from '../../session/rights.js'
-import { versionTooLow } from '../../store/commands/cluster-version.js'
 import type { StoreReader } from '../../store/types.js'
 
 /** Records the runs that end with this change of a placement, and deletes the instance's oldest records. */
@@ -26,7 +24,6 @@ export function writeJobRuns(
   next: PlacementRecord | undefined,
   isAdopted: boolean,
 ): void {
-  if (tx.store.clusterVersion() < sinceVersion.jobRuns) return
   const records = (['last', 'skipped'] as const).flatMap((key) =>
     JSON.stringify(next?.job?.[key]) === JSON.stringify(before.job?.[key]) ? [] : (next?.job?.[key] ?? []),
   )
@@ -52,9 +49,8 @@ export function writeJobRuns(
   for (const key of others.slice(0, written.size - limits.jobRunsKept)) tx.delete(recordKey(namespace, 'jobrun', key))
 }
 
-/** The newest runs of a target's jobs that the client may read. Throws E_NOT_FOUND, E_UNSUPPORTED. */
+/** The newest runs of a target's jobs that the client may read. Throws E_NOT_FOUND. */
 export function listRuns(store: StoreReader, { target, limit }: RunsRequest__Output, rights: Rights): RunsResponse {
-  if (store.clusterVersion() < sinceVersion.jobRuns) throw versionTooLow(store.clusterVersion(), sinceVersion.jobRuns)
   const named = new Set(target === '' ? [] : selectPlaced(store, target))
   const isSelected = (path: string): boolean =>
     rights.may('read', path) &&

@@ -93,7 +93,7 @@ class JobPlanner {
       return { next: this.#with({ at, afterWallMs: nowMs, fired: undefined, run }) }
     }
     // The time has stepped back. The job goes on from now, without the firings that it has had.
-    if (this.#fleet.keepsFiredSpans && isFuture(job.afterWallMs, nowMs))
+    if (isFuture(job.afterWallMs, nowMs))
       return {
         next: this.#with({ afterWallMs: nowMs, fired: spansUpTo(job.fired, job.afterWallMs), skipped: undefined }),
       }
@@ -250,7 +250,7 @@ class JobPlanner {
 
   #afterFiring(firing: number): Pick<JobState, 'afterWallMs' | 'fired'> {
     const { fired, afterWallMs } = this.#job
-    return { afterWallMs: firing, ...(this.#fleet.keepsFiredSpans && { fired: withFired(fired, afterWallMs, firing) }) }
+    return { afterWallMs: firing, fired: withFired(fired, afterWallMs, firing) }
   }
 
   #with(more: Partial<JobState>): PlacementRecord {

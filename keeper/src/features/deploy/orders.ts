@@ -1,10 +1,9 @@
 /** `agent.follow`: streams a host's orders (the desired state of each instance) to its agent, then each change. */
 
 import type { Following, Inventory, Message, Order, Program } from '@keeper/agent'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
-import { hasRecord, readRecord, readRecords } from '../../model/read.js'
+import { readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
 import { hostOfPreflight } from '../../model/records/placing.js'
@@ -13,7 +12,7 @@ import { roleDefaults, roleOfFile } from '../../model/role.js'
 import { causeOfPlacement } from '../../model/sentences.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import { onEachChange } from '../../runtime/record-watch.js'
-import { type Actor, bySystem, transact } from '../../runtime/transact.js'
+import type { Actor } from '../../runtime/transact.js'
 import type { CallStream } from '../../session/stream/calls.js'
 import type { StoreReader } from '../../store/types.js'
 import { type DeployedInstance, readInstance } from './fleet.js'
@@ -47,7 +46,7 @@ const namesSecrets = ({ kind, kv }: RecordChange): boolean =>
 export async function sendOrders(
   actor: Orderer,
   claimant: Agent,
-  { follows, features, runs }: Following,
+  { follows, runs }: Following,
   stream: CallStream<'agent.follow'>,
 ): Promise<void> {
   const { store } = actor.member
@@ -55,11 +54,6 @@ export async function sendOrders(
   const { signal } = stream
   // A member that lags behind must not take an agent back to older orders.
   await actor.member.linearizableRead({ signal })
-  const knowsData = features.includes('data')
-  const masksLogs = features.includes('secrets')
-  // The agent may have been downgraded, so delete the capabilities (`ability`) that a newer version reported.
-  if (!knowsData && hasRecord(store, 'ability', host))
-    await transact(actor, bySystem, (tx) => tx.set('ability', host, undefined))
   await adoptRuns(actor, claimant, runs)
   await adopt(actor, claimant, follows)
   const claimsEndMs = actor.clock.monotonic() + limits.claimMs
@@ -88,12 +82,10 @@ export async function sendOrders(
     const leftMs = claimsEndMs - actor.clock.monotonic()
     if (unconfirmed.length > 0 && leftMs > 0) againIn(leftMs)
     else if (unconfirmed.length > 0) await confirm(actor, host, unconfirmed)
-    // Poll, because no watched record changes when the last keeper is upgraded.
-    if (store.clusterVersion() < sinceVersion.placing && unconfirmed.length === 0) againIn(limits.agentAnswerMs)
     const own = [...paths].filter((path) => claimant.mayRun(roleOf(path)))
-    const secrets = masksLogs ? own.flatMap((path) => secretsFor(actor, host, path)) : []
+    const secrets = own.flatMap((path) => secretsFor(actor, host, path))
     const all = [...secrets, ...messagesFor(store, claimant, own, new Set(unconfirmed))]
-    const messages = new Map((knowsData ? all : all.map(withoutData)).map((one) => [JSON.stringify(one), one]))
+    const messages = new Map(all.map((one) => [JSON.stringify(one), one]))
     for (const [text, message] of messages) if (!sent.has(text) && !stream.send(message)) await stream.writable()
     sent = new Set(messages.keys())
   }
@@ -110,19 +102,6 @@ function secretsFor({ member: { store }, masks, startValues }: Orderer, host: st
   return [{ secrets: { path, values } }]
 }
 
-/** Tells an older agent not to start a program with `data`: it would pass on the placeholder `{data}` unfilled. */
-const withoutData = ({ order, ...rest }: Message): Message =>
-  order?.program.data && order.want === 'run'
-    ? {
-        order: {
-          ...order,
-          want: 'leave',
-          why: 'its agent is older than 0.12.0, and knows no deploy.data',
-          cause: { kind: 'other' },
-        },
-      }
-    : { ...rest, ...(order && { order }) }
-
 function messagesFor(
   store: StoreReader,
   agent: Agent,
@@ -135,19 +114,14 @@ function messagesFor(
   const orders = paths.flatMap((path) => {
     const role = roles.get(roleOf(path))
     const order = unconfirmed.has(path) ? undefined : orderOf(readInstance(store, path, role), role)
-    const takesCompanion = order?.program.render !== undefined && store.clusterVersion() >= sinceVersion.companions
+    const takesCompanion = order?.program.render !== undefined
     return order ? { ...order, ...(takesCompanion && { takesCompanion }) } : []
   })
   const here = new Set(paths.map(roleOf))
   const fetch = [...roles.values()]
     .filter((role) => here.has(role.name) || (host && fits(role, name, host) && mayRun(role.name)))
     .flatMap(({ newArtefact, oldArtefact }) => [newArtefact ?? [], oldArtefact ?? []].flat())
-  const inventory: Inventory = {
-    paths,
-    roles: [...roles.keys()],
-    fetch,
-    ...(store.clusterVersion() >= sinceVersion.placing && { trials: preflightsOf(store, agent) }),
-  }
+  const inventory: Inventory = { paths, roles: [...roles.keys()], fetch, trials: preflightsOf(store, agent) }
   return [...orders.map((order) => ({ order })), { inventory }]
 }
 

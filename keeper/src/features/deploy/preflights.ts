@@ -5,7 +5,6 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Ability, Preflight, PreflightResult, Program } from '@keeper/agent'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
@@ -54,9 +53,8 @@ export function writeResults(tx: Tx, host: string, results: readonly PreflightRe
 
 /** Stores what an agent supports and allows, and records which pinned data folders it has created. */
 export function writeAbility(tx: Tx, { host, mayRun }: Agent, ability: Ability, storeEpoch: number): void {
-  const { features, users, defaultUser, folders, memoryBytes, data } = ability
+  const { features, users, defaultUser, folders, memoryBytes, data, bindings } = ability
   const known = { features, users, ...(defaultUser !== undefined && { defaultUser }), folders, memoryBytes, data }
-  const bindings = tx.store.clusterVersion() >= sinceVersion.hostRights && ability.bindings
   const exits = ability.exits?.filter((path) => mayRun(roleOf(path))) ?? []
   const record: AbilityRecord = {
     v: 1,

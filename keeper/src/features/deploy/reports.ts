@@ -3,7 +3,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Report } from '@keeper/agent'
 import type { Plain } from '@keeper/proto'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { heldSlotOf, instanceOf, readProcess, roleOf } from '../../model/process.js'
@@ -60,8 +59,7 @@ export async function takeReports(
     if (!isDeepStrictEqual(artefacts, readRecord(tx.store, namespace, 'fetched', host)?.record.artefacts ?? []))
       tx.set('fetched', host, artefacts.length > 0 ? { v: 1, artefacts } : undefined)
     writeResults(tx, host, trials)
-    if (ability && tx.store.clusterVersion() >= sinceVersion.placing)
-      writeAbility(tx, agent, ability, actor.member.status().identity.storeEpoch)
+    if (ability) writeAbility(tx, agent, ability, actor.member.status().identity.storeEpoch)
   })
 }
 
@@ -79,9 +77,7 @@ export function writePlacement(
   const run = readRecord(tx.store, namespace, 'run', path)?.record
   const credential = run?.credential
   const lastUpAtMs = lastUpOfProgram(next, before, run)
-  // An older leader would keep the cause when it changes `why`.
-  const keepsCause = tx.store.clusterVersion() >= sinceVersion.status
-  tx.set('placement', path, next && { ...next, lastUpAtMs, ...(!keepsCause && { cause: undefined }) })
+  tx.set('placement', path, next && { ...next, lastUpAtMs })
   const cause = next && causeOfPlacement(next)
   // Log the restart here, because a hung process has no session whose end would log it.
   if (next && cause?.kind === 'unhealthy' && next.generation !== before?.generation) {

@@ -2,20 +2,14 @@
 
 import type { Program, WantedArtefact } from '@keeper/agent'
 import { wantedBy } from '@keeper/agent/wanted'
-import { readRecord, type Stored } from '../../model/read.js'
+import type { Stored } from '../../model/read.js'
 import type { ConfigRecord } from '../../model/records/config.js'
-import { type HostRecord, hasListMark, hasProcessMark } from '../../model/records/deploy.js'
-import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import type { HostRecord } from '../../model/records/deploy.js'
 import type { DeploySpec, RoleSpec } from '../../model/role.js'
 import { decodeRole, readRoleNames } from '../../model/role.js'
 import { readRoleFiles, readRunningRollout } from '../../model/rollout/record.js'
 import type { StoreReader } from '../../store/types.js'
 import { changesReaching, wentBackWallMs } from './cures.js'
-
-const marks = { 'process-values': hasProcessMark, templates: hasListMark } as const
-
-/** What an agent must know in order to render a config. */
-export type RenderFeature = keyof typeof marks
 
 /** A program, and the revision of the role file that has it. */
 export interface Release {
@@ -44,8 +38,6 @@ export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'isAwayStated'
   isChangedSince(instance: string, wallMs: number, nowMs: number): boolean
   /** When a change of the role was last taken back; 0 if none was lately. It reads many records. */
   wentBackWallMs?(): number
-  /** Does a config that the program renders need this feature of an agent? */
-  rendersWith?(program: Program, feature: RenderFeature): boolean
 }
 
 /** Reads a role from the store. Returns undefined if it has no `deploy`. */
@@ -72,7 +64,6 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
     stopMs,
     isRolloutPaused: running?.part.paused !== undefined,
     isRollingOut: running !== undefined,
-    rendersWith: (program, feature) => rendersWith(store, program, feature),
     newArtefact: previousRelease && wantedBy(newest.program, name),
     oldArtefact: previousRelease && wantedBy(previousRelease.program, name),
     releaseFor: (instance) =>
@@ -84,13 +75,6 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
     isChangedSince: changesReaching(store, name, running),
     wentBackWallMs: () => wentBackWallMs(store, name),
   }
-}
-
-function rendersWith(store: StoreReader, { render = {} }: Program, feature: RenderFeature): boolean {
-  const variants = Object.keys(render).flatMap(
-    (what) => readRecord(store, DEFAULT_NAMESPACE, 'config', what.split('#')[0] ?? '')?.record.variants ?? [],
-  )
-  return variants.some(({ hash }) => marks[feature](store.blob(hash)))
 }
 
 /** The roles with `deploy`, by name. */

@@ -1,5 +1,4 @@
 import { delay } from '../../base/clock.js'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, processKinds, restartReasonOf, roleOf } from '../../model/process.js'
 import { type HostRecord, isKept, type PlacementRecord } from '../../model/records/deploy.js'
@@ -59,8 +58,7 @@ export class Scheduler implements Reconciler {
   }
 
   async reconcile(): Promise<number | undefined> {
-    const { member, clock } = this.#platform
-    if (member.store.clusterVersion() < sinceVersion.agents) return limits.scheduleEveryMs
+    const { clock } = this.#platform
     const beganMs = clock.monotonic()
     const written = this.#scope.transact((tx) => this.#decide(tx))
     // Pause nine times as long as the planning took, so that planning takes at most a tenth of the leader's time.
@@ -77,8 +75,7 @@ export class Scheduler implements Reconciler {
   #decide(tx: Tx): void {
     const { clock, quorum } = this.#platform
     const fleet = this.#cache.read(quorum.moment())
-    for (const [name, host] of changedHosts(fleet, tx.store.clusterVersion() >= sinceVersion.hostRights))
-      writeHost(tx, fleet, name, host)
+    for (const [name, host] of changedHosts(fleet)) writeHost(tx, fleet, name, host)
     if (tx.isEmpty) writeBrake(tx, fleet)
     if (!tx.isEmpty) return
     const next = plan(fleet, clock.monotonic() - this.#electedMs, this.#due)

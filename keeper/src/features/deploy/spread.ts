@@ -3,9 +3,9 @@ import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { type HostRecord, NOT_ADMITTED } from '../../model/records/deploy.js'
-import { AGENT_TOO_OLD, type HostChecks, TOO_OLD } from './checks.js'
+import type { HostChecks } from './checks.js'
 import { type DeployedInstance, type Fleet, mayRun } from './fleet.js'
-import { fits, labelOf, type Release, type RenderFeature, type Role } from './roles.js'
+import { fits, labelOf, type Release, type Role } from './roles.js'
 
 // A *preflight* is an agent's check of a program: its user, ports, artefact and command.
 
@@ -57,8 +57,6 @@ export class Spread {
   readonly #counts: readonly { readonly label: string; readonly byValue: Map<string | undefined, number> }[]
   /** Caches `lessCrowdedThan` until a count changes. Hosts that differ only in their name share an entry. */
   readonly #lessCrowded = new Map<string, ReadonlySet<string>>()
-  /** Caches `rendersWith` by feature and program revision, because it reads whole configs. */
-  readonly #rendersWith = new Map<string, boolean>()
   /** True if the access file excludes a host that would otherwise be a candidate. */
   readonly #isAnyBarred: boolean
   /** The number of searches in this round that compared several hosts. */
@@ -103,7 +101,7 @@ export class Spread {
   /** True if the host has the memory for the release, and no fault that is known without a preflight. */
   mayTake(host: string, { instance, release }: Search): boolean {
     const isTooSmall = (release.program.limits?.memory ?? 0) > this.#memoryOf(host)
-    return !isTooSmall && this.#knownFault(host, instance, release) === undefined
+    return !isTooSmall && this.#checks.knownFault(host, instance, release.program) === undefined
   }
 
   /** True if this round may search no more. Each search scans every host, and must not block the leader. */
@@ -149,7 +147,7 @@ export class Spread {
     const faults: [host: string, why: string][] = []
     let withoutCommand: string | undefined
     for (const host of hosts) {
-      const known = this.#knownFault(host, instance, release)
+      const known = this.#checks.knownFault(host, instance, release.program)
       // With only one host and nothing to lose, skip the preflight: the real start shows the same faults.
       if (!known && (skipsPreflight || (mayFail && hosts.length === 1))) return { host }
       const verdict = known ? ({ state: 'unable', why: known } as const) : this.#checks.verdict(host, instance, release)
@@ -170,10 +168,6 @@ export class Spread {
     return { host: '', why: `no host can run it: ${reasons.slice(0, limits.hostFaultsShownMax).join('; ')}` }
   }
 
-  #knownFault(host: string, instance: DeployedInstance, release: Release): string | undefined {
-    return this.#whyNotRendered(host, release) ?? this.#checks.knownFault(host, instance, release.program)
-  }
-
   #memoryOf(host: string): number {
     return this.#fleet.abilities?.get(host)?.memoryBytes || Number.POSITIVE_INFINITY
   }
@@ -185,19 +179,6 @@ export class Spread {
       const value = labelOf(host, record, label)
       return (byValue.get(value) ?? 0) - Number(left !== undefined && labelOf(without, left, label) === value)
     })
-  }
-
-  /** Returns why the host's agent is too old to render the program's configs, if it is. */
-  #whyNotRendered(host: string, { program, revision }: Release): string | undefined {
-    const lacks = (feature: RenderFeature): boolean => {
-      if (this.#fleet.abilities?.get(host)?.features.includes(feature)) return false
-      const key = `${feature} ${revision}`
-      const isNeeded = this.#rendersWith.get(key) ?? this.#role.rendersWith?.(program, feature) === true
-      this.#rendersWith.set(key, isNeeded)
-      return isNeeded
-    }
-    if (lacks('process-values')) return `${TOO_OLD}, and fills no values of the process into configs`
-    return lacks('templates') ? `${AGENT_TOO_OLD}, and fills no lists of instances into configs` : undefined
   }
 
   /**

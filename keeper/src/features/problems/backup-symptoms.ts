@@ -1,6 +1,5 @@
 /** Finds that the last backup is too old. `features/members/snapshots/` records the backups. */
 
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { spokenDuration } from '../../base/times.js'
 import { readBackup } from '../../model/backup.js'
 import { isFuture } from '../../model/clocks.js'
@@ -25,7 +24,7 @@ export async function backupSymptoms(
   { time, backupMaxAgeMs }: BackupSources,
   scope: Pick<Scope, 'transact'>,
 ): Promise<Symptom[]> {
-  if (!backupMaxAgeMs || member.store.clusterVersion() < sinceVersion.backups) return []
+  if (!backupMaxAgeMs) return []
   const { storeEpoch } = member.status().identity
   const read = (): BackupRecord | undefined => readBackup(member.store, storeEpoch)
   // After the cluster time has stepped back, a timestamp in the future would delay the problem by that step.

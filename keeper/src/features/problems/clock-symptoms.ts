@@ -1,10 +1,9 @@
 /** Finds the keepers and hosts whose wall clocks differ from the cluster time. */
 
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { spokenDuration } from '../../base/times.js'
 import { differs, measure, nearest } from '../../model/clocks.js'
-import { readMemberName, readRecord, readRecords } from '../../model/read.js'
+import { readMemberName, readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { ClockSync } from '../../runtime/clock-sync.js'
 import type { Platform } from '../feature.js'
@@ -36,8 +35,6 @@ export class ClockSymptoms {
 
   symptoms(): Symptom[] {
     const { store } = this.#platform.member
-    // An older keeper has no words for this kind of problem.
-    if (store.clusterVersion() < sinceVersion.status) return []
     const { time } = this.#sources
     // A cluster time that is about to step is no measure for the clocks of hosts.
     if (time.willStep) this.#hosts.clear()
@@ -67,9 +64,6 @@ export class ClockSymptoms {
     const unasked = { askedAt: 0, aheadMs: 0 }
     const hosts = readRecords(member.store, DEFAULT_NAMESPACE, 'host')
       .filter(({ record }) => record.state === 'up')
-      .filter(({ path }) =>
-        readRecord(member.store, DEFAULT_NAMESPACE, 'ability', path)?.record.features.includes('clock'),
-      )
       .map(({ path }) => [path, this.#hosts.get(path) ?? unasked] as const)
       .sort(([, a], [, b]) => a.askedAt - b.askedAt)
     this.#hosts = new Map(hosts)

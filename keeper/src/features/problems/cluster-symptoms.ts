@@ -3,7 +3,6 @@
  * It opens a problem if it lasts.
  */
 
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { instanceOf, pathOf, roleOf } from '../../model/process.js'
@@ -115,8 +114,6 @@ export class ClusterSymptoms {
   }
 
   #ofTroubles(): Symptom[] {
-    // An older keeper has no words for these kinds of problem.
-    if (this.#actor.member.store.clusterVersion() < sinceVersion.status) return []
     return keeperTroubles(this.#actor).map((one) => ({ ...one, role: '', count: 0 }))
   }
 
@@ -159,9 +156,7 @@ export class ClusterSymptoms {
     return [...this.#hosts.keys()].flatMap((host) => {
       const path = `${AGENT_ROLE}/${host}`
       const { refusal, endedWallMs: sinceMs = 0 } = readRecord(store, namespace, 'lastword', path)?.record ?? {}
-      return refusal && store.clusterVersion() >= sinceVersion.status
-        ? symptomOf(path, { ...refusedFault(refusal), sinceMs })
-        : []
+      return refusal ? symptomOf(path, { ...refusedFault(refusal), sinceMs }) : []
     })
   }
 
@@ -206,8 +201,6 @@ export class ClusterSymptoms {
   }
 
   #ofCrowded(): Symptom[] {
-    // An older keeper has no words for this kind of problem.
-    if (this.#actor.member.store.clusterVersion() < sinceVersion.crowded) return []
     return Array.from(this.#sources.crowdedRoles(), ([role, { path, reason, isPinned }]) => ({
       kind: 'crowded',
       subject: role,

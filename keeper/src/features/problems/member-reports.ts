@@ -8,17 +8,11 @@ import type { Problem } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Outage } from '../../node/events/quorum-watch.js'
 import type { Platform } from '../feature.js'
-import { symptomsOfRows } from './older-members.js'
 import type { MemberSources, Symptom } from './types.js'
 
 export interface ReportRequest {
   /** The configs whose readers the member must count, each as `namespace name`. */
   readonly counted: readonly string[]
-  /**
-   * Set by a leader that cannot ask for rows, before `sinceVersion.status`. The member then adds the symptoms
-   * of its processes, and lists the configs of these.
-   */
-  readonly processes?: readonly string[]
 }
 
 export interface Report {
@@ -28,8 +22,6 @@ export interface Report {
   readonly readers: Readonly<Record<string, number>>
   /** By `namespace name path`: when a program that reads by HTTP from this member applied the live value. */
   readonly appliedByHttp: Readonly<Record<string, number>>
-  /** By process path: the configs that the process reads. Processes that have just joined are left out. */
-  readonly configs: Readonly<Record<string, readonly string[]>>
   readonly outage: Outage | undefined
 }
 
@@ -68,9 +60,8 @@ export class MemberReports {
     return this.own(0).length + this.#ofTokens().length + this.#sources.rows.here({ onlyFaulty: true }).length > 0
   }
 
-  report({ counted, processes }: ReportRequest): Report {
-    const { memberName: member, quorum, clock } = this.#platform
-    const { rows } = this.#sources
+  report({ counted }: ReportRequest): Report {
+    const { memberName: member, quorum } = this.#platform
     // The 0 leaves out a lost quorum. The leader learns of that from `outage`.
     const own = this.own(0).map(({ kind, subject, role, reason, sinceMs }) => ({
       kind,
@@ -81,14 +72,8 @@ export class MemberReports {
     }))
     return {
       member,
-      symptoms: [
-        ...own.map((one) => ({ ...one, member, count: 0 })),
-        ...(processes ? symptomsOfRows(rows.here({ onlyFaulty: true }), clock.wall()) : this.#ofTokens()),
-      ],
+      symptoms: [...own.map((one) => ({ ...one, member, count: 0 })), ...this.#ofTokens()],
       ...this.#readersOf(counted),
-      configs: Object.fromEntries(
-        (processes?.length ? rows.here({ paths: processes }) : []).map(({ path, uses }) => [path, uses?.configs ?? []]),
-      ),
       outage: quorum.lastOutage,
     }
   }

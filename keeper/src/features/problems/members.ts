@@ -1,6 +1,5 @@
 /** Asks the members for what the log does not have. */
 
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { readMemberName, readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { LiveRow } from '../../model/status/row.js'
@@ -9,7 +8,6 @@ import type { Platform } from '../feature.js'
 import type { Rows } from '../processes/types.js'
 import type { Report, ReportRequest } from './member-reports.js'
 import type { Notices } from './notices.js'
-import { rowsOfSymptoms } from './older-members.js'
 
 interface Asked {
   readonly answers: readonly Report[]
@@ -20,17 +18,16 @@ interface Asked {
 }
 
 export interface MembersOptions {
-  readonly platform: Pick<Platform, 'member' | 'clock'>
+  readonly platform: Pick<Platform, 'member'>
   readonly sources: { readonly rows: Rows }
   readonly reports: MemberCall<ReportRequest, Report>
   readonly notices: Notices
 }
 
 export class Members {
-  readonly #platform: Pick<Platform, 'member' | 'clock'>
+  readonly #platform: Pick<Platform, 'member'>
   readonly #reports: MemberCall<ReportRequest, Report>
   readonly #rows: Rows
-  readonly #notices: Notices
   /** True if a member has sent a notice, or had something to say when it was last asked. */
   #haveNews = true
 
@@ -39,15 +36,10 @@ export class Members {
     this.#platform = platform
     this.#reports = reports
     this.#rows = sources.rows
-    this.#notices = notices
     notices.onNotice = () => {
       if (!this.#haveNews) wake()
       this.#haveNews = true
     }
-  }
-
-  get #haveRows(): boolean {
-    return this.#platform.member.store.clusterVersion() >= sinceVersion.status
   }
 
   /**
@@ -55,7 +47,7 @@ export class Members {
    * member has news.
    */
   async ask(counted: readonly string[], needsEvidence: boolean): Promise<Asked> {
-    if (!needsEvidence && !this.#haveNews && this.#notices.areSent) return { answers: [], rows: [], unreachable: [] }
+    if (!needsEvidence && !this.#haveNews) return { answers: [], rows: [], unreachable: [] }
     this.#haveNews = false
     const asked = await this.#askAll(counted)
     this.#haveNews ||= asked.rows.length > 0 || asked.answers.some(({ symptoms }) => symptoms.length > 0)
@@ -63,18 +55,7 @@ export class Members {
   }
 
   async #askAll(counted: readonly string[]): Promise<Asked> {
-    const { member, clock } = this.#platform
-    if (!this.#haveRows) {
-      const { answers, unreachable } = await this.#reports.all({ counted, processes: [] })
-      return {
-        answers,
-        unreachable,
-        rows: rowsOfSymptoms(
-          answers.flatMap(({ symptoms }) => symptoms),
-          clock.wall(),
-        ),
-      }
-    }
+    const { member } = this.#platform
     const [{ answers, unreachable }, { rows, silent }] = await Promise.all([
       this.#reports.all({ counted }),
       this.#rows.gather({ onlyFaulty: true }),
@@ -85,14 +66,6 @@ export class Members {
   /** By path: the configs that a process reads, and the roles that it or its predecessor has discovered. */
   async usesOf(paths: readonly string[]): Promise<Map<string, LiveRow['uses']>> {
     if (paths.length === 0) return new Map()
-    if (!this.#haveRows) {
-      const { answers } = await this.#reports.all({ counted: [], processes: paths })
-      return new Map(
-        answers
-          .flatMap(({ configs }) => Object.entries(configs))
-          .map(([path, configs]) => [path, { configs, roles: [] }]),
-      )
-    }
     const { rows } = await this.#rows.gather({ paths })
     const live = new Map(rows.flatMap(({ path, uses }) => (uses ? [[path, uses]] : [])))
     return new Map(

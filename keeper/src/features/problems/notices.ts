@@ -1,7 +1,6 @@
 /** Lets the leader stop asking members that have nothing to report. Each looks at itself, and says when it has. */
 
 import { limits } from '../../base/limits.js'
-import { topicSince } from '../../node/member/topics.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { Actor } from '../../runtime/transact.js'
@@ -22,11 +21,6 @@ export class Notices implements Controller {
     this.#call = new MemberCall(actor.member, 'problems.notice', () => this.onNotice())
   }
 
-  /** False while an older member must be asked in every round. */
-  get areSent(): boolean {
-    return this.#actor.member.store.clusterVersion() >= topicSince['problems.notice']
-  }
-
   /** Call it when the leader asks this member for its report. */
   asked(): void {
     this.#askedAt = this.#actor.clock.monotonic()
@@ -38,7 +32,7 @@ export class Notices implements Controller {
         const leftMs = this.#askedAt + limits.problemIdleCheckMs - this.#actor.clock.monotonic()
         if (leftMs > 0) return Math.ceil(leftMs)
         // The next round repeats a notice that is lost.
-        if (this.areSent && this.#hasSymptoms()) this.#call.leader(undefined).catch(() => {})
+        if (this.#hasSymptoms()) this.#call.leader(undefined).catch(() => {})
         return scope.untilNext(limits.problemIdleCheckMs)
       },
     }

@@ -1,13 +1,12 @@
 /** Finds symptoms (observed faults) of processes and slots. A round reads only changed and unhealthy processes. */
 
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { type Health, type Moment, OUTLIVED_FACTOR } from '../../model/health.js'
 import type { Process } from '../../model/process.js'
 import { instanceOf, processKinds, readProcess, roleOf } from '../../model/process.js'
 import { readPaths, readRecord } from '../../model/read.js'
 import { AGENT_ROLE, DEPLOYED_LABEL } from '../../model/records/deploy.js'
-import type { ProblemKind, ProblemRecord } from '../../model/records/problem.js'
+import type { ProblemRecord } from '../../model/records/problem.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
 import type { RoleSpec } from '../../model/role.js'
@@ -30,14 +29,6 @@ export const processWatches = [...processKinds, 'lastword', 'host', 'slot', 'con
 interface Ended {
   readonly identity?: ProcessIdentity
   readonly endedWallMs: number
-}
-
-/** The cluster version that a kind needs, because an older member has no words for it. */
-const kindsSince: Partial<Record<ProblemKind, number>> = {
-  'job-failed': sinceVersion.jobRuns,
-  'job-overdue': sinceVersion.jobRuns,
-  refused: sinceVersion.status,
-  memory: sinceVersion.status,
 }
 
 export class ProcessSymptoms {
@@ -146,15 +137,13 @@ export class ProcessSymptoms {
         this.#ended.delete(path)
       }
     }
-    const known = symptoms.filter(({ kind }) => store.clusterVersion() >= (kindsSince[kind] ?? 0))
-    return [...known, ...this.#ofSlots(statuses)]
+    return [...symptoms, ...this.#ofSlots(statuses)]
   }
 
   /** A process that its keeper has shut out did not fall silent. */
   #lossOf(path: string, sinceMs: number): Fault {
     const final = readRecord(this.#store, namespace, 'lastword', path)?.record
-    const isRefused =
-      final?.refusal && final.endedWallMs === sinceMs && this.#store.clusterVersion() >= sinceVersion.status
+    const isRefused = final?.refusal && final.endedWallMs === sinceMs
     return isRefused ? { ...refusedFault(final.refusal), sinceMs } : { kind: 'lost', reason: '', sinceMs }
   }
 

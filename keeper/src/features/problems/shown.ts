@@ -1,8 +1,7 @@
 /** Builds the list that one member serves: the stored problems, overridden by its live knowledge of itself. */
 
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { isGuarded, problemOf, problemPath, readProblems, worstFirst } from '../../model/problems/list.js'
-import { readRecord, readRecords } from '../../model/read.js'
+import { readRecord } from '../../model/read.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
 import type { Problem } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -16,17 +15,10 @@ import { keeperTroubles } from './keeper-troubles.js'
 export function shownProblems(platform: Platform, own: readonly Problem[], namespace: string): Problem[] {
   const { member, memberName } = platform
   const { store } = member
-  const { leader, identity } = member.status()
-  // `format` is the newest cluster version that a member understands; 0 if the member has not reported it yet.
-  const older = readRecords(store, DEFAULT_NAMESPACE, 'member')
-    .map(({ record }) => record)
-    .filter(({ format, wanted }) => format > 0 && format < sinceVersion.problems && wanted !== 'removed')
+  const { identity } = member.status()
   const ofCluster = readProblems(store).filter(({ role }) => role === '' || namespace === DEFAULT_NAMESPACE)
   const records = [...ofCluster, ...(namespace === DEFAULT_NAMESPACE ? [] : readProblems(store, namespace))]
-  // Ignore the records while an older keeper leads, because it does not update them.
-  const current = older.some(({ id }) => id === leader)
-    ? []
-    : records.filter((one) => one.storeEpoch === identity.storeEpoch)
+  const current = records.filter((one) => one.storeEpoch === identity.storeEpoch)
   const recorded = new Map(current.map((one) => [problemPath(one), one]))
   const all = new Map<string, Problem>([...recorded].filter(([, one]) => one.member !== memberName))
   const troubles = keeperTroubles(platform).map((one) => problemOf(one.kind, one.subject, one))
@@ -37,12 +29,7 @@ export function shownProblems(platform: Platform, own: readonly Problem[], names
   // `spare` is how many more keepers may fail. Without a quorum it is negative.
   for (const [path, one] of all.has('no-leader/') ? all : [])
     if (one.keeper) all.set(path, { ...one, keeper: { ...one.keeper, spare: -1 } })
-  const names = older
-    .map(({ name }) => name)
-    .sort()
-    .join(', ')
-  const reason = `these keepers run a release that reports no problems: ${names}. Upgrade them.`
-  return worstFirst([...all.values(), ...(names === '' ? [] : [problemOf('unread', names, { reason })])])
+  return worstFirst([...all.values()])
 }
 
 /** Filters a problem to the parts that the client may read. */

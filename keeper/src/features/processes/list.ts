@@ -1,4 +1,4 @@
-/** `Operations.List` and `Cluster.Instances`: one entry for each instance, with its status. */
+/** `Operations.List`: one entry for each instance, with its status. */
 
 import type {
   InstanceView,
@@ -8,7 +8,6 @@ import type {
   ProcessList,
   ProcessView,
 } from '@keeper/proto'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { hasQuorum, runsWantedProgram, uncheckedHealth } from '../../model/health.js'
 import { registeredLabels } from '../../model/presence.js'
 import { instanceOf, readProcess, readProgramPid, roleOf } from '../../model/process.js'
@@ -24,13 +23,11 @@ import type { Caller } from '../../session/grpc/calls.js'
 import type { SessionHub } from '../../session/hub/hub.js'
 import type { Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
-import { type OlderCalls, type OlderRows, olderRows } from './older-members.js'
 import { roleSummaries } from './role-metrics.js'
 import type { Rows } from './types.js'
 
 export interface ListSources {
   readonly rows: Rows
-  readonly older: OlderCalls
   readonly hub: Pick<SessionHub, 'nameOf'>
   /** The lifecycle states of a target's processes, without their loads. An empty target means all processes. */
   lifecycles(target: string): ProcessView[]
@@ -39,22 +36,27 @@ export interface ListSources {
 
 export type ListContext = Platform & ListSources
 
-async function gather(context: ListContext, filter: RowFilter, sessionsOnly: boolean): Promise<OlderRows> {
-  if (context.member.store.clusterVersion() < sinceVersion.status)
-    return await olderRows(context.older, filter, sessionsOnly)
+interface Gathered {
+  readonly rows: readonly LiveRow[]
+  /** The members whose sessions are unknown, and the names of those whose samples or loads are. */
+  readonly silent: readonly number[]
+  readonly withoutUsage: readonly string[]
+}
+
+async function gather(context: ListContext, filter: RowFilter): Promise<Gathered> {
   const { rows, silent } = await context.rows.gather({ ...filter, withDetails: true })
   const withProcesses = silent.filter((id) => rows.some(({ member }) => member === id))
   return { rows, silent: withProcesses, withoutUsage: silent.map((id) => context.hub.nameOf(id)) }
 }
 
 /** Lists the sessions from all members, followed by the fenced processes: those that a newer process replaced. */
-export async function listSessions(
+async function listSessions(
   context: ListContext,
   namespace: string,
   target: string,
 ): Promise<{ instances: InstanceView[]; unreachableMembers: string[] }> {
   if (!isDefault(namespace)) return { instances: [], unreachableMembers: [] }
-  const { rows, silent } = await gather(context, { target }, true)
+  const { rows, silent } = await gather(context, { target })
   return {
     instances: sessionViews(context, rows, target),
     unreachableMembers: silent.map((id) => context.hub.nameOf(id)),
@@ -82,7 +84,7 @@ export async function listProcesses(
   const oldSinceMs = await quorum.read({ orOld, signal })
   const lifecycles = context.lifecycles(target)
   const [gathered, placements] = await Promise.all([
-    gather(context, { target, ...(withReaders && { withReaders }) }, false),
+    gather(context, { target, ...(withReaders && { withReaders }) }),
     context.placements(target, rights, withAgentUsage),
   ])
   const rows = gathered.rows.map((row) => readableBy(rights, row))

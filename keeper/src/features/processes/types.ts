@@ -13,6 +13,6 @@ export interface GatheredRows {
 export interface Rows {
   /** The rows of this member's processes. */
   here(filter: RowFilter): LiveRow[]
-  /** The rows of all members, by one call to each. Before `sinceVersion.status` no other member answers. */
+  /** The rows of all members, by one call to each. */
   gather(filter: RowFilter): Promise<GatheredRows>
 }

@@ -16,15 +16,16 @@ import type { Tx } from '../../runtime/transact.js'
 import type { Compare } from '../../store/types.js'
 import type { RolloutConfigs } from '../config/types.js'
 import type { Platform } from '../feature.js'
+import type { Rows } from '../processes/types.js'
 import type { CompareCanary } from '../telemetry/types.js'
 import { CanaryWatch } from './canary-profiles.js'
-import type { Reports } from './reports.js'
+import { gatherReports } from './reports.js'
 import { type Evaluation, evaluate, type LeaderView } from './role-watch.js'
 import type { Deployments } from './types.js'
 
 export interface ControllerOptions extends Pick<Platform, 'member' | 'clock' | 'quorum'> {
   readonly configs: RolloutConfigs
-  readonly reports: Pick<Reports, 'gather'>
+  readonly rows: Rows
   readonly deployments: Deployments
   readonly compareCanary: CompareCanary
 }
@@ -74,10 +75,10 @@ export class RolloutSteps implements Reconciler {
 
   /** Evaluates a rollout and acts on it. Returns the time until the next evaluation. */
   async #evaluate(rollout: Rollout): Promise<number> {
-    const { member, clock, quorum, reports, configs, deployments } = this.#options
+    const { member, clock, quorum, configs, deployments } = this.#options
     const { id, roles, names, wallMs } = rollout.record
     const now = clock.monotonic()
-    const { rows, isComplete } = await reports.gather(rollout)
+    const { rows, isComplete } = await gatherReports(this.#options.rows, rollout)
     const [{ store }, moment] = [member, quorum.moment()]
     const statuses = new StatusReader(store, moment, rows)
     const round = { store, moment, now, statuses, rows: byPath(rows), rollout, deployments, isComplete }

@@ -9,7 +9,6 @@ import type { Feature, Platform } from '../feature.js'
 import type { Rows } from '../processes/types.js'
 import type { CompareCanary } from '../telemetry/types.js'
 import { RolloutSteps, waitingChanges } from './controller.js'
-import { Reports } from './reports.js'
 import { liftBrakes, rolloutsService, type ServiceContext } from './service.js'
 import type { Deployments } from './types.js'
 
@@ -32,8 +31,7 @@ export interface RolloutFeature extends Feature {
 /** Rolls change sets out to a role step by step, and reverts them automatically when processes fail. */
 export function rolloutFeature(platform: Platform, options: RolloutOptions): RolloutFeature {
   const { member } = platform
-  const reports = new Reports(member, options.rows)
-  const parts = { ...platform, ...options, reports }
+  const parts = { ...platform, ...options }
   const steps = new Leading('rollouts', ['rollout', 'paused'], (scope) => new RolloutSteps(parts, scope))
   const progressCall = new MemberCall(member, 'rollout.progress', () => steps.current?.progress() ?? {})
   const progress: ServiceContext['progress'] = () =>
@@ -54,6 +52,5 @@ export function rolloutFeature(platform: Platform, options: RolloutOptions): Rol
       },
     ],
     controllers: [steps, waitingChanges(parts)],
-    close: () => reports.close(),
   }
 }

@@ -1,7 +1,6 @@
 /** Collects the exit records of one instance from the hosts that store them. */
 
 import type { Plain } from '@keeper/proto'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readProcess } from '../../model/process.js'
@@ -82,13 +81,10 @@ async function atHost(
     const exits = (run?.exits ?? []).map((exit) => ({ ...emptyExit, ...exit, ageMs: exit.ageMs ?? 0, host }))
     return { exits, missing: [`${why}: log lines, stacks, planned stops and older exits are missing`] }
   }
-  if (store.clusterVersion() < sinceVersion.stacks) return reported('a keeper is older than 0.12.0')
-  if (!readRecord(store, namespace, 'ability', host)?.record.features.includes('exits'))
-    return reported(`the agent of ${host} is older than 0.12.0`)
   try {
     const exits = await ask<Plain.KeptExitList>(host, { kind: 'exits', path })
     const masking = maskOf(host, path)
-    // An older agent stored no exit records. Those exits are still in the report of the upgraded agent.
+    // Exits from before the agent kept records of them are only in its report.
     const olderExits = reported('').exits.filter(
       ({ wallMs }) => wallMs < (exits[0]?.wallMs ?? Number.POSITIVE_INFINITY),
     )

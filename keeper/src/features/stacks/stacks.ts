@@ -1,6 +1,5 @@
 import type { Used } from '@keeper/agent'
 import type { Plain } from '@keeper/proto'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { readGoroutines } from '../../base/goroutines.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, type Process, readProcess, readSession } from '../../model/process.js'
@@ -15,11 +14,9 @@ import type { StacksContext } from './types.js'
 type Found = Partial<Plain.ProcessStack>
 
 const WITHOUT_SDK =
-  'a program without the SDK gives no stack, except a Go program with deploy.pprof or --pprof under an agent or keeper exec of 0.12.0 or later'
-const OLDER_SDK = 'its SDK gives no stacks: they need @keeper/sdk 0.12.0 or later'
+  'a program without the SDK gives no stack, except a Go program with deploy.pprof or --pprof under an agent or keeper exec'
 
 const isNode = (sdk: string): boolean => sdk.startsWith('@keeper/sdk ')
-const isOlderNode = (sdk: string): boolean => /^@keeper\/sdk 0\.(?:\d|10)\./.test(sdk)
 
 /**
  * Gets the stack of a process through its session or through its offer, whichever answers first. An offer is a long
@@ -61,9 +58,9 @@ export class Stacks {
     if (placement && !live && !run?.pid) return { error: `it does not run: keeper logs ${instanceOf(path)} --exits` }
     const sdk = (live ?? readRecord(member.store, namespace, 'lastword', path)?.record)?.identity.sdk ?? ''
     const { up, render, pprof, env } = placement?.program ?? {}
-    // With these settings the agent may keep the session on the program's behalf. A newer agent marks such a session
-    // with `+program` in `sdk`, but an older agent does not.
-    const mayBeAgent = (up ?? render ?? pprof) !== undefined && (sdk === '' || isOlderNode(sdk))
+    // With these settings the agent may keep the session on the program's behalf. It marks such a session with
+    // `+program` in `sdk`.
+    const mayBeAgent = (up ?? render ?? pprof) !== undefined && sdk === ''
     const isProxied = mayBeAgent || sdk.includes(' +program')
     // A process may hang before its first session.
     const mayOffer = !isProxied && (sdk.includes(' +stacks') || (!live && env?.KEEPER_STACKS === 'on'))
@@ -82,8 +79,6 @@ export class Stacks {
     if (await this.#isSuspended(process))
       return { error: `it is suspended, as by SIGSTOP: kill -CONT -${run?.pid} on ${placement?.host} continues it` }
     if (found) return found
-    if (mayOffer && member.store.clusterVersion() < sinceVersion.stacks)
-      return { error: 'it does not answer at this keeper: stacks need 0.12.0 or later at every keeper' }
     if (!mayOffer && (isProxied ? !live : sdk === '')) return { error: `it has no session: ${WITHOUT_SDK}` }
     const silent = await this.#silentKeeperOf(path)
     if (silent)
@@ -92,7 +87,6 @@ export class Stacks {
       }
     if (mayGive)
       return { error: 'it does not answer: it has ended, is suspended or overloaded, or cannot reach the keepers' }
-    if (isOlderNode(sdk)) return { error: `it does not answer, and ${OLDER_SDK}` }
     const how = placement ? 'put `stacks: true` under `deploy` in its role file' : 'start it with KEEPER_STACKS=on'
     return {
       error: `it does not answer, and its stacks are off: ${how}, or give Keeper.join \`stacks: true\`; profiling must be allowed`,
@@ -105,7 +99,7 @@ export class Stacks {
     if (!error) return { kind: 'goroutines', threads: readGoroutines(Buffer.from(pprof ?? '')) }
     if (!refusesGoroutines(error)) return isProxied || !isNode(sdk) ? { error } : undefined
     if (isProxied) return { error: WITHOUT_SDK }
-    return isOlderNode(sdk) ? { error: `its session answers, but ${OLDER_SDK}` } : { kind: 'responsive' }
+    return { kind: 'responsive' }
   }
 
   /** Requests the stack through an offer at any member. The first answer wins, so a hung member causes no delay. */

@@ -5,7 +5,6 @@
  */
 
 import { delay } from '../../base/clock.js'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
@@ -64,9 +63,6 @@ export class ProblemCaptures implements ProblemProfiler {
 
   /** Returns why the keepers may not profile the process automatically; undefined if they may. */
   refusal(instance: string): string | undefined {
-    const { store } = this.#options.member
-    // `sinceVersion.evidence` is the first cluster version (the feature level of all members) that can store these profiles.
-    if (store.clusterVersion() < sinceVersion.evidence) return 'it needs 0.12.0 on every keeper'
     return this.#options.unasked.refusal(instance)
   }
 

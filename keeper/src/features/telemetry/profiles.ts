@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { ProcessProfile } from '@keeper/proto'
 import { pprofOf } from '@keeper/proto/wire'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readCaptured } from '../../base/profile/pprof.js'
@@ -105,9 +104,8 @@ export class Profiles {
   /** Stores a profile, and returns its id; empty if it could not be stored. */
   async #keep(about: Omit<KeptProfile, 'id' | 'bytes' | 'revision' | 'wallMs'>, pprof: Buffer): Promise<string> {
     const { member, clock, logger } = this.#platform
-    // Store nothing during an alarm, such as a low disk. A non-CPU profile also needs every member to know its kind.
-    if (member.status().alarms.length > 0 || (about.kind && member.store.clusterVersion() < sinceVersion.evidence))
-      return ''
+    // Store nothing during an alarm, such as a low disk.
+    if (member.status().alarms.length > 0) return ''
     try {
       return await this.#kept.add({ ...about, revision: member.store.revision('system'), wallMs: clock.wall() }, pprof)
     } catch (err) {

@@ -1,6 +1,5 @@
 /** Takes the profiles that nobody asked for, unless they could harm the process. */
 
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
@@ -49,8 +48,6 @@ export class UnaskedProfiles {
   /** Like `takeHere`, at the member of the process. */
   async take(request: UnaskedRequest): Promise<Taken> {
     const { instance } = request
-    if (this.#options.member.store.clusterVersion() < sinceVersion.mergedProfiles)
-      return { instance, error: 'it needs 0.14.0 on every keeper' }
     return await this.#take
       .memberOf(instance, request, takeTimeoutMs(request))
       .catch((thrown) => ({ instance, error: `its keeper does not answer: ${asKeeperError(thrown).message}` }))

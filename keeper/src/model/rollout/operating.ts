@@ -3,7 +3,6 @@
  * does not wait for a rollout, and is not reverted with one.
  */
 
-import { sinceVersion } from '../../base/cluster-versions.js'
 import type { ConfigRecord } from '../records/config.js'
 import { decodeRole, type RoleSpec, roleOfFile } from '../role.js'
 import type { Change, Draft, StagingView } from './staging.js'
@@ -27,7 +26,7 @@ export function markOperating(
   { drafts, blobs }: Pick<Change, 'drafts' | 'blobs'>,
 ): readonly Draft[] {
   const running = view.rollouts().filter(({ record }) => !record.ended)
-  if (running.length === 0 || view.clusterVersion < sinceVersion.operatingKeys) return drafts
+  if (running.length === 0) return drafts
   const blob = (hash: string): Uint8Array | undefined => blobs.get(hash) ?? view.blob(hash)
   return drafts.map((draft): Draft => {
     const { record, before } = draft

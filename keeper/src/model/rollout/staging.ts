@@ -2,7 +2,6 @@
 
 import type { Program } from '@keeper/agent'
 import { briefList } from '../../base/brief-list.js'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { isSupervisor } from '../process.js'
 import type { ConfigRecord, Guard, Verdict } from '../records/config.js'
@@ -30,7 +29,6 @@ export interface Draft extends ConfigChange {
 /** The part of the store that staging reads. */
 export interface StagingView extends TouchView {
   readonly revision: number
-  readonly clusterVersion: number
   /** It changes with each restore. Absent in a view that plans no publish. */
   readonly storeEpoch?: number
   slotHolders(role: string): ReadonlySet<string>
@@ -88,8 +86,6 @@ export function planStaging(
   const problems = [
     ...(approved ? rolloutConflicts(running, change.drafts) : []),
     ...(approved && !beside ? blocking.map(beganMeanwhile) : []),
-    ...(roles.length > 0 && view.clusterVersion < sinceVersion.rollouts ? [tooOld()] : []),
-    ...(view.clusterVersion < sinceVersion.startOnly && hasStartOnlyKeys(change) ? [tooOldForStartOnly()] : []),
   ]
   return { roles, isAtOnce, guards, problems }
 }
@@ -202,8 +198,8 @@ function sharedNames(rollout: Rollout, drafts: readonly Draft[]): string[] {
 }
 
 /** True if the rollout began before the restore that this cluster comes from. */
-export const isRestored = ({ storeEpoch, clusterVersion }: StagingView, { record }: Rollout): boolean =>
-  clusterVersion >= sinceVersion.wayBack && storeEpoch !== undefined && (record.storeEpoch ?? 1) !== storeEpoch
+export const isRestored = ({ storeEpoch }: StagingView, { record }: Rollout): boolean =>
+  storeEpoch !== undefined && (record.storeEpoch ?? 1) !== storeEpoch
 
 /**
  * Marks the drafts that take back the change at `revision`, so that a role stops if they remove its `deploy`. A role
@@ -212,7 +208,7 @@ export const isRestored = ({ storeEpoch, clusterVersion }: StagingView, { record
 export const stoppingRoles = (view: StagingView, drafts: readonly Draft[], revision: number): readonly Draft[] =>
   drafts.map((draft) => {
     const role = roleOfFile(draft.record.name)
-    if (role === undefined || view.clusterVersion < sinceVersion.wayBack) return draft
+    if (role === undefined) return draft
     const ranBefore = view.placed(role).some(({ sinceRevision }) => sinceRevision < revision)
     return ranBefore ? draft : { ...draft, record: { ...draft.record, stopsRole: true } }
   })
@@ -276,11 +272,3 @@ export function rolloutConflicts(rollouts: readonly Rollout[], drafts: readonly 
 
 const beganMeanwhile = (rollout: Rollout): KeeperError =>
   new KeeperError('E_ROLLING_OUT', `${titleOf(rollout)} began after this change set was parked`)
-
-const tooOld = (): KeeperError =>
-  new KeeperError('E_UNSUPPORTED', 'an older keeper would send this rollout to everybody at once: upgrade all keepers')
-
-const hasStartOnlyKeys = ({ touches }: Change): boolean => touches.touched.some(({ startOnly }) => startOnly)
-
-const tooOldForStartOnly = (): KeeperError =>
-  new KeeperError('E_UNSUPPORTED', 'an older keeper would restart nobody for a start-only key: upgrade all keepers')

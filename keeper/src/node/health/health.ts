@@ -178,8 +178,6 @@ export class Health {
   get #handsOver(): boolean {
     const verdict = this.#verdict
     if (!verdict || this.#parts.raw.role !== 'leader') return false
-    // Older members cannot be compared with. Any of them is better than a leader that writes nothing.
-    if (!this.#exchange.isSupported) return verdict.kind === 'disk-hung'
     if (verdict.clients !== 'stay') return verdict.better.length > 0
     const now = this.#parts.clock.monotonic()
     const isDue = now - this.#troubledAt >= limits.troubleLastsMs && now - this.#handedOverAt >= limits.handOverRestMs
@@ -188,7 +186,7 @@ export class Health {
 
   #handOver(): void {
     const { raw, successor, logger, nameOf } = this.#parts
-    const to = successor(this.#exchange.isSupported ? this.#verdict?.better : undefined)
+    const to = successor(this.#verdict?.better)
     if (to === undefined || raw.status().leadTransferee !== NONE) return
     logger.warn({ to: nameOf(to) }, `hands the lead over: ${this.#verdict?.reason}`)
     this.#exchange.ask({ atOnce: true })

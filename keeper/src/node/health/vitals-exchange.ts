@@ -1,6 +1,5 @@
 import type { Clock } from '../../base/clock.js'
 import { decodeText, encodeText } from '../../base/codec.js'
-import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { MemberId } from '../../raft/types.js'
 import type { PeerRequests } from '../member/peer-requests.js'
@@ -27,8 +26,6 @@ export class VitalsExchange {
   readonly #heard = new Map<MemberId, { readonly vitals: Vitals; readonly at: number }>()
   /** The members that left the last question unanswered. */
   readonly unanswering = new Set<MemberId>()
-  /** False while a member is too old for the question. */
-  isSupported = true
   #askedAt = Number.NEGATIVE_INFINITY
 
   constructor(parts: ExchangeParts) {
@@ -57,14 +54,10 @@ export class VitalsExchange {
       peerRequests
         .ask(id, 'vitals', encode(own()), limits.vitalsTimeoutMs)
         .then((body) => {
-          this.isSupported = true
           this.unanswering.delete(id)
           this.#note(id, decode(body))
         })
-        .catch(({ code }: KeeperError) => {
-          if (code === 'E_UNSUPPORTED') this.isSupported = false
-          else this.unanswering.add(id)
-        })
+        .catch(() => this.unanswering.add(id))
   }
 
   #note(id: MemberId, vitals: Vitals): void {

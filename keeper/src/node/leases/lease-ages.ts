@@ -3,7 +3,7 @@ import { limits } from '../../base/limits.js'
 import { jointCommitted, jointVote } from '../../raft/quorum.js'
 import type { MemberId } from '../../raft/types.js'
 import type { AppliedEntry, OperationResult } from '../../store/types.js'
-import { type Topic, topicSince } from '../member/topics.js'
+import type { Topic } from '../member/topics.js'
 import { type Delays, listDelays, noDelays, readDelays } from './delays.js'
 
 /** Topics of the peer requests about leases. */
@@ -20,17 +20,13 @@ export interface LeaseAgesParts {
   readonly leader: () => MemberId | 'self' | undefined
   readonly config: () => { readonly voters: readonly MemberId[]; readonly votersOutgoing: readonly MemberId[] }
   readonly ask: (to: MemberId, topic: Topic, body: Uint8Array, timeoutMs: number) => Promise<Uint8Array>
-  readonly clusterVersion: () => number
-  /** Resolves when every entry that was committed before the call is applied here. */
-  readonly confirmLeading: () => Promise<void>
   readonly exists: (id: bigint) => boolean
 }
 
 /**
  * Tracks each lease's age: the time since its last renewal, counting only time with a leader.
  * A majority records a renewal before it is confirmed, so a new leader that asks a majority never overestimates an age.
- * Time counts only while leaders must report renewals to this member: since its start, while it is a voter, and while
- * the cluster version supports the reports.
+ * Time counts only while leaders must report renewals to this member: since its start, and while it is a voter.
  */
 export class LeaseAges {
   readonly #parts: LeaseAgesParts
@@ -49,7 +45,7 @@ export class LeaseAges {
 
   tick(): void {
     const { leader, silenceMs, tickMs } = this.#parts
-    const currentLeader = this.#areReported() && this.#isVoter() ? leader() : undefined
+    const currentLeader = this.#isVoter() ? leader() : undefined
     if (currentLeader !== this.#leader) {
       // The previous leader may have been gone for up to `silenceMs` already.
       this.#servedMs -= Math.min(this.#leaderKnownMs, silenceMs)
@@ -93,11 +89,6 @@ export class LeaseAges {
 
   /** Resolves when a majority has recorded these renewals. Rejects with E_UNAVAILABLE otherwise. */
   async renewed(ids: readonly bigint[], delays: Delays = noDelays): Promise<void> {
-    if (!this.#areReported()) {
-      // Check the version again after catching up: a follower may have applied the new one, and count ages already.
-      await this.#parts.confirmLeading()
-      if (!this.#areReported()) return
-    }
     this.#note(ids, delays)
     const { self, config, ask } = this.#parts
     const { voters, votersOutgoing } = config()
@@ -144,10 +135,6 @@ export class LeaseAges {
         return [id, Math.min(own, jointCommitted(voters, votersOutgoing, ageAt))]
       }),
     )
-  }
-
-  #areReported(): boolean {
-    return this.#parts.clusterVersion() >= topicSince[renewedTopic]
   }
 
   #isVoter(): boolean {

@@ -114,7 +114,6 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
   )
   const writePath = new WritePath({
     ...core,
-    store,
     random,
     applied,
     send,
@@ -149,10 +148,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     isBack: () => state.takesPart(raw.status().id),
   })
   const leader = () => leadership.leader()
-  const clusterVersion = () => store.clusterVersion()
   const leaseAges = new LeaseAges({
-    clusterVersion,
-    confirmLeading,
     self: memberId,
     tickMs: settings.tickMs,
     silenceMs: 2 * electionMs,
@@ -179,7 +175,6 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     clock,
     incarnation,
     send,
-    clusterVersion,
     nameOf,
   })
   const spaceQuota = new SpaceQuota({

@@ -1,4 +1,3 @@
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { timed } from '../../base/durations.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { Listeners } from '../../base/listeners.js'
@@ -12,6 +11,7 @@ import { type MemberOptions, type Settings, settingsOf } from '../options.js'
 import type { MemberEntry, MemberStatus, OpenedSnapshot, StartedMember, Trouble } from '../types.js'
 import { type Engine, loadEngine } from './boot.js'
 import { assemble, type MemberParts } from './member-parts.js'
+import { FirstVersion } from './old-data.js'
 import type { RequestHandler } from './peer-requests.js'
 import { Ticker } from './ticker.js'
 import type { Topic } from './topics.js'
@@ -43,6 +43,7 @@ class RunningMember implements StartedMember {
   readonly #leadershipListeners = new Listeners<[leading: boolean, term: number]>()
   readonly halted: Promise<void>
   readonly #ticker: Ticker
+  readonly #firstVersion: FirstVersion
   #fault: KeeperError | undefined
   #resolveHalted: () => void = () => {}
   #stopping: Promise<void> | undefined
@@ -65,6 +66,12 @@ class RunningMember implements StartedMember {
       campaign: () => this.#campaign(),
       propose: (body) => this.#parts.writePath.propose({ principal: 'system', body }),
       confirm: () => this.#confirmRead(),
+    })
+    this.#firstVersion = new FirstVersion({
+      store: engine.store,
+      confirm: () => this.#confirmRead(),
+      recheckPeers: () => options.transport?.recheckPeers?.(),
+      propose: (body) => this.#parts.writePath.propose({ principal: 'system', body }),
     })
     this.#ticker = new Ticker(this.#parts, settings, {
       clock: options.clock,
@@ -92,15 +99,15 @@ class RunningMember implements StartedMember {
   }
 
   propose(command: Command, options: { signal?: AbortSignal } = {}): Promise<CommandResult> {
-    const refusal = this.#refusal()
-    if (refusal) return Promise.reject(refusal)
-    return timed(this.#options.timings?.commit, this.#parts.writePath.propose(command, options.signal))
+    return this.#admit(() =>
+      timed(this.#options.timings?.commit, this.#parts.writePath.propose(command, options.signal)),
+    )
   }
 
   proposeTogether(commands: readonly Command[]): Promise<readonly (CommandResult | KeeperError)[]> {
-    const refusal = this.#refusal()
-    if (refusal) return Promise.reject(refusal)
-    return timed(this.#options.timings?.commit, this.#parts.writePath.proposeTogether(commands), commands.length)
+    return this.#admit(() =>
+      timed(this.#options.timings?.commit, this.#parts.writePath.proposeTogether(commands), commands.length),
+    )
   }
 
   flushed(): Promise<void> {
@@ -112,9 +119,9 @@ class RunningMember implements StartedMember {
   }
 
   async linearizableRead(options: { signal?: AbortSignal } = {}): Promise<void> {
-    const refusal = this.#closed() ?? this.#refusal()
-    if (refusal) throw refusal
-    await this.#confirmRead(options.signal)
+    const closed = this.#closed()
+    if (closed) throw closed
+    await this.#admit(() => this.#confirmRead(options.signal))
   }
 
   onApplied(listener: (applied: AppliedEntry) => void): () => void {
@@ -140,11 +147,7 @@ class RunningMember implements StartedMember {
   async renewLeases(keyspace: Keyspace, ids: readonly bigint[], delays?: Delays): Promise<readonly bigint[]> {
     const closed = this.#closed()
     if (closed) throw closed
-    return this.#parts.renewals.renew(
-      keyspace,
-      ids,
-      this.store.clusterVersion() >= sinceVersion.delays ? delays : undefined,
-    )
+    return this.#parts.renewals.renew(keyspace, ids, delays)
   }
 
   postponeSessionExpiry(ms: number): void {
@@ -256,6 +259,13 @@ class RunningMember implements StartedMember {
     if (!refusal) return
     this.#parts.reads.rejectAll(refusal)
     this.#parts.writePath.rejectAll(new KeeperError('E_UNCERTAIN', refusal.message))
+  }
+
+  /** Begins a read or a write, unless this member refuses it. In a new or old cluster it first waits for the version. */
+  #admit<Result>(begin: () => Promise<Result>): Promise<Result> {
+    const refusal = this.#refusal()
+    if (refusal) return Promise.reject(refusal)
+    return (this.#closed() ? undefined : this.#firstVersion.pending())?.then(begin) ?? begin()
   }
 
   #refusal(): KeeperError | undefined {

@@ -3,9 +3,8 @@ import { decodeText, encodeText } from '../../base/codec.js'
 import { asKeeperError, isErrorCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { MemberId } from '../../raft/types.js'
-import { versionTooLow } from '../../store/commands/cluster-version.js'
 import type { PeerMessage } from '../../transport/types.js'
-import { type Topic, topicSince } from './topics.js'
+import type { Topic } from './topics.js'
 
 type Message<Kind extends PeerMessage['kind']> = Extract<PeerMessage, { kind: Kind }>
 
@@ -22,7 +21,6 @@ interface PendingRequest {
 export interface PeerRequestsParts {
   readonly clock: Clock
   readonly incarnation: string
-  readonly clusterVersion: () => number
   readonly nameOf: (id: MemberId) => string
   readonly send: (to: MemberId, messages: readonly PeerMessage[]) => void
 }
@@ -40,9 +38,6 @@ export class PeerRequests {
 
   /** Resolves with the answer. Rejects with E_UNSUPPORTED, E_TIMEOUT, E_CONNECTION, and the other member's error. */
   ask(to: MemberId, topic: Topic, body: Uint8Array, timeoutMs: number = limits.peerAskTimeoutMs): Promise<Uint8Array> {
-    const version = this.#parts.clusterVersion()
-    // A new cluster serves before it has a version. If it has an older member, that member refuses the topic itself.
-    if (version > 0 && version < topicSince[topic]) return Promise.reject(versionTooLow(version, topicSince[topic]))
     const id = `${this.#parts.incarnation}/${++this.#sequence}`
     return new Promise((resolve, reject) => {
       const onTimeout = () =>

@@ -12,6 +12,7 @@ import { filterIncoming, filterOutgoing, type Recovery } from '../membership/rec
 import type { RemovalNotices } from '../membership/removal-notice.js'
 import type { Forwarding } from '../writes/forwarding.js'
 import type { ProposalQueue } from '../writes/proposal-queue.js'
+import { refusalOfUnnamed } from './old-data.js'
 import type { PeerRequests } from './peer-requests.js'
 import type { StatePort } from './state-port.js'
 
@@ -89,6 +90,10 @@ export class Peers implements PeerReceiver {
       else batches.set(outgoing.to, [{ kind: 'raft', message: outgoing }])
     }
     for (const [to, batch] of batches) this.send(to, batch, true)
+  }
+
+  refusalOfUnnamed(peer: MemberId): KeeperError | undefined {
+    return refusalOfUnnamed(this.#parts.store, peer)
   }
 
   receive(from: MemberId, messages: readonly PeerMessage[]): void {

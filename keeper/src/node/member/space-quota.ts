@@ -9,7 +9,7 @@ import type { DiskSpace } from '../../storage/types.js'
 import { encodeCommand } from '../../store/commands/command-codec.js'
 import type { Command, StoreReader } from '../../store/types.js'
 import type { Alarm } from '../types.js'
-import { type Topic, topicSince } from './topics.js'
+import type { Topic } from './topics.js'
 
 export interface SpaceQuotaParts {
   /** This member's Raft state machine. */
@@ -124,16 +124,12 @@ export class SpaceQuota {
       return
     }
     this.#reports.clear()
-    if (to === undefined || (this.#leaderChecks && !space().low)) return
-    ask(to, spaceTopic, space().low ? LOW : NOT_LOW).then(
+    if (to === undefined || !space().low) return
+    ask(to, spaceTopic, LOW).then(
       (answer) => this.#noteResponse(answer),
-      // Ignore failures: the leader is about to be replaced, or runs an older version.
+      // Ignore failures: the leader is about to be replaced.
       () => {},
     )
-  }
-
-  get #leaderChecks(): boolean {
-    return this.#parts.store.clusterVersion() >= topicSince[checkTopic]
   }
 
   /** Asks the others while any disk is low, and once more afterwards. */
@@ -141,7 +137,7 @@ export class SpaceQuota {
     const { raw, ask, space, leader } = this.#parts
     const wasAnyLow = this.#wasAnyLow
     this.#wasAnyLow = space().low || [...this.#reports.keys()].some((member) => this.#isLow(member))
-    if (!this.#leaderChecks || !(wasAnyLow || this.#wasAnyLow)) return
+    if (!wasAnyLow && !this.#wasAnyLow) return
     const { id, progress } = raw.status()
     const reason = encodeText(this.#diskRefusal())
     const check = async (member: MemberId): Promise<void> =>

@@ -1,7 +1,6 @@
 import { Pace } from '@keeper/proto/wire'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { versionOf } from '../../store/commands/cluster-version.js'
 import type { CommandBody, CommandResult, StoreReader } from '../../store/types.js'
 import type { Proposer } from '../types.js'
 import { type Blob, type Piece, piecesIn } from './blob-pieces.js'
@@ -19,7 +18,7 @@ export async function proposeBody(
 
 /** The part of a member that writing blobs needs. */
 export interface BlobProposer extends Proposer {
-  readonly store: Pick<StoreReader, 'hasBlob' | 'clusterVersion'>
+  readonly store: Pick<StoreReader, 'hasBlob'>
 }
 
 /** Writes a blob in chunks. Writing a blob that is already stored changes nothing. */
@@ -91,10 +90,7 @@ async function putTogether(proposer: Proposer, principal: string, blobs: readonl
 /** Bytes chunked between two pauses. This takes a few milliseconds. */
 const CUT_BYTES_PER_PAUSE = 2 * 1024 * 1024
 
-/**
- * Writes a blob as pieces. Returns false if the cluster version is too low, the pieces are too many, or all
- * attempts fail.
- */
+/** Writes a blob as pieces. Returns false if the pieces are too many, or all attempts fail. */
 async function composeBlob(
   proposer: BlobProposer,
   principal: string,
@@ -102,7 +98,6 @@ async function composeBlob(
   pause: () => Promise<void>,
   pace: Pace,
 ): Promise<boolean> {
-  if (versionOf({ kind: 'blobCompose', hash, pieces: [] }) > proposer.store.clusterVersion()) return false
   for (let attempt = 0; attempt < limits.publishAttemptsMax; attempt++) {
     const pieces = await putPieces(proposer, principal, bytes, pause, pace)
     if (pieces.length > limits.blobPiecesMax) return false

@@ -3,7 +3,7 @@ import { KeeperError } from '../../base/errors.js'
 import type { Random } from '../../base/random.js'
 import type { RawNode } from '../../raft/raw-node.js'
 import type { MemberId } from '../../raft/types.js'
-import type { AppliedEntry, Command, CommandResult, StoreReader } from '../../store/types.js'
+import type { AppliedEntry, Command, CommandResult } from '../../store/types.js'
 import type { PeerMessage } from '../../transport/types.js'
 import { Forwarding } from './forwarding.js'
 import { GroupCommit } from './group-commit.js'
@@ -13,7 +13,6 @@ import { Writes } from './writes.js'
 
 export interface WritePathParts {
   readonly raw: RawNode
-  readonly store: StoreReader
   readonly clock: Clock
   readonly random: Random
   /** The error for writes that grow the store; undefined if they are allowed. */
@@ -42,7 +41,7 @@ export class WritePath {
   readonly #writes: Writes
 
   constructor(parts: WritePathParts) {
-    const { timeoutTicks, incarnation, applied, send, store, quotaRefusal, useReserve, closed, wake } = parts
+    const { timeoutTicks, incarnation, applied, send, quotaRefusal, useReserve, closed, wake } = parts
     this.#parts = parts
     this.#groupCommit = new GroupCommit(parts.clock, wake)
     this.queue = new ProposalQueue(timeoutTicks)
@@ -53,7 +52,6 @@ export class WritePath {
     this.#writes = new Writes({
       queue,
       waiters,
-      store,
       quotaRefusal,
       useReserve,
       closed,

@@ -2,11 +2,10 @@ import { createHash } from 'node:crypto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { isWrittenWhenFull } from '../../model/kinds.js'
-import { versionOf, versionTooLow } from '../../store/commands/cluster-version.js'
 import { type EncodedCommands, encodeCommand, encodeForBatch, inBatch } from '../../store/commands/command-codec.js'
 import { growsTree } from '../../store/tree/actions.js'
 import { isGrowingEdit } from '../../store/tree/edits.js'
-import type { Command, CommandBody, CommandResult, Operation, StoreReader } from '../../store/types.js'
+import type { Command, CommandBody, CommandResult, Operation } from '../../store/types.js'
 import type { EntryPlace } from '../../transport/types.js'
 import { commandsBytesMax, type ProposalQueue } from './proposal-queue.js'
 import type { Waiter, Waiters } from './waiters.js'
@@ -14,7 +13,6 @@ import type { Waiter, Waiters } from './waiters.js'
 export interface WritesParts {
   readonly queue: ProposalQueue
   readonly waiters: Waiters
-  readonly store: StoreReader
   /** The error for writes that grow the store; undefined if they are allowed. */
   readonly quotaRefusal: () => KeeperError | undefined
   /** Returns true if the command may use the extra space that each principal gets above the quota. */
@@ -24,8 +22,6 @@ export interface WritesParts {
   /** The error for new requests if the member has stopped or halted. */
   readonly closed: () => KeeperError | undefined
   readonly wake: () => void
-  /** The cluster version that a command needs. Default: the table in `store/`. */
-  readonly since?: (body: CommandBody) => number
 }
 
 /** Admits, encodes and queues commands, and returns their results to the callers. */
@@ -75,9 +71,6 @@ export class Writes {
   #admit(command: Command): void {
     const closed = this.#parts.closed()
     if (closed) throw closed
-    const { store } = this.#parts
-    const needed = (this.#parts.since ?? versionOf)(command.body)
-    if (needed > store.clusterVersion()) throw versionTooLow(store.clusterVersion(), needed)
     const refusal = this.#parts.quotaRefusal()
     if (refusal && countsForQuota(command.body) && !this.#parts.useReserve(command)) throw refusal
   }

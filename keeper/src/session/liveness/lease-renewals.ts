@@ -1,7 +1,6 @@
 /** Sends the lease renewals of many sessions to the leader in batches. */
 
 import type { CancelTimer, Clock } from '../../base/clock.js'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import type { Logger } from '../../base/logger.js'
 import type { Member } from '../../node/types.js'
 
@@ -33,14 +32,10 @@ export class Renewals {
    * wait until the last batch is `pauseMs` old, so many sessions need no more batches than a few do.
    */
   add(id: bigint, pauseMs = 0): void {
-    const { member, clock, batchMs } = this.#options
+    const { clock, batchMs } = this.#options
     const now = clock.monotonic()
     this.#due.set(id, now)
-    // An older leader would count the TTL from the end of the wait.
-    const at = Math.max(
-      now + batchMs,
-      member.store.clusterVersion() >= sinceVersion.delays ? this.#sentAt + pauseMs : 0,
-    )
+    const at = Math.max(now + batchMs, this.#sentAt + pauseMs)
     if (this.#timer && this.#timer.at <= at) return
     this.#timer?.cancel()
     this.#timer = { at, cancel: clock.setTimer(at - now, () => void this.#flush()) }

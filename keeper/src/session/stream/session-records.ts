@@ -6,7 +6,6 @@
 
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type { Clock } from '../../base/clock.js'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import type { Random } from '../../base/random.js'
 import { isAgentsSession } from '../../model/process.js'
@@ -296,7 +295,7 @@ export class SessionLog {
   /** Returns an agent's principals for its instance record. The scheduler uses them to check what the host may run. */
   #principalsOf({ identity, principals }: JoiningSession): Pick<InstanceRecord, 'principals'> {
     const isAgent = `${identity.cluster}/${identity.role}` === AGENT_ROLE
-    return isAgent && this.#member.store.clusterVersion() >= sinceVersion.hostRights ? { principals } : {}
+    return isAgent ? { principals } : {}
   }
 
   /** The change of the instance record, which is needed when labels, addresses or an agent's principals changed. */

@@ -4,7 +4,6 @@
  */
 
 import { isDeepStrictEqual } from 'node:util'
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { limits } from '../../../base/limits.js'
 import { batchesOf } from '../../../base/lists.js'
 import { isAgentsSession } from '../../../model/process.js'
@@ -119,7 +118,6 @@ export class FileReports implements Controller {
   }
 
   async #write({ transact }: Scope): Promise<undefined> {
-    if (this.#parts.member.store.clusterVersion() < sinceVersion.companions) this.#due.clear()
     for (const batch of batchesOf([...this.#due], limits.holdersPerTxnMax)) {
       // A session that reports during the write becomes due again.
       for (const session of batch) this.#due.delete(session)

@@ -1,7 +1,6 @@
 /** Writes the records `refused` from the acks of this member's processes. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { limits } from '../../../base/limits.js'
 import { batchesOf, groupBy } from '../../../base/lists.js'
 import { variantFor } from '../../../model/audience.js'
@@ -153,7 +152,6 @@ export class Refusals implements Controller {
   }
 
   async #write({ transact }: Scope): Promise<number | undefined> {
-    if (this.#pending.size > 0 && this.#store.clusterVersion() < sinceVersion.refused) return limits.scheduleEveryMs
     for (const batch of batchesOf([...this.#pending], limits.holdersPerTxnMax)) {
       const reports = batch.map(([, report]) => report)
       await transact((tx) => plan(tx, reports))

@@ -1,6 +1,5 @@
 /** Tells the scheduler which deployed processes of this member need a restart for a start-only key. */
 
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { limits } from '../../../base/limits.js'
 import { batchesOf } from '../../../base/lists.js'
 import { readRecord } from '../../../model/read.js'
@@ -63,7 +62,6 @@ export class RestartRequests implements Controller {
   }
 
   async #write({ transact }: Scope): Promise<undefined> {
-    if (this.#store.clusterVersion() < sinceVersion.startOnly) this.#due.clear()
     for (const batch of batchesOf([...this.#due], limits.holdersPerTxnMax)) {
       await transact((tx) => {
         for (const session of batch) this.#plan(tx, session)

@@ -1,8 +1,6 @@
 /** What an approval covers, and what it does beyond letting a change set through. */
 
 import { createHash } from 'node:crypto'
-import { sinceVersion } from '../../../base/cluster-versions.js'
-import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { CompiledConfig } from '../../../compiler/types.js'
 import type { Verdict } from '../../../model/records/config.js'
@@ -12,16 +10,12 @@ import { plainName } from '../../../model/sources.js'
 import type { VerdictRequest } from '../requests.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 
-/** Throws E_UNSUPPORTED if an older keeper would not stop the roles. */
-export function verdictFor(
-  { clusterVersion }: Pick<PublishView, 'clusterVersion'>,
-  { author, reason, stop }: VerdictRequest,
-  wallMs: number,
-): Verdict {
-  if (stop && clusterVersion < sinceVersion.acrossSites)
-    throw new KeeperError('E_UNSUPPORTED', 'an older keeper would stop nothing: approve it, and run `keeper stop`')
-  return { author, reason, wallMs, ...(stop && { stops: true }) }
-}
+export const verdictFor = ({ author, reason, stop }: VerdictRequest, wallMs: number): Verdict => ({
+  author,
+  reason,
+  wallMs,
+  ...(stop && { stops: true }),
+})
 
 /** Equal at all sites for the same files, whatever their keepers' labels make of them. */
 export function filesDigestOf(source: string, configs: readonly Pick<CompiledConfig, 'files'>[]): string {

@@ -19,7 +19,6 @@ import { ownersOf, sourceFinder } from '../records/owners.js'
 import { writeDrafts, writeHolds } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
-import { exactIntegerProblems } from './exact-integers.js'
 import { guardsOf, noAffectedLimit } from './guards.js'
 import { carryRevisions } from './variants.js'
 
@@ -63,7 +62,7 @@ export function planIntervention(
     touches,
     intervention,
     held: [],
-    problems: undone ? [] : [...rolloutConflicts(running, drafts), ...exactIntegerProblems(view, drafts, blobs)],
+    problems: undone ? [] : rolloutConflicts(running, drafts),
     guards:
       options.approved || options.isTakeBack || undone
         ? []

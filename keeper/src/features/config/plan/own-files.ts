@@ -4,7 +4,6 @@
  * name, which includes the source.
  */
 
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { CompiledConfig, CompileOutput, Diagnostic } from '../../../compiler/types.js'
@@ -33,7 +32,7 @@ export function asStored(
   const names = new Map(Object.keys(published).flatMap((name) => (isOwnFile(name) ? [[plainName(name), name]] : [])))
   const fresh = own.map(({ name }) => name).filter((name) => !names.has(name))
   const keepsPlain = fresh.length > 0 ? plainNames(view, request, prefixesOf({ published })) : () => true
-  for (const name of fresh) names.set(name, keepsPlain(name) ? name : newQualifiedName(view, name, request))
+  for (const name of fresh) names.set(name, keepsPlain(name) ? name : newQualifiedName(name, request))
   const stored = renamed(output, names)
   return {
     output: { ...stored, diagnostics: [...stored.diagnostics, ...stored.configs.flatMap(audienceWarning)] },
@@ -71,13 +70,7 @@ function plainNames(
   }
 }
 
-function newQualifiedName(view: PublishView, plain: string, { source, action }: NamingRequest): string {
-  if (view.clusterVersion < sinceVersion.qualifiedNames)
-    throw new KeeperError(
-      // A watched directory retries by itself, and a new cluster has no version at first.
-      action === 'watch' || view.clusterVersion === 0 ? 'E_UNAVAILABLE' : 'E_NOT_OWNER',
-      `${plain}: each source has its own settings and _shared/ from cluster version ${sinceVersion.qualifiedNames} on, and the cluster has ${view.clusterVersion}: upgrade every member first`,
-    )
+function newQualifiedName(plain: string, { source }: NamingRequest): string {
   const name = qualifiedName(plain, source)
   if (Buffer.byteLength(name) <= limits.nameBytesMax) return name
   const message = `${plain} and the name of its source are longer than ${limits.nameBytesMax} bytes together: give a shorter --source`

@@ -18,7 +18,6 @@ import { BULK_CONFIGS, holdEntries, writeDrafts } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { approvedAhead, withStops } from './approval.js'
 import { deltaOf } from './deltas.js'
-import { exactIntegerProblems } from './exact-integers.js'
 import { clusterFileGuards, guardsOf, listGuards, noAffectedLimit } from './guards.js'
 import { type Proposal, propose } from './proposal.js'
 import {
@@ -56,11 +55,7 @@ function planFiles(
 ): ChangeSetPlan {
   if (!output.ok) return refused(invalid(output))
   const proposal = propose(view, output, source?.record, options)
-  const problems = [
-    ...ownerProblems(proposal.otherOwners, source, options),
-    ...proposal.stale,
-    ...exactIntegerProblems(view, proposal.drafts, output.blobs),
-  ]
+  const problems = [...ownerProblems(proposal.otherOwners, source, options), ...proposal.stale]
   if (problems.length > 0) return refused(...problems)
   const drafts = markOperating(view, { drafts: withStops(proposal.drafts, options.approved), blobs: output.blobs })
   const ways = waysBack(view, { ...proposal, drafts }, options)

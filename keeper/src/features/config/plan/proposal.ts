@@ -110,7 +110,7 @@ export function propose(
       view,
       claimed.filter((name) => !written.has(name) && !stays(name)),
     ),
-    readsRoleOverlays: readsAllOverlays(view, output, heldDrafts),
+    readsRoleOverlays: readsAllOverlays(output, heldDrafts),
     guards: overlayGuards(drafts, output, source),
     otherOwners,
     stale: losses

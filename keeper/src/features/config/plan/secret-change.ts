@@ -5,7 +5,6 @@
  * until its step, as in any rollout, and the push fills that revision with the former value.
  */
 
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { decodeText, encodeText } from '../../../base/codec.js'
 import { KeeperError } from '../../../base/errors.js'
 import { sha256 } from '../../../compiler/text/canonical.js'
@@ -26,18 +25,13 @@ import { secretDelta } from './deltas.js'
 import { guardsOf, noAffectedLimit } from './guards.js'
 import { carryRevisions } from './variants.js'
 
-/** Plans a new value that reaches each role by its steps. Throws E_SECRET_UNKNOWN, E_UNSUPPORTED, E_ROLLING_OUT. */
+/** Plans a new value that reaches each role by its steps. Throws E_SECRET_UNKNOWN, E_ROLLING_OUT. */
 export function planSecretRollout(
   view: PublishView,
   { name, sealed, repeats }: Pick<SecretRolloutRequest, 'name' | 'sealed' | 'repeats'>,
   options: PublishOptions,
 ): ChangeSetPlan {
   if (!view.secret(name)) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
-  if (view.clusterVersion < sinceVersion.secretRollouts)
-    throw new KeeperError(
-      'E_UNSUPPORTED',
-      'an older keeper would send this secret to everybody at once: upgrade all keepers',
-    )
   const change = changeOf(view, name)
   const staging = planStaging(view, change, {})
   const [blocking] = staging.guards

@@ -1,6 +1,5 @@
 /** Overlays by the keepers' own labels, such as `room@site=bj.yaml`. Only these count for role files and the access file. */
 
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { ignoredRule } from '../../../compiler/source/group.js'
 import { isRoleOverlay } from '../../../compiler/source/naming.js'
 import type { CompileOutput, Diagnostic } from '../../../compiler/types.js'
@@ -8,7 +7,6 @@ import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { ConfigRecord, Guard, SourceRecord } from '../../../model/records/config.js'
 import { roleOfFile } from '../../../model/role.js'
 import type { Draft } from '../../../model/rollout/staging.js'
-import type { PublishView } from '../types.js'
 import { hashAt } from './folder.js'
 
 type WithOverlays = Pick<ConfigRecord, 'overlays'> | undefined
@@ -17,13 +15,12 @@ type WithOverlays = Pick<ConfigRecord, 'overlays'> | undefined
 export const inForce = (config: WithOverlays): string[] =>
   config?.overlays.flatMap(({ file, when, of }) => (!of && Object.keys(when).length === 0 ? file : [])) ?? []
 
-/** The overlays of roles that a command line of 0.13.0 or older has not sent. */
+/** The overlays of roles that the client has named, but not sent. */
 const unsent = ({ diagnostics }: CompileOutput): string[] =>
   diagnostics.flatMap(({ rule, file }) => (rule === ignoredRule && isRoleOverlay(file) ? file : []))
 
 /** True if no overlay of a role has been overlooked, once the folder is published without `staying`. */
-export const readsAllOverlays = (view: PublishView, output: CompileOutput, staying: readonly Draft[]): boolean =>
-  view.clusterVersion >= sinceVersion.acrossSites &&
+export const readsAllOverlays = (output: CompileOutput, staying: readonly Draft[]): boolean =>
   unsent(output).length === 0 &&
   staying.every(({ record }) => roleOfFile(record.name) === undefined || inForce(record).length === 0)
 

@@ -273,7 +273,7 @@ export class Publisher {
     const { record } = findPending(this.#view(namespace), request.id)
     const { source, action, author, reason } = record
     const options = { ...this.#options({ author, reason }, { source, action }), changeSet: record.id }
-    const plan = (view: PublishView) => planApproval(view, record.id, verdictFor(view, request, options.wallMs))
+    const plan = (view: PublishView) => planApproval(view, record.id, verdictFor(request, options.wallMs))
     return this.#writer.write({ ...writeRequestOf(request, options), permission: 'approve', plan })
   }
 

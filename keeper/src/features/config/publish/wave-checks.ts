@@ -1,7 +1,6 @@
 /** What a change in waves needs beyond an ordinary publish. */
 
 import { briefList } from '../../../base/brief-list.js'
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { KeeperError } from '../../../base/errors.js'
 import { oneLine } from '../../../base/one-line.js'
 import { needed } from '../../../model/needed-permission.js'
@@ -35,7 +34,7 @@ export function holdProblem(
   { leftOut, changeSet }: Wave,
 ): KeeperError | undefined {
   const kept = [...new Set([...(files?.waiting ?? []), ...(files?.differing.filter(view.hold) ?? [])])]
-  const isAround = leftOut !== undefined && view.clusterVersion >= sinceVersion.acrossSites
+  const isAround = leftOut !== undefined
   // A dry run reports what to leave out. A publish meets only the holds that were set since.
   const known = new Set(leftOut)
   const names = isAround ? (files?.waiting ?? []).filter((name) => changeSet && !known.has(plainName(name))) : kept

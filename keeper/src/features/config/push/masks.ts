@@ -5,12 +5,10 @@
 
 import { Mask } from '@keeper/agent/mask'
 import type { Clock } from '../../../base/clock.js'
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { asKeeperError, type KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { countRecords, readRecord } from '../../../model/read.js'
-import { type RetiredValue, withRetired } from '../../../model/records/secret.js'
-import { DEFAULT_NAMESPACE, decodeRecord } from '../../../model/records.js'
+import type { RetiredValue } from '../../../model/records/secret.js'
 import type { Member } from '../../../node/types.js'
 import { type RecordChange, watchRecords } from '../../../runtime/record-watch.js'
 import type { Masking } from '../../../session/wire/free-text.js'
@@ -38,8 +36,6 @@ export class Masks {
 
   constructor(deps: MaskDeps) {
     this.#deps = deps
-    // Watch from the start, to remember former values that the cluster version cannot store yet.
-    this.#byNamespace.set(DEFAULT_NAMESPACE, new NamespaceMasks(deps, DEFAULT_NAMESPACE))
   }
 
   /** Returns the mask for a process that has, or had, these labels. Undefined if it could receive no secret. */
@@ -62,19 +58,16 @@ export class Masks {
   /** Returns the masks of a namespace, or undefined if it never had a secret. */
   #in(namespace: string): NamespaceMasks | undefined {
     const known = this.#byNamespace.get(namespace)
-    if (known?.isUsed) return known
+    if (known) return known
     const { store } = this.#deps.member
     if (!(['secret', 'retired'] as const).some((kind) => countRecords(store, namespace, kind) > 0)) return undefined
-    const masks = known ?? new NamespaceMasks(this.#deps, namespace)
-    masks.isUsed = true
+    const masks = new NamespaceMasks(this.#deps, namespace)
     this.#byNamespace.set(namespace, masks)
     return masks
   }
 }
 
 class NamespaceMasks {
-  /** The namespace has had a secret. */
-  isUsed = false
   readonly close: () => void
   readonly #deps: MaskDeps
   readonly #namespace: string
@@ -83,8 +76,6 @@ class NamespaceMasks {
   readonly #present = new Map<string, readonly string[]>()
   /** The processes of a role share one mask. */
   readonly #byValues = new Map<string, Masking>()
-  /** Former values kept in memory, because the cluster version is too old to store them. */
-  readonly #unstored = new Map<string, readonly RetiredValue[]>()
 
   constructor(deps: MaskDeps, namespace: string) {
     this.#deps = deps
@@ -121,19 +112,12 @@ class NamespaceMasks {
     })
   }
 
-  #changed({ kind, path, prevKv }: RecordChange): void {
-    const { member, clock } = this.#deps
+  #changed({ kind, path }: RecordChange): void {
     this.#byLabels.clear()
     this.#present.clear()
     // An empty `kind` means that the whole store was replaced.
     if (kind === '' || kind === 'config') this.#uses.changed(kind === '' ? undefined : path)
-    if (kind !== 'secret') return
-    this.#byValues.clear()
-    if (prevKv && member.store.clusterVersion() < sinceVersion.retiredSecrets)
-      this.#unstored.set(
-        path,
-        withRetired(this.#unstored.get(path), decodeRecord('secret', prevKv.value), { untilWallMs: clock.wall() }),
-      )
+    if (kind === 'secret') this.#byValues.clear()
   }
 
   #valuesOf(secret: string): SecretValue[] {
@@ -146,7 +130,6 @@ class NamespaceMasks {
       revisions: [present.modRevision, FOREVER] as const,
     }
     return [
-      ...(this.#unstored.get(secret) ?? []),
       ...(readRecord(store, this.#namespace, 'retired', secret)?.record.values ?? []),
       ...(current ? [current] : []),
     ].map((value) => ({ ...value, secret }))

@@ -1,7 +1,6 @@
 /** This member's evidence that the keepers' history went back. It is the source of the problem `went-back`. */
 
 import type { Clock } from '../../../base/clock.js'
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { limits } from '../../../base/limits.js'
 import type { Logger } from '../../../base/logger.js'
 import { lastPublishRevision } from '../../../model/history.js'
@@ -35,7 +34,6 @@ export class WentBack {
    * and after the first evidence until the next publish, or for `wentBackShownMs`.
    */
   get reason(): string | undefined {
-    if (this.#store.clusterVersion() < sinceVersion.wentBack) return undefined
     const kept = [...this.#keeping].flatMap(({ subscriptions }) => subscriptions.find((one) => one.isWithheld) ?? [])
     const [first] = kept
     if (!first) return this.#current()?.reason

@@ -5,7 +5,6 @@ import type {
   PendingSet,
   VerdictRequest__Output,
 } from '@keeper/proto'
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { mapYielding } from '../../../base/map-yielding.js'
@@ -89,10 +88,7 @@ async function approveAhead(context: ConfigContext, wire: VerdictRequest__Output
   // The permission on a source's own files follows from that on its configs.
   for (const name of configs.length > 0 ? configs : names) caller.rights.require('approve', name)
   await transact(context, { principal: caller.principal, namespace: request.namespace || DEFAULT_NAMESPACE }, (tx) => {
-    const clusterVersion = tx.store.clusterVersion()
-    if (clusterVersion < sinceVersion.acrossSites)
-      throw new KeeperError('E_UNSUPPORTED', 'an older keeper cannot approve a change before it comes')
-    const approved = verdictFor({ clusterVersion }, request, tx.wallMs)
+    const approved = verdictFor(request, tx.wallMs)
     tx.set('approval', id, { v: 1, verdict: approved, filesDigest, names: names.map(plainName) })
   })
 }

@@ -1,5 +1,4 @@
 import type { EndWaveRequest__Output } from '@keeper/proto'
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { KeeperError } from '../../../base/errors.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { isOwnFile } from '../../../model/sources.js'
@@ -20,8 +19,6 @@ export async function endWave(
   const namespace = request.namespace || DEFAULT_NAMESPACE
   const id = checkedWaveId(request.changeSet)
   await transact(context, { principal, namespace }, (tx) => {
-    if (tx.store.clusterVersion() < sinceVersion.wayBack)
-      throw new KeeperError('E_UNSUPPORTED', 'an older keeper cannot record the end of waves: upgrade all keepers')
     const { record } = findChangeSet(visibleTo(rights, viewOf(tx.store, namespace)), id)
     const secret = record.secret && `secret:${record.secret.name}`
     if (secret && !rights.may('write', secret)) rights.require('publish', secret)

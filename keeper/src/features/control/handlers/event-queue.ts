@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto'
 import { briefList } from '../../../base/brief-list.js'
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { limits } from '../../../base/limits.js'
 import { isFuture } from '../../../model/clocks.js'
 import { type FiredSpan, nextUnfired, spansUpTo, spanWith, withFired } from '../../../model/firings.js'
@@ -178,17 +177,19 @@ class EventQueue implements Reconciler {
   #fire(tx: Tx, role: Role, before: HandlingRecord, tasks: Tasks): { handling: HandlingRecord; dueAt: number } {
     const servers = isControlPaused(tx.store) ? [] : (role.servers ?? []).filter(({ isStopped }) => !isStopped)
     const schedules = new Map(servers.flatMap(({ record }) => record.schedules).map((one) => [scheduleKey(one), one]))
-    const keepsSpans = tx.store.clusterVersion() >= sinceVersion.firedSpans
     let [handling, dueAt] = [before, Number.POSITIVE_INFINITY]
     const advance = (key: string, last: number, spans: readonly FiredSpan[]): void => {
-      const fired = keepsSpans && { fired: { ...handling.fired, [key]: spans } }
-      handling = { ...handling, schedules: { ...handling.schedules, [key]: last }, ...fired }
+      handling = {
+        ...handling,
+        schedules: { ...handling.schedules, [key]: last },
+        fired: { ...handling.fired, [key]: spans },
+      }
     }
     for (const [key, schedule] of schedules) {
       const [last, spans, known] = [before.schedules[key], before.fired?.[key], role.firings.get(key)]
       if (last === undefined) continue
       // The time has stepped back. The schedule goes on from now, without the firings that it has had.
-      if (keepsSpans && isFuture(last, tx.wallMs)) {
+      if (isFuture(last, tx.wallMs)) {
         advance(key, tx.wallMs, spansUpTo(spans, last))
         continue
       }

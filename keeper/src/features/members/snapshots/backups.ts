@@ -1,7 +1,6 @@
 /** Records that a client has a whole snapshot. */
 
 import { delay } from '../../../base/clock.js'
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { readBackup } from '../../../model/backup.js'
@@ -9,7 +8,6 @@ import { isFuture } from '../../../model/clocks.js'
 import { LAST_BACKUP } from '../../../model/records/backup.js'
 import type { SnapshotHeader } from '../../../node/snapshots/format.js'
 import { type Actor, bySystem, transact } from '../../../runtime/transact.js'
-import { versionTooLow } from '../../../store/commands/cluster-version.js'
 
 /** Identifies a snapshot by the fields of its header. */
 export type Backup = Pick<SnapshotHeader, 'clusterId' | 'storeEpoch' | 'wallMs'>
@@ -35,8 +33,6 @@ async function write(actor: Actor, backup: Backup): Promise<void> {
   if (backup.clusterId !== clusterId || backup.storeEpoch !== storeEpoch)
     throw new KeeperError('E_INVALID_ARGUMENT', `the snapshot is not of cluster ${clusterId}, epoch ${storeEpoch}`)
   await transact(actor, bySystem, (tx) => {
-    const version = tx.store.clusterVersion()
-    if (version < sinceVersion.backups) throw versionTooLow(version, sinceVersion.backups)
     const wallMs = Math.floor(Math.min(backup.wallMs, tx.wallMs))
     const before = readBackup(tx.store, storeEpoch)
     const isOutdated = before?.state === 'saved' && before.wallMs >= wallMs && !isFuture(before.wallMs, tx.wallMs)

@@ -4,7 +4,6 @@
  */
 
 import { briefList } from '../../../base/brief-list.js'
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { KeeperError } from '../../../base/errors.js'
 import type { BridgeLine, ConfigLine } from '../../../model/bridge.js'
 import {
@@ -15,10 +14,9 @@ import {
   isFromLine,
   pathOfLine,
 } from '../../../model/bridge.js'
-import { readOlderMembers, readRecord } from '../../../model/read.js'
+import { readRecord } from '../../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { readRole } from '../../../model/role.js'
-import type { StoreReader } from '../../../store/types.js'
 import type { Change } from '../../access/types.js'
 import { Children } from './children.js'
 import { blockerAt } from './nodes.js'
@@ -30,7 +28,7 @@ export function checkChange(parts: WriterOptions, { namespace, records, blob }: 
   const { platform, registry, configs } = parts
   const { store } = platform.member
   const file = records.find(({ name }) => name === BRIDGE_CONFIG)
-  if (file && !file.removed) requireEffect(store, namespace)
+  if (file && !file.removed) requireEffect(namespace)
   if (namespace !== DEFAULT_NAMESPACE || (!file && registry.lines.length === 0)) return []
   const changed = new Map(records.map((record) => [record.name, record]))
   const lines = file ? decodeLines(file, blob) : registry.lines
@@ -56,17 +54,9 @@ export function checkChange(parts: WriterOptions, { namespace, records, blob }: 
   return [...warnings, ...removals(registry.lines, lines)]
 }
 
-function requireEffect(store: StoreReader, namespace: string): void {
+function requireEffect(namespace: string): void {
   if (namespace !== DEFAULT_NAMESPACE)
     throw new KeeperError('E_INVALID_ARGUMENT', `${BRIDGE_CONFIG} counts only in the namespace ${DEFAULT_NAMESPACE}`)
-  if (store.clusterVersion() >= sinceVersion.treeEdits) return
-  const older = readOlderMembers(store, sinceVersion.treeEdits)
-  throw older.length > 0
-    ? new KeeperError('E_UNSUPPORTED', `${older.join(', ')} would ignore ${BRIDGE_CONFIG}: upgrade every member first`)
-    : new KeeperError(
-        'E_UNAVAILABLE',
-        `${BRIDGE_CONFIG} waits until every member has reported that it supports this file`,
-      )
 }
 
 /** Returns the warnings for a new line that mirrors a role's instances, in either direction. */

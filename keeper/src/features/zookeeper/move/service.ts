@@ -1,7 +1,6 @@
 /** keeper.v1.ZooKeeper: the keeper's side of `keeper import zookeeper --tree` and `keeper export zookeeper`. */
 
 import type { ImportedNode__Output, ListedNode__Output, TreeMove, ZooKeeperHandlers } from '@keeper/proto'
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { readMoves } from '../../../model/read.js'
@@ -9,7 +8,6 @@ import { movePurposes, type TreeMoveRecord } from '../../../model/records/tree-m
 import { isValidPath } from '../../../model/zookeeper-paths.js'
 import { transact } from '../../../runtime/transact.js'
 import type { Calls } from '../../../session/grpc/calls.js'
-import { versionTooLow } from '../../../store/commands/cluster-version.js'
 import { newZnode } from '../../../store/tree/operations.js'
 import { folderOf, isWithin } from '../../../store/tree/tree.js'
 import type { ImportedZnode, TreeReader } from '../../../store/tree/types.js'
@@ -46,8 +44,6 @@ export function moveService(platform: Platform, calls: Calls, { port, ports }: P
       // `sourceSession` is the command's session at the source. If it exists here, the source is this cluster.
       if (tree.session(BigInt(sourceSession)))
         throw invalid('the source is this cluster itself: give the addresses of ZooKeeper’s own servers')
-      if (store.clusterVersion() < sinceVersion.treeEdits)
-        throw versionTooLow(store.clusterVersion(), sinceVersion.treeEdits)
       const moves = readMoves(store)
       // A subtree that was exported back to ZooKeeper no longer counts as moved.
       const hasGoneBack = (path: string): boolean => moves.some((one) => isExportedBy(one, path))

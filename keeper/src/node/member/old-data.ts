@@ -1,0 +1,84 @@
+/** What a member does with data from before the previous release, and with the peers of such releases. */
+
+import { previousRelease, waysToUpgrade } from '../../base/cluster-versions.js'
+import { KeeperError } from '../../base/errors.js'
+import { versionNumber } from '../../base/version.js'
+import { readMemberName, readRecord } from '../../model/read.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import type { MemberId } from '../../raft/types.js'
+import type { CommandBody, StoreReader } from '../../store/types.js'
+
+/** Version 0 says nothing yet: the cluster is new, or this member has not got its state. */
+const isOld = (version: number): boolean => version > 0 && version < previousRelease.clusterVersion
+
+/** Why a member with old data serves nothing while it lacks a majority; undefined for other data. */
+export const oldDataReason = (store: StoreReader): string | undefined =>
+  isOld(store.clusterVersion())
+    ? `the data is from before release ${previousRelease.number}, so a keeper of ${versionNumber} joins only its like: ${waysToUpgrade}`
+    : undefined
+
+/**
+ * The refusal of a peer that names no release, and so runs the previous release or an older one. Only the store can
+ * tell these apart.
+ */
+export function refusalOfUnnamed(store: StoreReader, peer: MemberId): KeeperError | undefined {
+  const reason = oldDataReason(store)
+  if (reason) return new KeeperError('E_UNSUPPORTED', reason)
+  if (!isOld(readRecord(store, DEFAULT_NAMESPACE, 'member', String(peer))?.record.format ?? 0)) return undefined
+  const name = readMemberName(store, peer)
+  return new KeeperError(
+    'E_UNSUPPORTED',
+    `${name} last ran a release before ${previousRelease.number}, and its cluster has moved on: upgrade ${name} to ${versionNumber}`,
+  )
+}
+
+export interface FirstVersionParts {
+  readonly store: StoreReader
+  /** Resolves when a quorum has confirmed the commit index, and that index is applied here. */
+  confirm(): Promise<void>
+  /** Closes the streams of the peers that `refusalOfUnnamed` refuses by now. */
+  recheckPeers(): void
+  propose(body: CommandBody): Promise<unknown>
+}
+
+/**
+ * Raises a new or old cluster to the version of the previous release, without waiting for absent members. Reads and
+ * writes wait for that entry, so no feature meets a lower version.
+ */
+export class FirstVersion {
+  readonly #parts: FirstVersionParts
+  #raising: Promise<void> | undefined
+
+  constructor(parts: FirstVersionParts) {
+    this.#parts = parts
+  }
+
+  /** Undefined if there is nothing to wait for. Rejects like a read without a quorum. All callers share one attempt. */
+  pending(): Promise<void> | undefined {
+    if (this.#isReached) return this.#raising
+    this.#raising ??= this.#raise().finally(() => {
+      this.#raising = undefined
+    })
+    return this.#raising
+  }
+
+  get #isReached(): boolean {
+    return this.#parts.store.clusterVersion() >= previousRelease.clusterVersion
+  }
+
+  async #raise(): Promise<void> {
+    const { store, confirm, recheckPeers, propose } = this.#parts
+    try {
+      await confirm()
+      if (this.#isReached) return
+      // Peers may have connected before the log had shown its age. The entry would halt an old one, so it is proposed
+      // only if a quorum remains without them.
+      recheckPeers()
+      await confirm()
+    } catch (thrown) {
+      const reason = oldDataReason(store)
+      throw reason ? new KeeperError('E_UNAVAILABLE', reason, {}, { cause: thrown }) : thrown
+    }
+    if (!this.#isReached) await propose({ kind: 'clusterVersion', version: previousRelease.clusterVersion })
+  }
+}
