@@ -1,9 +1,9 @@
 import { globSync } from 'tinyglobby'
 import { expect, test } from 'vitest'
-import { CLUSTER_VERSION, sinceVersion } from '../keeper/src/base/cluster-versions.js'
+import { CLUSTER_VERSION, previousRelease, sinceVersion } from '../keeper/src/base/cluster-versions.js'
 import { version as ofNodeSdk } from '../sdk/src/version.js'
 import { root, textOf } from './docs/pages.js'
-import { releases } from './harness/older-keeper.js'
+import { newestRelease, releases } from './harness/older-keeper.js'
 
 const { version, workspaces } = JSON.parse(textOf('package.json'))
 
@@ -25,4 +25,8 @@ test.each(releases)('release $version has another number than the tree, and its 
 
 test('the cluster version is the highest one in the table', () => {
   expect(Math.max(...Object.values(sinceVersion))).toBe(CLUSTER_VERSION)
+})
+
+test('the keeper serves the newest release, and no older one', () => {
+  expect(previousRelease).toEqual({ number: newestRelease.version, clusterVersion: newestRelease.clusterVersion })
 })

@@ -7,8 +7,8 @@ import { fromPlain, toPlain } from './plain.js'
 /** The name of a call, such as `lock.acquire`. Its field in `Call` and `Result` is then `lock_acquire`. */
 export type Method = keyof Requests
 
-/** An encoding of calls in frames: typed or JSON. Each function throws for a value that does not fit its message. */
-export interface CallForm {
+/** The encoding of calls in frames. Each function throws for a value that does not fit its message. */
+interface CallForm {
   writeCall<M extends Method>(method: M, request: Requests[M]): Call
   readCall<M extends Method>(method: M, call: Call__Output): Requests[M]
   /** With an undefined response, the result only ends the call. */
@@ -40,7 +40,6 @@ export const typedCalls: CallForm = {
 
 const allMethods = Object.keys(methods) as Method[]
 
-/** Returns the name of a call in either encoding; undefined if this version does not know it. */
-export const methodOf = ({ request, method }: Call__Output): Method | undefined =>
-  // A typed call names its oneof field in `request`. A JSON call has only `method`.
-  allMethods.find((one) => (request ? methods[one][0] === request : one === method))
+/** Returns the name of a call; undefined if this version does not know it. */
+export const methodOf = ({ request }: Call__Output): Method | undefined =>
+  allMethods.find((one) => methods[one][0] === request)

@@ -35,27 +35,16 @@ export function toPlain(type: string, value: unknown, path: string = type): unkn
   return isWrapper(fields) ? plain.items : plain
 }
 
-/** Builds a converter from plain values. With `isExact` it refuses integers that need rounding or clamping. */
-function writer(isExact: boolean): (type: string, value: unknown, path?: string) => unknown {
-  return function write(type, value, path = type) {
-    const [fields, enumValues] = [messages[type], enums[type]]
-    if (value === undefined || value === null) return undefined
-    // An unknown string becomes 0, the default value of the enum.
-    if (enumValues) return Object.keys(enumValues).find((name) => enumValues[name] === value) ?? 0
-    if (type === 'Scalar') return { [scalarFields[typeof value] ?? 'text']: checkedScalar(typeof value, value, path) }
-    if (fields) return convertFields(fields, isWrapper(fields) ? { items: value } : value, path, write)
-    const scalar = checkedScalar(type, value, path)
-    if (isExact && type in maxValues && scalar !== value)
-      throw typeError(path, `a whole number from 0 to ${maxValues[type]}`)
-    return scalar
-  }
-}
-
 /** Converts a plain value to a message, without unknown fields. Throws TypeError for a value of the wrong type. */
-export const fromPlain = writer(false)
-
-/** As `fromPlain`, and also throws for a count that is fractional, negative or too large. */
-export const fromExactPlain = writer(true)
+export function fromPlain(type: string, value: unknown, path: string = type): unknown {
+  const [fields, enumValues] = [messages[type], enums[type]]
+  if (value === undefined || value === null) return undefined
+  // An unknown string becomes 0, the default value of the enum.
+  if (enumValues) return Object.keys(enumValues).find((name) => enumValues[name] === value) ?? 0
+  if (type === 'Scalar') return { [scalarFields[typeof value] ?? 'text']: checkedScalar(typeof value, value, path) }
+  if (fields) return convertFields(fields, isWrapper(fields) ? { items: value } : value, path, fromPlain)
+  return checkedScalar(type, value, path)
+}
 
 function checkedScalar(type: string, value: unknown, path: string): unknown {
   const max = maxValues[type]

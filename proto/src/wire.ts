@@ -2,7 +2,7 @@
  * The session codecs and TLS helpers, without the gRPC libraries. The SDK imports this, to keep users' processes small.
  */
 
-export { type CallForm, type Method, methodOf, typedCalls } from './calls.js'
+export { type Method, methodOf, typedCalls } from './calls.js'
 export { openSocket, parseEndpoint as placeOf } from './dial.js'
 export { exactJson, hasExactIntegers, parseExact, plainJson } from './exact-json.js'
 export { fileNameTrouble } from './file-name.js'
@@ -26,7 +26,6 @@ export {
 } from './frames.js'
 export type * from './gen/messages.js'
 export type * as Plain from './gen/plain.js'
-export { jsonCalls } from './json-calls.js'
 export { toBigInt, toSafe } from './numbers.js'
 export { Pace } from './pace.js'
 export { type Profile, pprofOf } from './pprof.js'

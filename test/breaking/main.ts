@@ -2,6 +2,7 @@
 
 import { join, resolve } from 'node:path'
 import { buildRelease, isInClone, newestRelease } from '../harness/older-keeper.js'
+import { acceptedBreaks } from './accepted.js'
 import { goBreaks } from './go-api.js'
 import { protoBreaks } from './proto-files.js'
 import { sdkBreaks } from './sdk-types.js'
@@ -38,7 +39,7 @@ if (!isInClone(newestRelease))
 const changed = resolve(process.argv[2] ?? join(import.meta.dirname, '../..'))
 const { folder: released } = await buildRelease(newestRelease)
 for (const { name, breaksOf, advice } of apis) {
-  const breaks = await breaksOf(released, changed)
+  const breaks = (await breaksOf(released, changed)).filter((line) => !acceptedBreaks.some((one) => one.test(line)))
   if (breaks.length === 0) {
     console.log(`ok      ${name}: no breaking change since ${version}`)
     continue

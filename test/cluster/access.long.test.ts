@@ -258,8 +258,8 @@ describe.skipIf(noCertificates())('a cluster with an access file', () => {
     await joined('push/room/room-2', { tls: authority.sign('room2.push') })
     const admin = as('admin')
     const connected = async () => {
-      type View = { instances: { identity: { instance: string }; connected: boolean }[] }
-      const { instances } = await admin.call<View>('cluster', 'Instances', { cluster: 'push' })
+      const { processes } = await admin.call('operations', 'List', { sessionsOnly: true })
+      const instances = processes.flatMap(({ role, session }) => (role.startsWith('push/') && session) || [])
       return instances.flatMap((one) => (one.connected ? one.identity.instance : [])).sort()
     }
     expect(await connected()).toEqual(['job-1', 'room-1', 'room-2'])

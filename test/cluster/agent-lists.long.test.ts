@@ -312,7 +312,8 @@ test('the list stays whole while keepers are away, and while agents restart', as
   }
   const settled = async () => {
     await eventually(async () =>
-      (await site.client.call('operations', 'Processes', {})).processes
+      (await site.client.call('operations', 'List', {})).processes
+        .flatMap(({ life }) => life ?? [])
         .filter(({ role }) => role.startsWith('shop/'))
         .map(({ state, away }) => `${state} ${away}`),
     ).toEqual(Array(4).fill('LIFE_STATE_ACTIVE false'))

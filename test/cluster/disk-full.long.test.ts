@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { InstancesResponse__Output, KvTxnResponse__Output, StatusResponse__Output } from '@keeper/proto'
+import type { KvTxnResponse__Output, StatusResponse__Output } from '@keeper/proto'
 import { Keeper } from '@keeper/sdk'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { KeeperError } from '../../keeper/src/base/errors.js'
@@ -80,8 +80,8 @@ describe.skipIf(!mayMount)('a full disk (needs root, for a small file system)', 
     const seen = watch.lines.length
     await remove('k/7')
     await until('the delete at the watch', () => watch.lines.length > seen)
-    const { instances } = await client.call<InstancesResponse__Output>('cluster', 'Instances', {})
-    expect(instances.map(({ identity, connected }) => [identity?.instance, connected])).toEqual([['a', true]])
+    const { processes } = await client.call('operations', 'List', { sessionsOnly: true })
+    expect(processes.map(({ name, session }) => [name, session?.connected])).toEqual([['a', true]])
     await disk.free()
     await until('space', async () => (await put('k/again')) === '')
     await until('no alarm', async () => (await status()).alarms.length === 0)

@@ -41,7 +41,7 @@ const calls: readonly [method: string, request: object, answer: string][] = [
   ['keeper.v1.Snapshots/Save', {}, '"recordsTotal"'],
   ['keeper.v1.Stacks/Take', { target: 'push/none' }, '"stacks"'],
   ['keeper.v1.Telemetry/Usage', {}, '"processes": []'],
-  ['keeper.v1.ZooKeeper/PrepareImport', { root: '/app' }, '"ready": true'],
+  ['keeper.v1.ZooKeeper/Inspect', { root: '/app' }, '"moves": []'],
 ]
 
 /** `target` is the keeper's address, after the options that a connection needs. */

@@ -17,15 +17,13 @@ const cache = join(root, 'node_modules/.cache/keeper-releases')
 export interface Release {
   readonly version: string
   readonly commit: string
-  /** Its `CLUSTER_VERSION`. The table `sinceVersion` tells from it what the release lacks. */
+  /** Its `CLUSTER_VERSION`. */
   readonly clusterVersion: number
   /** The release has only configs, secrets and keys: no control, agents, access or ZooKeeper port. */
   readonly isConfigOnly?: true
   /** It has no archive for hosts, which brings its own Node. */
   readonly lacksArchive?: true
   readonly lacksGoSdk?: true
-  /** Its keepers do not report whether a process is healthy. */
-  readonly lacksHealth?: true
 }
 
 /** All releases, the oldest first. Tests build no other commit. */
@@ -37,9 +35,8 @@ export const releases: readonly Release[] = [
     lacksArchive: true,
     isConfigOnly: true,
     lacksGoSdk: true,
-    lacksHealth: true,
   },
-  { version: '0.2.0', commit: '1d7974b', clusterVersion: 5, lacksArchive: true, lacksGoSdk: true, lacksHealth: true },
+  { version: '0.2.0', commit: '1d7974b', clusterVersion: 5, lacksArchive: true, lacksGoSdk: true },
   { version: '0.12.0', commit: 'dbe66b79', clusterVersion: 12, lacksArchive: true },
   // It calls itself 0.12.0. Unlike that release, its keepers and agents report a hash after the number.
   { version: '0.13.0', commit: '3b5b577e', clusterVersion: 13 },
@@ -48,13 +45,12 @@ export const releases: readonly Release[] = [
 
 export const newestRelease = releases.at(-1) as Release
 
-/** The releases for a test of something that all of them have. The gate takes only the newest. */
-export const releasesOfRun: readonly Release[] = process.env.KEEPER_RELEASES === 'newest' ? [newestRelease] : releases
+/** The releases that no code serves. Only their data counts. */
+export const olderReleases: readonly Release[] = releases.slice(0, -1)
 
-/** The newest release that lacks what came with this cluster version. */
-export function lastReleaseBefore(clusterVersion: number): Release {
-  const found = releases.findLast((release) => release.clusterVersion < clusterVersion)
-  if (!found) throw new Error(`no release is older than cluster version ${clusterVersion}`)
+export function releaseOf(version: string): Release {
+  const found = releases.find((release) => release.version === version)
+  if (!found) throw new Error(`there is no release ${version}`)
   return found
 }
 

@@ -137,7 +137,8 @@ export class Scene {
   }
 
   async process(path: string): Promise<ProcessView__Output | undefined> {
-    return (await this.client.call('operations', 'Processes', { target: this.name(path) })).processes[0]
+    const { processes } = await this.client.call('operations', 'List', { target: this.name(path) })
+    return processes[0]?.life ?? undefined
   }
 
   /** The health of a process, as `keeper ps` shows it. */

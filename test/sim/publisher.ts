@@ -4,7 +4,6 @@ import { KeeperError } from '../../keeper/src/base/errors.js'
 import type { Random } from '../../keeper/src/base/random.js'
 import type { ConfigRecord } from '../../keeper/src/model/records/config.js'
 import { encodeRecord, recordKey } from '../../keeper/src/model/records.js'
-import { versionOf } from '../../keeper/src/store/commands/cluster-version.js'
 import type { Command, CommandResult } from '../../keeper/src/store/types.js'
 import type { Newest } from './checkers/sessions.js'
 import type { SimProcess } from './process.js'
@@ -65,11 +64,10 @@ export class Publisher {
     this.#parts.trace.note(`published ${name} n${this.published} r${result.revision}`)
   }
 
-  /** Some in pieces, as large ones are, once all members know of them. */
+  /** Some in pieces, as large ones are. */
   async #putBlob(hash: string, bytes: Uint8Array): Promise<void> {
-    const { random, processes } = this.#parts
-    const version = Math.max(...processes.map(({ member }) => member?.store.clusterVersion() ?? 0))
-    if (random.below(3) > 0 || version < versionOf({ kind: 'blobCompose', hash, pieces: [] })) {
+    const { random } = this.#parts
+    if (random.below(3) > 0) {
       await this.#insist({ kind: 'blobPut', hash, chunk: 0, chunks: 1, bytes })
       return
     }

@@ -125,7 +125,7 @@ const table = {
     commands: [interopCommands.solrAndHbase],
   },
   upgrade: {
-    about: 'the data, clients and clusters of every release',
+    about: 'the data of every release, the clients of the newest, and the refusal of older ones',
     needs: ['chromium', 'go', 'releases'],
     files: long('test/upgrade/*'),
   },
@@ -187,9 +187,8 @@ export const gate: Readonly<Record<string, Suite>> = {
   promises: {
     about: 'the releases, the tutorial, and a real case for each part of docs/reference/guarantees.md',
     needs: ['go', 'releases'],
-    env: { KEEPER_RELEASES: 'newest' },
     files: long(
-      'test/upgrade/{agent,clients,data,go-sdk,rolling}',
+      'test/upgrade/{agent,clients,data,go-sdk,old-clusters,rolling}',
       'test/docs/tutorial',
       'test/cluster/{access,config-road,health,kill}',
     ),

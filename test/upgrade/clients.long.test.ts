@@ -4,12 +4,11 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
-import { keeperCommand } from '../harness/command-line.js'
 import { writeTree } from '../harness/tree.js'
 import { newFolder } from '../zookeeper/servers.js'
 import { describeReleases, eventually, listWith, newKeyFile, Site } from './site.js'
 
-describeReleases((release, built) => {
+describeReleases((_release, built) => {
   let site
   beforeAll(async () => {
     const folder = await mkdtemp(join(tmpdir(), 'keeper-key-'))
@@ -73,7 +72,7 @@ describeReleases((release, built) => {
       ['diff shop/till', /limit +1 → 2/],
       ['explain shop/till#/limit', /till\.yaml:1/],
       ['ledger shop/till', /till-1/],
-      ['instances', /till-1/],
+      ['ps', /till-1/],
       ['undo', /shop\/till/],
       ['exec --as cluster=shop,role=till,instance=till-2', /"limit": ?1/, ...exec],
       ['pull --all', /till\.yaml|1 file/, site.path('pulled')],
@@ -84,23 +83,13 @@ describeReleases((release, built) => {
       ['member list', /n1/],
       ['kv put colour red', /r\d+/],
       ['kv get colour', /^red\n$/],
-      ['kv del colour', /1/],
+      ['kv delete colour', /1/],
       ['secret put redis --from-file', /redis/, rendered],
       ['snapshot save', /\d+ records/, site.path('snapshot')],
     ]
     for (const [words, output, ...more] of steps) expect(await site.run(words, ...more), words).toMatch(output)
     expect(await readFile(site.path('pulled/shop/till.yaml'), 'utf8')).toBe('limit: 1')
   })
-
-  if (release.isConfigOnly) {
-    test('a command to a process with its SDK is refused', async () => {
-      await site.join('till-1')
-      const { code, stdout } = await keeperCommand(['cmd', 'till-1', 'count', '--timeout', '5s'], site.deployment.env)
-      expect(stdout).toMatch(/till-1 +refused .*upgrade @keeper\/sdk/)
-      expect(code).toBe(5)
-    })
-    return
-  }
 
   test('its SDK takes slots and locks, discovers, watches, and handles commands and events', async () => {
     await site.publish({ '_keeper/roles/shop/till.yaml': 'slots: 1' })

@@ -3,8 +3,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Keeper, silentLogger } from '@keeper/sdk'
 import { expect, onTestFinished, test } from 'vitest'
-import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
-import { releasesOfRun } from '../harness/older-keeper.js'
 import { describeReleases, eventually, longTtlMs, Site } from './site.js'
 
 const roleFile = '_keeper/roles/shop/till.yaml'
@@ -38,16 +36,13 @@ function sendSlowCommand(keeper) {
   return keeper.command(keeper.self.name, 'count', {}, { timeoutMs })
 }
 
-const withControl = releasesOfRun.filter(({ isConfigOnly }) => !isConfigOnly)
-
-describeReleases((release, built) => {
+describeReleases((_release, built) => {
   test('its keepers give the new SDK a slot, a lock, a watch and answers', async () => {
     const site = await Site.begin(built(), 1, 'released')
     await site.publish({ [roleFile]: 'slots: 2' })
     const keeper = await joinWithNewSdk(site, 'till-1')
     const slots = slotsOf(keeper)
-    const of = release.clusterVersion < sinceVersion.holders ? 0 : 2
-    await expect.poll(() => slots, eventually).toMatchObject([{ number: 0, of }])
+    await expect.poll(() => slots, eventually).toMatchObject([{ number: 0, of: 2 }])
     const lock = await keeper.lock('ledger')
     await lock.release()
     expect((await keeper.lock('ledger')).epoch).toBeGreaterThan(lock.epoch)
@@ -72,4 +67,4 @@ describeReleases((release, built) => {
     expect([current, new Set(current).size]).toEqual([released, 3])
     expect(await sendSlowCommand(both[0])).toMatchObject([{ state: 'done', result: 'counted' }])
   })
-}, withControl)
+})

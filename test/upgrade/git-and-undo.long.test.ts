@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest'
-import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { Origin } from '../harness/git.js'
 import { withFolder } from '../harness/keeper-process.js'
-import { lastReleaseBefore } from '../harness/older-keeper.js'
+import { releaseOf } from '../harness/older-keeper.js'
 import { describeReleases, newKeyFile, Site } from './site.js'
 
 const files = (till: number, gate: number) => ({
@@ -26,14 +25,12 @@ describeReleases(
         await site.putSecret('redis', 'one')
         await site.run('apply --source git', first.config)
         await site.run('apply --source git', first.commit(files(2, 2)).config)
-        expect(await keeper('apply', first.config, '--source', 'git', '--reason', '界'.repeat(2_000))).toMatch(/^0 /)
         await site.putSecret('redis', 'two')
-        expect(await keeper('undo', 'shop/till')).toMatch(/^[1-9].*undoes only whole change sets.*shop\/gate/s)
         await site.restartAsNew('n1')
         expect(await keeper('apply', second.commit(files(1, 5)).config, '--source', 'git')).toMatch(/^4 .*never seen/s)
         expect(await keeper('undo')).toMatch(/^4 .*the secret redis changed after/s)
         expect(await keeper('undo', 'shop/gate')).toMatch(/^0 .*which stay: shop\/till/s)
       }))
   },
-  [lastReleaseBefore(sinceVersion.status)],
+  [releaseOf('0.12.0')],
 )

@@ -3,14 +3,11 @@
 import { join } from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
 import { go, hasGo } from '../harness/go.js'
-import { releasesOfRun } from '../harness/older-keeper.js'
 import { Scene } from '../sdk-conformance/scene.js'
 import { describeReleases, eventually, Site } from './site.js'
 
 /** The first build of the driver compiles gRPC. */
 const buildMs = 600_000
-const withGoSdk = releasesOfRun.filter(({ lacksGoSdk }) => !lacksGoSdk)
-
 describeReleases((release, built) => {
   let sdk
   let site
@@ -79,4 +76,4 @@ describeReleases((release, built) => {
     expect(await center.next('event')).toMatchObject({ event: { kind: 'instance.left', instance: 'a' } })
     await expect.poll(picked, eventually).toEqual(['b'])
   })
-}, withGoSdk)
+})

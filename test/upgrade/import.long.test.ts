@@ -1,17 +1,16 @@
 /** An old release imports ZooKeeper's nodes without closing a subtree, and without marking them. */
 
 import { expect, onTestFinished, test } from 'vitest'
-import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess } from '../harness/keeper-process.js'
-import { lastReleaseBefore } from '../harness/older-keeper.js'
+import { releaseOf } from '../harness/older-keeper.js'
 import { create, get, set } from '../zookeeper/client.js'
 import { listenFlags, newClient, newFolder, newKeeper, portOf } from '../zookeeper/servers.js'
 import { describeReleases } from './site.js'
 
 describeReleases(
   (_release, built) => {
-    test('imports work with its keeper and its command line, and its writes are protected after the upgrade', async () => {
+    test('what was written after its import is protected after the upgrade', async () => {
       const { program } = built()
       const dataDir = await newFolder()
       const source = await newKeeper(await newFolder())
@@ -29,16 +28,12 @@ describeReleases(
         endpoint,
       ]
 
-      expect(await keeperCommand(importing('/', released))).toMatchObject({
-        code: 0,
-        stderr: expect.stringContaining('older than 0.12.0'),
-      })
+      expect(await keeperCommand(importing('/', released), {}, program)).toMatchObject({ code: 0 })
       await (await newClient(released)).must(set('/b', 'on Keeper'))
-      expect((await keeperCommand(importing('/', released))).stderr).toContain('keeper: /b: written on Keeper')
       await released.kill('SIGKILL')
       const upgraded = await newKeeper(dataDir)
       await old.codes(set('/a', 'later'), set('/c', 'later'))
-      expect((await keeperCommand(importing('/c', upgraded), {}, program)).code).toBe(0)
+      expect((await keeperCommand(importing('/c', upgraded))).code).toBe(0)
       expect((await keeperCommand(importing('/b', upgraded))).stderr).toContain('E_TREE_WRITTEN')
       expect((await keeperCommand(importing('/a', upgraded))).code).toBe(0)
       const zk = await newClient(upgraded)
@@ -46,5 +41,5 @@ describeReleases(
       expect(values).toEqual(['later', 'on Keeper', 'later'])
     })
   },
-  [lastReleaseBefore(sinceVersion.treeEdits)],
+  [releaseOf('0.2.0')],
 )

@@ -5,11 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Keeper, silentLogger } from '@keeper/sdk'
 import { expect, onTestFinished, test } from 'vitest'
-import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess } from '../harness/keeper-process.js'
-import { lastReleaseBefore, newestRelease } from '../harness/older-keeper.js'
 import { writeTree } from '../harness/tree.js'
 import { describeReleases, eventually, longTtlMs, outputOf } from './site.js'
 
@@ -45,7 +43,7 @@ async function openKeeper() {
   }
 }
 
-describeReleases((release, built) => {
+describeReleases((_release, built) => {
   test('its SDK follows after a rollback, a restore and a rebuild, and its file starts the new SDK', async () => {
     const { home, dataDir, run, publish, join: joinAs, whileDown } = await openKeeper()
     const [copy, snapshot] = [join(home, 'copy'), join(home, 'saved')]
@@ -68,40 +66,34 @@ describeReleases((release, built) => {
     await follows(13)
     await keeper.leave()
 
-    // Only a file that does not name its keepers starts a process under any endpoints.
-    const namesKeepers = release.clusterVersion >= sinceVersion.wentBack
-    const elsewhere = namesKeepers ? {} : { endpoints: [await freeAddress()] }
     await whileDown(async () => {
-      const alone = await joinAs(Keeper, { ...elsewhere, labels: { pod: 'new' } })
+      const alone = await joinAs(Keeper, { labels: { pod: 'new' } })
       expect((await alone.config('shop/till')).value).toEqual({ limit: 13 })
     })
   })
 })
 
-describeReleases(
-  (_release, built) => {
-    test('its SDK keeps its session when a token is revoked that its file no longer has', async () => {
-      const { home, dataDir, env, run, publish, join: joinAs } = await openKeeper()
-      env.KEEPER_TOKEN = await run('access', 'init', '--data-dir', dataDir)
-      await run('token', 'create', 'admin')
-      await publish({
-        '_keeper/access.yaml': `[{ who: 'token:admin', may: [all] }, { who: 'token:till-*', may: [join], as: shop/till }]`,
-        '_keeper/roles/shop/till.yaml': 'slots: 1',
-      })
-      const tokenFile = join(home, 'token')
-      await writeFile(tokenFile, await run('token', 'create', 'till-old'))
-      const keeper = await joinAs(built().sdk, { tokenFile })
-      const seen = []
-      keeper.run({ start: () => void seen.push('start'), stop: () => void seen.push('stop') })
-      await expect.poll(() => seen, eventually).toEqual(['start'])
-      const back = []
-      keeper.onConnection(({ state }) => back.push(state))
-      await writeFile(tokenFile, await run('token', 'create', 'till-new'))
-      await run('token', 'revoke', 'till-old')
-      await expect.poll(() => back.slice(-2), eventually).toEqual(['away', 'live'])
-      await keeper.kv.get('k').catch(() => {})
-      expect(seen).toEqual(['start'])
+describeReleases((_release, built) => {
+  test('its SDK keeps its session when a token is revoked that its file no longer has', async () => {
+    const { home, dataDir, env, run, publish, join: joinAs } = await openKeeper()
+    env.KEEPER_TOKEN = await run('access', 'init', '--data-dir', dataDir)
+    await run('token', 'create', 'admin')
+    await publish({
+      '_keeper/access.yaml': `[{ who: 'token:admin', may: [all] }, { who: 'token:till-*', may: [join], as: shop/till }]`,
+      '_keeper/roles/shop/till.yaml': 'slots: 1',
     })
-  },
-  [lastReleaseBefore(sinceVersion.status), newestRelease],
-)
+    const tokenFile = join(home, 'token')
+    await writeFile(tokenFile, await run('token', 'create', 'till-old'))
+    const keeper = await joinAs(built().sdk, { tokenFile })
+    const seen = []
+    keeper.run({ start: () => void seen.push('start'), stop: () => void seen.push('stop') })
+    await expect.poll(() => seen, eventually).toEqual(['start'])
+    const back = []
+    keeper.onConnection(({ state }) => back.push(state))
+    await writeFile(tokenFile, await run('token', 'create', 'till-new'))
+    await run('token', 'revoke', 'till-old')
+    await expect.poll(() => back.slice(-2), eventually).toEqual(['away', 'live'])
+    await keeper.kv.get('k').catch(() => {})
+    expect(seen).toEqual(['start'])
+  })
+})

@@ -30,24 +30,21 @@ async function hasRollout({ deployment }: Site): Promise<boolean> {
   return rollouts.some(({ state }) => state === 'running')
 }
 
-describeReleases((release, built) => {
+describeReleases((_release, built) => {
   test('an upgrade in which released and new keepers lead each other loses no lease, session, slot or write', async () => {
     const site = await Site.begin(built(), 3, 'released', shortElections())
     const { deployment } = site
     const { cluster } = deployment
     const holders = new Holders(site)
     onTestFinished(() => holders.stop())
-    if (!release.isConfigOnly) {
-      await site.startAgent()
-      await holders.holdSlotAndLock()
-      await holders.holdZooKeeperSession()
-    }
+    await site.startAgent()
+    await holders.holdSlotAndLock()
+    await holders.holdZooKeeperSession()
     await holders.holdLeases(leaseCount)
     const writers = await startWriters(site)
     const pids = deployment.pids()
     const published = []
-    const endOfRollouts = () =>
-      until('the end of all rollouts', async () => release.isConfigOnly || !(await hasRollout(site)))
+    const endOfRollouts = () => until('the end of all rollouts', async () => !(await hasRollout(site)))
     /** Publishes a large value, and reads it at each keeper. */
     const publish = async (word) => {
       // The value goes to the agent's process by a rollout, and would be parked behind the one before.

@@ -2,10 +2,10 @@
 
 import { join } from 'node:path'
 import { type JoinOptions, type Keeper, silentLogger } from '@keeper/sdk'
-import { beforeAll, describe, expect, onTestFinished } from 'vitest'
+import { beforeAll, describe, expect, onTestFinished, vi } from 'vitest'
 import { type Ended, keeperCommand } from '../harness/command-line.js'
 import { Deployment } from '../harness/deployment.js'
-import { type BuiltRelease, buildRelease, isInClone, type Release, releasesOfRun } from '../harness/older-keeper.js'
+import { type BuiltRelease, buildRelease, isInClone, newestRelease, type Release } from '../harness/older-keeper.js'
 import { isLinux } from '../harness/system.js'
 import { writeTree } from '../harness/tree.js'
 import { listenFlags } from '../zookeeper/servers.js'
@@ -15,10 +15,10 @@ export const eventually = { timeout: 30_000, interval: 100 }
 /** No session or lease with this TTL expires during a test. */
 export const longTtlMs = 300_000
 
-/** Declares the tests of `suite` once for each release. Only tests and hooks may call `built`. */
+/** Declares the tests of `suite` once for each release of `which`. Only tests and hooks may call `built`. */
 export function describeReleases(
   suite: (release: Release, built: () => BuiltRelease) => void,
-  which: readonly Release[] = releasesOfRun,
+  which: readonly Release[] = [newestRelease],
 ): void {
   for (const release of which)
     describe.runIf(isLinux && isInClone(release))(release.version, { timeout: 180_000 }, () => {
@@ -96,19 +96,24 @@ export class Site {
     return outputOf(await this.deployment.keeper(...words.split(' '), ...more))
   }
 
-  /** As `run`, with the command line of this tree, which costs less. It is for steps whose client does not matter. */
+  /** As `run`, with the command line of this tree, which costs less. It refuses the keepers of an older release. */
   async runNew(words: string, ...more: string[]): Promise<string> {
     return outputOf(await keeperCommand([...words.split(' '), ...more], this.deployment.env))
   }
 
-  /** Writes files into the config directory, and applies it with `runNew`. */
+  /** As `run`, for steps whose client does not matter. */
+  runAny(words: string, ...more: string[]): Promise<string> {
+    return this.release.commit === newestRelease.commit ? this.runNew(words, ...more) : this.run(words, ...more)
+  }
+
+  /** Writes files into the config directory, and applies it. */
   async publish(files: Readonly<Record<string, string>>, ...flags: string[]): Promise<string> {
-    return this.runNew('apply', await writeTree(this.path('config'), files), ...flags)
+    return this.runAny('apply', await writeTree(this.path('config'), files), ...flags)
   }
 
   async putSecret(name: string, value: string): Promise<void> {
     await writeTree(this.deployment.folder, { secret: value })
-    await this.runNew(`secret put ${name} --from-file`, this.path('secret'))
+    await this.runAny(`secret put ${name} --from-file`, this.path('secret'))
   }
 
   /** Joins the cluster `shop`. The role of `till-1` is `till`. */
@@ -158,4 +163,18 @@ export class Site {
   async end(): Promise<void> {
     await this.leave().finally(() => this.deployment.end())
   }
+}
+
+/** Waits until all keepers have applied the same entries, and checks that they have the same state then. */
+export async function expectEqualStates(site: Site): Promise<void> {
+  const statusAt = async (endpoint: string): Promise<{ appliedIndex: number; stateHash: string }> =>
+    JSON.parse(await site.runNew('status --output json --endpoints', endpoint))
+  const states = await vi.waitFor(async () => {
+    const all = await Promise.all(site.deployment.cluster.endpoints.map(statusAt))
+    expect(new Set(all.map(({ appliedIndex }) => appliedIndex)).size).toBe(1)
+    return all
+  }, eventually)
+  const [first] = states
+  expect(first?.stateHash).toMatch(/^[\da-f]{16}$/)
+  expect(states.map(({ stateHash }) => stateHash)).toEqual(states.map(() => first?.stateHash))
 }

@@ -2,12 +2,10 @@
 
 import { spawn } from 'node:child_process'
 import { expect } from 'vitest'
-import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { everything } from '../../keeper/src/model/read.js'
 import { DEPLOYED_LABEL } from '../../keeper/src/model/records/deploy.js'
 import type { Keyspace, KeyValue } from '../../keeper/src/store/types.js'
 import type { RunningKeeper } from '../../keeper/src/types.js'
-import { keeperCommand } from '../harness/command-line.js'
 import { writeTree } from '../harness/tree.js'
 import { create, createTtl, Flag, get, set } from '../zookeeper/client.js'
 import { newClient } from '../zookeeper/servers.js'
@@ -15,30 +13,33 @@ import { eventually, listWith, longTtlMs, outputOf, type Site } from './site.js'
 
 export const leaseId = 4711n
 
+/** The cluster version from which a release stores these records. */
+const since = { problems: 8, placing: 9, retiredSecrets: 10, moves: 11, silent: 13, backups: 13, restarts: 13 } as const
+
 /** Stores each kind of record that the release of the site has. */
 export async function storeEverything(site: Site): Promise<void> {
   await storeConfigsAndKeys(site)
   if (!site.release.isConfigOnly) await storeLaterKinds(site)
   // The hold comes last, because an apply may end it.
-  await site.runNew('rollback shop/held --to ~1')
+  await site.runAny('rollback shop/held --to ~1')
 }
 
 async function storeLaterKinds(site: Site): Promise<void> {
   const { clusterVersion } = site.release
   await storeControl(site)
-  if (clusterVersion >= Math.max(sinceVersion.placing, sinceVersion.jobRuns)) await storePlacingAndJobs(site)
+  if (clusterVersion >= since.placing) await storePlacingAndJobs(site)
   await storeTree(site)
-  if (clusterVersion >= sinceVersion.treeEdits) await storeMove(site)
-  if (clusterVersion >= sinceVersion.silent) await storeSilence(site)
-  if (clusterVersion >= sinceVersion.backups) await site.runNew('snapshot save', site.path('backup'))
-  if (clusterVersion >= sinceVersion.startOnly) await storeRestart(site)
-  await site.runNew('control pause')
-  if (clusterVersion >= sinceVersion.problems) await awaitProblem(site, 'paused')
+  if (clusterVersion >= since.moves) await storeMove(site)
+  if (clusterVersion >= since.silent) await storeSilence(site)
+  if (clusterVersion >= since.backups) await site.runAny('snapshot save', site.path('backup'))
+  if (clusterVersion >= since.restarts) await storeRestart(site)
+  await site.runAny('control pause')
+  if (clusterVersion >= since.problems) await awaitProblem(site, 'paused')
 }
 
 /** Stores configs with history, a secret with a former value, a parked change set, sessions, keys and a lease. */
 async function storeConfigsAndKeys(site: Site): Promise<void> {
-  if (site.release.clusterVersion >= sinceVersion.retiredSecrets) await site.putSecret('redis', 'former value')
+  if (site.release.clusterVersion >= since.retiredSecrets) await site.putSecret('redis', 'former value')
   await site.putSecret('redis', 'hunter2')
   for (const limit of [1, 2])
     await site.publish({
@@ -48,14 +49,14 @@ async function storeConfigsAndKeys(site: Site): Promise<void> {
       'shop/held.toml': `limit = ${limit}`,
     })
   const other = await writeTree(site.path('other'), { 'other/app.json': '{"a": 1}' })
-  await site.runNew('apply', other)
-  await site.runNew('apply --namespace staging', other)
+  await site.runAny('apply', other)
+  await site.runAny('apply --namespace staging', other)
   const [stays, leaves] = [await site.join('app-1', { cluster: 'other' }), await site.join('till-9')]
   await stays.config('other/app')
   await leaves.config('shop/till')
   await leaves.leave()
   const emptied = await writeTree(other, { 'other/app.json': '{}' })
-  expect(await keeperCommand(['apply', emptied], site.deployment.env)).toMatchObject({ code: 4 })
+  expect(await site.deployment.keeper('apply', emptied)).toMatchObject({ code: 4 })
 
   const { kv } = stays
   await kv.put('deleted', 'past')
@@ -75,11 +76,11 @@ async function storeControl(site: Site): Promise<void> {
   till.onCommand('count', () => 7)
   till.run({ needsSlot: true })
   await till.lock('ledger')
-  await site.runNew('cmd till-1 count')
+  await site.runAny('cmd till-1 count')
   await site.startAgent()
   await site.deploy(2, '1h')
   await site.deployment.until('shop/web', ({ up, version }) => up && version.includes('web-2'))
-  for (const words of ['stop app-1', 'token create ci', 'profile off']) await site.runNew(words)
+  for (const words of ['stop app-1', 'token create ci', 'profile off']) await site.runAny(words)
 }
 
 /** Stores the pin of a data folder, the run of a job, and a failed preflight, which stays while the agent is there. */
@@ -114,12 +115,13 @@ async function storeMove({ deployment: { client } }: Site): Promise<void> {
 }
 
 /** Stores the last state of an active process whose session has expired. */
-async function storeSilence({ deployment, release }: Site): Promise<void> {
+async function storeSilence(site: Site): Promise<void> {
+  const { deployment, release } = site
   const { endpoints } = deployment.cluster
   const options = { cluster: 'shop', role: 'mute', instance: 'mute-1', endpoints, stateDir: false, ttlMs: 3_000 }
   const code = `import('@keeper/sdk').then(async ({ Keeper }) => (await Keeper.join(${JSON.stringify(options)})).run({}))`
   const child = spawn(process.execPath, ['--eval', code], { cwd: release.folder, stdio: 'ignore' })
-  const listed = async (): Promise<string> => outputOf(await keeperCommand(['discover', 'shop/mute'], deployment.env))
+  const listed = (): Promise<string> => site.runAny('discover shop/mute')
   try {
     await expect.poll(listed, eventually).toContain('mute-1')
   } finally {
@@ -132,7 +134,7 @@ async function storeSilence({ deployment, release }: Site): Promise<void> {
 async function storeRestart(site: Site): Promise<void> {
   const schema = JSON.stringify({ properties: { buckets: { onChange: 'restart' } } })
   const publish = async (buckets: number): Promise<string> =>
-    site.runNew(
+    site.runAny(
       'apply',
       await writeTree(site.path('cache'), { 'cache/app.yaml': `buckets: ${buckets}`, 'cache/app.schema.json': schema }),
     )
@@ -140,7 +142,7 @@ async function storeRestart(site: Site): Promise<void> {
   const cache = await site.join('app-2', { cluster: 'cache', labels: { [DEPLOYED_LABEL]: '1' } })
   await cache.config('cache/app')
   await publish(2)
-  await expect.poll(() => site.runNew('ledger cache/app'), eventually).toContain('needs restart')
+  await expect.poll(() => site.runAny('ledger cache/app'), eventually).toContain('needs restart')
 }
 
 /** Waits until the leader has stored a problem of this kind. */

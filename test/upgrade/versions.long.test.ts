@@ -1,7 +1,6 @@
 /** The lists, the status and the page show which keepers and agents an upgrade has reached. */
 
 import { expect, onTestFinished, test } from 'vitest'
-import { sinceVersion } from '../../keeper/src/base/cluster-versions.js'
 import { version } from '../../keeper/src/base/version.js'
 import { chromiumPath, launchBrowser, visit } from '../console/browser.js'
 import { keeperCommand } from '../harness/command-line.js'
@@ -9,7 +8,7 @@ import { describeReleases, eventually, outputOf, Site } from './site.js'
 
 const thisProgram = new URL('../../keeper/bin/keeper.js', import.meta.url).pathname
 
-describeReleases((release, built) => {
+describeReleases((_release, built) => {
   test('each version shows during an upgrade, and the release’s save counts as a backup after it', async () => {
     const site = await Site.begin(built(), 3, 'released')
     const { deployment } = site
@@ -30,10 +29,7 @@ describeReleases((release, built) => {
     expect((await run('status')).stdout).toContain(note)
     expect(await site.run('member list')).toContain(version)
     const saved = await run(`snapshot save --out ${site.path('mixed')} --output json`)
-    expect([JSON.parse(outputOf(saved)).recorded, saved.stderr]).toEqual([
-      release.clusterVersion >= sinceVersion.backups,
-      '',
-    ])
+    expect([JSON.parse(outputOf(saved)).recorded, saved.stderr]).toEqual([true, ''])
 
     await site.restartAsNew('n2')
     await cluster.kill('n3', 'SIGKILL')
@@ -48,7 +44,6 @@ describeReleases((release, built) => {
       return (await rows('status'))[0].lastBackupMs
     }
     await expect.poll(afterSave, eventually).toBeGreaterThan(0)
-    if (release.isConfigOnly) return
 
     await Promise.all([deployment.startAgent('h1'), deployment.startAgent('h2', [], {}, thisProgram)])
     await expect.poll(agents, eventually).toEqual([old, version])

@@ -98,7 +98,6 @@ test('writes on Keeper are replaced only with force, and a service that has move
     refused(0, 'warning: /dc/a/late: written in the source after its move'),
   )
   expect([await zk.names('/dc'), (await zk.must(get('/dc/a/n'))).text()]).toEqual([['a', 'b'], 'live'])
-  await expect(call('PrepareImport', { root: '/dc/b', replace: true })).rejects.toMatchObject({ code: 'E_CONFLICT' })
   await expect
     .poll(async () => (await run('events', '--kind', 'zookeeper')).stdout)
     .toMatch(/\/dc\/a has moved .* forced over 2 .*\/dc has moved .* without \/dc\/a/s)

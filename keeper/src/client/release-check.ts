@@ -1,9 +1,8 @@
 /** Refuses keepers before 0.14.0. They ignore fields in silence, so they would publish or show the wrong thing. */
 
 import type { IdentifyResponse__Output, StatusResponse__Output } from '@keeper/proto'
+import { previousRelease } from '../base/cluster-versions.js'
 import { type ErrorCode, KeeperError } from '../base/errors.js'
-
-const OLDEST = { release: '0.14.0', clusterVersion: 14 } as const
 
 /** The releases before it, by the version in their status. Two of them report the number of the one before. */
 const olderReleases: readonly (readonly [reported: RegExp, release: string])[] = [
@@ -24,7 +23,7 @@ export interface ReleaseQuestions {
 export const oldKeeperError = (endpoint: string, what: string): KeeperError =>
   new KeeperError(
     'E_UNSUPPORTED',
-    `the keeper at ${endpoint} ${what}, and this command line needs ${OLDEST.release} or later. Upgrade the cluster to ${OLDEST.release} first, with the command line of that release; or stop all keepers and upgrade them together (docs/operating/upgrading.md)`,
+    `the keeper at ${endpoint} ${what}, and this command line needs ${previousRelease.number} or later. Upgrade the cluster to ${previousRelease.number} first, with the command line of that release; or stop all keepers and upgrade them together (docs/operating/upgrading.md)`,
     { endpoint },
   )
 
@@ -42,7 +41,7 @@ export async function requireRelease(endpoint: string, ask: ReleaseQuestions): P
   const [, release] = olderReleases.find(([reported]) => reported.test(status.version)) ?? []
   if (release) throw oldKeeperError(endpoint, `runs ${release}`)
   // A new cluster has no version until its first election.
-  if (status.clusterVersion > 0 && status.clusterVersion < OLDEST.clusterVersion)
+  if (status.clusterVersion > 0 && status.clusterVersion < previousRelease.clusterVersion)
     throw oldKeeperError(endpoint, 'is in a cluster with an older member')
 }
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { healthOf, runsWantedProgram } from './health.js'
+import { causeInSentence } from './sentences.js'
 
 const NOW = 1_000_000
 const ago = (seconds) => NOW - seconds * 1_000
@@ -18,7 +19,7 @@ const run = (state, seconds, more) => ({
 })
 const exits = (reason, ageMs, ...seconds) => ({
   restarts: seconds.length,
-  exits: seconds.map((one) => ({ wallMs: ago(one), reason, ageMs })),
+  exits: seconds.map((one) => ({ wallMs: ago(one), reason, ageMs, cause: causeInSentence(reason) })),
 })
 const host = (state, seconds = 500) => ({ host: { state, sinceWallMs: ago(seconds) } })
 const lost = { placement, run: run('running', 90, { hasJoined: true }) }

@@ -21,7 +21,7 @@ import type { FinalStateRecord, HealthCause, InstanceRecord } from './records/pr
 import { DEFAULT_NAMESPACE, decodeRecord, recordPath, recordRange } from './records.js'
 import type { RoleSpec } from './role.js'
 import { isProxied, programOf, readRole } from './role.js'
-import { causeOf, causeOfPlacement } from './sentences.js'
+import { causeOf } from './sentences.js'
 
 export const healthStates = ['healthy', 'starting', 'unhealthy', 'unknown', 'stopped'] as const
 export type HealthState = (typeof healthStates)[number]
@@ -115,7 +115,7 @@ function placedHealth(process: Process, placement: PlacementRecord, context: Hea
   const { live } = process
   if (placement.job?.isDue === false) return health('stopped', 'it waits for its time', placement.job.afterWallMs)
   if (!host) {
-    const origin = causeOfPlacement(placement)
+    const origin = causeOf(placement)
     const why = origin.kind === 'not-admitted' ? NOT_ADMITTED : undefined
     return nowMs - placement.wallMs > role.startMs
       ? { ...unhealthy('unplaced', why ?? 'no host takes it', placement.wallMs), ...(why && { origin }) }

@@ -2,6 +2,7 @@
 
 import type { Explained } from '@keeper/agent'
 import { limits } from '../base/limits.js'
+import { attemptsByExits } from './old-records.js'
 import { currentRun, type Process } from './process.js'
 import type { PlacementRecord } from './records/deploy.js'
 import type { Attempts, JobFault, JobRunRecord, RunInProgress } from './records/jobs.js'
@@ -29,21 +30,11 @@ export function attemptsOf(instance: Job): Attempts {
   }
 }
 
-/** The attempts on the current host. For an agent before 0.12.0, they are derived from its count of exits. */
+/** The attempts on the current host. */
 export function attemptsHere(instance: Job): Attempts {
   const report = currentRun(instance)
-  if (!report || report.job) return report?.job ?? { attempts: 0, failures: 0, reason: '' }
-  const { state, restarts, pid, exits, reason } = report
-  // Each restart follows a failed attempt. An attempt that runs or has succeeded adds one more.
-  const failures = restarts + Number(state === 'failed')
-  const attempts = failures + Number(pid > 0 || state === 'done')
-  const exit = restarts > 0 || state === 'done' ? exits.at(-1) : undefined
-  return {
-    attempts,
-    failures,
-    startedWallMs: attempts > 0 ? instance.placement.wallMs : undefined,
-    reason: state === 'failed' ? reason : (exit?.reason ?? ''),
-  }
+  if (!report) return { attempts: 0, failures: 0, reason: '' }
+  return report.job ?? attemptsByExits(report, instance.placement.wallMs)
 }
 
 /** Builds the final record for the run in progress, as if it ended at `nowMs`. */

@@ -9,6 +9,7 @@ import { decodeText, encodeText } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
 import type { StoreReader } from '../store/types.js'
 import type { MemberSettings } from './member-settings.js'
+import { upgraded } from './old-records.js'
 import type { CredentialRecord, TokenRecord } from './records/access.js'
 import type { BackupRecord } from './records/backup.js'
 import type {
@@ -117,7 +118,7 @@ export interface MemberRecord {
   readonly format: number
   /** Bit flags of further features that it supports. */
   readonly features: number
-  /** Its startup settings; absent until it has announced itself, and for older versions. */
+  /** Its startup settings; absent until it has announced itself. */
   readonly settings?: MemberSettings
   /** Its desired state, committed before the Raft configuration changes. Absent for the founders. */
   readonly wanted?: 'learner' | 'voter' | 'removed'
@@ -217,7 +218,7 @@ export function decodeRecord<K extends RecordKind>(kind: K, bytes: Uint8Array): 
     throw new KeeperError('E_CORRUPT', `${kind} record is not JSON`, {}, { cause })
   }
   if (record.v !== 1) throw new KeeperError('E_DATA_VERSION', `${kind} record has format ${String(record.v)}`)
-  return record
+  return upgraded(kind, record)
 }
 
 /** True if the member was removed from the keeper cluster, or is about to be. */

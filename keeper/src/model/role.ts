@@ -145,7 +145,7 @@ const expectationsOf = ({ expect }: RoleFile): Expectation[] =>
 function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
   if (!deploy || !Array.isArray(deploy.command)) return undefined
   const { count = 1, place, restartAfter, at, timeZone = 'UTC', timeout, retries, data, stacks, ...program } = deploy
-  // `stacks` is passed as an environment variable, so that older agents support it.
+  // The SDK reads `stacks` from its environment.
   const env = stacks === true && { env: { ...program.env, KEEPER_STACKS: 'on' } }
   const version = program.version !== undefined && { version: String(program.version) }
   return {

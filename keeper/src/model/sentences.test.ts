@@ -1,7 +1,7 @@
 import { toPlain } from '@keeper/proto'
 import { expect, test } from 'vitest'
 import { NOT_ADMITTED } from './records/deploy.js'
-import { causeOf, endingOf, roleOfLine } from './sentences.js'
+import { causeInSentence, causeOf } from './sentences.js'
 
 test.each([
   ['exit code 3 after 1.5 s, with 20 MB at most', { kind: 'exited', exitCode: 3, ageMs: 1_500, peakBytes: 20e6 }],
@@ -21,21 +21,14 @@ test.each([
   [NOT_ADMITTED, { kind: 'not-admitted' }],
   ['r7 has another program', { kind: 'other' }],
   ['', { kind: 'other' }],
-])('the sentence "%s" of a release has a cause', (reason, cause) => expect(causeOf({ reason })).toEqual(cause))
+])('the sentence "%s" of a release has a cause', (reason, cause) => expect(causeInSentence(reason)).toEqual(cause))
 
-test('a cause wins over the sentence beside it', () =>
-  expect(causeOf({ reason: 'its host shuts down', cause: { kind: 'other' } })).toEqual({ kind: 'other' }))
+test('a sentence does not decide a cause', () =>
+  expect(causeOf({ reason: 'its host shuts down' })).toEqual({ kind: 'other' }))
 
 test('a kind of a newer release is `other`, in a record and on the wire', () => {
   const stored = JSON.parse('{"reason":"its host shuts down","cause":{"kind":"evicted","ageMs":5}}')
   expect(causeOf(stored)).toEqual({ kind: 'other', ageMs: 5 })
   const sent = { runs: [{ state: 'STATE_STOPPED', reason: 'evicted', cause: { kind: 999 } }] }
   expect(toPlain('AgentReport', sent)).toMatchObject({ runs: [{ reason: 'evicted', cause: { kind: 'other' } }] })
-})
-
-test('a line of the timeline is read by its fields, and without them by its text', () => {
-  const stored = { kind: 'left', text: '2 of push/room fell silent: a, b' }
-  expect([endingOf(stored), roleOfLine(stored)]).toEqual(['silent', 'push/room'])
-  const typed = { ...stored, ending: 'replaced', about: 'push/gate' }
-  expect([endingOf(typed), roleOfLine(typed)]).toEqual(['replaced', 'push/gate'])
 })

@@ -1,10 +1,9 @@
 /**
- * The only module that parses sentences. Agents and keepers up to 0.12.0 sent and stored no causes, and `keeper exec`
- * up to 0.13.0 ends its session with a sentence. All other code decides by the data that these functions return.
+ * Causes and endings as data, and the only code that parses sentences. `old-records.ts` needs that for stored ones. The
+ * others come from `keeper exec`, from SDKs and from waves, whose messages have no field for what the keeper must know.
  */
 
 import type { Explained, ProcessCause } from '@keeper/agent'
-import type { PlacementRecord } from './records/deploy.js'
 import { type Ending, endings } from './records/process.js'
 
 type Kind = ProcessCause['kind']
@@ -43,7 +42,8 @@ const numbers: Readonly<Record<string, readonly [field: keyof ProcessCause, fact
   peakMegabytes: ['peakBytes', 1e6],
 }
 
-function parse(sentence: string): ProcessCause {
+/** The cause that a sentence of an agent or of `keeper exec` states. */
+export function causeInSentence(sentence: string): ProcessCause {
   for (const [kind, beginning] of Object.entries(beginnings)) {
     const match = beginning?.exec(sentence)
     if (!match) continue
@@ -56,56 +56,18 @@ function parse(sentence: string): ProcessCause {
   return { kind: 'other' }
 }
 
-/**
- * The cause in a report, exit or record, or else the cause in its sentence. A kind that this release does not know
- * becomes `other`, as does an absent report.
- */
-export function causeOf(explained: Partial<Explained> | undefined): ProcessCause {
-  const { cause, reason } = explained ?? {}
-  if (!cause) return reason ? parse(reason) : { kind: 'other' }
+/** The cause in a report, exit or record. An absent one is `other`, and so is a kind that this release does not know. */
+export function causeOf(explained: Pick<Explained, 'cause'> | undefined): ProcessCause {
+  const { cause = { kind: 'other' } } = explained ?? {}
   return Object.hasOwn(beginnings, cause.kind) ? cause : { ...cause, kind: 'other' }
 }
 
-/** Why the generation of a placement began. */
-export const causeOfPlacement = ({ why, cause }: Pick<PlacementRecord, 'why' | 'cause'>): ProcessCause =>
-  causeOf({ reason: why, cause })
-
-/** The verb in "INSTANCE of ROLE VERB" for each ending. */
-const verbs: Readonly<Record<Ending, string>> = {
-  left: 'left',
-  silent: 'fell silent',
-  exited: 'exited',
-  replaced: 'gave way',
-  reported: 'ended on',
-}
-
-/** The fields of a timeline line that say what it is about. An older keeper sends only `kind` and `text`. */
-interface Told {
-  readonly kind: string
-  readonly text: string
-  readonly about?: string | undefined
-  readonly ending?: string | undefined
-}
-
 /** How the process of a timeline line ended; undefined for another line, and for an ending of a newer release. */
-export function endingOf({ kind, text, ending }: Told): Ending | undefined {
-  if (kind !== 'left') return undefined
-  if (ending) return endings.find((one) => one === ending)
-  const rest = /^\S+ of \S+ (.*)/.exec(text)?.[1]
-  return endings.find((one) => rest?.startsWith(verbs[one]))
-}
-
-/** The role of a timeline line about processes. */
-export const roleOfLine = ({ about, text }: Told): string | undefined => about || / of ([^\s,]+)/.exec(text)?.[1]
+export const endingOf = ({ ending }: { readonly ending?: string | undefined }): Ending | undefined =>
+  endings.find((one) => one === ending)
 
 /** Whether an SDK's error says that the process has answered, but takes no goroutine profiles. */
 export const refusesGoroutines = (error: string): boolean => /CPU and heap only|gives no goroutine/.test(error)
-
-/** Splits the warnings of `Cluster.Status`, for a keeper that gives no list of problems. */
-export function warningsByKind(all: readonly string[]): { certificates: string[]; warnings: string[] } {
-  const certificates = all.filter((warning) => /certificate .* end(?:s|ed) /.test(warning))
-  return { certificates, warnings: all.filter((warning) => !certificates.includes(warning)) }
-}
 
 /** True for the reason with which a command line takes a change in waves back. It quotes what failed at the site. */
 export const isOfFailedWave = (reason: string): boolean => /^failed at \S+: /.test(reason)

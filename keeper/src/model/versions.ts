@@ -1,5 +1,6 @@
 /** Which version each keeper and agent runs. An empty version is unknown. */
 
+import { briefList } from '../base/brief-list.js'
 import { previousRelease } from '../base/cluster-versions.js'
 import { groupBy } from '../base/lists.js'
 import { AGENT_ROLE } from './records/deploy.js'
@@ -30,26 +31,38 @@ export function agentVersion({ sdk, version = '' }: Pick<ProcessIdentity, 'sdk' 
 
 /** An SDK or agent from before the previous release. */
 export interface Outdated {
-  readonly kind: 'agent' | 'sdk'
-  /** An SDK of 0.2.0 or 0.13.0 reports the number of the release before, and nothing that tells them apart. */
+  readonly kind: 'agent' | 'SDK'
+  /** The host of an agent, or the path of a process. */
+  readonly name: string
   readonly release: string
   /** True if keepers refuse what it needs: the calls of an SDK, or the orders of an agent. */
   readonly isRefused: boolean
 }
 
-/** The oldest releases that work without code of their own. An older SDK sends its calls as JSON. An older agent would
- * skip `deploy.init` and `deploy.verify`. */
-const oldestWorking = { sdk: '0.12.0', agent: '0.13.0' } as const
+/** An SDK before its number here sends calls as JSON. An agent before its number would skip `deploy.init` and `verify`. */
+const oldestWorking = { SDK: '0.12.0', agent: '0.13.0' } as const
+
+/** The SDKs of 0.2.0 and 0.13.0 report the number of the release before. */
+const releasesOfSdk: Readonly<Record<string, string>> = { '0.1.0': '0.1.0 or 0.2.0', '0.12.0': '0.12.0 or 0.13.0' }
 
 /** Undefined for a process that is new enough, and for a client that is none of Keeper's SDKs. */
-export function outdatedOf(
-  identity: Pick<ProcessIdentity, 'cluster' | 'role' | 'sdk' | 'version'>,
-): Outdated | undefined {
-  const [, number] = /^(?:@keeper\/sdk|keeper-go) (\d+\.\d+\.\d+)/.exec(identity.sdk) ?? []
+export function outdatedOf(identity: ProcessIdentity): Outdated | undefined {
+  const { cluster, role, instance, sdk } = identity
+  const [, number] = /^(?:@keeper\/sdk|keeper-go) (\d+\.\d+\.\d+)/.exec(sdk) ?? []
   if (number === undefined || compare(number, previousRelease.number) >= 0) return undefined
-  const kind = `${identity.cluster}/${identity.role}` === AGENT_ROLE ? 'agent' : 'sdk'
-  const [release = number] = kind === 'agent' ? agentVersion(identity).split('+') : []
-  return { kind, release, isRefused: compare(release, oldestWorking[kind]) < 0 }
+  if (`${cluster}/${role}` === AGENT_ROLE) {
+    const [release = number] = agentVersion(identity).split('+')
+    return { kind: 'agent', name: instance, release, isRefused: compare(release, oldestWorking.agent) < 0 }
+  }
+  const isRefused = compare(number, oldestWorking.SDK) < 0
+  return { kind: 'SDK', name: `${cluster}/${role}/${instance}`, release: releasesOfSdk[number] ?? number, isRefused }
+}
+
+/** One line that names them by kind and release, with the next step. */
+export function outdatedText(all: readonly Outdated[]): string {
+  const groups = groupBy(all, ({ kind, release }) => `${kind} ${release}`)
+  const parts = Array.from(groups, ([what, some]) => `${what}: ${briefList(some.map(({ name }) => name))}`)
+  return ['too old', ...parts, `upgrade them to ${previousRelease.number} or later`].join(' · ')
 }
 
 export const agentTooOld = ({ release }: Outdated): string =>

@@ -110,8 +110,7 @@ export class ClusterRows<T extends MemberRow> {
 interface Page<T> {
   /** The system revision that the member had applied. */
   readonly revision: number
-  /** Absent in the answer of a member before 0.12.0. */
-  readonly joining?: number
+  readonly joining: number
   readonly items: readonly T[]
   /** Key of the last item, if more pages follow. */
   readonly next?: string
@@ -155,7 +154,7 @@ async function readPages<T>(ask: (after: string) => Promise<unknown>): Promise<A
     const page: Page<T> = checkPage(await ask(after))
     all.push(...page.items)
     revision = Math.min(revision, page.revision)
-    joining = Math.max(joining, page.joining ?? 0)
+    joining = Math.max(joining, page.joining)
     after = page.next
   }
   return { revision, joining, items: all }

@@ -1,5 +1,4 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { sinceVersion } from '../base/cluster-versions.js'
 import { limits } from '../base/limits.js'
 import { silentLogger } from '../base/logger.js'
 import { nextEpoch } from '../model/epoch.js'
@@ -11,11 +10,10 @@ import { Controllers } from './controller.js'
 import { retention } from './retention.js'
 import { bySystem, transact } from './transact.js'
 
-function stage(version = sinceVersion.holders) {
+function stage() {
   const clock = new ManualClock()
   const log = new SharedLog(clock, ['n1'])
   const [member] = log.members
-  log.apply([{ principal: 'system', body: { kind: 'clusterVersion', version } }])
   const actor = { member, clock, logger: silentLogger }
   onTestFinished(new Controllers(actor).run(retention(actor)))
   return {
@@ -103,13 +101,6 @@ test('epochs grow past deleted locks and slots, although the clock is behind', a
   expect([paths('lock'), paths('slot'), nextEpoch(store, new Writes(), 1, [])]).toEqual([[], ['push/gone/0'], 501])
   await pass(2 * limits.sessionTtlMsMax)
   expect([paths('slot'), nextEpoch(store, new Writes(), 1, [])]).toEqual([[], 901])
-})
-
-test('a free lock stays while an older member, which knows no floor of epochs, is in the cluster', async () => {
-  const { write, pass, paths } = stage(sinceVersion.holders - 1)
-  await write('lock', ['a'], () => lock)
-  await pass()
-  expect(paths('lock')).toEqual(['a'])
 })
 
 test('a wall clock that jumps ahead deletes nothing', async () => {

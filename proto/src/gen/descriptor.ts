@@ -4689,10 +4689,6 @@ export const descriptor: object = {
         "Identify": {
          "requestType": "IdentifyRequest",
          "responseType": "IdentifyResponse"
-        },
-        "Instances": {
-         "requestType": "InstancesRequest",
-         "responseType": "InstancesResponse"
         }
        }
       },
@@ -6269,36 +6265,6 @@ export const descriptor: object = {
         "author": {
          "type": "string",
          "id": 3
-        }
-       }
-      },
-      "InstancesRequest": {
-       "fields": {
-        "namespace": {
-         "type": "string",
-         "id": 1
-        },
-        "cluster": {
-         "type": "string",
-         "id": 2
-        },
-        "role": {
-         "type": "string",
-         "id": 3
-        }
-       }
-      },
-      "InstancesResponse": {
-       "fields": {
-        "instances": {
-         "rule": "repeated",
-         "type": "InstanceView",
-         "id": 1
-        },
-        "unreachableMembers": {
-         "rule": "repeated",
-         "type": "string",
-         "id": 2
         }
        }
       },
@@ -9396,10 +9362,6 @@ export const descriptor: object = {
          "requestType": "ListProcessesRequest",
          "responseType": "ProcessList"
         },
-        "Processes": {
-         "requestType": "ProcessesRequest",
-         "responseType": "ProcessesResponse"
-        },
         "Run": {
          "requestType": "RunCommandRequest",
          "responseType": "CommandUpdate",
@@ -9607,18 +9569,6 @@ export const descriptor: object = {
         "wantedProgram": {
          "type": "bool",
          "id": 5
-        }
-       }
-      },
-      "ProcessesRequest": {
-       "fields": {
-        "namespace": {
-         "type": "string",
-         "id": 1
-        },
-        "target": {
-         "type": "string",
-         "id": 2
         }
        }
       },
@@ -11099,10 +11049,6 @@ export const descriptor: object = {
       },
       "ZooKeeper": {
        "methods": {
-        "PrepareImport": {
-         "requestType": "PrepareImportRequest",
-         "responseType": "PrepareImportResponse"
-        },
         "Import": {
          "requestType": "ImportNodesRequest",
          "responseType": "ImportNodesResponse"
@@ -11382,26 +11328,6 @@ export const descriptor: object = {
         "stillClosed": {
          "type": "bool",
          "id": 2
-        }
-       }
-      },
-      "PrepareImportRequest": {
-       "fields": {
-        "root": {
-         "type": "string",
-         "id": 1
-        },
-        "replace": {
-         "type": "bool",
-         "id": 2
-        }
-       }
-      },
-      "PrepareImportResponse": {
-       "fields": {
-        "ready": {
-         "type": "bool",
-         "id": 1
         }
        }
       },

@@ -18,7 +18,6 @@ export interface Methods {
   cluster: {
     Status: { kind: 'unary'; request: import('./keeper/v1/StatusRequest.js').StatusRequest; response: import('./keeper/v1/StatusResponse.js').StatusResponse__Output }
     Identify: { kind: 'unary'; request: import('./keeper/v1/IdentifyRequest.js').IdentifyRequest; response: import('./keeper/v1/IdentifyResponse.js').IdentifyResponse__Output }
-    Instances: { kind: 'unary'; request: import('./keeper/v1/InstancesRequest.js').InstancesRequest; response: import('./keeper/v1/InstancesResponse.js').InstancesResponse__Output }
   }
   members: {
     List: { kind: 'unary'; request: import('./keeper/v1/ListMembersRequest.js').ListMembersRequest; response: import('./keeper/v1/MembersResponse.js').MembersResponse__Output }
@@ -103,7 +102,6 @@ export interface Methods {
   }
   operations: {
     List: { kind: 'unary'; request: import('./keeper/v1/ListProcessesRequest.js').ListProcessesRequest; response: import('./keeper/v1/ProcessList.js').ProcessList__Output }
-    Processes: { kind: 'unary'; request: import('./keeper/v1/ProcessesRequest.js').ProcessesRequest; response: import('./keeper/v1/ProcessesResponse.js').ProcessesResponse__Output }
     Run: { kind: 'serverStream'; request: import('./keeper/v1/RunCommandRequest.js').RunCommandRequest; response: import('./keeper/v1/CommandUpdate.js').CommandUpdate__Output }
     Commands: { kind: 'unary'; request: import('./keeper/v1/CommandsRequest.js').CommandsRequest; response: import('./keeper/v1/CommandsResponse.js').CommandsResponse__Output }
     Cancel: { kind: 'unary'; request: import('./keeper/v1/CancelCommandRequest.js').CancelCommandRequest; response: import('./keeper/v1/CommandView.js').CommandView__Output }
@@ -127,7 +125,6 @@ export interface Methods {
     List: { kind: 'unary'; request: import('./keeper/v1/ProblemsRequest.js').ProblemsRequest; response: import('./keeper/v1/ProblemList.js').ProblemList__Output }
   }
   zookeeper: {
-    PrepareImport: { kind: 'unary'; request: import('./keeper/v1/PrepareImportRequest.js').PrepareImportRequest; response: import('./keeper/v1/PrepareImportResponse.js').PrepareImportResponse__Output }
     Import: { kind: 'unary'; request: import('./keeper/v1/ImportNodesRequest.js').ImportNodesRequest; response: import('./keeper/v1/ImportNodesResponse.js').ImportNodesResponse__Output }
     Inspect: { kind: 'unary'; request: import('./keeper/v1/InspectTreeRequest.js').InspectTreeRequest; response: import('./keeper/v1/InspectTreeResponse.js').InspectTreeResponse__Output }
     ListNodes: { kind: 'unary'; request: import('./keeper/v1/ListNodesRequest.js').ListNodesRequest; response: import('./keeper/v1/ListNodesResponse.js').ListNodesResponse__Output }

@@ -132,8 +132,6 @@ import type { IdentifyRequest as _keeper_v1_IdentifyRequest, IdentifyRequest__Ou
 import type { IdentifyResponse as _keeper_v1_IdentifyResponse, IdentifyResponse__Output as _keeper_v1_IdentifyResponse__Output } from './keeper/v1/IdentifyResponse.js';
 import type { InstanceAnswer as _keeper_v1_InstanceAnswer, InstanceAnswer__Output as _keeper_v1_InstanceAnswer__Output } from './keeper/v1/InstanceAnswer.js';
 import type { InstanceView as _keeper_v1_InstanceView, InstanceView__Output as _keeper_v1_InstanceView__Output } from './keeper/v1/InstanceView.js';
-import type { InstancesRequest as _keeper_v1_InstancesRequest, InstancesRequest__Output as _keeper_v1_InstancesRequest__Output } from './keeper/v1/InstancesRequest.js';
-import type { InstancesResponse as _keeper_v1_InstancesResponse, InstancesResponse__Output as _keeper_v1_InstancesResponse__Output } from './keeper/v1/InstancesResponse.js';
 import type { JobRun as _keeper_v1_JobRun, JobRun__Output as _keeper_v1_JobRun__Output } from './keeper/v1/JobRun.js';
 import type { KeptExit as _keeper_v1_KeptExit, KeptExit__Output as _keeper_v1_KeptExit__Output } from './keeper/v1/KeptExit.js';
 import type { KeptExitList as _keeper_v1_KeptExitList, KeptExitList__Output as _keeper_v1_KeptExitList__Output } from './keeper/v1/KeptExitList.js';
@@ -208,7 +206,6 @@ import type { ProcessStatus as _keeper_v1_ProcessStatus, ProcessStatus__Output a
 import type { ProcessTouches as _keeper_v1_ProcessTouches, ProcessTouches__Output as _keeper_v1_ProcessTouches__Output } from './keeper/v1/ProcessTouches.js';
 import type { ProcessUsage as _keeper_v1_ProcessUsage, ProcessUsage__Output as _keeper_v1_ProcessUsage__Output } from './keeper/v1/ProcessUsage.js';
 import type { ProcessView as _keeper_v1_ProcessView, ProcessView__Output as _keeper_v1_ProcessView__Output } from './keeper/v1/ProcessView.js';
-import type { ProcessesRequest as _keeper_v1_ProcessesRequest, ProcessesRequest__Output as _keeper_v1_ProcessesRequest__Output } from './keeper/v1/ProcessesRequest.js';
 import type { ProcessesResponse as _keeper_v1_ProcessesResponse, ProcessesResponse__Output as _keeper_v1_ProcessesResponse__Output } from './keeper/v1/ProcessesResponse.js';
 import type { ProfileOrder as _keeper_v1_ProfileOrder, ProfileOrder__Output as _keeper_v1_ProfileOrder__Output } from './keeper/v1/ProfileOrder.js';
 import type { ProfilePart as _keeper_v1_ProfilePart, ProfilePart__Output as _keeper_v1_ProfilePart__Output } from './keeper/v1/ProfilePart.js';
@@ -444,8 +441,6 @@ export interface ProtoGrpcType {
       IdentifyResponse: MessageTypeDefinition<_keeper_v1_IdentifyResponse, _keeper_v1_IdentifyResponse__Output>
       InstanceAnswer: MessageTypeDefinition<_keeper_v1_InstanceAnswer, _keeper_v1_InstanceAnswer__Output>
       InstanceView: MessageTypeDefinition<_keeper_v1_InstanceView, _keeper_v1_InstanceView__Output>
-      InstancesRequest: MessageTypeDefinition<_keeper_v1_InstancesRequest, _keeper_v1_InstancesRequest__Output>
-      InstancesResponse: MessageTypeDefinition<_keeper_v1_InstancesResponse, _keeper_v1_InstancesResponse__Output>
       JobRun: MessageTypeDefinition<_keeper_v1_JobRun, _keeper_v1_JobRun__Output>
       KeptExit: MessageTypeDefinition<_keeper_v1_KeptExit, _keeper_v1_KeptExit__Output>
       KeptExitList: MessageTypeDefinition<_keeper_v1_KeptExitList, _keeper_v1_KeptExitList__Output>
@@ -521,7 +516,6 @@ export interface ProtoGrpcType {
       ProcessTouches: MessageTypeDefinition<_keeper_v1_ProcessTouches, _keeper_v1_ProcessTouches__Output>
       ProcessUsage: MessageTypeDefinition<_keeper_v1_ProcessUsage, _keeper_v1_ProcessUsage__Output>
       ProcessView: MessageTypeDefinition<_keeper_v1_ProcessView, _keeper_v1_ProcessView__Output>
-      ProcessesRequest: MessageTypeDefinition<_keeper_v1_ProcessesRequest, _keeper_v1_ProcessesRequest__Output>
       ProcessesResponse: MessageTypeDefinition<_keeper_v1_ProcessesResponse, _keeper_v1_ProcessesResponse__Output>
       ProfileKind: EnumTypeDefinition
       ProfileOrder: MessageTypeDefinition<_keeper_v1_ProfileOrder, _keeper_v1_ProfileOrder__Output>

@@ -124,9 +124,9 @@ export interface AgentExit {
 /** An artefact that was fetched ahead of its rollout. */
 export interface AgentFetched {
   readonly artefact: AgentWantedArtefact
-  /** the outcome is for `artefact.user` only; up to 0.2.0 it is for all users */
+  /** the outcome is for `artefact.user` only */
   readonly isForUser?: boolean | undefined
-  /** the outcome is for `artefact.role` only; before 0.12.0 it is for all roles */
+  /** the outcome is for `artefact.role` only */
   readonly isForRole?: boolean | undefined
   /** absent: it was fetched, and its checksum matches */
   readonly error?: string | undefined
@@ -183,7 +183,6 @@ export interface AgentInventory {
   readonly roles: readonly string[]
   /** artefacts to fetch ahead of their rollouts */
   readonly fetch: readonly AgentWantedArtefact[]
-  /** absent while any keeper is older than 0.12.0 */
   readonly trials?: AgentTrialList | undefined
 }
 
@@ -464,9 +463,9 @@ export interface AgentWantedArtefact {
   readonly sha256?: string | undefined
   readonly login?: string | undefined
   readonly user?: string | undefined
-  /** The program opens the file itself, so it is not unpacked. Keepers up to 0.2.0 do not send it. */
+  /** The program opens the file itself, so it is not unpacked. */
   readonly staysFile?: boolean | undefined
-  /** cluster/role; absent from keepers before 0.12.0 */
+  /** cluster/role */
   readonly role?: string | undefined
   /** of the program; set only without `sha256`, and then each has its own copy */
   readonly version?: string | undefined
@@ -665,7 +664,7 @@ export interface LockRelease {
   readonly epoch: number
 }
 
-/** Why a process ended, stops or does not start. Programs decide by the cause; the sentence beside it is for people. Releases up to 0.12.0 send no cause. */
+/** Why a process ended, stops or does not start. Programs decide by the cause; the sentence beside it is for people. */
 export interface ProcessCause {
   readonly kind: ProcessCauseKind
   readonly exitCode?: number | undefined

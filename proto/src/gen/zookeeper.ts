@@ -14,8 +14,6 @@ import type { MemberPort as _keeper_v1_MemberPort, MemberPort__Output as _keeper
 import type { NodeAclEntry as _keeper_v1_NodeAclEntry, NodeAclEntry__Output as _keeper_v1_NodeAclEntry__Output } from './keeper/v1/NodeAclEntry.js';
 import type { OpenSubtreeRequest as _keeper_v1_OpenSubtreeRequest, OpenSubtreeRequest__Output as _keeper_v1_OpenSubtreeRequest__Output } from './keeper/v1/OpenSubtreeRequest.js';
 import type { OpenSubtreeResponse as _keeper_v1_OpenSubtreeResponse, OpenSubtreeResponse__Output as _keeper_v1_OpenSubtreeResponse__Output } from './keeper/v1/OpenSubtreeResponse.js';
-import type { PrepareImportRequest as _keeper_v1_PrepareImportRequest, PrepareImportRequest__Output as _keeper_v1_PrepareImportRequest__Output } from './keeper/v1/PrepareImportRequest.js';
-import type { PrepareImportResponse as _keeper_v1_PrepareImportResponse, PrepareImportResponse__Output as _keeper_v1_PrepareImportResponse__Output } from './keeper/v1/PrepareImportResponse.js';
 import type { TreeMove as _keeper_v1_TreeMove, TreeMove__Output as _keeper_v1_TreeMove__Output } from './keeper/v1/TreeMove.js';
 import type { ZooKeeperClient as _keeper_v1_ZooKeeperClient, ZooKeeperDefinition as _keeper_v1_ZooKeeperDefinition } from './keeper/v1/ZooKeeper.js';
 
@@ -39,8 +37,6 @@ export interface ProtoGrpcType {
       NodeAclEntry: MessageTypeDefinition<_keeper_v1_NodeAclEntry, _keeper_v1_NodeAclEntry__Output>
       OpenSubtreeRequest: MessageTypeDefinition<_keeper_v1_OpenSubtreeRequest, _keeper_v1_OpenSubtreeRequest__Output>
       OpenSubtreeResponse: MessageTypeDefinition<_keeper_v1_OpenSubtreeResponse, _keeper_v1_OpenSubtreeResponse__Output>
-      PrepareImportRequest: MessageTypeDefinition<_keeper_v1_PrepareImportRequest, _keeper_v1_PrepareImportRequest__Output>
-      PrepareImportResponse: MessageTypeDefinition<_keeper_v1_PrepareImportResponse, _keeper_v1_PrepareImportResponse__Output>
       TreeMove: MessageTypeDefinition<_keeper_v1_TreeMove, _keeper_v1_TreeMove__Output>
       ZooKeeper: SubtypeConstructor<typeof grpc.Client, _keeper_v1_ZooKeeperClient> & { service: _keeper_v1_ZooKeeperDefinition }
     }

@@ -68,7 +68,7 @@ export const control: readonly Mutant[] = [
     patches: [
       {
         file: 'keeper/src/model/kinds.ts',
-        find: "lock.session === '' && store.clusterVersion() >= sinceVersion.holders",
+        find: "lock.session === ''",
         replace: 'false',
       },
     ],

@@ -7,8 +7,10 @@ each('one endpoint that answers is enough', async ({ scene, sdk, expect }) => {
   silent.cut()
   const endpoints = [await freeAddress(), silent.env.KEEPER_ENDPOINTS, good.env.KEEPER_ENDPOINTS].join(' , ')
   const room = await scene.join(sdk, 'room/a', { KEEPER_ENDPOINTS: endpoints, KEEPER_VERSION: '1.8.2' })
-  const { instances } = await scene.client.call('cluster', 'Instances', { cluster: scene.cluster })
-  expect(instances).toMatchObject([{ identity: { instance: 'a', pid: room.pid, host: hostname(), version: '1.8.2' } }])
+  const { processes } = await scene.client.call('operations', 'List', { target: scene.name('room/a') })
+  expect(processes.map(({ session }) => session)).toMatchObject([
+    { identity: { instance: 'a', pid: room.pid, host: hostname(), version: '1.8.2' } },
+  ])
 })
 
 each('a process that cannot join says why', async ({ scene, sdk, expect }) => {

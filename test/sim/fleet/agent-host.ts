@@ -7,7 +7,7 @@ import type { AgentOptions } from '../../../agent/src/options.js'
 import type { AllowList } from '../../../agent/src/permissions/allow-list.js'
 import type { Artefact } from '../../../agent/src/protocol.js'
 import type { Launch } from '../../../agent/src/state/saved-state.js'
-import { causeOf } from '../../../keeper/src/model/sentences.js'
+import { storedCauseOf } from '../../../keeper/src/model/old-records.js'
 import { Computer } from './computer.js'
 import type { Fleet } from './fleet.js'
 import { Service } from './service.js'
@@ -79,7 +79,7 @@ export class AgentHost {
       render: notSimulated,
       profile: notSimulated,
       countGoroutines: notSimulated,
-      causeOf,
+      causeOf: storedCauseOf,
       newToken: () => Buffer.from(fleet.keepers.random.bytes(16)).toString('hex'),
       tell: (line) => service.note(line),
       ...this.options,

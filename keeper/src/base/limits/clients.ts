@@ -42,7 +42,7 @@ export const clientLimits = {
   admissionBatchMax: 256, // processes that one keeper admits at a time; the others wait in a queue
   /** Longest time for which hellos wait while connections are accepted from the kernel's backlog. */
   backlogYieldMs: 20_000,
-  /** After this wait a process gets a `queued` frame. An SDK before 0.12.0 gets a retry time instead. */
+  /** After this wait a process gets a `queued` frame. A client that takes none gets a retry time instead. */
   helloQueueMs: 500,
   /** A reconnect storm comes in waves. It is over when no hello has had to wait for this time. */
   reconnectStormOverMs: 2_000,

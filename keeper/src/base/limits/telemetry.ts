@@ -48,7 +48,6 @@ export const telemetryLimits = {
   backgroundProfileSeconds: 10,
   backgroundProfilesMax: 50, // processes that a member profiles at a time for `--before`
   profilePauseMsMax: 100, // pause of a process by a profile that nobody asked for
-  unjudgedRssBytesMax: 128 * 1024 * 1024, // memory up to which a Node SDK or an agent before 0.14.0 is asked for such a profile
   unaskedGoroutinesMax: 1_000_000, // goroutines of a process up to which keepers profile them unasked
   stoppedGoroutinesMax: 20_000, // the same with a `pprof` address of Go before 1.20, which may stop the world for it
   /** Timeout for the page of a `pprof` address that counts the goroutines. */

@@ -22,7 +22,7 @@ export interface ComparedFunction extends RankedFunction {
  * processes, or as many seconds, as `now` has.
  */
 export function comparable<One extends Sampled>(before: One, now: One): [before: One, now: One] {
-  // An SDK before 0.12.0 omits columns, so its anonymous functions of one line are one.
+  // A profile may lack columns, and then its anonymous functions of one line are one.
   const lines = new Set([...before.frames, ...now.frames].filter((frame) => !frame[3]).map(keyOf))
   const byLine = (frame: Frame): Frame => {
     const line: Frame = [frame[0], frame[1], frame[2]]

@@ -1,27 +1,18 @@
 import { type Profile, pprofOf } from '@keeper/proto/wire'
-import { decodePprof, type PprofFile, type PprofFunction, unzipped } from './pprof-file.js'
-import { isValidProfile, malformed, unpackProfile, withSampledCpu } from './profile.js'
+import { decodePprof, type PprofFile, type PprofFunction } from './pprof-file.js'
+import { isValidProfile, malformed, withSampledCpu } from './profile.js'
 import { type Frame, isGo } from './ranking.js'
 
-const OPENING_BRACE = 0x7b
-
-/** Parses a process's capture: pprof, or a packed profile from an SDK before 0.12.0. Throws E_INVALID_ARGUMENT. */
+/** Parses a process's capture. Throws E_INVALID_ARGUMENT. */
 export function readCaptured({ bytes, pauseMs }: { readonly bytes: Buffer; readonly pauseMs: number }): {
   profile: Profile
   pprof: Buffer
 } {
   try {
-    // A packed profile is gzipped JSON, while pprof is gzipped protobuf.
-    if (unzipped(bytes)[0] === OPENING_BRACE) {
-      const profile = unpackProfile(bytes)
-      return { profile, pprof: pprofOf(profile) }
-    }
     const { pauseUnknown: _, ...read } = readPprof(bytes)
     const profile = { ...read, pauseMs: pauseMs > 0 && pauseMs < Infinity ? pauseMs : read.pauseMs }
-    // The file is rewritten in two cases. Node's SDK labels wall time as `cpu`. Before 0.12.0, its heap profile also
-    // lacks the pause, which is how long the capture blocked the process.
-    const isRewritten = profile.wall || (profile.heap && profile.pauseMs !== read.pauseMs)
-    return { profile, pprof: isRewritten ? pprofOf(profile) : bytes }
+    // Node's SDK of 0.14.0 labels wall time as `cpu`.
+    return { profile, pprof: profile.wall ? pprofOf(profile) : bytes }
   } catch {
     throw malformed()
   }

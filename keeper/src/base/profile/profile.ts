@@ -22,7 +22,7 @@ export function unpackProfile(packed: Uint8Array): Profile {
   throw malformed()
 }
 
-/** Infers whether a profile measures CPU or wall time, because releases before 0.12.0 do not say. */
+/** Infers whether a profile measures CPU or wall time, because one that was stored before 0.12.0 does not say. */
 function labelled(profile: Profile): Profile {
   if (profile.heap || profile.kind || profile.wall || profile.cpuMs !== undefined) return profile
   // An old profile of a Go program has CPU time. Any other comes from Node's SDK, which sampled wall time.

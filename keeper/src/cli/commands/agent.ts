@@ -11,8 +11,8 @@ import { version } from '../../base/version.js'
 import { parseEndpoints, tlsFiles } from '../../client/connection.js'
 import { untilFinished } from '../../client/placements.js'
 import type { Joining } from '../../client/sites/joining.js'
+import { storedCauseOf } from '../../model/old-records.js'
 import { instanceOf } from '../../model/process.js'
-import { causeOf } from '../../model/sentences.js'
 import { type Context, type GlobalOptions, withContext } from '../context.js'
 import { agentName, withNameAdvice } from '../input/agent-name.js'
 import { parseLabelOption } from '../input/arguments.js'
@@ -135,7 +135,7 @@ function agentOptions({ output, namespace }: Context, options: Options): AgentOp
     connection,
     whileAway: async (...given) =>
       (await import('../../client/answer-keepers.js')).answerKeepers(name, connection, ...given),
-    causeOf,
+    causeOf: storedCauseOf,
     newToken: () => `${TOKEN_PREFIX}${randomBytes(32).toString('base64url')}`,
     // Only programs without the SDK need these modules.
     render: async (...asked) => (await import('../../compiler/render/rendered.js')).rendered(...asked),

@@ -3,10 +3,8 @@ import { expect, test, vi } from 'vitest'
 import { systemClock } from '../../base/clock.js'
 import { tokenHash } from '../../model/records/access.js'
 import { SharedLog } from '../../session/testing/shared-log.js'
-import { checkChange } from './changes.js'
 import { AccessGate } from './gate.js'
 import { Tokens } from './tokens.js'
-import type { Change } from './types.js'
 
 async function open(closed: boolean) {
   const [member] = new SharedLog(systemClock, ['n1']).members
@@ -56,23 +54,4 @@ test('a repeated create and a repeated revoke give their first answers', async (
   const revoke = () => tokens.revoke('ci', 'ops', { id: 'request-1', method: 'revoke' })
   expect(await revoke()).toEqual(await revoke())
   expect(tokens.valid().map(({ name }) => name)).toEqual(['good'])
-})
-
-test('a line for ZooKeeper’s clients is refused until every member knows such lines', async () => {
-  const {
-    member: { store },
-    gate,
-    tokens,
-  } = await open(false)
-  const check = (who: string) =>
-    checkChange({ store, gate, tokens, mutual: false }, {
-      namespace: 'default',
-      records: [{ name: '_keeper/access', variants: [] }],
-      blob: () => Buffer.from(JSON.stringify([{ who, may: [] }])),
-    } as unknown as Change)
-  const version = vi.spyOn(store, 'clusterVersion').mockReturnValue(10)
-  expect(check('token:a')).toEqual([])
-  expect(() => check('sasl:a')).toThrow('every member')
-  version.mockReturnValue(11)
-  expect(check('sasl:a')).toEqual([])
 })

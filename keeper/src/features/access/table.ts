@@ -197,7 +197,6 @@ export const table: Readonly<Record<string, Rule>> = {
 
   'Cluster.Identify': anyone,
   'Cluster.Status': { needs: ['read'], show: views.status },
-  'Cluster.Instances': { needs: ['read'], show: views.instances },
   'Members.List': reader,
   // Its handler leaves out what the client may not read.
   'Problems.List': reader,
@@ -213,7 +212,6 @@ export const table: Readonly<Record<string, Rule>> = {
   'Secrets.List': { needs: ['read', 'publish', 'write'], check: requireSomeSecret, show: views.secrets },
   'Secrets.Remove': storing,
   'Secrets.Reseal': admin,
-  'ZooKeeper.PrepareImport': admin,
   'ZooKeeper.Import': admin,
   'ZooKeeper.Inspect': admin,
   'ZooKeeper.ListNodes': admin,
@@ -241,7 +239,6 @@ export const table: Readonly<Record<string, Rule>> = {
   'Kv.LeaseKeepAlive': { needs: ['write'], check: requireLease },
 
   'Operations.List': { needs: ['read'], show: views.processes },
-  'Operations.Processes': listing('processes', 'role'),
   'Operations.Discover': discovery(({ role }: Wire.DiscoverRequest__Output) => role),
   // Its handler removes the commands that the client may not see before it truncates the list.
   'Operations.Commands': { needs: ['read'], show: views.commands },

@@ -110,12 +110,6 @@ export function status(view: Wire.StatusResponse, requester: Requester): Wire.St
   }
 }
 
-export const instances = (view: Wire.InstancesResponse, requester: Requester): Wire.InstancesResponse => ({
-  instances: (view.instances ?? []).filter(({ identity }) =>
-    requester.may('read', `${identity?.cluster}/${identity?.role}`),
-  ),
-})
-
 export const processes = (view: Wire.ProcessList, requester: Requester): Wire.ProcessList => ({
   processes: (view.processes ?? []).filter(({ role, name }) => requester.may('read', `${role}/${name}`)),
 })

@@ -13,7 +13,7 @@ import { below, isObject, type Json } from '../../compiler/text/json.js'
 import { sourceText } from '../../compiler/text/text.js'
 import type { SourceFile } from '../../compiler/types.js'
 
-/** A file of a live config. A keeper of 0.13.0 names no format. */
+/** A file of a live config. */
 export interface LiveSource extends SourceFile {
   readonly format?: string
 }

@@ -268,7 +268,7 @@ export interface SecretRolloutRequest extends ChangeRequest {
   readonly repeats?: (wallMs: number) => number | undefined
 }
 
-/** Publishes such a value. Rejects with E_SECRET_UNKNOWN, E_ROLLING_OUT or E_UNSUPPORTED. */
+/** Publishes such a value. Rejects with E_SECRET_UNKNOWN or E_ROLLING_OUT. */
 export type RollOutSecret = (request: SecretRolloutRequest) => Promise<WirePublishResult>
 
 /** Says what a new value does to processes if it goes out at once, as far as the client may know. */
@@ -286,7 +286,7 @@ export interface PublishResult {
   /** Empty when nothing changed. */
   readonly changeSet: string
   readonly deltas: readonly ConfigDelta[]
-  /** The processes that the change set touches. Absent if that is not known, as in a result of an older member. */
+  /** The processes that the change set touches. Absent if that is not known. */
   readonly touches?: readonly TouchGroup[]
   /** Warnings and notes of the compile. */
   readonly diagnostics: readonly Diagnostic[]

@@ -52,8 +52,8 @@ export async function readFacts(client: Client, nowMs: number, depth: Depth): Pr
   const unread: string[] = []
   const failed = (thrown: unknown): undefined => {
     const { code, message } = asKeeperError(thrown)
-    // A missing permission, or a keeper cluster too old for the method, is expected and is not reported.
-    if (code !== 'E_PERMISSION' && code !== 'E_UNSUPPORTED') unread.push(message)
+    // A missing permission is expected and is not reported.
+    if (code !== 'E_PERMISSION') unread.push(message)
   }
   const ask = async <Answer>(isPossible: boolean, call: () => Promise<Answer>): Promise<Answer | undefined> =>
     isPossible ? call().catch(failed) : undefined

@@ -20,13 +20,7 @@ import { lockReaper } from './lock-reaper.js'
 import { Locks } from './locks.js'
 import { PolledMembers } from './polled-members.js'
 import { PresenceFeed } from './presence.js'
-import {
-  type DiscoverQuery,
-  lifecycleViews,
-  type OperationsContext,
-  operationsService,
-  processViews,
-} from './service.js'
+import { type DiscoverQuery, lifecycleViews, type OperationsContext, operationsService } from './service.js'
 import { silentReaper } from './silent-reaper.js'
 import { slotController, vacantSlots } from './slots.js'
 import { UnlistedReports } from './unlisted.js'
@@ -35,7 +29,6 @@ export interface ControlFeature extends Feature {
   /** The lifecycle state of a target's processes; of all processes for ''. */
   lifecycles(target: string): ProcessView[]
   /** The same, with the loads from all members. */
-  processes(target: string): Promise<{ processes: ProcessView[]; unreachableMembers: string[] }>
 }
 
 /** Controls running processes: lifecycle, slots, locks, discovery, commands and event handlers. */
@@ -72,7 +65,6 @@ export function controlFeature(
   const hiding = new Hiding({ ...platform, lifecycles, presence, registry, polled })
   return {
     lifecycles: (target) => lifecycleViews(context, target),
-    processes: (target) => processViews(context, target),
     controllers: [
       ...[ends, lifecycles, presence, presence.batches, follows, hiding, unlisted, serving, ...commands.controllers],
       ...[

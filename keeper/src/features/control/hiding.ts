@@ -109,12 +109,9 @@ export class Hiding implements Controller {
   /** Asks the members in rounds. After each it yields the programs that still have the process in a rendered file. */
   async *#remainingUsers(path: string, signal: AbortSignal): AsyncGenerator<readonly string[]> {
     const { member } = this.#parts
-    // A member that does not answer stands for its followers, until they have moved. An older one has none.
+    // A member that does not answer stands for its followers, until they have moved.
     const ask = (id: number): Promise<string[]> =>
-      this.#users.at(id, path, limits.hiddenAskMs).catch((error: unknown) => {
-        const isOlder = error instanceof KeeperError && error.code === 'E_UNSUPPORTED'
-        return isOlder ? [] : [`the programs at ${readMemberName(member.store, id)}`]
-      })
+      this.#users.at(id, path, limits.hiddenAskMs).catch(() => [`the programs at ${readMemberName(member.store, id)}`])
     for (;;) {
       const left = (await Promise.all([...this.#sessionCounts.keys()].map(ask))).flat().sort()
       if (left.length === 0) return

@@ -66,15 +66,11 @@ export interface DiscoverQuery {
 
 const namespace = DEFAULT_NAMESPACE
 
-/** keeper.v1.Operations: lists, stops and discovers processes, and runs commands. */
+/** keeper.v1.Operations: stops and discovers processes, and runs commands. */
 export function operationsService(context: OperationsContext, all: Calls): Omit<OperationsHandlers, 'List'> {
   const calls = all.inDefaultNamespace()
   const { member } = context
   return {
-    Processes: calls.unary(async ({ target }, caller) => {
-      await member.linearizableRead({ signal: caller.signal })
-      return await processViews(context, target)
-    }),
     Run: calls.serverStream(async (request, sink, { principal, signal, rights }) => {
       const record = await beginCommand(context, {
         id: request.id,
@@ -179,7 +175,7 @@ export function operationsService(context: OperationsContext, all: Calls): Omit<
 }
 
 /** As `lifecycleViews`, with the loads from all members. */
-export async function processViews(
+async function processViews(
   context: Pick<OperationsContext, 'member' | 'presence'>,
   target: string,
 ): Promise<{ processes: ProcessView[]; unreachableMembers: string[] }> {

@@ -3,6 +3,7 @@
 import type { Holder } from '@keeper/agent'
 import { groupBy } from '../../base/lists.js'
 import { type Health, healthOf, type Moment } from '../../model/health.js'
+import { principalsOfOldAgent } from '../../model/old-records.js'
 import type { Process } from '../../model/process.js'
 import { currentRun, instanceOf, probeFaultOf, readProcess, roleOf } from '../../model/process.js'
 import { isControlPaused, readPaths, readRecord, readRecords } from '../../model/read.js'
@@ -148,7 +149,7 @@ export class FleetCache {
     this.#agents ??= new Map(
       readRecords(store, namespace, 'instance', AGENT_ROLE).map(({ path, record }) => [
         instanceOf(path),
-        { ...record.identity, principals: record.principals ?? legacyPrincipals(store, record) },
+        { ...record.identity, principals: principalsOf(store, record) },
       ]),
     )
     const roles = new Set([...this.#roles.keys(), ...this.#placed.keys()])
@@ -189,12 +190,12 @@ export class FleetCache {
   }
 }
 
-/** The principals of a session from before cluster version 10, which stored only a certificate's first name. */
-function legacyPrincipals(store: StoreReader, { session, identity }: InstanceRecord): string[] | undefined {
-  const principal = readRecord(store, namespace, 'session', session)?.record.principal
-  if (principal === undefined) return undefined
-  return [...new Set([principal, ...(principal.startsWith('cert:') ? [`cert:${identity.instance}`] : [])])]
-}
+const principalsOf = (
+  store: StoreReader,
+  { principals, session, identity }: InstanceRecord,
+): readonly string[] | undefined =>
+  principals ??
+  principalsOfOldAgent(identity.instance, readRecord(store, namespace, 'session', session)?.record.principal)
 
 export function readInstance(store: StoreReader, path: string, role: Role | undefined): DeployedInstance {
   const process = readProcess(store, path)

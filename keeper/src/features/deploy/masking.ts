@@ -8,7 +8,6 @@ import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { labelsOfPath } from '../../model/selector.js'
 import { type Masking, maskFreeText } from '../../session/wire/free-text.js'
 import type { StoreReader } from '../../store/types.js'
-import { readDeployedRoles } from './roles.js'
 import type { Agent, ProcessSecrets } from './types.js'
 
 /** The labels that an agent gives an instance or a role. */
@@ -47,14 +46,6 @@ export function maskedReport(
   for (const run of own.runs) maskFreeText(run, () => maskOfInstance(store, masks, host, run.path))
   // `trials` has the results of preflight checks.
   for (const preflight of own.trials) maskFreeText(preflight, () => ofRoles([roleOfPreflight(preflight.id)]))
-  for (const one of own.fetched) maskFreeText(one, () => ofRoles(rolesOf(store, one).filter(mayRun)))
+  for (const one of own.fetched) maskFreeText(one, () => ofRoles([String(one.artefact.role)].filter(mayRun)))
   return own
 }
-
-/** Returns the roles that use a fetched artefact. The report lacks the role if a keeper before 0.12.0 ordered it. */
-const rolesOf = (store: StoreReader, { artefact }: Fetched): string[] =>
-  artefact.role !== undefined
-    ? [String(artefact.role)]
-    : [...readDeployedRoles(store).values()]
-        .filter(({ program, oldArtefact }) => [program.artefact?.from, oldArtefact?.from].includes(artefact.from))
-        .map(({ name }) => name)

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { hostOfPreflight } from '../../model/records/placing.js'
 import { deployedPaths } from '../../model/role.js'
 import { plan } from './plan.js'
@@ -17,6 +18,7 @@ function world(count: number) {
     ledSinceMs: 0,
     hosts,
     abilities,
+    agents: new Map(),
     preflights: new Map(),
     roles: new Map(),
     instances: new Map(),
@@ -156,14 +158,17 @@ describe('placing', () => {
     expect(places()).toEqual(['h1', 'h1', 'h1'])
   })
 
-  test('an older agent gets every role but those that need a newer one', () => {
-    const { abilities, deploy, places, waitOf } = world(1)
-    abilities.clear()
-    deploy('room', { user: 'any' })
-    deploy('db', { data: true })
-    deploy('web', {}, { rendersWith: (_, feature) => feature === 'process-values' })
-    expect(places()).toEqual(['h0', '', ''])
-    expect(waitOf('db-0').why).toContain('older than 0.12.0, and knows no deploy.data')
+  test.each([
+    ['0.1.0', '', /agent runs 0.2.0, and must be upgraded/],
+    ['0.12.0', '', /agent runs 0.12.0, and must be upgraded/],
+    ['0.12.0', '0.12.0+0123abcd', undefined],
+  ])('an agent with the SDK %s and the version "%s" is refused: %s', (number, version, why) => {
+    const { fleet, deploy, places, waitOf } = world(1)
+    const [cluster, role] = AGENT_ROLE.split('/')
+    fleet.agents.set('h0', { cluster, role, instance: 'h0', sdk: `@keeper/sdk ${number} node 20`, version })
+    deploy('room', {})
+    expect(places()).toEqual([why ? '' : 'h0'])
+    if (why) expect(waitOf('room-0').why).toMatch(why)
   })
 })
 

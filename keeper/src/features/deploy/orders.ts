@@ -9,7 +9,7 @@ import type { PlacementRecord } from '../../model/records/deploy.js'
 import { hostOfPreflight } from '../../model/records/placing.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { roleDefaults, roleOfFile } from '../../model/role.js'
-import { causeOfPlacement } from '../../model/sentences.js'
+import { causeOf } from '../../model/sentences.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import { onEachChange } from '../../runtime/record-watch.js'
 import type { Actor } from '../../runtime/transact.js'
@@ -144,7 +144,7 @@ function orderOf(
     ...(storeEpoch && { storeEpoch }),
     ...desiredStateOf(placement, stopped, role, isPinnedElsewhere),
     ...(holder && { holder }),
-    ...(causeOfPlacement(placement).kind === 'unhealthy' && { wantsStack: true }),
+    ...(causeOf(placement).kind === 'unhealthy' && { wantsStack: true }),
     ...(program.data && pin?.host === placement.host && { pin: pin.isMade ? 'made' : 'new' }),
   }
 }
@@ -163,7 +163,7 @@ function desiredStateOf(
   isPinnedElsewhere: boolean,
 ): Pick<Order, 'want' | 'why' | 'cause'> {
   const { leaving, job, why } = placement
-  const cause = causeOfPlacement(placement)
+  const cause = causeOf(placement)
   const other = { kind: 'other' } as const
   if (stopped)
     return {

@@ -290,6 +290,8 @@ test('a name avoids a host whose user is bound to other roles', () => {
     ['h0', bound(['billing/'])],
     ['h1', bound(['push/'])],
   ])
+  const passed = { wallMs: fleet.nowMs, result: { taken: [] } }
+  fleet.preflights = { get: () => passed }
   for (const name of names) name.placement = undefined
   settle()
   expect(places()).toEqual(['h1', 'h1'])

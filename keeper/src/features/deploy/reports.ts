@@ -12,7 +12,7 @@ import { unknownConfigs } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { isFromSnapshot } from '../../model/restored.js'
 import { programOf } from '../../model/role.js'
-import { causeOf, causeOfPlacement } from '../../model/sentences.js'
+import { causeOf } from '../../model/sentences.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import { onEachChange } from '../../runtime/record-watch.js'
 import type { Actor, Tx } from '../../runtime/transact.js'
@@ -78,7 +78,7 @@ export function writePlacement(
   const credential = run?.credential
   const lastUpAtMs = lastUpOfProgram(next, before, run)
   tx.set('placement', path, next && { ...next, lastUpAtMs })
-  const cause = next && causeOfPlacement(next)
+  const cause = next && causeOf(next)
   // Log the restart here, because a hung process has no session whose end would log it.
   if (next && cause?.kind === 'unhealthy' && next.generation !== before?.generation) {
     const [name, role] = [instanceOf(path), roleOf(path)]

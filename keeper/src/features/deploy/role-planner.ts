@@ -3,7 +3,7 @@ import { limits } from '../../base/limits.js'
 import { instanceOf } from '../../model/process.js'
 import { isFromBeforeRestore, isKept, isSilent, NOT_ADMITTED } from '../../model/records/deploy.js'
 import { programOf } from '../../model/role.js'
-import { causeOfPlacement } from '../../model/sentences.js'
+import { causeOf } from '../../model/sentences.js'
 import type { HostChecks } from './checks.js'
 import { crowdingOf } from './crowding.js'
 import { Draft, generationAfter, type Plan } from './draft.js'
@@ -96,8 +96,7 @@ export class RolePlanner {
     const isBarred = cause.kind === 'not-admitted'
     const why = isBarred ? NOT_ADMITTED : 'it was placed anew'
     if (host === placement?.host) {
-      if (isBarred !== (causeOfPlacement(placement).kind === 'not-admitted'))
-        draft.step(instance, { ...placement, why, cause })
+      if (isBarred !== (causeOf(placement).kind === 'not-admitted')) draft.step(instance, { ...placement, why, cause })
       return
     }
     const job = jobFor(this.#fleet, this.#role, placement)

@@ -57,7 +57,7 @@ export function untriedOf(fleet: Fleet, instance: DeployedInstance): Untried | u
   const identity = (instance.live ?? instance.ended)?.identity
   const upAtMs = lastStartOf(instance)
   if (!startValues || !identity || !placement || placement.job || upAtMs === undefined) return undefined
-  // An older agent, or another program, has no values of the last start on this host either.
+  // An agent without `last-run`, or another program, has no values of the last start on this host either.
   if (!abilities?.get(placement.host)?.features.includes('last-run') || !keepsVersion(fleet, instance, identity))
     return undefined
   const untried = startValues.untriedValuesOf(identity, upAtMs)

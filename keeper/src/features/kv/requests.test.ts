@@ -4,7 +4,7 @@ import { KeeperError } from '../../base/errors.js'
 import type { Member } from '../../node/types.js'
 import type { SessionView } from '../../session/wire/options.js'
 import type { Command, CommandResult } from '../../store/types.js'
-import { createRequestExecutor, KvRequests } from './requests.js'
+import { createRequestExecutor } from './requests.js'
 
 const session = { id: 7n, principal: 'writer' } as unknown as SessionView
 
@@ -74,36 +74,4 @@ test('what befalls them all is told to each', async () => {
     { sequence: '1', error: { code: 'E_UNCERTAIN' } },
     { sequence: '2', error: { code: 'E_UNCERTAIN' } },
   ])
-})
-
-const deleteAll = { success: [{ delete: { key: Buffer.from('k'), rangeEnd: Buffer.from('l') } }] }
-const step = (deleted: number, more: boolean): CommandResult => ({
-  ok: true,
-  revision: 11,
-  succeeded: true,
-  results: [{ kind: 'delete', deleted, prevKvs: [], ...(more && { more }) }],
-})
-
-test('a large delete of a session has no reply before its last step', async () => {
-  const steps = [step(1_000, true), step(1_500, false)]
-  const { execute } = executorOf(async () => [steps.shift() as CommandResult])
-  const frame = clientFrame.decode(clientFrame.encode({ requests: { requests: [{ sequence: 1, txn: deleteAll }] } }))
-  const batch = frame.requests as RequestBatch__Output
-  expect(await execute(session, batch)).toEqual([])
-  expect(await execute(session, batch)).toMatchObject([
-    { sequence: '1', txn: { results: [{ delete: { deleted: 1_500 } }] } },
-  ])
-})
-
-test.each([
-  ['with an id, whose steps the store counts', { requestId: { session: 7n, sequence: 1, lowWater: 0 } }, 1_500],
-  ['without an id', {}, 2_500],
-])('a large delete %s is proposed until its last step, and answered with the count of all', async (_, id, deleted) => {
-  const steps = [step(1_000, true), step(1_500, false)]
-  const requests = new KvRequests({ propose: async () => steps.shift() } as unknown as Member)
-  const frame = clientFrame.decode(clientFrame.encode({ requests: { requests: [{ txn: deleteAll }] } }))
-  const txn = frame.requests?.requests[0]?.txn as NonNullable<Request__Output['txn']>
-  expect(await requests.txn(txn, { principal: 'writer', ...id })).toMatchObject({
-    txn: { results: [{ delete: { deleted } }] },
-  })
 })

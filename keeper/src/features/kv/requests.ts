@@ -19,7 +19,6 @@ import type { Member } from '../../node/types.js'
 import { id64, uint } from '../../session/grpc/calls.js'
 import { publicError, wireStatus } from '../../session/grpc/wire-status.js'
 import type { SessionView } from '../../session/wire/options.js'
-import { deletedIn, hasMore, withDeleted } from '../../store/commands/stepped-deletes.js'
 import type { Command, CommandBody, CommandResult, RequestId, Txn } from '../../store/types.js'
 import { wholeResults } from './repeated.js'
 import { rangeFromWire, rangeToWire, txnFromWire, txnToWire } from './wire.js'
@@ -56,21 +55,7 @@ export class KvRequests {
   /** Runs a transaction. Read-only ones also go through the log: they are rare, and are thus ordered among writes. */
   async txn(request: TxnRequest__Output, requester: Requester): Promise<{ txn: TxnResponse; revision: number }> {
     const txn = txnFromWire(request)
-    const body: CommandBody = { kind: 'txn', keyspace: 'user', txn }
-    let done = await this.#propose(body, requester)
-    while (hasMore(done)) {
-      // With a request id, the store sums the deletes of all steps itself.
-      const before = requester.requestId ? 0 : deletedIn(done)
-      done = withDeleted(await this.#propose(body, requester), before)
-    }
-    return this.#answer(txn, done)
-  }
-
-  /** Runs one step of a transaction. Undefined if a large delete needs more steps (only at cluster version 5). */
-  async txnStep(request: TxnRequest__Output, requester: Requester): Promise<Reply | undefined> {
-    const txn = txnFromWire(request)
-    const done = await this.#propose({ kind: 'txn', keyspace: 'user', txn }, requester)
-    return hasMore(done) ? undefined : this.#answer(txn, done)
+    return this.#answer(txn, await this.#propose({ kind: 'txn', keyspace: 'user', txn }, requester))
   }
 
   async #answer(txn: Txn, done: Done): Promise<{ txn: TxnResponse; revision: number }> {
@@ -149,11 +134,7 @@ export function createRequestExecutor(
       const requestId = { session: session.id, sequence, lowWater }
       const { traceparent } = request
       const requester = { principal: session.principal, requestId, traceparent }
-      const reply = request.txn
-        ? await requests.txnStep(request.txn, requester)
-        : await execute(requests, request, requester)
-      // A request that gets no reply is submitted again. This is how a large delete takes its next step.
-      return reply ? [{ ...reply, sequence: request.sequence }] : []
+      return [{ ...(await execute(requests, request, requester)), sequence: request.sequence }]
     } catch (thrown) {
       return [refuse(request.sequence, thrown)]
     }
@@ -207,8 +188,6 @@ export function createRequestExecutor(
       for (const [i, outcome] of outcomes.entries()) {
         const [sequence, command] = [sequences[i] as string, commands[i] as Command]
         const done = outcome instanceof KeeperError || !outcome.ok ? undefined : outcome
-        // A large delete that needs more steps gets no reply yet, so that it is submitted again.
-        if (done && hasMore(done)) continue
         replies.push(done?.repeated ? await replyToRetry(sequence, command, done) : replyTo(sequence, outcome))
       }
     } catch (thrown) {
@@ -266,6 +245,7 @@ function lowWaterOf(batch: RequestBatch__Output): number {
 }
 
 async function execute(requests: KvRequests, request: Request__Output, requester: Requester): Promise<Reply> {
+  if (request.txn) return await requests.txn(request.txn, requester)
   if (request.range) {
     const range = await requests.range(request.range)
     return { range, revision: range.revision ?? 0 }

@@ -1,6 +1,5 @@
 import { expect, test, vi } from 'vitest'
 import { systemClock } from '../../base/clock.js'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { lastBackupMs } from '../../model/backup.js'
 import { readProblems } from '../../model/problems/list.js'
@@ -12,8 +11,8 @@ import { problemsController } from './controller.js'
 const HOUR = 3_600_000
 
 /** A cluster in virtual time. `lead` begins the term of a leader with that --backup-max-age. */
-function cluster(clusterVersion = sinceVersion.backups) {
-  const { member, log } = makeShop(clusterVersion)
+function cluster() {
+  const { member, log } = makeShop()
   let [nowMs, steppedMs, reconciler] = [1e12, 0, undefined]
   const clock = { ...systemClock, monotonic: () => nowMs, wall: () => nowMs + steppedMs }
   const quorum = { moment: () => ({ nowMs: clock.wall(), ledSinceMs: 0 }) }
@@ -86,15 +85,6 @@ test('with the option off nothing is written, and the count starts when it is tu
   lead(0)
   expect([await after(0), await after(1_000), member.store.revision('system')]).toEqual([[], [], revision])
   lead()
-  expect([await after(0), await after(25), await after(1)]).toEqual([[], [], never])
-})
-
-test('nothing is recorded beside an older keeper, and the count starts at the upgrade', async () => {
-  const { after, save, log, member } = cluster(sinceVersion.backups - 1)
-  const revision = member.store.revision('system')
-  expect([await after(0), await after(100), (await save()).code]).toEqual([[], [], 'E_UNSUPPORTED'])
-  expect(member.store.revision('system')).toBe(revision)
-  log.apply([{ principal: 'test', body: { kind: 'clusterVersion', version: sinceVersion.backups } }])
   expect([await after(0), await after(25), await after(1)]).toEqual([[], [], never])
 })
 

@@ -1,6 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { limits } from '../../base/limits.js'
-import { topicSince } from '../../node/member/topics.js'
 import { scopeOf } from '../../runtime/testing/scope.js'
 import { ManualClock } from '../../session/testing/manual-clock.js'
 import { SharedLog } from '../../session/testing/shared-log.js'
@@ -10,12 +9,11 @@ import { Notices } from './notices.js'
 const settle = () => new Promise((resolve) => setImmediate(resolve))
 
 /** A leader and a follower. The test runs their rounds. */
-function pair(version = topicSince['problems.notice']) {
+function pair() {
   const clock = new ManualClock()
   const seen = { symptoms: [], questions: 0, wakes: 0 }
   const { members } = new SharedLog(clock, ['n1', 'n2'])
   const [leader, follower] = members.map((member) => {
-    member.store.clusterVersion = () => version
     const notices = new Notices({ member, clock }, () => seen.symptoms.length > 0)
     onTestFinished(() => notices.close())
     return notices
@@ -49,8 +47,7 @@ test('a leader asks members that are well once, and again in the round in which 
   expect([await round(), await round()]).toEqual([3, 3])
 })
 
-test('it asks in each round while it needs evidence, or has an older member', async () => {
-  const [open, mixed] = [pair(), pair(topicSince['problems.notice'] - 1)]
+test('it asks in each round while it needs evidence', async () => {
+  const open = pair()
   expect([await open.round(true), await open.round(true)]).toEqual([1, 2])
-  expect([await mixed.round(), await mixed.round()]).toEqual([1, 2])
 })

@@ -29,8 +29,7 @@ export interface Progress {
   readonly errors: number
   readonly errorsOfOthers: number
   readonly troubled: Troubled[]
-  /** Absent from a leader of 0.13.0. */
-  readonly judged?: Judged
+  readonly judged: Judged
 }
 
 /** What the leader adds to the record of a role. */
@@ -38,7 +37,7 @@ export type LeaderView = Progress & { readonly profiles?: CanaryProfiles }
 
 export interface Evaluation {
   readonly role: string
-  readonly progress: Required<Progress>
+  readonly progress: Progress
   /** The role's record at the end of its step, and after sick processes have moved into the step. */
   readonly over: RoleRollout | undefined
   readonly swapped: RoleRollout | undefined

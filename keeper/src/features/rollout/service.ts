@@ -103,7 +103,7 @@ function viewOf(
   if (ended?.as === 'reverted') return { ...view, verdict: { state: 'bad', cause: 'went-back', role } }
   if (ended) {
     const verdict = { state: 'good', cause: part.tally?.changedWell ? 'proven' : 'untried', role, ...part.tally }
-    // A leader of 0.13.0 kept no evidence, and a change that went to all at once has none.
+    // A change that went to all at once has no evidence.
     return { ...view, have: Math.max(0, processes - silent), silent, ...(part.tally && { verdict }) }
   }
   const waiting = readRecords(store, DEFAULT_NAMESPACE, 'pending')

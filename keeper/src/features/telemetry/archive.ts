@@ -14,7 +14,6 @@ import { viewOf } from './profiles.js'
 import { candidatesOf, isIn, listed, type TimeRange } from './selection.js'
 import type { ProfileKind } from './types.js'
 
-/** Members before 0.14.0 know only `target`, `reader` and `allKinds`. */
 export interface ProfileFilter {
   /** Empty: all processes. */
   readonly target: string
@@ -31,7 +30,7 @@ export interface ProfileFilter {
   readonly controlOf?: string
 }
 
-/** A stored profile with its data in base64. Members before 0.12.0 send no `pprof`. */
+/** A stored profile with its data in base64. */
 export type LoadedProfile = KeptProfile & { readonly profile: string; readonly pprof?: string }
 
 /** What a member has of a range. */
@@ -113,8 +112,7 @@ export class Archive {
     beforeRevision: number = ANY_REVISION,
   ): Promise<{ profiles: KeptProfile[]; unreachableMembers: string[] }> {
     const search = { ...filter, beforeRevision }
-    // An older member would list the profiles of CPU for any kind.
-    const { answers, unreachable } = await this.#list.all({ ...search, ...(filter.kind && { allKinds: true }) })
+    const { answers, unreachable } = await this.#list.all(search)
     const found = answers.flat().filter((one) => isWanted(one, search))
     const newest = found.sort((a, b) => b.revision - a.revision || b.wallMs - a.wallMs)
     return { profiles: listed(newest), unreachableMembers: unreachable }
@@ -194,7 +192,7 @@ export class Archive {
   }
 
   async #listHere(search: Search): Promise<KeptProfile[]> {
-    // A member of 0.14.0 sets `allKinds` beside `kind` only for older members.
+    // A member of 0.14.0 sets `allKinds` beside `kind`.
     const wanted = search.kind ? { ...search, allKinds: false } : search
     return listed(await this.#matching(wanted, ['read', 'command']))
   }

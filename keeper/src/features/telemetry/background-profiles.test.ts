@@ -163,7 +163,7 @@ test('a role without a profile gets one after its warm-up, and another attempt a
 test('a background capture gives way to that of a client, which begins once the process has ended it', async () => {
   const sent = []
   const stream = { control: ({ commands }) => sent.push(...commands.commands) }
-  const session = { path: 'push/room/a', connected: true, stream }
+  const session = { path: 'push/room/a', identity: { sdk: '' }, connected: true, stream }
   const captures = new Captures({ member: makeShop().member, clock: new ManualClock() }, { at: () => session })
   const take = (more) => captures.take({ instance: 'push/room/a', seconds: 1, ...more })
   const [routine, asked] = [take({ background: {} }), take({ heap: {} })]
@@ -175,4 +175,18 @@ test('a background capture gives way to that of a client, which begins once the 
   captures.receive(session, { id: sent[2].id, data: Buffer.from('heap'), last: true })
   expect(String((await asked).bytes)).toBe('heap')
   expect([sent[0].profile.routine, sent[2].profile.routine]).toEqual([true, false])
+})
+
+test.each([
+  ['0.12.0', { background: {} }, 0],
+  ['0.12.0', {}, 1],
+  ['0.1.0', {}, 0],
+])('an SDK of %s with the request %j gets %i orders', async (number, more, orders) => {
+  const sent = []
+  const stream = { control: ({ commands }) => sent.push(...commands.commands) }
+  const session = { path: 'push/room/a', identity: { sdk: `@keeper/sdk ${number} node 20` }, connected: true, stream }
+  const captures = new Captures({ member: makeShop().member, clock: new ManualClock() }, { at: () => session })
+  const taken = captures.take({ instance: 'push/room/a', seconds: 1, ...more })
+  expect(sent).toHaveLength(orders)
+  if (orders === 0) await expect(taken).rejects.toThrow('must be upgraded to 0.14.0')
 })

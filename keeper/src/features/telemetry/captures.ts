@@ -1,12 +1,14 @@
 import { randomUUID } from 'node:crypto'
+import { previousRelease } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { outdatedOf } from '../../model/versions.js'
 import { watchRecords } from '../../runtime/record-watch.js'
 import type { CallHandler } from '../../session/stream/calls.js'
 import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { Platform } from '../feature.js'
-import { isConcurrent, runtimeOf } from './runtimes.js'
+import { mayBeGo, runtimeOf } from './runtimes.js'
 import { switchedOff } from './switch.js'
 import { orderKinds, type ProfileKind } from './types.js'
 
@@ -92,7 +94,7 @@ export class Captures {
       if (capture.session === session) capture.reject(new KeeperError('E_CONNECTION', 'the process is gone'))
   }
 
-  /** Captures one profile. Rejects with E_SWITCHED_OFF, E_TIMEOUT, E_REJECTED, E_TOO_LARGE, E_CONNECTION. */
+  /** Captures one profile. Rejects with E_SWITCHED_OFF, E_TIMEOUT, E_REJECTED, E_TOO_LARGE, E_CONNECTION, E_UNSUPPORTED. */
   async take(request: CaptureRequest): Promise<Captured> {
     const { instance, seconds, heap, background } = request
     const kind = kindOf(request)
@@ -102,8 +104,7 @@ export class Captures {
     const rank = rankOf(request)
     const running = [...this.#captures].filter(
       ([, one]) =>
-        one.session === this.#sessions.at(instance) &&
-        (one.kind === kind || !isConcurrent(runtimeOf(one.session.identity))),
+        one.session === this.#sessions.at(instance) && (one.kind === kind || !mayBeGo(runtimeOf(one.session.identity))),
     )
     // A background request yields to a capture of equal or higher rank. Any request preempts those of lower rank.
     if (background && running.some(([, one]) => one.rank >= rank)) throw busyError()
@@ -112,9 +113,13 @@ export class Captures {
     if (off) throw off
     const session = this.#sessions.at(instance)
     if (!session?.connected) throw new KeeperError('E_CONNECTION', 'the process is not connected')
+    const outdated = outdatedOf(session.identity)
+    // An outdated SDK does not judge whether a profile that nobody asked for would pause its process for too long.
+    if (outdated && (outdated.isRefused || background))
+      throw new KeeperError('E_UNSUPPORTED', `its SDK or agent must be upgraded to ${previousRelease.number} or later`)
     const id = randomUUID()
     const timeoutMs = seconds * 1_000 + limits.profileGraceMs
-    const late = `no profile within ${timeoutMs / 1_000} s: its event loop is blocked, or its SDK is too old`
+    const late = `no profile within ${timeoutMs / 1_000} s: its event loop is blocked`
     const cancel = clock.setTimer(timeoutMs, () => this.#captures.get(id)?.reject(new KeeperError('E_TIMEOUT', late)))
     try {
       return await new Promise<Captured>((resolve, reject) => {
@@ -126,9 +131,7 @@ export class Captures {
           routine: rank < ranks.problem,
           unasked: rank < ranks.asked,
         }
-        // SDKs before 0.12.0 read this in place of `profile`.
-        const payload = Buffer.from(JSON.stringify({ seconds, heap }))
-        session.stream?.control({ commands: { commands: [{ id, kind: COMMAND, profile, payload, timeoutMs }] } })
+        session.stream?.control({ commands: { commands: [{ id, kind: COMMAND, profile, timeoutMs }] } })
       })
     } finally {
       cancel()

@@ -42,7 +42,7 @@ export interface TelemetryOptions extends Pick<AgentSampling, 'usageAt'> {
   readonly maskOf: (path: string) => Masking
 }
 
-export interface TelemetryFeature extends Feature, Pick<Samples, 'usage'> {
+export interface TelemetryFeature extends Feature {
   /** The newest sample of a process here, as clients get it. */
   usageOf(session: Session): ProcessUsage | undefined
   /** Takes the profiles that problems link to. */
@@ -90,7 +90,6 @@ export function telemetryFeature(
   })
 
   return {
-    usage: (target) => samples.usage(target),
     usageOf: (session) => usageOf(session, platform.clock.monotonic()),
     forProblems: new ProblemCaptures({ ...platform, unasked, archive, kept, samples }),
     compareCanary: canaryComparison(unasked),

@@ -44,7 +44,6 @@ function scene() {
     merged: (hours, more) =>
       mergeHour({
         parts: JSON.parse(JSON.stringify(hours.map((one) => one.of(path)))),
-        members: [],
         nowMs: clock.wall(),
         ...more,
       }),
@@ -102,12 +101,11 @@ test('processes that die before a sample leave their configs, as far as the clie
   expect((await samples.series(path, rights)).configs).toEqual([config('push/room', 4)])
 })
 
-test('the log gives the configs that no keeper has, and an older keeper is named', () => {
+test('the log gives the configs that no keeper has', () => {
   const { clock, merged } = scene()
   const final = { endedWallMs: clock.wall(), applied: { 'push/room': { revision: 4, state: 'applied' } } }
-  expect(merged([], { parts: [{ points: [], metric: '' }], members: ['n2'], final })).toMatchObject({
+  expect(merged([], { final })).toMatchObject({
     configs: [{ name: 'push/room', revision: 4 }],
-    losses: [{ member: 'n2', cause: 'release' }],
   })
 })
 

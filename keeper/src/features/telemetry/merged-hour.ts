@@ -13,8 +13,6 @@ export interface LastConfigs {
 
 export interface HourSources {
   readonly parts: readonly HourPart[]
-  /** The names of the other members that answered. */
-  readonly members: readonly string[]
   /** How the instance's last session ended. It is replicated, so it outlives the keeper that had the session. */
   readonly final: FinalStateRecord | undefined
   readonly nowMs: number
@@ -32,7 +30,7 @@ export function mergeHour(sources: HourSources): Omit<SeriesResponse, keyof Last
   const metric = parts.toSorted((a, b) => lastMs(b) - lastMs(a)).find((part) => part.metric !== '')?.metric ?? ''
   // Each member that a process connected to reports its start.
   const starts = groupBy(
-    parts.flatMap(({ kept }) => kept?.starts ?? []),
+    parts.flatMap(({ kept }) => kept.starts),
     ({ id }) => id,
   )
   const startsMs = Array.from(starts.values(), (same) => Math.min(...same.map(({ wallMs }) => wallMs)))
@@ -53,7 +51,7 @@ export function mergeHour(sources: HourSources): Omit<SeriesResponse, keyof Last
 /** Returns the configs last seen by a member, or those in the final state if that is clearly newer. */
 function lastConfigs({ parts, final }: HourSources): LastConfigs {
   const [newest] = parts
-    .flatMap(({ kept }) => kept ?? [])
+    .map(({ kept }) => kept)
     // Prefer a member that knows any configs, and then the newest.
     .sort((a, b) => Math.sign(b.configs.length) - Math.sign(a.configs.length) || b.configsMs - a.configsMs)
   const { configs = [], configsMs = 0 } = newest ?? {}
@@ -70,15 +68,11 @@ function lastConfigs({ parts, final }: HourSources): LastConfigs {
 }
 
 /** Returns the periods in which a member lost samples, except those that other samples fully cover. */
-function lossesOf({ parts, members, nowMs }: HourSources): Loss[] {
+function lossesOf({ parts, nowMs }: HourSources): Loss[] {
   const oldestMs = nowMs - limits.seriesMs
-  // A member that answers without `kept` runs a release before 0.12.0, which drops the samples of ended sessions.
-  const olderReleaseLosses = members
-    .filter((member) => !parts.some(({ kept }) => kept?.member === member))
-    .map((member): Loss => ({ member, cause: 'release', fromMs: oldestMs, untilMs: nowMs }))
   // Every member reports a removal.
   const distinct = groupBy(
-    [...parts.flatMap(({ kept }) => kept?.losses ?? []), ...olderReleaseLosses],
+    parts.flatMap(({ kept }) => kept.losses),
     ({ member, cause, fromMs }) => `${member} ${cause === 'crash' ? fromMs : cause}`,
   )
   return Array.from(distinct.values(), ([loss]) => ({ ...loss, fromMs: Math.max(loss.fromMs, oldestMs) })).filter(

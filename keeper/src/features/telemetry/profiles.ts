@@ -52,16 +52,10 @@ export class Profiles {
 
   /** Captures a profile at the process's member. Never rejects: `error` in the result says why there is none. */
   take(request: CaptureRequest): Promise<ProcessProfile> {
-    const { instance, kind } = request
-    // An older SDK or keeper does not know `kind`, and takes a CPU profile.
-    const other = {
-      instance,
-      error: `it gives no ${kind} profiles: they need the Go SDK, and keepers of 0.12.0 or later`,
-    }
-    return this.#take.memberOf(instance, request, takeTimeoutMs(request)).then(
-      (taken) => (taken.error || taken.kind === kind ? viewOf(taken) : other),
-      (thrown) => ({ instance, error: `its keeper does not answer: ${asKeeperError(thrown).message}` }),
-    )
+    const { instance } = request
+    return this.#take
+      .memberOf(instance, request, takeTimeoutMs(request))
+      .then(viewOf, (thrown) => ({ instance, error: `its keeper does not answer: ${asKeeperError(thrown).message}` }))
   }
 
   /** Profiles a process that is connected to this member, and stores the profile. Never rejects. */

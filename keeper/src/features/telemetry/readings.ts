@@ -3,14 +3,13 @@ import { limits } from '../../base/limits.js'
 import { p99Of, type Reading, type Readings } from '../../model/samples.js'
 
 /** The valid metrics of a sample. The input is untrusted. */
-export function readReadings({ readings, metrics }: Pick<Sample__Output, 'readings' | 'metrics'>): Readings {
-  const given = readings.length > 0 ? readings.slice(0, limits.metricsMax).map(entryOf) : entriesOfJson(metrics)
-  const valid = given.flatMap(([name, reading]): [string, Reading][] => {
-    const read = readOne(reading)
-    return read && isName(name) ? [[name, read]] : []
-  })
-  return Object.fromEntries(valid.slice(0, limits.metricsMax))
-}
+export const readReadings = ({ readings }: Pick<Sample__Output, 'readings'>): Readings =>
+  Object.fromEntries(
+    readings.slice(0, limits.metricsMax).flatMap((given): [string, Reading][] => {
+      const reading = readOne(given)
+      return reading && isName(given.name) ? [[given.name, reading]] : []
+    }),
+  )
 
 /** The names of a sample's gauges that are NaN or infinite. */
 export const notNumbersOf = ({ readings }: Pick<Sample__Output, 'readings'>): string[] =>
@@ -21,33 +20,14 @@ export const notNumbersOf = ({ readings }: Pick<Sample__Output, 'readings'>): st
 /** Names such as `constructor` are refused, because the sums are plain objects. */
 const isName = (name: string): boolean => name.length <= limits.metricNameChars && !(name in Object.prototype)
 
-function entryOf({ name, value, rate, histogram }: MetricReading__Output): [string, unknown] {
-  const buckets = histogram?.buckets.map(({ upperBound, count }) => [
-    upperBound === Infinity ? null : upperBound,
-    count,
-  ])
-  return [name, { value, rate, buckets }]
-}
-
-/** Parses the metrics of SDKs before 0.12.0, which send JSON. */
-function entriesOfJson(bytes: Buffer): [string, unknown][] {
-  try {
-    return bytes.length > 0 && bytes.length <= limits.sampleBytesMax ? Object.entries(JSON.parse(bytes.toString())) : []
-  } catch {
-    return []
-  }
-}
-
-function readOne(reading: unknown): Reading | undefined {
-  if (typeof reading !== 'object' || reading === null) return undefined
-  if ('value' in reading && isNumber(reading.value)) return { value: reading.value }
-  if ('rate' in reading && isNumber(reading.rate)) return { rate: Math.max(0, reading.rate) }
-  if (!('buckets' in reading) || !Array.isArray(reading.buckets)) return undefined
-  const buckets = reading.buckets.slice(0, limits.bucketsMax).flatMap((pair: unknown) => {
-    if (!Array.isArray(pair)) return []
-    const [bound, count] = pair as readonly unknown[]
-    return (bound === null || isNumber(bound)) && isNumber(count) && count >= 0 ? [[bound, count] as const] : []
-  })
+function readOne({ value, rate, histogram }: MetricReading__Output): Reading | undefined {
+  if (isNumber(value)) return { value }
+  if (isNumber(rate)) return { rate: Math.max(0, rate) }
+  if (!histogram) return undefined
+  const buckets = histogram.buckets
+    .slice(0, limits.bucketsMax)
+    .map(({ upperBound, count }) => [upperBound === Infinity ? null : upperBound, count] as const)
+    .filter(([bound, count]) => (bound === null || isNumber(bound)) && isNumber(count) && count >= 0)
   return { buckets }
 }
 

@@ -9,9 +9,9 @@ interface Sum<Processes> {
   cpu: number
   rssBytes: number
   lagUs: number
-  /** The longest stall, not a sum. Older members do not send it. */
+  /** The longest stall, not a sum. Absent in sums that an old release saved. */
   stallUs?: number
-  /** The sum of the RSS differences between consecutive samples. Older members do not send it. */
+  /** The sum of the RSS differences between consecutive samples. Absent in sums that an old release saved. */
   rssGrowthBytes?: number
   /** The paths of the first `limits.revisionProcessesMax` processes that sent a sample. */
   readonly processes: Processes

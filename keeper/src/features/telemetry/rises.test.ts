@@ -66,12 +66,6 @@ test('of 300 processes that rise at once, three a minute are profiled, and anoth
   expect(captures.length).toBeLessThanOrEqual(10)
 })
 
-test('the memory of a released SDK stands in for what it does not measure, in Go alone', async () => {
-  const samples = [{ rssBytes: 30 * MB }, { rssBytes: 200 * MB }]
-  expect(await capturesOf(samples, [sessionOf('keeper-go 0.13.0 go1.24')])).toEqual(['1 goroutine', '1 heap'])
-  expect(await capturesOf(samples, [sessionOf('@keeper/sdk 0.13.0 node 20')])).toEqual([])
-})
-
 test('a capture that found another in its way is tried with the next sample', async () => {
   const answer = (count) => ({ isBusy: count === 1 })
   expect(await capturesOf(heaps(10, 50, 50, 50), undefined, answer)).toEqual(['1 heap', '2 heap'])
@@ -79,12 +73,8 @@ test('a capture that found another in its way is tried with the next sample', as
 
 test.each([
   [node, 900, 'cpu'],
-  ['@keeper/sdk 0.13.0 node 20', 90, 'cpu'],
-  ['@keeper/sdk 0.13.0 node 20', 900, ''],
   [go, 900, 'goroutine heap cpu mutex'],
-  ['keeper-go 0.13.0 go1.24', 900, 'goroutine heap cpu'],
   [`${node} +program`, 900, 'goroutine heap cpu'],
-  ['@keeper/sdk 0.13.0 node 20 +program', 900, 'heap cpu'],
 ])('%s with %d MB gives the routine profiles "%s"', async (sdk, megabytes, expected) => {
   const [session, kinds] = [sessionOf(sdk, undefined, megabytes * MB), []]
   const takeHere = async ({ heap, kind }) => ({ id: `p${kinds.push(kind ?? (heap ? 'heap' : 'cpu'))}` })
@@ -94,7 +84,7 @@ test.each([
     profiles: { takeHere },
   })
   const { error } = await unasked.takeAllHere({ instance: session.path, kind: 'cpu', seconds: 1, background: {} })
-  expect([kinds.join(' '), error]).toEqual([expected, expected ? undefined : expect.stringContaining('might pause')])
+  expect([kinds.join(' '), error]).toEqual([expected, undefined])
 })
 
 test.each([

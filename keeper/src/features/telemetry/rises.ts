@@ -6,7 +6,6 @@ import type { Sample } from '../../model/samples.js'
 import type { Session } from '../../session/stream/session.js'
 import type { Platform } from '../feature.js'
 import { mayBeGo, runtimeOf } from './runtimes.js'
-import type { ProfileKind } from './types.js'
 import type { UnaskedProfiles } from './unasked.js'
 
 const MB = 1024 * 1024
@@ -66,7 +65,7 @@ export class Rises {
         const heapGapMs = kind === 'heap' ? ((sample.heapBytes ?? 0) / MB) * GAP_MS_PER_MB : 0
         const gapMs = (sample.goroutines ?? 0) * GAP_MS_PER_GOROUTINE + heapGapMs
         watched.taken = { value, at: now, gapMs }
-        void this.#take(session, kind, sample, watched)
+        void this.#take(session, kind, watched)
       }
       watched.level += (value - watched.level) * FOLLOWING
     }
@@ -83,23 +82,15 @@ export class Rises {
     return true
   }
 
-  async #take(
-    { path: instance, identity }: Session,
-    rising: RiseKind,
-    sample: Sample,
-    watched: Watched,
-  ): Promise<void> {
-    const take = (kind: ProfileKind): Promise<{ readonly isBusy?: boolean }> =>
-      this.#options.unasked.takeHere({
-        instance,
-        kind,
-        seconds: limits.backgroundProfileSeconds,
-        background: { purpose: 'rise' },
-      })
-    // An older SDK or agent does not count its goroutines, whose stacks may be what has risen.
-    if (rising === 'heap' && mayBeGo(runtimeOf(identity)) && !sample.goroutines) await take('goroutine')
+  async #take({ path: instance }: Session, kind: RiseKind, watched: Watched): Promise<void> {
+    const request = {
+      instance,
+      kind,
+      seconds: limits.backgroundProfileSeconds,
+      background: { purpose: 'rise' },
+    } as const
     // Another capture was in the way, so the next sample tries again.
-    if ((await take(rising)).isBusy) watched.taken = undefined
+    if ((await this.#options.unasked.takeHere(request)).isBusy) watched.taken = undefined
   }
 }
 
@@ -109,8 +100,7 @@ function measuredOf(kind: RiseKind, { identity }: Session, sample: Sample): numb
   if (kind === 'goroutine') return goroutines || undefined
   if (kind === 'mutex') return goroutines && heapBytes ? mutexWait : undefined
   if (heapBytes) return heapBytes
-  const runtime = runtimeOf(identity)
-  return mayBeGo(runtime) && (runtime.isOlder || goroutines) ? rssBytes : undefined
+  return mayBeGo(runtimeOf(identity)) && goroutines ? rssBytes : undefined
 }
 
 function isRise(kind: RiseKind, { level, taken }: Watched, value: number, now: number): boolean {

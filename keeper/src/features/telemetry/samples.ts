@@ -1,12 +1,12 @@
 import type { ProcessUsage, RevisionsResponse, RevisionUsage, SeriesResponse, UsageResponse } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
-import { readMemberName, readRecord } from '../../model/read.js'
+import { readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { roleOfFile } from '../../model/role.js'
 import type { Sample } from '../../model/samples.js'
 import { selectLive } from '../../model/selector.js'
-import { MemberCall, otherMembers } from '../../runtime/member-call.js'
+import { MemberCall } from '../../runtime/member-call.js'
 import type { Rights } from '../../session/rights.js'
 import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { Platform } from '../feature.js'
@@ -109,12 +109,10 @@ export class Samples {
   /** The last hour of an instance, with the configs that the client may read. */
   async series(path: string, rights: Rights): Promise<SeriesResponse> {
     const { member, clock } = this.#platform
-    const others = otherMembers(member).map(({ id }) => readMemberName(member.store, id))
     const { answers: parts, unreachable: unreachableMembers } = await this.#series.all(path)
-    const members = others.filter((name) => !unreachableMembers.includes(name))
     // The `lastword` record holds the final state of the instance's last session.
     const final = readRecord(member.store, DEFAULT_NAMESPACE, 'lastword', path)?.record
-    const { configs, ...hour } = mergeHour({ parts, members, final, nowMs: clock.wall() })
+    const { configs, ...hour } = mergeHour({ parts, final, nowMs: clock.wall() })
     return { ...hour, configs: configs.filter(({ name }) => rights.may('read', name)), unreachableMembers }
   }
 

@@ -72,33 +72,6 @@ test('typed metrics are read like those in JSON', () => {
   })
 })
 
-test('of what a process sends only sound metrics are taken', () => {
-  const read = (value) =>
-    readReadings({ readings: [], metrics: Buffer.from(typeof value === 'string' ? value : JSON.stringify(value)) })
-  expect(read('no json')).toEqual({})
-  expect(Object.keys(read('{"__proto__": {"value": 1}, "constructor": {"value": 1}}'))).toEqual([])
-  expect(read([1])).toEqual({})
-  expect(
-    read({
-      a: { value: '1' },
-      b: { rate: -1 },
-      c: {
-        buckets: [
-          [1, -1],
-          ['x', 1],
-          [2, 3],
-        ],
-      },
-      d: null,
-    }),
-  ).toEqual({
-    b: { rate: 0 },
-    c: { buckets: [[2, 3]] },
-  })
-  const many = Object.fromEntries(Array.from({ length: 1_000 }, (_, at) => [`m${at}`, { value: at }]))
-  expect(Object.keys(read(many)).length).toBeLessThan(100)
-})
-
 test('the timeline tells processes that become slow together, and none twice', async () => {
   const { member } = makeShop()
   const notes = new SlowNotes(systemClock)
@@ -121,4 +94,29 @@ test('the timeline tells processes that become slow together, and none twice', a
   await expect.poll(told).toHaveLength(2)
   expect(told()[1]).toEqual(['slow', 'room-4 of push/room slow: the event loop stalls for up to 2000 ms'])
   await stop()
+})
+
+test('of what a process sends only sound metrics are taken', () => {
+  const buckets = [
+    { upperBound: 1, count: -1 },
+    { upperBound: Number.NaN, count: 1 },
+    { upperBound: 2, count: 3 },
+    { upperBound: Infinity, count: 4 },
+  ]
+  const readings = [
+    { name: '__proto__', value: 1 },
+    { name: 'constructor', value: 1 },
+    { name: 'a', value: Number.NaN },
+    { name: 'b', rate: -1 },
+    { name: 'c', histogram: { buckets } },
+  ]
+  expect(readReadings({ readings })).toEqual({
+    b: { rate: 0 },
+    c: {
+      buckets: [
+        [2, 3],
+        [null, 4],
+      ],
+    },
+  })
 })

@@ -42,8 +42,8 @@ export interface HourPart {
   readonly points: readonly HourPoint[]
   /** The name of the one process metric that has a history; '' if there is none. */
   readonly metric: string
-  /** What outlives a session. Absent from members before 0.12.0, which have only the samples of a live session. */
-  readonly kept?: {
+  /** What outlives a session. */
+  readonly kept: {
     readonly member: string
     readonly starts: readonly { readonly id: string; readonly wallMs: number }[]
     readonly configs: readonly KnownConfig[]

@@ -60,7 +60,7 @@ export class UnaskedProfiles {
     const noRoom = `keeper ${memberName} has no room for profiles`
     // Every alarm means that the store or a disk is short of space.
     const error =
-      member.status().alarms.length > 0 ? noRoom : (this.refusal(instance) ?? (session && this.#harm(session, kind)))
+      member.status().alarms.length > 0 ? noRoom : (this.refusal(instance) ?? (session && this.#harm(session)))
     if (error) return { instance, error }
     const taken = await profiles.takeHere({ instance, seconds, background, ...ofKind(kind) })
     if (session && taken.pauseMs !== undefined) this.#pauses.set(session, taken.pauseMs)
@@ -84,22 +84,16 @@ export class UnaskedProfiles {
       if (id) others.push({ kind, id })
     }
     if (mayBeGo(runtime)) for (const kind of ['goroutine', 'heap'] as const) await add(kind)
-    const hasMutexes = runtime.is === 'go' && !runtime.isOlder && request.kind === 'cpu'
+    const hasMutexes = runtime === 'go' && request.kind === 'cpu'
     const [taken] = await Promise.all([this.takeHere(request), hasMutexes && add('mutex')])
     return { ...taken, others }
   }
 
-  /** An SDK of 0.14.0 judges the pause itself, by its heap or its goroutines. For an older one, its memory must do. */
-  #harm(session: Session, kind: ProfileKind): string | undefined {
-    const { is, isOlder } = runtimeOf(session.identity)
+  /** An SDK judges the pause itself, by its heap or its goroutines. This covers a wrong judgement. */
+  #harm(session: Session): string | undefined {
     const earlierMs = this.#pauses.get(session) ?? 0
-    if (earlierMs > (isOlder ? limits.profilePauseMsMax : limits.problemProfilePauseMsMax))
-      return `its last profile paused it for ${Math.round(earlierMs)} ms`
-    const mayPause = is === 'node' || (is === 'program' && kind === 'goroutine')
-    if (!isOlder || !mayPause) return undefined
-    const rssBytes = session.samples?.newest.rssBytes
-    if (rssBytes === undefined) return 'it has sent no sample yet'
-    if (rssBytes <= limits.unjudgedRssBytesMax) return undefined
-    return `with ${Math.round(rssBytes / 1e6)} MB of memory and an SDK or agent before 0.14.0, it might pause for too long`
+    return earlierMs > limits.problemProfilePauseMsMax
+      ? `its last profile paused it for ${Math.round(earlierMs)} ms`
+      : undefined
   }
 }

@@ -11,7 +11,7 @@ import type { ProfileKind } from './types.js'
 
 type Measure = 'cpu' | 'heapBytes' | 'rssBytes' | 'goroutines' | 'mutexWait'
 
-/** The first measure that all processes have decides. An SDK before 0.14.0 has only CPU and memory. */
+/** The first measure that all processes have decides. */
 const measures: Record<ProfileKind, readonly Measure[]> = {
   cpu: ['cpu'],
   heap: ['heapBytes', 'rssBytes'],
@@ -33,7 +33,7 @@ export function worstFirst(
   const all = processes.map(({ path, record }) => ({
     path,
     sample: samples.get(path),
-    isAble: !switchedOff(store, path) && !(needsGo && runtimeOf(record.identity).is === 'node'),
+    isAble: !switchedOff(store, path) && !(needsGo && runtimeOf(record.identity) === 'node'),
     isTroubled: troubled.has(path),
   }))
   // A wait of 0 is a value, if the process reports its heap.

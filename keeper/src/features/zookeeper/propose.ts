@@ -1,13 +1,11 @@
 import { delay } from '../../base/clock.js'
-import { asKeeperError, type ErrorCode } from '../../base/errors.js'
+import { asKeeperError } from '../../base/errors.js'
 import { proposeBody } from '../../node/writes/propose.js'
 import type { TreeAction, TreeResult } from '../../store/tree/types.js'
 import type { Platform } from '../feature.js'
 
 type Proposer = Pick<Platform, 'member' | 'clock'>
 
-/** These errors are safe to retry: nothing entered the log. New keepers briefly answer E_UNSUPPORTED at start. */
-const retryableCodes: readonly ErrorCode[] = ['E_PROPOSAL_DROPPED', 'E_UNSUPPORTED']
 const ATTEMPTS_MAX = 60
 const RETRY_MS = 50
 
@@ -21,7 +19,7 @@ export async function proposeTree(
     try {
       return (await proposeBody(member, principal, { kind: 'tree', action })).tree ?? {}
     } catch (thrown) {
-      if (!retryableCodes.includes(asKeeperError(thrown).code) || attempt === ATTEMPTS_MAX) throw thrown
+      if (asKeeperError(thrown).code !== 'E_PROPOSAL_DROPPED' || attempt === ATTEMPTS_MAX) throw thrown
       await delay(clock, RETRY_MS)
     }
   }

@@ -5,7 +5,7 @@ import { groupBy } from '../../base/lists.js'
 import type { Problem } from '../records/problem.js'
 import { problemOf } from './list.js'
 
-/** A subset of `StatusResponse`. It omits the problem list, so the status of an older keeper fits too. */
+/** A subset of `StatusResponse`. */
 export interface KeeperState {
   readonly memberName: string
   readonly noLeaderSinceMs: number | string

@@ -7,7 +7,6 @@ import type { Problem, ProblemKind, ProblemRecord } from '../records/problem.js'
 import { problemKinds } from '../records/problem.js'
 import type { HealthCause } from '../records/process.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
-import { causeOf } from '../sentences.js'
 
 /** The kind of problem that an unhealthy process has. */
 export const kindsByCause: Readonly<Record<HealthCause, ProblemKind>> = {
@@ -32,13 +31,7 @@ export const worstFirst = <One extends Pick<Problem, 'kind' | 'count'>>(problems
 
 /** The open problems of a namespace, the worst first. Problems of keepers and hosts are in the default namespace. */
 export const readProblems = (store: StoreReader, namespace: string = DEFAULT_NAMESPACE): ProblemRecord[] =>
-  worstFirst(
-    readRecords(store, namespace, 'problem').flatMap(({ record }) => (record.endedMs ? [] : withCause(record))),
-  )
-
-/** An older leader has recorded only the sentence about an exit. */
-const withCause = (record: ProblemRecord): ProblemRecord =>
-  record.kind === 'crashing' ? { ...record, cause: causeOf(record) } : record
+  worstFirst(readRecords(store, namespace, 'problem').flatMap(({ record }) => (record.endedMs ? [] : record)))
 
 /** Builds a problem that belongs to no role. Its `suspects`, the changes that may have caused it, start empty. */
 export const problemOf = (kind: Problem['kind'], subject: string, more: Partial<Problem> = {}): Problem => ({

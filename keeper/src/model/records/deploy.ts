@@ -68,7 +68,7 @@ export interface PlacementRecord {
   /** When the generation began, and why. */
   readonly wallMs: number
   readonly why: string
-  /** `why` as data, from `sinceVersion.status` on. Read it with `causeOfPlacement`. */
+  /** `why` as data. Read it with `causeOf`. */
   readonly cause?: ProcessCause | undefined
   readonly program: Program
   /** The revision of the role file that has this program. */

@@ -2,7 +2,7 @@
 
 import type { Ability, PreflightResult, Program } from '@keeper/agent'
 
-/** `/default/ability/<host>`: what the host's agent can run. Agents before 0.12.0 do not report this. */
+/** `/default/ability/<host>`: what the host's agent can run. */
 export interface AbilityRecord extends Ability {
   readonly v: 1
   /** The store epoch in which the agent reported this. */

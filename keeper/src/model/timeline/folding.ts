@@ -4,7 +4,7 @@ import type { ProcessCause } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../process.js'
 import type { Ending, FinalStateRecord } from '../records/process.js'
-import { causeOf, endingOf, roleOfLine } from '../sentences.js'
+import { endingOf } from '../sentences.js'
 
 /** What a line says of a process, for each ending. */
 export const endingTexts: Readonly<Record<Ending, string>> = {
@@ -57,7 +57,7 @@ const stopCodes = [0, 130, 143]
 
 /** True if a process that has closed its session did so for an exit that nobody requested. */
 export function isCrash(end: { readonly reason?: string | undefined; readonly cause?: Line['cause'] }): boolean {
-  const { exitCode } = end.cause ?? causeOf({ reason: end.reason ?? '' })
+  const { exitCode } = end.cause ?? {}
   return exitCode !== undefined && !stopCodes.includes(exitCode)
 }
 
@@ -68,7 +68,7 @@ export const isLoss = (final: FinalStateRecord): boolean => final.why !== 'left'
 export function isBad(line: Line): boolean {
   const ending = endingOf(line)
   if (!ending) return badKinds.includes(line.kind)
-  const { exitCode } = line.cause ?? causeOf({ reason: line.reason ?? '' })
+  const { exitCode } = line.cause ?? {}
   if (ending === 'reported') return exitCode !== 0
   if (ending === 'left') return isCrash(line)
   return ending !== 'replaced'
@@ -83,7 +83,7 @@ const isExit = (line: Line): boolean => line.kind === 'left' && (isBad(line) || 
 /** The paths of the processes whose start, work or end a line reports. */
 export function processesOf(line: Line): string[] {
   const { kind, names = [] } = line
-  const role = lifeKinds.includes(kind) && roleOfLine(line)
+  const role = lifeKinds.includes(kind) && line.about
   return role ? names.map((name) => `${role}/${name}`) : []
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { seededRandom } from '../../base/testing/seeded-random.js'
 import { parseTime } from '../../base/times.js'
+import { upgraded } from '../old-records.js'
 import { timelineFilter } from './filter.js'
 import { foldLoops, foldsWithoutEarlier, isBad } from './folding.js'
 
@@ -56,14 +57,12 @@ test('until follows since', () => {
   expect(() => timelineFilter({ since: '1m', until: '1h' }, now)).toThrow(/is earlier than since/)
 })
 
-const left = (name, verb = 'exited', reason = 'exit code 1') => ({
-  kind: 'left',
-  text: `${name} of p/r ${verb}`,
-  names: [name],
-  reason,
-})
-const joined = (...names) => ({ kind: 'joined', text: `${names.length} of p/r joined: ${names}`, names })
-const slot = { kind: 'slot', text: 'a got slot 0 of p/r, epoch 2', names: ['a'] }
+/** Lines as an old release stored them, and as a keeper reads them. */
+const stored = (line) => upgraded('event', { entries: [{ ...line, about: 'p/r' }] }).entries[0]
+const left = (name, verb = 'exited', reason = 'exit code 1') =>
+  stored({ kind: 'left', text: `${name} of p/r ${verb}`, names: [name], reason })
+const joined = (...names) => stored({ kind: 'joined', text: `${names.length} of p/r joined: ${names}`, names })
+const slot = stored({ kind: 'slot', text: 'a got slot 0 of p/r, epoch 2', names: ['a'] })
 const fold = (lines, stepMs = 1) => foldLoops(lines.map((line, at) => ({ ...line, revision: at, wallMs: at * stepMs })))
 
 test('interleaved loops are one line each; a publish, another process and the recovery stay', () => {

@@ -240,7 +240,7 @@ const hasEndedByOutage = (
   ledSinceMs - limits.quorumCheckMs <= endedWallMs &&
   endedWallMs <= ledSinceMs + limits.sessionTtlMs + limits.hungAfterMs
 
-/** A reader by HTTP, and a process at an older member, have no age of proof. */
+/** A reader by HTTP has no age of proof. */
 const provenAgoMsOf = (row: LiveRow | undefined): number =>
   row?.connected ? (row.provenAgoMs ?? 0) : Number.POSITIVE_INFINITY
 

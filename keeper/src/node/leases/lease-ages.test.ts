@@ -10,7 +10,6 @@ const members = [1, 2, 3]
 class Trio {
   readonly ages = new Map<number, LeaseAges>()
   readonly away = new Set<number>()
-  version = 5
   voters = members
   /** Members that have not applied the grant. */
   readonly lagging = new Set<number>()
@@ -34,7 +33,6 @@ class Trio {
         return topic === renewedTopic ? other.answerRenewed(body) : other.answerAges(body)
       },
       exists: () => !this.lagging.has(self),
-      clusterVersion: () => this.version,
       confirmLeading: async () => {},
     })
     this.ages.set(self, ages)
@@ -126,20 +124,6 @@ describe('the age of a lease', () => {
 test('a renewal that no majority noted is not confirmed', async () => {
   trio.away.add(2).add(3)
   await expect(trio.at(1).renewed([1n])).rejects.toMatchObject({ code: 'E_UNAVAILABLE' })
-})
-
-test('time under a leader of version 4 is no age, because that leader reports no renewals', async () => {
-  trio = new Trio()
-  trio.version = 4
-  trio.pass(20_000)
-  trio.leader = 2
-  expect(await trio.agreedAt(2)).toBe(0)
-  trio.away.add(1).add(3)
-  await trio.at(2).renewed([1n])
-  trio.away.clear()
-  trio.version = 5
-  trio.pass(700)
-  expect(await trio.agreedAt(2)).toBe(700)
 })
 
 test('time as a learner is no age, because a leader reports renewals to voters only', async () => {

@@ -3,7 +3,7 @@
 import { previousRelease, waysToUpgrade } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { versionNumber } from '../../base/version.js'
-import { readMemberName, readRecord } from '../../model/read.js'
+import { readMemberName, readRecord, readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { MemberId } from '../../raft/types.js'
 import type { CommandBody, StoreReader } from '../../store/types.js'
@@ -11,10 +11,16 @@ import type { CommandBody, StoreReader } from '../../store/types.js'
 /** Version 0 says nothing yet: the cluster is new, or this member has not got its state. */
 const isOld = (version: number): boolean => version > 0 && version < previousRelease.clusterVersion
 
+/** A young cluster may have stored its members, and not yet its version. */
+const hasOldData = (store: StoreReader): boolean =>
+  store.clusterVersion() === 0
+    ? readRecords(store, DEFAULT_NAMESPACE, 'member').some(({ record }) => isOld(record.format))
+    : isOld(store.clusterVersion())
+
 /** Why a member with old data serves nothing while it lacks a majority; undefined for other data. */
 export const oldDataReason = (store: StoreReader): string | undefined =>
-  isOld(store.clusterVersion())
-    ? `the data is from before release ${previousRelease.number}, so a keeper of ${versionNumber} joins only its like: ${waysToUpgrade}`
+  hasOldData(store)
+    ? `the data is from before release ${previousRelease.number}, so keepers of ${versionNumber} connect only to each other: ${waysToUpgrade}`
     : undefined
 
 /**

@@ -6,7 +6,6 @@ import type { RawNode } from '../../raft/raw-node.js'
 import type { CommandBody, Operation, StoreReader } from '../../store/types.js'
 import { countsForQuota } from '../writes/writes.js'
 import { checkTopic, SpaceQuota } from './space-quota.js'
-import { topicSince } from './topics.js'
 
 /** Three members who hear each other at once; 1 leads until it gives way. */
 class Trio {
@@ -14,13 +13,8 @@ class Trio {
   leader = 1
   bytesInUse = 0
   asks = 0
-  readonly clusterVersion: number
   readonly low = new Set<number>()
   readonly members = new Map([1, 2, 3].map((id) => [id, this.#spaceQuota(id)]))
-
-  constructor(clusterVersion: number) {
-    this.clusterVersion = clusterVersion
-  }
 
   tick(): void {
     this.now += limits.diskCheckIntervalMs
@@ -49,7 +43,7 @@ class Trio {
     return new SpaceQuota({
       raw,
       clock,
-      store: { bytesInUse: () => this.bytesInUse, clusterVersion: () => this.clusterVersion } as unknown as StoreReader,
+      store: { bytesInUse: () => this.bytesInUse } as unknown as StoreReader,
       quotaBytes: 1_000,
       space: () => ({ freeBytes: 1, low: this.low.has(id) }),
       leader: () => (this.leader === id ? 'self' : this.leader),
@@ -64,7 +58,7 @@ class Trio {
 }
 
 test('members that have space exchange nothing, also after a disk was low', async () => {
-  const trio = new Trio(topicSince[checkTopic])
+  const trio = new Trio()
   await trio.refusing()
   expect(trio.asks).toBe(0)
   trio.low.add(2)
@@ -76,54 +70,51 @@ test('members that have space exchange nothing, also after a disk was low', asyn
   expect(trio.asks).toBe(asks)
 })
 
-describe.each([topicSince[checkTopic] - 1, topicSince[checkTopic]])(
-  'at cluster version %i the store grows',
-  (version) => {
-    test('on as long as a majority has space', async () => {
-      const trio = new Trio(version)
-      expect(await trio.refusing()).toEqual([])
-      trio.low.add(3)
-      expect(await trio.refusing()).toEqual([])
-      expect(trio.members.get(3)?.alarms()).toEqual(['disk-low'])
-      trio.low.add(2)
-      expect(await trio.refusing()).toEqual([1, 2, 3])
-      expect(trio.members.get(1)?.alarms()).toEqual(['cluster-disk-low'])
-      expect(trio.members.get(1)?.refusal()).toMatchObject({ code: 'E_NO_SPACE' })
-      trio.low.delete(3)
-      expect(await trio.refusing()).toEqual([])
-    })
+describe('the store grows', () => {
+  test('on as long as a majority has space', async () => {
+    const trio = new Trio()
+    expect(await trio.refusing()).toEqual([])
+    trio.low.add(3)
+    expect(await trio.refusing()).toEqual([])
+    expect(trio.members.get(3)?.alarms()).toEqual(['disk-low'])
+    trio.low.add(2)
+    expect(await trio.refusing()).toEqual([1, 2, 3])
+    expect(trio.members.get(1)?.alarms()).toEqual(['cluster-disk-low'])
+    expect(trio.members.get(1)?.refusal()).toMatchObject({ code: 'E_NO_SPACE' })
+    trio.low.delete(3)
+    expect(await trio.refusing()).toEqual([])
+  })
 
-    test('under another leader when the disk of the leader is low: one that has space', async () => {
-      const trio = new Trio(version)
-      trio.low.add(1)
-      expect(await trio.refusing()).toEqual([])
-      expect(trio.leader).toBe(3)
-      trio.leader = 1
-      trio.low.delete(1)
-      await trio.refusing()
-      trio.low.add(3)
-      await trio.refusing()
-      trio.low.add(1)
-      expect([await trio.refusing(), trio.leader]).toEqual([[1, 2, 3], 1])
-    })
+  test('under another leader when the disk of the leader is low: one that has space', async () => {
+    const trio = new Trio()
+    trio.low.add(1)
+    expect(await trio.refusing()).toEqual([])
+    expect(trio.leader).toBe(3)
+    trio.leader = 1
+    trio.low.delete(1)
+    await trio.refusing()
+    trio.low.add(3)
+    await trio.refusing()
+    trio.low.add(1)
+    expect([await trio.refusing(), trio.leader]).toEqual([[1, 2, 3], 1])
+  })
 
-    test('not when all disks are low, and the leader stays, also before it has heard of the others', () => {
-      const trio = new Trio(version)
-      for (const id of [1, 2, 3]) trio.low.add(id)
-      for (let ticks = 0; ticks < 5; ticks++) {
-        trio.tick()
-        expect(trio.leader).toBe(1)
-      }
-    })
+  test('not when all disks are low, and the leader stays, also before it has heard of the others', () => {
+    const trio = new Trio()
+    for (const id of [1, 2, 3]) trio.low.add(id)
+    for (let ticks = 0; ticks < 5; ticks++) {
+      trio.tick()
+      expect(trio.leader).toBe(1)
+    }
+  })
 
-    test('not over its quota, on the leader or elsewhere', async () => {
-      const trio = new Trio(version)
-      trio.bytesInUse = 1_001
-      expect(await trio.refusing()).toEqual([1, 2, 3])
-      expect(trio.members.get(2)?.alarms()).toEqual(['quota'])
-    })
-  },
-)
+  test('not over its quota, on the leader or elsewhere', async () => {
+    const trio = new Trio()
+    trio.bytesInUse = 1_001
+    expect(await trio.refusing()).toEqual([1, 2, 3])
+    expect(trio.members.get(2)?.alarms()).toEqual(['quota'])
+  })
+})
 
 const put = (key: string): Operation => ({
   kind: 'put',

@@ -1,13 +1,11 @@
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { systemClock } from '../../base/clock.js'
-import { CLUSTER_VERSION } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { seededRandom } from '../../base/testing/seeded-random.js'
 import { BlobCollector } from '../../features/config/cleanup/blob-collector.js'
 import { makeShop, type Shop } from '../../features/config/testing/shop.js'
 import { scopeOf } from '../../runtime/testing/scope.js'
-import { versionOf } from '../../store/commands/cluster-version.js'
 import type { Command, CommandBody } from '../../store/types.js'
 import { putBlobs } from './propose.js'
 
@@ -16,10 +14,9 @@ const list = (word: string) =>
   Buffer.from(JSON.stringify(Array.from({ length: 60_000 }, (_, at) => (at === 30_000 ? word : `user-${at}`))))
 const blobOf = (bytes: Buffer) => ({ hash: sha256(bytes), bytes })
 
-/** A shop of a cluster of that version, and what is proposed there. */
-function shopOf(version: number): { shop: Shop; proposed: CommandBody[]; put: (...all: Buffer[]) => Promise<void> } {
+/** A shop and what is proposed there. */
+function shopOf(): { shop: Shop; proposed: CommandBody[]; put: (...all: Buffer[]) => Promise<void> } {
   const shop = makeShop()
-  shop.log.apply([{ principal: 'system', body: { kind: 'clusterVersion', version } }])
   const proposed: CommandBody[] = []
   const propose = shop.member.propose.bind(shop.member)
   shop.member.propose = (command: Command) => {
@@ -36,7 +33,7 @@ const holds = ({ member }: Shop, bytes: Buffer) =>
   Buffer.compare(member.store.blob(sha256(bytes)) ?? Buffer.alloc(0), bytes) === 0
 
 test('of a large value that changed only the pieces go into the log that are not there, and of one that did not, nothing', async () => {
-  const { shop, proposed, put } = shopOf(CLUSTER_VERSION)
+  const { shop, proposed, put } = shopOf()
   await put(list('one'))
   expect(bytesIn(proposed)).toBe(list('one').length)
   proposed.length = 0
@@ -48,16 +45,8 @@ test('of a large value that changed only the pieces go into the log that are not
   expect(proposed).toEqual([])
 })
 
-test('as long as some member knows of no pieces it goes as a whole', async () => {
-  const { shop, proposed, put } = shopOf(versionOf({ kind: 'blobCompose', hash: '', pieces: [] }) - 1)
-  await put(list('one'))
-  expect(new Set(proposed.map(({ kind }) => kind))).toEqual(new Set(['blobPut']))
-  expect(holds(shop, list('one'))).toBe(true)
-  expect(shop.member.store.blobPieces(sha256(list('one')))).toHaveLength(1)
-})
-
 test('a piece that is collected before the value is made of it comes in again', async () => {
-  const { shop, put } = shopOf(CLUSTER_VERSION)
+  const { shop, put } = shopOf()
   await put(list('one'))
   const first = sha256(list('one'))
   const pieces = shop.member.store.blobPieces(first).map(({ hash }) => hash)
@@ -75,7 +64,7 @@ test('a piece that is collected before the value is made of it comes in again', 
 })
 
 test('what a large value was made of is collected once nothing is made of it any more', async () => {
-  const { shop, put } = shopOf(CLUSTER_VERSION)
+  const { shop, put } = shopOf()
   await put(list('one'), list('two'))
   const { store } = shop.member
   const [one, two] = [list('one'), list('two')].map((bytes) => store.blobPieces(sha256(bytes)).map(({ hash }) => hash))
@@ -93,7 +82,7 @@ test('what a large value was made of is collected once nothing is made of it any
 
 /** The bytes of each batch that `blobs` take, if a commit takes `msOf` the bytes of its batch. */
 async function batchesOf(blobs: readonly Buffer[], msOf: (bytes: number) => number): Promise<number[]> {
-  const { shop, proposed } = shopOf(CLUSTER_VERSION)
+  const { shop, proposed } = shopOf()
   const batches: number[] = []
   let nowMs = 0
   const monotonic = (): number => {

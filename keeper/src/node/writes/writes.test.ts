@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import type { Command, CommandResult, Operation, StoreReader } from '../../store/types.js'
+import type { Command, CommandResult, Operation } from '../../store/types.js'
 import { commandsBytesMax, ProposalQueue } from './proposal-queue.js'
 import { Waiters } from './waiters.js'
 import { Writes } from './writes.js'
@@ -21,7 +21,6 @@ const command: Command = { principal: 'test', body: { kind: 'compact', keyspace:
 
 function makeWrites(
   elsewhere: number,
-  since?: () => number,
   quotaRefusal: () => KeeperError | undefined = () => undefined,
 ): { writes: Writes; queue: ProposalQueue; waiters: Waiters } {
   const queue = new ProposalQueue(10)
@@ -29,13 +28,11 @@ function makeWrites(
   const writes = new Writes({
     queue,
     waiters,
-    store: { bytesInUse: () => 0, clusterVersion: () => 3 } as unknown as StoreReader,
     quotaRefusal,
     useReserve: () => false,
     forwarded: () => elsewhere,
     closed: () => undefined,
     wake: () => {},
-    ...(since && { since }),
   })
   return { writes, queue, waiters }
 }
@@ -55,15 +52,6 @@ test('gives up what no leader took', async () => {
   expect(queue.count).toBe(0)
 })
 
-test('does not propose what a member of the cluster would not understand', async () => {
-  const { writes, queue } = makeWrites(0, () => 4)
-  await expect(writes.propose(command)).rejects.toMatchObject({ code: 'E_UNSUPPORTED' })
-  expect(queue.count).toBe(0)
-  const fit = makeWrites(0, () => 3)
-  void fit.writes.propose(command)
-  expect(fit.queue.count).toBe(1)
-})
-
 test('commands that come together are one bundle of the queue, and each gets its own result', async () => {
   const { writes, queue, waiters } = makeWrites(0)
   const outcomes = writes.proposeTogether([put('a'), put('b'), put('c')])
@@ -76,7 +64,7 @@ test('commands that come together are one bundle of the queue, and each gets its
 
 test('one of them that is refused keeps none of the others', async () => {
   const full = () => new KeeperError('E_NO_SPACE', 'the store is full')
-  const { writes, queue, waiters } = makeWrites(0, undefined, full)
+  const { writes, queue, waiters } = makeWrites(0, full)
   const outcomes = writes.proposeTogether([put('a'), command])
   const group = queue.peek()
   expect(group).toMatchObject({ count: 1 })

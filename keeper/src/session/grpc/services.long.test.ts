@@ -2,7 +2,6 @@ import { once } from 'node:events'
 import { connect } from 'node:net'
 import * as grpc from '@grpc/grpc-js'
 import type {
-  InstancesResponse__Output,
   KvTxnResponse__Output,
   KvWatchResponse__Output,
   LeaseGrantResponse__Output,
@@ -205,15 +204,18 @@ describe('Cluster', () => {
     expect(status.stateHash).toMatch(/^[0-9a-f]{16}$/)
   })
 
-  test('instances, of a cluster or a role', async () => {
+  test('sessions, of all or of a target', async () => {
     const call = fixture.attach()
     call.hello('room-1', [], { zone: 'bj' })
     await call.next()
-    const instances = (request: object) => fixture.call<InstancesResponse__Output>('cluster', 'Instances', request)
+    const instances = async (request: object) => {
+      const { processes } = await fixture.call('operations', 'List', { ...request, sessionsOnly: true })
+      return { instances: processes.map(({ session }) => session) }
+    }
     expect(await instances({})).toMatchObject({
       instances: [{ connected: true, member: 'n1', identity: { instance: 'room-1', labels: { zone: 'bj' } } }],
     })
-    expect((await instances({ role: 'register' })).instances).toEqual([])
+    expect((await instances({ target: 'push/register' })).instances).toEqual([])
     call.cancel()
   })
 })

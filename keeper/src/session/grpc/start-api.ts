@@ -1,7 +1,8 @@
-import { Server, type UntypedServiceImplementation } from '@grpc/grpc-js'
+import { type handleUnaryCall, Server, status, type UntypedServiceImplementation } from '@grpc/grpc-js'
 import { services } from '@keeper/proto'
 import type { HostPort } from '../../base/address.js'
 import type { Clock } from '../../base/clock.js'
+import { previousRelease } from '../../base/cluster-versions.js'
 import type { Timings } from '../../base/durations.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
@@ -88,6 +89,19 @@ export async function startApi(options: ApiOptions): Promise<Api> {
   }
 }
 
+/** Only command lines before 0.12.0 need these. gRPC's own answer would make them blame the keeper's age. */
+const removedCalls = [
+  '/keeper.v1.Cluster/Instances',
+  '/keeper.v1.Operations/Processes',
+  '/keeper.v1.ZooKeeper/PrepareImport',
+]
+
+const refuseRemoved: handleUnaryCall<unknown, never> = (_call, answer) =>
+  answer({
+    code: status.FAILED_PRECONDITION,
+    details: `this keeper does not serve a command line that is so old: upgrade it to ${previousRelease.number} or later`,
+  })
+
 function makeServer({ localCalls, services: ours }: ApiOptions, calls: Calls, health: Health): Server {
   const server = new Server({
     'grpc.enable_channelz': 0,
@@ -103,6 +117,7 @@ function makeServer({ localCalls, services: ours }: ApiOptions, calls: Calls, he
     localCalls?.serve(one, calls, handlers)
   }
   server.addService(services.health, health.service(calls))
+  for (const path of removedCalls) server.register(path, refuseRemoved, Buffer.from, (bytes) => bytes, 'unary')
   addReflection(server)
   return server
 }

@@ -110,7 +110,7 @@ export class Admission {
       hadSession,
       isCompanion: hello.isCompanion,
       yields: hello.yields,
-      // An SDK up to 0.12.0 names only the revisions of its values.
+      // A client may name only the revisions of its values.
       seenRevision: hadSession ? hello.seenRevision || this.#heldRevision(hello) : 0,
       principal: stream.rights.principal,
       principals: stream.rights.principals,
@@ -132,7 +132,6 @@ export class Admission {
       ttlMs: ttlSeconds * 1000,
       openedWallMs: record.openedWallMs,
       attachedAt: this.#options.clock.monotonic(),
-      predatesCommands: hello.predatesCommands,
       isCompanion: record.isCompanion === true,
     })
   }

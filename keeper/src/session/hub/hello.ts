@@ -26,7 +26,6 @@ export const TAKES_QUEUED = 8n
 /** The Node SDK keeps integers beyond 2^53 exact. Its earlier releases round them. */
 const TAKES_INT64 = 16n
 const NODE_SDK = '@keeper/sdk '
-const GO_SDK = 'keeper-go '
 /** The process says which start-only keys have changed since it read them. */
 export const KNOWS_START_ONLY = 32n
 /** The process accepts `selectors`. */
@@ -37,8 +36,6 @@ export const TAKES_SPELLINGS = 128n
 export const TAKES_LAST_RUN = 256n
 export const FEATURES =
   TAKES_DELTAS | TAKES_BRIEF | TAKES_QUEUED | KNOWS_START_ONLY | TAKES_SELECTORS | TAKES_SPELLINGS | TAKES_LAST_RUN
-/** Only the SDK of Keeper 0.1.0 sets this bit. That SDK reports the same version string as 0.2.0. */
-const LISTENS_FOR_BEACONS = 4n
 const SECRET_BYTES = 16
 
 /** The version of one config that a process already has, and the state that it last reported for it. */
@@ -64,8 +61,6 @@ export interface CheckedHello {
   readonly namespace: string
   readonly identity: ProcessIdentity
   readonly features: bigint
-  /** True if the process has the SDK of Keeper 0.1.0, which ignores commands. */
-  readonly predatesCommands: boolean
   /** True if the process has a Node SDK that would round an integer beyond 2^53. */
   readonly roundsIntegers: boolean
   /** As `Hello.is_companion`. */
@@ -99,7 +94,6 @@ export function checkHello(hello: Hello__Output, limits: SessionLimits): Checked
     namespace,
     identity: checkIdentity(hello, limits),
     features: toBigInt(hello.features) & FEATURES,
-    predatesCommands: (toBigInt(hello.features) & LISTENS_FOR_BEACONS) !== 0n,
     roundsIntegers: hello.sdk.startsWith(NODE_SDK) && (toBigInt(hello.features) & TAKES_INT64) === 0n,
     ...(id === 0n ? {} : { resume: { id, secret: checkSecret(hello.sessionSecret) } }),
     isCompanion: hello.isCompanion,
@@ -114,10 +108,6 @@ export function checkHello(hello: Hello__Output, limits: SessionLimits): Checked
     ttlSeconds: ttlSeconds(hello.requestedTtlMs, limits),
   }
 }
-
-/** True for the SDKs up to 0.12.0, which give their session up when a stream ends with E_UNAUTHENTICATED. */
-export const dropsRefusedSession = ({ sdk, features }: Hello__Output): boolean =>
-  (sdk.startsWith(NODE_SDK) || sdk.startsWith(GO_SDK)) && (toBigInt(features) & TAKES_SELECTORS) === 0n
 
 function checkIdentity({ identity, sdk }: Hello__Output, limits: SessionLimits): ProcessIdentity {
   if (!identity) throw new KeeperError('E_BAD_NAME', 'hello names no process')

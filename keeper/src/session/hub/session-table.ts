@@ -3,7 +3,7 @@
 import { KeeperError } from '../../base/errors.js'
 import type { FinalStateRecord, SessionRecord } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { causeOf } from '../../model/sentences.js'
+import { causeInSentence } from '../../model/sentences.js'
 import type { ClientStream } from '../stream/client-stream.js'
 import type { LocalSessions, OutboundStream, Session } from '../stream/session.js'
 import { newerStream } from '../stream/session-records.js'
@@ -115,7 +115,8 @@ export class SessionTable implements LocalSessions {
     try {
       const short = reason.slice(0, this.#parts.limits.eventTextChars)
       // Only the sentence has the age and the memory of the program.
-      const cause = exitCode === undefined ? undefined : { ...causeOf({ reason }), kind: 'exited' as const, exitCode }
+      const cause =
+        exitCode === undefined ? undefined : { ...causeInSentence(reason), kind: 'exited' as const, exitCode }
       const finalState = { ...this.#finalState(session, 'left'), ...(short !== '' && { reason: short }), cause }
       await this.#parts.log.leave(session, session.id, session.isCompanion ? undefined : finalState)
     } catch (err) {

@@ -1,14 +1,12 @@
 import { expect, test } from 'vitest'
-import { sinceVersion } from '../../base/cluster-versions.js'
 import { silentLogger } from '../../base/logger.js'
 import { ManualClock } from '../testing/manual-clock.js'
 import { Renewals } from './lease-renewals.js'
 
-function renewing(version = sinceVersion.delays) {
+function renewing() {
   const clock = new ManualClock()
   const batches = []
   const member = {
-    store: { clusterVersion: () => version },
     async renewLeases(_keyspace, _ids, delays) {
       batches.push(delays)
       return []
@@ -38,10 +36,4 @@ test('an urgent renewal does not wait with the routine ones', () => {
   renewals.add(9n)
   clock.advance(100)
   expect([...batches[1].keys()]).toEqual([2n, 3n, 9n])
-})
-
-test('no renewal waits while an older keeper may lead, which would put off its expiry', () => {
-  const { batches, stream } = renewing(sinceVersion.delays - 1)
-  stream(5)
-  expect(batches).toHaveLength(5)
 })

@@ -1,14 +1,6 @@
 import { once } from 'node:events'
-import {
-  type Call__Output,
-  type CallForm,
-  jsonCalls,
-  type Method,
-  methodOf,
-  type Plain,
-  type Result,
-  typedCalls,
-} from '@keeper/proto'
+import { type Call__Output, type Method, methodOf, type Plain, type Result, typedCalls } from '@keeper/proto'
+import { previousRelease } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
@@ -88,14 +80,17 @@ export class SessionCalls {
       if (open.calls.size >= limits.callsInFlightMax)
         throw new KeeperError('E_TOO_MANY', `a process has at most ${limits.callsInFlightMax} calls in flight`)
       open.calls.set(id, controller)
+      // Only SDKs and agents before 0.12.0 name the method, and send its request as JSON.
+      if (call.method)
+        throw new KeeperError(
+          'E_UNSUPPORTED',
+          `upgrade this SDK or agent to ${previousRelease.number} or later: keepers do not take its calls`,
+        )
       const method = methodOf(call)
       const handler = method && this.#handlerOf(method)
-      if (!method || !handler)
-        throw new KeeperError('E_UNSUPPORTED', `this keeper does not serve ${call.method || 'this call'}`)
+      if (!method || !handler) throw new KeeperError('E_UNSUPPORTED', 'this keeper does not serve this call')
       const { signal } = controller
-      // A call has either a typed protobuf `request`, or a method name with a JSON body. Results use the same form.
-      const form = call.request ? typedCalls : jsonCalls
-      const request = requestOf(form, method, call)
+      const request = requestOf(method, call)
       stopPermissionChecks = askWhileOpen(session.rights, `call ${method}`, request, (refusal) => {
         if (!signal.aborted) sendResult({ error: statusOf(refusal) })
         controller.abort(refusal)
@@ -103,7 +98,7 @@ export class SessionCalls {
       const value = await handler(session, request, {
         signal,
         send(part) {
-          if (!signal.aborted) sendResult({ ...form.writeResult(method, part), more: true })
+          if (!signal.aborted) sendResult({ ...typedCalls.writeResult(method, part), more: true })
           return session.takesFrames
         },
         async writable() {
@@ -111,7 +106,7 @@ export class SessionCalls {
           while (!session.takesFrames) await once(open.events, 'writable', { signal })
         },
       })
-      sendResult(form.writeResult(method, value ?? undefined))
+      sendResult(typedCalls.writeResult(method, value ?? undefined))
     } catch (thrown) {
       if (!controller.signal.aborted) sendResult({ error: statusOf(publicError(thrown, this.#logger)) })
     } finally {
@@ -121,12 +116,10 @@ export class SessionCalls {
   }
 }
 
-function requestOf<M extends Method>(form: CallForm, method: M, call: Call__Output): Plain.Requests[M] {
+function requestOf<M extends Method>(method: M, call: Call__Output): Plain.Requests[M] {
   try {
-    return form.readCall(method, call)
+    return typedCalls.readCall(method, call)
   } catch (cause) {
-    // The message of a SyntaxError quotes the body, which may hold a secret.
-    const why = cause instanceof SyntaxError ? 'its body is not valid JSON' : (cause as Error).message
-    throw new KeeperError('E_INVALID_ARGUMENT', `the call ${method} is malformed: ${why}`)
+    throw new KeeperError('E_INVALID_ARGUMENT', `the call ${method} is malformed: ${(cause as Error).message}`)
   }
 }

@@ -5,7 +5,6 @@ import type { CancelTimer, Clock } from '../../base/clock.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import type { Logger } from '../../base/logger.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
-import { dropsRefusedSession } from '../hub/hello.js'
 import { askWhileOpen, type Rights } from '../rights.js'
 import type { Connection, EncodedFrame } from '../types.js'
 import { encodeFrame, goodbyeFrame } from '../wire/frames.js'
@@ -50,7 +49,6 @@ export class ClientStream implements OutboundStream {
   #stopPermissionChecks: () => void = noop
   /** The largest frame sent. It adds to the queue limit, so that one large response does not end the stream. */
   #largestBytes = 0
-  #dropsRefusedSession = false
 
   constructor(host: ClientStreamHost, connection: Connection, rights: Rights) {
     this.#host = host
@@ -86,9 +84,7 @@ export class ClientStream implements OutboundStream {
       const { principal, principals } = this.rights
       const others = principals.length > 1 && { principals }
       if (this.session) this.session.refusal = { principal, ...others, reason: refusal.message, lacksPermission }
-      // Its token file may have a new token. If it has not, the next hello gets the refusal itself.
-      const mayResume = this.#dropsRefusedSession && refusal.code === 'E_UNAUTHENTICATED'
-      this.goodbye(mayResume ? new KeeperError('E_UNAVAILABLE', refusal.message) : refusal)
+      this.goodbye(refusal)
     })
   }
 
@@ -185,7 +181,6 @@ export class ClientStream implements OutboundStream {
     if (!frame.hello) throw new KeeperError('E_FRAME_ORDER', `the first frame is hello, not ${frame.kind}`)
     this.#stopHelloTimer()
     this.#phase = 'opening'
-    this.#dropsRefusedSession = dropsRefusedSession(frame.hello)
     this.#host.admit(this, frame.hello)
   }
 

@@ -10,7 +10,7 @@ import type { OutboundStream } from './session.js'
 export interface RequestsOptions {
   readonly limits: SessionLimits
   /**
-   * May omit replies when there is much to send, or when a request takes several steps. Requests without a reply are
+   * May omit replies when there is much to send. Requests without a reply are
    * executed again after the other replies were sent.
    */
   readonly execute: (session: SessionView, batch: RequestBatch__Output) => Promise<readonly Reply[]>

@@ -223,7 +223,7 @@ export class SessionLog {
     const { namespace, identity, hadSession } = joining
     if (!this.#mayBeNewer(holder, joining)) return
     if (hadSession) throw newerProcessError()
-    // Older SDKs do not send `hadSession`. For them a stored final state is the evidence.
+    // A client need not send `hadSession`. Then a stored final state is the evidence.
     const kv = this.#get(recordKey(namespace, 'lastword', identity.cluster, identity.role, identity.instance))
     if (kv && decodeRecord('lastword', kv.value).identity.incarnation === identity.incarnation)
       throw newerProcessError()

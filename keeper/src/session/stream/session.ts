@@ -32,8 +32,6 @@ export interface SessionInit {
   readonly openedWallMs: number
   /** When this stream began. */
   readonly attachedAt: MonotonicMs
-  /** True if the process has the SDK of Keeper 0.1.0, which ignores commands. */
-  readonly predatesCommands: boolean
   /** As `Hello.is_companion`. */
   readonly isCompanion?: boolean
 }
@@ -61,7 +59,6 @@ export class Session {
   readonly ttlMs: number
   readonly openedWallMs: number
   readonly attachedAt: MonotonicMs
-  readonly predatesCommands: boolean
   readonly isCompanion: boolean
   /** Undefined until the process has reported its lifecycle state on this stream. */
   life: RowLife | undefined
@@ -104,7 +101,6 @@ export class Session {
     this.ttlMs = init.ttlMs
     this.openedWallMs = init.openedWallMs
     this.attachedAt = init.attachedAt
-    this.predatesCommands = init.predatesCommands
     this.isCompanion = init.isCompanion === true
   }
 

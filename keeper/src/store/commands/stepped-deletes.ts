@@ -1,7 +1,7 @@
 /**
  * Large deletes as cluster version 5 executes them: a lone range delete runs in steps, and any other large delete is
- * refused. This code serves logs of that version, and clusters that still have a member of that version. Its results,
- * error texts included, enter the state hash and must not change.
+ * refused. This code replays logs of that version. Its results, error texts included,
+ * enter the state hash and must not change.
  */
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'
@@ -69,10 +69,10 @@ const onlyDelete = (result: CommandResult): Delete | undefined =>
 export const hasMore = (result: CommandResult): boolean => onlyDelete(result)?.more === true
 
 /** How many keys the steps up to this one deleted. */
-export const deletedIn = (result: CommandResult): number => onlyDelete(result)?.deleted ?? 0
+const deletedIn = (result: CommandResult): number => onlyDelete(result)?.deleted ?? 0
 
 /** Adds `before`, the keys deleted by earlier steps, to a step's result. */
-export function withDeleted<Result extends CommandResult>(result: Result, before: number): Result {
+function withDeleted<Result extends CommandResult>(result: Result, before: number): Result {
   const step = onlyDelete(result)
   return step ? { ...result, results: [{ ...step, deleted: step.deleted + before }] } : result
 }

@@ -970,7 +970,6 @@ func (x *AgentOrder) GetTakesCompanion() bool {
 }
 
 // Why a process ended, stops or does not start. Programs decide by the cause; the sentence beside it is for people.
-// Releases up to 0.12.0 send no cause.
 type ProcessCause struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Kind          ProcessCause_Kind      `protobuf:"varint,1,opt,name=kind,proto3,enum=keeper.v1.ProcessCause_Kind" json:"kind,omitempty"`
@@ -1668,9 +1667,9 @@ type AgentWantedArtefact struct {
 	Sha256 *string                `protobuf:"bytes,2,opt,name=sha256,proto3,oneof" json:"sha256,omitempty"`
 	Login  *string                `protobuf:"bytes,3,opt,name=login,proto3,oneof" json:"login,omitempty"`
 	User   *string                `protobuf:"bytes,4,opt,name=user,proto3,oneof" json:"user,omitempty"`
-	// The program opens the file itself, so it is not unpacked. Keepers up to 0.2.0 do not send it.
+	// The program opens the file itself, so it is not unpacked.
 	StaysFile     *bool   `protobuf:"varint,5,opt,name=stays_file,json=staysFile,proto3,oneof" json:"stays_file,omitempty"`
-	Role          *string `protobuf:"bytes,6,opt,name=role,proto3,oneof" json:"role,omitempty"`       // cluster/role; absent from keepers before 0.12.0
+	Role          *string `protobuf:"bytes,6,opt,name=role,proto3,oneof" json:"role,omitempty"`       // cluster/role
 	Version       *string `protobuf:"bytes,7,opt,name=version,proto3,oneof" json:"version,omitempty"` // of the program; set only without `sha256`, and then each has its own copy
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1975,10 +1974,10 @@ func (x *AgentHolderSlot) GetIncarnation() string {
 // The complete list of what a host should have.
 type AgentInventory struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Paths         []string               `protobuf:"bytes,1,rep,name=paths,proto3" json:"paths,omitempty"`         // all instances that have an order
-	Roles         []string               `protobuf:"bytes,2,rep,name=roles,proto3" json:"roles,omitempty"`         // the roles that the keepers deploy; processes of other roles keep running
-	Fetch         []*AgentWantedArtefact `protobuf:"bytes,3,rep,name=fetch,proto3" json:"fetch,omitempty"`         // artefacts to fetch ahead of their rollouts
-	Trials        *AgentTrialList        `protobuf:"bytes,4,opt,name=trials,proto3,oneof" json:"trials,omitempty"` // absent while any keeper is older than 0.12.0
+	Paths         []string               `protobuf:"bytes,1,rep,name=paths,proto3" json:"paths,omitempty"` // all instances that have an order
+	Roles         []string               `protobuf:"bytes,2,rep,name=roles,proto3" json:"roles,omitempty"` // the roles that the keepers deploy; processes of other roles keep running
+	Fetch         []*AgentWantedArtefact `protobuf:"bytes,3,rep,name=fetch,proto3" json:"fetch,omitempty"` // artefacts to fetch ahead of their rollouts
+	Trials        *AgentTrialList        `protobuf:"bytes,4,opt,name=trials,proto3,oneof" json:"trials,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3254,8 +3253,8 @@ func (x *AgentEndedSession) GetCause() *ProcessCause {
 type AgentFetched struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Artefact      *AgentWantedArtefact   `protobuf:"bytes,1,opt,name=artefact,proto3" json:"artefact,omitempty"`
-	IsForUser     *bool                  `protobuf:"varint,2,opt,name=is_for_user,json=isForUser,proto3,oneof" json:"is_for_user,omitempty"` // the outcome is for `artefact.user` only; up to 0.2.0 it is for all users
-	IsForRole     *bool                  `protobuf:"varint,3,opt,name=is_for_role,json=isForRole,proto3,oneof" json:"is_for_role,omitempty"` // the outcome is for `artefact.role` only; before 0.12.0 it is for all roles
+	IsForUser     *bool                  `protobuf:"varint,2,opt,name=is_for_user,json=isForUser,proto3,oneof" json:"is_for_user,omitempty"` // the outcome is for `artefact.user` only
+	IsForRole     *bool                  `protobuf:"varint,3,opt,name=is_for_role,json=isForRole,proto3,oneof" json:"is_for_role,omitempty"` // the outcome is for `artefact.role` only
 	Error         *string                `protobuf:"bytes,4,opt,name=error,proto3,oneof" json:"error,omitempty"`                             // absent: it was fetched, and its checksum matches
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -606,10 +606,10 @@ func (*ServerFrame_Queued) isServerFrame_Kind() {}
 type Hello struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Protocol uint32                 `protobuf:"varint,1,opt,name=protocol,proto3" json:"protocol,omitempty"` // 1
-	// Feature bits of the client. 1: it accepts deltas. 2: it accepts deltas in the brief form. 4: it is the SDK of
-	// 0.1.0. 8: it accepts `queued`. 16: it is the Node SDK, and keeps integers beyond 2^53 exact. 32: it answers
-	// `ConfigChange.start_only` with `HeldConfig.restart_for`. 64: it accepts `selectors`, and keeps its session after
-	// E_UNAUTHENTICATED. 128: it writes values to files, and takes their spelling in `ConfigChange.syntax`.
+	// Feature bits of the client. 1: it accepts deltas. 2: it accepts deltas in the brief form. 4 is
+	// unused. 8: it accepts `queued`. 16: it is the Node SDK, and keeps integers beyond 2^53 exact. 32: it answers
+	// `ConfigChange.start_only` with `HeldConfig.restart_for`. 64: it accepts `selectors`.
+	// 128: it writes values to files, and takes their spelling in `ConfigChange.syntax`.
 	// 256: it takes `ConfigChange.last_run`.
 	Features uint64           `protobuf:"varint,2,opt,name=features,proto3" json:"features,omitempty"`
 	Sdk      string           `protobuf:"bytes,3,opt,name=sdk,proto3" json:"sdk,omitempty"` // e.g. "@keeper/sdk 0.1.0 node 20.20.2"
@@ -1344,7 +1344,7 @@ type Welcome struct {
 	// 2: it accepts `telemetry`.
 	// 4: it answers `command_run` with an empty first part as soon as the command is in the log.
 	// 8: it accepts `Call.request`, `Sample.readings` and pprof, and sets `Command.profile`, the flags of `Status` and
-	// all time limits of `Assignment`. Keepers have bit 8 from version 0.12.0 on.
+	// all time limits of `Assignment`.
 	// 16: it accepts `Life.metadata` and `Life.weight`.
 	// 32: it takes a process that falls silent after ACK_STATE_RECEIVED as a reason to halt the change.
 	Serves        uint64             `protobuf:"varint,20,opt,name=serves,proto3" json:"serves,omitempty"`
@@ -1879,12 +1879,12 @@ type ConfigChange struct {
 	// Which keys a program reads only at its start. PROTOCOL.md has the form of these rules.
 	StartOnly []string `protobuf:"bytes,11,rep,name=start_only,json=startOnly,proto3" json:"start_only,omitempty"`
 	// The format and the extension of the config's base file, as `ini.cnf`, for a client that writes the value to a file.
-	// Empty where the extension of that file says all, and from keepers before 0.14.0. With feature bit 128, a line feed
+	// Empty where the extension of that file says all. With feature bit 128, a line feed
 	// and the spelling may follow: the lines of an INI or conf file with their placeholders, or the header of a CSV file.
 	Syntax    string `protobuf:"bytes,12,opt,name=syntax,proto3" json:"syntax,omitempty"`
 	IsWayBack bool   `protobuf:"varint,13,opt,name=is_way_back,json=isWayBack,proto3" json:"is_way_back,omitempty"` // an undo or a rollback has brought this value, and no publish of files
 	// The secrets in `value` that have fewer than 6 bytes without the white space around them. A client cannot find these
-	// by their pieces, and masks them as words. Empty from keepers before 0.14.0.
+	// by their pieces, and masks them as words.
 	ShortSecrets []string `protobuf:"bytes,14,rep,name=short_secrets,json=shortSecrets,proto3" json:"short_secrets,omitempty"`
 	// With feature bit 256, for a process without a value: an earlier value, on which its start can fall back. It is
 	// whole, never a delta. The client takes it as its last good value, and still tries this one first.
@@ -3293,8 +3293,7 @@ type Sample struct {
 	Cpu      uint32                 `protobuf:"varint,1,opt,name=cpu,proto3" json:"cpu,omitempty"` // in thousandths of a core
 	RssBytes uint64                 `protobuf:"varint,2,opt,name=rss_bytes,json=rssBytes,proto3" json:"rss_bytes,omitempty"`
 	LagUs    uint32                 `protobuf:"varint,3,opt,name=lag_us,json=lagUs,proto3" json:"lag_us,omitempty"` // the event-loop lag, p99
-	// Replaces `readings` for keepers without bit 8. JSON: name → {value}, {rate}, or {buckets: [[bound or null, count],
-	// …]}
+	// Keepers do not read it. Use `readings`.
 	Metrics       []byte           `protobuf:"bytes,4,opt,name=metrics,proto3" json:"metrics,omitempty"`
 	StallUs       uint32           `protobuf:"varint,5,opt,name=stall_us,json=stallUs,proto3" json:"stall_us,omitempty"`            // the longest delay of its event loop; 0: not measured
 	StallAgoMs    uint32           `protobuf:"varint,6,opt,name=stall_ago_ms,json=stallAgoMs,proto3" json:"stall_ago_ms,omitempty"` // from the end of that delay to this sample
@@ -3669,8 +3668,7 @@ func (x *CallBatch) GetCalls() []*Call {
 type Call struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
-	// SDKs and agents before 0.12.0 send `method` and `body` in place of `request`. `method` is a name such as
-	// `lock.acquire`, and `body` is JSON. The results then come in `Result.value`.
+	// A keeper answers a call with `method` by E_UNSUPPORTED, and does not read `body`. Use `request`.
 	Method string `protobuf:"bytes,2,opt,name=method,proto3" json:"method,omitempty"`
 	Body   []byte `protobuf:"bytes,3,opt,name=body,proto3" json:"body,omitempty"`
 	Cancel bool   `protobuf:"varint,4,opt,name=cancel,proto3" json:"cancel,omitempty"` // cancel the call with this id
@@ -4056,7 +4054,7 @@ type Result struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
 	Error *Status                `protobuf:"bytes,2,opt,name=error,proto3" json:"error,omitempty"` // set when it failed; it ends the call
-	Value []byte                 `protobuf:"bytes,3,opt,name=value,proto3" json:"value,omitempty"` // for a call with `method`
+	Value []byte                 `protobuf:"bytes,3,opt,name=value,proto3" json:"value,omitempty"` // keepers do not set it
 	More  bool                   `protobuf:"varint,4,opt,name=more,proto3" json:"more,omitempty"`  // further results of this call follow
 	// The field has the same name as the call's request. Calls that are not listed here end with a result without a
 	// response.

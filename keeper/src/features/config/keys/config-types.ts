@@ -65,7 +65,7 @@ export class ConfigTypes {
     this.id = id
     this.types = types
     this.roots = types.map(linked)
-    this.doubts = [...new Set(types.flatMap(doubtsOf))].slice(0, limits.reportedKeysMax)
+    this.doubts = [...new Set(types.flatMap(({ doubts }) => doubts))].slice(0, limits.reportedKeysMax)
     this.size = sizeOf(types)
   }
 
@@ -80,14 +80,11 @@ export class ConfigTypes {
   }
 }
 
-/** An older member passes a type on without doubts. */
-const doubtsOf = (type: ConfigType__Output): readonly string[] => type.doubts ?? []
-
 /** The number of nodes, keys and doubts, which the limit `typeFieldsMax` counts. */
 export function sizeOf(types: readonly ConfigType__Output[]): number {
   let size = 0
   for (const type of types) {
-    size += doubtsOf(type).length
+    size += type.doubts.length
     for (const { fields } of type.nodes) size += fields.reduce((sum, { keys }) => sum + Math.max(1, keys.length), 1)
   }
   return size

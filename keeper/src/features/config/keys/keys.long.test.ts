@@ -1,5 +1,4 @@
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { sinceVersion } from '../../../base/cluster-versions.js'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { limits } from '../../../base/limits.js'
 import { type ApiFixture, bidi, openApi, Stream } from '../../../session/grpc/testing/api-fixture.js'
 
@@ -147,19 +146,11 @@ describe('keys that no process takes', () => {
   })
 })
 
-describe('start-only keys of a process with an older SDK', () => {
+describe('start-only keys of a process whose client does not compare values', () => {
   const marked = (key) => ({ 'push/room.schema.json': `{ "properties": { "${key}": { "onChange": "restart" } } }` })
-  const upgrade = () => vi.spyOn(fixture.member.store, 'clusterVersion').mockReturnValue(sinceVersion.startOnly)
   const rows = async () => (await ledger()).rows.map(({ standing, reason }) => `${standing} ${reason}`.trim())
 
-  test('their change is refused while an older keeper is a member', async () => {
-    await apply(room({ other: 1 }, marked('other')))
-    await process('room-1')
-    await expect(apply(room({ other: 2 }, marked('other')))).rejects.toThrow(/upgrade all keepers/)
-  })
-
   test('the keeper compares the values for it', async () => {
-    upgrade()
     await apply(room({ max_conns: 1, other: 1 }, marked('max_conns')))
     await process('room-1')
     await apply(room({ max_conns: 1, other: 2 }, marked('max_conns')))
@@ -171,7 +162,6 @@ describe('start-only keys of a process with an older SDK', () => {
   })
 
   test('a type that decodes itself may read a key that it has no field for', async () => {
-    upgrade()
     await apply(room({ other: 1 }, marked('other')))
     await process('room-1', [{ nodes: [{ ...struct({ a: 1, otter: 1 }), inferred: true }, {}] }])
     expect(said(await apply(room({ other: 2 }, marked('other'))))).toEqual([
@@ -181,7 +171,6 @@ describe('start-only keys of a process with an older SDK', () => {
   })
 
   test('a process needs no restart for a key that its type does not take', async () => {
-    upgrade()
     await apply(room({ other: 1 }, marked('other')))
     await process('room-1', [roomType])
     await process('room-2')

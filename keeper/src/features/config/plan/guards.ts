@@ -51,7 +51,7 @@ function removals(drafts: readonly Draft[], { byConfig }: Touches): Guard[] {
 
 const afterRemoval: ReadonlyMap<string, string> = new Map([
   [ACCESS_CONFIG, 'every client may do everything afterwards'],
-  [BRIDGE_CONFIG, 'the bridge deletes all its nodes (a command line before 0.12.0 does not send this file)'],
+  [BRIDGE_CONFIG, 'the bridge deletes all its nodes'],
 ])
 
 /** Returns a guard if a source removes the access file or the ZooKeeper bridge's file, which may be an oversight. */

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { compileTree } from '../../../compiler/config/compiler.js'
 import { readPaths } from '../../../model/read.js'
 import { allRights } from '../../../session/rights.js'
@@ -103,7 +102,7 @@ describe('corrected files', () => {
       ...room(limit, size),
       '_keeper/roles/push/room.yaml': 'rollout: { watch: 1h }',
     })
-    const shop = makeShop(sinceVersion.rollouts)
+    const shop = makeShop()
     await shop.publish(files(1, 1))
     shop.enter('push', 'room', 'room-0')
     await shop.publish(files(2, 1))
@@ -150,7 +149,7 @@ describe('corrected files', () => {
       'push/room.yaml': `${comment}limit: ${limit}`,
       'push/room/other.yaml': `other: ${other}`,
     })
-    const shop = makeShop(sinceVersion.rollouts)
+    const shop = makeShop()
     await shop.publish(release(1, 1))
     shop.enter('push', 'room', 'room-0')
     await shop.publisher.revert((await shop.publish(release(2, 2))).changeSet, 'room-0 refused it', [])

@@ -17,9 +17,8 @@ const NAME = '_keeper/roles/push/room'
 const yaml = (program, count) => ({ [`${NAME}.yaml`]: `deploy: { command: [${program}], count: ${count} } # rooms\n` })
 
 /** A shop in which the second of two role files is on its way. */
-async function rollingOut(first, second, clusterVersion = 9) {
+async function rollingOut(first, second) {
   const shop = makeShop()
-  vi.spyOn(shop.member.store, 'clusterVersion').mockReturnValue(clusterVersion)
   await shop.publish(first)
   const { changeSet } = await shop.publish(second)
   return { shop, undo: () => shop.publisher.undo({ changeSet, author: 'ops', reason: '' }) }
@@ -65,11 +64,6 @@ test('the history keeps the revisions that a rollout needs, however old they are
   expect(historyRevisions(shop.member.store, 'default', NAME)).toHaveLength(4)
   await undo()
   expect(shop.value(NAME).deploy).toEqual({ command: ['a'], count: 6 })
-})
-
-test('a count waits for the rollout while an older keeper is a member', async () => {
-  const { shop } = await rollingOut(yaml('a', 3), yaml('b', 3), 8)
-  expect((await shop.publish(yaml('b', 5))).parked.guards).toMatchObject([{ kind: 'rollout' }])
 })
 
 function scale(shop, edited) {

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { compileTree } from '../../../compiler/config/compiler.js'
 import { tree } from '../../../compiler/testing/tree.js'
 import type { Diagnostic, SourceTree } from '../../../compiler/types.js'
@@ -25,7 +24,7 @@ const edit = (shop: Shop, name: string, files: Files): Promise<PublishResult> =>
 
 /** push has the plain names. */
 async function twoTeams(): Promise<Shop> {
-  const shop = makeShop(sinceVersion.qualifiedNames)
+  const shop = makeShop()
   await shop.publish(team('push', 'p'), { source: 'push' })
   await shop.publish(team('billing', 'b'), { source: 'billing' })
   return shop
@@ -55,7 +54,7 @@ describe('two sources with own files of one name', () => {
     ['flatProperties', 'flatProperties: [push/log, billing/log]'],
     ['overlayOrder', 'overlayOrder: [track, zone]'],
   ])('the setting %s reaches its own source only, and an edit gives what an apply gives', async (_, settings) => {
-    const shop = makeShop(sinceVersion.qualifiedNames)
+    const shop = makeShop()
     const files = (cluster: string, text: string): Files => ({
       ...team(cluster, 'a'),
       '_keeper/settings.yaml': text,
@@ -112,7 +111,7 @@ describe('two sources with own files of one name', () => {
   })
 
   test('a removed file does not hand its history to the next source', async () => {
-    const shop = makeShop(sinceVersion.qualifiedNames)
+    const shop = makeShop()
     await shop.publish(team('push', 'p'), { source: 'push', gitCommit: 'abc' })
     await shop.publish({ 'push/api.yaml': 'a: 1' }, { source: 'push', gitCommit: 'abd' })
     expect(namesOf(await shop.publish(team('billing', 'b'), { source: 'billing' }))).toContain(
@@ -129,22 +128,11 @@ describe('two sources with own files of one name', () => {
       'settings/qualified-name',
     ])
   })
-
-  test('the second waits until every member knows qualified names', async () => {
-    const shop = makeShop(sinceVersion.qualifiedNames - 1)
-    await shop.publish(team('push', 'p'), { source: 'push' })
-    const second = (action: string) => shop.publish(team('billing', 'b'), { source: 'billing', action })
-    await expect(second('apply')).rejects.toMatchObject({
-      code: 'E_NOT_OWNER',
-      message: expect.stringContaining('upgrade every member'),
-    })
-    await expect(second('watch')).rejects.toMatchObject({ code: 'E_UNAVAILABLE' })
-  })
 })
 
 describe('a config that an earlier release compiled with the files of another source', () => {
   async function stored(foreign: Files, own: Files): Promise<Shop> {
-    const shop = makeShop(sinceVersion.qualifiedNames)
+    const shop = makeShop()
     await shop.publish(foreign, { source: 'other' })
     const all = compiled({ ...foreign, ...own })
     await shop.publish(

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { readRollouts } from '../../../model/rollout/record.js'
 import { type Files, makeShop, type Shop } from '../testing/shop.js'
 
@@ -19,7 +18,7 @@ async function undo({ publisher }: Shop, changeSet: string, only?: string) {
 const undoName = (shop: Shop, name: string) => undo(shop, name, name)
 
 async function published(...trees: Files[]) {
-  const shop = makeShop(sinceVersion.rollouts)
+  const shop = makeShop()
   const ids = []
   for (const files of trees) ids.push((await shop.publish(files)).changeSet)
   return { shop, id: ids.at(-1) }

@@ -201,7 +201,7 @@ export class ConfigPush implements SessionFeature {
     // Revisions from another keeper cluster's history are meaningless here, even if the bytes are equal.
     const isKnown = hello.clusterId === '' || hello.clusterId === clusterId || outbox.keepsConfigs
     const held = new Map(isKnown ? hello.held : [])
-    // An SDK before 0.12.0 lists its values from before a restore only in its first hello after that restore.
+    // A client may list its values from before a restore only in its first hello after that restore.
     // `attachment` counts the streams of this session, so a value above 1 means that the process has reconnected.
     if (outbox.keepsConfigs && session.attachment > 1)
       for (const name of hello.subscriptions) if (!held.has(name)) held.set(name, unnamedValue)

@@ -1,8 +1,6 @@
-import { exactJson } from '@keeper/proto/wire'
 import { expect, test } from 'vitest'
 import { settled, TestClient } from '../../../session/testing/test-client.js'
 import { makeHubAndLog } from '../../../session/testing/test-hub.js'
-import { exactIntegerProblems } from '../plan/exact-integers.js'
 
 const value = { id: 1823456789012345678n }
 const node = { subscriptions: ['push/room'], sdk: '@keeper/sdk 0.12.0 node 20.19.0' }
@@ -22,12 +20,4 @@ test('a Node SDK that would round an integer keeps its value, and the ledger say
   log.publish({ 'push/room': { value: { id: 1 } } })
   await settled()
   expect(row()).toMatchObject({ state: 'applied', current: true })
-})
-
-test('such an integer is published only when every member keeps it exact', () => {
-  const drafts = [{ record: { name: 'push/room', variants: [{ hash: 'h' }] } }] as never
-  const problems = (clusterVersion: number, value: unknown) =>
-    exactIntegerProblems({ clusterVersion }, drafts, new Map([['h', Buffer.from(exactJson(value))]]))
-  expect(problems(12, value)[0]?.message).toContain('upgrade every member')
-  expect([problems(13, value), problems(12, { id: 1e18 })]).toEqual([[], []])
 })

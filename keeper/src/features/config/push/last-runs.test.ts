@@ -1,5 +1,4 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { sinceVersion } from '../../../base/cluster-versions.js'
 import { limits } from '../../../base/limits.js'
 import { silentLogger } from '../../../base/logger.js'
 import { systemRandom } from '../../../base/random.js'
@@ -25,9 +24,8 @@ const one = (value, more = {}) => ({ 'push/room': { value, ...more } })
 const secret = '${secret:pw}'
 
 /** `room-0` has applied the configs `good`. */
-async function running(good, clusterVersion: number = sinceVersion.refused, labels = {}) {
+async function running(good, labels = {}) {
   const { hub, log, member, clock } = makeHubAndLog({ sealingKeys }, ['n1', 'n2'])
-  for (const { store } of log.members) store.clusterVersion = () => clusterVersion
   onTestFinished(new Controllers({ member, clock, logger: silentLogger }).run(hub.configs.refusals))
   const settle = () =>
     settled()
@@ -72,8 +70,8 @@ async function running(good, clusterVersion: number = sinceVersion.refused, labe
 }
 
 /** `room-0` has then rejected the change `bad`. */
-async function refusing(good, bad, clusterVersion?: number) {
-  const scene = await running(good, clusterVersion)
+async function refusing(good, bad) {
+  const scene = await running(good)
   await scene.publish(bad)
   await scene.reject()
   return scene
@@ -262,7 +260,7 @@ describe('after a start that has refused a value', () => {
   const wrong = ({ put }) => put('wrong')
 
   async function started(change, good = one(secret)) {
-    const scene = await running(good, undefined, deployed)
+    const scene = await running(good, deployed)
     await change(scene)
     await scene.reject()
     const lastUpAtMs = scene.clock.wall()
@@ -371,10 +369,6 @@ describe('the record of a refused value', () => {
     expect(isStillPublished(member.store, records()[0])).toBe(true)
     await publish(one(3))
     expect([isStillPublished(member.store, records()[0]), await handed()]).toEqual([false, []])
-  })
-
-  test('waits for its cluster version', async () => {
-    expect((await refusing(one(1), one(2), sinceVersion.refused - 1)).records()).toEqual([])
   })
 
   test.each([

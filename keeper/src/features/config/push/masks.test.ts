@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { systemRandom } from '../../../base/random.js'
 import { newSealingKey, readSealingKeys } from '../../../base/sealing.js'
-import { readRecord, readRecords } from '../../../model/read.js'
+import { readRecord } from '../../../model/read.js'
 import { bySystem, transact } from '../../../runtime/transact.js'
 import type { Publication } from '../../../session/testing/shared-log.js'
 import { settled, TestClient } from '../../../session/testing/test-client.js'
@@ -67,9 +67,8 @@ test('acks, hellos, leaves, frames and calls of a process have none of the secre
   const result = Buffer.from('{"hunter2\\"": [12345678901234567890, "a hunter2\\u0022"]}')
   client.say({ life: { reason, probeFault: reason } })
   client.say({ commandAcks: { acks: [{ id: '1', result }] } })
-  client.say({ calls: { calls: [{ id: 1, method: 'handlers.done', body: Buffer.from(JSON.stringify({ reason })) }] } })
   client.say({ calls: { calls: [{ id: 2, handlersDone: { reason } }] } })
-  expect(seen).toEqual([shown, shown, '{"***": [12345678901234567890, "a ***"]}', shown, shown])
+  expect(seen).toEqual([shown, shown, '{"***": [12345678901234567890, "a ***"]}', shown])
 
   const { hash } = client.pushes[0].changes.find(({ name }) => name === 'push/common')
   client.disconnect()
@@ -109,16 +108,6 @@ test('a value that is rotated after the time has stepped back stays masked', asy
   await put('pw', 'second-value')
   await publish({ 'push/room': { value: 'plain' } })
   expect(masked('first-value second-value')).toBe('*** ***')
-})
-
-test('before cluster version 10 no former value is stored, and a keeper masks those that it has seen', async () => {
-  const { hub, member, put, publish, masked } = open(9)
-  await put('pw', 'first-value')
-  await publish({ 'push/room': { value: '${secret:pw}' } })
-  await TestClient.join(hub, 'room-1', { subscriptions })
-  await put('pw', 'second-value')
-  expect(readRecords(member.store, 'default', 'retired')).toEqual([])
-  expect(masked('first-value second-value', labels, hub)).toBe('*** ***')
 })
 
 test('an agent gets the former values since a time, and no older one', async () => {

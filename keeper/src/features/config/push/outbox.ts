@@ -255,7 +255,7 @@ export class Outbox implements RowConfigs {
     return { ...target, raised: { storeEpoch: this.pushEpoch, revision: Math.max(target.revision, leastRevision) } }
   }
 
-  /** Compares the values on behalf of an older SDK. The result lasts as long as this stream. */
+  /** Compares the values on behalf of a client that does not. The result lasts as long as this stream. */
   #findStartOnly(subscription: Subscription, target: Target): void {
     const find = this.support.findStartOnly
     if (!find || target.kind !== 'value') return
@@ -321,7 +321,7 @@ export class Subscription implements Subscriber {
   restartFor = noKeys
   /** As `ReportedVersion.untilRestart`. */
   untilRestart: RunValue | undefined
-  /** For an older SDK: the hash of the value before the first change, and the start-only keys that differ from it. */
+  /** For a client that does not compare values: the hash of the value before the first change, and the start-only keys that differ from it. */
   found: { readonly first: string; readonly keys: readonly string[] } | undefined
   /** True if the program has certainly read the value that the process named when it subscribed. */
   isHeldInUse = false
@@ -417,7 +417,6 @@ export class Subscription implements Subscriber {
       atUnixMs: this.atUnixMs,
       current: this.current,
       ...(this.taken && this.current && { taken: this.taken }),
-      // `received` is what a client or a member of an older release understands.
       ...(restartReason !== undefined && {
         state: 'received',
         reason: restartReason,

@@ -76,7 +76,7 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
   }
 }
 
-/** Rejects with E_PERMISSION, E_INVALID_ARGUMENT and E_UNSUPPORTED. */
+/** Rejects with E_PERMISSION and E_INVALID_ARGUMENT. */
 async function approveAhead(context: ConfigContext, wire: VerdictRequest__Output, caller: Requester): Promise<void> {
   const { filesDigest, names } = wire
   const id = checkedWaveId(wire.id)

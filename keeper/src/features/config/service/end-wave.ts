@@ -10,7 +10,7 @@ import { findChangeSet, namesOf } from '../plan/find-change-set.js'
 import { viewOf } from '../records/view.js'
 import { visibleTo } from './permitted.js'
 
-/** Changes.EndWave, for a client that may publish the change. Rejects with E_NOT_FOUND and E_UNSUPPORTED. */
+/** Changes.EndWave, for a client that may publish the change. Rejects with E_NOT_FOUND. */
 export async function endWave(
   context: ConfigContext,
   request: EndWaveRequest__Output,

@@ -30,10 +30,8 @@ export interface Shop {
 
 export const compiled = (files: Files) => compileTree(tree(files))
 
-/** Without `clusterVersion`, the cluster has none. */
-export function makeShop(clusterVersion?: number): Shop {
+export function makeShop(): Shop {
   const log = new SharedLog(systemClock, ['n1'])
-  if (clusterVersion) log.apply([{ principal: 'test', body: { kind: 'clusterVersion', version: clusterVersion } }])
   const [member] = log.members
   if (!member) throw new Error('a shop needs a member')
   const publisher = new Publisher({ member, clock: systemClock, random: seededRandom(1) })

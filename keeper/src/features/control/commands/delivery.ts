@@ -50,13 +50,6 @@ export class CommandDelivery implements Controller {
       const session = this.#options.sessions.at(path)
       if (session?.identity.incarnation !== incarnation) missed.push(path)
       else if (session.life && session.connected) await this.#begin(session, delivery)
-      // Its SDK would never answer.
-      else if (session.predatesCommands)
-        this.#queueAnswer(delivery, {
-          path,
-          state: 'refused',
-          reason: 'its SDK takes no commands: upgrade @keeper/sdk',
-        })
       else missed.push(path)
     }
     return missed

@@ -41,7 +41,7 @@ export function snapshotService(context: Platform, calls: Calls): SnapshotsHandl
   const { member, clock, logger } = context
   const record = async (backup: Backup): Promise<KeeperError | undefined> => {
     const err = await recordBackup(context, backup)
-    if (err && err.code !== 'E_UNSUPPORTED') logger.warn({ err }, 'a saved snapshot is not recorded as a backup')
+    if (err) logger.warn({ err }, 'a saved snapshot is not recorded as a backup')
     return err
   }
   return {

@@ -9,12 +9,11 @@ import { isValidPath } from '../../../model/zookeeper-paths.js'
 import { transact } from '../../../runtime/transact.js'
 import type { Calls } from '../../../session/grpc/calls.js'
 import { newZnode } from '../../../store/tree/operations.js'
-import { folderOf, isWithin } from '../../../store/tree/tree.js'
+import { isWithin } from '../../../store/tree/tree.js'
 import type { ImportedZnode, TreeReader } from '../../../store/tree/types.js'
-import type { StoreReader } from '../../../store/types.js'
 import type { Platform } from '../../feature.js'
 import type { PortsCall } from '../port-limits.js'
-import { beginTree, proposeTree } from '../propose.js'
+import { beginTree } from '../propose.js'
 import type { ZooKeeperOptions } from '../types.js'
 import { closeSubtree, importStep, isExportedBy, movesDigest, openSubtree } from './closure.js'
 
@@ -86,19 +85,12 @@ export function moveService(platform: Platform, calls: Calls, { port, ports }: P
       const count = given.nodes.length + deletes.length
       if (count > limits.zkStepNodes)
         throw new KeeperError('E_TOO_MANY', `${count} nodes in one request, limit ${limits.zkStepNodes}`)
-      if (!run && (step > 0 || deletes.length > 0 || given.nodes.some(({ appends }) => appends)))
-        throw invalid('step, deletes and appends need a run')
+      if (!run) throw invalid('run: expected the id that CloseSubtree got')
       const tree = await newestTree(root)
       const [zxid, nodes] = [numberOf(given.zxid), given.nodes.map((node) => importedOf(node, root, tree))]
-      // `run` is the id of one import. Command lines before 0.12.0 send none.
-      if (run)
-        await transact(platform, { principal, skipsBarrier: true }, (tx) =>
-          importStep(tx, { root, run, step, zxid, nodes, deletes }),
-        )
-      else {
-        expectNoMove(store, root)
-        await proposeTree(platform, principal, { kind: 'import', root, zxid, nodes })
-      }
+      await transact(platform, { principal, skipsBarrier: true }, (tx) =>
+        importStep(tx, { root, run, step, zxid, nodes, deletes }),
+      )
       return { zxid: store.tree.zxid }
     }),
     OpenSubtree: calls.unary(async (request, caller) => {
@@ -109,19 +101,6 @@ export function moveService(platform: Platform, calls: Calls, { port, ports }: P
         openSubtree(tx, { ...request, sourceZxid: numberOf(request.sourceZxid) }),
       )
       return { zxid: store.tree.zxid, stillClosed: store.tree.isClosed(request.root) }
-    }),
-    PrepareImport: calls.unary(async ({ root, replace }, { principal }) => {
-      const tree = await newestTree(root)
-      expectNoMove(store, root)
-      const paths = occupants(tree, root)
-      if (paths.length === 0) return { ready: true }
-      const live = tree.ephemerals().find((path) => isWithin(path, root))
-      if (live !== undefined)
-        throw new KeeperError('E_TREE_EXISTS', `a client of Keeper holds the ephemeral node ${live}`)
-      if (!replace) throw new KeeperError('E_TREE_EXISTS', `Keeper's tree has ${paths[0]} already`)
-      await proposeTree(platform, principal, { kind: 'clear', paths })
-      // This deleted one batch only. The client calls again until the root is free.
-      return { ready: false }
     }),
   }
 }
@@ -151,24 +130,6 @@ export const listNodes = (tree: TreeReader, root: string, after: string, limit: 
     const zxids = { czxid: String(node.czxid), mzxid: String(node.mzxid), pzxid: String(node.pzxid) }
     return { path, origin, ephemeral: lifetime === 'ephemeral', ctime: String(node.ctime), aversion, creates, ...zxids }
   })
-
-/** Throws if `root` overlaps a move or a bridged node. Older clients send no run id, and do not check this. */
-function expectNoMove(store: StoreReader, root: string): void {
-  const taken = [...readMoves(store).map((move) => move.root), ...store.tree.bridged()]
-  const found = taken.find((path) => isWithin(path, root) || isWithin(root, path))
-  if (found === undefined) return
-  throw new KeeperError('E_CONFLICT', `${found} belongs to a move or to the bridge: import with keeper 0.12.0 or later`)
-}
-
-/** Returns up to one batch of the existing subtrees that an import of `root` would replace. */
-function occupants(tree: TreeReader, root: string): string[] {
-  if (root !== '/') return tree.node(root) ? [root] : []
-  const paths: string[] = []
-  tree.eachChild(root, (name) => {
-    if (paths.length < limits.zkStepNodes) paths.push(`${folderOf(root)}${name}`)
-  })
-  return paths.filter((path) => path !== '/zookeeper')
-}
 
 const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 

@@ -128,12 +128,6 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
     rows,
     lifecycles: control.lifecycles,
     placements: async () => [],
-    older: {
-      hub,
-      ledger: () => hub.configs.cluster.query(),
-      loads: control.processes,
-      usage: async () => ({ processes: [] }),
-    },
   }
   const served = [
     ...(kvFeature(platform).services ?? []),

@@ -4,8 +4,6 @@ import type * as grpc from '@grpc/grpc-js'
 import type { MethodDefinition } from '@grpc/proto-loader'
 import type { IdentifyRequest as _keeper_v1_IdentifyRequest, IdentifyRequest__Output as _keeper_v1_IdentifyRequest__Output } from '../../keeper/v1/IdentifyRequest.js';
 import type { IdentifyResponse as _keeper_v1_IdentifyResponse, IdentifyResponse__Output as _keeper_v1_IdentifyResponse__Output } from '../../keeper/v1/IdentifyResponse.js';
-import type { InstancesRequest as _keeper_v1_InstancesRequest, InstancesRequest__Output as _keeper_v1_InstancesRequest__Output } from '../../keeper/v1/InstancesRequest.js';
-import type { InstancesResponse as _keeper_v1_InstancesResponse, InstancesResponse__Output as _keeper_v1_InstancesResponse__Output } from '../../keeper/v1/InstancesResponse.js';
 import type { StatusRequest as _keeper_v1_StatusRequest, StatusRequest__Output as _keeper_v1_StatusRequest__Output } from '../../keeper/v1/StatusRequest.js';
 import type { StatusResponse as _keeper_v1_StatusResponse, StatusResponse__Output as _keeper_v1_StatusResponse__Output } from '../../keeper/v1/StatusResponse.js';
 
@@ -18,15 +16,6 @@ export interface ClusterClient extends grpc.Client {
   identify(argument: _keeper_v1_IdentifyRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_IdentifyResponse__Output>): grpc.ClientUnaryCall;
   identify(argument: _keeper_v1_IdentifyRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_IdentifyResponse__Output>): grpc.ClientUnaryCall;
   identify(argument: _keeper_v1_IdentifyRequest, callback: grpc.requestCallback<_keeper_v1_IdentifyResponse__Output>): grpc.ClientUnaryCall;
-  
-  Instances(argument: _keeper_v1_InstancesRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_InstancesResponse__Output>): grpc.ClientUnaryCall;
-  Instances(argument: _keeper_v1_InstancesRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_InstancesResponse__Output>): grpc.ClientUnaryCall;
-  Instances(argument: _keeper_v1_InstancesRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_InstancesResponse__Output>): grpc.ClientUnaryCall;
-  Instances(argument: _keeper_v1_InstancesRequest, callback: grpc.requestCallback<_keeper_v1_InstancesResponse__Output>): grpc.ClientUnaryCall;
-  instances(argument: _keeper_v1_InstancesRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_InstancesResponse__Output>): grpc.ClientUnaryCall;
-  instances(argument: _keeper_v1_InstancesRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_InstancesResponse__Output>): grpc.ClientUnaryCall;
-  instances(argument: _keeper_v1_InstancesRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_InstancesResponse__Output>): grpc.ClientUnaryCall;
-  instances(argument: _keeper_v1_InstancesRequest, callback: grpc.requestCallback<_keeper_v1_InstancesResponse__Output>): grpc.ClientUnaryCall;
   
   Status(argument: _keeper_v1_StatusRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_StatusResponse__Output>): grpc.ClientUnaryCall;
   Status(argument: _keeper_v1_StatusRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_StatusResponse__Output>): grpc.ClientUnaryCall;
@@ -42,14 +31,11 @@ export interface ClusterClient extends grpc.Client {
 export interface ClusterHandlers extends grpc.UntypedServiceImplementation {
   Identify: grpc.handleUnaryCall<_keeper_v1_IdentifyRequest__Output, _keeper_v1_IdentifyResponse>;
   
-  Instances: grpc.handleUnaryCall<_keeper_v1_InstancesRequest__Output, _keeper_v1_InstancesResponse>;
-  
   Status: grpc.handleUnaryCall<_keeper_v1_StatusRequest__Output, _keeper_v1_StatusResponse>;
   
 }
 
 export interface ClusterDefinition extends grpc.ServiceDefinition {
   Identify: MethodDefinition<_keeper_v1_IdentifyRequest, _keeper_v1_IdentifyResponse, _keeper_v1_IdentifyRequest__Output, _keeper_v1_IdentifyResponse__Output>
-  Instances: MethodDefinition<_keeper_v1_InstancesRequest, _keeper_v1_InstancesResponse, _keeper_v1_InstancesRequest__Output, _keeper_v1_InstancesResponse__Output>
   Status: MethodDefinition<_keeper_v1_StatusRequest, _keeper_v1_StatusResponse, _keeper_v1_StatusRequest__Output, _keeper_v1_StatusResponse__Output>
 }

@@ -12,7 +12,6 @@ import type { CommandsResponse as _keeper_v1_CommandsResponse, CommandsResponse_
 import type { DiscoverRequest as _keeper_v1_DiscoverRequest, DiscoverRequest__Output as _keeper_v1_DiscoverRequest__Output } from '../../keeper/v1/DiscoverRequest.js';
 import type { ListProcessesRequest as _keeper_v1_ListProcessesRequest, ListProcessesRequest__Output as _keeper_v1_ListProcessesRequest__Output } from '../../keeper/v1/ListProcessesRequest.js';
 import type { ProcessList as _keeper_v1_ProcessList, ProcessList__Output as _keeper_v1_ProcessList__Output } from '../../keeper/v1/ProcessList.js';
-import type { ProcessesRequest as _keeper_v1_ProcessesRequest, ProcessesRequest__Output as _keeper_v1_ProcessesRequest__Output } from '../../keeper/v1/ProcessesRequest.js';
 import type { ProcessesResponse as _keeper_v1_ProcessesResponse, ProcessesResponse__Output as _keeper_v1_ProcessesResponse__Output } from '../../keeper/v1/ProcessesResponse.js';
 import type { RunCommandRequest as _keeper_v1_RunCommandRequest, RunCommandRequest__Output as _keeper_v1_RunCommandRequest__Output } from '../../keeper/v1/RunCommandRequest.js';
 import type { SetPausedRequest as _keeper_v1_SetPausedRequest, SetPausedRequest__Output as _keeper_v1_SetPausedRequest__Output } from '../../keeper/v1/SetPausedRequest.js';
@@ -67,15 +66,6 @@ export interface OperationsClient extends grpc.Client {
   list(argument: _keeper_v1_ListProcessesRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ProcessList__Output>): grpc.ClientUnaryCall;
   list(argument: _keeper_v1_ListProcessesRequest, callback: grpc.requestCallback<_keeper_v1_ProcessList__Output>): grpc.ClientUnaryCall;
   
-  Processes(argument: _keeper_v1_ProcessesRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ProcessesResponse__Output>): grpc.ClientUnaryCall;
-  Processes(argument: _keeper_v1_ProcessesRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ProcessesResponse__Output>): grpc.ClientUnaryCall;
-  Processes(argument: _keeper_v1_ProcessesRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ProcessesResponse__Output>): grpc.ClientUnaryCall;
-  Processes(argument: _keeper_v1_ProcessesRequest, callback: grpc.requestCallback<_keeper_v1_ProcessesResponse__Output>): grpc.ClientUnaryCall;
-  processes(argument: _keeper_v1_ProcessesRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ProcessesResponse__Output>): grpc.ClientUnaryCall;
-  processes(argument: _keeper_v1_ProcessesRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ProcessesResponse__Output>): grpc.ClientUnaryCall;
-  processes(argument: _keeper_v1_ProcessesRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ProcessesResponse__Output>): grpc.ClientUnaryCall;
-  processes(argument: _keeper_v1_ProcessesRequest, callback: grpc.requestCallback<_keeper_v1_ProcessesResponse__Output>): grpc.ClientUnaryCall;
-  
   Run(argument: _keeper_v1_RunCommandRequest, metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientReadableStream<_keeper_v1_CommandUpdate__Output>;
   Run(argument: _keeper_v1_RunCommandRequest, options?: grpc.CallOptions): grpc.ClientReadableStream<_keeper_v1_CommandUpdate__Output>;
   run(argument: _keeper_v1_RunCommandRequest, metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientReadableStream<_keeper_v1_CommandUpdate__Output>;
@@ -121,8 +111,6 @@ export interface OperationsHandlers extends grpc.UntypedServiceImplementation {
   
   List: grpc.handleUnaryCall<_keeper_v1_ListProcessesRequest__Output, _keeper_v1_ProcessList>;
   
-  Processes: grpc.handleUnaryCall<_keeper_v1_ProcessesRequest__Output, _keeper_v1_ProcessesResponse>;
-  
   Run: grpc.handleServerStreamingCall<_keeper_v1_RunCommandRequest__Output, _keeper_v1_CommandUpdate>;
   
   SetPaused: grpc.handleUnaryCall<_keeper_v1_SetPausedRequest__Output, _keeper_v1_AutomationView>;
@@ -139,7 +127,6 @@ export interface OperationsDefinition extends grpc.ServiceDefinition {
   Commands: MethodDefinition<_keeper_v1_CommandsRequest, _keeper_v1_CommandsResponse, _keeper_v1_CommandsRequest__Output, _keeper_v1_CommandsResponse__Output>
   Discover: MethodDefinition<_keeper_v1_DiscoverRequest, _keeper_v1_ProcessesResponse, _keeper_v1_DiscoverRequest__Output, _keeper_v1_ProcessesResponse__Output>
   List: MethodDefinition<_keeper_v1_ListProcessesRequest, _keeper_v1_ProcessList, _keeper_v1_ListProcessesRequest__Output, _keeper_v1_ProcessList__Output>
-  Processes: MethodDefinition<_keeper_v1_ProcessesRequest, _keeper_v1_ProcessesResponse, _keeper_v1_ProcessesRequest__Output, _keeper_v1_ProcessesResponse__Output>
   Run: MethodDefinition<_keeper_v1_RunCommandRequest, _keeper_v1_CommandUpdate, _keeper_v1_RunCommandRequest__Output, _keeper_v1_CommandUpdate__Output>
   SetPaused: MethodDefinition<_keeper_v1_SetPausedRequest, _keeper_v1_AutomationView, _keeper_v1_SetPausedRequest__Output, _keeper_v1_AutomationView__Output>
   SetStopped: MethodDefinition<_keeper_v1_SetStoppedRequest, _keeper_v1_SetStoppedResponse, _keeper_v1_SetStoppedRequest__Output, _keeper_v1_SetStoppedResponse__Output>

@@ -11,8 +11,6 @@ import type { ListNodesRequest as _keeper_v1_ListNodesRequest, ListNodesRequest_
 import type { ListNodesResponse as _keeper_v1_ListNodesResponse, ListNodesResponse__Output as _keeper_v1_ListNodesResponse__Output } from '../../keeper/v1/ListNodesResponse.js';
 import type { OpenSubtreeRequest as _keeper_v1_OpenSubtreeRequest, OpenSubtreeRequest__Output as _keeper_v1_OpenSubtreeRequest__Output } from '../../keeper/v1/OpenSubtreeRequest.js';
 import type { OpenSubtreeResponse as _keeper_v1_OpenSubtreeResponse, OpenSubtreeResponse__Output as _keeper_v1_OpenSubtreeResponse__Output } from '../../keeper/v1/OpenSubtreeResponse.js';
-import type { PrepareImportRequest as _keeper_v1_PrepareImportRequest, PrepareImportRequest__Output as _keeper_v1_PrepareImportRequest__Output } from '../../keeper/v1/PrepareImportRequest.js';
-import type { PrepareImportResponse as _keeper_v1_PrepareImportResponse, PrepareImportResponse__Output as _keeper_v1_PrepareImportResponse__Output } from '../../keeper/v1/PrepareImportResponse.js';
 import type { TreeMove as _keeper_v1_TreeMove, TreeMove__Output as _keeper_v1_TreeMove__Output } from '../../keeper/v1/TreeMove.js';
 
 export interface ZooKeeperClient extends grpc.Client {
@@ -61,15 +59,6 @@ export interface ZooKeeperClient extends grpc.Client {
   openSubtree(argument: _keeper_v1_OpenSubtreeRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_OpenSubtreeResponse__Output>): grpc.ClientUnaryCall;
   openSubtree(argument: _keeper_v1_OpenSubtreeRequest, callback: grpc.requestCallback<_keeper_v1_OpenSubtreeResponse__Output>): grpc.ClientUnaryCall;
   
-  PrepareImport(argument: _keeper_v1_PrepareImportRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PrepareImportResponse__Output>): grpc.ClientUnaryCall;
-  PrepareImport(argument: _keeper_v1_PrepareImportRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_PrepareImportResponse__Output>): grpc.ClientUnaryCall;
-  PrepareImport(argument: _keeper_v1_PrepareImportRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PrepareImportResponse__Output>): grpc.ClientUnaryCall;
-  PrepareImport(argument: _keeper_v1_PrepareImportRequest, callback: grpc.requestCallback<_keeper_v1_PrepareImportResponse__Output>): grpc.ClientUnaryCall;
-  prepareImport(argument: _keeper_v1_PrepareImportRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PrepareImportResponse__Output>): grpc.ClientUnaryCall;
-  prepareImport(argument: _keeper_v1_PrepareImportRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_PrepareImportResponse__Output>): grpc.ClientUnaryCall;
-  prepareImport(argument: _keeper_v1_PrepareImportRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PrepareImportResponse__Output>): grpc.ClientUnaryCall;
-  prepareImport(argument: _keeper_v1_PrepareImportRequest, callback: grpc.requestCallback<_keeper_v1_PrepareImportResponse__Output>): grpc.ClientUnaryCall;
-  
 }
 
 export interface ZooKeeperHandlers extends grpc.UntypedServiceImplementation {
@@ -83,8 +72,6 @@ export interface ZooKeeperHandlers extends grpc.UntypedServiceImplementation {
   
   OpenSubtree: grpc.handleUnaryCall<_keeper_v1_OpenSubtreeRequest__Output, _keeper_v1_OpenSubtreeResponse>;
   
-  PrepareImport: grpc.handleUnaryCall<_keeper_v1_PrepareImportRequest__Output, _keeper_v1_PrepareImportResponse>;
-  
 }
 
 export interface ZooKeeperDefinition extends grpc.ServiceDefinition {
@@ -93,5 +80,4 @@ export interface ZooKeeperDefinition extends grpc.ServiceDefinition {
   Inspect: MethodDefinition<_keeper_v1_InspectTreeRequest, _keeper_v1_InspectTreeResponse, _keeper_v1_InspectTreeRequest__Output, _keeper_v1_InspectTreeResponse__Output>
   ListNodes: MethodDefinition<_keeper_v1_ListNodesRequest, _keeper_v1_ListNodesResponse, _keeper_v1_ListNodesRequest__Output, _keeper_v1_ListNodesResponse__Output>
   OpenSubtree: MethodDefinition<_keeper_v1_OpenSubtreeRequest, _keeper_v1_OpenSubtreeResponse, _keeper_v1_OpenSubtreeRequest__Output, _keeper_v1_OpenSubtreeResponse__Output>
-  PrepareImport: MethodDefinition<_keeper_v1_PrepareImportRequest, _keeper_v1_PrepareImportResponse, _keeper_v1_PrepareImportRequest__Output, _keeper_v1_PrepareImportResponse__Output>
 }
