@@ -1,5 +1,5 @@
 /**
- * Sets hosts with systemd up as the newest release did, with its own page, command and install.sh. Then it follows
+ * Sets hosts with systemd up as a release did, with its own page, command and install.sh. Then it follows
  * docs/operating/upgrading.md, takes Node away, and reboots.
  */
 
@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { readBlocks } from '../docs/blocks.js'
 import { blocksFor } from '../docs/tested-blocks.js'
-import { type BuiltRelease, buildRelease, releases } from '../harness/older-keeper.js'
+import { buildRelease, newestRelease, releaseOf } from '../harness/older-keeper.js'
 import { nodePrograms, SystemdHosts } from '../harness/systemd-hosts.js'
 import { writeTree } from '../harness/tree.js'
 import {
@@ -25,28 +25,26 @@ import { Fleet, keepers } from './fleet.js'
 import { installMs } from './packages.js'
 
 const blocks = blocksFor('docs/operating/upgrading.md', import.meta.filename).map(forThisMachine)
-const [prepare, upgrade, back] = blocks
+const [prepare, upgrade, back, together] = blocks
 const [, , role] = blocksFor('docs/operating/production.md', join(import.meta.dirname, 'production.long.test.ts'))
-/** The last release whose install.sh used npm for every host. */
-const release = releases.findLast(({ lacksArchive }) => lacksArchive)
 const upgraded = [...keepers, 4]
 const ARCHIVE_NODE = /^\/opt\/keeper\/versions\/[^/]+-linux-[^/]+\/node\/bin\/node$/
 
 test('the page has the blocks that the hosts follow', () => {
-  expect(blocks).toHaveLength(3)
+  expect(blocks).toHaveLength(4)
   expect(upgrade).toContain(archiveName)
 })
 
-describe.runIf(bootsHosts)('hosts that the release installed', { timeout: 400_000 }, () => {
-  let hosts: SystemdHosts
-  let fleet: Fleet
-  let old: BuiltRelease
-  let programs: number[]
+let hosts: SystemdHosts
+let fleet: Fleet
+let programs: number[]
 
+/** Boots hosts, and runs a service there with the npm package of a release. Then the new command is on the PATH. */
+function withHostsOf(release) {
   beforeAll(async () => {
     hosts = new SystemdHosts()
     fleet = new Fleet(hosts)
-    old = await buildRelease(release)
+    const old = await buildRelease(release)
     const [fresh, npmHome] = ['new', 'npm'].map((name) => join(hosts.home, name))
     mkdirSync(npmHome)
     await Promise.all([pack(old.folder, hosts.home), packThisTree(fresh)])
@@ -56,13 +54,10 @@ describe.runIf(bootsHosts)('hosts that the release installed', { timeout: 400_00
       cpSync(npmHome, hosts.pathOn(host, '/root'), { recursive: true })
     }
     hosts.link('keeper', old.program)
-  }, 2 * installMs)
-  afterAll(() => hosts?.close(), installMs)
 
-  test('run a service', async () => {
     const page = readFileSync(join(old.folder, 'docs/operating/production.md'), 'utf8')
     const [install, access, , deploy] = readBlocks(page).map(({ text }) => text)
-    await hosts.type(install)
+    await hosts.type(install.replace('-linux-x64.tar.gz*', '.tgz').replace('*.tar.gz', '*.tgz'))
     await fleet.untilKeepersReady()
     await hosts.type(access)
     await writeTree(join(hosts.home, 'config'), { '_keeper/roles/shop/hello.yaml': role })
@@ -70,24 +65,73 @@ describe.runIf(bootsHosts)('hosts that the release installed', { timeout: 400_00
     await fleet.admin(`${deploy}\nkeeper kv put job kept`)
     programs = await fleet.programsOn(4)
     expect(programs).toHaveLength(1)
+
+    await hosts.type(`mv new/${archiveName}* .; tar -xzf ${archiveName}`)
+    hosts.link('keeper', join(hosts.home, archiveTop, 'bin/keeper'))
+  }, 3 * installMs)
+  afterAll(() => hosts?.close(), installMs)
+}
+
+describe.runIf(bootsHosts)('hosts of an older release', { timeout: 400_000 }, () => {
+  withHostsOf(releaseOf('0.12.0'))
+
+  test('refuse to roll before anything stops, also with --force', async () => {
+    const twoWays = /0\.14\.0 first.*stop all keepers and upgrade them together/s
+    expect((await hosts.attempt('. cluster/admin/env; keeper upgrade check')).output).toMatch(twoWays)
+    await fleet.admin('keeper snapshot save --out before-upgrade.snapshot; keeper init renew cluster')
+    for (const host of [1, 4]) {
+      const pid = await fleet.pidOf(host)
+      await fleet.copy(host, [archiveName, `${archiveName}.sha256`])
+      for (const force of ['', '--force'])
+        expect(await fleet.install(host, `${force} ${archiveName}`)).toEqual({
+          code: 1,
+          output: expect.stringMatching(twoWays),
+        })
+      expect(await fleet.pidOf(host)).toBe(pid)
+    }
   })
+
+  test('upgrade together by the page, which names the agent that it left out', async () => {
+    const { code, output } = await hosts.attempt(`. cluster/admin/env\n${together}`)
+    expect([code, output]).toEqual([1, expect.stringMatching(/too old · agent 0\.12\.0: 10\.0\.0\.5 /)])
+    for (const host of upgraded) expect(await fleet.nodeOf(host)).toMatch(ARCHIVE_NODE)
+    expect(await fleet.programsOn(4)).toEqual(programs)
+    expect(await fleet.admin('keeper kv get job')).toBe('kept\n')
+    await hosts.on(1, 'systemctl start keeper-backup; test -s /var/lib/keeper-backup/latest.snapshot')
+  })
+
+  test('keep a keeper on the new version if the old one refuses its data', async () => {
+    const ran = await fleet.install(1, '--back')
+    expect(ran).toEqual({ code: 1, output: expect.stringMatching(/E_DATA_VERSION.*This host runs \S+ again/s) })
+  })
+
+  test('restart no keeper while an agent is connected that would get no orders', async () => {
+    const pid = await fleet.pidOf(2)
+    await fleet.copy(2, [`new/${packageName}`])
+    const ran = await fleet.install(2, `new/${packageName}`)
+    expect(ran).toEqual({ code: 1, output: expect.stringMatching(/too old · agent 0\.12\.0.*upgrade them first/s) })
+    expect(await fleet.pidOf(2)).toBe(pid)
+  })
+})
+
+describe.runIf(bootsHosts)('hosts of the previous release', { timeout: 400_000 }, () => {
+  withHostsOf(newestRelease)
 
   test('take the new npm package with the released install.sh', async () => {
     await fleet.copy(5, [`new/${packageName}`])
     const pid = await fleet.pidOf(5)
-    expect(await fleet.install(5, `new/${packageName}`)).toMatchObject({ code: 0 })
-    await hosts.on(5, 'systemctl restart keeper-agent; keeper init-host keeper-agent.service | grep "is connected"')
+    expect(await fleet.install(5, `new/${packageName}`)).toEqual({
+      code: 0,
+      output: expect.stringContaining('is connected'),
+    })
     expect(await fleet.pidOf(5)).not.toBe(pid)
   })
 
-  test('take renewed certificates and the backup without a new version', async () => {
-    await hosts.type(`mv new/${archiveName}* .; tar -xzf ${archiveName}`)
-    hosts.link('keeper', join(hosts.home, archiveTop, 'bin/keeper'))
+  test('take renewed certificates without a new version', async () => {
     await hosts.type(prepare)
     const pid = await fleet.pidOf(1)
     await fleet.copy(1, [archiveName, `${archiveName}.sha256`])
-    expect(await fleet.install(1, '')).toEqual({ code: 0, output: expect.stringContaining('cannot say whether') })
-    await hosts.on(1, 'systemctl start keeper-backup; test -s /var/lib/keeper-backup/latest.snapshot')
+    expect(await fleet.install(1, '')).toMatchObject({ code: 0 })
     expect(await fleet.pidOf(1)).toBe(pid)
   })
 
@@ -113,13 +157,11 @@ describe.runIf(bootsHosts)('hosts that the release installed', { timeout: 400_00
     expect(await fleet.programsOn(4)).toEqual(programs)
   })
 
-  test('an agent goes back, and a keeper whose data is too new returns to the new version', async () => {
+  test('an agent goes back, and returns', async () => {
     expect(await hosts.type(back)).toContain('1 of 1 processes adopted')
     expect(await fleet.nodeOf(4)).not.toMatch(ARCHIVE_NODE)
     await hosts.type(back)
     expect(await fleet.programsOn(4)).toEqual(programs)
-    const ran = await fleet.install(1, '--back')
-    expect(ran).toEqual({ code: 1, output: expect.stringMatching(/E_DATA_VERSION.*This host runs \S+ again/s) })
   })
 
   test('an npm package runs with a Node from a home folder, and fails quickly without a registry', async () => {

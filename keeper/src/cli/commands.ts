@@ -190,6 +190,11 @@ const groups: Readonly<Record<string, readonly Entry[]>> = {
       async () => (await import('./commands/leader.js')).leaderCommand(),
     ],
     [
+      'upgrade',
+      'Check a cluster before its upgrade',
+      async () => (await import('./commands/upgrade.js')).upgradeCommand(),
+    ],
+    [
       'snapshot',
       'Save a backup, show its status, or restore it',
       async () => (await import('./commands/snapshot.js')).snapshotCommand(),

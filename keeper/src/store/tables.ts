@@ -1,13 +1,13 @@
 /** The tables of the persistent state, and their records in a flush. Table numbers are on disk: append only. */
 
 import { KeeperError } from '../base/errors.js'
-import { numberBytes, readNumber } from './keys/kv-codec.js'
+import { decodeKv, numberBytes, readNumber } from './keys/kv-codec.js'
 import type { Journal } from './pages/journal.js'
 import { lazily } from './pages/lazily.js'
 import type { ValueSource } from './pages/overflow-values.js'
 import { asBuffer, type Page, readPage } from './pages/page.js'
 import { PagedMap } from './pages/paged-map.js'
-import type { StateHash } from './pages/state-hash.js'
+import { StateHash } from './pages/state-hash.js'
 import type { StatePut, StateReader } from './types.js'
 
 const numbers = {
@@ -44,10 +44,10 @@ const VALUE = 0x62
 export const META = 0x6d
 
 /** Creates the tables. Only blob chunks are evicted from memory, because they hold the bulk: configs and files. */
-export const createTables = (hash: StateHash, journal: Journal, reader: StateReader): Tables =>
+export const createTables = (hash: StateHash, journal: Journal, reader?: StateReader): Tables =>
   Object.fromEntries(
     names.map((name) => {
-      const source = name === 'blobChunks' ? valueSourceOf(reader, numbers[name]) : undefined
+      const source = reader && name === 'blobChunks' ? valueSourceOf(reader, numbers[name]) : undefined
       return [name, new PagedMap(numbers[name], hash, journal, source)]
     }),
   ) as Tables
@@ -179,6 +179,19 @@ export class TableLoader {
     this.#tables[name].restorePage(page, late)
     if (late.length > 0) listOf(this.#late, name).push(page)
   }
+}
+
+/** The values of a range of system keys, from the records of a snapshot. It keeps no other table in memory. */
+export async function systemValuesIn(
+  records: AsyncIterable<{ readonly key: Uint8Array; readonly value: Uint8Array }>,
+  { key: low, rangeEnd }: { readonly key: Uint8Array; readonly rangeEnd: Uint8Array },
+): Promise<Uint8Array[]> {
+  const tables = createTables(new StateHash(), [])
+  const loader = new TableLoader(tables)
+  for await (const { key, value } of records) if (key[1] === numbers.systemKv) loader.add(key, value)
+  loader.finish()
+  const { systemKv } = tables
+  return systemKv.keys(low, rangeEnd).map((key) => decodeKv(key, systemKv.get(key) as Buffer).value)
 }
 
 function nameOf(table: number): TableName {

@@ -24,7 +24,7 @@ export const initHostCommand = (): Command =>
     .option('--force', 'restart a unit that is not ready, or a keeper that the quorum needs')
     .addHelpText(
       'after',
-      '\nExamples:\n  sh install.sh keeper-0.14.0-linux-x64.tar.gz    # in a folder of `keeper init`',
+      '\nExamples:\n  sh install.sh keeper-VERSION-linux-x64.tar.gz    # in a folder of `keeper init`',
     )
     .action(withContext<Options, [string[]]>(run, { outlivesReader: true }))
 

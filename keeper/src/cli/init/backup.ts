@@ -10,12 +10,6 @@ export const backupName = ({ name }: Host): string => `backup@${name}`
 
 export const backupAccessLine = (host: Host): string => `- { who: 'cert:${backupName(host)}', may: [backup] }\n`
 
-/** An access file without the permission `backup` may be that of keepers of 0.13.0 or older, which would refuse it. */
-export const fittedTo = (accessFile: string, line: string): string =>
-  /[[, ]backup *[\],\n]/.test(accessFile.replace(/#.*/g, ''))
-    ? line
-    : line.replace('[backup] }', '[all] } # write [backup] once all keepers run 0.14.0')
-
 const service = (hosts: readonly Host[]): string => `# /etc/systemd/system/keeper-backup.service
 [Unit]
 Description=Backup of Keeper

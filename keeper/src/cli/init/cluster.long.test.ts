@@ -139,14 +139,6 @@ test('wrong names, addresses and options are refused', () => {
   expect(withHosts([], { clients: ['c'.repeat(64)] })).toHaveLength(1)
 })
 
-test('add gives the backup `all` in an access file of 0.13.0, whose keepers would refuse `backup`', async () => {
-  writeFileSync(join(folder, ACCESS), read(ACCESS).replaceAll('[backup]', '[all]'))
-  for (const name of ['n4', 'n5']) {
-    await addHosts(folder, { keepers: [`${name}=${name}.example`] }, 30)
-    expect(parse(read(ACCESS))).toContainEqual({ who: `cert:backup@${name}`, may: ['all'] })
-  }
-})
-
 test('--zookeeper gives the port to the keepers of before and after, and keeps their files', async () => {
   const before = everything()
   const port = { zookeeper: true, zookeeperTls: 'off', zookeeperMaxTimeout: '90s' }

@@ -6,7 +6,7 @@ import { parse as parseYaml } from 'yaml'
 import { systemRandom } from '../../base/random.js'
 import { newSealingKey } from '../../base/sealing.js'
 import { Authority, type Pair, type Subject } from './authority.js'
-import { backupAccessLine, backupFiles, backupName, fittedTo } from './backup.js'
+import { backupAccessLine, backupFiles, backupName } from './backup.js'
 import { exists, type Files, readFile, writeFiles } from './folder.js'
 import { ADMIN, checkHosts, type Host, type HostOptions, keepersOf, usageError, withHosts } from './hosts.js'
 import { installScript } from './install-script.js'
@@ -209,7 +209,7 @@ const backupCertificate = async ({ clients, days }: Cluster, host: Host): Promis
 function appended(folder: string, lines: readonly string[]): string | undefined {
   try {
     const before = readFile(folder, ACCESS_FILE).replace(/\n?$/, '\n')
-    const text = before + lines.map((line) => fittedTo(before, line)).join('')
+    const text = before + lines.join('')
     return Array.isArray(parseYaml(text)) ? text : undefined
   } catch {
     return undefined

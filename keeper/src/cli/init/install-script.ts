@@ -1,16 +1,8 @@
 /** The text of `install.sh`. It unpacks and copies; `cli/install/` of the unpacked version restarts and judges. */
 
 import { limits } from '../../base/limits.js'
-import {
-  AGENT_UNIT,
-  COMMAND,
-  HOME,
-  KEEPER_UNIT,
-  launcherScript,
-  PREVIOUS,
-  SETTINGS,
-  VERSIONS,
-} from '../install/layout.js'
+import { versionNumber } from '../../base/version.js'
+import { AGENT_UNIT, COMMAND, HOME, KEEPER_UNIT, launcherScript, SETTINGS, VERSIONS } from '../install/layout.js'
 
 const usage = `Usage: sh install.sh [--replace] [--force] [ARCHIVE | PACKAGE | --back]
 
@@ -19,11 +11,11 @@ Installs this folder on its host, starts the units, and waits until they are rea
   ARCHIVE    keeper-VERSION-linux-ARCH.tar.gz, with its .sha256 file beside it. Units of another version restart.
   PACKAGE    keeper-VERSION.tgz does the same, but needs Node, npm and a registry.
   --back     go back to the version before
-  --force    also restart a unit that is not ready, or a keeper that the quorum needs
+  --force    also restart a unit that is not ready, or a keeper that the quorum or an old SDK or agent needs
   --replace  overwrite the options, units and secret.key of the host
 
 Examples:
-  sh install.sh keeper-0.14.0-linux-x64.tar.gz   # install or upgrade
+  sh install.sh keeper-${versionNumber}-linux-x64.tar.gz   # install or upgrade
   sh install.sh                                  # renewed certificates; nothing restarts`
 
 const freeKilobytes = limits.installFreeBytesMin / 1024
@@ -181,24 +173,12 @@ clean_up
 mkdir -p ${VERSIONS}
 if [ -n "$package" ]; then add_version; fi
 
-# Releases up to 0.12.0 cannot judge an install, so another version on this host does it for them.
-installer=
-for candidate in "$command" ${COMMAND} ${PREVIOUS}; do
-  if [ -x "$candidate" ] && "$candidate" init-host >/dev/null 2>&1; then installer=$(readlink -f "$candidate"); break; fi
-done
-if [ -z "$installer" ] && [ -n "$package$back" ] && [ -e ${COMMAND} ] && [ "$(readlink ${COMMAND})" != "$command" ]; then
-  fail 'no version here can check a restart: give the archive of a newer release'
-fi
+installer=$(readlink -f "\${command:-${COMMAND}}")
+"$installer" init-host >/dev/null 2>&1 || fail "$installer is too old for this script: give the archive of a newer release"
 
 copy_files
 systemctl daemon-reload
 systemctl --quiet enable "$@"
-if [ -n "$installer" ]; then
-  "$installer" init-host \${command:+--command "$command"} $back $force "$@"
-else
-  if [ -n "$command" ]; then ln -sf "$command" ${COMMAND}; fi
-  systemctl start "$@"
-  say "the files are in place. This release cannot say whether it is ready: see systemctl status $*"
-fi
+"$installer" init-host \${command:+--command "$command"} $back $force "$@"
 if [ -e "$here/${KEEPER_UNIT}" ]; then systemctl --quiet enable --now keeper-backup.timer; fi
 `

@@ -52,6 +52,8 @@ export async function activate(
   const check = async ({ service, before }: Restart): Promise<void> => {
     if (before === 'ready' && !isForced) await service.requireSafeRestart()
   }
+  for (const { service, before } of isBack ? [] : restarts)
+    if (before === 'ready') await service.requireUpgradable(isForced)
   for (const restart of restarts) await check(restart)
 
   await writeUnfinished({ command, isBack, from, served })

@@ -11,7 +11,7 @@ import { KeeperClient } from '../../client/client.js'
 import { type ConnectionOptions, parseEndpoints, tlsFiles } from '../../client/connection.js'
 import { isKeeperFailure } from '../../client/retry.js'
 import { AGENT_UNIT } from './layout.js'
-import type { Seen, Service } from './service.js'
+import { refusalOfOldKeepers, type Seen, type Service } from './service.js'
 import { type Setting, settingsOf } from './systemd.js'
 
 const SILENT: Seen = { state: 'unready', text: 'does not answer on its socket' }
@@ -54,20 +54,22 @@ export async function agentService(): Promise<Service> {
   }
 
   async function observe(): Promise<Seen> {
-    const answer = await ask<LocalLink | LocalProcess[]>({ kind: 'ps', link: true })
+    const answer = await ask<LocalLink>({ kind: 'ps', link: true })
     hasAnswered ||= answer !== undefined
-    if (answer && 'isConnected' in answer && answer.isConnected) return withProcesses('is connected')
+    if (answer?.isConnected) return withProcesses('is connected')
     const obstacle = await obstacleNow()
     // An agent that has answered has accepted its options and its folder.
     if (obstacle) return hasAnswered ? obstacle : { ...obstacle, ...SILENT }
-    if (!answer) return SILENT
-    if ('isConnected' in answer) return { state: 'unready', text: 'has no orders from the keepers' }
-    return withProcesses('is admitted by the keepers (its release cannot say whether it is connected)')
+    return answer ? { state: 'unready', text: 'has no orders from the keepers' } : SILENT
   }
 
   return {
     unit: AGENT_UNIT,
     observe,
+    async requireUpgradable() {
+      const refusal = await isAdmitted(name, setting).then(() => undefined, refusalOfOldKeepers)
+      if (refusal) throw refusal
+    },
     // The processes outlive their agent.
     requireSafeRestart: async () => {},
     async beforeRestart() {
@@ -78,8 +80,11 @@ export async function agentService(): Promise<Service> {
   }
 }
 
-/** Asks the keepers, with the agent's own credential, what keeps it from joining. Undefined if nothing does. */
-async function obstacleOf(name: string, setting: Setting): Promise<Seen | undefined> {
+const endpointsOf = (setting: Setting): readonly string[] =>
+  parseEndpoints(setting('--endpoints', 'KEEPER_ENDPOINTS') ?? '127.0.0.1:7400')
+
+/** Asks the keepers, with the agent's own credential, whether it may join. */
+async function isAdmitted(name: string, setting: Setting, takesAnyRelease = false): Promise<boolean> {
   const tokenFile = setting('--token-file', 'KEEPER_TOKEN_FILE')
   const files = {
     cacert: setting('--cacert', 'KEEPER_CACERT'),
@@ -87,18 +92,29 @@ async function obstacleOf(name: string, setting: Setting): Promise<Seen | undefi
     key: setting('--key', 'KEEPER_KEY'),
     tlsServerName: setting('--tls-server-name', 'KEEPER_TLS_SERVER_NAME'),
   }
-  const endpoints = parseEndpoints(setting('--endpoints', 'KEEPER_ENDPOINTS') ?? '127.0.0.1:7400')
   const tls = tlsFiles(files as ConnectionOptions)
-  const client = new KeeperClient(endpoints, { tls, tokenFile, deadlineMs: limits.installAskMs, takesAnyRelease: true })
+  const client = new KeeperClient(endpointsOf(setting), {
+    tls,
+    tokenFile,
+    deadlineMs: limits.installAskMs,
+    takesAnyRelease,
+  })
   try {
     const who = `${tokenFile ? 'token' : 'cert'}:${name}`
-    return (await client.call('access', 'Check', { who, action: 'agent', name })).allowed ? undefined : REFUSED
+    return (await client.call('access', 'Check', { who, action: 'agent', name })).allowed
+  } finally {
+    client.close()
+  }
+}
+
+/** What keeps the agent from joining. Undefined if nothing does. */
+async function obstacleOf(name: string, setting: Setting): Promise<Seen | undefined> {
+  try {
+    return (await isAdmitted(name, setting, true)) ? undefined : REFUSED
   } catch (thrown) {
     const error = asKeeperError(thrown)
     if (error.code === 'E_PERMISSION' || error.code === 'E_UNAUTHENTICATED') return REFUSED
     if (!isKeeperFailure(error)) return { state: 'unready', text: `cannot connect: ${error.message}` }
-    return { state: 'waits', text: `is not connected yet: it waits for the keepers ${endpoints.join(', ')}` }
-  } finally {
-    client.close()
+    return { state: 'waits', text: `is not connected yet: it waits for the keepers ${endpointsOf(setting).join(', ')}` }
   }
 }

@@ -9,8 +9,10 @@ import { isAbsolute, join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { parse as parseYaml } from 'yaml'
 import { hostPortOf, isAnyAddress, parseHostPort } from '../../base/address.js'
+import { briefList } from '../../base/brief-list.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { outdatedText } from '../../model/versions.js'
 import { decodeSide } from '../../storage/side-file.js'
 import { checkOptionsFile } from '../commands/serve.js'
 import { parseCluster } from '../input/arguments.js'
@@ -42,16 +44,26 @@ export async function keeperService(operator: Operator): Promise<Service> {
     if (answer instanceof Error) return { state: 'unready', text: `does not answer at ${web}: ${answer.message}` }
     if (answer.isReady) return { state: 'ready', text: 'is ready' }
     const unready: Seen = { state: 'unready', text: `is not ready: ${answer.body}` }
-    if (!isForming(dataDir)) return unready
     const found = await Promise.all(peers.map(({ peer }) => listens(peer)))
     const absent = peers.filter((_, at) => !found[at]).map((one) => `${one.name} (${one.peer})`)
-    if (absent.length === 0) return unready
+    // A new cluster needs all founders. After a stop of all keepers, a majority must return.
+    const isEnough = isForming(dataDir) ? absent.length === 0 : 2 * absent.length < peers.length + 1
+    if (isEnough) return unready
     return { state: 'waits', text: `is not ready yet: it waits for its peers ${absent.join(', ')}` }
   }
 
   return {
     unit: KEEPER_UNIT,
     observe,
+    async requireUpgradable(isForced) {
+      const outdated = await turn.outdated()
+      if (outdated.length > 0) operator.tell(outdatedText(outdated))
+      const refused = outdated.filter(({ isRefused }) => isRefused).map((one) => one.name)
+      if (refused.length > 0 && !isForced)
+        fail(
+          `nothing is restarted, because the new keeper would refuse the calls of ${briefList(refused)}: upgrade them first. \`install.sh --force\` restarts it anyway`,
+        )
+    },
     async requireSafeRestart() {
       // The running keeper has read its options long ago, so a fault in them shows only at its next start.
       await checkOptionsFile(file).catch((error: Error) => fail(`nothing is restarted: ${error.message}`))

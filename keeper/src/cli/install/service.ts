@@ -16,6 +16,8 @@ export interface Seen {
 export interface Service {
   readonly unit: string
   observe(): Promise<Seen>
+  /** Rejects if the cluster, or what has joined it, is too old for this release. It needs a unit that is ready. */
+  requireUpgradable(isForced: boolean): Promise<void>
   /** Rejects if a restart would harm the cluster. */
   requireSafeRestart(): Promise<void>
   /** Notes what must outlive the restart, for `observe`. */
@@ -31,6 +33,10 @@ export interface Operator {
 }
 
 export const interrupted = (): KeeperError => new KeeperError('E_INTERRUPTED', 'the install was stopped before its end')
+
+/** The refusal for the error of a call, if that error says that the keepers are too old. */
+export const refusalOfOldKeepers = ({ code, message }: KeeperError): KeeperError | undefined =>
+  code === 'E_UNSUPPORTED' ? new KeeperError('E_INSTALL', `nothing is restarted: ${message}`) : undefined
 
 /** One look at what is awaited: the result, or the reason why there is none yet. */
 export type Look<Result> = { readonly result: Result } | { readonly pending: string }

@@ -5,11 +5,13 @@ import type { TlsFiles } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { KeeperClient } from '../../client/client.js'
+import { findOutdated } from '../../client/outdated.js'
 import { isKeeperFailure } from '../../client/retry.js'
 import { initFile, newToken, writeInitFile } from '../../features/access/init-file.js'
 import { tokenHash } from '../../model/records/access.js'
+import type { Outdated } from '../../model/versions.js'
 import { judgeRestart } from './quorum.js'
-import { type Look, type Operator, waitFor } from './service.js'
+import { type Look, type Operator, refusalOfOldKeepers, waitFor } from './service.js'
 
 export interface LocalKeeper {
   readonly name: string
@@ -38,6 +40,16 @@ export class Turn {
     this.#keeper = keeper
     this.#operator = operator
     this.#client = new KeeperClient([keeper.endpoint], { tls: keeper.tls, token: this.#token, takesAnyRelease: true })
+  }
+
+  /** The SDKs and agents in the cluster that are too old. Rejects with E_INSTALL if the keepers are. */
+  async outdated(): Promise<Outdated[]> {
+    if (!this.#hasToken) await this.#getToken()
+    const { endpoint, tls } = this.#keeper
+    const client = new KeeperClient([endpoint], { tls, token: this.#token })
+    this.#operator.tell('reading the releases of the connected SDKs and agents')
+    const look = async (): Promise<Look<Outdated[]>> => ({ result: await findOutdated(client, this.#operator.signal) })
+    return await this.#waitFor(limits.installCheckMs, look).finally(() => client.close())
   }
 
   /** Takes the turn, or keeps it, and checks the quorum anew. Rejects with E_QUORUM_AT_RISK. */
@@ -79,7 +91,8 @@ export class Turn {
     const orPending = (thrown: unknown): Look<Result> => {
       const error = asKeeperError(thrown)
       if (isKeeperFailure(error)) return { pending: `the cluster does not answer: ${error.message}` }
-      throw error.code === 'E_QUORUM_AT_RISK' ? error : refusal(`the check of the quorum failed: ${error.message}`)
+      if (error.code === 'E_QUORUM_AT_RISK') throw error
+      throw refusalOfOldKeepers(error) ?? refusal(`the check of the quorum failed: ${error.message}`)
     }
     return waitFor(this.#operator, waitMs, () => look().catch(orPending), refusal)
   }
