@@ -69,7 +69,7 @@ export class SetMaker {
     const proven = this.#proven.set?.place === rules.place ? this.#proven.set : undefined
     const works = (set: FileSet): boolean => this.#proven.mayStart(set) && set !== failed
     if (working && works(working)) return working
-    // `good` may be newer than the proven set, after a change without evidence. A released agent has left only that.
+    // `good` may be newer than the proven set, after a change without evidence.
     // A program that takes a new list by a restart must start with it.
     for (const configs of [good, proven?.configs]) {
       if (!configs || sourceOf(rules, configs) === failed?.source) continue
