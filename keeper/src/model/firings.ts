@@ -17,10 +17,6 @@ export function withFired(
   return [...others, [firingMs, firingMs] as const].slice(-limits.firedSpansMax)
 }
 
-/** The spans to keep when the time has stepped back behind `afterMs`. An older release kept only that firing. */
-export const spansUpTo = (spans: readonly FiredSpan[] | undefined, afterMs: number): readonly FiredSpan[] =>
-  spans ?? [[afterMs, afterMs]]
-
 export const spanWith = (spans: readonly FiredSpan[] | undefined, firingMs: number): FiredSpan | undefined =>
   spans?.find(([firstMs, lastMs]) => firstMs <= firingMs && firingMs <= lastMs)
 

@@ -11,8 +11,8 @@ import { causeOf } from './sentences.js'
 type Job = Pick<Process, 'path' | 'run'> & { readonly placement: PlacementRecord }
 
 /**
- * Returns the current run. Its firing time is the time for which it was scheduled. An older leader and a restore record
- * no run. The firing time is then taken from the placement, whose generation is a wall time.
+ * Returns the current run. Its firing time is the time for which it was scheduled. A placement may record
+ * no run, as after a restore. The firing time is then taken from the placement, whose generation is a wall time.
  */
 export const runOf = ({ job, generation, wallMs }: PlacementRecord): RunInProgress =>
   job?.run ?? { firingWallMs: Math.min(generation, wallMs) }

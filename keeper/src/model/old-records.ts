@@ -1,13 +1,15 @@
 /**
  * What keepers know of the records of old releases. A record gets today's form when it is read. Its stored bytes stay,
- * because a rewrite outside the log would give the members different states.
+ * because a rewrite outside the log would give the members different states. `sinceVersion` has the rules of old logs.
  */
 
 import type { Explained, ProcessCause } from '@keeper/agent'
+import type { FiredSpan } from './firings.js'
 import type { PlacementRecord, RunRecord } from './records/deploy.js'
 import type { Attempts } from './records/jobs.js'
 import type { ProblemRecord } from './records/problem.js'
 import { type Ending, endings, type FinalStateRecord } from './records/process.js'
+import type { SecretRecord } from './records/secret.js'
 import { causeInSentence } from './sentences.js'
 
 /** The cause in a record or an agent's state file. Up to 0.12.0 those have only a sentence. */
@@ -76,3 +78,11 @@ export const principalsOfOldAgent = (host: string, principal: string | undefined
   principal === undefined
     ? undefined
     : [...new Set([principal, ...(principal.startsWith('cert:') ? [`cert:${host}`] : [])])]
+
+/** Up to 0.12.0 the rotation of a secret wrote no change set, so it cannot be undone. */
+export const isUnrecordedRotation = ({ changeSet, version }: SecretRecord): boolean =>
+  changeSet === undefined && version > 1
+
+/** Up to 0.12.0 a schedule kept no spans, only the time of its last firing. */
+export const spansUpTo = (spans: readonly FiredSpan[] | undefined, afterMs: number): readonly FiredSpan[] =>
+  spans ?? [[afterMs, afterMs]]

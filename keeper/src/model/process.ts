@@ -105,7 +105,7 @@ export const probeFaultOf = ({ life, run }: Pick<Process, 'life' | 'run'>): stri
 
 /**
  * Returns the state of changed `deploy` keys that need no restart. `isPending` is true until the agent has tried the
- * keys on the running process. `fault` says why they failed. Older agents omit `revision` and never try the keys.
+ * keys on the running process. `fault` says why they failed.
  */
 export function keysCheckOf(
   process: Process,

@@ -5,7 +5,7 @@ import { spokenDuration } from '../../base/times.js'
 import type { MemberSettings } from '../../model/member-settings.js'
 import type { MemberRecord } from '../../model/records.js'
 
-/** A member whose record has its settings. Older versions do not store them. */
+/** A member whose record has its settings. */
 export interface Announced {
   readonly name: string
   readonly settings: MemberSettings

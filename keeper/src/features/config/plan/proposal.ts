@@ -110,8 +110,8 @@ export function propose(
       view,
       claimed.filter((name) => !written.has(name) && !stays(name)),
     ),
-    readsRoleOverlays: readsAllOverlays(output, heldDrafts),
-    guards: overlayGuards(drafts, output, source),
+    readsRoleOverlays: readsAllOverlays(heldDrafts),
+    guards: overlayGuards(drafts, source),
     otherOwners,
     stale: losses
       ? losses.refusalsOf(

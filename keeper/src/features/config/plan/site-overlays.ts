@@ -1,7 +1,3 @@
-/** Overlays by the keepers' own labels, such as `room@site=bj.yaml`. Only these count for role files and the access file. */
-
-import { ignoredRule } from '../../../compiler/source/group.js'
-import { isRoleOverlay } from '../../../compiler/source/naming.js'
 import type { CompileOutput, Diagnostic } from '../../../compiler/types.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { ConfigRecord, Guard, SourceRecord } from '../../../model/records/config.js'
@@ -15,22 +11,12 @@ type WithOverlays = Pick<ConfigRecord, 'overlays'> | undefined
 export const inForce = (config: WithOverlays): string[] =>
   config?.overlays.flatMap(({ file, when, of }) => (!of && Object.keys(when).length === 0 ? file : [])) ?? []
 
-/** The overlays of roles that the client has named, but not sent. */
-const unsent = ({ diagnostics }: CompileOutput): string[] =>
-  diagnostics.flatMap(({ rule, file }) => (rule === ignoredRule && isRoleOverlay(file) ? file : []))
-
 /** True if no overlay of a role has been overlooked, once the folder is published without `staying`. */
-export const readsAllOverlays = (output: CompileOutput, staying: readonly Draft[]): boolean =>
-  unsent(output).length === 0 &&
+export const readsAllOverlays = (staying: readonly Draft[]): boolean =>
   staying.every(({ record }) => roleOfFile(record.name) === undefined || inForce(record).length === 0)
 
 /** Parks a role that changes because an overlay begins or ceases to count, although nobody has touched that file. */
-export function overlayGuards(
-  drafts: readonly Draft[],
-  output: CompileOutput,
-  source: SourceRecord | undefined,
-): Guard[] {
-  const missing = unsent(output)
+export function overlayGuards(drafts: readonly Draft[], source: SourceRecord | undefined): Guard[] {
   return drafts.flatMap(({ record, before }): Guard[] => {
     const live = before?.record
     const role = roleOfFile(record.name)
@@ -38,12 +24,12 @@ export function overlayGuards(
     const had = inForce(live)
     const has = inForce(record)
     const wasIgnored = (file: string): boolean => hashAt(live, file) !== undefined || !source?.readsRoleOverlays
-    const isIgnored = (file: string): boolean => hashAt(record, file) !== undefined || missing.includes(file)
+    const isIgnored = (file: string): boolean => hashAt(record, file) !== undefined
     return [
       ...has.filter((file) => !had.includes(file) && wasIgnored(file)).map((file) => `${file} begins to count`),
       ...had
         .filter((file) => !has.includes(file) && isIgnored(file))
-        .map((file) => `${file} is ignored by this command line or keeper`),
+        .map((file) => `${file} is ignored by this keeper`),
     ].map((why) => ({ kind: 'affects', message: `changes how ${role} runs, because ${why}` }))
   })
 }

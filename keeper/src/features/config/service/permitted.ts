@@ -2,6 +2,7 @@
 
 import { KeeperError } from '../../../base/errors.js'
 import { answerOf } from '../../../model/answers.js'
+import { isUnrecordedRotation } from '../../../model/old-records.js'
 import type { Permission } from '../../../model/records/access.js'
 import type { ChangeSetRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
@@ -85,16 +86,18 @@ export function visibleTo(rights: Rights, view: ChangeHistory): ChangeHistory {
   }
 }
 
-/**
- * Throws E_MOVED if a secret in use changed after the change set that a bare undo would take back. A keeper of 0.12.0
- * or older wrote no change set for that.
- */
+/** Throws E_MOVED if a secret in use changed, without a change set, after the one that a bare undo would take back. */
 export function requireNoNewerSecret(rights: Rights, view: PublishView, { record, modRevision }: FoundChangeSet): void {
   const isSeen = secretsSeenBy(rights, view)
   const newer = view.secretNames().find((name) => {
     const secret = view.secret(name)?.record
-    const isUnrecorded = secret && secret.changeSet === undefined && secret.version > 1
-    return isUnrecorded && secret.wallMs > record.wallMs && isSeen(name) && usersOf(view, name).length > 0
+    return (
+      secret &&
+      isUnrecordedRotation(secret) &&
+      secret.wallMs > record.wallMs &&
+      isSeen(name) &&
+      usersOf(view, name).length > 0
+    )
   })
   if (newer === undefined) return
   const message = `the secret ${newer} changed after r${modRevision}, at a keeper that cannot undo that: put the value before again, or name the change set: \`keeper undo r${modRevision}\``
