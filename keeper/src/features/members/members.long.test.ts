@@ -36,7 +36,7 @@ class Fixture {
       peer: `${name}:7401`,
       clients: [`${name}:7400`],
       version: '0.1.0',
-      format: this.formats.get(id) ?? 1,
+      format: this.formats.get(id) ?? CLUSTER_VERSION,
       features: 0,
     })
     const founders = this.cluster.founders.map((one) => ({
@@ -64,7 +64,7 @@ class Fixture {
 
   /** What `keeper serve --join` does. */
   async join(name: string, folder = `folder-${name}`): Promise<JoinAnswer> {
-    const answer = await this.any().join({ name, folder, format: 1 })
+    const answer = await this.any().join({ name, folder, format: CLUSTER_VERSION })
     this.keep(answer.id, await this.cluster.start(answer.id), name)
     return answer
   }
@@ -101,13 +101,25 @@ const addition = (name: string, learner = false) => ({ name, peer: `${name}:7401
 describe('the address book', () => {
   test('has a record of each member, kept current by itself; the cluster has the least version of all', async () => {
     fixture = await Fixture.begin(3)
-    for (const id of [2, 3]) fixture.upgrade(id, CLUSTER_VERSION)
+    const next = CLUSTER_VERSION + 1
     const { store } = await fixture.cluster.leader()
-    await soon(() => [2, 3].every((id) => readMember(store, id)?.record.format === CLUSTER_VERSION))
-    await soon(() => store.clusterVersion() === 1)
+    // No store knows that version, so its entry is only noted.
+    const raises = []
+    for (const member of fixture.cluster.members.values()) {
+      const propose = member.propose.bind(member)
+      member.propose = async (command, options) =>
+        command.body.kind === 'clusterVersion'
+          ? { ok: raises.push(command.body.version) > 0 }
+          : propose(command, options)
+    }
+    for (const id of [2, 3]) fixture.upgrade(id, next)
+    await soon(
+      () => [1, 2, 3].map((id) => readMember(store, id)?.record.format).join() === `${CLUSTER_VERSION},${next},${next}`,
+    )
+    expect([store.clusterVersion(), raises]).toEqual([CLUSTER_VERSION, []])
     expect(readMember(store, 1)?.record).toMatchObject({ name: 'n1', clients: ['n1:7400'], folder: 'folder-n1' })
-    fixture.upgrade(1, CLUSTER_VERSION - 1)
-    await soon(() => store.clusterVersion() === CLUSTER_VERSION - 1)
+    fixture.upgrade(1, next)
+    await soon(() => raises.includes(next))
   })
 })
 
@@ -158,15 +170,15 @@ describe('adding', () => {
 describe('joining', () => {
   test('needs a name that was added, of which the folder is the first', async () => {
     fixture = await Fixture.begin(1)
-    await expect(fixture.any().join({ name: 'n9', folder: 'f', format: 1 })).rejects.toMatchObject({
+    await expect(fixture.any().join({ name: 'n9', folder: 'f', format: CLUSTER_VERSION })).rejects.toMatchObject({
       code: 'E_MEMBER_UNKNOWN',
     })
     await fixture.any().add(addition('n2', true))
     const { id } = await fixture.join('n2')
-    expect((await fixture.any().join({ name: 'n2', folder: 'folder-n2', format: 1 })).id).toBe(id)
+    expect((await fixture.any().join({ name: 'n2', folder: 'folder-n2', format: CLUSTER_VERSION })).id).toBe(id)
     const leader = await fixture.cluster.leader()
     await soon(() => leader.memberList().find((one) => one.id === id && one.active))
-    const other = { name: 'n2', folder: 'another', format: 1 }
+    const other = { name: 'n2', folder: 'another', format: CLUSTER_VERSION }
     await expect(fixture.any().join(other)).rejects.toMatchObject({ code: 'E_MEMBER_DUPLICATE' })
     await fixture.crash(id)
     await soon(() => leader.memberList().find((one) => one.id === id && !one.active))
@@ -175,7 +187,6 @@ describe('joining', () => {
 
   test('needs a program that understands what the cluster does', async () => {
     fixture = await Fixture.begin(1)
-    fixture.formats.set(1, CLUSTER_VERSION)
     const { store } = await fixture.cluster.leader()
     await soon(() => store.clusterVersion() === CLUSTER_VERSION)
     await fixture.any().add(addition('n2', true))

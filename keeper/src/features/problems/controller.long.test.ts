@@ -155,12 +155,6 @@ test('a refused config also has the earlier changes as suspects that the process
   expect(await round(limits.problemFlickerMs)).toMatchObject([{ suspects: [{ revision: wanted }, { revision: bad }] }])
 })
 
-test('the list says that it is incomplete while a member runs an older release', () => {
-  const { write, platform } = lead()
-  write('member', '2', { id: 2, name: 'n2', format: 6 })
-  expect(shownProblems(platform, [], 'default')).toMatchObject([{ kind: 'unread', subject: 'n2' }])
-})
-
 test.each([
   ['quota', { alarms: ['quota'] }],
   ['disk-low', { alarms: ['disk-low', 'cluster-disk-low'] }],

@@ -16,13 +16,6 @@ const NEVER = '0 0 29 2 *'
 
 const mapped = (change) => (report) => JSON.parse(JSON.stringify(report), change)
 const scrambled = mapped((key, value) => (key === 'reason' ? [...value].reverse().join('') : value))
-/** As an agent up to 0.12.0 reports. The keepers then parse the sentences, as those of 0.12.0 do. */
-const withoutCauses = mapped((key, value) => (key === 'cause' ? undefined : value))
-const asReleased = ({ ability, ...report }) =>
-  withoutCauses({
-    ...report,
-    ability: ability && { ...ability, features: ability.features.filter((one) => one !== 'start') },
-  })
 
 /** One program without the SDK under one agent. It exits with 0 after `program.ms`, or on SIGTERM. */
 async function open(deploy, rewrite) {
@@ -54,12 +47,9 @@ async function open(deploy, rewrite) {
   }
 }
 
-describe.each([
-  ['scrambled sentences', scrambled],
-  ['sentences and no causes', withoutCauses],
-])('an agent that reports %s', (_what, rewrite) => {
+describe('an agent that reports scrambled sentences', () => {
   test('gets the true result for each run of a job', async () => {
-    const { fleet, host, program, started, onHost, start } = await open(`at: '${NEVER}'`, rewrite)
+    const { fleet, host, program, started, onHost, start } = await open(`at: '${NEVER}'`, scrambled)
     const runs = () => fleet.records('jobrun').map(({ record }) => record)
     const runOnce = () => fleet.ask('deploy', 'Restart', { target: 'push/room', author: 'ann' })
     await runOnce()
@@ -88,7 +78,7 @@ describe.each([
   })
 
   test('gets the true health for a process that passes its memory limit, and for one stopped on its host', async () => {
-    const { fleet, host, started, onHost, health } = await open('limits: { memory: 100MB }', rewrite)
+    const { fleet, host, started, onHost, health } = await open('limits: { memory: 100MB }', scrambled)
     await started(1)
     host.rssBytes = 90e6
     await fleet.until('the warning', () => fleet.record('run', PATH).highMemory)
@@ -103,24 +93,17 @@ describe.each([
   })
 })
 
-test('`keeper start` ends a stop on the host, or says what to do while the agent is away or old', async () => {
+test('`keeper start` ends a stop on the host, or says what to do while the agent is away', async () => {
   const { fleet, host, program, started, onHost, start } = await open('count: 1', scrambled)
   await started(1)
   await onHost({ kind: 'stop', path: PATH })
   await fleet.until('the stop', () => fleet.record('run', PATH).state === 'stopped')
   const stops = async () => (await fleet.ask('cluster', 'Status', {}))[0].stopped
   expect(await stops()).toMatchObject([{ name: PATH, author: 'somebody on h0' }])
-  const restartAgent = async (rewrite, knowsStart) => {
-    host.agent.exit(0)
-    host.rewrite = rewrite
-    host.startAgent()
-    await fleet.until('its features', () => fleet.record('ability', 'h0').features.includes('start') === knowsStart)
-  }
   host.agent.exit(0)
   await expect(start()).rejects.toThrow(/h0 does not answer: run `keeper agent start room-0` on h0/)
-  await restartAgent(asReleased, false)
-  await expect(start()).rejects.toThrow(/h0 is of 0.12.0 or older: run `keeper agent start room-0` on h0/)
-  await restartAgent(scrambled, true)
+  host.startAgent()
+  await fleet.pass(5_000)
   expect(program.starts).toBe(1)
   await start()
   await started(2)

@@ -141,12 +141,3 @@ test('while the store refuses to grow, children follow their processes, and a co
   full.mockRestore()
   expect([await settle(), bridge.faults()]).toEqual([['/config', '/rooms/h2:1'], []])
 })
-
-test('the file is refused while a member would ignore it', () => {
-  const { shop, bridge } = lead()
-  const older = { v: 1, name: 'n2', version: '0.9.0', format: 10 }
-  put(shop.log, recordKey('default', 'member', '2'), encodeRecord('member', older))
-  vi.spyOn(shop.member.store, 'clusterVersion').mockReturnValue(10)
-  const change = { namespace: 'default', records: [{ name: '_keeper/zookeeper' }] }
-  expect(() => bridge.checkChange(change)).toThrow('n2 would ignore')
-})
