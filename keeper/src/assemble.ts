@@ -38,6 +38,7 @@ import { readMemberName } from './model/read.js'
 import { QuorumWatch } from './node/events/quorum-watch.js'
 import { SystemKeys } from './node/events/system-keys.js'
 import { UserEvents } from './node/events/user-events.js'
+import { oldDataReason } from './node/member/old-data.js'
 import { futureStamps } from './runtime/clock-steps.js'
 import { ClockSync } from './runtime/clock-sync.js'
 import { Controllers } from './runtime/controller.js'
@@ -170,7 +171,11 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     placements: deploy.placements,
   })
   const certificates = (): string[] => [tls, peerTls].flatMap((one) => one?.ending() ?? [])
-  const warnings = (): string[] => [...access.warnings(), ...(hub.stats().crowd > 0 ? [joinBurstWarning] : [])]
+  const warnings = (): string[] => [
+    ...access.warnings(),
+    ...[oldDataReason(member.store) ?? []].flat(),
+    ...(hub.stats().crowd > 0 ? [joinBurstWarning] : []),
+  ]
   const members = membersFeature(platform, {
     hub,
     agreement,

@@ -93,7 +93,10 @@ describe.runIf(bootsHosts)('hosts of an older release', { timeout: 400_000 }, ()
 
   test('upgrade together by the page, which names the agent that it left out', async () => {
     const { code, output } = await hosts.attempt(`. cluster/admin/env\n${together}`)
-    expect([code, output]).toEqual([1, expect.stringMatching(/too old · agent 0\.12\.0: 10\.0\.0\.5 /)])
+    expect([code, output]).toEqual([
+      1,
+      expect.stringMatching(/too old · agent 0\.12\.0, which gets no orders: 10\.0\.0\.5 /),
+    ])
     for (const host of upgraded) expect(await fleet.nodeOf(host)).toMatch(ARCHIVE_NODE)
     expect(await fleet.programsOn(4)).toEqual(programs)
     expect(await fleet.admin('keeper kv get job')).toBe('kept\n')

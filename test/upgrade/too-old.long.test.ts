@@ -14,7 +14,12 @@ const twoWays = /upgrade to 0\.14\.0 first, or stop all keepers and upgrade them
 const anyPort = { host: '127.0.0.1', port: 0 }
 
 async function check({ deployment }: Site): Promise<string> {
-  const { code, stdout, stderr } = await keeperCommand(['upgrade', 'check'], deployment.env)
+  const { code, stdout, stderr } = await keeperCommand([
+    'upgrade',
+    'check',
+    '--endpoints',
+    deployment.cluster.endpoints[0],
+  ])
   return `${code} ${stdout}${stderr}`
 }
 
@@ -44,6 +49,9 @@ describeReleases((_release, built) => {
     const { keeper, readiness } = await startInPlaceOf(site, 'n1')
     await expect.poll(readiness, eventually).toMatch(twoWays)
     await expect(keeper.member.linearizableRead()).rejects.toThrow(twoWays)
+    expect(
+      (await keeperCommand(['status', '--endpoints', keeper.addresses.client])).stdout.replace(/\s+/g, ' '),
+    ).toMatch(twoWays)
     await expect.poll(() => cluster.process('n2').errorOutput, eventually).toMatch(twoWays)
     await putAt(second, 'meanwhile', 'written')
     await keeper.close()
@@ -61,7 +69,14 @@ describeReleases((_release, built) => {
     await putAt(first, 'meanwhile', 'written')
     await expect.poll(() => cluster.process('n1').errorOutput, eventually).toMatch(/upgrade n3 to /)
     expect(cluster.process('n3').errorOutput).toMatch(/upgrade/)
+    await expect.poll(() => check(site), eventually).toMatch(/^1 absent · n3 /)
     expect((await site.deployment.keeper('kv', 'put', 'lost', 'x', '--endpoints', last)).code).not.toBe(0)
+
+    const logged = cluster
+      .process('n1')
+      .errorOutput.split('\n')
+      .filter((line) => /a peer was refused/.test(line) && /upgrade n3/.test(line))
+    expect(logged.length).toBeLessThan(3)
 
     await site.restartAsNew('n3', 'SIGKILL')
     expect([await valueAt(last, 'before'), await valueAt(last, 'meanwhile')]).toEqual(['kept', 'written'])
@@ -109,9 +124,10 @@ describeReleases(
       await apply('limit: 9007199254740993')
       await expect.poll(() => site.runNew('ledger shop/till'), eventually).toMatch(/till-1.*rejected/)
       await expect(keeper.lock('ledger')).rejects.toThrow(/upgrade this SDK or agent to 0\.14\.0/)
-      await expect(keeper.discover('shop/till')).rejects.toThrow(/upgrade this SDK or agent to 0\.14\.0/)
+      const tills = await keeper.discover('shop/till')
+      await expect.poll(() => tills.pick('key')?.name, eventually).toBe('till-1')
       expect((await site.deployment.keeper('instances')).stderr).toMatch(/upgrade it to 0\.14\.0/)
-      expect(await check(site)).toMatch('1 too old · SDK 0.1.0 or 0.2.0: shop/till/till-1')
+      expect(await check(site)).toMatch('1 too old · SDK 0.1.0 or 0.2.0, whose calls are refused: shop/till/till-1')
       expect([seen, till.value]).toEqual([['start'], { limit: 2 }])
     })
   },
@@ -147,7 +163,7 @@ describeReleases((_release, built) => {
   test('before the upgrade, the check names the old SDKs at its keepers, and is no backup', async () => {
     const site = await Site.begin(built(), 1, 'released')
     await site.join('till-1')
-    expect(await check(site)).toMatch(/^0 the keepers can take/)
+    expect(await check(site)).toMatch(/^0 all keepers are up/)
     const { sdk } = await buildRelease(releaseOf('0.13.0'))
     const names = { cluster: 'shop', role: 'till', instance: 'till-2', labels: { long: 'x'.repeat(200) } }
     const old = await sdk.join({

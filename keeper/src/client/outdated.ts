@@ -1,5 +1,6 @@
 /** Finds the SDKs and agents that are too old for an upgrade to this release. */
 
+import { isAgentsSession } from '../model/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordRange } from '../model/records.js'
 import { type Outdated, outdatedOf } from '../model/versions.js'
 import { decodeSnapshot } from '../node/snapshots/format.js'
@@ -25,5 +26,7 @@ export async function findOutdated(
   }
   const { records } = await decodeSnapshot(download())
   const instances = await systemValuesIn(records, recordRange(DEFAULT_NAMESPACE, 'instance'))
-  return instances.flatMap((value) => outdatedOf(decodeRecord('instance', value).identity) ?? [])
+  return instances
+    .map((value) => decodeRecord('instance', value).identity)
+    .flatMap((identity) => (isAgentsSession(identity) ? [] : (outdatedOf(identity) ?? [])))
 }

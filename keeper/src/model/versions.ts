@@ -58,9 +58,11 @@ export function outdatedOf(identity: ProcessIdentity): Outdated | undefined {
   return { kind: 'SDK', name: `${cluster}/${role}/${instance}`, release: releasesOfSdk[number] ?? number, isRefused }
 }
 
+const refusals = { SDK: ', whose calls are refused', agent: ', which gets no orders' } as const
+
 /** One line that names them by kind and release, with the next step. */
 export function outdatedText(all: readonly Outdated[]): string {
-  const groups = groupBy(all, ({ kind, release }) => `${kind} ${release}`)
+  const groups = groupBy(all, ({ kind, release, isRefused }) => `${kind} ${release}${isRefused ? refusals[kind] : ''}`)
   const parts = Array.from(groups, ([what, some]) => `${what}: ${briefList(some.map(({ name }) => name))}`)
   return ['too old', ...parts, `upgrade them to ${previousRelease.number} or later`].join(' · ')
 }

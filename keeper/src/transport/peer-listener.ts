@@ -2,7 +2,7 @@ import { createServer as createTcpServer, type Server, type Socket } from 'node:
 import { createServer as createTlsServer, TLSSocket, type Server as TlsServer } from 'node:tls'
 import type { Clock } from '../base/clock.js'
 import { encodeText } from '../base/codec.js'
-import { KeeperError } from '../base/errors.js'
+import { asKeeperError, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { Logger } from '../base/logger.js'
 import type { Random } from '../base/random.js'
@@ -36,6 +36,8 @@ export class PeerListener {
   /** Connections that have not sent a hello. */
   readonly #awaitingHello = new Set<Connection>()
   readonly #questions = new Map<string, QuestionHandler>()
+  /** The refusals that were logged since `at`. A refused peer dials several times a second. */
+  #logged = { at: Number.NEGATIVE_INFINITY, refusals: new Set<string>() }
   #acceptor: Acceptor | undefined
 
   private constructor(options: PeerListenerOptions) {
@@ -127,9 +129,19 @@ export class PeerListener {
       // one record holds the whole history of a delete, however large.
       connection.admit(hello.purpose === 'snapshot' ? limits.snapshotBlockBytesMax : limits.peerFrameBytesMax)
     } catch (thrown) {
-      this.#options.logger.warn({ from: hello.name, error: thrown }, 'a peer was refused')
+      this.#logRefusal(hello.name, asKeeperError(thrown))
       throw thrown
     }
+  }
+
+  #logRefusal(from: string, error: KeeperError): void {
+    const at = this.#options.clock.monotonic()
+    if (at - this.#logged.at > limits.peerRefusalLogMs) this.#logged = { at, refusals: new Set() }
+    const { refusals } = this.#logged
+    const key = `${from} ${error.message}`
+    if (refusals.has(key) || refusals.size >= limits.peerHandshakesMax) return
+    refusals.add(key)
+    this.#options.logger.warn({ from, error }, 'a peer was refused')
   }
 
   /** Answers a `question` frame. The handshake timeout keeps running, and closes the connection afterwards. */

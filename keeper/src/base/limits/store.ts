@@ -109,6 +109,8 @@ export const storeLimits = {
   peerDialTimeoutMaxMs: 10_000,
   peerRedialMinMs: 20,
   peerRedialMaxMs: 250,
+  /** The same refusal of a peer is logged once in this time. */
+  peerRefusalLogMs: 60_000,
   peerLingerMs: 500,
   peerKeepaliveMs: 500,
   peerKeepaliveBacklogBytes: 64 * 1024,

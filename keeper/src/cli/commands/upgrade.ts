@@ -1,4 +1,5 @@
 import { Command } from 'commander'
+import { briefList } from '../../base/brief-list.js'
 import { ExitCode } from '../../base/errors.js'
 import { versionNumber } from '../../base/version.js'
 import { findOutdated } from '../../client/outdated.js'
@@ -11,7 +12,8 @@ Examples:
   keeper upgrade check --output json`
 
 const notes = `
-It changes nothing, and needs the permission backup. It exits with 1 if a keeper, or a connected SDK or agent, is too old.`
+It changes nothing, and needs the permissions read and backup.
+It exits with 1 if a keeper is absent or too old, or if a connected SDK or agent is too old.`
 
 /** `keeper upgrade check`. */
 export function upgradeCommand(): Command {
@@ -27,9 +29,21 @@ export function upgradeCommand(): Command {
 
 /** The client itself refuses keepers that are too old. */
 async function checkCluster({ client, output, signal }: Context): Promise<number> {
+  const { members } = await client.call('members', 'List', {})
+  const absent = members.filter(({ active }) => !active).map(({ name }) => name)
   const outdated = await findOutdated(client, signal, (records) => output.progress(`${records} records`))
-  if (output.json) output.value({ outdated })
-  else if (outdated.length > 0) output.line(outdatedText(outdated))
-  else output.line(`the keepers can take ${versionNumber} one at a time, and no connected SDK or agent is too old`)
-  return outdated.length > 0 ? ExitCode.failed : ExitCode.done
+  const findings = [
+    ...(absent.length > 0
+      ? [`absent · ${briefList(absent)} · bring each keeper back, or remove it, before you stop another`]
+      : []),
+    ...(outdated.length > 0 ? [outdatedText(outdated)] : []),
+  ]
+  if (output.json) output.value({ absent, outdated })
+  else
+    output.line(
+      findings.length > 0
+        ? findings
+        : `all keepers are up, and no keeper, SDK or agent is too old for ${versionNumber}`,
+    )
+  return findings.length > 0 ? ExitCode.failed : ExitCode.done
 }
