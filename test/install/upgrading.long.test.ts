@@ -120,10 +120,10 @@ describe.runIf(bootsHosts)('hosts of an older release', { timeout: 400_000 }, ()
 describe.runIf(bootsHosts)('hosts of the previous release', { timeout: 400_000 }, () => {
   withHostsOf(newestRelease)
 
-  test('take the new npm package with the released install.sh', async () => {
-    await fleet.copy(5, [`new/${packageName}`])
+  test('take the new archive with the released install.sh', async () => {
+    await fleet.copy(5, [archiveName, `${archiveName}.sha256`])
     const pid = await fleet.pidOf(5)
-    expect(await fleet.install(5, `new/${packageName}`)).toEqual({
+    expect(await fleet.install(5, archiveName)).toEqual({
       code: 0,
       output: expect.stringContaining('is connected'),
     })
@@ -168,7 +168,7 @@ describe.runIf(bootsHosts)('hosts of the previous release', { timeout: 400_000 }
   })
 
   test('an npm package runs with a Node from a home folder, and fails quickly without a registry', async () => {
-    await fleet.copy(5, [])
+    await fleet.copy(5, [`new/${packageName}`])
     const hidden = nodePrograms.map((name) => `/usr/bin/${name}`).join(' ')
     await hosts.on(5, `mkdir .nvm; cp /usr/bin/node .nvm; ln -s $(readlink -f /usr/bin/npm) .nvm/npm; rm -f ${hidden}`)
     const install = `PATH=/root/.nvm:$PATH sh cluster/*/install.sh new/${packageName}`

@@ -174,7 +174,7 @@ mkdir -p ${VERSIONS}
 if [ -n "$package" ]; then add_version; fi
 
 installer=$(readlink -f "\${command:-${COMMAND}}")
-"$installer" init-host >/dev/null 2>&1 || fail "$installer is too old for this script: give the archive of a newer release"
+"$installer" init-host >/dev/null 2>&1 || fail "$installer does not run, or is too old for this script: give the archive of a newer release"
 
 copy_files
 systemctl daemon-reload

@@ -40,6 +40,8 @@ export async function activate(
   const [found, unfinished] = [await readLinks(), await readUnfinished()]
   const resumed = unfinished?.command === command ? unfinished : undefined
   const links: Links = found.current === command ? found : { current: command, previous: found.current }
+  for (const service of isBack ? [] : services)
+    if (await runsOther(service, version)) await service.requireUpgradable(isForced)
   const restarts: Restart[] = []
   for (const service of services)
     if (links !== found || (await runsOther(service, version)))
@@ -52,8 +54,6 @@ export async function activate(
   const check = async ({ service, before }: Restart): Promise<void> => {
     if (before === 'ready' && !isForced) await service.requireSafeRestart()
   }
-  for (const { service, before } of isBack ? [] : restarts)
-    if (before === 'ready') await service.requireUpgradable(isForced)
   for (const restart of restarts) await check(restart)
 
   await writeUnfinished({ command, isBack, from, served })

@@ -16,6 +16,7 @@ import { outdatedText } from '../../model/versions.js'
 import { decodeSide } from '../../storage/side-file.js'
 import { checkOptionsFile } from '../commands/serve.js'
 import { parseCluster } from '../input/arguments.js'
+import { conditionOf } from './evidence.js'
 import { KEEPER_UNIT, SETTINGS } from './layout.js'
 import type { Operator, Seen, Service } from './service.js'
 import { settingsOf } from './systemd.js'
@@ -52,10 +53,11 @@ export async function keeperService(operator: Operator): Promise<Service> {
     return { state: 'waits', text: `is not ready yet: it waits for its peers ${absent.join(', ')}` }
   }
 
-  return {
+  const service: Service = {
     unit: KEEPER_UNIT,
     observe,
     async requireUpgradable(isForced) {
+      if ((await conditionOf(service, operator, isForced)) !== 'ready') return
       const outdated = await turn.outdated()
       if (outdated.length > 0) operator.tell(outdatedText(outdated))
       const refused = outdated.filter(({ isRefused }) => isRefused).map((one) => one.name)
@@ -74,6 +76,7 @@ export async function keeperService(operator: Operator): Promise<Service> {
     beforeRestart: async () => {},
     close: () => turn.close(),
   }
+  return service
 }
 
 function fail(message: string): never {

@@ -16,7 +16,7 @@ export interface Seen {
 export interface Service {
   readonly unit: string
   observe(): Promise<Seen>
-  /** Rejects if the cluster, or what has joined it, is too old for this release. It needs a unit that is ready. */
+  /** Rejects if the cluster, or what has joined it, is too old for this release. */
   requireUpgradable(isForced: boolean): Promise<void>
   /** Rejects if a restart would harm the cluster. */
   requireSafeRestart(): Promise<void>
