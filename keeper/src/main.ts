@@ -22,6 +22,8 @@ import { certificateReadings, controllerReading, readings, timingReadings } from
 import { type HttpSources, listenHttp } from './http/listener.js'
 import { LoopDelays } from './http/loop-delays.js'
 import { createRegistry } from './http/metrics.js'
+import { readRecord } from './model/read.js'
+import { DEFAULT_NAMESPACE } from './model/records.js'
 import { isUnready } from './node/health/trouble.js'
 import { startMember } from './node/member/member.js'
 import { oldDataReason } from './node/member/old-data.js'
@@ -139,11 +141,14 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
     cleanup,
   )
 
-  const awaitsVersion = (): boolean => member.store.clusterVersion() < previousRelease.clusterVersion
+  // Processes learn the addresses of the keepers from their records, and only when they connect.
+  const isForming = (): boolean =>
+    member.store.clusterVersion() < previousRelease.clusterVersion ||
+    !readRecord(member.store, DEFAULT_NAMESPACE, 'member', String(member.status().identity.memberId))
   const isReady = (): boolean => {
     const { condition, leader, isStuck, trouble } = member.status()
     // `clean`: neither recovering nor halted. Leader 0: none is known. `isStuck`: no room for a needed snapshot.
-    return condition === 'clean' && leader !== 0 && !isStuck && !(trouble && isUnready(trouble)) && !awaitsVersion()
+    return condition === 'clean' && leader !== 0 && !isStuck && !(trouble && isUnready(trouble)) && !isForming()
   }
   const api = await startApi({
     hub,
@@ -160,9 +165,9 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
   })
   cleanup.onClose(() => api.close())
   cleanup.onClose(member.onLeadership(() => api.refreshHealth()))
-  if (awaitsVersion()) {
+  if (isForming()) {
     const stop = member.onApplied(() => {
-      if (!awaitsVersion()) stop()
+      if (!isForming()) stop()
       api.refreshHealth()
     })
     cleanup.onClose(member.onReplaced(() => api.refreshHealth()))
@@ -271,5 +276,5 @@ function notReady(member: Member, waiting: WaitingFor): string {
   if (condition !== 'clean') return `member is ${condition}`
   if (leader === 0) return `no leader: ${oldDataReason(member.store) ?? waiting.reason}`
   if (trouble && isUnready(trouble)) return `${trouble.kind}: ${trouble.reason}`
-  return 'the cluster has not committed its version yet'
+  return 'the cluster has not committed its version and the address of this member yet'
 }

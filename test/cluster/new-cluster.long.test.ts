@@ -4,11 +4,13 @@ import { KeeperClient } from '../../keeper/src/client/client.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { withFolder } from '../harness/keeper-process.js'
 
-test('new keepers have their cluster version as soon as they are ready', () =>
+test('new keepers have their cluster version and their addresses as soon as they are ready', () =>
   withFolder(async (folder) => {
     const cluster = await KeeperCluster.begin(folder)
     const clients = cluster.endpoints.map((endpoint) => new KeeperClient([endpoint]))
     try {
+      const { members } = await clients[0].call('members', 'List', {})
+      expect(members.flatMap((member) => member.clients).sort()).toEqual(cluster.endpoints.toSorted())
       const answers = clients.map((client) => client.call('cluster', 'Status', {}))
       await expect(Promise.all(answers)).resolves.toMatchObject(
         Array(3).fill({ clusterVersion: previousRelease.clusterVersion }),

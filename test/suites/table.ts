@@ -188,7 +188,7 @@ export const gate: Readonly<Record<string, Suite>> = {
     about: 'the releases, the tutorial, and a real case for each part of docs/reference/guarantees.md',
     needs: ['go', 'releases'],
     files: long(
-      'test/upgrade/{agent,clients,data,go-sdk,old-clusters,rolling}',
+      'test/upgrade/{agent,agent-folder,clients,data,go-sdk,old-clusters,rolling}',
       'test/docs/tutorial',
       'test/cluster/{access,config-road,health,kill}',
     ),

@@ -83,7 +83,7 @@ describeReleases((_release, built) => {
       ['member list', /n1/],
       ['kv put colour red', /r\d+/],
       ['kv get colour', /^red\n$/],
-      ['kv delete colour', /1/],
+      ['kv remove colour', /1/],
       ['secret put redis --from-file', /redis/, rendered],
       ['snapshot save', /\d+ records/, site.path('snapshot')],
     ]

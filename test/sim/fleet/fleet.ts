@@ -1,6 +1,7 @@
 import { CLUSTER_VERSION } from '../../../keeper/src/base/cluster-versions.js'
 import { decodeText } from '../../../keeper/src/base/codec.js'
 import { Listeners } from '../../../keeper/src/base/listeners.js'
+import { readMembers } from '../../../keeper/src/features/members/records.js'
 import { readRecord, readRecords } from '../../../keeper/src/model/read.js'
 import { DEFAULT_NAMESPACE, type RecordKind, type RecordTypes, recordPath } from '../../../keeper/src/model/records.js'
 import type { Rollout } from '../../../keeper/src/model/rollout/record.js'
@@ -113,6 +114,8 @@ export class Fleet {
     for (const process of this.keepers.processes) process.start()
     void this.supervisor.run()
     await this.settle(() => this.store?.clusterVersion() !== CLUSTER_VERSION && 'the cluster has not formed')
+    const announced = (): number => (this.store ? readMembers(this.store).length : 0)
+    await this.settle(() => announced() < this.keepers.processes.length && 'not all keepers have announced themselves')
   }
 
   /** Lets time pass until `holds`, which is asked after each event. Throws the first violation. */

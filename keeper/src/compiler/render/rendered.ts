@@ -21,7 +21,7 @@ export interface RenderTarget {
 export type RenderedConfig = Pick<FedConfigs[string], 'value' | 'bytes' | 'syntax'>
 
 const underAgent: Lacks = {
-  address: 'an older agent has started the process: restart it',
+  address: 'its agent has given it no address',
   data: 'its role has no data folder: add `data: true` to deploy',
   port: (name) => `deploy.ports has no port named ${name}`,
 }
