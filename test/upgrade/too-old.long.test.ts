@@ -49,9 +49,8 @@ describeReleases((_release, built) => {
     const { keeper, readiness } = await startInPlaceOf(site, 'n1')
     await expect.poll(readiness, eventually).toMatch(twoWays)
     await expect(keeper.member.linearizableRead()).rejects.toThrow(twoWays)
-    expect(
-      (await keeperCommand(['status', '--endpoints', keeper.addresses.client])).stdout.replace(/\s+/g, ' '),
-    ).toMatch(twoWays)
+    const { stdout, stderr } = await keeperCommand(['status', '--endpoints', keeper.addresses.client])
+    expect(`${stdout}${stderr}`.replace(/\s+/g, ' ')).toMatch(twoWays)
     await expect.poll(() => cluster.process('n2').errorOutput, eventually).toMatch(twoWays)
     await putAt(second, 'meanwhile', 'written')
     await keeper.close()

@@ -13,6 +13,7 @@ import { Grants, joinsAs, linesOf, reservedBy } from '../../model/grants.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG, type AccessLine, type TokenRecord, tokenHash } from '../../model/records/access.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { oldDataReason } from '../../node/member/old-data.js'
 import type { Member } from '../../node/types.js'
 import { watchRecords } from '../../runtime/record-watch.js'
 import { ANONYMOUS, certificateRefusal, type Gate, type Proof, type Rights } from '../../session/rights.js'
@@ -187,7 +188,10 @@ export class AccessGate implements Gate, Authority {
     // A `leader` of 0 means that no leader is known.
     if (!isEmpty && this.#options.member.status().leader === 0) return
     if (!(await this.#catchUp()) && isEmpty)
-      throw new KeeperError('E_UNAVAILABLE', 'this keeper has not received the state of its cluster yet')
+      throw new KeeperError(
+        'E_UNAVAILABLE',
+        oldDataReason(this.store) ?? 'this keeper has not received the state of its cluster yet',
+      )
   }
 
   async #catchUp(): Promise<boolean> {
