@@ -127,10 +127,6 @@ describeReleases((release, built) => {
       expect(await open(data, startKeeper, name, expectToServe), `${name}, opened again`).toEqual(wanted)
     }
     const contents = await open(data, built().startKeeper, 'stopped')
-    const kinds = new Set([...Object.keys(contents.system).map(kindOf), ...changing])
-    expect(kinds, 'store each kind of record in stored-data.ts').toEqual(
-      new Set([...recordKindsOf(release), ...changing]),
-    )
     expect(Object.keys(contents.user)).toHaveLength(102)
     await expectWhole('crashed', contents)
     await expectWhole('stopped', contents)
@@ -138,6 +134,12 @@ describeReleases((release, built) => {
     const restore = ['restore', site.path('snapshot'), '--data-dir']
     await site.run('snapshot', ...restore, site.path('restored by the release'))
     outputOf(await keeperCommand(['snapshot', ...restore, site.path('restored')]))
-    await expectWhole('restored', await open(data, built().startKeeper, 'restored by the release'))
+    const restored = await open(data, built().startKeeper, 'restored by the release')
+    await expectWhole('restored', restored)
+
+    const kinds = new Set([...Object.keys({ ...contents.system, ...restored.system }).map(kindOf), ...changing])
+    expect(kinds, 'store each kind of record in stored-data.ts').toEqual(
+      new Set([...recordKindsOf(release), ...changing]),
+    )
   })
 }, releases)

@@ -6,6 +6,7 @@ import { everything } from '../../keeper/src/model/read.js'
 import { DEPLOYED_LABEL } from '../../keeper/src/model/records/deploy.js'
 import type { Keyspace, KeyValue } from '../../keeper/src/store/types.js'
 import type { RunningKeeper } from '../../keeper/src/types.js'
+import { keeperCommand } from '../harness/command-line.js'
 import { writeTree } from '../harness/tree.js'
 import { create, createTtl, Flag, get, set } from '../zookeeper/client.js'
 import { newClient } from '../zookeeper/servers.js'
@@ -14,7 +15,17 @@ import { eventually, listWith, longTtlMs, outputOf, type Site } from './site.js'
 export const leaseId = 4711n
 
 /** The cluster version from which a release stores these records. */
-const since = { problems: 8, placing: 9, retiredSecrets: 10, moves: 11, silent: 13, backups: 13, restarts: 13 } as const
+const since = {
+  problems: 8,
+  placing: 9,
+  retiredSecrets: 10,
+  moves: 11,
+  silent: 13,
+  backups: 13,
+  restarts: 13,
+  faults: 14,
+  waves: 14,
+} as const
 
 /** Stores each kind of record that the release of the site has. */
 export async function storeEverything(site: Site): Promise<void> {
@@ -33,6 +44,9 @@ async function storeLaterKinds(site: Site): Promise<void> {
   if (clusterVersion >= since.silent) await storeSilence(site)
   if (clusterVersion >= since.backups) await site.runAny('snapshot save', site.path('backup'))
   if (clusterVersion >= since.restarts) await storeRestart(site)
+  if (clusterVersion >= since.waves) await storeWave(site)
+  if (clusterVersion >= since.faults)
+    await Promise.all([storeDemotion, storeRefusal, storeRendering].map((store) => store(site)))
   await site.runAny('control pause')
   if (clusterVersion >= since.problems) await awaitProblem(site, 'paused')
 }
@@ -143,6 +157,61 @@ async function storeRestart(site: Site): Promise<void> {
   await cache.config('cache/app')
   await publish(2)
   await expect.poll(() => site.runAny('ledger cache/app'), eventually).toContain('needs restart')
+}
+
+/** Stores the end of a change in waves, an approval ahead of its wave, and the role file for `storeDemotion`. */
+async function storeWave(site: Site): Promise<void> {
+  const { cluster, client } = site.deployment
+  await writeTree(site.path('waves'), {
+    'keeper-sites.yaml': JSON.stringify({ sites: { bj: { endpoints: cluster.endpoints } }, watch: '100ms' }),
+    'config/waves/app.yaml': 'a: 1',
+    'config/_keeper/roles/waves/frail.yaml': 'slots: 1',
+  })
+  const env = { KEEPER_SITES: site.path('waves/keeper-sites.yaml') }
+  outputOf(await keeperCommand(['apply', site.path('waves/config'), '--source', 'waves', '--site', 'all'], env))
+  await client.call('control', 'ApproveAhead', {
+    id: '7c1d90e24b6a-1',
+    filesDigest: 'f'.repeat(64),
+    names: ['waves/app'],
+  })
+}
+
+/** Stores that a process has lost its slot by ill health. */
+async function storeDemotion(site: Site): Promise<void> {
+  const started: string[] = []
+  for (const name of ['frail-1', 'frail-2']) {
+    const keeper = await site.join(name, { cluster: 'waves' })
+    keeper.health(() => started[0] !== name || new Error('ill'))
+    keeper.run({ needsSlot: true, start: () => void started.push(name) })
+  }
+  await expect.poll(() => started, { timeout: 60_000 }).toHaveLength(2)
+}
+
+/** Stores a value that a process has refused. */
+async function storeRefusal(site: Site): Promise<void> {
+  const publish = async (limit: number): Promise<string> =>
+    site.runAny('apply', await writeTree(site.path('picky'), { 'picky/app.yaml': `limit: ${limit}` }))
+  await publish(1)
+  const picky = await site.join('app-3', { cluster: 'picky' })
+  await picky.config('picky/app', { validate: ({ limit }) => void expect(limit).toBe(1) })
+  await publish(2)
+  await expect.poll(() => site.runAny('ledger picky/app'), eventually).toContain('rejected')
+}
+
+/** Stores the rendered files of a program with the SDK, and an instance that their list leaves out. */
+async function storeRendering(site: Site): Promise<void> {
+  const run = async (name: string, addresses: Record<string, string>) => (await site.join(name, { addresses })).run({})
+  await run('api-1', { http: '127.0.0.1:1' })
+  const list = '{{#instances shop/api}}\n{{addresses.http}}\n{{/instances}}\n'
+  await writeTree(site.path('config'), { 'shop/lb.json': JSON.stringify({ list }), 'shop/page.json': '{"a": 1}' })
+  const lb = { deploy: { command: ['sleep', '600'], signal: 'WINCH', render: { 'shop/lb#/list': 'list' } } }
+  const page = {
+    deploy: { artefact: { from: 'web-2.mjs' }, command: ['node', 'web-2.mjs'], render: { 'shop/page': 'page.json' } },
+  }
+  outputOf(await site.deployment.apply({ lb, page }))
+  await Promise.all(['shop/lb', 'shop/page'].map((role) => site.deployment.until(role)))
+  await run('api-2', {})
+  await awaitProblem(site, 'unlisted')
 }
 
 /** Waits until the leader has stored a problem of this kind. */

@@ -32,7 +32,7 @@ function cluster() {
       platform: { member, memberName: 'n1', clock, quorum },
       sources: { ...sources, rows, time, backupMaxAgeMs },
       reports: { all: async () => ({ answers: [], unreachable: [] }) },
-      notices: { areSent: false },
+      notices: {},
     }).open(scopeOf(member, member.status().term, clock))
   }
   lead()

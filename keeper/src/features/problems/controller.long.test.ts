@@ -12,14 +12,18 @@ import { problemsController } from './controller.js'
 import { shownProblems, shownTo } from './shown.js'
 
 /** A leader whose rounds the test runs. */
-function lead(shop = makeShop(), symptoms = [], startMs = 1e12) {
+function lead(shop = makeShop(), symptoms = [], startMs = 1e12, rows = []) {
   const { member, log } = shop
   let nowMs = startMs
   const clock = { ...systemClock, monotonic: () => nowMs, wall: () => nowMs }
   const platform = { member, memberName: 'n1', clock, quorum: { moment: () => ({ nowMs, ledSinceMs: 0 }) } }
+  const notices = { onNotice: () => {} }
   const controller = problemsController({
     platform,
     sources: {
+      rows: { gather: async () => ({ rows, silent: [] }) },
+      time: { isSet: true, machines: () => [] },
+      backupMaxAgeMs: 0,
       profiles: { refusal: () => 'off' },
       vacantSlots: () => [],
       rollouts: () => ({}),
@@ -29,8 +33,8 @@ function lead(shop = makeShop(), symptoms = [], startMs = 1e12) {
       bridgeFaults: () => [],
       undoState: () => 'useless',
     },
-    reports: { all: async () => ({ answers: [{ symptoms, configs: {} }], unreachable: [] }) },
-    notices: { areSent: false },
+    reports: { all: async () => ({ answers: [{ symptoms }], unreachable: [] }) },
+    notices,
   })
   const reconciler = controller.open(scopeOf(member, member.status().term, clock))
   watchRecords(member, 'default', controller.watches, (change) => reconciler.changed(change))
@@ -43,6 +47,7 @@ function lead(shop = makeShop(), symptoms = [], startMs = 1e12) {
     fail: (path) => write('life', path, { session: '1', state: 'active', probeFault: 'no database' }),
     async round(afterMs = 0) {
       nowMs += afterMs
+      notices.onNotice()
       await reconciler.reconcile()
       return readProblems(member.store)
     },
@@ -187,15 +192,13 @@ test('a client sees only the problems, processes and suspects that it may read',
 })
 
 test('a slow process that moves to another keeper stays a problem until that keeper has sampled it', async () => {
-  const [process, symptoms] = ['push/room/a', []]
-  const { write, round } = lead(makeShop(), symptoms)
+  const [process, rows] = ['push/room/a', []]
+  const { write, round } = lead(makeShop(), [], undefined, rows)
   write('instance', process, { session: '1', identity: { labels: {} } })
   write('session', '1', { attachment: 1 })
-  for (const seenMs of [1, 10_001, 20_001]) {
-    symptoms[0] = { kind: 'slow', subject: 'push/room', role: 'push/room', process, reason: '', seenMs }
-    await round(10_000)
-  }
-  symptoms.length = 0
+  rows.push({ path: process, member: 1, connected: true, slow: { lagMs: 0, stallMs: 0, agoMs: 0 } })
+  for (let sample = 0; sample < 3; sample++) await round(10_000)
+  rows.length = 0
   write('session', '1', { attachment: 2 })
   await round(1_000)
   expect(await round(limits.problemResampledMs - 1)).toMatchObject([{ kind: 'slow' }])
