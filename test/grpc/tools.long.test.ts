@@ -34,7 +34,7 @@ const calls: readonly [method: string, request: object, answer: string][] = [
   ['keeper.v1.Deploy/Hosts', {}, '"hosts": []'],
   ['keeper.v1.Kv/LeaseGrant', { ttlSeconds: 60 }, '"ttlSeconds": 60'],
   ['keeper.v1.Members/List', {}, '"name": "n1"'],
-  ['keeper.v1.Operations/Processes', {}, '"processes": []'],
+  ['keeper.v1.Operations/List', {}, '"processes": []'],
   ['keeper.v1.Problems/List', {}, '"problems": ['],
   ['keeper.v1.Rollouts/List', {}, '"rollouts": []'],
   ['keeper.v1.Secrets/List', {}, '"secrets": []'],
