@@ -177,7 +177,9 @@ describe.runIf(bootsHosts)('hosts of the previous release', { timeout: 400_000 }
       code: 1,
       output: expect.stringContaining('the npm registry does not answer: use keeper-'),
     })
-    expect(await hosts.on(5, install)).toMatch(/is connected, with 1 of 1 processes adopted$/m)
+    expect(await hosts.on(5, install)).toMatch(
+      /is connected, with 1 of 1 processes adopted\ninstall\.sh: removed the unused version npm-\w+$/,
+    )
     expect(await fleet.nodeOf(5)).toMatch(/^\/opt\/keeper\/versions\/npm-/)
   })
 
