@@ -73,6 +73,9 @@ export const limits = {
   listBatchMs: 100,
   /** The pause before a failed update of a list is repeated. */
   listRetryMs: 5_000,
+  /** The pause before refused files are offered again. It doubles with each refusal. */
+  offerFirstMs: 10_000,
+  offerMsMax: 300_000,
   /** The most names that are remembered for one selector of a list. */
   listedNamesMax: 10_000,
   /** The most left-out instances of one role that a program reports. */
@@ -81,8 +84,6 @@ export const limits = {
   failureShownMs: 500,
   /** A program that gets no slot within this time counts as a standby. */
   standbyMs: 1_000,
-  /** How many refused sets of files are remembered for one program. */
-  refusedSetsMax: 8,
   /** How many files with secrets are remembered for one instance, with those of an earlier `deploy.render`. */
   secretFilesMax: 1_000,
   /** The interval of checks whether the files that stay for another supervisor are gone or rewritten. */
@@ -91,9 +92,6 @@ export const limits = {
   stageEntriesMax: 2_000,
   /** How many descriptors of a worker are searched for its listening sockets. */
   listenerDescriptorsMax: 256,
-  /** The starts that fail with the proven set before one uses the set of the last start, and how often that comes again. */
-  startsBeforeSpare: 2,
-  startsPerSpareTurn: 6,
   /** How many new ports of HAProxy the agent tries before a reload, and the time for resolving their host names. */
   bindPortsMax: 1_000,
   bindLookupMs: 1_000,

@@ -1,4 +1,4 @@
-/** The rendered files of one program. They are checked, written and proven only as a set. */
+/** The rendered files of one program. They are checked, written and stored only as a set. */
 
 import { createHash } from 'node:crypto'
 import type { FedConfigs } from '@keeper/sdk'

@@ -25,19 +25,21 @@ export interface ReaderOptions {
   /** Set when the program is already running. */
   readonly running?: ProgramFiles | undefined
   /** True if the program may have to wait for a slot. */
-  readonly mayStandBy: boolean
+  mayStandBy(): boolean
   /** Watches the reloads of one process. Default: by /proc. */
   workers?(): Pick<Workers, 'watch'>
   /** Called when `told` changes, so that the caller can store it. */
   remember?(files: ProgramFiles): void
 }
 
+/** A reload has left the program on its old files. */
+export class ReloadRefused extends Error {}
+
 export class Reader {
   readonly #options: ReaderOptions
   readonly #events = new EventEmitter()
   #files: ProgramFiles | undefined
   #isUp = false
-  #hasCrashed = false
   #hasStoodBy = false
   /** Why the program ended. */
   #failure: unknown
@@ -57,10 +59,15 @@ export class Reader {
     return this.#files
   }
 
+  /** True from `up` until the end of the process. */
+  get isUp(): boolean {
+    return this.#isUp
+  }
+
   starting(hashes: Hashes): ProgramFiles {
     this.#files = { started: hashes, told: hashes }
     this.#failure = undefined
-    this.#hasCrashed = false
+    this.#hasStoodBy = false
     this.#events.emit('change')
     return this.#files
   }
@@ -68,12 +75,6 @@ export class Reader {
   /** From here on the program takes signals. */
   up(): void {
     this.#isUp = true
-    this.#events.emit('change')
-  }
-
-  /** The program reads no more, but the deliveries that wait for it learn nothing yet. */
-  crashed(): void {
-    this.#hasCrashed = true
     this.#events.emit('change')
   }
 
@@ -132,18 +133,19 @@ export class Reader {
     signal.throwIfAborted()
     this.#reload = undefined
     if (reload) this.#remember({ isReloading: false })
+    if (outcome?.state === 'ended') throw new Error(outcome.why)
     const refusal = outcome?.state === 'refused' ? outcome.why : unverified
     if (refusal) {
       // Forgets the notification, so that the next attempt signals again, also in the next agent.
       if (reload) this.markNotified({})
-      throw new Error(refusal)
+      throw new ReloadRefused(refusal)
     }
     if (verify || outcome?.state === 'seen') this.#remember({ confirmed: hashes })
   }
 
   /** Waits while the program may be between two of its files, in its start or in a reload. */
   async awaitEndOfReading(signal: AbortSignal): Promise<void> {
-    if (this.#files) await this.#until(() => this.#isUp || this.#hasCrashed || !this.#files, signal)
+    if (this.#files) await this.#until(() => this.#isUp || !this.#files, signal)
     const reload = this.#reload
     if (!reload) return
     await reload.watch.outcome(signal, limits.reloadOverlapMs)
@@ -156,7 +158,7 @@ export class Reader {
       this.#hasStoodBy = true
       this.#events.emit('change')
     }
-    const timer = this.#options.mayStandBy ? setTimeout(standBy, limits.standbyMs) : undefined
+    const timer = this.#options.mayStandBy() ? setTimeout(standBy, limits.standbyMs) : undefined
     await this.#until(() => this.#files !== undefined || this.#hasStoodBy, signal).finally(() => clearTimeout(timer))
   }
 
@@ -164,15 +166,8 @@ export class Reader {
   async awaitUp(signal: AbortSignal): Promise<void> {
     while (this.#files && !this.#isUp) {
       await this.#until(() => this.#isUp || !this.#files, signal)
-      if (!this.#files) this.#hasStoodBy = false
       await this.awaitStart(signal)
     }
-  }
-
-  /** Waits until the program has been up for some time. */
-  async awaitSteady(signal: AbortSignal): Promise<void> {
-    await this.#until(() => this.#isUp, signal)
-    await sleep(limits.steadyMs, undefined, { signal })
   }
 
   /** Never resolves, because the session of the restarted process sends the ack. */

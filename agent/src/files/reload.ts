@@ -8,8 +8,13 @@ import { limits } from '../limits.js'
 import { otherPids, type Stat, statOf, titleOf } from '../system/proc.js'
 import { Listeners } from '../system/sockets.js'
 
-/** `seen`: new workers have taken over. `refused`: none runs, though this program starts one for each reload. */
-export type ReloadOutcome = { readonly state: 'seen' | 'unseen' } | { readonly state: 'refused'; readonly why: string }
+/**
+ * `seen`: new workers have taken over. `refused`: none runs, though this program starts one for each reload. `ended`:
+ * such a program is gone.
+ */
+export type ReloadOutcome =
+  | { readonly state: 'seen' | 'unseen' }
+  | { readonly state: 'refused' | 'ended'; readonly why: string }
 
 export interface ReloadWatch {
   /** True if the program starts new workers for each reload, so that their absence is a refusal. */
@@ -74,7 +79,7 @@ export class Workers {
       await sleep(limits.workersPollMs, undefined, { ref: false })
       const now = performance.now()
       const workers = tree.workers()
-      if (!statOf(tree.root)) return isExpected ? { state: 'refused', why: `${program} ended after ${name}` } : unseen
+      if (!statOf(tree.root)) return isExpected ? { state: 'ended', why: `${program} ended after ${name}` } : unseen
       const fresh = [...workers.keys()].filter((pid) => !old.has(pid))
       for (const pid of fresh) if (!firstSeenAt.has(pid)) firstSeenAt.set(pid, now)
       const isSteady = fresh.some((pid) => now - (firstSeenAt.get(pid) ?? now) >= steadyMs)

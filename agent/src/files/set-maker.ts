@@ -1,10 +1,10 @@
-/** Renders and checks sets of files, and finds one that works in place of a set that has failed. */
+/** Renders and checks sets of files, and finds the one that a program runs in place of a refused set. */
 
 import type { FedConfigs } from '@keeper/sdk'
 import type { CheckReasons } from '../secrets/check-reasons.js'
 import type { FileRules, Purpose } from './file-rules.js'
 import { type FileSet, type Hashes, hashesOf, hashOf, hasTexts } from './file-set.js'
-import type { ProvenFiles } from './proven.js'
+import type { LastGoodFiles } from './last-good-files.js'
 import { checkSet, tryDrafts } from './set-check.js'
 
 const sourceOf = ({ settings, place }: FileRules, configs: FedConfigs): string =>
@@ -16,25 +16,17 @@ const sourceOf = ({ settings, place }: FileRules, configs: FedConfigs): string =
     ]),
   )
 
-/** What a program can go back to, newest first. The proven set follows. */
-export interface WaysBack {
-  /** The set that it has taken last. */
-  readonly working: FileSet | undefined
-  /** Its last good values. */
-  readonly good: FedConfigs | undefined
-}
-
 export class SetMaker {
   readonly #reasons: CheckReasons
-  readonly #proven: ProvenFiles
+  readonly #stored: LastGoodFiles
   readonly #known: () => readonly (Hashes | undefined)[]
   #passed: Hashes | undefined
   #hasRendered = false
 
   /** `known` gives the files that need no check, because the program has had them. */
-  constructor(reasons: CheckReasons, proven: ProvenFiles, known: () => readonly (Hashes | undefined)[]) {
+  constructor(reasons: CheckReasons, stored: LastGoodFiles, known: () => readonly (Hashes | undefined)[]) {
     this.#reasons = reasons
-    this.#proven = proven
+    this.#stored = stored
     this.#known = known
   }
 
@@ -50,7 +42,7 @@ export class SetMaker {
 
   /** Checks a set, unless it has passed or the program has had it. */
   async check(rules: FileRules, set: FileSet, signal: AbortSignal): Promise<void> {
-    const known = [this.#passed, this.#proven.set?.hashes, ...this.#known()]
+    const known = [this.#passed, this.#stored.set?.hashes, ...this.#known()]
     if (known.some((hashes) => hasTexts(hashes, set))) return
     await checkSet(rules, set.files, this.#reasons, signal)
     this.#passed = set.hashes
@@ -63,21 +55,16 @@ export class SetMaker {
     await checkSet(rules, files, this.#reasons, signal)
   }
 
-  /** The newest set that has not failed. A job has none, because a failed run must not be repeated with older files. */
-  async fallback(rules: FileRules, { working, good }: WaysBack, failed?: FileSet): Promise<FileSet | undefined> {
-    if (this.#proven.isJob) return undefined
-    const proven = this.#proven.set?.place === rules.place ? this.#proven.set : undefined
-    const works = (set: FileSet): boolean => this.#proven.mayStart(set) && set !== failed
-    if (working && works(working)) return working
-    // `good` may be newer than the proven set, after a change without evidence.
+  /** The stored set. It is rendered anew if it does not fit these rules, or is not of the last good values `good`. */
+  async lastGood(rules: FileRules, good: FedConfigs | undefined, failed?: FileSet): Promise<FileSet | undefined> {
+    const stored = this.#stored.set?.place === rules.place ? this.#stored.set : undefined
+    const configs = good ?? stored?.configs
+    if (!configs) return undefined
+    const source = sourceOf(rules, configs)
     // A program that takes a new list by a restart must start with it.
-    for (const configs of [good, proven?.configs]) {
-      if (!configs || sourceOf(rules, configs) === failed?.source) continue
-      if (sourceOf(rules, configs) === proven?.source && rules.onChange !== 'restart') break
-      const set = await this.render(rules, configs, 'dry-run').catch(() => undefined)
-      if (set && works(set) && (await this.#passes(rules, set))) return set
-    }
-    return proven
+    if (source === failed?.source || (source === stored?.source && rules.onChange !== 'restart')) return stored
+    const set = await this.render(rules, configs, 'dry-run').catch(() => undefined)
+    return set && (await this.#passes(rules, set)) ? set : stored
   }
 
   #passes(rules: FileRules, set: FileSet): Promise<boolean> {

@@ -32,13 +32,16 @@ function scene() {
   const link = { follow: async () => role, fared: (_, outcome) => world.reports.push(outcome.message ?? outcome) }
   const updates = new ListUpdates({ link, tell() {}, isRunning: () => world.isRunning })
   const reader = updates.around({
-    async apply({ config }) {
+    runs: () => world.runs,
+    async apply(configs) {
+      const { config } = configs
       const names =
         config === 'plain'
           ? []
           : (await updates.lists.render('delivery', (lists) => lists.of('shop/api'))).map(({ name }) => name)
       await new Promise((resolve) => setTimeout(resolve, RELOAD_MS))
       if (config === 'bad' || world.isBroken) throw new Error('refused')
+      world.runs = configs
       if (world.failure) throw world.failure
       world.files.push([config, ...names.sort()].join(' '))
       return 'applied'
@@ -101,13 +104,9 @@ test('a config without the list, and a program that has never started, hold up n
 })
 
 test.each([
-  ['counts for the new config', 'plain', { files: ['plain', 'plain'], reports: ['applied'] }],
-  [
-    'does not count if its lists have brought the old config back',
-    'two',
-    { files: ['one a b', 'one a b'], reports: [] },
-  ],
-])('the recovery of a program after a failed reload %s', async (_, config, expected) => {
+  ['without a list', 'plain', { files: ['plain', 'plain'], reports: ['applied'] }],
+  ['with a list', 'two', { files: ['one a b', 'two a b'], reports: ['applied'] }],
+])('a program %s that recovers after a failed reload has taken the new config', async (_, config, expected) => {
   const { world, publish } = scene()
   await publish(config === 'plain' ? config : 'one')
   world.failure = Object.assign(new NotUp('not up'), { recovery: () => new Promise((end) => setTimeout(end, 5_000)) })

@@ -3,12 +3,12 @@
  * Agents and `keeper exec` share it.
  */
 
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { ConfigReader, FedConfigs, Taken } from '@keeper/sdk'
 import { reasonOf } from '../errors.js'
 import { revisionOf } from '../files/file-set.js'
 import { Recoverable } from '../files/recoverable.js'
 import { limits } from '../limits.js'
-import { NotUp } from '../proxy/probe.js'
 import { InstanceLists, type ListsOptions } from './instance-lists.js'
 
 interface Delivery {
@@ -24,7 +24,7 @@ interface Delivery {
 export class ListUpdates {
   readonly lists: InstanceLists
   readonly #options: ListsOptions
-  /** What the program took last; before that, the newest. So the lists go on beside a config that has failed. */
+  /** The configs that the program has; before that, the newest. So the lists go on beside a refused config. */
   #base: (Delivery & { readonly isTaken: boolean }) | undefined
   /** The delivery in progress. */
   #running: AbortController | undefined
@@ -34,8 +34,6 @@ export class ListUpdates {
   #isClosed = false
   /** What the keepers were told last about `#base`. */
   #reported: string | undefined
-  /** True while a program that is not up has time to recover with the configs that have failed. */
-  #staysOnFailed = false
 
   constructor(options: ListsOptions) {
     this.#options = options
@@ -52,7 +50,7 @@ export class ListUpdates {
       if (!this.#base?.isTaken) this.#base = { ...delivery, isTaken: false }
       return await this.#deliverConfigs(delivery, signal)
     }
-    return { ...reader, apply, runs: () => (this.#staysOnFailed ? undefined : reader.runs?.()) }
+    return { ...reader, apply }
   }
 
   close(): void {
@@ -63,39 +61,43 @@ export class ListUpdates {
   }
 
   /**
-   * After a failure the program gets the configs that work, with their lists. If the failure passes, it gets the new
-   * ones again, and the keepers learn the outcome.
+   * After a failure the lists go on in the configs that the program has. The delivery is repeated when its cause has
+   * passed, or else after `offerMs`, and the keepers learn the outcome.
    */
-  async #deliverConfigs(delivery: Delivery, signal: AbortSignal): Promise<Taken> {
+  async #deliverConfigs(
+    delivery: Delivery,
+    signal: AbortSignal,
+    offerMs: number = limits.offerFirstMs,
+  ): Promise<Taken> {
     const { reader, configs } = delivery
     try {
-      const taken = await this.#deliver(delivery, limits.listBatchMs, signal)
+      const taken = await this.#deliver(delivery, signal)
       this.#reported = taken
       return taken
     } catch (error) {
       signal.throwIfAborted()
-      const isNotUp = error instanceof NotUp
-      // The lists cannot wait, so the recovery of a program with lists says nothing about the new configs.
-      this.#staysOnFailed = isNotUp && !this.lists.isFollowing
-      const runs = this.#staysOnFailed ? undefined : reader.runs?.()
+      const runs = reader.runs?.()
       if (runs) {
         this.#base = { reader, configs: runs, context: { revision: revisionOf(runs) }, isTaken: true }
         this.#reported = undefined
-        this.#isDue = true
-        this.#schedule(limits.listBatchMs)
       }
-      if (error instanceof Recoverable && (this.#staysOnFailed || !isNotUp))
-        void error
-          .recovery(signal)
-          .then(() => this.#deliverConfigs(delivery, signal))
-          .catch((again: unknown) => new Error(reasonOf(again)))
-          .then((outcome) => signal.aborted || this.#isClosed || this.#options.link.fared(configs, outcome))
+      // A program that has failed with the new configs keeps them, and gets no signal without a change.
+      if (runs !== configs) this.#isDue ||= runs !== undefined || this.lists.isFollowing
+      this.#schedule(limits.listBatchMs)
+      const due =
+        error instanceof Recoverable ? error.recovery(signal) : sleep(offerMs, undefined, { signal, ref: false })
+      void due
+        .then(() =>
+          this.#isClosed ? undefined : this.#deliverConfigs(delivery, signal, Math.min(2 * offerMs, limits.offerMsMax)),
+        )
+        .catch((again: unknown) => (again instanceof Error ? again : new Error(reasonOf(again))))
+        .then((outcome) => !outcome || signal.aborted || this.#isClosed || this.#options.link.fared(configs, outcome))
       throw error
     }
   }
 
-  /** After a failure, the next update follows in `retryMs`. */
-  async #deliver(delivery: Delivery, retryMs: number, cancelled?: AbortSignal): Promise<Taken> {
+  /** Without `cancelled` it is an update of the lists, which is repeated after a failure. */
+  async #deliver(delivery: Delivery, cancelled?: AbortSignal): Promise<Taken> {
     const { reader, configs, context } = delivery
     const own = new AbortController()
     const signal = cancelled ?? own.signal
@@ -113,7 +115,10 @@ export class ListUpdates {
       this.#base = { reader, configs, context: { revision: context.revision }, isTaken: true }
       return taken
     } catch (error) {
-      if (this.#running === own && !this.#isDue) [this.#isDue, pauseMs] = [this.lists.isFollowing, retryMs]
+      if (!cancelled && this.#running === own && !this.#isDue) {
+        this.#isDue = this.lists.isFollowing
+        pauseMs = limits.listRetryMs
+      }
       throw error
     } finally {
       if (this.#running === own) this.#running = undefined
@@ -133,7 +138,7 @@ export class ListUpdates {
   async #update(): Promise<void> {
     const base = this.#base
     if (!base) return
-    const delivered = this.#deliver(base, limits.listRetryMs)
+    const delivered = this.#deliver(base)
     const own = this.#running
     const outcome = await delivered.catch((error: unknown) => {
       const what = this.lists.isFollowing ? 'its list of instances is out of date' : 'its earlier files have failed too'

@@ -103,12 +103,10 @@ export class InstanceProxy {
       instance.amendReport({ revision: undefined, keysFault: undefined })
   }
 
-  /** Closes the session after the end of the process. One that nobody has stopped may have died of its files. */
+  /** Closes the session after the end of the process. */
   async ended(exit: ProcessExit, stop: Stop | undefined): Promise<void> {
     const files = this.#session?.files ?? this.#files
-    const isPlanned = stop ? !stop.isFault : exit.cause.kind === 'slot-lost'
-    if (!stop && exit.code === 0 && this.#instance.saved.order.isJob) await files?.completed(true)
-    else if (!isPlanned) await files?.crashed(stop?.why ?? exit.reason, !stop && mayBeFromOutside(exit))
+    if (!stop && exit.code === 0 && this.#instance.saved.order.isJob) await files?.completed()
     this.#session?.exited()
     await this.close(exit.reason)
   }
@@ -140,9 +138,6 @@ export class InstanceProxy {
     return this.#session
   }
 }
-
-const mayBeFromOutside = ({ cause: { kind, signal } }: ProcessExit): boolean =>
-  kind === 'exit-lost' || (kind === 'signalled' && (signal === 'SIGKILL' || signal === 'SIGTERM'))
 
 const differsFrom = (report: Report, more: Partial<Report>): boolean =>
   Object.entries(more).some(([key, value]) => report[key as keyof Report] !== value)

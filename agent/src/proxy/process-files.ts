@@ -28,11 +28,9 @@ export async function filesOfProcess(
   return new ConfigFiles({
     running: adopted?.files,
     passed: saved.checked?.version === version ? saved.checked.files : undefined,
-    mayStandBy: launch.order.hasSlots,
-    memory,
+    mayStandBy: () => launch.order.hasSlots,
+    memory: launch.order.isJob ? undefined : memory,
     isJob: launch.order.isJob,
-    // The keepers may give a crashing process a new generation, which resets `restarts`.
-    followsCrash: !adopted && (saved.report.restarts > 0 || saved.report.ended?.wasAsked === false),
     isAlive() {
       const program = running()
       return program !== undefined && !program.exit && !program.started.stop

@@ -37,132 +37,180 @@ test('an agent that is killed during a refused reload does not report it as sign
   expect(world.row).toMatchObject({ state: 'failed', runs: first })
 })
 
-describe('a set that a reload has proven, and that no start can use', () => {
-  async function reloaded() {
+/** A reboot, which also empties the folder of the files. */
+function rebootWithoutKeepers(world) {
+  world.killAgent()
+  world.killProgram()
+  world.disk.clear()
+  world.areKeepersUp = false
+  world.startAgent()
+}
+
+describe('a set that a reload has refused', () => {
+  async function refusing() {
     const { world, first } = await serving('signal')
-    world.publish('warm')
-    await pass(5)
-    const last = world.publish('warm')
-    await pass(5)
-    world.list(['b'])
-    await pass(5)
+    const refused = world.publish('declined')
+    await pass(25)
+    expect(world.row).toMatchObject({ state: 'failed', runs: first })
+    expect([...world.disk.values()]).toEqual([`${first} a`, `${first} a`])
     world.starts.length = 0
-    return { world, first, last }
+    return { world, first, refused }
   }
 
-  test('gives way to that of the last start, with today’s list, and comes again by a reload', async () => {
-    const { world, first, last } = await reloaded()
-    for (const _time of [1, 2]) {
-      world.restart()
+  test.each([0, 10])('is used by no start, with or without keepers, also %i s later in an offer', async (seconds) => {
+    const { world, first } = await refusing()
+    await pass(seconds)
+    for (const end of [() => world.killProgram(), () => world.restart()]) {
+      end()
+      await pass(15)
+      expect(world.row).toMatchObject({ state: 'failed', runs: first })
+    }
+    rebootWithoutKeepers(world)
+    await pass(5)
+    expect([world.serves, world.starts]).toEqual([first, Array(3).fill(`${first} a`)])
+  })
+
+  test('is offered again with a backoff, and stays failed meanwhile', async () => {
+    const { world, first, refused } = await refusing()
+    const offeredAt = []
+    for (let second = 0; second < 1_400; second++) {
+      world.reloads.length = 0
+      await pass(1)
+      if (world.reloads.includes(`${refused} a`)) offeredAt.push(second)
+      expect([world.serves, world.row.state]).toEqual([first, 'failed'])
+    }
+    // Each offer waits 20 s for a new worker.
+    const pauses = offeredAt.slice(1).map((at, index) => Math.round((at - offeredAt[index] - 20) / 10) * 10)
+    expect(pauses).toEqual([20, 40, 80, 160, 300, 300, 300])
+  })
+
+  test('is applied when its cause has passed, and the next start uses it', async () => {
+    const { world, first } = await serving('signal')
+    world.isPortTaken = true
+    const second = world.publish('good')
+    await pass(25)
+    world.killProgram()
+    await pass(5)
+    expect([world.serves, world.row.state]).toEqual([first, 'failed'])
+    world.isPortTaken = false
+    await pass(15)
+    expect([world.serves, world.row.state]).toEqual([second, 'applied'])
+    world.killProgram()
+    await pass(5)
+    expect(world.starts).toEqual([`${first} a`, `${first} a`, `${second} a`])
+  })
+
+  test('stays refused while the lists change, also to one that is refused too', async () => {
+    const { world, first } = await refusing()
+    for (const instances of [['b'], ['b', BAD_INSTANCE]]) {
+      world.list(instances)
       await pass(60)
-      expect(world.starts.splice(0)).toEqual([`${last} b`, `${last} b`, `${first} b`])
-      expect([world.program.runs, world.row.state]).toEqual([`${last} b`, 'applied'])
+      world.killProgram()
+      await pass(5)
+      expect(world.program.runs).toBe(`${first} b`)
     }
   })
 
-  test('does so after a reboot without keepers', async () => {
-    const { world, last } = await reloaded()
+  test('is forgotten when the program takes a later change', async () => {
+    const { world, refused } = await refusing()
+    world.publish('good')
+    await pass(5)
     world.killAgent()
     world.killProgram()
-    world.disk.clear()
-    world.areKeepersUp = false
+    world.publish('declined', refused)
     world.startAgent()
-    await pass(60)
-    expect([world.serves, world.faults]).toEqual([last, []])
+    await pass(1)
+    expect(world.starts).toEqual([`${refused} a`])
   })
+})
 
-  test('does so beside a refused change', async () => {
-    const { world, first } = await reloaded()
-    world.publish('declined')
+test('a list that a reload has refused does not keep the program from starting', async () => {
+  const { world, first } = await serving('signal')
+  world.list(['a', BAD_INSTANCE])
+  await pass(30)
+  world.list(['b', BAD_INSTANCE])
+  world.killProgram()
+  await pass(120)
+  expect([world.program.runs, world.row.state]).toEqual([`${first} a`, 'failed'])
+  world.list(['a', 'b'])
+  await pass(60)
+  expect([world.program.runs, world.row.state]).toEqual([`${first} a,b`, 'applied'])
+})
+
+describe('a failed probe after a reload', () => {
+  async function ailing() {
+    const { world } = await serving('signal')
+    world.isAiling = () => true
+    const second = world.publish('good')
+    await pass(120)
+    expect([world.row, world.reloads]).toMatchObject([{ state: 'failed', runs: second }, [`${second} a`]])
+    return { world, second }
+  }
+
+  test('leaves the program on the live files, also with new lists, and ends with its recovery', async () => {
+    const { world, second } = await ailing()
+    world.list(['b'])
     await pass(30)
-    world.killProgram()
-    await pass(90)
-    expect([world.serves, world.row]).toMatchObject([first, { state: 'failed', runs: first }])
+    expect(world.program.runs).toBe(`${second} b`)
+    world.isAiling = () => false
+    await pass(10)
+    expect([world.program.runs, world.row.state]).toEqual([`${second} b`, 'applied'])
   })
 
-  test.each([2, 3, 4, 5, 6, 30])('serves after an outage of %i s has failed all starts', async (seconds) => {
-    const { world, last } = await reloaded()
-    world.isUnusable = () => true
-    world.restart()
-    await pass(seconds)
-    world.isUnusable = () => false
-    await pass(60)
-    expect([world.program.runs, world.row.state]).toEqual([`${last} b`, 'applied'])
+  test('does not change the files of the next start', async () => {
+    const { world, second } = await ailing()
+    world.killProgram()
+    await pass(5)
+    expect([world.serves, world.row.state]).toEqual([second, 'applied'])
   })
 })
 
 describe.each(['signal', 'restart'])('with onChange: %s', (onChange) => {
-  test.each(['declined', 'deadly'])('no start uses a set that was %s, with or without keepers', async (kind) => {
+  test('each start uses a deadly set while it is live, and the old one after its undo', async () => {
     const { world, first } = await serving(onChange)
-    world.publish(kind)
-    await pass(30)
-    expect(world.row).toMatchObject({ state: 'failed', runs: first })
-    expect([...world.disk.values()]).toEqual([`${first} a`, `${first} a`])
     world.starts.length = 0
-    for (const end of [() => world.killProgram(), () => world.restart()]) {
-      end()
-      await pass(60)
-      expect(world.row).toMatchObject({ state: 'failed', runs: first })
-    }
-    // A reboot, which also empties the folder of the files.
-    world.killAgent()
-    world.killProgram()
-    world.disk.clear()
-    world.areKeepersUp = false
-    world.startAgent()
-    await pass(5)
-    expect(world.serves).toBe(first)
-    expect(world.starts).toEqual(Array(3).fill(`${first} a`))
-  })
-
-  test('a change that was refused gets a new attempt after its undo', async () => {
-    const { world, first } = await serving(onChange)
-    const second = world.publish('deadly')
-    await pass(30)
+    const deadly = world.publish('deadly')
+    await pass(60)
+    expect([new Set(world.starts), world.faults]).toEqual([new Set([`${deadly} a`]), []])
     world.publish('good', first)
-    await pass(30)
-    expect(world.row).toMatchObject({ state: 'applied', runs: first })
-    const before = world.program
-    world.publish('deadly', second)
-    await pass(30)
-    expect([world.program === before, world.serves]).toEqual([false, first])
+    await pass(5)
+    expect([world.serves, world.row.state]).toEqual([first, 'applied'])
   })
 
-  test('a list that the program refuses does not keep it from starting', async () => {
-    const { world, first } = await serving(onChange)
-    world.list(['a', BAD_INSTANCE])
-    await pass(30)
-    world.killProgram()
-    await pass(120)
-    expect(world.program.runs).toBe(`${first} a`)
-    expect(world.row.state).toBe('failed')
-    world.list(['a', 'b'])
-    await pass(60)
-    expect([world.program.runs, world.row.state]).toEqual([`${first} a,b`, 'applied'])
-  })
-
-  test.each([3, 4, 5, 6])('a good change arrives after an outage of %i s has failed the starts', async (seconds) => {
-    const { world } = await serving(onChange)
-    world.isUnusable = () => true
-    world.restart()
-    const second = world.publish('good')
-    await pass(seconds)
-    world.isUnusable = () => false
-    await pass(60)
-    expect([world.serves, world.row.state]).toEqual([second, 'applied'])
-  })
-
-  test('a proven set whose password is revoked gives way to the refused one', async () => {
+  test('without keepers a start uses the last good set, and the live one follows when they answer', async () => {
     const { world, first } = await serving(onChange)
     world.isUnusable = (text) => !text.startsWith(first)
     world.restart()
     const second = world.publish('good')
-    await pass(60)
-    expect([world.serves, world.row.state]).toEqual([first, 'failed'])
-    world.isUnusable = (text) => text.startsWith(first)
-    world.killProgram()
-    await pass(10)
+    await pass(30)
+    expect(world.serves).toBeUndefined()
+    rebootWithoutKeepers(world)
+    await pass(5)
+    expect(world.serves).toBe(first)
+    Object.assign(world, { isUnusable: () => false, areKeepersUp: true })
+    world.push()
+    await pass(5)
     expect([world.serves, world.row.state]).toEqual([second, 'applied'])
+    rebootWithoutKeepers(world)
+    await pass(5)
+    expect([world.serves, world.faults]).toEqual([second, []])
+  })
+
+  test.each([2, 12, 300])('an outage of %i s that fails all starts brings no earlier set back', async (seconds) => {
+    const { world, first } = await serving(onChange)
+    const second = world.publish('good')
+    await pass(10)
+    world.starts.length = 0
+    world.isUnusable = (text) => !text.startsWith(first)
+    world.restart()
+    await pass(seconds)
+    world.isUnusable = () => false
+    await pass(5)
+    expect([new Set(world.starts), world.serves, world.row.state]).toEqual([
+      new Set([`${second} a`]),
+      second,
+      'applied',
+    ])
   })
 
   test('on a full disk the program starts with its files, the cause is named, and the change follows', async () => {
@@ -192,15 +240,23 @@ describe.each(['signal', 'restart'])('with onChange: %s', (onChange) => {
     expect([world.serves, world.faults]).toEqual([first, []])
   })
 
-  test('the last good values of a released agent stand in for a proven set', async () => {
-    const { world, first } = await serving(onChange)
+  test('a start uses the live set that 0.14.0 has blamed', async () => {
+    const { world } = await serving(onChange)
+    const { configs, text } = world.memory
+    const second = world.publish('good')
+    await pass(10)
     world.killAgent()
     world.killProgram()
-    world.memory = undefined
-    world.publish('deadly')
+    const blamed = JSON.parse(world.memory.text).proven
+    const refusals = [{ key: blamed.source, blame: 'firm', reason: 'the program ended before it was up' }]
+    const stored = { proven: JSON.parse(text).proven, spare: blamed, failedStarts: 2, refusals, isJob: false }
+    world.memory = {
+      configs: { ...configs, 'spare:shop/edge': world.memory.configs['shop/edge'] },
+      text: JSON.stringify(stored),
+    }
     world.startAgent()
-    await pass(10)
-    expect([world.serves, world.row.state]).toEqual([first, 'failed'])
+    await pass(5)
+    expect([world.serves, world.row.state, world.faults]).toEqual([second, 'applied', []])
   })
 
   test('a first start has only the newest set, and takes the one that cures it', async () => {
@@ -213,7 +269,7 @@ describe.each(['signal', 'restart'])('with onChange: %s', (onChange) => {
     expect([world.serves, world.row.state]).toEqual([cure, 'applied'])
   })
 
-  test.each(SEEDS)('a program that has served comes up again, with one set: seed %i', async (seed) => {
+  test.each(SEEDS)('a program starts only with what is live, but for the two exceptions: seed %i', async (seed) => {
     const random = seededRandom(seed)
     const pick = (all) => all[random.below(all.length)]
     const { world } = await serving(onChange)
@@ -230,6 +286,11 @@ describe.each(['signal', 'restart'])('with onChange: %s', (onChange) => {
           world.afterWrite = undefined
           world.killAgent()
         }
+      },
+      outage() {
+        const untilMs = Date.now() + 10_000
+        world.isUnusable = () => Date.now() < untilMs
+        world.isAiling = world.isUnusable
       },
       keepers() {
         world.areKeepersUp = !world.areKeepersUp
@@ -249,8 +310,11 @@ describe.each(['signal', 'restart'])('with onChange: %s', (onChange) => {
       await pass(90)
       const story = `${done.join('\n')}\n${JSON.stringify(world.row)}\n`
       expect(world.faults, story).toEqual([])
-      expect(world.serves, story).toBeDefined()
-      if (world.areKeepersUp && world.row.state !== 'received') expect(world.row.runs, story).toBe(world.serves)
+      const live = world.values.at(-1)
+      if (!world.areKeepersUp) continue
+      if (live.startsWith('good') && !world.instances.includes(BAD_INSTANCE))
+        expect([world.serves, world.row.state], story).toEqual([live, 'applied'])
+      if (world.serves && world.row.state !== 'received') expect(world.row.runs, story).toBe(world.serves)
     }
     world.areKeepersUp = true
     world.list(['a'])

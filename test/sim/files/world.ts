@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ConfigFiles } from '../../../agent/src/files/config-files.js'
 import { ListUpdates } from '../../../agent/src/lists/list-updates.js'
+import { NotUp } from '../../../agent/src/proxy/probe.js'
 import { Applier } from '../../../sdk/src/core/applier.js'
 import { ConfigSet } from '../../../sdk/src/core/config-set.js'
 import { hashOf } from '../../../sdk/src/core/values.js'
@@ -18,12 +19,14 @@ const READ_MS = 40
 const BACKOFF_MS = 1_000
 const never = new Promise(() => {})
 
+/** The value of a text, without its list. */
+const valueIn = (text) => text.split(' ').slice(0, 2).join(' ')
 const kindOf = (text) => (text?.includes(BAD_INSTANCE) ? 'declined' : (text?.split(' ')[0] ?? 'deadly'))
 
 class Program {
   /** The text of both files. Undefined until it is up. */
   runs: string | undefined
-  end: { how: string; wasKilled: boolean } | undefined
+  hasEnded = false
   isStopping = false
   /** As `Started.files`. */
   files
@@ -35,33 +38,42 @@ class Program {
     world.starts.push(world.disk.get('main'))
     void this.#read().then(async (text) => {
       await sleep(300)
-      if (kindOf(text) !== 'good' || world.isUnusable(text)) this.die('exit code 1')
-      else if (!this.end) this.runs = text
+      if (kindOf(text) !== 'good' || world.isUnusable(text)) this.die()
+      else this.#take(text)
     })
   }
 
   get isUp() {
-    return this.runs !== undefined && !this.end
+    return this.runs !== undefined && !this.hasEnded
   }
 
-  die(how: string, wasKilled = false) {
-    this.end ??= { how, wasKilled }
+  die() {
+    this.hasEnded = true
   }
 
   signal() {
+    this.#world.reloads.push(this.#world.disk.get('main'))
     this.reload = this.#read().then((text) => {
-      if (kindOf(text) === 'deadly') this.die('exit code 3')
-      const isTaken = ['good', 'warm'].includes(kindOf(text))
-      if (isTaken) this.runs = text
+      if (kindOf(text) === 'deadly') this.die()
+      const isBlocked = this.#world.isPortTaken && !this.#world.ran.has(valueIn(text))
+      const isTaken = ['good', 'warm'].includes(kindOf(text)) && !isBlocked
+      if (isTaken) this.#take(text)
+      else if (!this.hasEnded) this.#world.declined.add(valueIn(text))
       return isTaken
     })
+  }
+
+  #take(text: string) {
+    if (this.hasEnded) return
+    this.runs = text
+    this.#world.ran.add(valueIn(text))
   }
 
   async #read() {
     const first = this.#world.disk.get('main')
     await sleep(READ_MS)
     const second = this.#world.disk.get('included')
-    if (first !== second && !this.end) this.#world.faults.push(`read two sets: "${first}" and "${second}"`)
+    if (first !== second && !this.hasEnded) this.#world.faults.push(`read two sets: "${first}" and "${second}"`)
     return first
   }
 }
@@ -90,13 +102,12 @@ class Agent {
 
   async #attempt() {
     const world = this.#world
-    let program = world.program?.end ? undefined : world.program
+    let program = world.program?.hasEnded ? undefined : world.program
     let isReady = false
     let wantsRestart = false
     const files = new ConfigFiles({
       running: program?.files,
-      mayStandBy: false,
-      followsCrash: world.program?.end !== undefined && !world.program.isStopping,
+      mayStandBy: () => false,
       memory: {
         load: async () => world.memory,
         save: async (content) => {
@@ -106,7 +117,7 @@ class Agent {
         },
       },
       workers: () => ({ watch: () => this.#watch(program) }),
-      isAlive: () => program !== undefined && !program.end && !program.isStopping,
+      isAlive: () => program !== undefined && !program.hasEnded && !program.isStopping,
       tell() {},
       ready: () => (isReady = true),
       remember: (told) => {
@@ -114,17 +125,19 @@ class Agent {
       },
       restartFor: (reason) => (wantsRestart = reason !== undefined),
     })
+    const attempt = { firstRevision: world.values.length - 1, hadKeepers: world.areKeepersUp }
     const close = this.#open(files, () => program)
     for (let waited = 0; !isReady && !program && waited < 100; waited++) await this.#pass(100)
     const started = !program && isReady && (await files.starting().catch(() => undefined))
     await this.#pass(1)
+    if (started) world.judgeStart(attempt)
     if (started) program = world.program = Object.assign(new Program(world), { files: started })
-    for (let isUp = false; program && !program.end; await this.#pass(50)) {
+    for (let isUp = false; program && !program.hasEnded; await this.#pass(50)) {
       if (program.isUp && !isUp) files.up()
       isUp = program.isUp
+      world.judgeLedger()
       if (wantsRestart && world.areKeepersUp) world.restart()
     }
-    if (program && !program.isStopping) await files.crashed(program.end.how, program.end.wasKilled)
     close()
     await files.idle()
   }
@@ -135,7 +148,8 @@ class Agent {
       await this.#pass(READ_MS)
       if (await program.reload) return { state: 'seen' }
       while (!signal.aborted && performance.now() - sentAt < untilMs) {
-        if (program.end || performance.now() - sentAt > 20_000) return { state: 'refused', why: 'no new worker' }
+        if (program.hasEnded) return { state: 'ended', why: 'it ended' }
+        if (performance.now() - sentAt > 20_000) return { state: 'refused', why: 'no new worker' }
         await this.#pass(100)
       }
     }
@@ -161,7 +175,10 @@ class Agent {
     const all = () => world.instances.map((name) => ({ name, state: 'active', addresses: {} }))
     const role = { all, pickable: all, isReceived: () => true, onChange: (call) => (world.onList = call), use() {} }
     const link = { follow: async () => role, fared: (...outcome) => applier.feed.fared(...outcome) }
-    const updates = new ListUpdates({ link, tell() {}, isRunning: () => program()?.end === undefined && !!program() })
+    const updates = new ListUpdates({ link, tell() {}, isRunning: () => program()?.hasEnded === false })
+    const recovery = async (signal) => {
+      while (world.isAiling()) await sleep(500, undefined, { signal })
+    }
     const reader = files.readerFor({
       settings: '',
       place: '',
@@ -185,7 +202,8 @@ class Agent {
         program()?.isUp && !this.isDead ? { name: 'SIGHUP', send: () => program().signal() } : undefined,
       confirm: async (_, signal) => {
         await sleep(1_000, undefined, { signal })
-        if (program().end) throw new Error('the program ended after SIGHUP')
+        if (program().hasEnded) throw new Error('the program ended after SIGHUP')
+        if (world.isAiling()) throw Object.assign(new NotUp('not up after SIGHUP'), { recovery })
       },
     })
     applier.feed.follow([NAME], updates.around(reader))
@@ -204,15 +222,25 @@ export class World {
   readonly faults: string[] = []
   /** The main file at each start. */
   readonly starts: string[] = []
+  /** The main file at each reload signal. */
+  readonly reloads: string[] = []
+  /** The values with which a program was up, or that it has reloaded. */
+  readonly ran = new Set<string>()
+  /** The values with which a reload has left the program on its old files. */
+  readonly declined = new Set<string>()
   /** The values by revision. */
   readonly values = ['']
   memory
   lastGood = new Map()
   instances = ['a']
   isDiskFull = false
+  /** While it is set, a reload refuses each value that has not run before. */
+  isPortTaken = false
   areKeepersUp = true
   /** True if a start fails with a good text, as in an outage of a database or after its password was revoked. */
   isUnusable = (_text: string) => false
+  /** True while the program fails its probe after a reload. */
+  isAiling = () => false
   afterWrite: (() => void) | undefined
   onList = () => {}
   program: Program | undefined
@@ -225,7 +253,7 @@ export class World {
 
   /** The value that serves, without its list. */
   get serves() {
-    return this.program?.isUp ? this.program.runs.split(' ').slice(0, 2).join(' ') : undefined
+    return this.program?.isUp ? valueIn(this.program.runs) : undefined
   }
 
   /** What the ledger shows. */
@@ -236,6 +264,21 @@ export class World {
       reason,
       runs: this.values[runningRevision ?? revision],
     }
+  }
+
+  /** A program starts with a live value, or in the two exceptions with one that it has run. */
+  judgeStart({ firstRevision, hadKeepers }) {
+    const value = valueIn(this.disk.get('main'))
+    const live = this.values.slice(firstRevision)
+    const isException = !hadKeepers || this.isDiskFull || live.some((one) => this.declined.has(one))
+    if (!live.includes(value) && !(isException && this.ran.has(value)))
+      this.faults.push(`started with "${value}" while "${live.at(-1)}" is live`)
+  }
+
+  /** No value is `applied` before a program has run it. */
+  judgeLedger() {
+    const { state, runs } = this.row
+    if (state === 'applied' && !this.ran.has(runs)) this.faults.push(`"${runs}" is applied, and has never run`)
   }
 
   publish(kind: (typeof kinds)[number], value = `${kind} ${this.values.length}`) {
@@ -261,11 +304,11 @@ export class World {
   restart() {
     if (!this.program) return
     this.program.isStopping = true
-    this.program.die('stopped')
+    this.program.die()
   }
 
   killProgram() {
-    this.program?.die('killed by SIGKILL', true)
+    this.program?.die()
   }
 
   killAgent() {

@@ -40,10 +40,6 @@ export interface SupervisorOptions {
 export class Supervisor {
   readonly #options: SupervisorOptions
   #files: ConfigFiles | undefined
-  /** Delivers the newest configs from the beginning. Resolves when a set of files is on disk. */
-  #feed = async (): Promise<void> => {}
-  /** True if the last run has refused its files, so that the next start must choose them again. */
-  #hasRefused = false
   #revision = 0
   #hasFailed = false
   /** Resolves when the last run has exited and `#files` has been notified. */
@@ -103,7 +99,6 @@ export class Supervisor {
     const reason = await untilUp(up, signal)
     if (signal.reason?.code === 'E_TIMEOUT') {
       child.log(`the command is not up in time, and starts again: ${reason}`)
-      await this.#crashed(`it was not up in time: ${reason}`, false)
       await this.stop(true)
       throw signal.reason
     }
@@ -151,8 +146,15 @@ export class Supervisor {
     const isRunning = (): boolean => this.#child !== undefined && this.#child.code === undefined
     const tell = this.#options.child.log
     let ready = ignore
+    const written = new Promise<void>((resolve) => {
+      ready = resolve
+    })
+    const { up, onChange, verify } = this.#options
+    // Only a service has these options.
+    const isJob = !up && !onChange && !verify
+    const mayStandBy = (): boolean => this.#hasSlot || !this.#firstStart
     const isAlive = (): boolean => isRunning() && !this.#isLeaving
-    this.#files = new ConfigFiles({ mayStandBy: true, memory: program.memory, isAlive, tell, ready: () => ready() })
+    this.#files = new ConfigFiles({ mayStandBy, memory: program.memory, isJob, isAlive, tell, ready })
     this.#updates = new ListUpdates({ link: program, tell, isRunning })
     const reader = this.#updates.around(this.#files.readerFor(this.#rules(instance, this.#updates.lists)))
     const apply: ConfigReader['apply'] = (configs, context) => {
@@ -164,13 +166,9 @@ export class Supervisor {
       })
     }
     const names = this.#options.targets.map(({ name }) => name)
-    this.#feed = () =>
-      new Promise((resolve) => {
-        ready = resolve
-        const feed = program.feed(names, { ...reader, apply, parts: this.#options.targets })
-        this.#feedError = () => feed.trouble
-      })
-    await this.#feed()
+    const feed = program.feed(names, { ...reader, apply, parts: this.#options.targets })
+    this.#feedError = () => feed.trouble
+    await written
   }
 
   /** Ends the updates of the lists in the files. */
@@ -186,7 +184,7 @@ export class Supervisor {
   /** True if the newest change failed. Call it after the command has exited. */
   async hasFailed(): Promise<boolean> {
     await this.#lastRunEnded
-    // Lets a pending rejection of `apply` put the files back, and set the flag.
+    // Lets a pending rejection of `apply` set the flag.
     await nextTurn()
     await this.#files?.idle()
     await nextTurn()
@@ -263,23 +261,12 @@ export class Supervisor {
     // Without an `up` probe, the command counts as up once it has survived the settle time.
     settled.then(() => !up && child.code === undefined && this.#files?.up(), ignore)
     this.#lastRunEnded = child.ended.then(async (code) => {
-      const failure = await settled.catch((error: unknown) => error)
-      if (!this.#isLeaving) await (code === 0 ? this.#completed() : this.#crashed(`exit code ${code}`, code === KILLED))
-      this.#files?.ended(failure)
-      const suspension = this.#hasRefused && this.#suspension
-      if (suspension) await Promise.race([this.#feed(), suspension.over])
-      this.#hasRefused = false
+      const early = await settled.catch((error: unknown) => error)
+      const hasCrashed = !this.#isLeaving && code !== 0
+      const crash = hasCrashed ? new Error(`the command ended with exit code ${code}`) : undefined
+      if (!this.#isLeaving && code === 0) await this.#files?.completed()
+      this.#files?.ended(early ?? crash)
     })
-  }
-
-  /** Only a service has these options. */
-  async #completed(): Promise<void> {
-    const { up, onChange, verify } = this.#options
-    await this.#files?.completed(!up && !onChange && !verify)
-  }
-
-  async #crashed(how: string, wasKilled: boolean): Promise<void> {
-    if (await this.#files?.crashed(how, wasKilled)) this.#hasRefused = true
   }
 
   /** Rejects when the command ends within the settle time. With `mayEnd`, exit code 0 is no failure. */
@@ -296,8 +283,5 @@ export class Supervisor {
       throw new Error(`the command ended with exit code ${code} within ${settleMs} ms of r${revision}`)
   }
 }
-
-/** The exit code that a shell gives for SIGKILL. */
-const KILLED = 128 + 9
 
 const ignore = (): void => {}
