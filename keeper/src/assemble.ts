@@ -140,7 +140,6 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
   const deploy = deployFeature(platform, {
     fillSecrets: config.fillSecrets,
     masks: config.masks,
-    startValues: config.startValues,
     hostRule: access.hostRule,
     sealingKeys: options.sealingKeys,
   })

@@ -54,7 +54,6 @@ const PUSH_STORE_EPOCH = (1 << 3) | 0
 const PUSH_REVISION = (2 << 3) | 0
 const PUSH_CHANGES = (3 << 3) | 2
 const CHANGE_VALUE = (4 << 3) | 2
-const CHANGE_LAST_RUN = (15 << 3) | 2
 const CHUNK_TOTAL_BYTES = (1 << 3) | 0
 const CHUNK_OFFSET = (2 << 3) | 0
 const CHUNK_BYTES = (3 << 3) | 2
@@ -91,13 +90,6 @@ export function partsOfChange({
   const begin = Buffer.from([CHANGE_VALUE, ...varint(value.length)])
   return [configChange.encode({ name, revision, hash }), begin, value, configChange.encode(tail)]
 }
-
-/** Adds `last_run` to an encoded change. */
-export const withLastRun = (change: Parts, lastRun: Parts): Parts => [
-  ...change,
-  Buffer.from([CHANGE_LAST_RUN, ...varint(lengthOf(lastRun))]),
-  ...lastRun,
-]
 
 /** Builds a Push from changes that are already encoded, without the enclosing ServerFrame. */
 export function partsOfPush(storeEpoch: number, revision: number, changes: readonly Parts[]): Parts {

@@ -22,7 +22,6 @@ export {
   push,
   serverFrame,
   status,
-  withLastRun,
 } from './frames.js'
 export type * from './gen/messages.js'
 export type * as Plain from './gen/plain.js'

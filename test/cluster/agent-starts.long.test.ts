@@ -1,6 +1,5 @@
 /** A service with the SDK comes up again under its agent, whatever part of its start a value breaks. */
 
-import { execFileSync } from 'node:child_process'
 import { describe, test } from 'vitest'
 import { writeTree } from '../harness/tree.js'
 import { scene } from './files-scene.js'
@@ -85,107 +84,10 @@ describe.concurrent('a service with the SDK', () => {
     expect(await answer()).toBe('one')
   })
 
-  test.for(['drained', 'lost'])(
-    'whose host is %s comes up, though no start has tried its value',
-    async (how, { expect }) => {
-      const { site, change, eventually, answer, ledger, loseHost } = await serving(expect, 0)
-      await site.startAgent('h2')
-      expect(await change({ text: 'throws' })).toMatchObject({ code: 0 })
-      if (how === 'lost') await loseHost('h1')
-      else expect(await site.keeper('host', 'drain', 'h1')).toMatchObject({ code: 0 })
-      await site.until('shop/app', ({ host }) => host === 'h2')
-      await eventually(answer).toBe('one')
-      await eventually(ledger).toMatch(/failed.*it starts with r\d+, and then gets/)
-    },
-  )
-
   test('is not up in a new version before the `run` that the old one has called', async ({ expect }) => {
     const { change, answer, deploy } = await serving(expect, 0)
     const slow = { ...deploy, command: ['node', 'service.mjs', '8000'] }
     expect(await change({ text: 'two' }, { rollout: { watch: '1s' }, deploy: slow })).toMatchObject({ code: 0 })
     expect(await answer()).toBe('two')
-  })
-})
-
-describe.concurrent('a drain after a secret was replaced by one that no start has tried', () => {
-  const reader = `const { text } = JSON.parse(require('fs').readFileSync('app.json', 'utf8'))
-    console.log('logs in with', text)
-    if (text.startsWith('throws')) process.exit(1)
-    require('http').createServer((_, answer) => answer.end(text)).listen(process.env.KEEPER_PORT_HTTP, '127.0.0.1')`
-
-  async function replaced(expect, way, text) {
-    const given = await scene(expect)
-    const { site, srv, base, change, eventually, answer } = given
-    const put = async (secret) => {
-      await writeTree(site.folder, { 'srv/password': secret })
-      const args = ['shop/password', '--from-file', srv('password'), '--wait', '100%']
-      expect(await site.keeper('secret', 'put', ...args)).toMatchObject({ code: 0 })
-    }
-    await writeTree(site.folder, { 'srv/service.mjs': service, 'srv/reader.cjs': reader, 'srv/password': 'former' })
-    await site.keeper('secret', 'put', 'shop/password', '--from-file', srv('password'))
-    const deploy =
-      way === 'the SDK'
-        ? { command: ['node', 'service.mjs', '0'], ports: base.ports }
-        : { ...base, command: ['node', 'reader.cjs'], place: { hostLost: '1s' } }
-    expect(await change({ text: '${secret:shop/password}' }, { deploy })).toMatchObject({ code: 0 })
-    await eventually(answer).toBe('former')
-    await site.startAgent('h2')
-    await site.until('shop/app')
-    await put(text)
-    return { ...given, put }
-  }
-
-  test.for([
-    ['the SDK', 'throws'],
-    ['the SDK', 'fails'],
-    ['a file', 'throws'],
-  ])('moves a program with %s with its former secret if it %s', async ([way, text], { expect }) => {
-    const { site, put, eventually, answer, ledger } = await replaced(expect, way, text)
-    await site.keeper('host', 'drain', 'h1', '--no-wait')
-    await site.until('shop/app', ({ up, host }) => up && host === 'h2')
-    await eventually(answer).toBe('former')
-    await eventually(ledger).toContain('failed')
-    await put('second')
-    await site.keeper('restart', 'app-0')
-    await eventually(answer).toBe('second')
-  })
-
-  test('keeps that secret through a push and a lost host, and masks it on the next one', async ({ expect }) => {
-    const { site, change, crash, eventually, answer, ledger, loseHost } = await replaced(expect, 'a file', 'throws')
-    await crash()
-    await eventually(ledger).toContain('failed')
-    await eventually(answer).toBe('former')
-    await change({ text: '${secret:shop/password}', more: 1 })
-    await loseHost('h1')
-    await site.until('shop/app', ({ up, host }) => up && host === 'h2')
-    await eventually(answer).toBe('former')
-    const logs = () => execFileSync('grep', ['-rah', 'logs in with', `${site.folder}/h2`], { encoding: 'utf8' })
-    await eventually(logs).not.toMatch(/former|throws/)
-  })
-
-  test('leaves a program whose secret was withdrawn in service, and restarts it for no further push', async ({
-    expect,
-  }) => {
-    const { site, change, answer } = await replaced(expect, 'the SDK', 'second')
-    const isKept =
-      (why) =>
-      ({ up, reason }) =>
-        up && reason.includes(`cannot leave h1: ${why}`)
-    await change({ text: 'throws' })
-    await site.keeper('host', 'drain', 'h1', '--no-wait')
-    const [first] = await site.until('shop/app', isKept('its role has refused'))
-    expect(await change({ text: 'mended' })).toMatchObject({ code: 0 })
-    expect(await site.until('shop/app', isKept('its last start has needed'))).toMatchObject([{ pid: first.pid }])
-    expect(await answer()).toBe('former')
-    await site.keeper('restart', 'app-0')
-    await site.until('shop/app', ({ up, host }) => up && host === 'h2')
-    expect(await answer()).toBe('mended')
-  })
-
-  test('ends with 0 if the program starts with it', async ({ expect }) => {
-    const { site, answer } = await replaced(expect, 'the SDK', 'second')
-    const stderr = expect.stringContaining('it first restarts here, as no start has tried shop/app')
-    expect(await site.keeper('host', 'drain', 'h1')).toMatchObject({ code: 0, stderr })
-    expect(await answer()).toBe('second')
   })
 })

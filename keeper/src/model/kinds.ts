@@ -10,7 +10,6 @@ import { isSilent } from './records/deploy.js'
 import type { FinalStateRecord } from './records/process.js'
 import type { RecordKind, RecordTypes } from './records.js'
 import { DEFAULT_NAMESPACE, recordPath, recordRange } from './records.js'
-import { isStillPublished } from './refused.js'
 import { readRole } from './role.js'
 import { readRollouts } from './rollout/record.js'
 import type { Writes } from './writes.js'
@@ -123,13 +122,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   // The lifecycle state of a process.
   life: { whenFull: 'allow', retention: LEASE },
   restart: { whenFull: 'allow', retention: LEASE },
-  refused: {
-    whenFull: 'allow',
-    retention: [
-      { unused: (store) => (refused) => !isStillPublished(store, refused), keptMax: limits.pastRefusalsMax },
-      { keptMax: limits.refusedValuesMax },
-    ],
-  },
+  refused: { whenFull: 'allow', retention: [{ keptMs: limits.sweepAllMs }] },
   unlisted: { whenFull: 'allow', retention: LEASE },
   serves: { whenFull: 'allow', retention: LEASE },
   // The final state of an ended session.

@@ -31,3 +31,7 @@ test.each([
 ])('a record %s of today is read as it is stored', (kind, stored) => {
   expect(read(kind, stored)).toStrictEqual({ v: 1, ...stored })
 })
+
+test('a placement of 0.14.0 is read without its marks of a test start and of a restore', () => {
+  expect(read('placement', { host: 'h1', isTestStart: true, isAdopted: true })).toEqual({ v: 1, host: 'h1' })
+})

@@ -46,9 +46,13 @@ function withEnding(line: Line): Line {
   return ending ? withCause({ ...line, ending }) : line
 }
 
+/** 0.14.0 has these two marks. Each next placement is a copy, and would carry them on. */
+type OldPlacement = PlacementRecord & { readonly isTestStart?: true; readonly isAdopted?: true }
+
 /** By kind of record. Each function returns a record of today unchanged. */
 const upgrades: Readonly<Record<string, (record: never) => unknown>> = {
-  placement: (placement: PlacementRecord) => withCause(placement, placement.why),
+  placement: ({ isTestStart: _test, isAdopted: _adopted, ...placement }: OldPlacement) =>
+    withCause(placement, placement.why),
   run: (run: Partial<RunRecord>) => ({ ...withCause(run), exits: run.exits?.map((exit) => withCause(exit)) }),
   lastword: (final: FinalStateRecord) => withCause(final),
   problem: (problem: ProblemRecord) => (problem.kind === 'crashing' ? withCause(problem) : problem),

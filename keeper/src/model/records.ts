@@ -52,7 +52,6 @@ import type {
   SilentRecord,
   UnlistedRecord,
 } from './records/process.js'
-import type { RefusedRecord } from './records/refused.js'
 import type { RequestRecord } from './records/request.js'
 import type { RolloutRecord } from './records/rollout.js'
 import type { RetiredRecord, SecretRecord } from './records/secret.js'
@@ -164,7 +163,8 @@ export interface RecordTypes {
   /** The lifecycle state of a process. */
   life: LifeRecord
   restart: RestartRecord
-  refused: RefusedRecord
+  /** Only 0.14.0 writes it: a value that a role has refused. Nothing reads it. */
+  refused: { readonly v: 1 }
   files: FilesRecord
   unlisted: UnlistedRecord
   slot: SlotRecord

@@ -57,6 +57,13 @@ test.each([
   }
 })
 
+test('the records `refused` of 0.14.0 go', async () => {
+  const { write, pass, paths } = stage()
+  await write('refused', ['push/room/push/room/id'], () => ({ config: 'push/room', revision: 7, ran: [] }))
+  for (const _sweep of [1, 2]) await pass(limits.sweepAllMs)
+  expect(paths('refused')).toEqual([])
+})
+
 test('records in use stay, however old they are and however many follow', async () => {
   const { write, pass, paths, clock } = stage()
   await write('placement', ['push/room/placed'], () => ({ host: 'used' }))

@@ -52,9 +52,6 @@ export const deployLimits = {
   preflightTimeoutMs: 10_000,
   refusedMoveMs: 5_000, // time for which a process cannot start, before it leaves a host that fails its trial
   failingMoveMs: 20_000, // time for which a process fails without a known cause, before it is tried on another host
-  testStartSettleMs: 10_000, // time for which a process is up, before its start counts as a test of its values
-  startLeadMs: 60_000, // time before a process is up, in which its start may have read its values
-  testStartTries: 4, // times its role’s `start` time that a move waits for a test start
   exitsBeforeMove: 5,
   failingMovesMax: 2, // hosts that a process leaves for one failure without a known cause
   jobRunsKept: 50, // runs that `keeper runs` keeps for each name of a job

@@ -3,10 +3,6 @@ export const runtimeLimits = {
   // Records that are no longer in use
   finalStatesKeptMax: 1_000, // final states of ended processes that no view lists
   finalStateKeptMs: 86_400_000, // time after which such a final state is deleted
-  refusedValuesMax: 10_000, // refused values for which the keepers remember what ran instead
-  pastRefusalsMax: 1_000, // kept refusals of replaced values, which show what a running process has started with
-  lastRunsMax: 8,
-  refusedWitnessesMax: 8,
   finalStatesMax: 10_000, // final states in all, with the silent and fenced processes that views list
   emptyHostsKeptMax: 200, // silent hosts without processes; as many again may be drained
   emptyHostKeptMs: 7 * 86_400_000, // time after which such a host is forgotten, unless it is drained

@@ -71,7 +71,7 @@ async function change(
   const planned = await client.call('deploy', 'ChangeData', { ...request, dryRun: true })
   if (planned.hasRefused)
     output.error(
-      `warning: ${planned.path} has refused a config, and ${planned.to} cannot get the values that it ran: mend or undo that change, or it may not start there`,
+      `warning: ${planned.path} has refused a config, and gets its live value on ${planned.to}: mend or undo that change, or it may not start there`,
     )
   const question =
     action === 'delete'

@@ -17,7 +17,7 @@ import { watchRecords } from '../../runtime/record-watch.js'
 import type { SessionHub } from '../../session/hub/hub.js'
 import type { Masking } from '../../session/wire/free-text.js'
 import type { CheckChange, CollectChangeWarnings } from '../access/types.js'
-import type { ProcessSecrets, StartValues } from '../deploy/types.js'
+import type { ProcessSecrets } from '../deploy/types.js'
 import type { Feature, Platform } from '../feature.js'
 import type { ProblemSources } from '../problems/types.js'
 import { blobCollector } from './cleanup/blob-collector.js'
@@ -74,7 +74,6 @@ export interface ConfigFeature extends Feature {
   /** Fills the secrets into a string of a role file. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
   fillSecrets(text: string): string
   readonly masks: ProcessSecrets
-  readonly startValues: StartValues
   /** The secret mask for the process at `cluster/role/instance`, by the labels of its session if it has one. */
   maskOfProcess(path: string): Masking
   readonly forProblems: Pick<ProblemSources, 'sessionsOf' | 'readerRows' | 'undoState'>
@@ -153,7 +152,6 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     status: configStatus(context, labels),
     fillSecrets: (text) => new SecretValues(platform.member.store, sealingKeys).fillText(DEFAULT_NAMESPACE, text),
     masks: push.masks,
-    startValues: push.lastRuns,
     maskOfProcess: (path) =>
       push.masks.of(DEFAULT_NAMESPACE, labelsOfPath(path), ...readJoinedLabels(platform.member.store, path)),
     ledger: (query) => push.ledger(query),
@@ -178,7 +176,6 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     },
     controllers: [
       push.restartRequests,
-      push.refusals,
       push.fileReports,
       blobCollector(platform),
       new Sweeper({ ...platform, surplusEvents: options.surplusEvents }),

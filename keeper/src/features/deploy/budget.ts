@@ -13,8 +13,6 @@ export interface Disruption {
   readonly next: PlacementRecord
   /** Set if the process runs a change that was taken back: when that was. */
   readonly wentBackMs?: number | undefined
-  /** May return a step or a wait that comes before `next`. It reads many records, so it is asked only within the budget. */
-  readonly instead?: (() => PlacementRecord | Wait | undefined) | undefined
 }
 
 /** From this count on, a role without `away` restarts one process beside its chronic cases, up to this share of them. */

@@ -14,7 +14,6 @@ import { type DeployedInstance, type Fleet, isBarred, readAll, readFleet } from 
 import { hostsWithFolder, whyHostRefuses } from './pins.js'
 import type { Questions } from './questions.js'
 import { loadsOf, Spread } from './spread.js'
-import { startRisksOf } from './start-risks.js'
 import type { Deploying } from './types.js'
 
 type Context = Deploying & { readonly questions: Questions }
@@ -165,8 +164,7 @@ function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataR
       tx.set('placement', path, { ...placement, restart: `empty data folder by ${request.author}` })
     note(tx, request, path, `moves ${instance} to ${empty ? 'an empty' : 'the'} data folder on ${host}`)
   }
-  const moving = placement?.host === host ? undefined : instanceAt(fleet, path)
-  const hasRefused = moving !== undefined && startRisksOf(fleet, moving).some((risk) => !risk.isCoveredOn(host))
+  const hasRefused = placement?.host !== host && fleet.refusedConfigOf?.(path) !== undefined
   return { path, from: before?.host ?? '', to: host, hasRefused }
 }
 

@@ -80,28 +80,19 @@ export class Draft {
   }
 
   /** Proposes that the process stops in order to leave its host, within the restart budget. */
-  move(instance: Placed, { why, ...more }: Move, instead?: Disruption['instead']): void {
+  move(instance: Placed, { why, ...more }: Move): void {
     const next = { ...this.nextGeneration(instance, why), ...more, leaving: true } as const
-    this.#disruptions.push({ instance, next, instead })
+    this.#disruptions.push({ instance, next })
   }
 
   /** Turns each proposed restart and move into a step or a wait. Call it last. */
   finish(): void {
-    for (const [{ instance, next, wentBackMs, instead }, wait] of spendBudget(
-      this.role,
-      this.healths,
-      this.#disruptions,
-    )) {
+    for (const [{ instance, next, wentBackMs }, wait] of spendBudget(this.role, this.healths, this.#disruptions)) {
       const isWayBack = wentBackMs !== undefined && { isWayBack: true }
       if (wait)
         this.#plan.waits.set(instance.path, { ...wait, ...isWayBack, cause: wait.why, why: `${next.why}: ${wait.why}` })
-      else this.#take(instance, instead?.() ?? next)
+      else this.step(instance, next)
     }
-  }
-
-  #take(instance: DeployedInstance, next: PlacementRecord | Wait): void {
-    if ('host' in next) this.step(instance, next)
-    else this.#plan.waits.set(instance.path, next)
   }
 
   /** Returns the instance's placement in a new generation, which makes its agent replace the process. */
@@ -122,8 +113,6 @@ export class Draft {
       restart: undefined,
       claimedWallMs: undefined,
       isRestartHeld: undefined,
-      isTestStart: undefined,
-      isAdopted: undefined,
       wasCrashing: health?.cause === 'crashing' || undefined,
       // A restart for ill health must not make the victim of a change look as if it had been sick before.
       // Nor does the loss of its host cure a process.

@@ -13,7 +13,7 @@ export interface Failure {
   readonly isAtStart: boolean
   /** True if the process has failed often and long enough to try another host. */
   readonly isPersistent: boolean
-  /** True if a new process lives. It may have recovered, as with earlier values that only its host has. */
+  /** True if a new process lives. It may have recovered. */
   readonly runsAgain?: boolean
 }
 

@@ -4,6 +4,7 @@ import type { Holder } from '@keeper/agent'
 import { groupBy } from '../../base/lists.js'
 import { type Health, healthOf, type Moment } from '../../model/health.js'
 import { principalsOfOldAgent } from '../../model/old-records.js'
+import { problemPath } from '../../model/problems/list.js'
 import type { Process } from '../../model/process.js'
 import { currentRun, instanceOf, probeFaultOf, readProcess, roleOf } from '../../model/process.js'
 import { isControlPaused, readPaths, readRecord, readRecords } from '../../model/read.js'
@@ -23,7 +24,7 @@ import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
 import type { HostRights, HostRule } from '../access/types.js'
 import { type Role, readDeployedRoles } from './roles.js'
-import type { Deploying, StartValues } from './types.js'
+import type { Deploying } from './types.js'
 
 /** One instance of a deployed role. It exists with or without a running process. */
 export interface DeployedInstance extends Process {
@@ -60,7 +61,8 @@ export interface Fleet extends Moment {
   /** The access file's limits on a host. Default: none. */
   rightsOf?(host: string): HostRights
   readonly roles: ReadonlyMap<string, Role>
-  readonly startValues?: StartValues
+  /** The config whose live value a process refuses, while it runs an older one. */
+  refusedConfigOf?(path: string): string | undefined
   /** As `ConfigRecord.stopsRole`. */
   isRetired?(role: string): boolean
   /** By role: its wanted instances in order, then surplus instances that are still placed. */
@@ -88,14 +90,26 @@ export const readHosts = (store: StoreReader): Map<string, HostRecord> => readAl
 export const readBrake = (store: StoreReader): PausedRecord | undefined =>
   readRecord(store, namespace, 'paused', 'brake')?.record
 
-export const readFleet = ({ member, quorum, hostRule, startValues }: Deploying): Fleet =>
-  new FleetCache(member.store, hostRule, startValues).read(quorum.moment())
+/** Reads the open problems, because the ledger is not in the store. */
+function readRefusedConfig(store: StoreReader, path: string): string | undefined {
+  return (['rejected', 'failed'] as const)
+    .flatMap(
+      (kind) =>
+        readRecord(store, namespace, 'problem', problemPath({ kind, role: roleOf(path), subject: '' }))?.record ?? [],
+    )
+    .find(({ endedMs, processes, subject, config }) => {
+      const runsOlder = config !== undefined && config.runs > 0 && config.runs !== config.wanted
+      return !endedMs && runsOlder && processes.includes(path) && roleOfFile(subject) === undefined
+    })?.subject
+}
+
+export const readFleet = ({ member, quorum, hostRule }: Deploying): Fleet =>
+  new FleetCache(member.store, hostRule).read(quorum.moment())
 
 /** Caches the fleet, and rereads only changed records. To reuse the cache, pass every record change to `changed`. */
 export class FleetCache {
   readonly #store: StoreReader
   readonly #hostRule: HostRule
-  readonly #startValues: StartValues
   readonly #instances = new Map<string, DeployedInstance>()
   readonly #instancesByRole = new Map<string, readonly DeployedInstance[]>()
   #roles: ReadonlyMap<string, Role> | undefined
@@ -105,8 +119,7 @@ export class FleetCache {
   #abilities: Map<string, AbilityRecord> | undefined
   #preflights: Map<string, PreflightRecord> | undefined
 
-  constructor(store: StoreReader, hostRule: HostRule, startValues: StartValues) {
-    this.#startValues = startValues
+  constructor(store: StoreReader, hostRule: HostRule) {
     this.#hostRule = hostRule
     this.#store = store
   }
@@ -166,7 +179,7 @@ export class FleetCache {
       preflights: this.#preflights,
       agents: this.#agents,
       roles: this.#roles,
-      startValues: this.#startValues,
+      refusedConfigOf: (path) => readRefusedConfig(store, path),
       isRetired: (role) => readRecord(store, namespace, 'config', roleFileName(role))?.record.stopsRole === true,
       instances: new Map(Array.from(roles, (role) => [role, this.#instancesOf(role)])),
       brake: readBrake(store),

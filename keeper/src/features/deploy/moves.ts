@@ -10,7 +10,6 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Program } from '@keeper/agent'
-import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import type { Health } from '../../model/health.js'
 import { currentRun, instanceOf } from '../../model/process.js'
@@ -22,7 +21,6 @@ import { findFolder, moveAdvice, pinOf, whyHostRefuses } from './pins.js'
 import { healthForPlan } from './restarts.js'
 import { fits, type Release, type Role } from './roles.js'
 import type { Choice, Spread } from './spread.js'
-import { failedTestOf, startRisksOf } from './start-risks.js'
 
 /**
  * The decision on a failing instance: it moves for the reason `why`, or stays for the reason `wait`. `wait` is
@@ -126,36 +124,21 @@ export class Moves {
     return this.#spread.choose({ instance, release: this.#releaseOf(instance), among: isOther })
   }
 
-  /** As `elsewhere`, but while its role refuses a config, a process that serves needs a host on which it can start. */
-  safelyElsewhere(instance: Placed, among: (host: string) => boolean = () => true): Choice {
-    // A process with data stays for that reason, or follows its data.
-    if (this.#isOutOfService(instance) || this.pinOf(instance) !== undefined) return this.elsewhere(instance, among)
-    const name = instanceOf(instance.path)
-    const stop = `After keeper stop ${name} it moves, and cannot start until then`
-    const risks = startRisksOf(this.#fleet, instance)
-    const failed = risks.length === 0 ? failedTestOf(this.#fleet, instance) : []
-    if (failed.length > 0) {
-      const why = `its last start has needed a value of ${briefList(failed)} that no other host can get`
-      return { host: '', why: `${why}: mend that config, and keeper restart ${name}. ${stop}` }
-    }
-    const isSafe = (host: string): boolean => among(host) && risks.every((risk) => risk.isCoveredOn(host))
-    const { candidates } = this.#spread
-    if (risks.length === 0 || candidates.length === 0 || candidates.some(([host]) => isSafe(host)))
-      return this.elsewhere(instance, isSafe)
-    const configs = briefList([...new Set(risks.map(({ config }) => config))])
-    const why = risks.every((risk) => risk.hasUntriedSecret)
-      ? `no start has shown that its former secret still works: mend or undo that change, or try keeper restart ${name}`
-      : `no other host can get what it runs: mend or undo that change. ${stop}`
-    return { host: '', why: `its role has refused ${configs}, and ${why}` }
+  /**
+   * As `elsewhere`, for a process that could serve where it is. A process that refuses a config may be unable to start
+   * on another host. The restart budget then stops further moves, unless it lets the whole role be away.
+   */
+  safelyElsewhere(instance: Placed, among?: (host: string) => boolean): Choice {
+    const { count, away } = this.#role
+    const mayEndRole = count <= away && this.pinOf(instance) === undefined && !this.#isOutOfService(instance)
+    const config = mayEndRole ? this.#fleet.refusedConfigOf?.(instance.path) : undefined
+    if (config === undefined) return this.elsewhere(instance, among)
+    const wayOut = `mend or undo that change, or keeper stop ${instanceOf(instance.path)}`
+    return { host: '', why: `it refuses ${config}, and another host has only the live value: ${wayOut}` }
   }
 
   #isOutOfService(instance: Placed): boolean {
-    const { state, cause, sinceMs } = healthForPlan(this.#fleet, this.#role, instance)
-    // A start fails a few times before it gets the earlier values, and counts as crashing for a while after that.
-    const runsAgain = cause === 'crashing' && currentRun(instance)?.state === 'running'
-    const mayRecover =
-      (cause === 'crashing' || cause === 'start-failed') && this.#fleet.nowMs - sinceMs < this.#role.startMs
-    return instance.stopped !== undefined || (state === 'unhealthy' && !runsAgain && !mayRecover)
+    return instance.stopped !== undefined || healthForPlan(this.#fleet, this.#role, instance).state === 'unhealthy'
   }
 
   /** A host that may run the instance, and on which it would be further apart from the others of its role. */

@@ -34,10 +34,9 @@ const watched = [
   'trial',
   'pin',
   'secret',
-  'refused',
 ] as const
 
-type Orderer = Actor & Pick<DeployOptions, 'masks' | 'startValues'>
+type Orderer = Actor & Pick<DeployOptions, 'masks'>
 
 const namesSecrets = ({ kind, kv }: RecordChange): boolean =>
   kind === 'secret' || (kind === 'config' && kv !== undefined && Buffer.from(kv.value).includes('"secrets"'))
@@ -61,7 +60,7 @@ export async function sendOrders(
   let paths: Set<string> | undefined
   const concerns = (change: RecordChange): boolean => {
     const { kind, path, kv } = change
-    if (path === ACCESS_CONFIG || kind === 'refused' || namesSecrets(change)) return true
+    if (path === ACCESS_CONFIG || namesSecrets(change)) return true
     // A `trial` record requests a preflight check of a program from a host's agent.
     if (kind === 'trial') return hostOfPreflight(path) === host
     const wasHere = paths?.has(path)
@@ -92,11 +91,11 @@ export async function sendOrders(
 }
 
 /** Returns the secrets to mask in an instance's log, but only if the agent could read them with its credential. */
-function secretsFor({ member: { store }, masks, startValues }: Orderer, host: string, path: string): Message[] {
+function secretsFor({ member: { store }, masks }: Orderer, host: string, path: string): Message[] {
   const placement = readRecord(store, namespace, 'placement', path)?.record
   const labels = labelsOn(store, host, path)
   // The process may still print a value that was replaced while it ran.
-  const values = [...startValues.formerSecretsOf(path, labels), ...masks.present(namespace, labels, placement?.wallMs)]
+  const values = masks.present(namespace, labels, placement?.wallMs)
   // A `stray` placement is known only from the agent's own claim after a restore, so it gets no secrets.
   if (values.length === 0 || placement?.stray) return []
   return [{ secrets: { path, values } }]

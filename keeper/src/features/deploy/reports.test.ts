@@ -4,7 +4,7 @@ import { systemClock } from '../../base/clock.js'
 import { readRecord } from '../../model/read.js'
 import { bySystem, transact } from '../../runtime/transact.js'
 import { SharedLog } from '../../session/testing/shared-log.js'
-import { takeReports, writePlacement } from './reports.js'
+import { takeReports } from './reports.js'
 
 const path = 'push/room/room-0'
 const agent = { host: 'h1', mayRun: () => true }
@@ -34,33 +34,6 @@ test.each([
   await report({ id: 2n, attachment: 2 }, 'stopped')
   await expect(report(earlier, 'stopping')).rejects.toMatchObject({ code: 'E_CONNECTION' })
   expect(readRecord(member.store, 'default', 'run', path).record.state).toBe('stopped')
-})
-
-test.each([
-  ['the same program keeps', 'one', expect.any(Number)],
-  ['another program forgets', 'two', undefined],
-])('a stopped instance that moves with %s when it last came up', async (_, command, lastUpAtMs) => {
-  const [member] = new SharedLog(systemClock, ['n1']).members
-  const actor = { member, clock: systemClock, masks: { of: () => undefined } }
-  const place = (host, generation, word) =>
-    transact(actor, bySystem, (tx) =>
-      writePlacement(tx, path, { v: 1, host, generation, why: '', program: { command: [word] } }),
-    )
-  const report = (generation, state) =>
-    takeReports(
-      actor,
-      agent,
-      { id: 2n, attachment: 1 },
-      { runs: [{ ...nothing, path, generation, state }], fetched: [], trials: [] },
-    )
-  await transact(actor, bySystem, (tx) => tx.set('session', '2', { v: 1, attachment: 1 }))
-  await place('h1', 1, 'one')
-  await report(1, 'running')
-  await report(1, 'stopped')
-  await place('h1', 2, command)
-  await report(2, 'stopped')
-  await place('h2', 3, command)
-  expect(readRecord(member.store, 'default', 'placement', path).record.lastUpAtMs).toEqual(lastUpAtMs)
 })
 
 test('a reported exit frees the slot of that session alone, also after its name has a new session', async () => {

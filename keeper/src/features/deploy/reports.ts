@@ -7,11 +7,10 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { heldSlotOf, instanceOf, readProcess, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
-import { lastKnownStart, lastUpOf, type PlacementRecord, type RunRecord } from '../../model/records/deploy.js'
+import { lastGoodStart, type PlacementRecord, type RunRecord } from '../../model/records/deploy.js'
 import { unknownConfigs } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { isFromSnapshot } from '../../model/restored.js'
-import { programOf } from '../../model/role.js'
 import { causeOf } from '../../model/sentences.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import { onEachChange } from '../../runtime/record-watch.js'
@@ -76,7 +75,7 @@ export function writePlacement(
   const before = tx.get('placement', path)
   const run = readRecord(tx.store, namespace, 'run', path)?.record
   const credential = run?.credential
-  const lastUpAtMs = lastUpOfProgram(next, before, run)
+  const lastUpAtMs = lastGoodStart(before, run, tx.wallMs)
   tx.set('placement', path, next && { ...next, lastUpAtMs })
   const cause = next && causeOf(next)
   // Log the restart here, because a hung process has no session whose end would log it.
@@ -105,16 +104,6 @@ export function writePlacement(
     tx.set('credential', credential, { v: 1, process: path })
 }
 
-/** `PlacementRecord.lastUpAtMs`. Another program may not fit the values of that time. */
-function lastUpOfProgram(
-  next: PlacementRecord | undefined,
-  before: PlacementRecord | undefined,
-  run: RunRecord | undefined,
-): number | undefined {
-  if (!before || programOf(next?.program) !== programOf(before.program)) return undefined
-  return lastKnownStart(before, run?.generation === before.generation ? run : undefined)
-}
-
 function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): void {
   const { store, wallMs } = tx
   const before = readRecord(store, namespace, 'run', path)?.record
@@ -123,7 +112,7 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
     before?.state === report.state && before.pid === report.pid && before.generation === report.generation
   const sinceWallMs = isSameState ? before.sinceWallMs : wallMs
   const probed = report.probeFault && { probeFaultWallMs: (isSameState && before.probeFaultWallMs) || wallMs }
-  const lastUpAtMs = report.state !== 'running' && before?.generation === report.generation && lastUpOf(before)
+  const lastUpAtMs = isSameState ? before.lastUpAtMs : lastGoodStart(undefined, before, wallMs)
   const exitTimes = { ...failingSince(report, before, wallMs), ...lastExitTime(report, before, wallMs) }
   const run: RunRecord = { ...report, v: 1, sinceWallMs, ...exitTimes, ...probed, ...(lastUpAtMs && { lastUpAtMs }) }
   const { stray } = tx.get('placement', path) ?? {}

@@ -100,7 +100,7 @@ export async function adopt(actor: Actor, claimant: Agent, follows: readonly Ord
         const pin = order.program.data && !next.stray && tx.get('pin', order.path)
         if (pin && pin.host !== claimant.host) tx.set('pin', order.path, { v: 1, host: claimant.host })
         const claimedWallMs = order.program.onChange === 'restart' ? tx.wallMs : undefined
-        writePlacement(tx, order.path, { ...next, storeEpoch, claimedWallMs, isAdopted: true }, { isAdopted: true })
+        writePlacement(tx, order.path, { ...next, storeEpoch, claimedWallMs }, { isAdopted: true })
         return !isSame && next.keptRevision !== undefined
       })
       if (kept.length > 0) pauseForRestore(tx)

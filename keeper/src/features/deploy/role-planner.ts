@@ -14,7 +14,6 @@ import { moveAdvice } from './pins.js'
 import { healthForPlan } from './restarts.js'
 import type { Role } from './roles.js'
 import { type Load, Spread } from './spread.js'
-import { moveOnceTried } from './test-starts.js'
 import { Updates } from './updates.js'
 
 /** What the roles of one plan share. */
@@ -150,7 +149,7 @@ export class RolePlanner {
   /** Moves an instance to another host. If none can take it, it stays and is updated where it is. */
   #leaveHost(instance: Placed, why: string): void {
     const choice = this.#moves.safelyElsewhere(instance)
-    if (!('why' in choice)) moveOnceTried(this.#draft, instance, { why, movesTo: choice.host })
+    if (!('why' in choice)) this.#draft.move(instance, { why, movesTo: choice.host })
     else if (choice.isPending) this.#draft.wait(instance, `${why}: ${choice.why}`)
     else {
       this.#draft.wait(instance, `it cannot leave ${instance.placement.host}: ${choice.why}`)

@@ -41,11 +41,11 @@ export class Scheduler implements Reconciler {
   /** The roles to plan in the next round; undefined means all. */
   #due: Set<string> | undefined
 
-  constructor(platform: Pick<Deploying, 'member' | 'clock' | 'quorum' | 'hostRule' | 'startValues'>, scope: Scope) {
+  constructor(platform: Pick<Deploying, 'member' | 'clock' | 'quorum' | 'hostRule'>, scope: Scope) {
     this.#platform = platform
     this.#scope = scope
     this.#electedMs = platform.clock.monotonic()
-    this.#cache = new FleetCache(platform.member.store, platform.hostRule, platform.startValues)
+    this.#cache = new FleetCache(platform.member.store, platform.hostRule)
   }
 
   changed(change: RecordChange): boolean {

@@ -2,8 +2,6 @@
 
 import type { Question } from '@keeper/agent'
 import type { SealingKeys } from '../../base/sealing.js'
-import type { ProcessIdentity } from '../../model/records/process.js'
-import type { RefusedRecord, ValueReader } from '../../model/records/refused.js'
 import type { Session } from '../../session/stream/session.js'
 import type { Masking } from '../../session/wire/free-text.js'
 import type { HostRule } from '../access/types.js'
@@ -19,46 +17,10 @@ export interface ProcessSecrets {
   present(namespace: string, labels: Labels, sinceWallMs?: number): readonly string[]
 }
 
-/** A published value that the next start of a process gets. */
-export interface ValueOfStart {
-  readonly config: string
-  /** Each start since this time has had it, with today's secrets. Infinite during a rollout without restarts. */
-  readonly sinceWallMs: number
-  /** True if a process with these labels gets the same value. */
-  isFor(labels: Labels): boolean
-}
-
-/** A published value that a role has refused. */
-export interface RefusedValue extends ValueOfStart, Pick<RefusedRecord, 'takesLastRun' | 'appliedBy'> {
-  readonly reader: ValueReader
-  /** True if the keepers have a `ConfigChange.last_run` for a process of the same version with these labels. */
-  hasLastRunFor(labels: Labels): boolean
-  /** That value has a secret that has been replaced. */
-  readonly hasFormerSecrets: boolean
-}
-
-export interface UntriedValue extends ValueOfStart {
-  /** False if the keepers could send the value of the last start, but not the rest of its set. */
-  readonly isLost: boolean
-  /** The last start has failed with the value that was published then, and has worked with the lost one. */
-  readonly isLostFallback: boolean
-}
-
-/** The published values that may keep a process from starting on another host. */
-export interface StartValues {
-  /** Those that its role has refused. */
-  refusedValuesOf(identity: ProcessIdentity): readonly RefusedValue[]
-  /** Those that it has got since it last came up. Empty if another host would get the values of that start. */
-  untriedValuesOf(identity: ProcessIdentity, lastUpAtMs: number): readonly UntriedValue[]
-  /** The replaced secrets that an instance may get for its first start on a host. Its agent must mask them. */
-  formerSecretsOf(path: string, labels: Labels): readonly string[]
-}
-
 export interface DeployOptions {
   /** Replaces the secret references in a text with their values. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
   fillSecrets(text: string): string
   readonly masks: ProcessSecrets
-  readonly startValues: StartValues
   readonly hostRule: HostRule
   readonly sealingKeys?: SealingKeys | undefined
 }

@@ -7,7 +7,6 @@ import type { Placed } from './fleet.js'
 import { jobFor } from './jobs.js'
 import type { Moves } from './moves.js'
 import { Restarts } from './restarts.js'
-import { moveOnceTried } from './test-starts.js'
 
 /** Plans the instances of a role that may stay on their host: a new program, a new revision or a restart. Pure. */
 export class Updates {
@@ -72,7 +71,7 @@ export class Updates {
     const choice = this.#moves.apart(instance)
     if (!choice) return false
     const why = `${restart}, for place.apart`
-    if (!('why' in choice)) moveOnceTried(this.#draft, instance, { why, movesTo: choice.host }, restart)
+    if (!('why' in choice)) this.#draft.move(instance, { why, movesTo: choice.host })
     else if (choice.isPending) this.#draft.wait(instance, `${why}: ${choice.why}`)
     else return false
     return true

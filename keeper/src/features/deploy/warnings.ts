@@ -1,11 +1,7 @@
-/**
- * Warnings of `plan` and `apply` for a change after which a role has no host, must leave one, leaves secrets there, or
- * restarts with a value that it has refused.
- */
+/** Warnings of `plan` and `apply` for a change after which a role has no host, must leave one, or leaves secrets there. */
 
 import { bindingFault } from '@keeper/agent/programs'
 import { briefList } from '../../base/brief-list.js'
-import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { readStop, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
@@ -13,8 +9,7 @@ import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { ConfigRecord } from '../../model/records/config.js'
 import { NOT_ADMITTED } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { readRefusalsOfProgram, staysPublished } from '../../model/refused.js'
-import { decodeRole, programOf, readRole, roleOfFile } from '../../model/role.js'
+import { decodeRole, readRole, roleOfFile } from '../../model/role.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Change, HostRights, HostRule } from '../access/types.js'
 import { readAll, readHosts } from './fleet.js'
@@ -47,7 +42,6 @@ export function hostWarnings(store: StoreReader, rule: HostRule, { namespace, re
     ...withoutHost,
     ...files.flatMap((file) => stillStopped(store, file, blob)),
     ...files.flatMap((file) => leftSecrets(store, file, blob)),
-    ...files.flatMap((file) => refusedAtStart(store, file, { records, blob })),
     ...(access ? evictions(store, rights) : []),
   ]
 }
@@ -75,28 +69,6 @@ function leftSecrets(store: StoreReader, file: ConfigRecord, blob: Change['blob'
   return [
     `${role} loses \`deploy\`, and its files with secrets stay on ${briefList([...new Set(hosts)])}: ${briefList(paths)}. To remove them, approve it with \`--stop\`, or run \`keeper agent stop\` on each host later`,
   ]
-}
-
-/** Warns of a new program while its role refuses a value, because only the old program has the values that ran before. */
-function refusedAtStart(
-  store: StoreReader,
-  file: ConfigRecord,
-  { records, blob }: Pick<Change, 'records' | 'blob'>,
-): string[] {
-  const role = roleOfFile(file.name) ?? ''
-  const before = readRole(store, role).deploy
-  const next = decodeRole(file, blob).deploy
-  // A job always gets the newest values.
-  if (!before || !next?.count || next.schedule || programOf(next.program) === programOf(before.program)) return []
-  const configs = readRefusalsOfProgram(store, role, before.program)
-    .filter(({ appliedBy }) => appliedBy.length < Math.min(before.count, limits.refusedWitnessesMax))
-    .filter((refused) => staysPublished(store, refused, records))
-    .map(({ config }) => config)
-  return Array.from(
-    new Set(configs),
-    (config) =>
-      `${role} gets another program while it refuses ${config}. The new program has no earlier value, and may fail on that one. Mend ${config} or run \`keeper undo ${config}\` first, unless the new program accepts it`,
-  )
 }
 
 function evictions(store: StoreReader, rights: ReadonlyMap<string, HostRights>): string[] {

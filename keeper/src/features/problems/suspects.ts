@@ -1,4 +1,4 @@
-/** Finds a problem's suspects: the changes that reached its processes shortly before it began. */
+/** Finds a problem's suspects: the changes that reached its processes shortly before it began, or since their last good start. */
 
 import { isDeepStrictEqual } from 'node:util'
 import { limits } from '../../base/limits.js'
@@ -7,7 +7,8 @@ import { instanceOf, readProcess } from '../../model/process.js'
 import { everything, readConfigs, readPaths, readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import { type ChangeSetRecord, type ConfigRecord, KEEPER_AUTHOR } from '../../model/records/config.js'
-import { FAILURE, type Problem, type Suspect } from '../../model/records/problem.js'
+import { lastGoodStart } from '../../model/records/deploy.js'
+import { FAILURE, type Problem, type ProblemKind, type Suspect } from '../../model/records/problem.js'
 import { configsRead, labelsOf } from '../../model/records/process.js'
 import { SECRET_ACTION } from '../../model/records/secret.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../../model/records.js'
@@ -27,11 +28,22 @@ interface Affected {
   readonly labels: Readonly<Record<string, string>>
   /** The configs that the process reads; empty if unknown. */
   readonly reads: ReadonlySet<string>
+  /** Known only under an agent. */
+  readonly goodStartMs?: number | undefined
 }
 
 interface StoredChangeSet {
   readonly revision: number
   readonly record: ChangeSetRecord
+}
+
+/** A value that breaks only a start shows as one of these, however long ago it came. */
+const kindsOfStarts: ReadonlySet<ProblemKind> = new Set(['crashing', 'start-failed'])
+
+/** The time of the oldest change that can be a suspect. */
+function earliestMs({ kind, sinceMs }: ProblemScope, affected: readonly Affected[]): number {
+  const goodStarts = kindsOfStarts.has(kind) ? affected.flatMap(({ goodStartMs }) => goodStartMs ?? []) : []
+  return Math.min(sinceMs - limits.suspectAgeMs, ...goodStarts)
 }
 
 /** Finds suspects for the problems that open in one round and namespace, and caches their common reads. */
@@ -128,7 +140,7 @@ export class Suspects {
   }
 
   /** Returns the problem's processes. If it names none, as for a vacant slot, it returns those of the whole role. */
-  #affected({ role, processes }: ProblemScope): Affected[] {
+  #affected({ role, processes, sinceMs }: ProblemScope): Affected[] {
     const [store, namespace] = [this.#store, this.#namespace]
     const ofRole = (): string[] =>
       (['instance', 'placement', 'lastword'] as const).flatMap((kind) =>
@@ -141,17 +153,21 @@ export class Suspects {
       const final = readRecord(store, namespace, 'lastword', path)?.record
       const live = readRecord(store, namespace, 'instance', path)?.record
       const identity = (live ?? final)?.identity
-      const host = readProcess(store, path).placement?.host ?? ''
+      const { placement, run } = readProcess(store, path)
+      const host = placement?.host ?? ''
       const ofHost = readRecord(store, DEFAULT_NAMESPACE, 'host', host)?.record.labels
       return {
         instance: instanceOf(path),
         labels: identity ? labelsOf(identity) : { ...ofHost, host, ...labelsOfPath(path) },
         reads: new Set([...this.#configsOf(path), ...configsRead(final)]),
+        goodStartMs: lastGoodStart(placement, run, sinceMs),
       }
     })
   }
 
-  #changeSets({ kind, role, sinceMs, config, subject, cause }: ProblemScope, all: readonly Affected[]): Suspect[] {
+  #changeSets(problem: ProblemScope, all: readonly Affected[]): Suspect[] {
+    const { kind, role, sinceMs, config, subject, cause } = problem
+    const fromMs = earliestMs(problem, all)
     const found: Suspect[] = []
     const isOfMemory = kind === 'memory' || cause?.kind === 'memory-limit'
     for (const set of this.#setsBefore(sinceMs)) {
@@ -159,7 +175,7 @@ export class Suspects {
       const rollout = readRollout(this.#store, this.#namespace, id)
       const part = rollout?.part(role)
       const reachedMs = Math.min(part?.stepWallMs ?? wallMs, sinceMs)
-      if (sinceMs - reachedMs > limits.suspectAgeMs) continue
+      if (reachedMs < fromMs) continue
       const affected =
         rollout && !rollout.record.ended ? all.filter((one) => rollout.hasReached(role, one.instance)) : all
       const reaching = [...names, ...removed].filter(
@@ -213,12 +229,12 @@ export class Suspects {
     return versions
   }
 
-  #secrets({ sinceMs }: ProblemScope, affected: readonly Affected[]): Suspect[] {
+  #secrets(problem: ProblemScope, affected: readonly Affected[]): Suspect[] {
+    const fromMs = earliestMs(problem, affected)
     return readRecords(this.#store, this.#namespace, 'secret').flatMap(({ path: name, kv, record }) => {
       const { version, wallMs, author, reason } = record
       // The first version of a secret replaced no value, and an automatic revert restores one that worked.
-      if (version < 2 || author === KEEPER_AUTHOR || wallMs > sinceMs || sinceMs - wallMs > limits.suspectAgeMs)
-        return []
+      if (version < 2 || author === KEEPER_AUTHOR || wallMs > problem.sinceMs || wallMs < fromMs) return []
       this.#withSecrets ??= readConfigs(this.#store, this.#namespace).flatMap((one) =>
         one.record.secrets ? one.record : [],
       )

@@ -2,6 +2,7 @@
 
 import type { Fetched, ProcessCause, Program, Report } from '@keeper/agent'
 import { decodeText } from '../../base/codec.js'
+import { limits } from '../../base/limits.js'
 import type { Verdict } from './config.js'
 import type { JobState } from './jobs.js'
 
@@ -79,12 +80,8 @@ export interface PlacementRecord {
   readonly movesTo?: string | undefined
   /** The hosts that the instance left because this program kept failing there, and when it left the last one. */
   readonly failedOn?: { readonly hosts: readonly string[]; readonly wallMs: number } | undefined
-  /** When this program last came up before this record. A step of the clock leaves it, as it does the history. */
+  /** Read it with `lastGoodStart`. A step of the clock leaves it, as it does the history. */
   readonly lastUpAtMs?: number | undefined
-  /** Set if this generation was found after a restore. The keepers may have lost what its starts have refused. */
-  readonly isAdopted?: true | undefined
-  /** Set if this generation tries the newest values before the instance leaves its host. */
-  readonly isTestStart?: true | undefined
   /** Who requested a restart, and why. Set until that restart begins. */
   readonly restart?: string | undefined
   readonly job?: JobState | undefined
@@ -120,17 +117,19 @@ export interface RunRecord extends Omit<Report, 'path' | 'ended'> {
   readonly lastExitWallMs?: number
   /** When its `probeFault` was first reported, by the keeper's clock. */
   readonly probeFaultWallMs?: number
-  /** Read it with `lastUpOf`. */
+  /** Read it with `lastGoodStart`. */
   readonly lastUpAtMs?: number | undefined
 }
 
-/** When a process of this report's generation last came up; undefined if none has. */
-export const lastUpOf = (run: RunRecord | undefined): number | undefined =>
-  run?.state === 'running' ? run.sinceWallMs : run?.lastUpAtMs
-
-/** When a program last came up with values that the keepers know. `run` is of the placement's generation. */
-export const lastKnownStart = (placement: PlacementRecord, run: RunRecord | undefined): number | undefined =>
-  (placement.isAdopted ? undefined : lastUpOf(run)) ?? placement.lastUpAtMs
+/** When the last process of an instance came up that then stayed up for `crashLoopMs`; undefined if none has. */
+export function lastGoodStart(
+  placement: PlacementRecord | undefined,
+  run: RunRecord | undefined,
+  nowMs: number,
+): number | undefined {
+  const hasStayedUp = run?.state === 'running' && nowMs - run.sinceWallMs >= limits.crashLoopMs
+  return hasStayedUp ? run.sinceWallMs : (run?.lastUpAtMs ?? placement?.lastUpAtMs)
+}
 
 /** `/default/fetched/<host>`: the artefacts that an agent has fetched ahead of rollouts. */
 export interface FetchedRecord {

@@ -32,10 +32,7 @@ export const KNOWS_START_ONLY = 32n
 export const TAKES_SELECTORS = 64n
 /** The client writes values to files, and so takes their spelling in `ConfigChange.syntax`. */
 export const TAKES_SPELLINGS = 128n
-/** The client takes `ConfigChange.last_run`. */
-export const TAKES_LAST_RUN = 256n
-export const FEATURES =
-  TAKES_DELTAS | TAKES_BRIEF | TAKES_QUEUED | KNOWS_START_ONLY | TAKES_SELECTORS | TAKES_SPELLINGS | TAKES_LAST_RUN
+export const FEATURES = TAKES_DELTAS | TAKES_BRIEF | TAKES_QUEUED | KNOWS_START_ONLY | TAKES_SELECTORS | TAKES_SPELLINGS
 const SECRET_BYTES = 16
 
 /** The version of one config that a process already has, and the state that it last reported for it. */

@@ -58,8 +58,6 @@ function recordAck(subscription: Subscription, ack: PushAck): void {
   subscription.interest.ledgerDirty = true
   // `failed` means that the process took the value and a callback then failed, so it runs the new value too.
   if (ack.state !== State.applied && ack.state !== State.failed) return
-  if (ack.state === State.applied) subscription.appliedBefore = undefined
-  else subscription.appliedBefore ??= { revision: subscription.runRevision, hash: subscription.runHash }
   subscription.runHash = subscription.hash
   subscription.runRevision = subscription.revision
   // An ack lists each config that needs a restart, and `applyConfigReport` reads that next.

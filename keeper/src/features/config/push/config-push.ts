@@ -12,7 +12,6 @@ import {
   readHeld,
   TAKES_BRIEF,
   TAKES_DELTAS,
-  TAKES_LAST_RUN,
   TAKES_SELECTORS,
   TAKES_SPELLINGS,
 } from '../../../session/hub/hello.js'
@@ -30,13 +29,11 @@ import { applyAckBatch } from '../ledger/acks.js'
 import { ClusterLedger } from '../ledger/cluster-ledger.js'
 import { FileReports } from '../ledger/file-reports.js'
 import type { Readers } from '../ledger/http-readers.js'
-import { Refusals } from '../ledger/refusals.js'
 import { RestartRequests } from '../ledger/restart-requests.js'
 import { Ahead } from './ahead.js'
-import type { LastRuns } from './last-runs.js'
 import type { Masks } from './masks.js'
 import { startOnlyFinder } from './older-sdks.js'
-import type { LastRunTargets, Subscription } from './outbox.js'
+import type { Subscription } from './outbox.js'
 import { Outbox, outboxOf } from './outbox.js'
 import { type ConfigPushOptions, makeParts, type PushParts } from './parts.js'
 import { subscribe, unsubscribe } from './subscribing.js'
@@ -97,12 +94,10 @@ export class ConfigPush implements SessionFeature {
   /** Which keys the processes of all members take. */
   readonly keys: TakenKeys
   readonly restartRequests: RestartRequests
-  readonly refusals: Refusals
   readonly fileReports: FileReports
   readonly wentBack: WentBack
   readonly #ahead: Ahead
   readonly #findStartOnly: ReturnType<typeof startOnlyFinder>
-  readonly #findLastRuns = (outbox: Outbox): LastRunTargets => this.lastRuns.targetsFor(outbox)
   readonly #parts: PushParts
   readonly #changes: ValueChanges
   #acksIgnored = 0
@@ -114,7 +109,6 @@ export class ConfigPush implements SessionFeature {
     this.cluster = new ClusterLedger(parts)
     this.keys = new TakenKeys(parts)
     this.restartRequests = new RestartRequests(parts.member.store, parts.hub.sessions)
-    this.refusals = new Refusals(parts.member.store, parts.hub.sessions)
     this.fileReports = new FileReports(parts, (session) => this.#reported(session))
     this.wentBack = new WentBack(parts.member.store, parts.clock, parts.logger)
     this.#ahead = new Ahead(parts, this.wentBack)
@@ -124,10 +118,6 @@ export class ConfigPush implements SessionFeature {
   /** Processes that read by HTTP. */
   get readers(): Readers {
     return this.#parts.readers
-  }
-
-  get lastRuns(): LastRuns {
-    return this.#parts.lastRuns
   }
 
   get masks(): Masks {
@@ -191,7 +181,6 @@ export class ConfigPush implements SessionFeature {
       findStartOnly: takes(KNOWS_START_ONLY) ? undefined : this.#findStartOnly,
       takesSelectors: takes(TAKES_SELECTORS),
       takesSpellings: takes(TAKES_SPELLINGS),
-      findLastRuns: takes(TAKES_LAST_RUN) ? this.#findLastRuns : undefined,
     }
     const outbox = new Outbox(session, support, this.#parts.storeEpoch)
     session.configs = outbox
@@ -252,7 +241,6 @@ export class ConfigPush implements SessionFeature {
   /** Updates the records that follow from the rows of a process. */
   #reported(session: Session): void {
     this.restartRequests.check(session)
-    this.refusals.check(session)
   }
 
   *#outboxes(): Iterable<Outbox> {

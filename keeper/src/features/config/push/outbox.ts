@@ -6,12 +6,9 @@
 import { RESTART_KEYS_MAX } from '@keeper/proto/wire'
 import type { MonotonicMs } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
-import { isAgentsSession } from '../../../model/process.js'
 import { DEPLOYED_LABEL } from '../../../model/records/deploy.js'
-import type { RunValue } from '../../../model/records/refused.js'
-import type { ConfigUse } from '../../../model/refused.js'
 import { startOnlyText } from '../../../model/start-only.js'
-import { noKeys } from '../../../session/hub/hello.js'
+import { noKeys, type ReportedVersion } from '../../../session/hub/hello.js'
 import type { RowConfigs } from '../../../session/stream/row.js'
 import type { Session } from '../../../session/stream/session.js'
 import { isRefusal, type LedgerEntry, State, type StateNumber, stateNames, type Taken } from '../../../session/types.js'
@@ -36,17 +33,6 @@ export interface PushSupport {
   readonly takesSpellings?: boolean
   /** For an SDK that does not know start-only keys: finds those that differ between a value and a target. */
   readonly findStartOnly?: ((hash: string, target: Target) => readonly string[]) | undefined
-  /** Set if it takes `ConfigChange.last_run`. */
-  readonly findLastRuns?: ((outbox: Outbox) => LastRunTargets) | undefined
-}
-
-export type LastRunTargets = ReadonlyMap<Subscription, Target>
-
-/** Which subscriptions get `ConfigChange.last_run`, and whether the next push has them. */
-interface Handover {
-  readonly lastRuns: LastRunTargets
-  /** They follow in a push of their own, because a process that rejects a push has none of its other values. */
-  readonly isDeferred: boolean
 }
 
 export const wouldRoundReason =
@@ -81,8 +67,6 @@ export class Outbox implements RowConfigs {
   /** The rest of a chunked push; no other push may start before it is through. */
   #chunks: { readonly frames: Frames; next: number } | undefined
   #pushes = 0
-  /** True from a new subscription until its push. No other push looks for a `Handover`. */
-  #hasSubscribed = false
 
   constructor(session: Session, support: PushSupport, storeEpoch: number) {
     this.storeEpoch = this.pushEpoch = storeEpoch
@@ -140,7 +124,6 @@ export class Outbox implements RowConfigs {
   }
 
   insert(subscription: Subscription): void {
-    this.#hasSubscribed = true
     this.subscriptions.splice(this.#indexOf(subscription.interest.name), 0, subscription)
   }
 
@@ -159,32 +142,18 @@ export class Outbox implements RowConfigs {
     this.dueAt = (dueAt > now && dueAt < Number.POSITIVE_INFINITY ? dueAt : 0) as MonotonicMs
     this.dueUnixMs = this.dueAt === 0 ? 0 : Math.round(nowUnixMs + dueAt - now)
     if (this.dueAt > 0) return
-    const handover = this.#hasSubscribed ? this.#handover() : undefined
-    const node = this.#missing(cache, now, handover)
-    if (node && !handover?.isDeferred) this.#hasSubscribed = false
+    const node = this.#missing(cache, now)
     this.waitsSince = (node ? 0 : this.waitsSince || now) as MonotonicMs
     // No node means that a delta is still being computed. The root is the empty set: the process lacks nothing.
     if (!node || node === cache.root) return
     const frames = cache.frames(node)
-    this.#markSent(node.revision, nowUnixMs, handover)
+    this.#markSent(node.revision, nowUnixMs)
     const only = frames.length === 1 ? frames.at(0) : undefined
     if (only) this.session.send(only)
     else {
       this.#chunks = { frames, next: 0 }
       this.#sendChunks()
     }
-    if (handover?.isDeferred && !this.#chunks) this.pump(cache, nowUnixMs, now)
-  }
-
-  #handover(): Handover | undefined {
-    const lastRuns = this.support.findLastRuns?.(this)
-    if (!lastRuns?.size) return undefined
-    const isOtherFirstValue = (row: Subscription): boolean => row.hash === '' && this.isDue(row) && !lastRuns.has(row)
-    return { lastRuns, isDeferred: this.subscriptions.some(isOtherFirstValue) }
-  }
-
-  #isInNextPush(row: Subscription, handover: Handover | undefined): boolean {
-    return this.isDue(row) && (!handover?.isDeferred || (row.hash === '' && !handover.lastRuns.has(row)))
   }
 
   /** The earliest delivery time of any missing value; the others are sent with it. Infinity if none is missing. */
@@ -209,29 +178,26 @@ export class Outbox implements RowConfigs {
   }
 
   /** The set of changes that the process lacks. Undefined while a delta for it is being computed. */
-  #missing(cache: PushCache, now: MonotonicMs, handover: Handover | undefined): PushNode | undefined {
+  #missing(cache: PushCache, now: MonotonicMs): PushNode | undefined {
     const { takesDeltas, takesBrief } = this.support
     const mayWaitForDelta = this.waitsSince === 0 || now - this.waitsSince < limits.deltaTimeoutMs
     let node: PushNode | undefined = cache.root
     for (const subscription of this.subscriptions) {
-      if (!this.#isInNextPush(subscription, handover)) continue
+      if (!this.isDue(subscription)) continue
       const { hash, state, runHash } = subscription
       const target = this.#dueTarget(subscription)
       // Only an applied value can be the base of a delta, because one in flight may still be refused.
       const hasBase = takesDeltas && mayWaitForDelta && state === State.applied && runHash === hash
-
       const sent = hasBase ? cache.from(runHash, target, takesBrief) : target
-      const lastRun = handover?.lastRuns.get(subscription)
-
-      node = sent && node?.with(lastRun ? { ...sent, lastRun } : sent)
+      node = sent && node?.with(sent)
     }
     return node
   }
 
-  #markSent(pushRevision: number, nowUnixMs: number, handover: Handover | undefined): void {
+  #markSent(pushRevision: number, nowUnixMs: number): void {
     const push = ++this.#pushes
     for (const subscription of this.subscriptions) {
-      if (!this.#isInNextPush(subscription, handover)) continue
+      if (!this.isDue(subscription)) continue
       const target = this.#dueTarget(subscription)
       this.#findStartOnly(subscription, target)
       subscription.hash = target.hash
@@ -303,8 +269,6 @@ export class Subscription implements Subscriber {
   revision = 0
   /** Hash and revision of the value that the process reported to run with. */
   runHash = ''
-  /** The last value that the process applied, while its callbacks fail for newer ones. */
-  appliedBefore: RunValue | undefined
   runRevision = 0
   /** The number of the session's push that carried the value, and its revision and store epoch; 0 if none did. */
   push = 0
@@ -319,8 +283,7 @@ export class Subscription implements Subscriber {
   taken: Taken | undefined
   /** The changed start-only keys that the process has reported. */
   restartFor = noKeys
-  /** As `ReportedVersion.untilRestart`. */
-  untilRestart: RunValue | undefined
+  untilRestart: ReportedVersion['untilRestart']
   /** For a client that does not compare values: the hash of the value before the first change, and the start-only keys that differ from it. */
   found: { readonly first: string; readonly keys: readonly string[] } | undefined
   /** True if the program has certainly read the value that the process named when it subscribed. */
@@ -337,12 +300,6 @@ export class Subscription implements Subscriber {
 
   get labels(): Readonly<Record<string, string>> {
     return this.outbox.session.labels
-  }
-
-  get use(): ConfigUse {
-    const { identity } = this.outbox.session
-    const isRendered = isAgentsSession(identity) || this.outbox.files.includes(this)
-    return { identity, config: this.interest.name, reader: isRendered ? 'agent' : 'process' }
   }
 
   /** Lets the process keep its value until the config, or a secret in it, changes. */

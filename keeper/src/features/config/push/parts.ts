@@ -11,7 +11,6 @@ import type { SessionLimits } from '../../../session/wire/options.js'
 import { Readers } from '../ledger/http-readers.js'
 import { Ledger } from '../ledger/ledger.js'
 import { InterestIndex } from './interest.js'
-import { LastRuns } from './last-runs.js'
 import { Masks } from './masks.js'
 import type { Subscription } from './outbox.js'
 import { PushCache } from './push-cache.js'
@@ -37,7 +36,6 @@ export interface PushParts extends Required<Omit<ConfigPushOptions, 'limits' | '
   readonly readers: Readers
   readonly ledger: Ledger
   readonly masks: Masks
-  readonly lastRuns: LastRuns
 }
 
 export function makeParts(options: ConfigPushOptions): PushParts {
@@ -77,6 +75,5 @@ export function makeParts(options: ConfigPushOptions): PushParts {
     pieces: (hash) => store.blobPieces(hash),
   })
   const masks = new Masks({ member, clock, secrets })
-  const lastRuns = new LastRuns(store, secrets)
-  return { onRefused: () => {}, ...options, limits, storeEpoch, index, cache, readers, ledger, masks, lastRuns }
+  return { onRefused: () => {}, ...options, limits, storeEpoch, index, cache, readers, ledger, masks }
 }

@@ -13,7 +13,6 @@ import {
   type Parts,
   partsOfChange,
   partsOfPush,
-  withLastRun,
 } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import type { BlobPiece } from '../../../store/types.js'
@@ -52,7 +51,7 @@ export class PushNode {
   constructor(parent?: PushNode, target?: Target) {
     this.parent = parent
     this.target = target
-    this.isPrivate = parent?.isPrivate === true || target?.raised !== undefined || target?.lastRun !== undefined
+    this.isPrivate = parent?.isPrivate === true || target?.raised !== undefined
     this.revision = Math.max(parent?.revision ?? 0, target?.revision ?? 0)
   }
 
@@ -161,10 +160,7 @@ export class PushCache {
 
   #change(target: Target, pushRevision: number): Parts {
     if (target.delta?.brief) return [this.#encodeBrief(target, target.delta.bytes, pushRevision)]
-    if (target.raised || target.lastRun) {
-      const own = this.#encode({ ...target, revision: (target.raised ?? target).revision })
-      return target.lastRun ? withLastRun(own, this.#encode(target.lastRun)) : own
-    }
+    if (target.raised) return this.#encode({ ...target, revision: target.raised.revision })
     const known = this.#changes.get(target)
     if (known) return known
     const parts = this.#encode(target)
@@ -206,8 +202,7 @@ export class PushCache {
     }
     const value = target.opened ?? this.#valueOf(hash)
     const secrets = { secret: target.opened !== undefined, shortSecrets: [...(target.shortSecrets ?? [])] }
-    const marks = { isWayBack, isLastStart: target.isLastStart === true }
-    return partsOfChange({ name, revision, hash, value, committedUnixMs, ...secrets, startOnly, syntax, ...marks })
+    return partsOfChange({ name, revision, hash, value, committedUnixMs, ...secrets, startOnly, syntax, isWayBack })
   }
 
   /** A large value is read from the store while it is sent. */

@@ -7,13 +7,7 @@ import { decodeText, encodeText } from '../../../base/codec.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import type { Sealed, SealingKeys } from '../../../base/sealing.js'
 import { readRecord } from '../../../model/read.js'
-import {
-  type RetiredValue,
-  type SecretPlain,
-  type SecretRecord,
-  secretContext,
-  secretPlaceholder,
-} from '../../../model/records/secret.js'
+import { type RetiredValue, type SecretPlain, secretContext, secretPlaceholder } from '../../../model/records/secret.js'
 import type { StoreReader } from '../../../store/types.js'
 
 /** A value as a process gets it, or why there is none now. */
@@ -26,20 +20,12 @@ export interface Filled {
   readonly hash: string
   /** As `ConfigChange.short_secrets`. */
   readonly shortSecrets: readonly string[]
-  /** The names of its secrets. */
-  readonly names: readonly string[]
-  /** The texts of those that have been replaced since. */
-  readonly formerSecrets: readonly string[]
   readonly error?: KeeperError
 }
 
 interface Decrypted extends SecretPlain {
   readonly revision: number
-  readonly isFormer: boolean
 }
-
-/** Chooses a former value of a secret in place of the one that it has. Throws E_SECRET_UNKNOWN if that is gone. */
-type ChooseFormer = (name: string, live: SecretRecord) => RetiredValue | undefined
 
 type Json = null | boolean | number | bigint | string | Json[] | { [key: string]: Json }
 
@@ -59,41 +45,16 @@ export class SecretValues {
    * process. A secret that this rollout changes has its former value.
    */
   fill(namespace: string, blobHash: string, awaited?: string): Filled | undefined {
-    return this.#fill(namespace, blobHash, (name, { changeSet }) => {
-      if (awaited === undefined || changeSet !== awaited) return undefined
-      const former = this.#retired(namespace, name).find(({ endedBy }) => endedBy === awaited)
-      if (former?.revisions) return former
-      throw new KeeperError('E_SECRET_UNKNOWN', `the former value of the secret ${name} is gone`)
-    })
-  }
-
-  /** As `fill`, with the secrets of an earlier revision. In place of one that is gone, it has a later one. */
-  fillAsOf(namespace: string, blobHash: string, revision = Number.POSITIVE_INFINITY): Filled | undefined {
-    return this.#fill(namespace, blobHash, (name) => this.formerAt(namespace, name, revision))
-  }
-
-  /** The first value of a secret that was replaced after that revision. */
-  formerAt(namespace: string, name: string, revision: number): RetiredValue | undefined {
-    return this.#retired(namespace, name).find(({ revisions }) => revisions !== undefined && revisions[1] > revision)
-  }
-
-  #retired(namespace: string, name: string): readonly RetiredValue[] {
-    return readRecord(this.#store, namespace, 'retired', name)?.record.values ?? []
-  }
-
-  #fill(namespace: string, blobHash: string, chooseFormer: ChooseFormer): Filled | undefined {
     const blob = this.#store.blob(blobHash)
     if (!blob || !Buffer.from(blob.buffer, blob.byteOffset, blob.length).includes(mark)) return undefined
     const value: Json = parseExact(decodeText(blob))
     const names = [...namesIn(value)].sort()
     if (names.length === 0) return undefined
-    const nothing = { revision: 0, bytes: new Uint8Array(), hash: '', shortSecrets: [], names, formerSecrets: [] }
+    const nothing = { revision: 0, bytes: new Uint8Array(), hash: '', shortSecrets: [] }
     try {
-      const secrets = new Map(names.map((name) => [name, this.#decrypt(namespace, name, chooseFormer)]))
+      const secrets = new Map(names.map((name) => [name, this.#decrypt(namespace, name, awaited)]))
       return {
         ...filled(value, secrets),
-        names,
-        formerSecrets: [...secrets.values()].flatMap(({ isFormer, text }) => (isFormer ? text : [])),
         shortSecrets: shortSecretsOf([...secrets.values()].map(({ text }) => text)),
         revision: Math.max(...[...secrets.values()].map(({ revision }) => revision)),
       }
@@ -114,12 +75,21 @@ export class SecretValues {
   }
 
   /** Throws E_SECRET_UNKNOWN, and as `unseal`. */
-  #decrypt(namespace: string, name: string, chooseFormer?: ChooseFormer): Decrypted {
+  #decrypt(namespace: string, name: string, awaited?: string): Decrypted {
     const live = readRecord(this.#store, namespace, 'secret', name)
     if (!live) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
-    const former = chooseFormer?.(name, live.record)
+    const former =
+      awaited !== undefined && live.record.changeSet === awaited ? this.#endedBy(namespace, name, awaited) : undefined
     const plain = this.unseal(namespace, name, (former ?? live.record).sealed)
-    return { ...plain, revision: former?.revisions?.[0] ?? live.modRevision, isFormer: former !== undefined }
+    return { ...plain, revision: former?.revisions?.[0] ?? live.modRevision }
+  }
+
+  /** The value of a secret that a change set has replaced. Throws E_SECRET_UNKNOWN if it is gone. */
+  #endedBy(namespace: string, name: string, changeSet: string): RetiredValue {
+    const values = readRecord(this.#store, namespace, 'retired', name)?.record.values
+    const former = values?.find(({ endedBy }) => endedBy === changeSet)
+    if (former?.revisions) return former
+    throw new KeeperError('E_SECRET_UNKNOWN', `the former value of the secret ${name} is gone`)
   }
 }
 

@@ -41,10 +41,6 @@ export interface Target {
   readonly delta?: Delta
   /** Why the value is missing: a secret cannot be decrypted. */
   readonly refusal?: KeeperError
-  /** Set on a copy for one process, as `ConfigChange.last_run`. */
-  readonly lastRun?: Target
-  /** As `ConfigChange.is_last_start`. */
-  readonly isLastStart?: true
   /** Set on a copy for one process that is ahead of the keepers: the numbers under which that process takes it. */
   readonly raised?: { readonly storeEpoch: number; readonly revision: number }
 }
