@@ -72,7 +72,7 @@ export const ailing: readonly Mutant[] = [
   {
     name: 'silence-empties-the-list',
     bug: 'instances that have only lost their path to the keepers leave discovery',
-    patches: [{ file: 'keeper/src/model/silent.ts', find: 'if (!session || store', replace: 'if (true || store' }],
+    patches: [{ file: 'keeper/src/model/silent.ts', find: 'if (!session) return []', replace: 'if (true) return []' }],
     ...shownBy('gates-cut-off', 'leader'),
   },
 ]
