@@ -248,7 +248,10 @@ export class ConfigFiles {
     await reader.awaitUp(signal)
     // Either the program has the current files, or it is not running and will read them when it starts.
     if (!reader.files || onChange === 'restart') return 'applied'
-    if (onChange === 'signal' && reader.lacking(hashes).length > 0) await reader.signal(rules, hashes, signal)
+    if (onChange === 'signal' && reader.lacking(hashes).length > 0 && !(await reader.signal(rules, hashes, signal))) {
+      await reader.awaitEnd(hashes, signal)
+      return await this.#notify(rules, set, context)
+    }
     await reader.seekEvidence(rules, hashes, this.#reasons, context)
     if (reader.runs(hashes)) return 'applied'
     return onChange === 'signal' ? 'signalled' : 'written'

@@ -103,17 +103,19 @@ export class Reader {
     this.#remember({ told })
   }
 
-  async signal(rules: FileRules, hashes: Hashes, signal: AbortSignal): Promise<void> {
+  /** Resolves with false if the program gets no signal, because it stops or has ended. */
+  async signal(rules: FileRules, hashes: Hashes, signal: AbortSignal): Promise<boolean> {
     // The new worker of a reload that is still in progress would pass for evidence of this one.
     await this.#reload?.watch.outcome(signal, limits.reloadOverlapMs)
     signal.throwIfAborted()
     const reloader = rules.reloader()
-    if (!reloader) return
+    if (!reloader) return false
     this.#workers ??= this.#options.workers?.() ?? new Workers()
     const watch = this.#workers.watch(reloader.pid, reloader.name)
     this.#reload = { watch, sentAtMs: performance.now() }
     reloader.send()
     this.#remember({ told: hashes, isReloading: true })
+    return true
   }
 
   /** Marks the files as confirmed if `verify` or a new worker shows that the program runs them. Rejects if it does not. */
@@ -168,6 +170,11 @@ export class Reader {
       await this.#until(() => this.#isUp || !this.#files, signal)
       await this.awaitStart(signal)
     }
+  }
+
+  /** Waits until the process has ended, or its successor has these files. */
+  awaitEnd(hashes: Hashes, signal: AbortSignal): Promise<void> {
+    return this.#until(() => this.lacking(hashes).length === 0, signal)
   }
 
   /** Never resolves, because the session of the restarted process sends the ack. */

@@ -137,6 +137,17 @@ test('a list that a reload has refused does not keep the program from starting',
   expect([world.program.runs, world.row.state]).toEqual([`${first} a,b`, 'applied'])
 })
 
+test('a change that meets a stopping program is not signalled, and does not become its last good set', async () => {
+  const { world, first } = await serving('signal')
+  world.program.isStopping = true
+  world.publish('deadly')
+  await pass(5)
+  expect([world.row.state, world.reloads]).toEqual(['received', []])
+  rebootWithoutKeepers(world)
+  await pass(5)
+  expect(world.serves).toBe(first)
+})
+
 describe('a failed probe after a reload', () => {
   async function ailing() {
     const { world } = await serving('signal')

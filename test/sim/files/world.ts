@@ -199,7 +199,9 @@ class Agent {
         }
       },
       reloader: () =>
-        program()?.isUp && !this.isDead ? { name: 'SIGHUP', send: () => program().signal() } : undefined,
+        program()?.isUp && !program().isStopping && !this.isDead
+          ? { name: 'SIGHUP', send: () => program().signal() }
+          : undefined,
       confirm: async (_, signal) => {
         await sleep(1_000, undefined, { signal })
         if (program().hasEnded) throw new Error('the program ended after SIGHUP')
