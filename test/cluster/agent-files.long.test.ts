@@ -41,7 +41,7 @@ describe.concurrent('a rendered config', () => {
   })
 
   test('that nginx refuses at its reload has failed, until its port is free', async ({ expect }) => {
-    const { site, srv, port, base, change, answer, eventually, ledger } = await scene(expect)
+    const { srv, port, base, change, answer, eventually, ledger, crash } = await scene(expect)
     const other = createServer().listen(await freePort(), '127.0.0.1')
     ends.push(async () => other.close())
     const deploy = {
@@ -55,9 +55,9 @@ describe.concurrent('a rendered config', () => {
     const refused = await change(nginxConf(srv(''), `${port}; listen 127.0.0.1:${other.address().port}`, 'two'))
     expect(refused).toEqual({ code: 5, text: expect.stringMatching(/failed: .*nginx keeps its old file/) })
     expect(await answer()).toBe('one')
+    await crash()
+    await eventually(answer).toBe('one')
     other.close()
-    await site.killAgent('h1')
-    await site.startAgent('h1')
     await eventually(answer).toBe('two')
     await eventually(ledger).toContain('1/1 applied')
   })

@@ -1,4 +1,4 @@
-/** A program starts again with the files that it last ran: real nginx and HAProxy, under an agent and `keeper exec`. */
+/** A program that refuses its live files runs the last good ones: real nginx and HAProxy, under an agent and `keeper exec`. */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { mkdir, rm, symlink } from 'node:fs/promises'
@@ -44,12 +44,6 @@ async function answersDuring(request, work) {
   await asking
   return [...answers]
 }
-
-// It reads its file only at its start, and dies of the text `deadly`.
-const starter = `const { text } = JSON.parse(require('fs').readFileSync('app.json', 'utf8'))
-  console.log('starts with', text)
-  if (text === 'deadly') process.exit(1)
-  require('http').createServer((_, answer) => answer.end(text)).listen(process.env.KEEPER_PORT_HTTP, '127.0.0.1')`
 
 // It has the SDK for its lifecycle, and still reads its file.
 const both = `import { Keeper } from '@keeper/sdk'
@@ -177,56 +171,66 @@ listen shop\n bind 127.0.0.1:${port}\n monitor-uri /healthz
     expect([afterKill, state().report.restarts]).toEqual([['api'], 1])
   })
 
-  test('a program that is restarted for a deadly file comes back with the one before', async ({ expect }) => {
-    const { site, base, change, answer, eventually, log, crash, ledger } = await scene(expect)
-    await writeTree(site.folder, { 'srv/app.cjs': starter })
-    expect(await change({ text: 'one' }, { deploy: { ...base, onChange: 'restart' } })).toMatchObject({ code: 0 })
-    expect(await change({ text: 'deadly' })).toMatchObject({ code: 5 })
-    await eventually(answer).toBe('one')
-    await eventually(ledger).toMatch(/failed .*the program ended before it was up: exit code 1/)
-    await eventually(async () => (await site.keeper('ps', 'shop/app')).stdout).toContain('ended before it was up')
-    await site.killAgent('h1')
-    await site.startAgent('h1')
-    await crash()
-    await eventually(answer).toBe('one')
-    expect([...log().matchAll(/starts with (\w+)/g)].map(([, text]) => text)).toEqual(['one', 'deadly', 'one', 'one'])
-    expect(await change({ text: 'two' })).toMatchObject({ code: 0 })
-    expect(await site.keeper('undo', '--yes', '--wait')).toMatchObject({ code: 5 })
-    expect([await answer(), log().match(/starts with deadly/g).length]).toEqual(['two', 1])
-  })
-
-  test('the next keeper exec starts with the files that its command last ran', async ({ expect }) => {
-    const { site, srv, port, publish, answer, eventually, ledger } = await scene(expect)
-    await publish({ text: 'one' })
-    const files = ['--render', `shop/app=${srv('app.json')}`, '--render', `shop/app=${srv('copy.json')}`]
+  test('nginx under keeper exec keeps its file through restarts, and takes the live one when it can', async ({
+    expect,
+  }) => {
+    const { site, srv, port, publish, change, answer, eventually, ledger } = await scene(expect)
+    const other = createServer().listen(await freePort(), '127.0.0.1')
+    ends.push(async () => other.close())
+    const conf = (text, listen = port, directive?) => nginxConf(srv(''), listen, text, directive)
+    const files = ['--render', `shop/app#/conf=${srv('nginx.conf')}`, '--check', `${nginx.join(' ')} -t -c '{file}'`]
     const options = [
+      '--as',
+      'cluster=shop,role=app',
       ...files,
-      '--check',
-      `cmp ${srv('app.json')} ${srv('copy.json')}`,
       '--signal',
       'HUP',
       '--up',
       `${port}/`,
+      '--timeout',
+      '5s',
     ]
-    const env = { ...site.env, KEEPER_STATE_DIR: srv('state'), KEEPER_PORT_HTTP: String(port) }
-    const exec = () => {
-      const program = ['sh', '-c', `cd ${srv('')}; exec node app.cjs`]
-      const command = new RunningCommand(['exec', '--as', 'cluster=shop,role=app', ...options, '--', ...program], env)
-      ends.push(() => command.kill())
-      return command
+    let command: RunningCommand | undefined
+    const restart = async () => {
+      await command?.kill()
+      await rm(srv('nginx.conf'), { force: true })
+      const env = { ...site.env, KEEPER_STATE_DIR: srv('state') }
+      command = new RunningCommand(['exec', ...options, '--', ...nginx, '-c', srv('nginx.conf')], env)
+      await eventually(answer).toBe('one')
     }
-    const first = exec()
+    ends.push(async () => command?.kill())
+    await publish(conf('one'))
+    await restart()
     await eventually(ledger).toContain('1/1 applied')
-    await publish({ text: 'fatal' })
-    expect(await first.ended()).toBe(3)
-    expect(read(srv('app.json'))).toContain('one')
-    const second = exec()
-    await eventually(answer).toBe('one')
-    await eventually(ledger).toMatch(/failed .*the program ended after the change: exit code 3/)
-    expect(second.stderr).toMatch(/its files are those of r\d+, which it has run before/)
-    await publish({ text: 'two' })
-    await eventually(answer).toBe('two')
+    expect((await change(conf('two', port, 'retrun'))).text).toMatch(/rejected: .*unknown directive "retrun"/)
+    await restart()
+    await eventually(ledger).toMatch(/rejected .*unknown directive "retrun"/)
+
+    await publish(conf('three', `${port}; listen 127.0.0.1:${other.address().port}`))
+    await eventually(ledger).toMatch(/failed .*nginx keeps its old file/)
+    await restart()
+    await eventually(ledger).toMatch(/failed .*nginx keeps its old file/)
+    expect(command.stderr).toMatch(/its files are those of r\d+, which it has run before/)
+    await site.cluster.kill('n1', 'SIGKILL')
+    await restart()
+    other.close()
+    await site.cluster.start('n1')
+    await eventually(answer).toBe('three')
+    await eventually(ledger).toContain('1/1 applied')
     expect(readdirSync(srv('')).filter((name) => name.startsWith('.'))).toEqual([])
+  })
+
+  test('the check is repeated, and the program gets the files when it passes', async ({ expect }) => {
+    const { srv, base, change, answer, eventually, ledger, crash } = await scene(expect)
+    const check = ['sh', '-c', 'grep -q one {file} || test -e allowed']
+    expect(await change({ text: 'one' }, { deploy: { ...base, check, signal: 'HUP' } })).toMatchObject({ code: 0 })
+    expect(await change({ text: 'two' })).toMatchObject({ code: 5 })
+    await crash()
+    await eventually(answer).toBe('one')
+    await eventually(ledger).toContain('rejected')
+    await writeTree(srv(''), { allowed: '' })
+    await eventually(answer).toBe('two')
+    await eventually(ledger).toContain('1/1 signalled')
   })
 })
 
@@ -254,7 +258,7 @@ test.concurrent('a short command under keeper exec gets the newest files, also a
 
 test.concurrent('a secret is masked in the log after a reboot without keepers', async ({ expect }) => {
   const { site, srv, base, change, eventually, log, state } = await scene(expect)
-  await writeTree(site.folder, { 'srv/app.cjs': starter, 'srv/password': 'correct-horse-battery' })
+  await writeTree(site.folder, { 'srv/password': 'correct-horse-battery' })
   expect(await site.keeper('secret', 'put', 'shop/password', '--from-file', srv('password'))).toMatchObject({ code: 0 })
   expect(await change({ text: `\${secret:shop/password}` }, { deploy: base })).toMatchObject({ code: 0 })
   await site.cluster.kill('n1', 'SIGKILL')
@@ -289,24 +293,6 @@ test.concurrent('a standby starts the copy of the newest version of a switched l
   await release('v2')
   expect(await site.keeper('stop', `shop/app/${(await holder()).name}`)).toMatchObject({ code: 0 })
   await eventually(answer).toBe('v2')
-})
-
-describe.concurrent('a program that has refused a config', () => {
-  test('gets no second reload after a crash that the keepers answer with a restart', async ({ expect }) => {
-    const { base, change, crash, state, log, eventually, answer } = await scene(expect)
-    const verify = ['sh', '-c', '! grep -q ignored {file}']
-    expect(await change({ text: 'one' }, { deploy: { ...base, verify, signal: 'HUP' } })).toMatchObject({ code: 0 })
-    await crash()
-    await eventually(answer).toBe('one')
-    expect(await change({ text: 'ignored' })).toMatchObject({ code: 5 })
-    const { generation } = state().order
-    await crash()
-    await eventually(() => state().report).toMatchObject({ state: 'running', restarts: 0 })
-    expect(state().order.generation).not.toBe(generation)
-    // The second attempt would come 10 s after the start.
-    await sleep(13_000)
-    expect(log().split('starts with').at(-1)).not.toContain('reloads')
-  })
 })
 
 describe.concurrent('a program with the SDK', () => {
@@ -358,7 +344,7 @@ describe.concurrent('a program with the SDK', () => {
     expect([state().report.pid, log()]).toEqual([pid, expect.not.stringContaining('newer process')])
   })
 
-  test('is restarted for its file, and comes back from a deadly one', async ({ expect }) => {
+  test('is restarted for its file, and comes back when a deadly one is taken back', async ({ expect }) => {
     const { site, base, change, answer, eventually, ledger } = await scene(expect)
     await writeTree(site.folder, { 'srv/both.mjs': both })
     const deploy = { ...base, command: ['node', 'both.mjs'], onChange: 'restart' }
