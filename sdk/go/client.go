@@ -71,7 +71,7 @@ func Join(ctx context.Context, with ...Option) (*Client, error) {
 	k := newClient(resolved)
 	k.warnOfUndialable()
 	if err := k.join(ctx); err != nil {
-		_ = k.close(exitSuccess)
+		_ = k.Close()
 		return nil, err
 	}
 	return k, nil
@@ -176,11 +176,7 @@ func serve(ctx context.Context, service func(context.Context, *Client) error, wi
 		if k.Status().State == Fenced && errors.Is(err, ErrFenced) {
 			<-ctx.Done()
 		}
-		how := exitSuccess
-		if err != nil && ctx.Err() == nil {
-			how = exitFailure
-		}
-		_ = k.close(how)
+		_ = k.Close()
 	} else if errors.Is(err, ErrInvalidArgument) {
 		failure = 2
 	}
@@ -208,11 +204,8 @@ func logFailure(log *slog.Logger, message string, err error, attributes ...any) 
 // commands and holders of locks, and waits up to 3 s for each of them and for event handlers. Configs keep their last values.
 //
 // No goroutine of the SDK is left when Close returns. It may be called more than once, and its error is always nil.
-func (k *Client) Close() error { return k.close(exitClosed) }
-
-func (k *Client) close(how exit) error {
+func (k *Client) Close() error {
 	k.closed.Do(func() {
-		k.configs.closeStart(how)
 		k.commands.admit(false)
 		k.life.end(nil)
 		k.life.runs.Wait(context.Background())

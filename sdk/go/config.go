@@ -31,7 +31,8 @@ func (h ConfigHandle[T]) Name() string { return h.name }
 // or if the live value is rejected. ctx bounds only this wait; without a deadline it lasts 10 s.
 //
 // Each new value is decoded and passed to the validators. If one of them fails, panics or takes more than 10 s, the process
-// rejects the whole change set and keeps its old values. A value that does not fit T is rejected with its path.
+// rejects the whole change set and keeps its old values, until the set passes at a later attempt.
+// A value that does not fit T is rejected with its path.
 // Keys that T has no field for are ignored, and `keeper ledger` lists them.
 //
 // The error is [ErrNotFound] for a config that does not exist, and [ErrRejected] if no value passes.
@@ -104,8 +105,7 @@ func (v *Value[T]) OnUpdate(fn func(ctx context.Context, next, previous *T) erro
 }
 
 // OnValue is [Value.OnUpdate] with a first call for the current value, in which previous is nil.
-// If that call fails at a start, the change set goes back to its last good values, and fn is called for them.
-// [Client.Settled] waits for both calls.
+// If that call fails, it is repeated after 1 s, 2 s, up to 30 s. [Client.Settled] waits for a call, but not for the next one.
 func (v *Value[T]) OnValue(fn func(ctx context.Context, next, previous *T) error) (remove func()) {
 	return v.listen(fn, true)
 }

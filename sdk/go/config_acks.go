@@ -49,15 +49,15 @@ func fitReasons(configs []*pb.HeldConfig) {
 
 // ackValue reports on a config outside a push.
 func (c *configs) ackValue(e *entry) {
-	c.ack(e.newest().StoreEpoch, e.newest().Revision, e.state, e.reason, []*entry{e})
+	c.ack(e.held.StoreEpoch, e.held.Revision, e.state, e.reason, []*entry{e})
 }
 
-// reportValues reports what a start has made of configs.
+// reportValues reports on configs whose pushes have been answered or left open.
 func (c *configs) reportValues(entries []*entry) {
 	for _, e := range entries {
 		if e.isPushed {
 			// Any other state could pass for the answer to another push of this revision.
-			c.ack(e.newest().StoreEpoch, e.newest().Revision, ackReceived, "", []*entry{e})
+			c.ack(e.held.StoreEpoch, e.held.Revision, ackReceived, "", []*entry{e})
 		} else if c.stream != nil {
 			// The keeper would ignore an ack for a last good value from before a restore.
 			c.subscribe(e)
@@ -72,13 +72,6 @@ func (e *entry) report(state pb.AckState, reason string) {
 // describe builds the HeldConfig of a config: the version of value, which may be nil, and the last ack state.
 func (e *entry) describe(value *lastgood.Value) *pb.HeldConfig {
 	held := &pb.HeldConfig{Name: e.name, State: e.state, Reason: e.reason, RestartFor: e.restartFor, AtUnixMs: uint64(max(0, e.at.UnixMilli()))}
-	if e.isBehind && e.state == ackApplied {
-		held.RunningRevision, held.RunningHash = e.first.Revision, e.first.Hash
-	}
-	if e.takenBack != nil {
-		held.RunningRevision, held.RunningHash, held.RestartFor = e.takenBack.started.Revision, e.takenBack.started.Hash, nil
-		value = e.newest()
-	}
 	if e.isLacking {
 		held.RunningRevision, held.RunningHash = 0, noValue
 	}

@@ -14,12 +14,11 @@ import (
 
 // changeSet is a push whose values are swapped in. It is acked when its callbacks have ended.
 type changeSet struct {
-	stream               *session.Stream // nil for the first call of OnValue and for a replacement, which answer no push
+	stream               *session.Stream // nil for a first call of OnValue, which answers no push
 	storeEpoch, revision uint64
 	values               map[*entry]uint64 // entry.swaps of each config when this set was swapped in
 	named                []*entry          // an ack covers the whole push; these configs are listed as exceptions
-	isReplacement        bool              // a start has chosen its values
-	then                 func()            // called when its callbacks have ended; may be nil
+	isRetry              bool              // it repeats a first call that has failed
 	waiting              int               // listeners that have not finished
 	failure              string
 	givenUp              bool // a callback did not complete because the client ended
@@ -48,24 +47,22 @@ func (c *configs) done(set *changeSet, failure string) {
 		set.slow.Stop()
 	}
 	c.endTrial(set)
+	c.calledBack(set)
 	c.ackOutcome(set)
-	if set.then != nil {
-		c.busy.Go(set.then)
-	}
 }
 
 // record notes the outcome of the callbacks for the current value of a config.
 func (c *configs) record(e *entry, failure string) {
 	lacks := func(l *listener) bool { return !l.removed && l.completed.values == nil && l.watchers[0].name == e.name }
-	e.isLacking = (e.isLacking || failure != "" && e.isStarting()) && slices.ContainsFunc(c.listeners, lacks)
+	e.isLacking = (e.isLacking || failure != "" && e.isOpening()) && slices.ContainsFunc(c.listeners, lacks)
 	switch {
 	// Meanwhile the first call of an OnValue may have failed, or a newer value may have been rejected. That report stays.
 	case e.state == ackRejected:
 	case failure != "":
-		e.report(ackFailed, e.reasonOf(failure))
-	case e.state == ackFailed || e.takenBack != nil:
-	case e.isUntried:
-		e.awaitsStart = true
+		e.report(ackFailed, failure)
+	case e.state == ackFailed:
+	// A start that fails with a start-only key ends only by the restart that this report asks for.
+	case e.isUntried && len(e.restartFor) == 0:
 	default:
 		e.report(ackApplied, "")
 	}
@@ -76,7 +73,11 @@ func (c *configs) ackOutcome(set *changeSet) {
 	kept, replaced := set.split()
 	// No ack is sent if later sets replaced every value, or if the first call of OnValue succeeded.
 	// A set that was given up has neither applied nor failed.
-	if len(kept) == 0 || (set.stream == nil && !set.isReplacement || set.givenUp) && set.failure == "" {
+	if len(kept) == 0 || (set.stream == nil && !set.isRetry || set.givenUp) && set.failure == "" {
+		return
+	}
+	if set.isRetry {
+		c.reportRetry(kept, set.failure)
 		return
 	}
 	state, named := ackApplied, slices.Concat(set.named, replaced)
@@ -91,11 +92,21 @@ func (c *configs) ackOutcome(set *changeSet) {
 			named = append(named, e)
 		}
 	}
-	if set.isReplacement {
-		c.reportValues(kept)
-		return
-	}
 	c.ack(set.storeEpoch, set.revision, state, set.failure, named)
+}
+
+// reportRetry reports the outcome of a repeated first call. A config stays failed while another callback owes its value.
+func (c *configs) reportRetry(entries []*entry, failure string) {
+	owed := c.owed()
+	for _, e := range entries {
+		hasFailed := e.state == ackFailed
+		if hasFailed && !owed[e.name] {
+			e.report(ackReceived, "")
+		}
+		if c.record(e, failure); hasFailed {
+			c.reportValues([]*entry{e})
+		}
+	}
 }
 
 // listener is one callback.
@@ -105,7 +116,9 @@ type listener struct {
 	// seen has the values of its newest run, and completed those of its newest run that returned nil.
 	seen, completed Snapshot
 	removed         bool
-	reopened        []string // the configs whose values the file must lose before the first run
+	reopened        []string    // the configs whose values the file must lose before the first run
+	retry           *time.Timer // repeats a first call that has failed
+	retries         int
 
 	cancel  context.CancelCauseFunc // cancels the current run; nil if there is none
 	changed []*watcher              // the configs that the current run is for
@@ -252,12 +265,6 @@ func (c *configs) run(l *listener) {
 	for _, w := range l.changed {
 		names = append(names, w.name)
 	}
-	// starting is the config of an OnValue that has applied no value since the start.
-	var starting *entry
-	var first *firstCall
-	if e := c.entries[names[0]]; previous.values == nil && e.isStarting() {
-		starting, first = e, c.beginCallback(e)
-	}
 	ctx, cancel := context.WithCancelCause(c.k.ctx)
 	l.seen, l.cancel = l.own(next), cancel
 	call, given, reopened := l.call, slices.Clone(names), l.reopened
@@ -278,7 +285,6 @@ func (c *configs) run(l *listener) {
 		cancel(nil)
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		c.endCall(first)
 		failure := ""
 		switch {
 		case err == nil:
@@ -288,18 +294,35 @@ func (c *configs) run(l *listener) {
 		case l.removed && c.k.ctx.Err() == nil:
 			failure = fault.Reason("the callback was removed before it completed: " + reason)
 		}
-		if starting == nil || failure == "" {
-			c.endRun(l, failure, err != nil && c.k.ctx.Err() != nil)
+		if failure != "" && previous.values == nil {
+			c.retryFirstCall(l)
+		}
+		c.endRun(l, failure, err != nil && c.k.ctx.Err() != nil)
+	})
+}
+
+// retryFirstCall repeats the current run of an OnValue that has applied no value, because the service cannot work without it.
+func (c *configs) retryFirstCall(l *listener) {
+	failed := l.running
+	c.setTimer(&l.retry, retryDelay(l.retries), func() {
+		if l.removed || l.cancel != nil || l.completed.values != nil {
 			return
 		}
-		c.enqueue(func() {
-			isOvertaken := len(l.changedSince(l.seen, c.snapshot())) > 0
-			if !isOvertaken && !l.removed && c.callFailed(starting, failure) {
-				failure = "" // The run for the earlier value is queued, and the ledger has the reason.
+		again := &changeSet{values: map[*entry]uint64{}, waiting: 1, isRetry: true}
+		for _, set := range failed {
+			kept, _ := set.split()
+			for _, e := range kept {
+				again.values[e] = e.swaps
 			}
-			c.endRun(l, failure, false)
-		})
+		}
+		if len(again.values) == 0 {
+			return // The config was removed or closed.
+		}
+		c.beginTrial(again)
+		l.queued = []*changeSet{again}
+		c.run(l)
 	})
+	l.retries++
 }
 
 // endRun reports the outcome of a listener's run, and begins the next one.

@@ -22,15 +22,6 @@ type change struct {
 	removed bool
 	// startOnly has the rules for start-only keys that came with the value.
 	startOnly []string
-	// needsRestart makes all keys start-only, until a value equals the one that the program has read.
-	needsRestart bool
-	// lastRun and isLastStart are as in pb.ConfigChange.
-	lastRun     *lastgood.Value
-	isLastStart bool
-	// takenBack is set if value is an earlier one, in place of the newest.
-	takenBack *takenBack
-	// isFromDisk says that no push has brought the newest value.
-	isFromDisk bool
 }
 
 func entriesOf(changes []*change) []*entry {
@@ -99,35 +90,15 @@ func (c *configs) apply(stream *session.Stream, push *pb.Push) {
 
 // offer swaps the changes in if they pass. named are the configs that the ack must list.
 func (c *configs) offer(stream *session.Stream, push *pb.Push, changes []*change, named []*entry) {
-	isMended := false
-	for _, sent := range changes {
-		c.inherit(sent)
-		isMended = c.forgiveIfMended(sent.entry, sent.value) || isMended
+	decoded, culprit, err := c.checkAll(changes)
+	switch {
+	// After a lost stream nothing is swapped in, because the next hello may already have listed the current values.
+	case c.stream != stream:
+	case err != nil:
+		c.reject(push, changes, culprit, err)
+	default:
+		c.swap(&changeSet{stream: stream, storeEpoch: push.StoreEpoch, revision: push.Revision, named: named}, changes, decoded)
 	}
-	decoded := map[*watcher]decodedValue{}
-	var taken []*change
-	// The rest of a set that a start has taken back comes with the change that may mend it.
-	if isMended {
-		taken = c.dueSwaps(entriesOf(changes), decoded)
-		named = append(named, entriesOf(taken)...)
-	}
-	for _, sent := range changes {
-		one := c.orEarlier(sent)
-		if one.entry.held != nil && c.start.hasEndedStarts(sent.value) {
-			c.demandRestart(one)
-		}
-		taken = append(taken, one)
-		err := c.check(one, decoded)
-		// After a lost stream nothing is swapped in, because the next hello may already have listed the current values.
-		if c.stream != stream {
-			return
-		}
-		if err != nil {
-			c.reject(push, changes, one, err)
-			return
-		}
-	}
-	c.swap(&changeSet{stream: stream, storeEpoch: push.StoreEpoch, revision: push.Revision, named: named}, taken, decoded)
 }
 
 // resolve expands the deltas of a push. changes are the values that are newer than the current ones.
@@ -147,13 +118,12 @@ func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err
 		if err != nil {
 			return nil, nil, err
 		}
-		value := c.valueOf(push, whole)
-		value.ShortSecrets = sent.ShortSecrets
-		if value.IsLater(e.newest()) {
-			changes = append(changes, &change{
-				entry: e, value: value, removed: whole.Removed, startOnly: sent.StartOnly,
-				lastRun: c.valueOf(push, sent.LastRun), isLastStart: sent.LastRun.GetIsLastStart(),
-			})
+		value := &lastgood.Value{
+			Bytes: whole.Value, Hash: whole.Hash, Secret: whole.Secret, ShortSecrets: sent.ShortSecrets,
+			ClusterID: c.clusterID, StoreEpoch: push.StoreEpoch, Revision: whole.Revision,
+		}
+		if value.IsLater(e.held) {
+			changes = append(changes, &change{entry: e, value: value, removed: whole.Removed, startOnly: sent.StartOnly})
 		} else {
 			stale = append(stale, e)
 		}
@@ -161,44 +131,18 @@ func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err
 	return changes, stale, nil
 }
 
-// valueOf returns the value of a change that is no delta, and nil for nil.
-func (c *configs) valueOf(push *pb.Push, whole *pb.ConfigChange) *lastgood.Value {
-	if whole == nil {
-		return nil
-	}
-	return &lastgood.Value{
-		Bytes: whole.Value, Hash: whole.Hash, Secret: whole.Secret, ShortSecrets: whole.ShortSecrets,
-		ClusterID: c.clusterID, StoreEpoch: push.StoreEpoch, Revision: whole.Revision,
-	}
-}
-
-// addWithheld adds each rejected set that shares a config with changes.
-// So a set is applied only as a whole.
-func (c *configs) addWithheld(changes []*change) (all []*change, added []*entry) {
-	has := map[*entry]bool{}
+// checkAll returns what each watcher has decoded, or the config for which the process refuses the changes, and why.
+func (c *configs) checkAll(changes []*change) (decoded map[*watcher]decodedValue, culprit string, err error) {
+	decoded = map[*watcher]decodedValue{}
 	for _, one := range changes {
-		has[one.entry] = true
-	}
-	c.withheld = slices.DeleteFunc(c.withheld, func(set []*change) bool {
-		if !slices.ContainsFunc(set, func(one *change) bool { return has[one.entry] }) {
-			return false
+		if err := c.check(one, decoded); err != nil {
+			return nil, one.entry.name, err
 		}
-		for _, one := range set {
-			if e := one.entry; !has[e] && len(e.watchers) > 0 {
-				changes, added = append(changes, one), append(added, e)
-			}
-		}
-		return true
-	})
-	return changes, added
-}
-
-// dropWithheld takes the values of an entry out of the rejected sets.
-func (c *configs) dropWithheld(e *entry) {
-	for at, set := range c.withheld {
-		c.withheld[at] = slices.DeleteFunc(slices.Clone(set), func(one *change) bool { return one.entry == e })
 	}
-	c.withheld = slices.DeleteFunc(c.withheld, func(set []*change) bool { return len(set) == 0 })
+	if awaited := c.awaitedBy(changes); awaited != "" {
+		return nil, awaited, errors.New("this change set was refused before the restart")
+	}
+	return decoded, "", nil
 }
 
 // check runs the validators of a change, and notes what each watcher decoded.
@@ -214,9 +158,6 @@ func (c *configs) check(one *change, decoded map[*watcher]decodedValue) (err err
 	if known := cmp.Or(e.held, e.stored); known != nil && known.Hash == one.value.Hash {
 		return nil
 	}
-	if e.held == nil && one.takenBack == nil && len(e.earlierThan(one.value)) > 0 {
-		defer c.endCall(c.beginCall(e, one.value))
-	}
 	for _, w := range e.watchers {
 		if decoded[w], err = c.validate(w, one.value); err != nil {
 			return err
@@ -230,19 +171,26 @@ func (c *configs) rejection(name string, err error) error {
 	return fault.Wrap(err, fault.Rejected, "%s: %s", name, fault.Reason(c.k.secrets.Text(fault.TextOf(err))))
 }
 
-func (c *configs) reject(push *pb.Push, changes []*change, rejected *change, cause error) {
-	err := c.rejection(rejected.entry.name, cause)
-	reason := fault.Reason(rejected.entry.name + ": " + fault.ReasonOf(cause))
+func (c *configs) reject(push *pb.Push, changes []*change, culprit string, cause error) {
+	err := c.rejection(culprit, cause)
+	reason := fault.Reason(culprit + ": " + fault.ReasonOf(cause))
 	c.k.log.Error("rejected a change of configs", "revision", push.Revision, "error", err)
-	c.withheld = append(c.withheld, changes)
+	set := &refusedSet{storeEpoch: push.StoreEpoch, revision: push.Revision, changes: changes}
+	c.withheld = append(c.withheld, set)
+	c.offerLater(set)
 	entries := entriesOf(changes)
 	for _, e := range entries {
 		e.report(ackRejected, reason)
 	}
 	// The ack goes first, because a program whose Watch fails is about to leave.
 	c.ack(push.StoreEpoch, push.Revision, ackRejected, reason, entries)
-	for _, e := range entries {
+	for _, one := range changes {
+		e := one.entry
+		if e.refusedWith = nil; e.name != culprit {
+			e.refusedWith = &lastgood.RefusedWith{Revision: one.value.Revision, Culprit: culprit}
+		}
 		c.takeStored(e)
+		c.store(e)
 		e.fail(err)
 	}
 }
@@ -251,8 +199,6 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]d
 	set.values = map[*entry]uint64{}
 	for _, one := range changes {
 		e := one.entry
-		// Without a push, the rejection of a newer value stays.
-		staysRejected := set.isReplacement && e.state == ackRejected && (e.takenBack == nil || e.takenBack.state != ackRejected)
 		c.move(one)
 		for _, w := range e.watchers {
 			if value, has := decoded[w]; has {
@@ -261,14 +207,7 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]d
 		}
 		e.swaps, e.running = e.swaps+1, 0
 		set.values[e] = e.swaps
-		switch {
-		case staysRejected:
-		case e.takenBack != nil:
-			e.report(e.takenBack.state, e.takenBack.reason)
-		default:
-			e.report(ackReceived, "")
-		}
-		if !set.isReplacement && (e.isUntried || e.takenBack != nil) {
+		if e.report(ackReceived, ""); e.isUntried {
 			c.openPushes[set.revision] = true
 		}
 	}
@@ -280,10 +219,10 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]d
 // move makes the value of a change current.
 func (c *configs) move(one *change) {
 	e := one.entry
-	if e.removed = one.removed; one.removed {
+	if e.removed, e.refusedWith = one.removed, nil; one.removed {
 		// A removed config keeps its last value. If it has none in use yet, it takes the one from the disk.
 		c.holdStored(e)
-		e.takenBack, e.isUntried = nil, false
+		e.isUntried = false
 		return
 	}
 	isFirst := e.held == nil
@@ -291,34 +230,25 @@ func (c *configs) move(one *change) {
 		e.version++
 	}
 	e.noteStartOnly(one)
-	e.held, e.stored, e.fromDisk = one.value, nil, false
-	e.isPushed, e.startOnly = !one.isFromDisk, one.startOnly
-	e.noteSwap()
-	if c.takeBack(e, one.takenBack); isFirst {
+	e.held, e.stored, e.fromDisk, e.isPushed = one.value, nil, false, true
+	if isFirst {
 		c.opened(e)
-	} else {
-		c.pushed(e)
 	}
 }
 
 // noteStartOnly updates restartFor for a value that is about to replace the current one.
 func (e *entry) noteStartOnly(next *change) {
 	e.restartFor = nil
-	isBehind, rules := next.needsRestart || e.isBehind, next.startOnly
-	if isBehind {
-		rules = allKeys
-	}
-	if len(rules) == 0 {
+	if len(next.startOnly) == 0 {
 		return
 	}
 	if e.first = cmp.Or(e.first, e.held); e.first != nil {
-		for _, key := range slices.Concat(e.uncertain, startonly.Changes(e.first.Bytes, next.value.Bytes, rules)) {
+		for _, key := range slices.Concat(e.uncertain, startonly.Changes(e.first.Bytes, next.value.Bytes, next.startOnly)) {
 			if len(e.restartFor) < limits.RestartKeys && !slices.Contains(e.restartFor, key) {
 				e.restartFor = append(e.restartFor, key)
 			}
 		}
 	}
-	e.isBehind = isBehind && len(e.restartFor) > 0
 }
 
 // release drops what the configs hold for an entry that is no longer subscribed. Its last good value stays in the file.

@@ -61,8 +61,7 @@ func (c *configs) forgetDropped() {
 	c.k.store.Read(func(state *lastgood.State) {
 		for name, e := range c.entries {
 			if state.Configs[name] == nil {
-				e.restore(nil)
-				e.stored, e.atOpening = nil, nil
+				e.saved, e.stored, e.atOpening, e.refusedWith = nil, nil, nil, nil
 			}
 		}
 	})
@@ -89,28 +88,23 @@ func (c *configs) answer(result *pb.SubscribeResult) {
 		return nil
 	}
 	var current []*entry
-	isMended := false
 	for _, name := range result.Current {
 		if e := asked(name); e != nil && e.claimed() != nil {
-			if c.holdStored(e); e.takenBack == nil {
-				confirmed := *e.held
-				confirmed.ClusterID = c.clusterID
-				e.held, e.fromDisk, e.removed = &confirmed, false, false
-			}
-			current, isMended = append(current, e), c.forgiveIfMended(e, e.newest()) || isMended
+			c.holdStored(e)
+			confirmed := *e.held
+			confirmed.ClusterID = c.clusterID
+			e.held, e.fromDisk, e.removed = &confirmed, false, false
+			current = append(current, e)
 		}
 	}
 	for _, name := range result.Absent {
 		if e := asked(name); e != nil {
 			e.removed = true
 			c.takeStored(e)
-			current, isMended = append(current, e), c.forgiveIfMended(e, nil) || isMended
+			current = append(current, e)
 		}
 	}
 	c.publish(current...)
-	if isMended {
-		c.enqueue(func() { c.swapDue(nil) })
-	}
 	for _, refusal := range result.Refused {
 		e, err := asked(refusal.Name), fault.Of(refusal.Status)
 		if e == nil {
@@ -132,7 +126,8 @@ func (c *configs) answer(result *pb.SubscribeResult) {
 func (c *configs) lost() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.stream, c.withheld, c.chunks = nil, nil, delta.Chunks{}
+	c.stream, c.chunks = nil, delta.Chunks{}
+	c.dropSets(func(*refusedSet) bool { return true })
 }
 
 func (c *configs) unreachable() {

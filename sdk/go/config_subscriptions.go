@@ -37,10 +37,11 @@ type configs struct {
 	clusterID  string
 	storeEpoch uint64
 	chunks     delta.Chunks
-	withheld   [][]*change // the sets that were rejected on this stream
-	start      start
-	// openPushes has the revisions of the pushes that wait for the start. The keeper would take the outcome of any other push
-	// of such a revision for their answer, so these acks say RECEIVED, and must list all their configs.
+	withheld   []*refusedSet
+	readiness  readiness
+	joined     time.Time
+	// openPushes has the revisions of the pushes that get their outcome later. The keeper would take the outcome of any other
+	// push of such a revision for that one, so these acks say RECEIVED, and must list all their configs.
 	openPushes      map[uint64]bool
 	lastSubscribeID uint64
 	helloNames      []string // the subscriptions of the newest hello
@@ -56,20 +57,17 @@ type entry struct {
 	swaps     uint64          // counts the change sets that included this config
 	fromDisk  bool            // held is a last good value that no keeper has confirmed
 	removed   bool
-	isPushed  bool     // a push has brought the newest value
-	startOnly []string // the rules that came with it
-	takenBack *takenBack
-	// storedInstead becomes takenBack when stored becomes current.
-	storedInstead *takenBack
+	isPushed  bool // a push has brought held
+	isUntried bool // the process has begun with a value that it has never run, and is not up yet
+	isLacking bool // a callback has failed for every value since the start
+	// refusedWith is set until the config gets its next value, in this run or a later one.
+	refusedWith *lastgood.RefusedWith
 	proof
-	startValues
 
 	// first is the value from before the first change that came with start-only rules. restartFor has the start-only keys
 	// in which held differs from it.
 	first      *lastgood.Value
 	restartFor []string
-	// isBehind is true if the program runs with first in all keys, because it has read that value in place of a newer one.
-	isBehind bool
 	// uncertain has the keys that differed when a run began. The program may have read either value of them.
 	uncertain []string
 
@@ -86,28 +84,15 @@ type entry struct {
 	typesDue bool
 }
 
-// newest returns the value that the keepers know the process to have, from which the order of pushes and their deltas count.
-func (e *entry) newest() *lastgood.Value {
-	if e.takenBack != nil {
-		return e.takenBack.newest
-	}
-	return e.held
-}
-
-// claimed returns newest, or else the last good value that a hello names.
-func (e *entry) claimed() *lastgood.Value {
-	if e.stored != nil && e.storedInstead != nil {
-		return e.storedInstead.newest
-	}
-	return cmp.Or(e.newest(), e.stored)
-}
+// claimed returns the current value, or else the last good value that a hello names.
+func (e *entry) claimed() *lastgood.Value { return cmp.Or(e.held, e.stored) }
 
 func (c *configs) init(k *Client) {
 	c.k, c.entries = k, map[string]*entry{}
 	c.openPushes = map[uint64]bool{}
 	c.current.Store(&Snapshot{map[*watcher]*loaded{}})
 	k.store.Read(func(state *lastgood.State) { c.clusterID = state.ClusterID })
-	c.initStart()
+	c.joined = time.Now()
 }
 
 func (c *configs) snapshot() Snapshot { return *c.current.Load() }
@@ -129,6 +114,22 @@ func (c *configs) enqueue(job func()) {
 		}
 		c.queue, c.working = nil, false
 	})
+}
+
+// setTimer replaces a timer by one that calls fire with the mutex, unless the client has ended.
+func (c *configs) setTimer(timer **time.Timer, delay time.Duration, fire func()) {
+	if *timer != nil {
+		(*timer).Stop()
+	}
+	var own *time.Timer
+	own = time.AfterFunc(delay, func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if *timer == own && c.k.ctx.Err() == nil {
+			fire()
+		}
+	})
+	*timer = own
 }
 
 // validate decodes and validates a value for a watcher. It releases the mutex meanwhile.
@@ -200,7 +201,10 @@ func (c *configs) add(w *watcher) {
 				return
 			}
 			e = &entry{name: w.name}
-			c.load(e, w)
+			c.k.store.Read(func(state *lastgood.State) { e.saved = state.Configs[e.name] })
+			if e.stored = e.saved; e.saved != nil {
+				e.refusedWith = e.saved.RefusedWith
+			}
 		}
 		var err error
 		if value := cmp.Or(e.held, e.stored); value != nil {
@@ -246,13 +250,8 @@ func (c *configs) subscribe(e *entry) {
 	c.entries[e.name] = e
 	// A last good value that has passed the validators is reported as applied, unless it has yet to pass a start.
 	if e.state == pb.AckState_ACK_STATE_UNSPECIFIED && e.stored != nil {
-		switch {
-		case e.storedInstead != nil:
-			e.report(e.storedInstead.state, e.storedInstead.reason)
-		case e.isNew(e.stored):
+		if e.report(ackApplied, ""); e.isNew(e.stored) {
 			e.report(ackReceived, "")
-		default:
-			e.report(ackApplied, "")
 		}
 	}
 	if held := c.named(e); held != nil {
@@ -337,9 +336,7 @@ func (c *configs) takeStored(e *entry) {
 func (c *configs) holdStored(e *entry) {
 	if e.held == nil && e.stored != nil {
 		e.held, e.stored, e.fromDisk = e.stored, nil, true
-		c.takeBack(e, e.storedInstead)
 		c.opened(e)
-		e.awaitsStart = e.isUntried && e.takenBack == nil
 	}
 }
 

@@ -34,6 +34,11 @@ func (e *entry) isReplaced() bool {
 	return e.isOpening() && e.atOpening != nil && e.atOpening.Hash != e.held.Hash
 }
 
+// isOfSet reports whether one change set has brought the values of e, which must have one, and of one of the others.
+func (e *entry) isOfSet(others []*entry) bool {
+	return slices.ContainsFunc(others, func(other *entry) bool { return other.held != nil && other.held.Revision == e.held.Revision })
+}
+
 func (t *trial) isRunning() bool {
 	if t == nil {
 		return false
@@ -82,7 +87,7 @@ func (c *configs) beginTrial(set *changeSet) {
 	// A start replaces the values of the last run as one set, though they arrive one by one.
 	if replacesLastRun {
 		for _, e := range c.entries {
-			if e.isReplaced() && e.trial.isRunning() {
+			if e.isReplaced() && (e.trial.isRunning() || e.trial != nil && e.isOfSet(slices.Collect(maps.Keys(set.values)))) {
 				entries = append(entries, e)
 			}
 		}
@@ -141,9 +146,10 @@ func (c *configs) endTrial(set *changeSet) {
 func (c *configs) conclude(t *trial, completed bool) {
 	owed := c.owed()
 	entries := slices.Collect(maps.Keys(t.entries))
-	isWhole := completed && !slices.ContainsFunc(entries, func(e *entry) bool { return owed[e.name] })
+	unfinished := slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool { return !owed[e.name] })
+	isWhole := completed && len(unfinished) == 0
 	for _, e := range entries {
-		if isWhole || e.passed && !owed[e.name] {
+		if isWhole || e.passed && !owed[e.name] && !(e.isReplaced() && e.isOfSet(unfinished)) {
 			e.leaveTrial()
 			if e.held != nil {
 				c.save(e, e.held)
@@ -165,13 +171,18 @@ func (c *configs) owed() map[string]bool {
 
 // save makes value, which may be nil, the last good value of a config.
 func (c *configs) save(e *entry, value *lastgood.Value) {
-	e.setGood(value)
+	e.saved = value
 	c.store(e)
 }
 
-// store has the last good values of a config written.
+// store has the last good value of a config written.
 func (c *configs) store(e *entry) {
-	value := e.saved.WithEarlier(e.ran, e.started)
+	value := e.saved
+	if value != nil && e.held != nil {
+		noted := *value
+		noted.IsUntried, noted.RefusedWith = e.isUntried || len(e.restartFor) > 0, e.refusedWith
+		value = &noted
+	}
 	c.k.store.Change(limits.SaveDelay, func(state *lastgood.State) {
 		if state.Configs[e.name] = value; value == nil || !state.Owns(value) {
 			delete(state.Configs, e.name)

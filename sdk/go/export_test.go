@@ -31,6 +31,3 @@ func (k *Client) WithheldSets() int {
 	defer k.configs.mu.Unlock()
 	return len(k.configs.withheld)
 }
-
-// Serve is Main without signals and without the exit.
-var Serve = serve

@@ -120,25 +120,12 @@ func (l *life) stage() stage {
 		return stageJoined
 	case starting:
 		return stageStarting
-	case active:
-		return stageActive
 	case standby:
 		if s.reason != "" && !l.takesSlots() {
 			return stageStarting
 		}
 	}
-	return stageIdle
-}
-
-// skipPause calls the function again at once, because it has other values. The less time passes, the surer they are what cures it.
-func (l *life) skipPause() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if s, ok := l.state.(standby); ok && s.retry != nil {
-		l.caller.failures--
-		l.state = standby{reason: s.reason}
-		l.changed.Fire()
-	}
+	return stageRunning
 }
 
 func (l *life) becomeStandby(reason string, retry <-chan time.Time) { l.enter(standby{reason, retry}) }

@@ -206,7 +206,6 @@ func (l *life) finish(r *Run, e ending) {
 		reason := c.failed(err)
 		limit, _, _ := l.timeLimits()
 		l.becomeStandby(reason, time.After(c.pause(limit)))
-		l.k.configs.runFailed(fault.ReasonOf(err), l.skipPause)
 	default:
 		l.becomeStandby("", nil)
 	}

@@ -80,8 +80,8 @@ export class Config<T> {
   /**
    * Calls `callback` after each new value has become live. It runs at most once per revision, never concurrently, and
    * always for the newest value. If it throws, the revision is reported as `failed`, and the value stays. With
-   * `initial` (default: false) it is also called for the current value, asynchronously. If that call throws at a start,
-   * the change set goes back to its last good values, and `callback` gets them. Returns a cancel function.
+   * `initial` (default: false) it is also called for the current value, asynchronously. If that call throws, it is
+   * repeated with a backoff. Returns a cancel function.
    */
   onUpdate(callback: UpdateCallback<T>, options: { readonly initial?: boolean } = {}): () => void {
     checkFunction('the callback', callback)

@@ -37,8 +37,6 @@ export interface JoinParts {
   readonly takeUsage?: () => Usage | undefined
   readonly captureProfile?: CaptureProfile
   readonly offersStacks?: boolean
-  /** Ends the process as its supervisor would. */
-  readonly endProcess?: () => void
 }
 
 /** Joins with the machine's clock, files and sockets. */
@@ -72,8 +70,6 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
       store,
       takeUsage: usage.take,
       offersStacks: stacks !== undefined,
-      // Other supervisors may take SIGTERM or exit code 0 for an end on purpose.
-      endProcess: () => (isDeployed(options.labels) ? process.kill(process.pid, 'SIGTERM') : process.exit(1)),
       ...(profiling && capture && { captureProfile: capture }),
     })
     if (stacks) {
@@ -110,8 +106,6 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
   })
   const goodChanged = store === noStore ? () => {} : () => saver.changed()
   const fill = fillOf(options)
-  const startFile = options.program ? undefined : await store.startFile?.(options.version)
-  const isRestarted = options.supervision.runsAs === 'service'
   const client: Client = new Client({
     takeUsage,
     captureProfile,
@@ -119,8 +113,6 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     transport,
     log,
     memory,
-    startFile,
-    supervision: { ...options.supervision, restart: isRestarted ? parts.endProcess : undefined },
     fill: (version) => log.learn(fill?.(version) ?? version),
     shown: (error) => log.shown(error),
     goodChanged,

@@ -41,18 +41,8 @@ export const limits = {
   upAfterStartMs: 1_000,
   /** A process that does not call `run` is up this long after its first callbacks. */
   upWithoutRunMs: 2_000,
-  /** It must also live this many times as long as one that has crashed within `openingMs` of being up. */
-  outliveFactor: 1.5,
-  /** A start waits this long, and twice the time of the last one, for the steps which that one took. */
-  routineSlackMs: 10_000,
   /** The report of a new value waits for the start during this share of the role's `start` time. */
   reportWithinStartShare: 0.75,
-  /** A process gives up when `start` has failed this often with all values, which takes about seven seconds. */
-  failedRoundsBeforeRestart: 3,
-  /** The values that failed starts count against: two for each config. */
-  suspectsMax: 2_048,
-  /** One failure counts against this many, newest first, because each step of a start writes them. */
-  suspectsAtOnceMax: 32,
   /** The longest that an `initial` callback waits for a write of the last-good file. */
   catchUpMsMax: 2_000,
   /** How many processes of one role on a host can get a numbered default name. */
@@ -189,9 +179,9 @@ export const limits = {
   handlersEndMs: 3_000,
   /** The delay between two attempts to register handlers that the keepers refused. */
   handlersRetryMs: 2_000,
-  /** The backoff before `start` is retried. It doubles from the first value to the second. */
-  startRetryFirstMs: 1_000,
-  startRetryMsMax: 30_000,
+  /** The backoff for a failed `start` or first callback, and for a refused value. It doubles from the first value to the second. */
+  retryFirstMs: 1_000,
+  retryMsMax: 30_000,
   /** One retry comes when this share of the role's `start` time has passed since the first failure. */
   lastStartRetryShare: 0.85,
   /** A hung process gives an assigned slot back after this time, which limits how often it is assigned one. */

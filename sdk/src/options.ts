@@ -3,7 +3,6 @@ import { fileURLToPath } from 'node:url'
 import { fileNameTrouble, type TlsFiles, type TokenSource } from '@keeper/proto/wire'
 import { checkObject, checkOptions, checkWait, invalidArgument, shown } from './arguments.js'
 import type { SlotHolding } from './control/slot-holding.js'
-import { type Supervision, supervisionOf } from './core/start/notes.js'
 import { parseLastGoodKey } from './edge/last-good-seal.js'
 import { limits } from './limits.js'
 import { guarded, type Logger, stderrLogger } from './logger.js'
@@ -106,7 +105,6 @@ export interface ResolvedOptions {
   readonly profiling: boolean
   readonly stacks: boolean
   readonly processValues: boolean
-  readonly supervision: Supervision
   readonly program: RunProgram | undefined
   readonly endpoints: readonly string[]
   readonly tls: TlsFiles | undefined
@@ -139,7 +137,6 @@ export function resolveOptions(options: JoinOptions, env: NodeJS.ProcessEnv): Re
     profiling: options.profiling ?? env.KEEPER_PROFILING !== 'off',
     stacks: options.stacks ?? isOn(env.KEEPER_STACKS),
     processValues: options.processValues ?? isOn(env.KEEPER_PROCESS_VALUES),
-    supervision: supervisionOf(env),
     program: options.program,
     version: String(options.version ?? env.KEEPER_VERSION ?? ''),
     endpoints: endpointsOf(options.endpoints ?? env.KEEPER_ENDPOINTS, logger),

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import type { Memory } from './core/client-deps.js'
-import type { StartNotes } from './core/start/notes.js'
 import { join } from './join.js'
 import { Keeper } from './keeper.js'
 import { limits } from './limits.js'
@@ -16,8 +15,6 @@ const never = (): Promise<void> => new Promise(() => {})
 class Instance {
   readonly keepers = new MemoryKeeper()
   readonly runtime = Object.assign(new VirtualRuntime(), { defer: queueMicrotask })
-  /** Each content that the notes of its starts have had. */
-  readonly notes: StartNotes[] = []
   #file: Memory | undefined
 
   /** The values that a start without keepers would get. */
@@ -33,12 +30,7 @@ class Instance {
       this.#file = memory
     }
     const transport = memoryTransport((peer) => this.keepers.attach(peer), runtime.defer)
-    const startFile = async () => ({
-      found: this.notes.at(-1),
-      write: (next: StartNotes) => void this.notes.push(next),
-      release() {},
-    })
-    const store = { load: async () => this.#file, save, startFile }
+    const store = { load: async () => this.#file, save }
     return new Keeper(await join(options, { runtime, transport, store }))
   }
 
@@ -174,14 +166,15 @@ describe('an `initial` callback', () => {
 })
 
 describe('a callback that throws for the first values of a start', () => {
-  test.each([true, false])('gets the last good set before `ready`, as do the others (initial: %s)', async (initial) => {
+  test.each([true, false])('is repeated with the live set, which is good only then (initial: %s)', async (initial) => {
     const instance = new Instance()
     const keeper = await instance.restarted()
     const names = ['push/a', 'push/b']
     if (initial) await Promise.all(names.map((name) => keeper.config(name)))
+    let isDown = true
     const applied: Record<string, unknown> = {}
     const picky = ({ values }: { values: Record<string, unknown> }): void => {
-      if (values['push/b'] === 2) throw new Error('no')
+      if (isDown && 'push/b' in values) throw new Error('no')
       applied.picky = Object.values(values)
     }
     keeper.onChange(names, picky, { initial })
@@ -191,8 +184,10 @@ describe('a callback that throws for the first values of a start', () => {
       return { ...applied }
     })
     await instance.pass()
-    expect(await ready).toEqual({ picky: [1, 1], other: [1, 1] })
-    expect([instance.saved, instance.notes.at(-1)?.suspects]).toEqual([{ a: 1, b: 1 }, []])
+    expect([await ready, instance.saved]).toEqual([{ other: [2, 2] }, { a: 1, b: 1 }])
+    isDown = false
+    await instance.pass(limits.retryFirstMs)
+    expect([applied.picky, instance.saved]).toEqual([[2, 2], { a: 2, b: 2 }])
   })
 
   test('leaves the configs of another change set as they are', async () => {
@@ -202,17 +197,59 @@ describe('a callback that throws for the first values of a start', () => {
     const [a, b] = await Promise.all([keeper.config('push/a'), keeper.config('push/b')])
     b.onUpdate((next) => (next === 2 ? Promise.reject(new Error('no')) : undefined), { initial: true })
     await instance.pass()
-    expect([a.value, b.value, instance.saved]).toEqual([3, 1, { a: 3, b: 1 }])
+    expect([a.value, b.value, instance.saved]).toEqual([3, 2, { a: 3, b: 1 }])
   })
 
-  test('takes nothing back if it is registered after the opening', async () => {
+  test('holds back a config of its change set that the start reads after the failure', async () => {
     const instance = new Instance()
-    const { b } = await instance.running()
-    await instance.pass(limits.openingMs)
-    b.onUpdate(() => Promise.reject(new Error('restart me')))
-    await instance.publish({ b: 2 })
-    b.onUpdate(() => Promise.reject(new Error('no')), { initial: true })
+    const keeper = await instance.restarted()
+    const a = await keeper.config('push/a')
+    a.onUpdate(() => Promise.reject(new Error('no')), { initial: true })
     await instance.pass()
-    expect(b.value).toBe(2)
+    await keeper.config('push/b')
+    await instance.pass()
+    expect(instance.saved).toEqual({ a: 1, b: 1 })
+  })
+})
+
+describe('a refused change set', () => {
+  async function refusing() {
+    const instance = new Instance()
+    const { keeper, a, b } = await instance.running()
+    const validator = { isDown: true, refusals: 0 }
+    const validate = (value: unknown): void => {
+      if (value === 2 && validator.isDown) throw new Error(`refusal ${++validator.refusals}`)
+    }
+    await keeper.config('push/b', { validate })
+    await instance.publish({ a: 2, b: 2 })
+    return { instance, keeper, a, b, validator }
+  }
+
+  test('is offered again after 1 s, 2 s, up to 30 s, and then applied whole', async () => {
+    const { instance, a, b, validator } = await refusing()
+    await instance.pass(121_000)
+    expect([validator.refusals, a.value, b.value]).toEqual([9, 1, 1])
+    validator.isDown = false
+    await instance.pass(limits.retryMsMax + 1_000)
+    expect([a.value, b.value, instance.saved]).toEqual([2, 2, { a: 2, b: 2 }])
+  })
+
+  test('is not offered after a change has replaced it', async () => {
+    const { instance, a, b, validator } = await refusing()
+    await instance.publish({ b: 3 })
+    validator.isDown = false
+    await instance.pass(2 * limits.retryMsMax)
+    expect([validator.refusals, a.value, b.value]).toEqual([1, 2, 3])
+  })
+
+  test('reaches a later run that does not request the refused config', async () => {
+    const { instance, keeper } = await refusing()
+    void keeper.leave()
+    await instance.pass()
+    const a = await (await instance.start()).config('push/a')
+    await instance.pass(limits.openingMs - 1_000)
+    expect(a.value).toBe(1)
+    await instance.pass(limits.retryMsMax)
+    expect(a.value).toBe(2)
   })
 })

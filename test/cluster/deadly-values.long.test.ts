@@ -19,7 +19,6 @@ const program = `import { Keeper } from '@keeper/sdk'
   await keeper.run({})`
 
 const eventually = { timeout: PATIENCE_MS, interval: 500 }
-const cause = 'two starts have failed with this value'
 
 let site: Deployment
 let applying: Promise<unknown> = Promise.resolve()
@@ -49,22 +48,14 @@ async function deployed(cluster: string, role: object = {}) {
 }
 
 test.concurrent.for(['callback', 'validator'])(
-  'a program runs its last good value after a new one has ended it in a %s',
+  'a program gets a value that ends it in a %s at each start, until that is mended',
   { timeout: 180_000 },
   async (dies, { expect }) => {
     const { apply, row } = await deployed(dies)
-    const good = (await row('web'))?.revision
     expect((await apply('web', { dies }, '--wait')).code).toBe(5)
-    const rejected = { standing: 'rejected', revision: good, reason: expect.stringContaining(cause) }
-    await expect.poll(() => row('web'), eventually).toMatchObject(rejected)
-    expect((await site.keeper('ledger', `${dies}/web`)).stdout).toMatch(new RegExp(`RUNS.*\\nweb-0 .* r${good} `))
-
-    // The next start gets both changes in one push, and takes only the good one.
-    await site.keeper('stop', `${dies}/web`, '--wait')
-    await apply('common', { n: 1 })
-    await site.keeper('start', `${dies}/web`)
-    await expect.poll(() => row('common'), eventually).toMatchObject({ standing: 'applied', current: true })
-    expect(await row('web')).toMatchObject(rejected)
+    const placement = async () => (await site.placements(`${dies}/web`))[0]
+    await expect.poll(async () => (await placement()).restarts, eventually).toBeGreaterThanOrEqual(4)
+    expect(await row('web')).not.toMatchObject({ standing: 'applied' })
 
     await apply('web', { n: 2 })
     await expect.poll(() => row('web'), eventually).toMatchObject({ standing: 'applied', current: true })

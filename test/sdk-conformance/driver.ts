@@ -115,12 +115,6 @@ export class Driver {
     await this.#closed
   }
 
-  /** Waits until the process has ended by itself, and gives its exit code. */
-  async ended(): Promise<number | null> {
-    await until(`the end of ${this.name}`, () => this.#isClosed)
-    return this.#child.exitCode
-  }
-
   async #wait(what: string, find: () => Line | undefined): Promise<Line> {
     const found = (): Line | undefined => {
       const line = find()

@@ -160,7 +160,7 @@ const table = {
   scenarios: {
     about: 'policies, crowds and sick keepers in virtual time',
     onlyComputes: true,
-    files: long('test/sim/{ailing,changes,crowd,files,fleet,starts}/**/*'),
+    files: long('test/sim/{ailing,changes,crowd,files,fleet}/**/*'),
   },
   fleet: {
     about: 'random worlds with all features, in virtual time',
@@ -188,7 +188,7 @@ export const gate: Readonly<Record<string, Suite>> = {
     about: 'the releases, the tutorial, and a real case for each part of docs/reference/guarantees.md',
     needs: ['go', 'releases'],
     files: long(
-      'test/upgrade/{agent,agent-folder,clients,data,go-sdk,old-clusters,rolling}',
+      'test/upgrade/{agent,agent-folder,clients,data,go-sdk,old-clusters,rolling,sdk-state}',
       'test/docs/tutorial',
       'test/cluster/{access,config-road,health,kill}',
     ),

@@ -97,8 +97,6 @@ export function environmentOf(host: AgentOptions, launch: Launch): NodeJS.Proces
     LOGNAME: user.name,
     KEEPER_STATE_DIR: stateDir,
     KEEPER_ADDRESS: host.address,
-    KEEPER_CRASHED_AFTER_MS: launch.crashedAfterMs?.toFixed(),
-    KEEPER_RUNS_AS: order.isJob ? 'job' : 'service',
     KEEPER_LAST_GOOD_KEY: order.program.env?.KEEPER_LAST_GOOD_KEY_FILE ? undefined : launch.lastGoodKey,
     ...(launch.needsKeepers && { KEEPER_JOIN_TIMEOUT_MS: String(limits.firstJoinMs) }),
     ...Object.fromEntries(own.map(([name, value]) => [name, expand(String(value), launch)])),

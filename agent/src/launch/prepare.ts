@@ -60,16 +60,7 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
     stateDir,
     lastGoodKey: saved.lastGoodKey,
     needsKeepers,
-    crashedAfterMs: crashedAfterMs(saved),
   }
-}
-
-/** A signal may have come from outside, and so says nothing about the process. */
-function crashedAfterMs({ report }: Saved): number | undefined {
-  const { ageMs, cause } = (report.restarts > 0 && !report.ended?.wasAsked && report.exits.at(-1)) || {}
-  const hasFailed =
-    cause?.kind === 'exited' ? cause.exitCode !== 0 : cause?.kind === 'late' || cause?.kind === 'memory-limit'
-  return hasFailed ? ageMs : undefined
 }
 
 async function artefactFolder(

@@ -31,8 +31,6 @@ export interface Launch {
   readonly lastGoodKey: string
   /** True if the process has no last good values, so that it cannot run before a keeper answers. */
   readonly needsKeepers: boolean
-  /** How long the process before it has lived, if that one has failed by itself. */
-  readonly crashedAfterMs?: number | undefined
 }
 
 /** Why a process is being stopped. With `isFault` the stop counts as a crash, and a backoff follows. */

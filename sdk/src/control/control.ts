@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { ClientFrame, Plain, ServerFrame__Output } from '@keeper/proto/wire'
 import { checkedJson, checkObject, invalidArgument, waitOf } from '../arguments.js'
 import type { Caller, Calls } from '../core/calls.js'
-import type { Start } from '../core/start/start.js'
+import type { Stage } from '../core/readiness.js'
 import { cutReason, type KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
@@ -39,7 +39,8 @@ export interface ControlDeps {
   holdingChanged(): void
   /** Called before each `start`. */
   starting(): void
-  readonly start: Pick<Start, 'follow' | 'failed'>
+  /** As `Readiness.follow`. */
+  follow(stage: Stage): void
   readonly captureProfile: CaptureProfile | undefined
   /** The discovery lists from the last-good file. */
   readonly remembered: ReadonlyMap<string, RememberedPeers>
@@ -142,14 +143,14 @@ export class Control {
         // On standby no program runs, so the probe results are reset.
         if (state === 'standby') [this.#probes, this.#probeFault] = [0, '']
         this.#health?.follow(state)
-        deps.start.follow(state === 'standby' && reason !== '' && !this.lifecycle.takesSlots ? 'retrying' : state)
+        const isRetrying = state === 'standby' && reason !== '' && !this.lifecycle.takesSlots
+        if (state !== 'joined') deps.follow(state === 'starting' || isRetrying ? 'starting' : 'running')
         // A process that joins usually passes these states in one turn of the event loop, and reports only the last.
         const isPassing = this.#reportedState === 'joined' && statesOfJoin.has(state) && reason === ''
         if (isPassing && !this.isHolding && this.#scheduled !== 'news') this.#reportLifecycleSoon('passing state')
         else this.#reportLifecycle()
       },
       starting: () => deps.starting(),
-      startFailed: (reason, retry) => deps.start.failed(reason, retry),
       healthHang: () => this.#health?.hang,
       hidden: (signal) => this.hiding.wait(signal),
       lease,

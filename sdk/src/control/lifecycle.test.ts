@@ -118,6 +118,16 @@ describe('a process without a slot', () => {
     expect(lifecycle.report).toMatchObject({ state: 'active', reason: '' })
   })
 
+  test('is active within its start time if an outage ends well before that', async () => {
+    const start = () => (runtime.monotonicMs() < endsAtMs ? Promise.reject(new Error('no database')) : undefined)
+    const endsAtMs = runtime.monotonicMs() + 45_000
+    lifecycle.run({ start }, false)
+    lifecycle.assigned({ ...none, startMs: 60_000 })
+    await runtime.settle()
+    await runtime.advance(55_000)
+    expect(lifecycle.report.state).toBe('active')
+  })
+
   test('keeps the reason of the first failed start beside a later one', async () => {
     const reasons = ['bad level', 'lock is taken']
     lifecycle.run({ start: () => Promise.reject(new Error(reasons.shift())) }, false)

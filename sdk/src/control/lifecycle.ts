@@ -39,8 +39,6 @@ export interface LifecycleDeps {
   report(life: LifeReport): void
   /** Called before each `start`. */
   starting(): void
-  /** Called after a failed `start`. `retry` ends the pause before the next one. */
-  startFailed?(reason: string, retry: () => void): void
   /** As `HealthCheck.hang`. */
   healthHang(): string | undefined
   /** Resolves when no process picks this one any more, at a timeout, or when `signal` aborts. */
@@ -273,7 +271,6 @@ export class Lifecycle {
     if (this.#desired.isStopped) return this.#becomeStandby(callbacks)
     this.#warn('start', outcome)
     this.#becomeStandby(callbacks, this.#retry.failed(outcome.reason, this.policy.startMs))
-    this.#deps.startFailed?.(outcome.reason, () => this.#retry.skip())
   }
 
   /** A `start` that timed out may still succeed, and then gets its `stop`: here, or later through `#unstopped`. */

@@ -1,7 +1,6 @@
+import { retryDelayMs } from '../core/backoff.js'
 import { limits } from '../limits.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
-
-const DOUBLINGS_MAX = 16
 
 /** The pause after a failed `start`. It doubles with each failure in a row. */
 export class StartRetry {
@@ -33,11 +32,10 @@ export class StartRetry {
       this.#firstReason = reason
       this.#firstAtMs = nowMs
     }
-    const doublings = Math.min(this.#failures, DOUBLINGS_MAX)
-    const doubledMs = Math.min(limits.startRetryMsMax, limits.startRetryFirstMs * 2 ** doublings)
+    const doubledMs = retryDelayMs(this.#failures)
     // A rollout goes back at that limit, so one attempt comes shortly before it.
     const untilLastMs = this.#firstAtMs + startMs * limits.lastStartRetryShare - nowMs
-    const delayMs = untilLastMs >= limits.startRetryFirstMs ? Math.min(doubledMs, untilLastMs) : doubledMs
+    const delayMs = untilLastMs >= limits.retryFirstMs ? Math.min(doubledMs, untilLastMs) : doubledMs
     this.#failures++
     this.cancel()
     this.#cancelTimer = this.#runtime.setTimer(delayMs, () => {
@@ -45,14 +43,6 @@ export class StartRetry {
       this.#onDue()
     })
     return reason === this.#firstReason ? reason : `${reason} (the first try: ${this.#firstReason})`
-  }
-
-  /** Ends the pause, because `start` has other values. The less time passes, the surer they are what cures it. */
-  skip(): void {
-    if (!this.isPending) return
-    this.#failures--
-    this.cancel()
-    this.#onDue()
   }
 
   /** Makes the next pause the shortest again. */

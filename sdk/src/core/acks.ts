@@ -14,8 +14,8 @@ export class Acks {
   }
 
   /**
-   * A push of this revision waits for the start. The keeper would take the outcome of any other push of that revision
-   * for its answer, so their acks say `received`, and must list all their configs.
+   * A push of this revision gets its outcome later. The keeper would take the outcome of any other push of that
+   * revision for that one, so their acks say `received`, and must list all their configs.
    */
   leaveOpen(revision: number): void {
     this.#open.add(revision)
@@ -42,7 +42,7 @@ export class Acks {
   values(entries: readonly Entry[]): void {
     for (const entry of entries) {
       // Any other state could pass for the answer to another push of this revision.
-      if (entry.newest && entry.change) this.push(entry.newest, 'received', '', [entry])
+      if (entry.held && entry.isPushed) this.push(entry.held, 'received', '', [entry])
       // The keeper would ignore an ack for a last good value from before a restore.
       else this.#deps.configs.resubscribe(entry)
     }

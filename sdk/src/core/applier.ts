@@ -6,20 +6,23 @@ import { isLater, type Position } from './config-version.js'
 import { ofBrief, ofDelta } from './delta.js'
 import type { Entry, Prepared } from './entry.js'
 import { Feed, type FeedDeps } from './feed.js'
-import type { ValueId } from './start/blame.js'
 import { Swapper } from './swapper.js'
 import { parseValue } from './values.js'
+import { type RefusedSet, Withheld } from './withheld.js'
+
+/** Gets the reason, and the config that is the cause if one is known. */
+type Refused = (reason: string, culprit?: string) => void
 
 /**
  * Applies pushes: it runs all validators, swaps all values at once, runs the callbacks, and sends one ack. The changes
- * of a rejected push are withheld together: a later push that touches one of its configs retries the others with it.
+ * of a rejected push are `Withheld` together.
  */
 export class Applier {
   readonly feed: Feed
   readonly swapper: Swapper
   readonly #deps: FeedDeps
   readonly #acks: Acks
-  #withheld: Map<string, ConfigChange__Output>[] = []
+  readonly #withheld: Withheld
   /** The revision of the last push that was acked before its callbacks. */
   #announced: number | undefined
   /** Changes whose hash was already verified when their delta was expanded. */
@@ -30,6 +33,7 @@ export class Applier {
     this.#acks = new Acks(deps)
     this.feed = new Feed(deps)
     this.swapper = new Swapper(deps, this.#acks)
+    this.#withheld = new Withheld(deps, (set) => this.feed.enqueue([], () => this.#offerAgain(set)))
     deps.configs.connect(this.swapper)
   }
 
@@ -56,7 +60,7 @@ export class Applier {
   }
 
   #applyOrAckAgain(position: Position, subscribed: readonly ConfigChange__Output[]): void {
-    const fresh = subscribed.filter((change) => isLater(positionOf(change, position), this.#entryOf(change)?.newest))
+    const fresh = subscribed.filter((change) => isLater(positionOf(change, position), this.#entryOf(change)?.held))
     // The keeper must learn of values from a greater epoch, which no hello names, or it counts their changes as applied.
     const ahead = subscribed
       .flatMap((change) => this.#entryOf(change) ?? [])
@@ -66,24 +70,18 @@ export class Applier {
     else if (subscribed.length > 0) this.#ackAgain(position, subscribed)
   }
 
-  /** As `ConfigSet.answered`. A suspect is void if the keepers have no other value of its config than the process. */
+  /** As `ConfigSet.answered`. */
   answered(outcome: SubscribeOutcome): void {
     const { configs } = this.#deps
-    const entriesOf = (names: readonly string[]): Entry[] => names.flatMap((name) => configs.entry(name) ?? [])
     configs.answered(outcome)
-    const current = entriesOf(outcome.current)
+    const current = outcome.current.flatMap((name) => configs.entry(name) ?? [])
     // The hello may be older than the last report.
     this.#acks.values(current.filter(({ held, onFed, claimed, reported }) => held && !onFed && claimed !== reported))
-    const mended = [
-      ...current.filter((entry) => configs.start.forgiveIfMended(entry, entry.newest)),
-      ...entriesOf(outcome.absent).filter((entry) => configs.start.forgiveIfMended(entry, undefined)),
-    ]
-    if (mended.length > 0) this.swapper.replace(configs.start.swaps())
   }
 
   /** Drops withheld changes after a lost stream. The next hello makes the keeper send them again. */
   forgetWithheld(): void {
-    this.#withheld = []
+    this.#withheld.drop(() => true)
     this.feed.forgetPushes()
   }
 
@@ -93,6 +91,7 @@ export class Applier {
   }
 
   close(): void {
+    this.#withheld.drop(() => true)
     this.feed.close()
     this.swapper.close()
   }
@@ -102,7 +101,7 @@ export class Applier {
     if (change.delta.length === 0) return change
     const entry = this.#entryOf(change)
     // The base may be a last good value that the hello reported, and that the process does not use yet.
-    const held = entry?.newest ?? entry?.good
+    const held = entry?.held ?? entry?.good
     // A brief delta has `check`, the first bytes of the new hash, in place of the two whole hashes.
     const whole = change.check.length > 0 ? ofBrief(change, held, push.revision) : ofDelta(change, held)
     this.#checked.add(whole)
@@ -113,62 +112,85 @@ export class Applier {
     return this.#deps.configs.entry(change.name)
   }
 
+  #applyFresh(position: Position, fresh: readonly ConfigChange__Output[]): void {
+    const changes = this.#withheld.takeWith(fresh)
+    const own = new Set(fresh.map(({ name }) => name))
+    const swap = (prepared: readonly Prepared[]): void => {
+      const marked = prepared.map((one) => ({ ...one, late: !own.has(one.entry.name) }))
+      this.swapper.swap(position, marked, position.revision === this.#announced)
+    }
+    this.#offer(changes, position, swap, (reason, culprit) => this.#reject(position, changes, reason, culprit))
+  }
+
+  /** A further refusal is not reported, because the ledger has the first. */
+  #offerAgain(set: RefusedSet): void {
+    if (!this.#withheld.sets.includes(set)) return
+    const { position } = set
+    const { configs, log } = this.#deps
+    // A config that the process has requested anew since then gets its own push.
+    const changes = set.changes.filter((change) => this.#entryOf(change)?.reported === 'rejected')
+    const swap = (prepared: readonly Prepared[]): void => {
+      log.info({ revision: position.revision }, `config r${position.revision} is accepted now`)
+      this.#acks.leaveOpen(position.revision)
+      this.swapper.swap(position, prepared, false)
+      const waiting = prepared.filter(({ entry, held }) => held && entry.reported === 'received' && !entry.onFed)
+      this.#acks.values(waiting.map(({ entry }) => entry))
+      // The keeper takes the ack of a removal only for a push, which a new subscription brings.
+      for (const { entry, held } of prepared) if (!held) configs.resubscribe(entry)
+    }
+    if (changes.length > 0) this.#offer(changes, position, swap, () => {})
+    else this.#withheld.drop((one) => one === set.changes)
+  }
+
   /**
    * The files of a program are checked as a set. So a change that was refused alone, such as a certificate without its
-   * key, is tried again with the next change of another file. If they fail together, that change is tried alone.
+   * key, is tried again with each change of another file. If they fail together, that change is tried alone.
    */
-  #applyFresh(position: Position, fresh: readonly ConfigChange__Output[]): void {
-    const changes = this.#withWithheld(fresh)
-    const own = new Set(fresh)
-    const isChecked = ({ name }: ConfigChange__Output): boolean => this.feed.checks(name)
-    const partners = fresh.some(isChecked) ? this.#withheld.filter((set) => [...set.values()].every(isChecked)) : []
-    const alone = (): void =>
-      this.#validateAndSwap(position, changes, own, (why) => this.#reject(position, changes, why))
-    const together = [...changes, ...partners.flatMap((set) => [...set.values()])]
-    if (partners.length === 0) alone()
-    else this.#validateAndSwap(position, together, own, alone)
-  }
-
-  /** Returns `fresh` plus the changes of every rejected set that shares a config with it. */
-  #withWithheld(fresh: readonly ConfigChange__Output[]): ConfigChange__Output[] {
-    const together = new Map<string, ConfigChange__Output>()
-    const touches = (set: ReadonlyMap<string, unknown>) => fresh.some(({ name }) => set.has(name))
-    for (const set of this.#withheld.filter(touches)) for (const [name, change] of set) together.set(name, change)
-    this.#withheld = this.#withheld.filter((set) => !touches(set))
-    for (const change of fresh) together.set(change.name, change)
-    return [...together.values()]
-  }
-
-  #validateAndSwap(
-    position: Position,
+  #offer(
     changes: readonly ConfigChange__Output[],
-    fresh: ReadonlySet<ConfigChange__Output>,
-    refused: (reason: string) => void,
+    position: Position,
+    swap: (prepared: readonly Prepared[]) => void,
+    refused: Refused,
   ): void {
-    const { configs } = this.#deps
-    const mending = changes.filter((change) => {
-      const entry = this.#entryOf(change)
-      return entry && configs.start.forgiveIfMended(entry, idOf(change))
-    })
-    let prepared: Prepared[]
-    try {
-      prepared = changes.flatMap((change) => this.#prepare(change, position, !fresh.has(change)))
-    } catch (error) {
-      refused(messageOf(error))
-      return
+    const isChecked = ({ name }: ConfigChange__Output): boolean => this.feed.checks(name)
+    const isPartner = (change: ConfigChange__Output): boolean => isChecked(change) && !changes.includes(change)
+    const partners = changes.some(isChecked) ? this.#withheld.sets.filter((set) => set.changes.every(isPartner)) : []
+    const accepted = (prepared: readonly Prepared[]): void => {
+      this.#withheld.drop((set) => set.some(({ name }) => prepared.some(({ entry }) => entry.name === name)))
+      swap(prepared)
     }
-    // The rest of a set that a start has taken back comes with the change that may mend it.
-    const isRest = (entry: Entry): boolean => !!entry.takenBack && !changes.some(({ name }) => name === entry.name)
-    if (mending.length > 0) prepared.push(...configs.start.swaps(configs.entries().filter(isRest)))
-    this.feed.check(new Map(prepared.map(({ entry, held }) => [entry, held])), (refusal) =>
-      refusal === undefined ? this.#swap(position, prepared) : refused(refusal),
-    )
+    const alone = (): void => this.#validate(changes, position, accepted, refused)
+    if (partners.length === 0) alone()
+    else this.#validate([...changes, ...partners.flatMap((set) => set.changes)], position, accepted, alone)
   }
 
-  #prepare(change: ConfigChange__Output, position: Position, late: boolean): Prepared[] {
+  #validate(
+    changes: readonly ConfigChange__Output[],
+    position: Position,
+    accepted: (prepared: readonly Prepared[]) => void,
+    refused: Refused,
+  ): void {
+    const prepared: Prepared[] = []
+    for (const change of changes) {
+      try {
+        prepared.push(...this.#prepare(change, position))
+      } catch (error) {
+        refused(messageOf(error), change.name)
+        return
+      }
+    }
+    const awaited = this.#withheld.awaitedBy(changes)
+    if (awaited) refused(`${awaited}: this change set was refused before the restart`, awaited)
+    else
+      this.feed.check(new Map(prepared.map(({ entry, held }) => [entry, held])), (refusal) =>
+        refusal === undefined ? accepted(prepared) : refused(refusal),
+      )
+  }
+
+  #prepare(change: ConfigChange__Output, position: Position): Prepared[] {
     const entry = this.#entryOf(change)
     if (!entry) return []
-    if (change.removed) return [{ entry, held: undefined, late }]
+    if (change.removed) return [{ entry, held: undefined, late: true }]
     const value = readValue(change, this.#checked.has(change))
     const { name, hash, value: bytes, secret, shortSecrets, syntax, isWayBack } = change
     const held = this.#deps.configs.fill({
@@ -182,15 +204,19 @@ export class Applier {
       ...(syntax && { syntax }),
       ...(isWayBack && { isWayBack }),
     })
-    const choice = this.#deps.configs.start.choose(entry, held)
-    if (!choice.takenBack) this.#deps.configs.start.validate(entry, held)
-    return [{ entry, late, change, ...choice }]
+    entry.validate(held.value)
+    return [{ entry, held, late: true, change }]
   }
 
-  #reject(position: Position, changes: readonly ConfigChange__Output[], reason: string): void {
+  #reject(position: Position, changes: readonly ConfigChange__Output[], reason: string, culprit?: string): void {
     const nowMs = this.#deps.runtime.wallMs()
     const entries = changes.flatMap((change) => this.#entryOf(change) ?? [])
-    this.#withheld.push(new Map(changes.map((change) => [change.name, change])))
+    this.#withheld.add({ position, changes })
+    for (const { name, revision } of changes) {
+      const entry = this.#deps.configs.entry(name)
+      if (entry) entry.refusedWith = culprit && culprit !== name ? { revision: toSafe(revision), culprit } : undefined
+    }
+    this.#deps.goodChanged()
     this.#deps.log.warn({ revision: position.revision, reason }, `config r${position.revision} rejected: ${reason}`)
     // A config without a value falls back on its last good value. If it has none, the wait for it fails below.
     const withoutValue = entries.filter((entry) => !this.#deps.configs.adoptGood(entry))
@@ -201,11 +227,6 @@ export class Applier {
     this.#acks.push(position, 'rejected', reason, entries)
     for (const entry of withoutValue)
       entry.fail(this.#deps.configs.shown(new KeeperClientError('E_REJECTED', reason, { revision: position.revision })))
-  }
-
-  #swap(position: Position, prepared: readonly Prepared[]): void {
-    this.#withheld = this.#withheld.filter((set) => !prepared.some(({ entry }) => set.has(entry.name)))
-    this.swapper.swap(position, prepared, position.revision === this.#announced)
   }
 
   /** Repeats the ack when the keeper resends values that the process already has, because the ledger lacks that ack. */
@@ -225,8 +246,6 @@ const positionOf = (change: ConfigChange__Output, push: Position): Position => (
   storeEpoch: push.storeEpoch,
   revision: toSafe(change.revision),
 })
-
-const idOf = ({ name, revision, hash }: ConfigChange__Output): ValueId => ({ name, revision: toSafe(revision), hash })
 
 function readValue(change: ConfigChange__Output, isChecked: boolean): unknown {
   try {

@@ -3,6 +3,9 @@ import { limits } from '../limits.js'
 /** Full jitter: a delay from 0 to twice the mean, so that clients do not retry together. `unit` is in [0, 1). */
 export const jittered = (meanMs: number, unit: number): number => unit * 2 * meanMs
 
+/** The pause before the program gets another attempt, after so many earlier pauses. */
+export const retryDelayMs = (pauses: number): number => Math.min(limits.retryMsMax, limits.retryFirstMs * 2 ** pauses)
+
 /**
  * The reconnect backoff. The mean delay doubles only after all endpoints have failed, up to `backoffMaxMs`. A keeper
  * may set the first mean, within a limit. It may also set the next delay exactly, because it knows how many clients

@@ -12,7 +12,6 @@ import type { Usage } from '../telemetry/sampler.js'
 import type { Transport } from '../transport.js'
 import type { SavedVersion } from './config-version.js'
 import type { Fill } from './process-values.js'
-import type { StartFile, Supervision } from './start/notes.js'
 
 /** Where the content of a last-good file came from. Files of releases up to 0.12.0 lack it. */
 export interface Origin {
@@ -46,8 +45,6 @@ export interface ClientDeps {
   readonly endpoints: readonly string[]
   readonly ttlMs: number
   readonly memory: Memory
-  readonly startFile?: StartFile | undefined
-  readonly supervision?: Supervision | undefined
   /** Fills in the values of the process. Default: every value stays as it is. */
   readonly fill?: Fill | undefined
   /** As `MaskingLogger.shown`. */

@@ -16,7 +16,6 @@ import { ConfigSet, initialRound } from './config-set.js'
 import { type Connection, type ConnectionCallback, ConnectionTracker } from './connection.js'
 import { EndpointRing } from './endpoints.js'
 import type { Entry } from './entry.js'
-import { takeLastRuns } from './last-run.js'
 import type { Listener } from './listener.js'
 import { OriginTracker } from './origin.js'
 import { Outbox } from './outbox.js'
@@ -25,11 +24,8 @@ import { Requests } from './requests.js'
 import { Session } from './session.js'
 import { Subscriptions } from './subscriptions.js'
 
-/**
- * `Hello.features`: deltas (1), their brief form (2), `queued` (8), int64 (16), start-only keys (32), selectors (64),
- * `last_run` (256).
- */
-const FEATURES = 1 | 2 | 8 | 16 | 32 | 64 | 256
+/** `Hello.features`: deltas (1), their brief form (2), `queued` (8), int64 (16), start-only keys (32), selectors (64). */
+const FEATURES = 1 | 2 | 8 | 16 | 32 | 64
 /** The feature bit of a client that writes values to files. */
 const TAKES_SPELLINGS = 128
 
@@ -97,9 +93,6 @@ export class Client {
       runtime,
       log,
       good: memory.good,
-      startFile: deps.startFile,
-      startMs: () => this.control.lifecycle.policy.startMs,
-      supervision: deps.supervision,
       isOwn: (version) => this.#origin.isOwn(version),
       goodChanged,
       subscriptionsChanged,
@@ -111,6 +104,7 @@ export class Client {
       log,
       configs: this.configs,
       goodChanged,
+      startMs: () => this.control.lifecycle.policy.startMs,
       ack: (ack) => this.#outbox.ack(ack),
     })
     const host: RequestsHost = {
@@ -130,7 +124,7 @@ export class Client {
       lease: this.session,
       holdingChanged: () => this.session.holdingChanged(),
       starting: () => this.configs.noteStart(),
-      start: this.configs.start,
+      follow: (stage) => this.applier.swapper.readiness.follow(stage),
       takeUsage: deps.takeUsage,
       captureProfile: deps.captureProfile,
       remembered: memory.lists ?? new Map(),
@@ -199,7 +193,7 @@ export class Client {
     if (round.changes.size === 0) return
     const withValue = entries.filter((entry) => entry.held)
     const { swapper } = this.applier
-    listener.enqueue(round, this.configs.start.watch(listener, round, withValue, swapper.track(withValue)))
+    listener.enqueue(round, swapper.track(withValue))
     const reopened = swapper.trials.reopen(withValue)
     const call = (): void => this.#deps.runtime.defer(() => listener.drain())
     // The callback may end the process, so the file must lose the value first.
@@ -232,7 +226,6 @@ export class Client {
   #leave(reason: string): Promise<void> {
     const error = new KeeperClientError('E_STOPPED', 'this process left its keepers')
     this.#calls.close(error)
-    this.configs.start.close()
     this.#outbox.flush()
     this.configs.close(error)
     this.applier.close()
@@ -254,7 +247,6 @@ export class Client {
       onFenced: (error) => this.#fenced(error),
       beforePush: (push) => this.#sendReceipt(push),
       onPush: (push, clusterId, isAnnounced) => {
-        takeLastRuns(this.configs, push, clusterId, this.#deps)
         this.applier.receive(push, clusterId)
         // The ack follows its receipt closely, so that a busy keeper reads both at once.
         if (isAnnounced) this.#outbox.flush()
@@ -346,7 +338,6 @@ export class Client {
       : 'a newer process took this one’s place: it has the same cluster, role and instance'
     const error = new KeeperClientError(cause.code, why, cause.details, { cause })
     this.#fencedOut = true
-    this.configs.start.abandon()
     this.control.fenced(error)
     this.configs.disconnected()
     this.configs.failWaiting(error)

@@ -3,12 +3,10 @@ import { errorOfStatus, KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
-import { type ConfigVersion, mapEarlier, type SavedVersion, withinFrame } from './config-version.js'
-import { Entry, type Prepared, type TakenBack } from './entry.js'
+import { type ConfigVersion, type SavedVersion, withinFrame } from './config-version.js'
+import { Entry } from './entry.js'
 import type { Done, Listener, Round } from './listener.js'
 import type { Fill } from './process-values.js'
-import type { StartFile, Supervision } from './start/notes.js'
-import { Start } from './start/start.js'
 import { runValidate, type Validate } from './validators.js'
 
 /** The keeper's response to subscriptions, in a Welcome or a SubscribeResult. */
@@ -22,10 +20,6 @@ export interface ConfigSetDeps {
   readonly runtime: Runtime
   /** The values from the last-good file, as read when the process started. */
   readonly good: ReadonlyMap<string, SavedVersion>
-  readonly startFile?: StartFile | undefined
-  readonly supervision?: Supervision | undefined
-  /** The role's time limit for a start. */
-  startMs(): number
   readonly log: Logger
   readonly fill?: Fill | undefined
   /** As `MaskingLogger.shown`. Default: the error itself. */
@@ -38,17 +32,14 @@ export interface ConfigSetDeps {
 
 /** What the configs need of the `Swapper`. */
 export interface Swapping {
-  /** Swaps values in without a push. `done` gets the outcome of their callbacks. */
-  replace(swaps: readonly Prepared[], done?: Done): void
-  /** As `Acks.values`. */
-  report(entries: readonly Entry[]): void
+  /** As `Readiness.opened`. */
+  opened(entry: Entry): void
   /** Call it before a callback gets current values, so that `ready` waits. The result reports a failure. */
   track(entries: readonly Entry[]): Done
 }
 
 /** The configs of one process: its subscriptions, their values, and their listeners. */
 export class ConfigSet {
-  readonly start: Start
   readonly #deps: ConfigSetDeps
   readonly #entries = new Map<string, Entry>()
   readonly #listeners = new Set<Listener>()
@@ -59,18 +50,6 @@ export class ConfigSet {
   constructor(deps: ConfigSetDeps) {
     this.#deps = deps
     this.#good = new Map(deps.good)
-    this.start = new Start({
-      runtime: deps.runtime,
-      log: deps.log,
-      file: deps.startFile,
-      ...deps.supervision,
-      entries: () => this.entries().filter(({ onFed }) => !onFed),
-      startMs: deps.startMs,
-      hasCallbacks: () => this.#listeners.size > 0,
-      replace: (swaps, done) => this.#swapping?.replace(swaps, done),
-      report: (entries) => this.#swapping?.report(entries),
-      goodChanged: deps.goodChanged,
-    })
   }
 
   connect(swapping: Swapping): void {
@@ -200,9 +179,8 @@ export class ConfigSet {
   forgetGood(): void {
     this.#good.clear()
     for (const entry of this.#entries.values()) {
-      const { good, held } = entry
-      entry.restore(undefined)
-      entry.good = held && good
+      entry.good = entry.held && entry.good
+      entry.refusedWith = undefined
     }
   }
 
@@ -233,40 +211,21 @@ export class ConfigSet {
   adoptGood(entry: Entry): boolean {
     const good = entry.held ? undefined : entry.acceptableGood()
     if (!good) return entry.held !== undefined
-    const { held, takenBack } = this.start.choose(entry, good)
-    entry.held = held
+    entry.held = good
     entry.from = 'last-good'
-    entry.takenBack = takenBack
-    if (!entry.onFed) this.start.opened([entry])
-    entry.awaitsStart = entry.isUntried && !takenBack
+    if (!entry.onFed) this.#swapping?.opened(entry)
     entry.report(entry.isUntried ? 'received' : 'applied', '', this.#deps.runtime.wallMs())
-    this.takeBack(entry, takenBack)
     entry.onFed?.()
     entry.wake()
     this.deliver(initialRound([entry]), () => this.#swapping?.track([entry]) ?? this.#warn)
     return true
   }
 
-  /** Records whether `entry.held` stands in for a newer value. */
-  takeBack(entry: Entry, takenBack: TakenBack | undefined): void {
-    entry.takenBack = takenBack
-    if (!takenBack) return
-    const { newest, started, state, reason } = takenBack
-    entry.from = 'last-good'
-    entry.report(state, reason, this.#deps.runtime.wallMs())
-    entry.setGood(entry.ran)
-    this.#deps.goodChanged()
-    const what = `keeper: starts with r${started.revision} of ${entry.name}, because r${newest.revision} has failed`
-    this.#deps.log.warn({ config: entry.name, ...(reason && { reason }) }, reason ? `${what}: ${reason}` : what)
-  }
-
   /** Passes each listener its part of `round`. `add` supplies the completion callback for each listener that runs. */
   deliver(round: Round, add: () => Done = () => this.#warn): void {
     for (const listener of [...this.#listeners]) {
       const part = listener.concerns(round)
-      if (!part) continue
-      const entries = [...part.changes.keys()].flatMap((name) => this.#entries.get(name) ?? [])
-      listener.offer(part, this.start.watch(listener, part, entries, add()))
+      if (part) listener.offer(part, add())
     }
   }
 
@@ -276,7 +235,7 @@ export class ConfigSet {
   }
 
   /** Keeps a value for the last-good file. It drops the one that was let go first when the file has no room for it. */
-  #keepUnwanted(good: ConfigVersion): void {
+  #keepUnwanted(good: SavedVersion): void {
     this.#good.delete(good.name)
     this.#good.set(good.name, good)
     const [oldest] = this.#good.keys()
@@ -294,15 +253,8 @@ export class ConfigSet {
 
   #filledGood(name: string): SavedVersion | undefined {
     const saved = this.#good.get(name)
-    const good = saved && this.#filled(saved)
-    return (
-      good && mapEarlier({ ...saved, ...good }, (one) => (this.start.usesEarlierValues ? this.#filled(one) : undefined))
-    )
-  }
-
-  #filled(version: ConfigVersion): ConfigVersion | undefined {
     try {
-      return this.fill(version)
+      return saved && this.fill(saved)
     } catch {
       return undefined
     }
@@ -337,7 +289,7 @@ export class ConfigSet {
   /** Handles a keeper's confirmation that the version which the process reported is the live one. */
   #markCurrent(entry: Entry): void {
     this.adoptGood(entry)
-    if (!entry.held || entry.takenBack) return
+    if (!entry.held) return
     entry.from = 'live'
     entry.absent = false
     if (!entry.removed) return

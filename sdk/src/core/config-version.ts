@@ -22,27 +22,19 @@ export interface ConfigVersion {
   readonly syntax?: string
   /** As `ConfigChange.is_way_back`. */
   readonly isWayBack?: boolean
-  /** As `ConfigChange.is_last_start`. */
-  readonly isLastStart?: boolean
 }
 
-/** A last good value, with the values on which a start can fall back. */
+/** Says that the program has refused the change of this revision, only for the sake of another config of its set. */
+export interface RefusedWith {
+  readonly revision: number
+  readonly culprit: string
+}
+
+/** A last good value. */
 export interface SavedVersion extends ConfigVersion {
-  /** The last value that was in use with all its keys while the process was up. Default: this one. */
-  readonly ran?: ConfigVersion | undefined
-  /** The last value with which the process came up. Default: `ran`. */
-  readonly started?: ConfigVersion | undefined
-}
-
-export const withoutEarlier = ({ ran: _ran, started: _started, ...good }: SavedVersion): ConfigVersion => good
-
-/** Replaces or drops the earlier values. */
-export function mapEarlier(
-  saved: SavedVersion,
-  map: (earlier: ConfigVersion) => ConfigVersion | undefined,
-): SavedVersion {
-  const { ran, started } = saved
-  return ran || started ? { ...saved, ran: ran && map(ran), started: started && map(started) } : saved
+  /** No process has been up with all its keys. */
+  readonly isUntried?: true | undefined
+  readonly refusedWith?: RefusedWith | undefined
 }
 
 /** The state that the process last reported for a config. */

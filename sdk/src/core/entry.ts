@@ -1,5 +1,4 @@
 import {
-  ALL_KEYS,
   type ConfigChange__Output,
   type HeldConfig,
   keysWithin,
@@ -11,9 +10,9 @@ import {
   type ConfigVersion,
   heldConfig,
   type Position,
+  type RefusedWith,
   type Reported,
   type SavedVersion,
-  withoutEarlier,
 } from './config-version.js'
 import { Validators } from './validators.js'
 
@@ -22,29 +21,13 @@ export interface Waiter {
   reject(error: KeeperClientError): void
 }
 
-/** What the process reports of a value that it does not start with. */
-export interface Refusal {
-  readonly state: Exclude<Reported, 'applied'>
-  readonly reason: string
-}
-
-/** Says that the process starts with an earlier value, in place of the newest one. */
-export interface TakenBack extends Refusal {
-  readonly newest: ConfigVersion
-  readonly started: ConfigVersion
-}
-
 /** One validated change of a subscribed config. `held` is the new value, or undefined if the config was removed. */
 export interface Prepared {
   readonly entry: Entry
   readonly held: ConfigVersion | undefined
-  /** The change came with an earlier push, and was withheld or taken back until this one. */
+  /** The change came with an earlier push, and was withheld until this one. */
   readonly late: boolean
-  /** Absent if no push has brought the newest value. */
-  readonly change?: ConfigChange__Output | undefined
-  readonly takenBack?: TakenBack | undefined
-  /** As in `Entry.noteStartOnly`. */
-  readonly needsRestart?: boolean
+  readonly change?: ConfigChange__Output
 }
 
 /** Stands for no value in `HeldConfig.running_hash`. */
@@ -65,23 +48,16 @@ export class Entry {
   refusal: KeeperClientError | undefined
   /** The value that the process runs with. */
   held: ConfigVersion | undefined
-  /** The change that brought `newest`; undefined for a last good value. */
-  change: ConfigChange__Output | undefined
-  takenBack: TakenBack | undefined
+  /** A push has brought `held`. */
+  isPushed = false
   /** The value for a start without keepers: the last one whose callbacks completed. See `Trials`. */
-  good: ConfigVersion | undefined
-  /** As `SavedVersion.ran`. */
-  ran: ConfigVersion | undefined
-  /** As `SavedVersion.started`. */
-  started: ConfigVersion | undefined
+  good: SavedVersion | undefined
+  /** Set until the config gets its next value, in this run or a later one. */
+  refusedWith: RefusedWith | undefined
   /** The process has begun with a value that it has never run, and is not up yet. */
   isUntried = false
-  /** The callbacks of `held` have completed, so it is applied when the process is up. */
-  awaitsStart = false
   /** A callback has failed for every value since the start. */
   isLacking = false
-  /** The first values of `held` and `newest` in this process. */
-  opening: { readonly held: ConfigVersion; readonly newest: ConfigVersion } | undefined
   /** The state in the last hello or subscription. */
   claimed: Reported | undefined
   from: 'live' | 'last-good' = 'last-good'
@@ -105,112 +81,26 @@ export class Entry {
   parts: readonly string[] | undefined
   /** The value from before the first change that came with start-only rules. */
   #first: ConfigVersion | undefined
-  /** The program runs with `#first` in all keys, because it has read that value in place of a newer one. */
-  #isBehind = false
   /** The keys that differed at a `start`. The program may have read either value, so none is known to be in use. */
   #uncertain: readonly string[] = []
-  /** The value that becomes `started` when the process serves. */
-  #startsWith: ConfigVersion | undefined
-  /** What an earlier run has left. */
-  #saved: SavedVersion | undefined
 
   constructor(name: string, saved: SavedVersion | undefined) {
     this.name = name
-    this.restore(saved)
+    this.good = saved
+    this.refusedWith = saved?.refusedWith
   }
 
   /** The content of the last-good file. */
   get saved(): SavedVersion | undefined {
-    const { good, ran, started } = this
+    const { good, held, refusedWith } = this
     if (!good || this.onFed) return good
-    return {
-      ...good,
-      ...(ran && ran.hash !== good.hash && { ran }),
-      ...(started && started.hash !== ran?.hash && { started }),
-    }
+    const isUntried = held ? this.isUntried || this.restartFor.length > 0 : good.isUntried
+    return { ...good, isUntried: isUntried || undefined, refusedWith }
   }
 
-  /** Takes the values of an earlier run. */
-  restore(saved: SavedVersion | undefined): void {
-    this.#saved = saved
-    this.#startsWith = undefined
-    this.good = saved && withoutEarlier(saved)
-    this.ran = saved?.ran ?? this.good
-    this.started = saved?.started ?? this.ran
-  }
-
-  /** Records the value whose callbacks have completed last. */
-  setGood(good: ConfigVersion | undefined): void {
-    this.good = this.takenBack ? this.ran : good
-    if (!this.good || (!this.isUntried && this.restartFor.length === 0)) this.ran = this.good
-    this.started = this.ran && (this.started ?? this.ran)
-  }
-
-  /** The values that a start can use in place of `value`, newest first. */
-  earlierThan(value: ConfigVersion): ConfigVersion[] {
-    const { ran, started } = this
-    if (!ran || !started || this.onFed) return []
-    return (ran.hash === started.hash ? [ran] : [ran, started]).filter(({ hash }) => hash !== value.hash)
-  }
-
-  /** The process starts with `held`. */
-  beginStart(): void {
-    const { held, newest } = this
-    this.opening ??= held && newest && { held, newest }
-    this.#startsWith = held
-    this.noteUntried()
-  }
-
-  /** True if code that has read the first value has missed a change. */
-  get hasChanged(): boolean {
-    const { opening, held, newest } = this
-    return opening !== undefined && (opening.held.hash !== held?.hash || opening.newest.hash !== newest?.hash)
-  }
-
-  /** If the process began with an earlier value in place of `held`, all keys that differ need a restart. Returns true then. */
-  noteMissed(): boolean {
-    const { opening, held } = this
-    if (!opening || !held || held.hash !== opening.newest.hash || held.hash === opening.held.hash) return false
-    this.#first = opening.held
-    this.noteStartOnly(held, [], true)
-    return true
-  }
-
-  noteUntried(): void {
-    this.isUntried = this.#isNew(this.newest)
-  }
-
-  /** Call it when `held` has changed. Parts of the start may have read either value, so it proves neither. */
-  noteSwap(): void {
-    if (this.#startsWith?.hash !== this.held?.hash) this.#startsWith = undefined
-    this.awaitsStart = false
-  }
-
-  /** The process is up. `isProven` is false on probation, and for a standby, which has not called `start`. */
-  endStart(isProven: boolean): void {
-    if (isProven && !this.isLacking) this.started = this.#startsWith ?? this.started
-    if (isProven) this.#startsWith = undefined
-    this.isUntried = false
-    this.awaitsStart = false
-    if (this.good?.hash === this.held?.hash) this.setGood(this.good)
-  }
-
-  /** Undoes `endStart`, unless a push has come since. */
-  resumeStart(): void {
-    const { good, held } = this
-    if (!this.#saved || (this.#startsWith ?? this.started)?.hash !== held?.hash) return
-    this.restore(this.#saved)
-    this.good = good
-    this.beginStart()
-  }
-
-  #isNew(value: ConfigVersion | undefined): boolean {
-    return this.ran !== undefined && this.ran.hash !== value?.hash
-  }
-
-  /** The value that the keepers know the process to have, from which the order of pushes and their deltas count. */
-  get newest(): ConfigVersion | undefined {
-    return this.takenBack?.newest ?? this.held
+  /** True if the instance has run before, but has not been up with this value. */
+  isNew(value: ConfigVersion | undefined): boolean {
+    return this.good !== undefined && (this.good.isUntried === true || this.good.hash !== value?.hash)
   }
 
   /** Throws E_REJECTED when a validator refuses `value`. */
@@ -220,30 +110,20 @@ export class Entry {
 
   /** The last good value, if all current validators accept it. */
   acceptableGood(): ConfigVersion | undefined {
-    return this.good && this.accepts(this.good) ? this.good : undefined
-  }
-
-  accepts({ value }: ConfigVersion): boolean {
     try {
-      this.validate(value)
-      return true
+      if (this.good) this.validate(this.good.value)
+      return this.good
     } catch {
-      return false
+      return undefined
     }
   }
 
-  /**
-   * Updates `restartFor` for a value that is about to replace the current one. `given` are the rules that came with it.
-   * With `needsRestart` all keys are start-only, until a value equals the one that the program has read.
-   */
-  noteStartOnly(next: ConfigVersion, given: readonly string[], needsRestart = false): void {
-    const isBehind = needsRestart || this.#isBehind
-    const rules = isBehind ? ALL_KEYS : given
+  /** Updates `restartFor` for a value that is about to replace the current one. `rules` came with it. */
+  noteStartOnly(next: ConfigVersion, rules: readonly string[]): void {
     if (rules.length > 0) this.#first ??= this.held
     const keys = this.#first ? startOnlyChanges(this.#first.value, next.value, rules) : []
     const own = this.parts ? keysWithin(keys, this.parts) : keys
     this.restartFor = rules.length > 0 ? [...new Set([...this.#uncertain, ...own])].slice(0, RESTART_KEYS_MAX) : []
-    this.#isBehind = isBehind && this.restartFor.length > 0
   }
 
   /** Call it when the lifecycle calls `start`, which may read the start-only keys again. */
@@ -270,24 +150,23 @@ export class Entry {
    */
   claim(nowMs: number, isOfThisCluster: (held: ConfigVersion) => boolean): HeldConfig | undefined {
     this.claimed = this.reported
-    if (this.newest) return isOfThisCluster(this.newest) ? this.asHeld() : undefined
+    if (this.held) return isOfThisCluster(this.held) ? this.asHeld() : undefined
     const good = this.acceptableGood()
     // Another program has not applied a value that a `Feed` has yet to deliver, nor this one a value that is new to its start.
-    const state = this.onFed || this.#isNew(good) ? 'received' : 'applied'
+    const state = this.onFed || this.isNew(good) ? 'received' : 'applied'
     this.claimed = state
     return good && isOfThisCluster(good) ? heldConfig(this.name, good, state, '', nowMs) : undefined
   }
 
   asHeld(): HeldConfig {
-    const held = heldConfig(this.name, this.newest, this.reported, this.reason, this.reportedAtMs)
+    const held = heldConfig(this.name, this.held, this.reported, this.reason, this.reportedAtMs)
     const { taken, restartFor } = this
-    const read = this.#isBehind && this.reported === 'applied' ? this.#first : this.running
-    const running = this.isLacking ? noValue : (this.takenBack?.started ?? read)
+    const running = this.isLacking ? noValue : this.running
     return {
       ...held,
       ...(running && { runningRevision: running.revision, runningHash: running.hash }),
       ...(taken !== '' && { taken }),
-      ...(restartFor.length > 0 && !this.takenBack && { restartFor: [...restartFor] }),
+      ...(restartFor.length > 0 && { restartFor: [...restartFor] }),
     }
   }
 

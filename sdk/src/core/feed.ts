@@ -21,8 +21,6 @@ export interface FedConfig {
   readonly syntax?: string | undefined
   /** As `ConfigChange.is_way_back`. */
   readonly isWayBack?: boolean | undefined
-  /** As `ConfigChange.is_last_start`. */
-  readonly isLastStart?: boolean | undefined
 }
 
 export type FedConfigs = Readonly<Record<string, FedConfig>>
@@ -36,7 +34,6 @@ export const fedOf = ({
   hash,
   syntax,
   isWayBack,
-  isLastStart,
 }: ConfigVersion): FedConfig => ({
   value,
   bytes,
@@ -46,7 +43,6 @@ export const fedOf = ({
   hash,
   syntax,
   isWayBack,
-  isLastStart,
 })
 
 export interface FeedContext {
@@ -83,6 +79,8 @@ export interface FeedDeps {
   readonly runtime: Runtime
   readonly configs: ConfigSet
   readonly log: Logger
+  /** The role's time limit for a start. */
+  startMs(): number
   ack(ack: Ack): void
   goodChanged(): void
 }
@@ -249,7 +247,7 @@ export class Feed {
     // A first value has no better one, and lets the program start again without keepers.
     if (firsts.length > 0) this.#deps.goodChanged()
     for (const entry of firsts) entry.good = entry.held
-    // On a new host only some configs have an earlier value. The others complete its set.
+    // Only some configs may have an earlier value. The others complete its set.
     const good = firsts.length < this.#entries.length ? this.#configs((entry) => entry.good) : undefined
     const isNewest = this.#entries.every(({ from, reported }) => from === 'live' && reported !== 'rejected')
     try {

@@ -4,25 +4,35 @@ import { cutReason } from '../errors.js'
 import { limits } from '../limits.js'
 import type { CancelTimer } from '../runtime.js'
 import type { Acks } from './acks.js'
+import { retryDelayMs } from './backoff.js'
 import { type ConfigSet, flagOnly, type Swapping } from './config-set.js'
 import type { ConfigVersion, Position, Reported } from './config-version.js'
 import type { Entry, Prepared } from './entry.js'
 import type { FeedDeps } from './feed.js'
 import { type Change, type Done, GIVEN_UP, type Outcome, type Round } from './listener.js'
+import { Readiness } from './readiness.js'
 import { Trials, type Verdict } from './trials.js'
 
 type Finish = (failures: readonly string[], isGivenUp: boolean) => void
 
 export class Swapper implements Swapping {
   readonly trials: Trials
+  readonly readiness: Readiness
   readonly #deps: FeedDeps
   readonly #acks: Acks
   readonly #timers = new Set<CancelTimer>()
+  /** The next attempt of each config whose first callback has failed. */
+  readonly #retries = new WeakMap<Entry, CancelTimer>()
   #inProgress = 0
   #idleWaiters: (() => void)[] = []
 
   constructor(deps: FeedDeps, acks: Acks) {
     this.trials = new Trials(deps)
+    this.readiness = new Readiness({
+      ...deps,
+      isBusy: (entry) => this.trials.isRunning(entry),
+      report: (entries) => acks.values(entries),
+    })
     this.#deps = deps
     this.#acks = acks
   }
@@ -33,19 +43,17 @@ export class Swapper implements Swapping {
   }
 
   close(): void {
+    this.readiness.close()
     for (const cancel of this.#timers) cancel()
     this.#timers.clear()
   }
 
   /** Swaps the values of a push in, and acks it. `isAnnounced`: it has been acked as received. */
   swap(position: Position, prepared: readonly Prepared[], isAnnounced: boolean): void {
-    const own = prepared.filter(({ entry, held }) => held && !entry.onFed).map(({ entry }) => entry)
-    const first = own.filter(({ held }) => !held)
-    const later = own.filter(({ held }) => held)
+    const first = prepared.filter(({ entry, held }) => held && !entry.held && !entry.onFed)
     const changes = this.#move(prepared)
-    this.#deps.configs.start.opened(first)
-    this.#deps.configs.start.pushed(later)
-    if (prepared.some(({ entry }) => entry.isUntried || entry.takenBack)) this.#acks.leaveOpen(position.revision)
+    for (const { entry } of first) this.opened(entry)
+    if (prepared.some(({ entry }) => entry.isUntried)) this.#acks.leaveOpen(position.revision)
     for (const { entry } of prepared) entry.onFed?.(position)
     // `onFed` is set for a config that a `Feed` delivers to another program. The feed sends the final ack later.
     if (prepared.some(({ entry }) => entry.onFed)) this.#acks.push(position, 'received', '', [])
@@ -54,35 +62,15 @@ export class Swapper implements Swapping {
     let cancelReceived: CancelTimer = () => {}
     const isDone = this.#callBack(swaps, { revision: position.revision, changes }, (failures, isGivenUp) => {
       cancelReceived()
-      this.#timers.delete(cancelReceived)
       if (failures.length > 0 || !isGivenUp) this.#ackOutcome(position, swaps, failures)
+      if (failures.length > 0) this.#retryFirstCalls(swaps)
     })
     if (isDone || isAnnounced) return
-    cancelReceived = this.#deps.runtime.setTimer(limits.receivedAfterMs, () =>
-      this.#acks.push(position, 'received', '', []),
-    )
-    this.#timers.add(cancelReceived)
+    cancelReceived = this.#setTimer(limits.receivedAfterMs, () => this.#acks.push(position, 'received', '', []))
   }
 
-  replace(prepared: readonly Prepared[], done?: Done): void {
-    // The rejection of a newer value stays.
-    const rejected = prepared.filter(
-      ({ entry }) => entry.reported === 'rejected' && entry.takenBack?.state !== 'rejected',
-    )
-    const reasons = new Map(rejected.map(({ entry }) => [entry, entry.reason]))
-    const changes = this.#move(prepared)
-    for (const [entry, reason] of reasons) entry.report('rejected', reason, this.#deps.runtime.wallMs())
-    const swaps = prepared.map(asSwapped)
-    const revision = Math.max(0, ...swaps.map(({ held }) => held?.revision ?? 0))
-    const isDone = this.#callBack(swaps, { revision, changes }, (failures, isGivenUp) => {
-      if (failures.length > 0 || !isGivenUp) this.report(this.#record(revision, swaps, failures))
-      done?.(isGivenUp ? GIVEN_UP : failures[0])
-    })
-    if (!isDone) this.report(swaps.map(({ entry }) => entry))
-  }
-
-  report(entries: readonly Entry[]): void {
-    this.#acks.values(entries)
+  opened(entry: Entry): void {
+    this.readiness.opened(entry)
   }
 
   track(entries: readonly Entry[]): Done {
@@ -91,9 +79,11 @@ export class Swapper implements Swapping {
     const endTrial = this.trials.begin(entries)
     return (failure) => {
       endTrial(verdictOf(typeof failure === 'string', failure === GIVEN_UP))
+      this.readiness.calledBack(entries)
       done()
       if (typeof failure !== 'string') return
       for (const swap of swaps) if (swap.held) this.#ackOutcome(swap.held, [swap], [failure])
+      this.#retryFirstCalls(swaps)
     }
   }
 
@@ -102,14 +92,13 @@ export class Swapper implements Swapping {
     const { configs, runtime } = this.#deps
     const nowMs = runtime.wallMs()
     const changes = new Map<string, Change>()
-    for (const { entry, held, change, takenBack, needsRestart } of prepared) {
-      if (held) entry.noteStartOnly(held, change?.startOnly ?? [], needsRestart)
+    for (const { entry, held, change } of prepared) {
+      if (held) entry.noteStartOnly(held, change?.startOnly ?? [])
       const moved = held ? moveTo(entry, held) : removeFrom(entry, configs)
       if (moved) changes.set(entry.name, moved)
-      entry.change = change
-      entry.noteSwap()
+      entry.isPushed = true
+      entry.refusedWith = undefined
       entry.report('received', '', nowMs)
-      configs.takeBack(entry, takenBack)
     }
     return changes
   }
@@ -117,14 +106,44 @@ export class Swapper implements Swapping {
   /** Runs the callbacks of `round`. Returns true if all have ended already. */
   #callBack(swaps: readonly Prepared[], round: Round, finish: Finish): boolean {
     const done = this.#begin()
-    const endTrial = this.trials.begin(swaps.map(({ entry }) => entry))
+    const entries = swaps.map(({ entry }) => entry)
+    const endTrial = this.trials.begin(entries)
     const progress = new Progress((failures, isGivenUp) => {
       endTrial(verdictOf(failures.length > 0, isGivenUp))
+      this.readiness.calledBack(entries)
       finish(failures, isGivenUp)
       done()
     })
     this.#deps.configs.deliver(round, () => progress.add())
     return progress.started()
+  }
+
+  /** Repeats the callbacks that have failed and have applied no value yet, because the service cannot work without them. */
+  #retryFirstCalls(swaps: readonly Prepared[], pauses = 0): void {
+    const isLacking = ({ entry, held }: Prepared): boolean =>
+      entry.held === held && !entry.removed && this.#deps.configs.isLacking(entry.name)
+    const lacking = swaps.find(isLacking)?.entry
+    if (!lacking) return
+    this.#retries.get(lacking)?.()
+    const cancel = this.#setTimer(retryDelayMs(pauses), () => {
+      const current = swaps.filter(({ entry, held }) => entry.held === held && !entry.removed)
+      if (current.some(isLacking)) this.#callAgain(current, pauses + 1)
+    })
+    this.#retries.set(lacking, cancel)
+  }
+
+  #callAgain(swaps: readonly Prepared[], pauses: number): void {
+    const values = swaps.flatMap(({ held }) => held ?? [])
+    const revision = Math.max(...values.map((held) => held.revision))
+    const changes = new Map(values.map((held) => [held.name, { ...flagOnly(held, false), revisionOnly: true }]))
+    this.#callBack(swaps, { revision, changes }, (failures, isGivenUp) => {
+      if (isGivenUp) return
+      const failed = swaps.filter(({ entry, held }) => entry.held === held && entry.reported === 'failed')
+      for (const { entry } of failed) entry.report('received', '', this.#deps.runtime.wallMs())
+      this.#record(revision, swaps, failures)
+      this.#acks.values(failed.map(({ entry }) => entry))
+      if (failures.length > 0) this.#retryFirstCalls(swaps, pauses)
+    })
   }
 
   /** Records the outcome of callbacks. Returns the configs that no later swap has replaced. */
@@ -134,14 +153,14 @@ export class Swapper implements Swapping {
     const hasFailed = failures.length > 0
     const reason = failures.join('; ')
     for (const entry of current) {
-      const mayLack = entry.isLacking || (hasFailed && configs.start.isOpening(entry))
+      const mayLack = entry.isLacking || (hasFailed && this.trials.isOpening(entry))
       entry.isLacking = mayLack && configs.isLacking(entry.name)
       // Meanwhile an `initial` callback may have failed, or a newer value may have been rejected. That report stays.
       if (entry.reported === 'rejected') continue
-      if (hasFailed) entry.report('failed', reasonOf(entry, reason), runtime.wallMs())
-      else if (entry.reported === 'failed' || entry.takenBack) continue
-      else if (entry.isUntried) entry.awaitsStart = true
-      else entry.report('applied', '', runtime.wallMs())
+      // A start that fails with a start-only key ends only by the restart that this report asks for.
+      const awaitsStart = entry.isUntried && entry.restartFor.length === 0
+      if (hasFailed) entry.report('failed', cutReason(reason), runtime.wallMs())
+      else if (entry.reported !== 'failed' && !awaitsStart) entry.report('applied', '', runtime.wallMs())
     }
     if (hasFailed && current.length > 0) log.warn({ revision, reason }, `config r${revision} failed: ${reason}`)
     return current
@@ -168,6 +187,20 @@ export class Swapper implements Swapping {
     )
   }
 
+  /** Sets a timer that `close` cancels. */
+  #setTimer(delayMs: number, fire: () => void): CancelTimer {
+    const cancel = (): void => {
+      cancelTimer()
+      this.#timers.delete(cancel)
+    }
+    const cancelTimer = this.#deps.runtime.setTimer(delayMs, () => {
+      this.#timers.delete(cancel)
+      fire()
+    })
+    this.#timers.add(cancel)
+    return cancel
+  }
+
   #begin(): () => void {
     this.#inProgress++
     return () => {
@@ -178,10 +211,6 @@ export class Swapper implements Swapping {
 }
 
 const asSwapped = ({ entry, late }: Pick<Prepared, 'entry' | 'late'>): Prepared => ({ entry, held: entry.held, late })
-
-/** Completes the failure of a callback for the current value of `entry`. */
-const reasonOf = ({ takenBack }: Entry, failure: string): string =>
-  cutReason(takenBack?.reason ? `${takenBack.reason}; the last good value failed too: ${failure}` : failure)
 
 function verdictOf(hasFailed: boolean, isGivenUp: boolean): Verdict {
   if (isGivenUp) return 'given up'

@@ -27,6 +27,10 @@ interface Opening {
   readonly endsAtMs: number
 }
 
+/** True if one change set has brought the values of `entry` and of one of `others`. */
+const isOfSet = ({ held }: Entry, others: readonly Entry[]): boolean =>
+  others.some((other) => other.held?.revision === held?.revision)
+
 /** Sets `Entry.good` for the configs that this process uses itself. A `Feed` does so for its own. */
 export class Trials {
   readonly #deps: Pick<FeedDeps, 'runtime' | 'configs' | 'goodChanged'>
@@ -44,9 +48,10 @@ export class Trials {
     const first = own.filter((entry) => !this.#openings.has(entry))
     const endsAtMs = this.#deps.runtime.monotonicMs() + limits.openingMs
     // A start replaces the values of the last run as one set, though they arrive one by one.
-    const running = first.some(({ good }) => good) ? this.#replaced().filter((entry) => this.#isRunning(entry)) : []
+    const waits = (entry: Entry): boolean => this.isRunning(entry) || (this.#trials.has(entry) && isOfSet(entry, first))
+    const waiting = first.some(({ good }) => good) ? this.#replaced().filter(waits) : []
     for (const entry of first) this.#openings.set(entry, { good: entry.good, endsAtMs })
-    const run: Run = { trial: this.#merge([...own, ...running]) }
+    const run: Run = { trial: this.#merge([...own, ...waiting]) }
     run.trial.runs.add(run)
     for (const entry of own) run.trial.passed.delete(entry)
     return (verdict) => {
@@ -76,21 +81,29 @@ export class Trials {
     return [...trial.entries].map(({ name }) => name)
   }
 
+  /** True while a first callback for the config belongs to the start of the service. */
+  isOpening(entry: Entry): boolean {
+    return this.#openingOf(entry) !== undefined
+  }
+
+  /** True while callbacks run for the config, or for the rest of its set. */
+  isRunning(entry: Entry): boolean {
+    return (this.#trials.get(entry)?.runs.size ?? 0) > 0
+  }
+
   #openingOf(entry: Entry): Opening | undefined {
     const opening = entry.onFed ? undefined : this.#openings.get(entry)
     return opening && this.#deps.runtime.monotonicMs() < opening.endsAtMs ? opening : undefined
   }
 
-  /** The configs in their opening that had another value in the last run. */
   #replaced(): Entry[] {
-    return this.#deps.configs.entries().filter((entry) => {
-      const before = this.#openingOf(entry)?.good
-      return before !== undefined && before.hash !== entry.held?.hash
-    })
+    return this.#deps.configs.entries().filter((entry) => this.#replaces(entry))
   }
 
-  #isRunning(entry: Entry): boolean {
-    return (this.#trials.get(entry)?.runs.size ?? 0) > 0
+  /** True for a config in its opening that had another value in the last run. */
+  #replaces(entry: Entry): boolean {
+    const before = this.#openingOf(entry)?.good
+    return before !== undefined && before.hash !== entry.held?.hash
   }
 
   /** Returns one trial with `entries` and all that share a trial with them. */
@@ -109,10 +122,14 @@ export class Trials {
   /** The configs of a failed push stay in the trial, so that they become good with the push that mends it. */
   #conclude(trial: Trial, last: Verdict): void {
     const entries = [...trial.entries]
-    const owed = new Set(entries.filter(({ name }) => this.#deps.configs.isOwed(name)))
-    const isWhole = last === 'completed' && owed.size === 0
+    const owed = entries.filter(({ name }) => this.#deps.configs.isOwed(name))
+    const isWhole = last === 'completed' && owed.length === 0
     for (const entry of entries) {
-      if (!isWhole && (owed.has(entry) || !trial.passed.has(entry))) continue
+      if (
+        !isWhole &&
+        (owed.includes(entry) || (this.#replaces(entry) && isOfSet(entry, owed)) || !trial.passed.has(entry))
+      )
+        continue
       trial.entries.delete(entry)
       this.#trials.delete(entry)
       if (entry.held && !entry.onFed) this.#setGood(entry, entry.held)
@@ -122,7 +139,7 @@ export class Trials {
 
   #setGood(entry: Entry, good: ConfigVersion | undefined): void {
     if (entry.good === good) return
-    entry.setGood(good)
+    entry.good = good
     this.#deps.goodChanged()
   }
 }

@@ -4,8 +4,7 @@ import { dirname, join } from 'node:path'
 import type { RememberedPeers } from '../control/peer-list.js'
 import type { RolePolicy } from '../control/role-policy.js'
 import type { Memory, Origin } from '../core/client-deps.js'
-import { type ConfigVersion, mapEarlier, type SavedVersion } from '../core/config-version.js'
-import type { StartFile } from '../core/start/notes.js'
+import type { SavedVersion } from '../core/config-version.js'
 import { hashOf, parseValue } from '../core/values.js'
 import { codeOf, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
@@ -14,7 +13,6 @@ import type { ProgramMemory } from '../program-link.js'
 import { isSealed, type LastGoodKey, openText, sealText } from './last-good-seal.js'
 import { platform, syncFile } from './platform.js'
 import { programMemory } from './program-memory.js'
-import { openStartFile } from './start-file.js'
 
 /** Where a process' last good values are kept between its runs. */
 export interface LastGoodStore {
@@ -22,8 +20,6 @@ export interface LastGoodStore {
   load(): Promise<Memory | undefined>
   /** Saves atomically, and resolves when the data is durable. */
   save(memory: Memory): Promise<void>
-  /** Opens the notes on the starts of this version of the program. Never throws. */
-  startFile?(version: string): Promise<StartFile>
   readonly program?: ProgramMemory
 }
 
@@ -41,7 +37,6 @@ export interface FileIdentity {
  */
 export function fileStore(folder: string, identity: FileIdentity, log: Logger, key?: LastGoodKey): LastGoodStore {
   const file = join(folder, fileName(identity))
-  const notesFile = `${file}.start`
   const warned = new Set<string>()
   return {
     program: programMemory({
@@ -49,16 +44,9 @@ export function fileStore(folder: string, identity: FileIdentity, log: Logger, k
       save: (text) => saveFile(`${file}.program`, key ? sealText(text, key) : text),
       isSealed: key !== undefined,
     }),
-    startFile: (version) => openStartFile(notesFile, (decode) => loadFile(notesFile, decode, log, key), version, log),
     load: () => loadFile(file, decodeMemory, log, key),
-    async save(memory) {
-      const encode = (some: Memory): string =>
-        key ? sealText(encodeMemory(some), key) : encodeMemory(withoutSecrets(some, log, warned))
-      const text = encode(memory)
-      // The earlier values must not make the file too large to be read.
-      const fits = Buffer.byteLength(text) <= limits.lastGoodFileBytesMax
-      await saveFile(file, fits ? text : encode(withEarlier(memory, () => false)))
-    },
+    save: async (memory) =>
+      saveFile(file, key ? sealText(encodeMemory(memory), key) : encodeMemory(withoutSecrets(memory, log, warned))),
   }
 }
 
@@ -72,13 +60,7 @@ function withoutSecrets(memory: Memory, log: Logger, warned: Set<string>): Memor
       `keeper: the last good value of ${fresh.join(', ')} holds secrets and is not kept: set KEEPER_LAST_GOOD_KEY`,
     )
   const good = new Map([...memory.good].filter(([, { secret }]) => !secret))
-  return withEarlier({ ...memory, good }, ({ secret }) => !secret)
-}
-
-/** Keeps the earlier values that pass. */
-function withEarlier(memory: Memory, passes: (earlier: ConfigVersion) => boolean): Memory {
-  const kept = (saved: SavedVersion): SavedVersion => mapEarlier(saved, (one) => (passes(one) ? one : undefined))
-  return { ...memory, good: new Map([...memory.good].map(([name, saved]) => [name, kept(saved)])) }
+  return { ...memory, good }
 }
 
 /** A store that saves nothing. */
@@ -170,10 +152,8 @@ const isMissing = (error: unknown) => codeOf(error) === 'ENOENT'
  */
 const format = 'keeper last-good 1'
 
-interface StoredValue extends Omit<ConfigVersion, 'value' | 'bytes' | 'clusterId'> {
+interface StoredValue extends Omit<SavedVersion, 'value' | 'bytes' | 'clusterId'> {
   readonly text: string
-  readonly ran?: StoredValue
-  readonly started?: StoredValue
 }
 
 interface Body {
@@ -221,7 +201,7 @@ function decodeMemory(text: string): Memory {
 }
 
 function encodeValue(saved: SavedVersion): StoredValue {
-  const { name, storeEpoch, revision, hash, bytes, secret, shortSecrets, syntax, ran, started } = saved
+  const { name, storeEpoch, revision, hash, bytes, secret, shortSecrets, syntax, isUntried, refusedWith } = saved
   return {
     name,
     storeEpoch,
@@ -231,19 +211,12 @@ function encodeValue(saved: SavedVersion): StoredValue {
     ...(secret && { secret }),
     ...(shortSecrets && { shortSecrets }),
     ...(syntax && { syntax }),
-    ...(ran && { ran: encodeValue(ran) }),
-    ...(started && { started: encodeValue(started) }),
+    isUntried,
+    refusedWith,
   }
 }
 
-function heldOf({ text, ran, started, ...position }: StoredValue, clusterId: string): SavedVersion {
+function heldOf({ text, ...fields }: StoredValue, clusterId: string): SavedVersion {
   const bytes = Buffer.from(text)
-  return {
-    ...position,
-    clusterId,
-    bytes,
-    value: parseValue(bytes, position.hash),
-    ...(ran && { ran: heldOf(ran, clusterId) }),
-    ...(started && { started: heldOf(started, clusterId) }),
-  }
+  return { ...fields, clusterId, bytes, value: parseValue(bytes, fields.hash) }
 }

@@ -1,12 +1,15 @@
+import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { stateFiles } from './watching.js'
 
 /** Waits until the last-good file has a value of this revision. */
 export function saved(scene, revision) {
   const hasValue = async (file) =>
-    !/\.(draft|start)$/.test(file) && new RegExp(`"revision":${revision}\\b`).test(await readFile(file, 'latin1'))
-  return scene.until(`r${revision} in the last-good file`, async () =>
-    (await Promise.all((await stateFiles(scene)).map(hasValue))).includes(true),
+    !file.endsWith('.draft') && new RegExp(`"revision":${revision}\\b`).test(await readFile(file, 'latin1'))
+  return scene.until(
+    `r${revision} in the last-good file`,
+    async () =>
+      existsSync(scene.stateDir) && (await Promise.all((await stateFiles(scene)).map(hasValue))).includes(true),
   )
 }
 

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/signal"
 	"sync"
+	"sync/atomic"
 	"syscall"
 
 	"example.com/keeper"
@@ -43,6 +44,8 @@ type callback struct {
 }
 
 type driver struct {
+	tolerated atomic.Value // the refusal that the validator ignores
+
 	k *keeper.Client
 
 	mu        sync.Mutex

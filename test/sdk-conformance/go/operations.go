@@ -48,6 +48,8 @@ func (d *driver) do(ctx context.Context, r request) (result any, err error) {
 		}
 	case "onValue":
 		d.onValue(r.Name)
+	case "tolerate":
+		d.tolerated.Store(r.Text)
 	case "settled":
 		err = d.k.Settled(ctx)
 	case "read":
@@ -94,7 +96,7 @@ func burn(duration time.Duration) {
 
 func (d *driver) watch(ctx context.Context, name string) (any, error) {
 	value, err := keeper.Config[config](name).Watch(ctx, d.k, func(c *config) error {
-		if c.Refuse != "" {
+		if c.Refuse != "" && c.Refuse != d.tolerated.Load() {
 			return errors.New(c.Refuse)
 		}
 		return nil

@@ -26,9 +26,11 @@ function callBack(callback, fields, task = {}) {
   })
 }
 
+let tolerated = ''
+
 function validate({ n = 0, refuse }) {
   if (typeof n !== 'number') throw new Error('n: expected a number')
-  if (refuse) throw new Error(refuse)
+  if (refuse && refuse !== tolerated) throw new Error(refuse)
 }
 
 function byCarrier(instances, { key }) {
@@ -75,6 +77,9 @@ const operations = {
     const callback = (value, _previous, task) =>
       value.text === 'deadly' ? process.exit(1) : callBack('value', { name, value }, task)
     configs.get(name).onUpdate(callback, { initial: true })
+  },
+  tolerate({ text }) {
+    tolerated = text
   },
   settled: () => keeper.ready(),
   read: ({ name }) => ({ value: configs.get(name).value, secret: false, ...configs.get(name).status }),

@@ -75,38 +75,20 @@ type Value struct {
 	Secret     bool   `json:"secret"`
 	// ShortSecrets is as in pb.ConfigChange.
 	ShortSecrets []string `json:"shortSecrets,omitempty"`
-	// Ran is the last value that was in use with all its keys while the process was up; nil for this one.
-	Ran *Value `json:"ran,omitempty"`
-	// Started is the last value with which the process came up; nil for Ran.
-	Started *Value `json:"started,omitempty"`
+	// IsUntried says that no process has been up with all its keys.
+	IsUntried   bool         `json:"isUntried,omitempty"`
+	RefusedWith *RefusedWith `json:"refusedWith,omitempty"`
+}
+
+// RefusedWith says that the program has refused the change of this revision, only for the sake of another config of its set.
+type RefusedWith struct {
+	Revision uint64 `json:"revision"`
+	Culprit  string `json:"culprit"`
 }
 
 // Equals reports whether both values have the same content, or both are nil.
 func (v *Value) Equals(other *Value) bool {
 	return v == other || v != nil && other != nil && v.Hash == other.Hash
-}
-
-// WithEarlier returns v, which may be nil, with the values on which a start can fall back.
-func (v *Value) WithEarlier(ran, started *Value) *Value {
-	if started.Equals(cmp.Or(ran, v)) {
-		started = nil
-	}
-	if ran.Equals(v) {
-		ran = nil
-	}
-	if v == nil || v.Ran == ran && v.Started == started {
-		return v
-	}
-	with := *v
-	with.Ran, with.Started = ran, started
-	return &with
-}
-
-func (v *Value) unlessSecret() *Value {
-	if v == nil || v.Secret {
-		return nil
-	}
-	return v.WithEarlier(v.Ran.unlessSecret(), v.Started.unlessSecret())
 }
 
 // IsLater reports whether v comes after held, which may be nil.
@@ -154,9 +136,6 @@ type Store struct {
 	path     string
 	seal     cipher.AEAD // nil without a key
 	log      *slog.Logger
-
-	notes       []byte // the content of their file
-	warnOfNotes sync.Once
 
 	writing        sync.Mutex
 	warned, failed bool              // an unsaved secret has been logged; the last write failed
@@ -335,15 +314,7 @@ func (s *Store) flush() {
 	if !isDue {
 		return
 	}
-	data := s.encode(state)
-	// The earlier values must not make the file too large to be read.
-	if len(data) > limits.StateFile {
-		for name, value := range state.Configs {
-			state.Configs[name] = value.WithEarlier(nil, nil)
-		}
-		data = s.encode(state)
-	}
-	err := s.write(data)
+	err := s.write(s.encode(state))
 	if err != nil && !s.failed {
 		s.log.Warn("cannot save the last good values", "file", s.path, "error", err)
 	}
@@ -355,10 +326,7 @@ func (s *Store) flush() {
 // encode returns the file's content. Without a key it leaves out the configs that hold secrets.
 func (s *Store) encode(state State) []byte {
 	for name, value := range state.Configs {
-		if value == nil || s.seal != nil {
-			continue
-		}
-		if state.Configs[name] = value.unlessSecret(); !value.Secret {
+		if value == nil || !value.Secret || s.seal != nil {
 			continue
 		}
 		delete(state.Configs, name)
@@ -381,7 +349,7 @@ func (s *Store) write(data []byte) error {
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		return err
 	}
-	if err := replace(s.path, data, (*os.File).Sync); err != nil {
+	if err := replace(s.path, data); err != nil {
 		return err
 	}
 	// Not every system can sync a folder. Without it, a crash at worst brings the previous file back.
@@ -392,8 +360,8 @@ func (s *Store) write(data []byte) error {
 	return nil
 }
 
-// replace writes a file atomically. It calls finish with the draft before that takes the file's place.
-func replace(path string, data []byte, finish func(*os.File) error) error {
+// replace writes a file atomically.
+func replace(path string, data []byte) error {
 	// The temporary file has a fixed name, so that crashes leave at most one. O_EXCL does not follow a symbolic link.
 	draft := path + ".draft"
 	_ = os.Remove(draft)
@@ -402,7 +370,7 @@ func replace(path string, data []byte, finish func(*os.File) error) error {
 		return err
 	}
 	_, err = file.Write(data)
-	if err = errors.Join(err, finish(file), file.Close()); err != nil {
+	if err = errors.Join(err, file.Sync(), file.Close()); err != nil {
 		_ = os.Remove(draft)
 		return err
 	}

@@ -115,11 +115,3 @@ func TestTrimConfigsDropsTheOldestThatAreNotInUse(t *testing.T) {
 		t.Error(state.Configs)
 	}
 }
-
-func TestAnEarlierValueWithASecretIsNotWrittenWithoutAKey(t *testing.T) {
-	saved := (&Value{Hash: "new"}).WithEarlier(&Value{Hash: "plain-one"}, &Value{Hash: "secret-one", Secret: true})
-	data := new(Store).encode(State{Configs: map[string]*Value{"x": saved}})
-	if !bytes.Contains(data, []byte("plain-one")) || bytes.Contains(data, []byte("secret-one")) {
-		t.Fatalf("the file has %s", data)
-	}
-}

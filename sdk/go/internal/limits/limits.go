@@ -74,37 +74,32 @@ const (
 
 // Configs.
 const (
-	ConfigNameBytes           = 1024
-	Subscriptions             = 1024
-	PushBytes                 = 64 << 20
-	PushesQueued              = 1024
-	Validation                = 10 * time.Second       // for the validators of one value
-	Decoding                  = time.Minute            // to decode one value, which runs the unmarshal methods of its type
-	DecodingPerMiB            = 5 * time.Second        // what a service's own decoder gets beyond the time of the validators
-	DoubtsReported            = 10                     // about the tags of one type, and as many about its value
-	RestartKeys               = 100                    // changed start-only keys that are reported for one config
-	TypesBytes                = FrameOut / 4           // of the types in one frame
-	ReceivedAfter             = 100 * time.Millisecond // callbacks that take longer cause an interim ack
-	PathDepth                 = 64                     // of the path in a decoding error
-	WarningsOfAKind           = 32                     // from decoding one value
-	WarningsLogged            = 1024                   // from decoding all values of one watch
-	SaveDelay                 = 100 * time.Millisecond
-	Opening                   = time.Minute       // after a config's first value; OnValue must then complete before the value is good
-	UpAfterReady              = time.Second       // a process is up this long after Ready, because a server may report a taken port only afterwards
-	UpWithoutRun              = 2 * time.Second   // a process that does not call Run is up this long after its first callbacks
-	OutliveFactor             = 1.5               // it must also live this many times as long as one that has crashed within Opening of being up
-	ReportWithinStart         = 0.75              // the report of a new value waits for the start during this share of the role's start time
-	SuspectsAtOnce            = 32                // one failed start counts against this many values, newest first, because each of its steps writes them
-	FailedRoundsBeforeRestart = 3                 // a process gives up when its run has failed this often with all values, which takes seven seconds
-	RoutineSlack              = 10 * time.Second  // a start waits this long, and twice the time of the last one, for the steps which that one took
-	Suspects                  = 2 * Subscriptions // the values that failed starts count against
-	CatchUp                   = 2 * time.Second   // the longest that OnValue waits for a write of the last-good file
-	SecretPiece               = 6                 // bytes in a row that a log line may not share with a secret
-	FormerSecrets             = 64                // replaced strings of a config that are still masked
-	FormerSecretBytes         = 1 << 20           // of these together
-	MaskedBytes               = 16 << 10          // of an error's text that are masked; the rest is dropped
-	SavePeers                 = 10 * time.Second  // the delay before discovered instances are saved
-	StateFile                 = 512 << 20
+	ConfigNameBytes   = 1024
+	Subscriptions     = 1024
+	PushBytes         = 64 << 20
+	PushesQueued      = 1024
+	Validation        = 10 * time.Second       // for the validators of one value
+	Decoding          = time.Minute            // to decode one value, which runs the unmarshal methods of its type
+	DecodingPerMiB    = 5 * time.Second        // what a service's own decoder gets beyond the time of the validators
+	DoubtsReported    = 10                     // about the tags of one type, and as many about its value
+	RestartKeys       = 100                    // changed start-only keys that are reported for one config
+	TypesBytes        = FrameOut / 4           // of the types in one frame
+	ReceivedAfter     = 100 * time.Millisecond // callbacks that take longer cause an interim ack
+	PathDepth         = 64                     // of the path in a decoding error
+	WarningsOfAKind   = 32                     // from decoding one value
+	WarningsLogged    = 1024                   // from decoding all values of one watch
+	SaveDelay         = 100 * time.Millisecond
+	Opening           = time.Minute      // after a config's first value; OnValue must then complete before the value is good
+	UpAfterReady      = time.Second      // a process is up this long after Ready, because a server may report a taken port only afterwards
+	UpWithoutRun      = 2 * time.Second  // a process that does not call Run is up this long after its first callbacks
+	ReportWithinStart = 0.75             // the report of a new value waits for the start during this share of the role's start time
+	CatchUp           = 2 * time.Second  // the longest that OnValue waits for a write of the last-good file
+	SecretPiece       = 6                // bytes in a row that a log line may not share with a secret
+	FormerSecrets     = 64               // replaced strings of a config that are still masked
+	FormerSecretBytes = 1 << 20          // of these together
+	MaskedBytes       = 16 << 10         // of an error's text that are masked; the rest is dropped
+	SavePeers         = 10 * time.Second // the delay before discovered instances are saved
+	StateFile         = 512 << 20
 )
 
 // Lifecycle.

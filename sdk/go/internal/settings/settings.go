@@ -54,9 +54,6 @@ type Settings struct {
 	StateDir    string // empty: keep nothing
 	LastGoodKey []byte
 	Profiles    bool
-	RunsAs      RunsAs
-	// CrashedAfter is how long the process before this one has lived, if its supervisor has seen it fail by itself.
-	CrashedAfter time.Duration
 	// ProcessValues is nil if ${ref:process#/…} stays text.
 	ProcessValues *processvalues.Values
 	Log           *slog.Logger
@@ -69,15 +66,6 @@ func (s *Settings) IsDeployed() bool {
 	_, has := s.Identity.GetLabels()["deployed"]
 	return has
 }
-
-// RunsAs is the value of KEEPER_RUNS_AS. The early end of a service is a failure, and that of a job is none.
-type RunsAs string
-
-// The known values. With any other, the SDK finds out by itself.
-const (
-	AsService RunsAs = "service"
-	AsJob     RunsAs = "job"
-)
 
 // environment returns the value of an environment variable, or "" if it is unset.
 type environment func(name string) string
@@ -93,7 +81,6 @@ func Resolve(given Given) (*Settings, error) {
 	s := &Settings{
 		Namespace: cmp.Or(given.Namespace, env("KEEPER_NAMESPACE")),
 		Log:       cmp.Or(given.Log, slog.Default()),
-		RunsAs:    RunsAs(env("KEEPER_RUNS_AS")),
 		Release:   func() {},
 	}
 	for _, step := range []func(Given, environment) error{s.identity, s.endpoints, s.times, s.credentials, s.state} {
@@ -109,7 +96,6 @@ func Resolve(given Given) (*Settings, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.CrashedAfter, _ = time.ParseDuration(env("KEEPER_CRASHED_AFTER_MS") + "ms") // Any other text means no crash.
 	s.Profiles = profiles && !given.NoProfiles
 	if s.Identity.Instance == "" {
 		s.Identity.Instance, s.Release = defaultName(s.Namespace, s.Identity)

@@ -1,0 +1,84 @@
+/** Keeps a value that is new to an instance from being `applied` until the process is up with it. */
+
+import { limits } from '../limits.js'
+import type { CancelTimer, Runtime } from '../runtime.js'
+import type { Entry } from './entry.js'
+
+/** `joined`: it has not called `run`. `starting`: its `start` runs, or has failed and is called again. */
+export type Stage = 'joined' | 'starting' | 'running'
+
+export interface ReadinessDeps {
+  readonly runtime: Runtime
+  /** The role's time limit for a start. */
+  startMs(): number
+  /** Whether a callback runs for the config. */
+  isBusy(entry: Entry): boolean
+  /** As `Acks.values`. */
+  report(entries: readonly Entry[]): void
+  goodChanged(): void
+}
+
+/** It only delays a report. The keepers judge a start that fails, by its health and its exits. */
+export class Readiness {
+  readonly #deps: ReadinessDeps
+  readonly #untried = new Set<Entry>()
+  #stage: Stage = 'joined'
+  /** When the oldest of `#untried` came. */
+  #sinceMs = 0
+  #cancelTimer: CancelTimer | undefined
+
+  constructor(deps: ReadinessDeps) {
+    this.#deps = deps
+  }
+
+  /** Call it when a config has got its first value. */
+  opened(entry: Entry): void {
+    entry.isUntried = entry.isNew(entry.held)
+    if (!entry.isUntried) return
+    if (this.#untried.size === 0) this.#sinceMs = this.#deps.runtime.monotonicMs()
+    this.#untried.add(entry)
+    this.#wait()
+  }
+
+  /** Call it when the callbacks for these configs have ended. */
+  calledBack(entries: readonly Entry[]): void {
+    if (entries.some(({ isUntried }) => isUntried)) this.#wait()
+  }
+
+  follow(stage: Stage): void {
+    if (stage === this.#stage) return
+    this.#stage = stage
+    this.#wait()
+  }
+
+  close(): void {
+    this.#cancelTimer?.()
+    this.#untried.clear()
+  }
+
+  #wait(): void {
+    this.#cancelTimer?.()
+    if (this.#untried.size === 0) return
+    const { runtime, startMs } = this.#deps
+    // A start with progress may outlast its role's limit, but a rollout goes back for a report that does.
+    const overdueInMs = this.#sinceMs + startMs() * limits.reportWithinStartShare - runtime.monotonicMs()
+    const delaysMs: Record<Stage, number> = {
+      joined: limits.upWithoutRunMs,
+      starting: Math.max(0, overdueInMs),
+      running: limits.upAfterStartMs,
+    }
+    this.#cancelTimer = runtime.setTimer(delaysMs[this.#stage], () => this.#becomeUp())
+  }
+
+  #becomeUp(): void {
+    const { runtime, isBusy, report, goodChanged } = this.#deps
+    const untried = [...this.#untried]
+    if (untried.some(isBusy)) return
+    this.#untried.clear()
+    for (const entry of untried) entry.isUntried = false
+    const waiting = untried.filter(({ wanted, reported }) => wanted > 0 && reported === 'received')
+    for (const entry of waiting) entry.report('applied', '', runtime.wallMs())
+    report(waiting)
+    goodChanged()
+  }
+}
