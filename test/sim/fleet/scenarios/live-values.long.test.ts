@@ -62,6 +62,15 @@ describe('a role that refuses its live value', () => {
     await mend()
     await fleet.until('the move', () => serving().length === 1 && servesOn('h0') === 0)
   })
+
+  test('gets a warning from `data move`, until the value is mended', async () => {
+    const { fleet, mend } = await refusing(1, ', data: true')
+    const request = { name: 'room-0', action: 'move', host: 'h1', empty: true, dryRun: true }
+    expect(await fleet.ask('deploy', 'ChangeData', request)).toMatchObject([{ hasRefused: true }])
+    await mend()
+    await fleet.pass(30_000)
+    expect(await fleet.ask('deploy', 'ChangeData', request)).toMatchObject([{ hasRefused: false }])
+  })
 })
 
 test('a drain after a new secret restarts nothing on the old host', async () => {
