@@ -49,7 +49,6 @@ export type Feature =
   | 'verify'
   | 'init'
   | 'templates'
-  | 'last-run'
 
 /** The values that a rendered config can reference as `${ref:process#/…}`. */
 export interface ProcessValues {

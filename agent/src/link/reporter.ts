@@ -19,7 +19,6 @@ export const features: readonly Feature[] = [
   'verify',
   'init',
   'templates',
-  'last-run',
 ]
 
 /** The current state of the host. A change must replace a report or a list of results, never alter it. */

@@ -136,7 +136,7 @@ export interface AgentFetched {
 export interface AgentFollow {
   /** the agent's current orders; after a restore they show the keepers what runs */
   readonly follows: readonly AgentOrder[]
-  /** What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits. `start`: it answers KIND_START. `clock`: it answers KIND_CLOCK. `verify` and `init`: it runs these commands. `templates`: it fills in templates with the instances of roles. `last-run`: its sessions for programs take `ConfigChange.last_run`. */
+  /** What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits. `start`: it answers KIND_START. `clock`: it answers KIND_CLOCK. `verify` and `init`: it runs these commands. `templates`: it fills in templates with the instances of roles. */
   readonly features: readonly string[]
   /** keepers whose history went back then do not repeat these */
   readonly runs: readonly AgentJobRun[]

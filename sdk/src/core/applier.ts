@@ -192,7 +192,7 @@ export class Applier {
     if (!entry) return []
     if (change.removed) return [{ entry, held: undefined, late: true }]
     const value = readValue(change, this.#checked.has(change))
-    const { name, hash, value: bytes, secret, shortSecrets, syntax, isWayBack } = change
+    const { name, hash, value: bytes, secret, shortSecrets, syntax } = change
     const held = this.#deps.configs.fill({
       name,
       ...positionOf(change, position),
@@ -202,7 +202,6 @@ export class Applier {
       secret,
       ...(shortSecrets.length > 0 && { shortSecrets }),
       ...(syntax && { syntax }),
-      ...(isWayBack && { isWayBack }),
     })
     entry.validate(held.value)
     return [{ entry, held, late: true, change }]

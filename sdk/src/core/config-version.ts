@@ -20,8 +20,6 @@ export interface ConfigVersion {
   readonly shortSecrets?: readonly string[]
   /** As `ConfigChange.syntax`. */
   readonly syntax?: string
-  /** As `ConfigChange.is_way_back`. */
-  readonly isWayBack?: boolean
 }
 
 /** Says that the program has refused the change of this revision, only for the sake of another config of its set. */

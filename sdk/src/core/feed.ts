@@ -19,22 +19,11 @@ export interface FedConfig {
   readonly hash?: string
   /** As `ConfigChange.syntax`. */
   readonly syntax?: string | undefined
-  /** As `ConfigChange.is_way_back`. */
-  readonly isWayBack?: boolean | undefined
 }
 
 export type FedConfigs = Readonly<Record<string, FedConfig>>
 
-export const fedOf = ({
-  value,
-  bytes,
-  secret,
-  shortSecrets,
-  revision,
-  hash,
-  syntax,
-  isWayBack,
-}: ConfigVersion): FedConfig => ({
+export const fedOf = ({ value, bytes, secret, shortSecrets, revision, hash, syntax }: ConfigVersion): FedConfig => ({
   value,
   bytes,
   isSecret: secret === true,
@@ -42,7 +31,6 @@ export const fedOf = ({
   revision,
   hash,
   syntax,
-  isWayBack,
 })
 
 export interface FeedContext {
@@ -50,8 +38,6 @@ export interface FeedContext {
   readonly signal: AbortSignal
   /** The values that the program took last, possibly in an earlier run. */
   readonly good?: FedConfigs | undefined
-  /** True if a keeper has confirmed that there are no newer values. */
-  readonly isNewest?: boolean
 }
 
 /**
@@ -249,9 +235,8 @@ export class Feed {
     for (const entry of firsts) entry.good = entry.held
     // Only some configs may have an earlier value. The others complete its set.
     const good = firsts.length < this.#entries.length ? this.#configs((entry) => entry.good) : undefined
-    const isNewest = this.#entries.every(({ from, reported }) => from === 'live' && reported !== 'rejected')
     try {
-      const taken = await this.#reader.apply(configs, { revision: this.#revision, signal, good, isNewest })
+      const taken = await this.#reader.apply(configs, { revision: this.#revision, signal, good })
       if (!signal.aborted) this.#succeeded(taken)
     } catch (error) {
       if (!signal.aborted) this.#failed(error)
