@@ -15,7 +15,8 @@ type stage int
 
 const (
 	stageJoined   stage = iota // no Run is in progress
-	stageStarting              // its function has not called Ready, or has failed and is called again without a wait for a slot
+	stageStarting              // its function has not called Ready
+	stageRetrying              // its function has failed, and is called again without a wait for a slot
 	stageRunning
 )
 
@@ -57,7 +58,7 @@ func (c *configs) calledBack(set *changeSet) {
 func (c *configs) follow(next stage) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.readiness.stage != next {
+	if now := c.readiness.stage; now != next && (now != stageRetrying || next != stageStarting) {
 		c.readiness.stage = next
 		c.awaitUp()
 	}
@@ -83,7 +84,7 @@ func (c *configs) awaitUp() {
 
 func (c *configs) becomeUp() {
 	r := &c.readiness
-	if slices.ContainsFunc(r.untried, func(e *entry) bool { return e.trial.isRunning() }) {
+	if r.stage == stageRetrying || slices.ContainsFunc(r.untried, func(e *entry) bool { return e.trial.isRunning() }) {
 		return
 	}
 	for _, e := range r.untried {

@@ -122,7 +122,7 @@ func (l *life) stage() stage {
 		return stageStarting
 	case standby:
 		if s.reason != "" && !l.takesSlots() {
-			return stageStarting
+			return stageRetrying
 		}
 	}
 	return stageRunning

@@ -144,7 +144,8 @@ export class Control {
         if (state === 'standby') [this.#probes, this.#probeFault] = [0, '']
         this.#health?.follow(state)
         const isRetrying = state === 'standby' && reason !== '' && !this.lifecycle.takesSlots
-        if (state !== 'joined') deps.follow(state === 'starting' || isRetrying ? 'starting' : 'running')
+        if (isRetrying) deps.follow('retrying')
+        else deps.follow(state === 'joined' || state === 'starting' ? state : 'running')
         // A process that joins usually passes these states in one turn of the event loop, and reports only the last.
         const isPassing = this.#reportedState === 'joined' && statesOfJoin.has(state) && reason === ''
         if (isPassing && !this.isHolding && this.#scheduled !== 'news') this.#reportLifecycleSoon('passing state')

@@ -4,8 +4,8 @@ import { limits } from '../limits.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
 import type { Entry } from './entry.js'
 
-/** `joined`: it has not called `run`. `starting`: its `start` runs, or has failed and is called again. */
-export type Stage = 'joined' | 'starting' | 'running'
+/** `joined`: it has not called `run`. `retrying`: its `start` has failed, and is called again without a wait for a slot. */
+export type Stage = 'joined' | 'starting' | 'retrying' | 'running'
 
 export interface ReadinessDeps {
   readonly runtime: Runtime
@@ -46,7 +46,7 @@ export class Readiness {
   }
 
   follow(stage: Stage): void {
-    if (stage === this.#stage) return
+    if (stage === this.#stage || (stage === 'starting' && this.#stage === 'retrying')) return
     this.#stage = stage
     this.#wait()
   }
@@ -58,11 +58,11 @@ export class Readiness {
 
   #wait(): void {
     this.#cancelTimer?.()
-    if (this.#untried.size === 0) return
+    if (this.#untried.size === 0 || this.#stage === 'retrying') return
     const { runtime, startMs } = this.#deps
     // A start with progress may outlast its role's limit, but a rollout goes back for a report that does.
     const overdueInMs = this.#sinceMs + startMs() * limits.reportWithinStartShare - runtime.monotonicMs()
-    const delaysMs: Record<Stage, number> = {
+    const delaysMs = {
       joined: limits.upWithoutRunMs,
       starting: Math.max(0, overdueInMs),
       running: limits.upAfterStartMs,

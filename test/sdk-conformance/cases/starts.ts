@@ -127,3 +127,15 @@ timed.each('a new value is reported within the time limit of a start that goes o
   })
   given.expect([room.callbacks, (await scene.health('room/a')).state]).toEqual([['start'], 'starting'])
 })
+
+timed.each('a new value is not applied at the time limit of a `start` that has failed', async (given) => {
+  const { scene, expect } = given
+  await scene.setRole('room', { start: '3s' })
+  const { revision } = await stoppedAndChanged(given)
+  const room = await service(given)
+  // The third call comes after 3 s.
+  for (const _try of [1, 2, 3]) await (await startsWith(given, room, 2)).end({ error: 'no such port' })
+  expect(await standingOf(given)).toEqual(['not yet'])
+  room.blocking.clear()
+  await scene.ledger('room', 'applied', revision)
+})
