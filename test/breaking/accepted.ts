@@ -2,4 +2,7 @@
 export const acceptedBreaks: readonly RegExp[] = [
   /Previously present RPC "(?:Instances|Processes|PrepareImport)"/,
   /Previously present message "(?:InstancesRe(?:quest|sponse)|ProcessesRequest|PrepareImportRe(?:quest|sponse))"/,
+  /Previously present field "\d+" with name "(?:is_way_back|last_run|is_last_start)" on message "ConfigChange"/,
+  /FedConfig\.(?:isWayBack|isLastStart): removed/,
+  /FeedContext\.isNewest: removed/,
 ]

@@ -2698,24 +2698,10 @@ function readCompare(reader: WireReader, end: number): Compare__Output {
 }
 
 function writeConfigChange(writer: WireWriter, message: ConfigChange): void {
-  if (message.isLastStart) {
-    writer.byte(message.isLastStart ? 1 : 0)
-    writer.varint(128)
-  }
-  if (message.lastRun != null) {
-    const before = writer.size
-    writeConfigChange(writer, message.lastRun)
-    writer.varint(writer.size - before)
-    writer.byte(122)
-  }
   if (message.shortSecrets) for (let at = message.shortSecrets.length - 1; at >= 0; at--) {
     const item = message.shortSecrets[at] as NonNullable<(typeof message.shortSecrets)[number]>
     writer.string(item)
     writer.byte(114)
-  }
-  if (message.isWayBack) {
-    writer.byte(message.isWayBack ? 1 : 0)
-    writer.byte(104)
   }
   if (message.syntax?.length) {
     writer.string(message.syntax)
@@ -2775,10 +2761,7 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
   let check: Buffer = noBytes
   const startOnly: Mutable<ConfigChange__Output['startOnly']> = []
   let syntax = ''
-  let isWayBack = false
   const shortSecrets: Mutable<ConfigChange__Output['shortSecrets']> = []
-  let lastRun: ConfigChange__Output['lastRun'] | undefined = null
-  let isLastStart = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2794,15 +2777,12 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
       case 82: check = reader.bytes(); break
       case 90: startOnly.push(reader.string()); break
       case 98: syntax = reader.string(); break
-      case 104: isWayBack = reader.boolean(); break
       case 114: shortSecrets.push(reader.string()); break
-      case 122: lastRun = readConfigChange(reader, reader.inner(end)) as ConfigChange__Output['lastRun']; break
-      case 128: isLastStart = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly, syntax, isWayBack, shortSecrets, lastRun, isLastStart } as ConfigChange__Output
+  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly, syntax, shortSecrets } as ConfigChange__Output
 }
 
 function writeConfigSelectors(writer: WireWriter, message: ConfigSelectors): void {

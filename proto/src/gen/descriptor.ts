@@ -3953,24 +3953,29 @@ export const descriptor: object = {
          "type": "string",
          "id": 12
         },
-        "isWayBack": {
-         "type": "bool",
-         "id": 13
-        },
         "shortSecrets": {
          "rule": "repeated",
          "type": "string",
          "id": 14
-        },
-        "lastRun": {
-         "type": "ConfigChange",
-         "id": 15
-        },
-        "isLastStart": {
-         "type": "bool",
-         "id": 16
         }
-       }
+       },
+       "reserved": [
+        [
+         13,
+         13
+        ],
+        [
+         15,
+         15
+        ],
+        [
+         16,
+         16
+        ],
+        "is_way_back",
+        "last_run",
+        "is_last_start"
+       ]
       },
       "PushChunk": {
        "fields": {

@@ -568,7 +568,6 @@ type AgentFollow struct {
 	// `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits.
 	// `start`: it answers KIND_START. `clock`: it answers KIND_CLOCK. `verify` and `init`: it runs these commands.
 	// `templates`: it fills in templates with the instances of roles.
-	// `last-run`: its sessions for programs take `ConfigChange.last_run`.
 	Features      []string       `protobuf:"bytes,2,rep,name=features,proto3" json:"features,omitempty"`
 	Runs          []*AgentJobRun `protobuf:"bytes,3,rep,name=runs,proto3" json:"runs,omitempty"` // keepers whose history went back then do not repeat these
 	unknownFields protoimpl.UnknownFields

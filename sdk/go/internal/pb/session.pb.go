@@ -610,7 +610,7 @@ type Hello struct {
 	// unused. 8: it accepts `queued`. 16: it is the Node SDK, and keeps integers beyond 2^53 exact. 32: it answers
 	// `ConfigChange.start_only` with `HeldConfig.restart_for`. 64: it accepts `selectors`.
 	// 128: it writes values to files, and takes their spelling in `ConfigChange.syntax`.
-	// 256: it takes `ConfigChange.last_run`.
+	// 256 is unused: clients of 0.14.0 set it.
 	Features uint64           `protobuf:"varint,2,opt,name=features,proto3" json:"features,omitempty"`
 	Sdk      string           `protobuf:"bytes,3,opt,name=sdk,proto3" json:"sdk,omitempty"` // e.g. "@keeper/sdk 0.1.0 node 20.20.2"
 	Identity *ProcessIdentity `protobuf:"bytes,4,opt,name=identity,proto3" json:"identity,omitempty"`
@@ -1881,16 +1881,10 @@ type ConfigChange struct {
 	// The format and the extension of the config's base file, as `ini.cnf`, for a client that writes the value to a file.
 	// Empty where the extension of that file says all. With feature bit 128, a line feed
 	// and the spelling may follow: the lines of an INI or conf file with their placeholders, or the header of a CSV file.
-	Syntax    string `protobuf:"bytes,12,opt,name=syntax,proto3" json:"syntax,omitempty"`
-	IsWayBack bool   `protobuf:"varint,13,opt,name=is_way_back,json=isWayBack,proto3" json:"is_way_back,omitempty"` // an undo or a rollback has brought this value, and no publish of files
+	Syntax string `protobuf:"bytes,12,opt,name=syntax,proto3" json:"syntax,omitempty"`
 	// The secrets in `value` that have fewer than 6 bytes without the white space around them. A client cannot find these
 	// by their pieces, and masks them as words.
-	ShortSecrets []string `protobuf:"bytes,14,rep,name=short_secrets,json=shortSecrets,proto3" json:"short_secrets,omitempty"`
-	// With feature bit 256, for a process without a value: an earlier value, on which its start can fall back. It is
-	// whole, never a delta. The client takes it as its last good value, and still tries this one first.
-	LastRun *ConfigChange `protobuf:"bytes,15,opt,name=last_run,json=lastRun,proto3" json:"last_run,omitempty"`
-	// Only in `last_run`: nobody has refused the outer value, but no start has tried it. The instance last came up with this one.
-	IsLastStart   bool `protobuf:"varint,16,opt,name=is_last_start,json=isLastStart,proto3" json:"is_last_start,omitempty"`
+	ShortSecrets  []string `protobuf:"bytes,14,rep,name=short_secrets,json=shortSecrets,proto3" json:"short_secrets,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2009,32 +2003,11 @@ func (x *ConfigChange) GetSyntax() string {
 	return ""
 }
 
-func (x *ConfigChange) GetIsWayBack() bool {
-	if x != nil {
-		return x.IsWayBack
-	}
-	return false
-}
-
 func (x *ConfigChange) GetShortSecrets() []string {
 	if x != nil {
 		return x.ShortSecrets
 	}
 	return nil
-}
-
-func (x *ConfigChange) GetLastRun() *ConfigChange {
-	if x != nil {
-		return x.LastRun
-	}
-	return nil
-}
-
-func (x *ConfigChange) GetIsLastStart() bool {
-	if x != nil {
-		return x.IsLastStart
-	}
-	return false
 }
 
 // A push larger than one chunk: the serialized Push in pieces, in order, not interleaved with another push.
@@ -4427,7 +4400,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\vstore_epoch\x18\x01 \x01(\x04R\n" +
 	"storeEpoch\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x121\n" +
-	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\xe3\x03\n" +
+	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\xa3\x03\n" +
 	"\fConfigChange\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x12\x12\n" +
@@ -4442,11 +4415,8 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	" \x01(\fR\x05check\x12\x1d\n" +
 	"\n" +
 	"start_only\x18\v \x03(\tR\tstartOnly\x12\x16\n" +
-	"\x06syntax\x18\f \x01(\tR\x06syntax\x12\x1e\n" +
-	"\vis_way_back\x18\r \x01(\bR\tisWayBack\x12#\n" +
-	"\rshort_secrets\x18\x0e \x03(\tR\fshortSecrets\x122\n" +
-	"\blast_run\x18\x0f \x01(\v2\x17.keeper.v1.ConfigChangeR\alastRun\x12\"\n" +
-	"\ris_last_start\x18\x10 \x01(\bR\visLastStart\"Z\n" +
+	"\x06syntax\x18\f \x01(\tR\x06syntax\x12#\n" +
+	"\rshort_secrets\x18\x0e \x03(\tR\fshortSecretsJ\x04\b\r\x10\x0eJ\x04\b\x0f\x10\x10J\x04\b\x10\x10\x11R\vis_way_backR\blast_runR\ris_last_start\"Z\n" +
 	"\tPushChunk\x12\x1f\n" +
 	"\vtotal_bytes\x18\x01 \x01(\x04R\n" +
 	"totalBytes\x12\x16\n" +
@@ -4778,66 +4748,65 @@ var file_keeper_v1_session_proto_depIdxs = []int32{
 	13, // 38: keeper.v1.SubscribeResult.selectors:type_name -> keeper.v1.ConfigSelectors
 	26, // 39: keeper.v1.SubscribeFailure.status:type_name -> keeper.v1.Status
 	18, // 40: keeper.v1.Push.changes:type_name -> keeper.v1.ConfigChange
-	18, // 41: keeper.v1.ConfigChange.last_run:type_name -> keeper.v1.ConfigChange
-	21, // 42: keeper.v1.AckBatch.acks:type_name -> keeper.v1.Ack
-	1,  // 43: keeper.v1.Ack.state:type_name -> keeper.v1.AckState
-	6,  // 44: keeper.v1.Ack.configs:type_name -> keeper.v1.HeldConfig
-	26, // 45: keeper.v1.Goodbye.status:type_name -> keeper.v1.Status
-	28, // 46: keeper.v1.RequestBatch.requests:type_name -> keeper.v1.Request
-	50, // 47: keeper.v1.Request.txn:type_name -> keeper.v1.TxnRequest
-	51, // 48: keeper.v1.Request.range:type_name -> keeper.v1.RangeRequest
-	52, // 49: keeper.v1.Request.lease_grant:type_name -> keeper.v1.LeaseGrantRequest
-	53, // 50: keeper.v1.Request.lease_revoke:type_name -> keeper.v1.LeaseRevokeRequest
-	54, // 51: keeper.v1.Request.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveRequest
-	30, // 52: keeper.v1.ReplyBatch.replies:type_name -> keeper.v1.Reply
-	26, // 53: keeper.v1.Reply.error:type_name -> keeper.v1.Status
-	55, // 54: keeper.v1.Reply.txn:type_name -> keeper.v1.TxnResponse
-	56, // 55: keeper.v1.Reply.range:type_name -> keeper.v1.RangeResponse
-	57, // 56: keeper.v1.Reply.lease_grant:type_name -> keeper.v1.LeaseGrantResponse
-	58, // 57: keeper.v1.Reply.lease_revoke:type_name -> keeper.v1.LeaseRevokeResponse
-	59, // 58: keeper.v1.Reply.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveResponse
-	32, // 59: keeper.v1.CommandBatch.commands:type_name -> keeper.v1.Command
-	60, // 60: keeper.v1.Command.profile:type_name -> keeper.v1.ProfileOrder
-	34, // 61: keeper.v1.CommandAckBatch.acks:type_name -> keeper.v1.CommandAck
-	1,  // 62: keeper.v1.CommandAck.state:type_name -> keeper.v1.AckState
-	36, // 63: keeper.v1.TelemetryBatch.list:type_name -> keeper.v1.Sample
-	37, // 64: keeper.v1.Sample.readings:type_name -> keeper.v1.MetricReading
-	38, // 65: keeper.v1.MetricReading.histogram:type_name -> keeper.v1.Histogram
-	39, // 66: keeper.v1.Histogram.buckets:type_name -> keeper.v1.HistogramBucket
-	41, // 67: keeper.v1.CallBatch.calls:type_name -> keeper.v1.Call
-	61, // 68: keeper.v1.Call.kv_watch:type_name -> keeper.v1.KvWatchRequest
-	62, // 69: keeper.v1.Call.lock_acquire:type_name -> keeper.v1.LockAcquire
-	63, // 70: keeper.v1.Call.lock_release:type_name -> keeper.v1.LockRelease
-	64, // 71: keeper.v1.Call.life_hidden:type_name -> keeper.v1.LifeHidden
-	65, // 72: keeper.v1.Call.profile_part:type_name -> keeper.v1.ProfilePart
-	66, // 73: keeper.v1.Call.discover_ask:type_name -> keeper.v1.StrategyQuestion
-	67, // 74: keeper.v1.Call.command_run:type_name -> keeper.v1.CommandRun
-	68, // 75: keeper.v1.Call.handlers_serve:type_name -> keeper.v1.HandlersServe
-	69, // 76: keeper.v1.Call.handlers_done:type_name -> keeper.v1.HandlersDone
-	70, // 77: keeper.v1.Call.strategy_answer:type_name -> keeper.v1.StrategyAnswer
-	71, // 78: keeper.v1.Call.agent_follow:type_name -> keeper.v1.AgentFollow
-	72, // 79: keeper.v1.Call.agent_report:type_name -> keeper.v1.AgentReport
-	73, // 80: keeper.v1.Call.agent_drain:type_name -> keeper.v1.AgentDrain
-	74, // 81: keeper.v1.Call.agent_login:type_name -> keeper.v1.AgentLogin
-	75, // 82: keeper.v1.Call.agent_answer:type_name -> keeper.v1.AgentAnswer
-	76, // 83: keeper.v1.Call.agent_stack:type_name -> keeper.v1.AgentStack
-	43, // 84: keeper.v1.ResultBatch.results:type_name -> keeper.v1.Result
-	26, // 85: keeper.v1.Result.error:type_name -> keeper.v1.Status
-	77, // 86: keeper.v1.Result.kv_watch:type_name -> keeper.v1.KvWatchResponse
-	78, // 87: keeper.v1.Result.lock_acquire:type_name -> keeper.v1.LockGrant
-	79, // 88: keeper.v1.Result.discover_ask:type_name -> keeper.v1.StrategyChoice
-	80, // 89: keeper.v1.Result.command_run:type_name -> keeper.v1.CommandAnswers
-	81, // 90: keeper.v1.Result.handlers_serve:type_name -> keeper.v1.HandlersWork
-	82, // 91: keeper.v1.Result.agent_follow:type_name -> keeper.v1.AgentMessage
-	83, // 92: keeper.v1.Result.agent_login:type_name -> keeper.v1.AgentLoginAnswer
-	84, // 93: keeper.v1.Result.agent_stack:type_name -> keeper.v1.ProcessStack
-	2,  // 94: keeper.v1.Sessions.Attach:input_type -> keeper.v1.ClientFrame
-	3,  // 95: keeper.v1.Sessions.Attach:output_type -> keeper.v1.ServerFrame
-	95, // [95:96] is the sub-list for method output_type
-	94, // [94:95] is the sub-list for method input_type
-	94, // [94:94] is the sub-list for extension type_name
-	94, // [94:94] is the sub-list for extension extendee
-	0,  // [0:94] is the sub-list for field type_name
+	21, // 41: keeper.v1.AckBatch.acks:type_name -> keeper.v1.Ack
+	1,  // 42: keeper.v1.Ack.state:type_name -> keeper.v1.AckState
+	6,  // 43: keeper.v1.Ack.configs:type_name -> keeper.v1.HeldConfig
+	26, // 44: keeper.v1.Goodbye.status:type_name -> keeper.v1.Status
+	28, // 45: keeper.v1.RequestBatch.requests:type_name -> keeper.v1.Request
+	50, // 46: keeper.v1.Request.txn:type_name -> keeper.v1.TxnRequest
+	51, // 47: keeper.v1.Request.range:type_name -> keeper.v1.RangeRequest
+	52, // 48: keeper.v1.Request.lease_grant:type_name -> keeper.v1.LeaseGrantRequest
+	53, // 49: keeper.v1.Request.lease_revoke:type_name -> keeper.v1.LeaseRevokeRequest
+	54, // 50: keeper.v1.Request.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveRequest
+	30, // 51: keeper.v1.ReplyBatch.replies:type_name -> keeper.v1.Reply
+	26, // 52: keeper.v1.Reply.error:type_name -> keeper.v1.Status
+	55, // 53: keeper.v1.Reply.txn:type_name -> keeper.v1.TxnResponse
+	56, // 54: keeper.v1.Reply.range:type_name -> keeper.v1.RangeResponse
+	57, // 55: keeper.v1.Reply.lease_grant:type_name -> keeper.v1.LeaseGrantResponse
+	58, // 56: keeper.v1.Reply.lease_revoke:type_name -> keeper.v1.LeaseRevokeResponse
+	59, // 57: keeper.v1.Reply.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveResponse
+	32, // 58: keeper.v1.CommandBatch.commands:type_name -> keeper.v1.Command
+	60, // 59: keeper.v1.Command.profile:type_name -> keeper.v1.ProfileOrder
+	34, // 60: keeper.v1.CommandAckBatch.acks:type_name -> keeper.v1.CommandAck
+	1,  // 61: keeper.v1.CommandAck.state:type_name -> keeper.v1.AckState
+	36, // 62: keeper.v1.TelemetryBatch.list:type_name -> keeper.v1.Sample
+	37, // 63: keeper.v1.Sample.readings:type_name -> keeper.v1.MetricReading
+	38, // 64: keeper.v1.MetricReading.histogram:type_name -> keeper.v1.Histogram
+	39, // 65: keeper.v1.Histogram.buckets:type_name -> keeper.v1.HistogramBucket
+	41, // 66: keeper.v1.CallBatch.calls:type_name -> keeper.v1.Call
+	61, // 67: keeper.v1.Call.kv_watch:type_name -> keeper.v1.KvWatchRequest
+	62, // 68: keeper.v1.Call.lock_acquire:type_name -> keeper.v1.LockAcquire
+	63, // 69: keeper.v1.Call.lock_release:type_name -> keeper.v1.LockRelease
+	64, // 70: keeper.v1.Call.life_hidden:type_name -> keeper.v1.LifeHidden
+	65, // 71: keeper.v1.Call.profile_part:type_name -> keeper.v1.ProfilePart
+	66, // 72: keeper.v1.Call.discover_ask:type_name -> keeper.v1.StrategyQuestion
+	67, // 73: keeper.v1.Call.command_run:type_name -> keeper.v1.CommandRun
+	68, // 74: keeper.v1.Call.handlers_serve:type_name -> keeper.v1.HandlersServe
+	69, // 75: keeper.v1.Call.handlers_done:type_name -> keeper.v1.HandlersDone
+	70, // 76: keeper.v1.Call.strategy_answer:type_name -> keeper.v1.StrategyAnswer
+	71, // 77: keeper.v1.Call.agent_follow:type_name -> keeper.v1.AgentFollow
+	72, // 78: keeper.v1.Call.agent_report:type_name -> keeper.v1.AgentReport
+	73, // 79: keeper.v1.Call.agent_drain:type_name -> keeper.v1.AgentDrain
+	74, // 80: keeper.v1.Call.agent_login:type_name -> keeper.v1.AgentLogin
+	75, // 81: keeper.v1.Call.agent_answer:type_name -> keeper.v1.AgentAnswer
+	76, // 82: keeper.v1.Call.agent_stack:type_name -> keeper.v1.AgentStack
+	43, // 83: keeper.v1.ResultBatch.results:type_name -> keeper.v1.Result
+	26, // 84: keeper.v1.Result.error:type_name -> keeper.v1.Status
+	77, // 85: keeper.v1.Result.kv_watch:type_name -> keeper.v1.KvWatchResponse
+	78, // 86: keeper.v1.Result.lock_acquire:type_name -> keeper.v1.LockGrant
+	79, // 87: keeper.v1.Result.discover_ask:type_name -> keeper.v1.StrategyChoice
+	80, // 88: keeper.v1.Result.command_run:type_name -> keeper.v1.CommandAnswers
+	81, // 89: keeper.v1.Result.handlers_serve:type_name -> keeper.v1.HandlersWork
+	82, // 90: keeper.v1.Result.agent_follow:type_name -> keeper.v1.AgentMessage
+	83, // 91: keeper.v1.Result.agent_login:type_name -> keeper.v1.AgentLoginAnswer
+	84, // 92: keeper.v1.Result.agent_stack:type_name -> keeper.v1.ProcessStack
+	2,  // 93: keeper.v1.Sessions.Attach:input_type -> keeper.v1.ClientFrame
+	3,  // 94: keeper.v1.Sessions.Attach:output_type -> keeper.v1.ServerFrame
+	94, // [94:95] is the sub-list for method output_type
+	93, // [93:94] is the sub-list for method input_type
+	93, // [93:93] is the sub-list for extension type_name
+	93, // [93:93] is the sub-list for extension extendee
+	0,  // [0:93] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_session_proto_init() }

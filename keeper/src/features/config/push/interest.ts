@@ -63,7 +63,6 @@ export class Interest<S extends Subscriber> {
   #staged: Staged | undefined
   #modRevision = 0
   #wallMs = 0
-  #isWayBack = false
   /** Groups with an equal value share one `Target` (the value to send), and so share its encoded bytes. */
   #targets = new Map<string, Target>()
   /** Values with their secrets in place, by the hash of the value that names them. `BEFORE` marks the old ones. */
@@ -187,7 +186,6 @@ export class Interest<S extends Subscriber> {
     this.#staged = stagedOf(this.#source.store, this.namespace, this.#record)
     this.selectors = selectorsOf(this.#records())
     this.#wallMs = wallMs
-    this.#isWayBack = ['undo', 'rollback'].includes(this.#historyAt(this.#modRevision)?.action ?? '')
     this.#targets = new Map()
     this.#isExact.clear()
     this.#fillSecrets()
@@ -217,8 +215,7 @@ export class Interest<S extends Subscriber> {
       : { record: this.#record, modRevision: this.#modRevision }
     const committedMs = (revision: number) => this.#committedMs(revision)
     const bare = targetOf(this.name, key.replace(BEFORE, ''), desired?.record, desired?.modRevision ?? 0, committedMs)
-    const filled = this.#withSecrets(bare, key.startsWith(BEFORE) ? BEFORE : '')
-    const next = this.#isWayBack && !key.startsWith(BEFORE) ? { ...filled, isWayBack: true } : filled
+    const next = this.#withSecrets(bare, key.startsWith(BEFORE) ? BEFORE : '')
     if (next.refusal) {
       const { code, message } = next.refusal
       this.#source.logger.error({ config: this.name, code }, `no value to send: ${message}`)

@@ -35,8 +35,6 @@ export interface Target {
   readonly startOnly?: readonly string[]
   /** As `ConfigChange.syntax`. */
   readonly syntax?: string
-  /** As `ConfigChange.is_way_back`. */
-  readonly isWayBack?: boolean
   /** A delta from another value, sent instead of the value. */
   readonly delta?: Delta
   /** Why the value is missing: a secret cannot be decrypted. */

@@ -1,6 +1,5 @@
 // Original file: proto/keeper/v1/session.proto
 
-import type { ConfigChange as _keeper_v1_ConfigChange, ConfigChange__Output as _keeper_v1_ConfigChange__Output } from '../../keeper/v1/ConfigChange.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface ConfigChange {
@@ -16,10 +15,7 @@ export interface ConfigChange {
   'check'?: (Buffer | Uint8Array | string);
   'startOnly'?: (string)[];
   'syntax'?: (string);
-  'isWayBack'?: (boolean);
   'shortSecrets'?: (string)[];
-  'lastRun'?: (_keeper_v1_ConfigChange | null);
-  'isLastStart'?: (boolean);
 }
 
 export interface ConfigChange__Output {
@@ -35,8 +31,5 @@ export interface ConfigChange__Output {
   'check': (Buffer);
   'startOnly': (string)[];
   'syntax': (string);
-  'isWayBack': (boolean);
   'shortSecrets': (string)[];
-  'lastRun': (_keeper_v1_ConfigChange__Output | null);
-  'isLastStart': (boolean);
 }
