@@ -188,6 +188,19 @@ describe.each(['signal', 'restart'])('with onChange: %s', (onChange) => {
     expect([world.serves, world.row.state]).toEqual([first, 'applied'])
   })
 
+  test('no start uses a set while the check refuses it, and the program gets it when the check passes', async () => {
+    const { world, first } = await serving(onChange)
+    world.isRejected = (value) => value !== first
+    const second = world.publish('good')
+    await pass(5)
+    world.killProgram()
+    await pass(600)
+    expect([world.serves, world.row.state, world.starts.length]).toEqual([first, 'rejected', 2])
+    world.isRejected = () => false
+    await pass(40)
+    expect([world.serves, world.row.state, world.faults]).toEqual([second, 'applied', []])
+  })
+
   test('without keepers a start uses the last good set, and the live one follows when they answer', async () => {
     const { world, first } = await serving(onChange)
     world.isUnusable = (text) => !text.startsWith(first)

@@ -9,8 +9,11 @@ import { ConfigSet } from '../../../sdk/src/core/config-set.js'
 import { hashOf } from '../../../sdk/src/core/values.js'
 import { silentLogger } from '../../../sdk/src/logger.js'
 
-/** Only `good` can start. A reload also takes `warm`, keeps the old files with `declined`, and dies of `deadly`. */
-export const kinds = ['good', 'warm', 'declined', 'deadly'] as const
+/**
+ * Only `good` can start. A reload also takes `warm`, keeps the old files with `declined`, and dies of `deadly`. The
+ * check refuses `rejected`.
+ */
+export const kinds = ['good', 'warm', 'declined', 'deadly', 'rejected'] as const
 /** An instance whose line makes a file `declined`. */
 export const BAD_INSTANCE = 'unresolved'
 const FILES = ['main', 'included']
@@ -58,7 +61,7 @@ class Program {
       const isBlocked = this.#world.isPortTaken && !this.#world.ran.has(valueIn(text))
       const isTaken = ['good', 'warm'].includes(kindOf(text)) && !isBlocked
       if (isTaken) this.#take(text)
-      else if (!this.hasEnded) this.#world.declined.add(valueIn(text))
+      else if (!this.hasEnded) this.#world.refused.add(valueIn(text))
       return isTaken
     })
   }
@@ -162,7 +165,10 @@ class Agent {
       wallMs: Date.now,
       monotonicMs: Date.now,
       defer: (run) => setTimeout(run, 0),
-      setTimer: () => () => {},
+      setTimer: (ms, run) => {
+        const timer = setTimeout(() => this.isDead || run(), ms)
+        return () => clearTimeout(timer)
+      },
     }
     const goodChanged = () =>
       setTimeout(() => {
@@ -208,7 +214,14 @@ class Agent {
         if (world.isAiling()) throw Object.assign(new NotUp('not up after SIGHUP'), { recovery })
       },
     })
-    applier.feed.follow([NAME], updates.around(reader))
+    // The real check is a process, so this one stands in for it.
+    const check = async (fed) => {
+      await this.#pass(20)
+      if (!world.isRejected(fed[NAME].value)) return
+      world.refused.add(fed[NAME].value)
+      throw new Error('the check fails')
+    }
+    applier.feed.follow([NAME], updates.around({ ...reader, check }))
     if (world.areKeepersUp) world.push()
     else configs.disconnected()
     return () => {
@@ -228,8 +241,8 @@ export class World {
   readonly reloads: string[] = []
   /** The values with which a program was up, or that it has reloaded. */
   readonly ran = new Set<string>()
-  /** The values with which a reload has left the program on its old files. */
-  readonly declined = new Set<string>()
+  /** The values that the check or a reload has refused. */
+  readonly refused = new Set<string>()
   /** The values by revision. */
   readonly values = ['']
   memory
@@ -243,6 +256,7 @@ export class World {
   isUnusable = (_text: string) => false
   /** True while the program fails its probe after a reload. */
   isAiling = () => false
+  isRejected = (value: string) => kindOf(value) === 'rejected'
   afterWrite: (() => void) | undefined
   onList = () => {}
   program: Program | undefined
@@ -272,7 +286,7 @@ export class World {
   judgeStart({ firstRevision, hadKeepers }) {
     const value = valueIn(this.disk.get('main'))
     const live = this.values.slice(firstRevision)
-    const isException = !hadKeepers || this.isDiskFull || live.some((one) => this.declined.has(one))
+    const isException = !hadKeepers || this.isDiskFull || live.some((one) => this.refused.has(one))
     if (!live.includes(value) && !(isException && this.ran.has(value)))
       this.faults.push(`started with "${value}" while "${live.at(-1)}" is live`)
   }
