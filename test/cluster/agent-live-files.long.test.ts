@@ -26,7 +26,7 @@ async function clientScene(expect) {
     const files = ['--render', `shop/app=${srv('app.json')}`, '--signal', 'HUP', '--up', `${port}/`, '--timeout', '5s']
     const program = ['sh', '-c', `cd ${srv('')}; exec node app.cjs`]
     const env = { ...site.env, KEEPER_STATE_DIR: srv('state'), KEEPER_PORT_HTTP: String(port) }
-    const options = ['--as', 'cluster=shop,role=app', ...files, '--verify', verify]
+    const options = ['--as', 'cluster=shop,role=app,instance=app-0', ...files, '--verify', verify]
     const command = new RunningCommand(['exec', ...options, '--', ...program], env)
     ends.push(() => command.kill())
     return command

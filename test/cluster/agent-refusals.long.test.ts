@@ -181,7 +181,7 @@ listen shop\n bind 127.0.0.1:${port}\n monitor-uri /healthz
     const files = ['--render', `shop/app#/conf=${srv('nginx.conf')}`, '--check', `${nginx.join(' ')} -t -c '{file}'`]
     const options = [
       '--as',
-      'cluster=shop,role=app',
+      'cluster=shop,role=app,instance=app-0',
       ...files,
       '--signal',
       'HUP',
@@ -239,7 +239,14 @@ test.concurrent('a short command under keeper exec gets the newest files, also a
 }) => {
   const { site, srv, publish } = await scene(expect)
   const run = async (code) => {
-    const options = ['--as', 'cluster=shop,role=app', '--render', `shop/app#/text=${srv('text')}`, '--timeout', '5s']
+    const options = [
+      '--as',
+      'cluster=shop,role=app,instance=app-0',
+      '--render',
+      `shop/app#/text=${srv('text')}`,
+      '--timeout',
+      '5s',
+    ]
     const script = ['sh', '-c', `cat ${srv('text')}; exit ${code}`]
     const command = new RunningCommand(['exec', ...options, '--', ...script], {
       ...site.env,

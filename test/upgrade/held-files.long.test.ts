@@ -60,7 +60,14 @@ describeReleases((_release, built) => {
   test.concurrent('under keeper exec, unless no keeper answers', async (context) => {
     const { site, srv, starts, ledger, publish } = await siteOf(built(), context.onTestFinished)
     const soon = (read) => context.expect.poll(read, eventually)
-    const options = ['--as', 'cluster=shop,role=app', '--render', `shop/app#/word=${srv('word')}`, '--signal', 'HUP']
+    const options = [
+      '--as',
+      'cluster=shop,role=app,instance=app-0',
+      '--render',
+      `shop/app#/word=${srv('word')}`,
+      '--signal',
+      'HUP',
+    ]
     const env = commandEnv({ ...site.env, KEEPER_STATE_DIR: srv('state') })
     /** Runs the command until `work` has ended. */
     const run = async (program, work) => {
