@@ -22,10 +22,6 @@ export class Validators {
   /** Oldest first. Each validator has a reference count for each `Keeper` that registered it. */
   readonly #all = new Map<Validate, Map<object, number>>()
 
-  get isEmpty(): boolean {
-    return this.#all.size === 0
-  }
-
   /**
    * Adds a reference. `user` identifies the registering `Keeper`. Above `limits.validatorsMax` validators, the oldest
    * is dropped.
