@@ -25,7 +25,7 @@ export const deployedOf = async (
     paths.has(`${placed.role}/${placed.name}`),
   )
 
-/** Gives a process whose start fails the time to come up with its earlier values. */
+/** Gives a process whose start fails the time for further attempts. */
 export class Recovery {
   #failingAt: number | undefined
 
@@ -33,7 +33,7 @@ export class Recovery {
   isOver(seen: Deployed, now: number): boolean {
     if (faultOf(seen) === undefined) return false
     this.#failingAt ??= now
-    // A process that has got the earlier values counts as crashing for a while.
+    // A process that has come up counts as crashing for a while.
     const isTrying = seen.health.cause === 'crashing' && seen.placed.state === 'running'
     return now - this.#failingAt >= limits.waitRecoveryMs && !isTrying
   }
