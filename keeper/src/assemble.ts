@@ -24,17 +24,19 @@ import { type MembersFeatureOptions, membersFeature } from './features/members/f
 import { problemsFeature } from './features/problems/feature.js'
 import { processesFeature } from './features/processes/feature.js'
 import { ProcessRows } from './features/processes/rows.js'
-import { type RolloutFeature, rolloutFeature } from './features/rollout/feature.js'
+import { rolloutFeature } from './features/rollout/feature.js'
 import { secretsFeature } from './features/secrets/feature.js'
 import { stacksFeature } from './features/stacks/feature.js'
 import { telemetryFeature } from './features/telemetry/feature.js'
 import { timelineFeature } from './features/timeline/feature.js'
 import type { ProcessRefusal } from './features/timeline/refusals.js'
 import { surplusEvents } from './features/timeline/timeline.js'
+import { verdictsFeature } from './features/verdicts/feature.js'
 import { bridgeFeature } from './features/zookeeper/bridge/feature.js'
 import { type ZooKeeperFeature, zooKeeperFeature } from './features/zookeeper/feature.js'
 import type { MemberSettings } from './model/member-settings.js'
 import { readMemberName } from './model/read.js'
+import type { LeaderProgress } from './model/verdict/told.js'
 import { QuorumWatch } from './node/events/quorum-watch.js'
 import { SystemKeys } from './node/events/system-keys.js'
 import { UserEvents } from './node/events/user-events.js'
@@ -127,7 +129,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
       return lines ? await zooKeeper.shutOutBy(lines) : []
     },
     unbridged: bridge.unbridged,
-    rollouts: (): ReturnType<RolloutFeature['progressAtLeader']> => rollout.progressAtLeader(),
+    progressAtLeader: (revisions): Promise<LeaderProgress> => verdicts.progressAtLeader(revisions),
     refusedHere: () => agreement.labelMismatch(),
     onRefused: (row, namespace) => timeline.refused(refusalOf(row, namespace)),
   })
@@ -168,6 +170,13 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     rows,
     lifecycles: control.lifecycles,
     placements: deploy.placements,
+  })
+  const verdicts = verdictsFeature(platform, {
+    rows,
+    configs: config.forRollouts,
+    deployments: deploy.deployments,
+    notHealthy: processes.notHealthy,
+    steps: rollout.progress,
   })
   const certificates = (): string[] => [tls, peerTls].flatMap((one) => one?.ending() ?? [])
   const warnings = (): string[] => [
@@ -229,6 +238,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     timeline,
     control,
     rollout,
+    verdicts,
     stacksFeature(platform, { ...deploy.agents, ...telemetry.forStacks }),
     processes,
     problems,

@@ -4,7 +4,7 @@
  */
 
 /** The newest cluster version that this program understands. */
-export const CLUSTER_VERSION = 14
+export const CLUSTER_VERSION = 15
 
 /** The oldest release that runs beside this one. Features need its cluster version, and test for no lower one. */
 export const previousRelease = { number: '0.14.0', clusterVersion: 14 } as const
@@ -25,4 +25,6 @@ export const sinceVersion = {
   historyParts: 6,
   /** The last entry of a restore, which each member builds by itself, writes the record `restored`. */
   restored: 14,
+  /** Each change set has a record `verdict`, and members answer the rows of a watch. */
+  verdicts: 15,
 } as const

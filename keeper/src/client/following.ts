@@ -49,11 +49,13 @@ export type WaitOutcome = 'reached' | 'bad' | 'inconclusive' | 'needs-restart' |
 
 export function outcomeOf({ rollouts, view, goal }: Waited): WaitOutcome {
   if (rollouts.some(({ state, undone }) => state === 'reverted' || undone.length > 0)) return 'bad'
+  if (rollouts.some(hasFailedAndStays) || view?.verdict?.state === 'bad') return 'bad'
   const objection = view && objectionTo(view)
   if (objection) return objection
   if (goal === 'reached' || view?.enough) return 'reached'
   if (!view) return rollouts.length > 0 ? 'inconclusive' : 'interrupted'
-  if (failuresIn(view) > 0 || view.unbridged.some(({ failed }) => failed)) return 'bad'
+  const isJudged = view.verdict?.state === 'inconclusive' || view.verdict?.state === 'pending'
+  if ((failuresIn(view) > 0 && !isJudged) || view.unbridged.some(({ failed }) => failed)) return 'bad'
   return view.needsRestart > 0 && view.applied + view.needsRestart === view.processes ? 'needs-restart' : 'inconclusive'
 }
 
@@ -80,7 +82,7 @@ export async function awaitRollout(context: ClientContext, changed: Changed, wai
   )) {
     const state = rollouts[0]?.state
     if (state === undefined) throw new KeeperError('E_NOT_FOUND', `the rollout r${changed.revision} is no longer known`)
-    if (state === 'reverted' || state === 'done') return { rollouts }
+    if (state === 'reverted' || state === 'done' || rollouts.some(hasFailedAndStays)) return { rollouts }
     const isLate = performance.now() >= deadline
     const mayEnd = isLate || !isMajority(wait) || rollouts.some(isStill)
     if (mayEnd && (await isPartialGoalReached(context, changed, wait, rollouts)))
@@ -91,6 +93,9 @@ export async function awaitRollout(context: ClientContext, changed: Changed, wai
   }
   return { rollouts: [] }
 }
+
+const hasFailedAndStays = ({ verdict }: RolloutView__Output): boolean =>
+  verdict?.state === 'bad' && verdict.fate === 'stays'
 
 const isStill = ({ state, verdict }: RolloutView__Output): boolean => state === 'paused' || isHalted(verdict)
 
@@ -148,7 +153,7 @@ const failuresIn = ({ rejected, failed, settling }: FollowView__Output): number 
 /** True while agents are starting processes or metrics are awaited, and enough processes could still reach the goal. */
 function extendsTimeout(view: FollowView__Output, wait: Wait): boolean {
   if (!wait.hasDefaultTimeout || view.enough || !view.settling?.deploying) return false
-  return view.processes - failuresIn(view) >= neededOf(view.processes, wait)
+  return view.verdict?.state === 'pending' || view.processes - failuresIn(view) >= neededOf(view.processes, wait)
 }
 
 /** How many processes the goal needs. The 1e-9 keeps a floating-point error from rounding up to one more. */

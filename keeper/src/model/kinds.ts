@@ -114,6 +114,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   // The lease of the member that publishes a source.
   seat: { whenFull: 'allow', retention: LEASE },
   rollout: { whenFull: 'allow', retention: 'A new rollout deletes the ended ones beyond `endedRolloutsMax`.' },
+  verdict: { whenFull: 'allow', retention: [{ keptMax: limits.verdictsKeptMax }] },
   event: { whenFull: 'allow', retention: 'The timeline deletes those beyond `eventsMax` or `eventAgeMs`.' },
   request: { whenFull: 'allow', retention: [{ keptMax: limits.requestsMax, keptMs: limits.requestAgeMs }] },
   member: { whenFull: 'allow', retention: 'One for each member that an operator added.' },

@@ -56,6 +56,7 @@ import type { RequestRecord } from './records/request.js'
 import type { RolloutRecord } from './records/rollout.js'
 import type { RetiredRecord, SecretRecord } from './records/secret.js'
 import type { TreeMoveRecord } from './records/tree-move.js'
+import type { VerdictRecord } from './records/verdict.js'
 
 export const DEFAULT_NAMESPACE = 'default'
 
@@ -136,6 +137,7 @@ export interface RecordTypes {
   approval: ApprovalRecord
   pending: PendingRecord
   rollout: RolloutRecord
+  verdict: VerdictRecord
   event: EventRecord
   request: RequestRecord
   session: SessionRecord

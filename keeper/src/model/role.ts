@@ -70,6 +70,8 @@ export interface RoleSpec {
   readonly profileShare: number | undefined
   /** True if the file has `rollout`. Without it, only a new program is rolled out in steps. */
   readonly hasRollout: boolean
+  /** False if a change that reaches the role never goes back by itself. */
+  readonly takesBack: boolean
   readonly steps: readonly RolloutStep[]
   readonly watchMs: number
   readonly expect: readonly Expectation[]
@@ -86,11 +88,23 @@ export const roleDefaults = {
   watchMs: 600_000,
 } as const
 
+/** The longest time that the restart of one process may take. */
+export const restartMsOf = ({ stated, stopMs, startMs }: RoleSpec): number =>
+  (stated.drainMs || roleDefaults.drainMs) + stopMs + startMs
+
+/** True if agents should run this instance of the role. */
+export function isDeployed(path: string, { deploy }: Pick<RoleSpec, 'deploy'>): boolean {
+  const [, role, instance = ''] = path.split('/')
+  const number = Number(instance.slice(`${role}-`.length))
+  return deploy !== undefined && instance === `${role}-${number}` && number < deploy.count
+}
+
 /** The JSON of a role file. A file from before role files had a schema may hold anything. */
 interface RoleFile {
   readonly slots?: unknown
   readonly whenCutOff?: unknown
   readonly onChange?: unknown
+  readonly takeBack?: unknown
   readonly start?: unknown
   readonly drain?: unknown
   readonly stop?: unknown
@@ -129,6 +143,7 @@ function specOf(file: RoleFile): RoleSpec {
     away: Math.max(1, Math.floor(amountOf(away, deploy?.count ?? 0))),
     profileShare: profile === undefined ? undefined : profile === 'off' ? 0 : amountOf(profile, 1),
     hasRollout: rollout !== undefined,
+    takesBack: file.takeBack !== false,
     steps: rollout?.steps ?? [1],
     watchMs: rollout?.watch ?? roleDefaults.watchMs,
     expect: expectationsOf(file),

@@ -27,6 +27,8 @@ export interface Wave {
   readonly checkedRevision: number
   /** The client must have the permission to undo the change. */
   readonly needsUndo: boolean
+  /** The watch at each site. Absent from a client of 0.14.0. */
+  readonly watchMs?: number
   /** The configs that holds at any site keep out. Without it, a hold refuses the whole change. */
   readonly leftOut?: string[]
 }
@@ -45,6 +47,7 @@ export const waveField = (wire: Wave__Output | null | undefined, isDryRun = fals
           changeSet: isDryRun ? '' : checkedWaveId(wire.changeSet),
           checkedRevision: Number(wire.checkedRevision),
           needsUndo: wire.needsUndo,
+          ...(wire.watchMs !== undefined && { watchMs: Math.min(wire.watchMs, limits.waveWatchMsMax) }),
           ...(wire.leavesOut && { leftOut: wire.leftOut }),
         },
       }

@@ -10,6 +10,7 @@ import type { Logger } from '../base/logger.js'
 import type { RecordKind } from '../model/records.js'
 import { DEFAULT_NAMESPACE } from '../model/records.js'
 import type { TreeEvent } from '../store/tree/types.js'
+import type { Compare } from '../store/types.js'
 import { MemberCall } from './member-call.js'
 import type { RecordChange } from './record-watch.js'
 import { watchRecords } from './record-watch.js'
@@ -28,6 +29,9 @@ export interface Scope {
   /** The wait for a round that is due every `periodMs`, so that it shares its wake-up with others. */
   untilNext(periodMs: number): number
 }
+
+/** The condition for a write that a controller makes without `transact`. */
+export const termCondition = ({ term = 0 }: Scope): Compare[] => [{ target: 'term', term }]
 
 export interface Reconciler {
   /** Called inside apply for each change of a watched record. A round follows, unless it returns false. */

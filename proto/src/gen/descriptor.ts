@@ -4903,6 +4903,13 @@ export const descriptor: object = {
        }
       },
       "Wave": {
+       "oneofs": {
+        "_watchMs": {
+         "oneof": [
+          "watchMs"
+         ]
+        }
+       },
        "fields": {
         "changeSet": {
          "type": "string",
@@ -4924,6 +4931,13 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 5
+        },
+        "watchMs": {
+         "type": "uint32",
+         "id": 6,
+         "options": {
+          "proto3_optional": true
+         }
         }
        }
       },
@@ -6807,6 +6821,18 @@ export const descriptor: object = {
         "idleStandbys": {
          "type": "uint32",
          "id": 12
+        },
+        "revision": {
+         "type": "uint64",
+         "id": 13
+        },
+        "fate": {
+         "type": "string",
+         "id": 14
+        },
+        "watchLeftMs": {
+         "type": "uint32",
+         "id": 15
         }
        }
       },

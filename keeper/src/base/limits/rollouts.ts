@@ -21,7 +21,13 @@ export const rolloutLimits = {
   verdictCrashedMs: 30_000, // time after a crash in which a process without an agent counts as sick
   /** A failure waits this long at most for the probes and heartbeats of the processes without the change. */
   verdictControlsMs: 30_000,
-  verdictsWatchedMax: 100, // changes in waves whose evidence one keeper keeps at a time
-  verdictKeptMs: 30_000, // time for which it keeps that evidence without a question
+  changeWatchMs: 60_000, // watch of a change that has no steps
+  verdictsKeptMax: 2_000, // verdicts kept
+  /** The leader looks less often at a watch of many processes, and at a verdict that is not good. */
+  watchCheckMaxMs: 3_000,
+  watchCheckPerExceptionMs: 2,
+  /** The work of one such look: each watch counts as `watchWork`, and each process that is not plainly well as 1. */
+  watchWorkMax: 5_000,
+  watchWork: 50,
   verdictRerunMs: 900_000, // time after a change in which the same files or secret count as its rerun
 } as const

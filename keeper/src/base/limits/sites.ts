@@ -9,7 +9,7 @@ export const siteLimits = {
   siteBatchMs: 1_000, // time for which the output of several sites waits for one that has not answered
   siteChangeSetsMax: 100, // newest change sets of each site that `keeper sites` and `keeper console` compare
   siteProblemsMax: 3, // problems of each site that they name; they count all
-  waveWatchMs: 30_000, // time for which a wave must stay good if the file has no `watch`
+  waveWatchMs: 60_000, // time for which a wave must stay good if the file has no `watch`
   waveWatchMsMax: 7 * 86_400_000, // longest `watch`
   wavePollMs: 1_000, // time between two looks at a site that has the change
   waveSilentMs: 30_000, // silence of a site that stops the waves

@@ -1,7 +1,6 @@
 /** Prints the progress and the result of `--wait`. */
 
 import type { FollowView__Output, UnsettledProcess__Output } from '@keeper/proto'
-import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
 import { headline } from '../../client/summary.js'
 import { pathOf } from '../../model/process.js'
@@ -48,27 +47,6 @@ export const lackLines = (output: Output, view: FollowView__Output): string[] =>
 
 const isBroken = (state: string): boolean => ['unhealthy', 'unmet', 'no-metric'].includes(state)
 
-/** Says so if a wait has failed only for processes that were sick before. */
-export function blameLines({ settling, verdict, processes, enough }: FollowView__Output): string[] {
-  const broken = settling?.unsettled.filter(({ state }) => isBroken(state)) ?? []
-  const isBlamed = verdict?.state === 'bad' || verdict?.cause === 'vanished'
-  if (enough || !verdict || isBlamed || !broken[0] || broken.some(({ wasSick }) => !wasSick)) return []
-  const sick = settling?.unsettled.filter(({ wasSick }) => wasSick).map(({ instance }) => instance) ?? []
-  const advice = shareAdvice({ applied: processes - sick.length, processes, settling })
-  return [`  the change is not to blame: ${briefList(sick)} ${sick.length > 1 ? 'were' : 'was'} sick before${advice}`]
-}
-
-/** For a verdict that stands against a reached goal. `revision` is 0 if the command has changed nothing. */
-export function objectionLine(
-  { siteOption }: Output,
-  { verdict }: FollowView__Output,
-  revision: string | number,
-): string {
-  const why = [verdict?.state === 'bad' ? 'bad' : 'inconclusive', verdict?.role, verdict?.reason].filter(Boolean)
-  const back = Number(revision) > 0 ? `go back: keeper undo r${revision}` : 'to find its undo: keeper status'
-  return `${oneLine(why.join(': '))} · ${back}${siteOption}`
-}
-
 const USUAL_PERCENT = 90
 
 /** Names the goal that the applied processes reach by themselves. */
@@ -86,16 +64,22 @@ export function shareAdvice({
 function linesOf(
   all: readonly UnsettledProcess__Output[],
   count: number,
-  stateOf: (state: string) => string,
+  stateOf: (one: UnsettledProcess__Output) => string,
 ): string[] {
   const lines = all
     .slice(0, missingShown)
-    .map(({ instance, role, state, reason }) => `  ${instance}  ${role}  ${stateOf(state)}: ${oneLine(reason)}`)
+    .map((one) => `  ${one.instance}  ${one.role}  ${stateOf(one)}: ${oneLine(one.reason)}`)
   return count > lines.length ? [...lines, `  and ${count - lines.length} more: keeper ps`] : lines
 }
 
 const skippedLines = ({ settling }: FollowView__Output): string[] =>
-  settling ? linesOf(settling.skipped, settling.skippedCount, (state) => `skipped, ${state}`) : []
+  settling
+    ? linesOf(
+        settling.skipped,
+        settling.skippedCount,
+        ({ state, wasSick }) => `skipped, ${wasSick ? 'sick before' : state}`,
+      )
+    : []
 
 /** The processes that are not fine and that no other line names, such as one that has the change and is slow. */
 function troubledLines({ settling, missing, enough }: FollowView__Output): string[] {
@@ -119,7 +103,7 @@ function unsettledLines(output: Output, { settling, verdict }: FollowView__Outpu
   // The log of a process that was sick before does not explain a bad change.
   const broken = all.find(({ wasSick }) => !wasSick) ?? (verdict?.state === 'bad' ? undefined : all[0])
   return [
-    ...linesOf(unsettled, unsettled.length, (state) => paint(output, isBroken(state) ? 'red' : 'yellow', state)),
+    ...linesOf(unsettled, unsettled.length, ({ state }) => paint(output, isBroken(state) ? 'red' : 'yellow', state)),
     ...(broken ? [`  keeper logs ${broken.instance}${siteOption} · keeper ps ${broken.role}${siteOption}`] : []),
     ...unknownRoles.map(
       (role) => `  no process of ${role} is known to have the change: keeper ps ${role}${siteOption}`,

@@ -12,13 +12,14 @@ import {
   type Waited,
   type WaitOutcome,
 } from '../../client/following.js'
+import { verdictText } from '../../client/verdict-text.js'
 import { awaitUnchanged } from '../../client/waiting-for-unchanged.js'
 import type { SourceTree } from '../../compiler/types.js'
 import type { Context } from '../context.js'
 import type { Output } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { printRollouts, rolloutGoesOn } from '../output/rollout-view.js'
-import { asideLines, blameLines, lackLines, objectionLine, resultLines, shareAdvice } from '../output/wait-view.js'
+import { asideLines, lackLines, resultLines, shareAdvice } from '../output/wait-view.js'
 
 /** Waits for a published change set, and for its rollout if it has one. Returns the exit code. */
 export function waitForPublished(
@@ -59,7 +60,7 @@ export async function waitForChange(context: Context, changed: ShownChange, wait
 
 function print(
   output: Output,
-  { names, revision, hasRollout, isResultPrinted }: ShownChange,
+  { names, hasRollout, isResultPrinted }: ShownChange,
   { rollouts, view, allProcesses, goal }: Waited,
 ): void {
   printRollouts(output, rollouts)
@@ -69,14 +70,16 @@ function print(
   if (unreached) output.error(`no process of ${unreached.role} is known to have the change: all were skipped`)
   if (!view) return
   if (!output.json) output.error(asideLines(view))
-  if (view.verdict?.cause === 'vanished') output.error(`inconclusive: ${view.verdict.reason}${shareAdvice(view)}`)
-  else if (objectionTo(view)) output.error(objectionLine(output, view, revision))
-  if (view.enough && !objectionTo(view) && (hasRollout ? names.every(isRoleFile) : isResultPrinted)) return
-  if (output.json) output.value(plain({ ...view, missing: view.enough ? [] : view.missing, allProcesses }))
-  else {
-    output.line(resultLines(view))
-    output.error([...lackLines(output, view), ...(Number(revision) > 0 ? blameLines(view) : [])])
+  const said = view.verdict && verdictText(view.verdict, output.siteOption)
+  const isSilent = view.enough && !objectionTo(view) && (hasRollout ? names.every(isRoleFile) : isResultPrinted)
+  if (!isSilent && output.json) output.value(plain({ ...view, missing: view.enough ? [] : view.missing, allProcesses }))
+  else if (!isSilent) {
+    // The counts of a change that has gone back describe nothing that is live.
+    if (view.verdict?.fate !== 'went-back') output.line(resultLines(view))
+    output.error(lackLines(output, view))
   }
+  const advice = view.verdict?.state === 'inconclusive' ? shareAdvice(view) : ''
+  if (said && !(output.json && view.enough)) output.error(`${said}${advice}`)
 }
 
 export const exitCodeOfWait: Readonly<Record<WaitOutcome, number>> = {

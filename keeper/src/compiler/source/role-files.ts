@@ -43,6 +43,12 @@ export const roleSchema = {
         'in the config’s schema.',
     },
     rollout: rolloutSchema,
+    takeBack: {
+      type: 'boolean',
+      description:
+        'With `false`, a change that reaches this role never goes back by itself. If processes fail, it stays, and ' +
+        'a problem opens. Use it for a change such as the move of a database. Default: true.',
+    },
     expect: expectSchema,
     whenCutOff: {
       enum: ['stop', 'keep'],

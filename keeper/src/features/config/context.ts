@@ -1,6 +1,6 @@
 import type { TreeCompiler } from '../../compiler/types.js'
 import type { Unbridged } from '../../model/bridge.js'
-import type { Judged } from '../../model/verdict/trial.js'
+import type { LeaderProgress } from '../../model/verdict/told.js'
 import type { SessionHub } from '../../session/hub/hub.js'
 import type { CheckChange, CollectChangeWarnings } from '../access/types.js'
 import type { Platform } from '../feature.js'
@@ -19,8 +19,7 @@ export interface ConfigContext extends Platform {
   readonly collectChangeWarnings?: CollectChangeWarnings | undefined
   /** The nodes of the ZooKeeper bridge that lack the value of one of these configs. */
   readonly unbridged?: ((namespace: string, names: readonly string[]) => Unbridged[]) | undefined
-  /** The leader's verdicts on the running rollouts, keyed by `ROLLOUT_ID ROLE`. */
-  readonly rollouts?: (() => Promise<Record<string, { readonly judged?: Judged } | undefined>>) | undefined
+  readonly progressAtLeader?: ((revisions: readonly number[]) => Promise<LeaderProgress>) | undefined
   readonly compiler: TreeCompiler
   /** Directories that this member watches. */
   sources(): readonly SourceState[]

@@ -52,7 +52,7 @@ export interface ConfigFeatureOptions extends WatchedOptions, Pick<SweeperOption
   /** Warnings about a change set that need an asynchronous check. */
   readonly collectChangeWarnings?: CollectChangeWarnings | undefined
   readonly unbridged?: ConfigContext['unbridged']
-  readonly rollouts?: ConfigContext['rollouts']
+  readonly progressAtLeader?: ConfigContext['progressAtLeader']
   readonly sealingKeys?: SealingKeys | undefined
   /** Labels that every process of this keeper cluster has, e.g. `env`. */
   readonly labels?: Readonly<Record<string, string>> | undefined
@@ -120,7 +120,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     checkChange,
     collectChangeWarnings,
     unbridged: options.unbridged,
-    rollouts: options.rollouts,
+    progressAtLeader: options.progressAtLeader,
     sources: () => (source ? [source.state()] : []),
   }
   const http = new ConfigsHttp(context)
@@ -171,7 +171,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     rollOutSecret: secretRollout(publisher),
     secretReach: secretReach(platform.member),
     forRollouts: {
-      revert: (id, reason, guardedBy, role) => publisher.revert(id, reason, guardedBy, role),
+      takeBack: (ids, verdict, guardedBy) => publisher.takeBack(ids, verdict, guardedBy),
       resume: (id, guardedBy) => publisher.resume(id, guardedBy),
     },
     controllers: [

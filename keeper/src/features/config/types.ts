@@ -21,10 +21,12 @@ import type {
 } from '../../model/records/config.js'
 import type { ClientRequest } from '../../model/records/request.js'
 import type { RoleRollout } from '../../model/records/rollout.js'
+import type { StoredVerdict } from '../../model/records/verdict.js'
 import type { Draft, StagingView } from '../../model/rollout/staging.js'
 import type { SecretsView } from '../../model/secret-writes.js'
 import type { TouchGroup } from '../../model/touches/kinds.js'
 import type { Touches } from '../../model/touches.js'
+import type { Watched } from '../../model/verdict/stored.js'
 import type { Wave } from '../../model/waves.js'
 import type { Rights } from '../../session/rights.js'
 import type { BlobPiece, Compare, Operation } from '../../store/types.js'
@@ -77,6 +79,9 @@ export interface PublishView extends StagingView, SecretsView {
   /** The size of a blob; 0 if it does not exist. */
   blobBytes(hash: string): number
   hasSecret(name: string): boolean
+  /** False outside the default namespace, and until all keepers are upgraded. */
+  readonly storesVerdicts: boolean
+  watched(revision: number): Watched | undefined
 }
 
 /** One path of a base value that changed. */
@@ -144,8 +149,17 @@ export interface PublishOptions {
   readonly undoes?: string
   /** Set if it undoes only some configs of that change set. */
   readonly isPart?: true
-  /** As `ChangeSetRecord.reasonOf`. */
-  readonly reasonOf?: string | undefined
+  readonly alsoUndoes?: readonly string[]
+  /** Set if the keepers take a change back: why. */
+  readonly verdict?: StoredVerdict
+  /** The sources that count as not having published what this undo takes back. */
+  readonly unpublishedFrom?: readonly string[]
+  /** As in `StagingOptions`. */
+  readonly skipsSteps?: boolean | undefined
+  /** The watch of its wave. Default: `limits.changeWatchMs`. */
+  readonly watchMs?: number | undefined
+  /** True if it stays whatever its verdict. */
+  readonly neverGoesBack?: boolean | undefined
   readonly secret?: ChangedSecret
   /** The folder's location, `host:/path`. Without it, a stale folder is not detected. */
   readonly place?: string
@@ -300,10 +314,10 @@ export interface PublishResult {
   readonly rollouts?: readonly RoleRollout[]
 }
 
-/** The config operations that the rollout controller needs. */
+/** The config operations that the leader needs for rollouts and watches. */
 export interface RolloutConfigs {
-  /** Reverts a rollout. Rejects with E_NOT_FOUND if it has ended. */
-  revert(id: string, reason: string, guardedBy: readonly Compare[], role?: string): Promise<unknown>
+  /** Takes back as many of these change sets as one undo can. Rejects with E_MOVED or E_NOT_FOUND if that is none. */
+  takeBack(ids: readonly string[], verdict: StoredVerdict, guardedBy: readonly Compare[]): Promise<unknown>
   /** Replans a parked change set whose wait is over. It is then published, parked again, or rejected with a reason. */
   resume(id: string, guardedBy: readonly Compare[]): Promise<unknown>
 }

@@ -1,7 +1,7 @@
 /** Reduces the ledger rows of one process to what its row carries. */
 
 import { limits } from '../../base/limits.js'
-import type { Delivery, UnappliedConfig } from '../../model/status/row.js'
+import type { ChangedValue, Delivery, UnappliedConfig } from '../../model/status/row.js'
 import { ledgerStatusOf } from '../../session/ledger-status.js'
 import type { LedgerEntry } from '../../session/types.js'
 
@@ -51,6 +51,15 @@ export function deliveryOf(revision: number, rows: readonly LedgerEntry[]): Deli
     ...(isSent(open) && open.state === 'received' && { isApplying: true }),
   }
 }
+
+export const changedValuesOf = (entries: readonly LedgerEntry[]): ChangedValue[] =>
+  entries.map((entry) => ({
+    name: entry.name,
+    wanted: entry.wantedRevision,
+    runs: entry.revision,
+    // The reason of a refusal may name another config of the same push.
+    delivery: deliveryOf(0, isRefused(entry) ? [entry, ...entries] : [entry]),
+  }))
 
 /** Whether the process was sent the wanted value. `lacking` is set while a push is outstanding. */
 const isSent = (row: LedgerEntry): boolean => (row.reader ? row.revision >= row.wantedRevision : !row.lacking)

@@ -1,4 +1,11 @@
-import { type HealthState, healthStates, type Moment, readHealth, readPossiblyUnhealthy } from '../../model/health.js'
+import {
+  type HealthState,
+  hasQuorum,
+  healthStates,
+  type Moment,
+  readHealth,
+  readPossiblyUnhealthy,
+} from '../../model/health.js'
 import { processKinds, readProcess, roleOf } from '../../model/process.js'
 import { hasRecord, readPaths } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -45,6 +52,14 @@ export class HealthCounts implements Controller {
   /** The roles that have a process with a session or a placement. */
   roles(): string[] {
     return [...this.#read().keys()].sort()
+  }
+
+  /** The paths of the processes that are placed or have a session, and are not healthy. */
+  notHealthy(moment: Moment): string[] {
+    return [...this.#read()].flatMap(([role, { others }]) => {
+      if (others.size > 0 || !hasQuorum(moment)) this.count(role, moment)
+      return [...others]
+    })
   }
 
   /** Counts the role's processes that are wanted, placed or have a session. */

@@ -4,18 +4,19 @@ import type { ProcessUsage } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { pathOf, roleOf } from '../../model/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { decodeRole, type Expectation, roleFileName } from '../../model/role.js'
+import { decodeRole, type RoleSpec, roleFileName } from '../../model/role.js'
 import { desiredConfig, readRollout } from '../../model/rollout/record.js'
 import { labelsOfPath } from '../../model/selector.js'
 import type { ExpectedMetric } from '../../model/status/expect.js'
 import type { Delivery, LiveRow, RowDetails, RowFilter } from '../../model/status/row.js'
+import { OVERDUE_MS } from '../../model/verdict/types.js'
 import type { RemoteSession } from '../../session/hub/remote-sessions.js'
 import { type Revisions, workingSince } from '../../session/stream/row.js'
 import type { Session } from '../../session/stream/session.js'
 import type { LedgerEntry } from '../../session/types.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
-import { deliveryOf, unappliedOf } from './deliveries.js'
+import { changedValuesOf, deliveryOf, unappliedOf } from './deliveries.js'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -60,22 +61,38 @@ export class RowMaker {
     const { connected, life, samples, lastSeenAt, refusal, configs } = session
     const isHeard = connected && this.#agoMs(lastSeenAt) <= 2 * limits.heartbeatIntervalMs
     const hasNews = refusal || samples?.slow || (life?.report.errors ?? 0) > 1 || this.#isTokenEnding(session)
-    if (!isHeard || hasNews || this.#expectationsOf(session).length > 0) return 'unclear'
+    if (!isHeard || hasNews || this.#specOf(session).expect.length > 0) return 'unclear'
     return glances[configs?.progress() ?? 'applied']
+  }
+
+  /**
+   * For a watch: a text that is the same for all plainly well processes of a role with the same recent values, and the
+   * age of its proof of health. Undefined for any other process.
+   */
+  likenessOf(session: Session): { readonly key: string; readonly provenAgoMs: number } | undefined {
+    const provenAgoMs = this.#provenAgoMsOf(session)
+    const isPlain = provenAgoMs <= OVERDUE_MS && this.glanceAt(session) !== 'unclear' && !this.#specOf(session).slots
+    if (!isPlain) return undefined
+    let key = roleOf(session.path)
+    for (const entry of session.ledger) {
+      if (!this.#isChanged(entry)) continue
+      if (!entry.current && this.#nowMs - entry.atUnixMs > OVERDUE_MS) return undefined
+      key += ` ${entry.name} ${entry.wantedRevision} ${entry.revision}`
+    }
+    return { key, provenAgoMs }
   }
 
   ofSession(session: Session): LiveRow {
     const { path, member, connected, life, samples, lastSeenAt, refusal, rights } = session
-    const { change, withDetails, paths } = this.#filter
-    const changed = change ? session.ledger.filter(({ name }) => this.#changed.has(name)) : []
-    const provenAt = life?.report.probes ? life.probedAt : lastSeenAt
+    const { change, watch, withDetails, paths } = this.#filter
+    const changed = change || watch ? session.ledger.filter((entry) => this.#isChanged(entry)) : []
     const { slow } = samples ?? {}
     return {
       path,
       member,
       connected,
       silentMs: this.#agoMs(lastSeenAt),
-      provenAgoMs: provenAt === undefined ? Number.MAX_SAFE_INTEGER : this.#agoMs(provenAt),
+      provenAgoMs: this.#provenAgoMsOf(session),
       errors: life?.report.errors ? Math.min(1, (life.report.errors - 1) * ERROR_STEP) : undefined,
       slow: slow && { lagMs: slow.lagUs / 1_000, stallMs: slow.stallUs / 1_000, agoMs: this.#agoMs(slow.at) },
       unapplied: unappliedOf(session.configs?.unapplied() ?? []),
@@ -86,6 +103,7 @@ export class RowMaker {
           ? { principal: rights.principal, endsMs: rights.token.endsMs }
           : undefined,
       change: this.#deliveryTo(session.labels, changed),
+      changed: watch && changedValuesOf(changed),
       details: withDetails && this.#detailsOf(session),
       uses: paths && this.#usesOf(session),
     }
@@ -93,7 +111,7 @@ export class RowMaker {
 
   /** `entries` are the ledger rows of one program that reads by HTTP. */
   ofReader(path: string, entries: readonly [LedgerEntry, ...LedgerEntry[]]): LiveRow {
-    const polled = entries.filter(({ connected, name }) => connected && this.#changed.has(name))
+    const polled = entries.filter((entry) => entry.connected && this.#isChanged(entry))
     return {
       path,
       member: entries[0].member,
@@ -102,6 +120,7 @@ export class RowMaker {
       atUnixMs: Math.max(...entries.map(({ atUnixMs }) => atUnixMs)),
       unapplied: unappliedOf(entries.filter(({ current }) => !current)),
       change: polled.length > 0 ? this.#deliveryTo(labelsOfPath(path), polled) : undefined,
+      changed: this.#filter.watch && changedValuesOf(polled),
     }
   }
 
@@ -110,6 +129,16 @@ export class RowMaker {
     const unknown = { lagMs: 0, load: 0, configs: 0, configsCurrent: 0 }
     const details = { identity, sessionId: String(id), startedUnixMs: openedWallMs, ...unknown }
     return { path: pathOf(identity), member, connected: false, since, details }
+  }
+
+  #isChanged({ name, wantedRevision }: LedgerEntry): boolean {
+    const { watch } = this.#filter
+    return watch ? wantedRevision >= watch.since : this.#changed.has(name)
+  }
+
+  #provenAgoMsOf({ life, lastSeenAt }: Session): number {
+    const provenAt = life?.report.probes ? life.probedAt : lastSeenAt
+    return provenAt === undefined ? Number.MAX_SAFE_INTEGER : this.#agoMs(provenAt)
   }
 
   #isTokenEnding({ rights: { token } }: Session): boolean {
@@ -146,15 +175,15 @@ export class RowMaker {
   }
 
   /** By the revision of the role file that the process is meant to have, because a new metric may need a new program. */
-  #expectationsOf({ path, labels }: Session): readonly Expectation[] {
+  #specOf({ path, labels }: Session): RoleSpec {
     const role = roleOf(path)
     const desired = this.#roleFiles.get(role) ?? desiredConfig(this.#store, DEFAULT_NAMESPACE, roleFileName(role))
     this.#roleFiles.set(role, desired)
-    return decodeRole(desired(labels)?.record, (hash) => this.#store.blob(hash)).expect
+    return decodeRole(desired(labels)?.record, (hash) => this.#store.blob(hash))
   }
 
   #expectedOf(session: Session, changed: readonly LedgerEntry[]): ExpectedMetric[] | undefined {
-    const expectations = this.#expectationsOf(session)
+    const expectations = this.#specOf(session).expect
     const workingAt = workingSince(session)
     if (expectations.length === 0 || workingAt === undefined) return expectations.length === 0 ? undefined : []
     const isSinceChange = (revisions: Revisions): boolean =>

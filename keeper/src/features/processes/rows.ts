@@ -3,6 +3,7 @@
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { pathOf, roleOf } from '../../model/process.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
 import type { ProblemKind } from '../../model/records/problem.js'
 import { labelsOf } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -60,14 +61,13 @@ export class ProcessRows implements Rows {
     const { hub, clock, readerRows } = this.#options
     const { paths, change, withReaders, withDetails, onlyFaulty } = filter
     const maker = new RowMaker(this.#options, filter)
+    if (filter.watch) return this.#ofWatch(maker, new Set(filter.watch.paths))
     const isSelected = selectionOf(filter)
     const nowMs = clock.wall()
     const rows: LiveRow[] = []
     const add = (path: string, labels: Labels, make: () => LiveRow): void => {
-      const isWanted = isSelected(path, labels)
-      // A refusal in any role takes a rollout back.
-      const row = isWanted || change?.rollout !== undefined ? make() : undefined
-      if (!row || !(isWanted || row.change?.state === 'refused')) return
+      if (!isSelected(path, labels)) return
+      const row = make()
       if (!onlyFaulty || faultsOfRow(row, nowMs).length > 0) rows.push(row)
     }
     /** By role: the processes that only wait with the ack of a push. Those beyond the first few get no row. */
@@ -91,6 +91,32 @@ export class ProcessRows implements Rows {
         add(pathOf(identity), labelsOf(identity), () => maker.ofRemote(remote))
     }
     return onlyFaulty ? firstOfEachFault(rows, updating, nowMs) : rows
+  }
+
+  #ofWatch(maker: RowMaker, named: ReadonlySet<string>): LiveRow[] {
+    const { hub, readerRows } = this.#options
+    const rows: LiveRow[] = []
+    const alike = new Map<string, { readonly row: LiveRow; count: number; provenAgoMs: number }>()
+    const fold = (key: string, provenAgoMs: number, make: () => LiveRow): void => {
+      const group = alike.get(key) ?? { row: make(), count: 0, provenAgoMs }
+      group.count++
+      group.provenAgoMs = Math.max(group.provenAgoMs, provenAgoMs)
+      alike.set(key, group)
+    }
+    for (const session of hub.sessions.all()) {
+      const isNamed = named.has(session.path)
+      if (session.namespace !== DEFAULT_NAMESPACE || (!isNamed && roleOf(session.path) === AGENT_ROLE)) continue
+      const likeness = isNamed ? undefined : maker.likenessOf(session)
+      if (likeness) fold(likeness.key, likeness.provenAgoMs, () => maker.ofSession(session))
+      else rows.push(maker.ofSession(session))
+    }
+    for (const [path, entries] of groupBy(readerRows('all'), pathOf)) {
+      const row = maker.ofReader(path, entries)
+      if (!row.changed?.[0]) continue
+      if (row.changed.some(({ delivery }) => delivery.refusal)) rows.push(row)
+      else fold(`${roleOf(path)} ${JSON.stringify(row.changed)}`, 0, () => row)
+    }
+    return [...rows, ...Array.from(alike.values(), ({ row, ...group }) => ({ ...row, ...group }))]
   }
 }
 

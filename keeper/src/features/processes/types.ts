@@ -1,5 +1,6 @@
 /** How other features read the rows of processes. */
 
+import type { Moment } from '../../model/health.js'
 import type { LiveRow, RowFilter } from '../../model/status/row.js'
 
 export interface GatheredRows {
@@ -9,6 +10,9 @@ export interface GatheredRows {
   /** True if each active member has answered, and had applied this revision by then. */
   isCurrentAt(revision: number): boolean
 }
+
+/** The paths of the processes that are placed or have a session, and are not healthy by the records. */
+export type NotHealthy = (moment: Moment) => readonly string[]
 
 export interface Rows {
   /** The rows of this member's processes. */

@@ -1,19 +1,16 @@
 import { limits } from '../../base/limits.js'
-import { instanceOf, roleOf } from '../../model/process.js'
 import { isControlPaused, readRecord, readRecords } from '../../model/read.js'
 import type { Guard } from '../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { isAtLastStep, type Rollout, readRollout, readRollouts } from '../../model/rollout/record.js'
 import { writeEnd, writeRollout } from '../../model/rollout/writes.js'
 import { StatusReader } from '../../model/status/read.js'
-import type { LiveRow } from '../../model/status/row.js'
 import { harmOf, OldProblems } from '../../model/verdict/harm.js'
-import { byPath, Trial, worseOf } from '../../model/verdict/trial.js'
-import type { Finding } from '../../model/verdict/types.js'
+import { readWatched, resultOf, writeVerdict } from '../../model/verdict/stored.js'
+import { byPath, type Judged, Trial, worseOf } from '../../model/verdict/trial.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
-import { allSettled } from '../../runtime/controller.js'
+import { allSettled, termCondition } from '../../runtime/controller.js'
 import type { Tx } from '../../runtime/transact.js'
-import type { Compare } from '../../store/types.js'
 import type { RolloutConfigs } from '../config/types.js'
 import type { Platform } from '../feature.js'
 import type { Rows } from '../processes/types.js'
@@ -90,10 +87,9 @@ export class RolloutSteps implements Reconciler {
     }
     this.#watched.set(id, watched)
     const { old, trials } = watched
-    const harm = harmOf(old.bystandersOf(store, names, moment.nowMs))
-    const outside = { ...harm, fault: harm.fault ?? refusalOutside(rollout, rows, old) }
+    const outside = harmOf(old.bystandersOf(store, names, moment.nowMs))
     watched.evaluated = roles.map((part) => {
-      const trial = trials.get(part.role) ?? new Trial(part.role, old)
+      const trial = trials.get(part.role) ?? new Trial(old)
       trials.set(part.role, trial)
       const evaluation = evaluate(trial, part, round, outside)
       watched.canary.advance(rollout, part, evaluation.pair, evaluation.progress.goodMs)
@@ -103,20 +99,18 @@ export class RolloutSteps implements Reconciler {
     const pauseMs = Math.min(intervalMs, limits.rolloutCheckMaxMs)
     if (isControlPaused(store)) return pauseMs
     const verdict = watched.evaluated.map(({ progress }) => progress.judged).reduce(worseOf)
-    if (verdict.is === 'bad')
-      await configs.revert(id, verdict.reason.slice(0, limits.eventTextChars), termCondition(this.#scope), verdict.role)
-    else await this.#scope.transact((tx) => advance(tx, rollout, watched.evaluated))
+    if (verdict.is !== 'bad') await this.#scope.transact((tx) => advance(tx, rollout, watched.evaluated))
+    else if (rollout.record.neverGoesBack) await this.#scope.transact((tx) => writeBad(tx, rollout, verdict))
+    else await configs.takeBack([id], resultOf(verdict, 'bad', clock.wall()), termCondition(this.#scope))
     return pauseMs
   }
 }
 
-/** A refusal in a role that gets the change at once. */
-function refusalOutside(rollout: Rollout, rows: readonly LiveRow[], old: OldProblems): Finding | undefined {
-  const row = rows.find(
-    ({ path, change }) =>
-      change?.refusal && !rollout.part(roleOf(path)) && !(change.hasFailed && old.kindsOf(path).includes('unhealthy')),
-  )
-  return row && { cause: 'refused', role: roleOf(row.path), reason: `${instanceOf(row.path)} ${row.change?.refusal}` }
+/** Stores the verdict of a rollout that stays. */
+function writeBad(tx: Tx, { revision }: Rollout, verdict: Judged): void {
+  const watched = readWatched(tx.store, revision)
+  if (watched && watched.record.result?.is !== 'bad')
+    writeVerdict(tx, watched, { result: resultOf(verdict, 'bad', tx.wallMs) })
 }
 
 /** Writes the `swapped` roles, or begins the next step of one role whose step is `over`, or ends the rollout. */
@@ -142,8 +136,6 @@ function advance(tx: Tx, rollout: Rollout, evaluated: readonly Evaluation[]): vo
     )
   } else if (over.length === rollout.record.roles.length) writeEnd(tx, rollout, { ...by, as: 'done' }, over)
 }
-
-const termCondition = ({ term = 0 }: Scope): Compare[] => [{ target: 'term', term }]
 
 /** Publishes parked change sets once the rollout or hold that they wait for (`behind`) has ended, oldest first. */
 export const waitingChanges = ({ member: { store }, configs }: ControllerOptions): Controller => ({

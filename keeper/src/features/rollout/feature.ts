@@ -24,8 +24,6 @@ export interface RolloutFeature extends Feature {
   liftBrakes(author: string, reason: string): Promise<void>
   /** Returns the progress of running rollouts, keyed by `ROLLOUT_ID ROLE`. It is empty on a follower. */
   progress(): ReturnType<RolloutSteps['progress']>
-  /** The same from the leader; empty if it does not answer. */
-  progressAtLeader: ServiceContext['progress']
 }
 
 /** Rolls change sets out to a role step by step, and reverts them automatically when processes fail. */
@@ -39,7 +37,6 @@ export function rolloutFeature(platform: Platform, options: RolloutOptions): Rol
   return {
     liftBrakes: (author, reason) => liftBrakes({ ...platform, progress }, author, reason),
     progress: () => steps.current?.progress() ?? {},
-    progressAtLeader: progress,
     services: [
       { definition: services.rollouts, handlers: (calls) => rolloutsService({ ...platform, progress }, calls) },
     ],

@@ -2,12 +2,14 @@
 
 import { briefList } from '../../base/brief-list.js'
 import { roleOf } from '../../model/process.js'
+import { isControlPaused } from '../../model/read.js'
 import type { CanaryProfiles, RoleRollout } from '../../model/records/rollout.js'
-import { deployedPaths, roleFileName } from '../../model/role.js'
-import { isAtLastStep, type Rollout } from '../../model/rollout/record.js'
+import { deployedPaths, restartMsOf, roleFileName } from '../../model/role.js'
+import { isAtLastStep, type Rollout, watchOf } from '../../model/rollout/record.js'
 import { type Troubled, troubledOf } from '../../model/status/read.js'
 import type { Harm } from '../../model/verdict/harm.js'
-import type { Judged, Scene, Terms, Trial } from '../../model/verdict/trial.js'
+import type { Scene, Terms } from '../../model/verdict/look.js'
+import type { Judged, Trial } from '../../model/verdict/trial.js'
 import { type Finding, runsNothing, type Sighting, type Witness } from '../../model/verdict/types.js'
 import { meanErrors, saying } from '../../model/verdict/verdict.js'
 import type { CanaryPair } from '../telemetry/types.js'
@@ -59,15 +61,20 @@ const BRAKE_SILENT_MIN = 3
 /** `outside` is what speaks against the change in other roles. */
 export function evaluate(trial: Trial, part: RoleRollout, round: Round, outside: Harm): Evaluation {
   const { rollout, deployments, statuses } = round
-  const { role, step, watchMs } = part
+  const { role, step } = part
+  const watchMs = watchOf(part)
   const hasProgram: Terms['hasProgram'] = ({ placement }) =>
     !placement || rollout.isNewProgram(role, placement.revision)
-  const terms = { ...part, hasProgram, hasRoleFile: part.names.includes(roleFileName(role)) }
-  const all = trial.hear(round, terms, sightingsOf(part, round))
+  const terms = { ...part, watchMs, hasProgram, hasRoleFile: part.names.includes(roleFileName(role)) }
+  const all = trial.hear(round, role, { terms, sightings: sightingsOf(part, round), statuses: statuses.ofRole(role) })
   const { fault, missing } = part.restarts ? deployments.fetching(role) : { missing: [] }
   const brake = deployments.brake() ?? brakeOf(part, all)
   const obstacle = brake === undefined ? delayOf(round.isComplete, step === 0 ? missing : []) : braking(brake, all)
-  const judged = trial.judge(round, {
+  // A download has its own time limit.
+  const isWaiting = missing.length > 0 || part.paused || isControlPaused(round.store)
+  const seen = trial.judge(round, {
+    // A process that exits once is watched a second time.
+    deadlineMs: isWaiting ? undefined : 2 * watchMs + restartMsOf(statuses.roleAt(role)),
     witnesses: all,
     step,
     watchMs,
@@ -75,6 +82,7 @@ export function evaluate(trial: Trial, part: RoleRollout, round: Round, outside:
     isPromoted: part.isPromoted,
     fault: fault === undefined ? outside.fault : { cause: 'cannot-run', reason: fault },
   })
+  const judged = { ...seen, role: seen.role || role, ...(seen.is === 'bad' && haltOf(rollout, all)) }
   // The instances that the steps name come first.
   const named = all.slice(0, part.processes)
   const progress = {
@@ -124,6 +132,10 @@ function sightingsOf({ role, turns, step, stepWallMs, restarts }: RoleRollout, r
     }
   })
 }
+
+/** A rollout that never goes back halts at once. `keeper rollout resume` goes on without the failing processes. */
+const haltOf = ({ record }: Rollout, all: readonly Witness[]): Partial<Judged> =>
+  record.neverGoesBack ? { doubted: saying(all, 'against').map(({ instance }) => instance) } : {}
 
 const braking = (why: string, all: readonly Witness[]): Finding => ({
   cause: 'brake',

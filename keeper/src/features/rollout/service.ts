@@ -11,7 +11,7 @@ import { limits } from '../../base/limits.js'
 import { isControlPaused, readRecords } from '../../model/read.js'
 import type { RoleRollout } from '../../model/records/rollout.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { type Rollout, readRollouts } from '../../model/rollout/record.js'
+import { type Rollout, readRollouts, watchOf } from '../../model/rollout/record.js'
 import { writeRollout } from '../../model/rollout/writes.js'
 import { stepOver, verdictOnWire } from '../../model/verdict/trial.js'
 import type { Actor } from '../../runtime/transact.js'
@@ -79,7 +79,8 @@ function viewOf(
   progress: LeaderView | undefined,
 ): RolloutView {
   const { id, author, reason, wallMs, ended } = record
-  const { role, step, turns, processes, watchMs, paused, silent = 0 } = part
+  const { role, step, turns, processes, paused, silent = 0 } = part
+  const watchMs = watchOf(part)
   const by = ended ?? paused
   const view = {
     role,
@@ -121,7 +122,15 @@ function viewOf(
   const goodMs = Math.min(ofStep?.goodMs ?? 0, watchMs)
   const blockedMs = isHalted || paused ? 0 : Math.min(ofStep?.blockedMs ?? 0, 2 ** 31)
   const { judged, ...figures } = progress ?? {}
-  const verdict = judged && verdictOnWire({ ...judged, role, reason: waitsFor, ...(judged.is === 'good' && stepOver) })
+  const verdict =
+    judged &&
+    verdictOnWire({
+      ...judged,
+      role,
+      reason: waitsFor,
+      ...(judged.is === 'good' && stepOver),
+      fate: record.neverGoesBack ? 'stays' : 'may-go-back',
+    })
   return { ...view, ...figures, step, goodMs, waitsFor, blockedMs, waiting, ...(verdict && { verdict }) }
 }
 

@@ -8,8 +8,9 @@ import type { Random } from '../../base/random.js'
 import type { Sealed, SealingKeys } from '../../base/sealing.js'
 import { hasRoom } from '../../base/shares.js'
 import { changeSetAt, newChangeSetId, surplusChangeSets, writeChangeSet } from '../../model/history.js'
-import { countRecords, readRecord, readRecords } from '../../model/read.js'
+import { countRecords, readConfigs, readRecord, readRecords } from '../../model/read.js'
 import { isBy } from '../../model/records/access.js'
+import { namesSecret } from '../../model/records/config.js'
 import type { ClientRequest } from '../../model/records/request.js'
 import {
   isSecretName,
@@ -22,6 +23,7 @@ import { recordRange } from '../../model/records.js'
 import { writeOvertaken } from '../../model/rollout/writes.js'
 import { secretUses } from '../../model/secret-uses.js'
 import { runningRolloutOf, secretsViewOf, writeSecret } from '../../model/secret-writes.js'
+import { storesVerdicts, untried, writeWatch } from '../../model/verdict/stored.js'
 import { isWaveId, requireAsChecked, type Wave } from '../../model/waves.js'
 import type { Member } from '../../node/types.js'
 import { commit, type Tx, transact } from '../../runtime/transact.js'
@@ -213,6 +215,15 @@ export class Secrets {
     )
     const what = { source: SECRET_ACTION, action: SECRET_ACTION, names: [], removed: [], secret }
     writeChangeSet(tx, namespace, { v: 1, id, ...by, ...what }, surplusChangeSets(store, namespace))
+    if (storesVerdicts(store, namespace) && !repeats) {
+      const isUsed = readConfigs(store, namespace).some(({ record }) => namesSecret(record, name))
+      const watch = {
+        wallMs,
+        watchMs: wave?.watchMs ?? limits.changeWatchMs,
+        ...(!isUsed && { result: untried(wallMs) }),
+      }
+      writeWatch(tx, { ...watch, subject: { kind: 'change', goesBack: false } })
+    }
     return secret.version
   }
 

@@ -80,6 +80,9 @@ export interface ConfigRecord {
   readonly changeSet: string
 }
 
+export const namesSecret = ({ secrets }: ConfigRecord, name: string): boolean =>
+  secrets?.some((use) => use.name === name) === true
+
 /** `/<ns>/history/<name>/<revision>`: a ConfigRecord as published at that revision, with who and why. */
 export interface HistoryRecord {
   readonly v: 1
@@ -129,6 +132,8 @@ export interface ChangeSetRecord {
   readonly action: string
   /** The id of the change set that this one undid. */
   readonly undoes?: string
+  /** The ids of the earlier change sets that the keepers took back with it. */
+  readonly alsoUndoes?: readonly string[]
   /** Set if it undid only the configs that it lists. */
   readonly isPart?: true
   /** The role of the process that `reason` quotes. Only its readers see the reason. */

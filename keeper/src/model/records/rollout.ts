@@ -2,6 +2,7 @@
 
 import type { Verdict } from './config.js'
 import type { HealthCause } from './process.js'
+import type { Tally } from './verdict.js'
 
 /** The progress of a rollout in one role. */
 export interface RoleRollout {
@@ -30,6 +31,8 @@ export interface RoleRollout {
   /** Set if processes restart for a start-only key. */
   readonly hasStartOnly?: true
   readonly watchMs: number
+  /** The watch of the last step, if a wave asks for a longer one. */
+  readonly lastWatchMs?: number
   /** A process that takes longer to apply its configs is late. */
   readonly startMs: number
   /** Set if the program changes. */
@@ -67,17 +70,6 @@ export interface CanaryProfiles {
   readonly costWithout?: number
 }
 
-/** The counts of `ChangeVerdict` in rollout.proto. */
-export interface Tally {
-  readonly changed: number
-  readonly changedWell: number
-  readonly unchanged: number
-  readonly unchangedWell: number
-  readonly sickBefore: string[]
-  readonly sickBeforeCount: number
-  readonly idleStandbys: number
-}
-
 /** `/<ns>/rollout/<change set>`: written with its change set. The newest few stay after their end. */
 export interface RolloutRecord {
   readonly v: 1
@@ -94,6 +86,8 @@ export interface RolloutRecord {
   readonly undone?: readonly string[]
   /** The store epoch in which it began. Absent up to 0.13.0. */
   readonly storeEpoch?: number
+  /** Set if a `bad` verdict only halts it. */
+  readonly neverGoesBack?: true
   readonly ended?: RolloutEnd
 }
 

@@ -64,6 +64,10 @@ export class Rollout implements Stored<RolloutRecord> {
 
 export const isAtLastStep = ({ step, turns }: RoleRollout): boolean => step >= turns.length
 
+/** The watch of the current step. */
+export const watchOf = (part: RoleRollout): number =>
+  isAtLastStep(part) && !part.isPromoted ? (part.lastWatchMs ?? part.watchMs) : part.watchMs
+
 /** Cache of decoded rollouts by key, because a record names thousands of processes and each of them reads it. */
 const decoded = new WeakMap<StoreReader, Map<string, Rollout>>()
 const DECODED_MAX = 256

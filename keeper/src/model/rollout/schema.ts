@@ -8,8 +8,8 @@ export const rolloutSchema = {
   type: 'object',
   additionalProperties: false,
   description:
-    'Sends each change to some processes first, and takes it back if they fail. Without this key, ' +
-    'configs reach all processes at once, and a new program goes by the defaults.',
+    'Sends each change to some processes first. Without this key, configs reach all processes at once and are ' +
+    'watched for a minute, and a new program goes by the defaults.',
   properties: {
     steps: {
       type: 'array',

@@ -43,7 +43,7 @@ export interface Staging {
   /** The roles that get the change step by step. */
   readonly roles: readonly RoleRollout[]
   /**
-   * True if the change bypasses a running rollout and takes effect at once. Its rollout record then only keeps the new
+   * True if the change skips its steps, and takes effect at once. Its rollout record then only keeps the new
    * configs from processes that run an old program.
    */
   readonly isAtOnce: boolean
@@ -60,21 +60,31 @@ export interface Change {
   readonly blobs: ReadonlyMap<string, Uint8Array>
 }
 
-/**
- * Plans the rollouts of a change set. `approved` is set if it was parked and has been approved. `beside` lets it take
- * effect at once while a rollout that would block it is running.
- */
+export interface StagingOptions {
+  /** Set if it was parked, and has been approved. */
+  readonly approved?: Verdict
+  /** Lets it take effect at once while a rollout that would block it is running. */
+  readonly beside?: boolean
+  /** `--now`: all processes get it at once. */
+  readonly skipsSteps?: boolean | undefined
+  /** The watch of its wave. The last step of each role is watched at least as long. */
+  readonly watchMs?: number | undefined
+}
+
+/** Plans the rollouts of a change set. */
 export function planStaging(
   view: StagingView,
   change: Change,
-  { approved, beside }: { readonly approved?: Verdict; readonly beside?: boolean },
+  { approved, beside, skipsSteps, watchMs }: StagingOptions,
 ): Staging {
   const drafts = change.drafts.filter(({ operating }) => !operating)
   const changes = roleChanges(view, { ...change, drafts })
   const running = view.rollouts().filter(({ record }) => !record.ended)
   const blocking = running.filter((rollout) => isBlocking(rollout, drafts))
-  const planned = changes.flatMap((one) => rolloutOf(view, one, change.touches) ?? [])
-  const isAtOnce = beside === true && blocking.length > 0
+  const planned = changes
+    .flatMap((one) => rolloutOf(view, one, change.touches) ?? [])
+    .map((part) => (watchMs !== undefined && watchMs > part.watchMs ? { ...part, lastWatchMs: watchMs } : part))
+  const isAtOnce = skipsSteps === true || (beside === true && blocking.length > 0)
   // At once: keep only the roles whose program changes, each as one step that has already begun.
   const roles = isAtOnce ? planned.flatMap((part) => (part.restarts ? { ...part, turns: [[]], step: 1 } : [])) : planned
   const guards = [
@@ -164,7 +174,7 @@ function rolloutOf(view: StagingView, change: RoleChange, touches: Touches): Rol
   )
   const lacksSdk = ({ instance }: Labels): boolean =>
     after.deploy ? isProxied(after.deploy.program) : isSupervisor(view.process(`${role}/${instance}`).live?.identity)
-  const byStep = after.slots !== undefined && processes.some(lacksSdk) ? holdersByStep : instancesByStep
+  const byStep = after.slots !== undefined && (restarts || processes.some(lacksSdk)) ? holdersByStep : instancesByStep
   const idle = touches.touched.filter(({ subject, byRoleFile }) => byRoleFile === 'next-run' && subject.role === role)
   return {
     role,

@@ -15,8 +15,8 @@ test.each([
   expect(instancesByStep(steps, rooms(count), new Set()).map(({ length }) => length)).toEqual(sizes)
 })
 
-test('standbys come first, in the order of their numbers', () => {
-  expect(instancesByStep([2], rooms(12), new Set(['room-0', 'room-1']))[0]).toEqual(['room-2', 'room-3'])
+test('holders come first, in the order of their numbers', () => {
+  expect(instancesByStep([2], rooms(12), new Set(['room-10', 'room-2', 'room-11']))[0]).toEqual(['room-2', 'room-10'])
 })
 
 test('a first step whose labels match nobody takes one process', () => {

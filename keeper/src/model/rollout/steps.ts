@@ -12,8 +12,8 @@ const byName = new Intl.Collator('en', { numeric: true })
 
 /**
  * The instances of each step, with a last step for the rest. Numbers and shares are cumulative. An empty step is left
- * out. The `unhealthy` come first, because the change may fix them. The `holders` of slots come last, so that each slot
- * moves once.
+ * out. The `unhealthy` come first, because the change may fix them. The `holders` of slots come next, because an idle
+ * standby proves nothing.
  */
 export function instancesByStep(
   steps: readonly RolloutStep[],
@@ -21,7 +21,7 @@ export function instancesByStep(
   holders: ReadonlySet<string>,
   unhealthy: ReadonlySet<string> = new Set(),
 ): string[][] {
-  const rankOf = (name: string): number => (unhealthy.has(name) ? 0 : 1 + Number(holders.has(name)))
+  const rankOf = (name: string): number => (unhealthy.has(name) ? 0 : 1 + Number(!holders.has(name)))
   let rest = processes
     .map((labels) => ({ labels, name: labels.instance ?? '' }))
     .sort((a, b) => rankOf(a.name) - rankOf(b.name) || byName.compare(a.name, b.name))
@@ -40,7 +40,7 @@ export function instancesByStep(
 }
 
 /**
- * As `instancesByStep`, for a role whose standbys run no program. A standby alone would prove nothing, so the steps
+ * As `instancesByStep`, for a change that may move slots, or for standbys that run no program. The steps
  * count the holders. All standbys are in the first step, because the first holder's slot may pass to any of them.
  */
 export function holdersByStep(

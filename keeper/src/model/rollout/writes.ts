@@ -25,6 +25,7 @@ export function writeBeginning(
     reason,
     wallMs,
   }: Pick<RolloutRecord, 'source' | 'author' | 'reason' | 'wallMs'> & { readonly changeSet: string },
+  goesBack: boolean,
 ): void {
   const { namespace } = view
   // The access file applies at once and is never reverted. Otherwise a process could undo a restriction by failing.
@@ -40,6 +41,7 @@ export function writeBeginning(
     names,
     roles,
     ...(view.storeEpoch !== undefined && { storeEpoch: view.storeEpoch }),
+    ...(!goesBack && { neverGoesBack: true }),
     ...(isAtOnce && { ended: { as: 'done', author, reason, wallMs } }),
   })
   const ended = view.rollouts().filter(({ record }) => record.ended)

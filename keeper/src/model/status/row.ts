@@ -16,8 +16,21 @@ export interface RowFilter {
   readonly withDetails?: true
   /** Adds all programs that read by HTTP. Otherwise only those are listed that lack a value, or that `change` concerns. */
   readonly withReaders?: true
-  /** Adds `change`. A process that refuses the change is listed whatever its role. */
+  /** Adds `change`. */
   readonly change?: ChangeFilter
+  /**
+   * Adds `changed`, for the values from the revision `since` on. The processes of a role that are plainly well and have
+   * the same such values share one row. Those of `paths` get their own, and no other agent is listed.
+   */
+  readonly watch?: { readonly since: number; readonly paths: readonly string[] }
+}
+
+/** How far a recent value of one config has come at a process. */
+export interface ChangedValue {
+  readonly name: string
+  readonly wanted: number
+  readonly runs: number
+  readonly delivery: Delivery
 }
 
 export interface ChangeFilter {
@@ -101,9 +114,10 @@ export interface LiveRow {
   /** Set if it joined with a token that ends soon. */
   readonly token?: { readonly principal: string; readonly endsMs: number } | undefined
   readonly change?: Delivery | undefined
+  readonly changed?: readonly ChangedValue[] | undefined
   readonly details?: RowDetails | undefined
   /** With the filter `paths`: the configs that it reads, unless it has just joined, and the roles that it discovers. */
   readonly uses?: { readonly configs: readonly string[]; readonly roles: readonly string[] } | undefined
-  /** With `onlyFaulty`: how many processes this row stands for. Default: 1. */
+  /** With `onlyFaulty` or `watch`: how many processes this row stands for. Default: 1. */
   readonly count?: number | undefined
 }

@@ -21,12 +21,20 @@ export interface Look
   readonly session: bigint | undefined
   readonly reachedAgoMs: number
   readonly old: OldProblems
-  readonly isAfterRollout: boolean
   /** True if its last session ended without a word, though the keepers were there to hear one. */
   readonly wasKilled: boolean
   readonly demoted: DemotedRecord | undefined
   /** Its faults that count against a change though it stays healthy. */
   readonly harms: readonly Fault[]
+}
+
+/** What is known of a process before the first look at it. */
+export interface Beginning {
+  readonly wasSick: boolean
+  readonly isNewcomer: boolean
+  readonly faults: readonly ProblemKind[]
+  /** The time in which it was among the plainly well processes, by the monotonic clock. */
+  readonly well: { readonly sinceAt: number; readonly untilAt: number } | undefined
 }
 
 export class Memory {
@@ -67,11 +75,12 @@ export class Memory {
   #wellAt: number | undefined
   #owingAt: number | undefined
 
-  constructor(before: { wasSick: boolean; isNewcomer: boolean; provenMs: number; faults: readonly ProblemKind[] }) {
-    this.#before = before.wasSick ? 'sick' : 'well'
-    this.#provenMs = before.provenMs
-    this.#isNewcomer = before.isNewcomer
-    this.oldFaults = new Set(before.faults)
+  constructor({ wasSick, isNewcomer, faults, well }: Beginning) {
+    this.#before = wasSick ? 'sick' : 'well'
+    this.#provenMs = well ? well.untilAt - well.sinceAt : 0
+    this.#wellAt = well?.sinceAt
+    this.#isNewcomer = isNewcomer
+    this.oldFaults = new Set(faults)
   }
 
   /** Forgets the failures so far, if it had the change when their other cause was last seen. */
@@ -127,9 +136,8 @@ export class Memory {
       changedMs,
       wasSick: this.#before !== 'well',
       hasRelapsed: this.#relapse === 'new' || (this.#relapse === 'familiar' && past.wasUp),
-      oldTrouble: past.trouble,
       isUnrecovered: this.#isUnrecovered,
-      isNewcomer: this.#isNewcomer,
+      isNewcomer: this.#isNewcomer && this.#exits + this.#lapses === 0,
       wasSent: this.#wasSent,
       hasRun: this.#hasRun,
       isApplying: this.#isApplying,
@@ -168,7 +176,7 @@ export class Memory {
         ? (this.#isChronic && isBenched(last)) || this.#troubledAt !== undefined
         : this.#before === 'sick' || (isBenched(look) && (recordedFailures(look)[0]?.wallMs ?? 0) < reachedMs)
       // A failure since the publish may come from the change, or a common cause. The rollout names those that were sick at their step.
-      const isNamed = !last && (process.placement || look.isAfterRollout)
+      const isNamed = !last && process.placement
       const recorded = isNamed ? { ...look, reachedMs: look.old.changeMs } : look
       if (wasSeenSick || wasDemoted || wasSickByRecords(recorded)) this.#before = 'sick'
       else this.#before = wasMute(look) || hasLostSession(last ?? look) ? 'mute' : 'well'
@@ -252,7 +260,7 @@ export class Memory {
     const isOldAttempt = this.#before !== 'well' && run && run.sinceWallMs - (exit?.ageMs ?? 0) < look.reachedMs
     if (isChanged && !isOldAttempt && (run || !last || hasChange(last))) this.#exits += exits
     if (
-      (health.cause === 'probe' || health.cause === 'hung') &&
+      (health.cause === 'probe' || health.cause === 'hung' || health.cause === 'start-failed') &&
       last &&
       last.health.state !== 'unhealthy' &&
       isChanged
@@ -267,7 +275,7 @@ export class Memory {
   #newEnds({ final, process: { live }, reachedMs }: Look): number {
     const incarnation = final?.identity.incarnation
     if (!final || incarnation === this.#ended) return 0
-    if (live ? live.identity.incarnation === incarnation : !isCrash(final)) return 0
+    if (live ? live.identity.incarnation === incarnation || !isLoss(final) : !isCrash(final)) return 0
     this.#ended = incarnation
     return Number(final.endedWallMs >= reachedMs)
   }
@@ -307,7 +315,6 @@ function newExits({ process, health, reachedMs }: Look, last: Look | undefined):
   const run = currentRun(process)
   if (!run) return 0
   const sinceMs = run.failingSinceWallMs ?? 0
-  if (!last && health.state === 'healthy') return 0
   if (!last)
     return sinceMs >= reachedMs ? run.restarts : Math.min(run.restarts, pastOf(process, health, reachedMs).since.length)
   const before = last.process.run

@@ -2,19 +2,20 @@
 
 import { limits } from '../../base/limits.js'
 import { currentRun, instanceOf } from '../process.js'
+import type { Cause } from '../records/verdict.js'
 import { type Baseline, type MetricVerdict, metricText, metricVerdictSince } from '../status/expect.js'
-import { type Cause, type Facts, type Finding, hasChange, runsNothing, type Witness } from './types.js'
+import { type Facts, type Finding, hasChange, runsNothing, type Witness } from './types.js'
 
 export interface Times {
   readonly watchMs: number
   /** The role's time limit for a start. */
   readonly startMs: number
-  /** Set if the change is older than its trial: for how long a rollout has watched each process. */
-  readonly watchedMs?: number | undefined
 }
 
 /** One exit may be chance. The restart tries the change again, and a second exit decides. */
 const EXITS_MAX = 1
+/** Without an agent, an end without a word may also be a restart by another supervisor. */
+const UNEXPLAINED_EXITS_MAX = 2
 
 export function witnessOf(facts: Facts, times: Times): Witness {
   const { presence, wasSick, wait, isConcerned, isReached } = facts
@@ -54,6 +55,10 @@ export const isServing = (facts: Pick<Facts, 'health' | 'arrival' | 'keys' | 'un
   !facts.keys?.isPending &&
   facts.unjoinedMs === undefined
 
+/** True if a fault from before the change explains why the process is not well. */
+export const clearsChange = ({ wasSick, hasRelapsed, hasMissedBefore, says }: Witness): boolean =>
+  (wasSick && !hasRelapsed) || (hasMissedBefore && says === 'well')
+
 /** A process that was sick fails every reload whose result is checked by its health. That is no refusal. */
 function refusalOf(facts: Facts): string | undefined {
   const { delivery, keys, wasSick, health, provenAgoMs, changedMs } = facts
@@ -75,7 +80,8 @@ function failureOf(facts: Facts, { watchMs, startMs }: Times): string | undefine
   if (!hasChange(facts) || (presence === 'idle' && (facts.process.stopped || facts.process.placement))) return undefined
   const because = lastTrouble && `: ${lastTrouble}`
   if (facts.wellMs < Math.max(watchMs, limits.rolloutRecoveryMs)) {
-    if (exits > EXITS_MAX) return `exited ${timesText(exits)}${because}`
+    if (exits > (lastTrouble || facts.process.placement ? EXITS_MAX : UNEXPLAINED_EXITS_MAX))
+      return `exited ${timesText(exits)}${because}`
     if (lapses > EXITS_MAX) return `became unhealthy ${timesText(lapses)}${because}`
   }
   if (presence === 'crashed' && facts.hasRun && troubledMs >= limits.rolloutAlikeMs)
@@ -106,7 +112,7 @@ function healthFailure({ health, process, troubledMs = 0, agentAgoMs }: Facts, s
 }
 
 /** True if a process that was sick has had its chance with the change, and has not been well for a watch since. */
-function isUncured(facts: Facts, { watchMs, watchedMs }: Times): boolean {
+function isUncured(facts: Facts, { watchMs }: Times): boolean {
   const { health, process, exits, lapses, changedMs } = facts
   if (!hasChange(facts)) return false
   if (isServing(facts)) return exits + lapses > 0 && facts.wellMs < Math.max(watchMs, limits.crashLoopRecoveredMs)
@@ -114,7 +120,7 @@ function isUncured(facts: Facts, { watchMs, watchedMs }: Times): boolean {
   // An attempt that began with the change ends by an exit, by its start timeout, or healthy.
   const isTrying = health.state === 'starting' || (health.cause === 'crashing' && currentRun(process)?.pid)
   const hasRestarted = health.state === 'unhealthy' && (process.placement?.wallMs ?? 0) >= facts.reachedMs
-  return !isTrying && (hasRestarted || watchedMs !== undefined || changedMs > limits.waitRecoveryMs)
+  return !isTrying && (hasRestarted || changedMs > limits.waitRecoveryMs)
 }
 
 /** Why a process that the change has reached is not well with it yet, if the reason is known. */

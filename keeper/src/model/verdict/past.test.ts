@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { pastOf } from './past.js'
-import { settledOf } from './settled.js'
 
 const CHANGE_MS = 1_000_000
 const at = (seconds) => CHANGE_MS + seconds * 1_000
@@ -11,9 +10,9 @@ const past = (state, seconds, ...exits) =>
 const loop = [exit(-100, 60), exit(-40, 60)]
 
 test.each([
-  ['still runs', past('running', -39, ...loop), { wasUp: true, isVictim: false, trouble: 'exit code 1' }],
-  ['is in its backoff', past('backoff', -40, ...loop), { wasUp: false, trouble: 'exit code 1' }],
-  ['has exited since', past('running', 5, ...loop, exit(4, 43)), { wasUp: true, isVictim: false, trouble: undefined }],
+  ['still runs', past('running', -39, ...loop), { wasUp: true, isVictim: false }],
+  ['is in its backoff', past('backoff', -40, ...loop), { wasUp: false }],
+  ['has exited since', past('running', 5, ...loop, exit(4, 43)), { wasUp: true, isVictim: false }],
   ['had exited only once', past('backoff', 4, exit(-40, 60), exit(4, 43)), { isVictim: true }],
   ['had recovered', past('backoff', 4, exit(-41, 1), exit(-40, 1), exit(4, 43)), { isVictim: true }],
   ['began after the change', past('backoff', 4, ...loop, exit(4, 1)), { wasUp: false, isVictim: false }],
@@ -21,12 +20,4 @@ test.each([
   ['is on a host whose clock is ahead', past('backoff', -10, exit(500, 60), exit(560, 60)), { since: [] }],
 ])('the past of a crashing process that %s', (_, found, expected) => {
   expect(found).toMatchObject(expected)
-})
-
-test.each([
-  ['exit code 1', 'the change may still cure it; before the change: exit code 1'],
-  ['exit code 3', 'it may still recover: exit code 3'],
-])('a wait dates a reason only if the process had it before the change: %s', (reason, expected) => {
-  const sick = { process: {}, presence: 'here', says: 'due', wasSick: true, oldTrouble: 'exit code 1' }
-  expect(settledOf({ ...sick, health: { ...crashing, reason } }, { isChange: true }).reason).toBe(expected)
 })

@@ -17,8 +17,6 @@ export interface Past {
   /** The exits that its agent has reported, before the change and since. The oldest first. */
   readonly before: readonly Exit[]
   readonly since: readonly Exit[]
-  /** Why it is unhealthy, if that reason is from before the change. */
-  readonly trouble: string | undefined
 }
 
 export function pastOf(process: Process, health: Health, changeMs: number): Past {
@@ -30,14 +28,12 @@ export function pastOf(process: Process, health: Health, changeMs: number): Past
   const upSinceMs = run ? (run.state === 'running' ? run.sinceWallMs : undefined) : live?.startedWallMs
   const passesChecks = health.state === 'healthy' || (health.cause === 'crashing' && !probeFaultOf(process))
   const isStillUp = passesChecks && upSinceMs !== undefined && upSinceMs < changeMs
-  const isOld = health.state === 'unhealthy' && health.sinceMs < changeMs && since.length === 0
   return {
     wasUp: isStillUp || upMs > 0,
     ranMs: Math.max(upMs, changeMs - (upSinceMs ?? changeMs)),
     isVictim: upMs > 0 && before.length > 0 && !isCrashLoop(before, upMs),
     before,
     since,
-    trouble: isOld ? health.reason : undefined,
   }
 }
 

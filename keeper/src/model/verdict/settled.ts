@@ -1,81 +1,96 @@
-/** What `--wait` promises beyond the verdict: that each process is healthy, whoever is to blame. Pure. */
+/** Whether `--wait` counts a process as having the change and being well. Only the verdict blames a change. Pure. */
 
 import { limits } from '../../base/limits.js'
 import { currentRun } from '../process.js'
 import { metricVerdictSince } from '../status/expect.js'
+import type { Sight } from './look.js'
 import { metricsOf } from './outcome.js'
-import { hasChange, hasVanished, type Witness } from './types.js'
 
 export interface Settled {
-  /** `healthy`: only the ledger stands between it and the goal. `unproven`: its metrics are awaited. */
-  readonly is: 'healthy' | 'coming' | 'unproven' | 'refused' | 'broken' | 'skipped'
+  /**
+   * `healthy`: only the ledger stands between it and the goal. `unproven`: its metrics are awaited. `failing`: it is
+   * not well, and the verdict is awaited. `broken`: it is not well, and no verdict clears the change of that.
+   */
+  readonly is: 'healthy' | 'coming' | 'unproven' | 'failing' | 'broken' | 'skipped'
   /** As in `UnsettledProcess`. */
   readonly state: string
   readonly reason: string
-  readonly witness: Witness
+  readonly wasSick: boolean
+  readonly sight: Sight
 }
+
+/**
+ * What the verdict says of a process's faults. `open`: nothing yet. `failing`: it has failed with the change, even if it
+ * looks well. `sick`: they are older than the change. `gone`: its end says nothing. `blamed`: the verdict is not good.
+ */
+export type Standing = 'open' | 'failing' | 'sick' | 'gone' | 'blamed'
 
 interface Circumstances {
   readonly nowMs: number
+  readonly standing: Standing
   /** When it applied the changed configs; 0 if it has not. */
   readonly appliedMs: number
   /** Why a new number of slots restarts it. Its health is `healthy` before that, and `stopped` while it drains. */
   readonly reslots: string | undefined
-  readonly isChange: boolean
-  /** False for a plain `--wait`. */
-  readonly isWatched: boolean
   /** True if the change has lists of instances. A program reports those that it leaves out apart from its ack. */
   readonly hasLists: boolean
 }
 
-export function settledOf(witness: Witness, circumstances: Circumstances): Settled {
-  const { nowMs, appliedMs, reslots, isChange, isWatched, hasLists } = circumstances
-  const { health, process, presence, keys, says, finding, benchedBy } = witness
+interface Fault {
+  readonly state: string
+  readonly reason: string
+}
+
+function faultOf(sight: Sight): Fault | undefined {
+  const { health, presence, keys, harms, delivery, process, expected } = sight
+  if (keys?.fault) return { state: 'rejected', reason: keys.fault }
+  const hasEnded = presence === 'crashed' || (presence === 'silent' && !process.placement && !process.live)
+  if (hasEnded) return { state: presence === 'crashed' ? 'unhealthy' : 'unknown', reason: health.reason }
+  if (presence !== 'here') return undefined
+  if (health.state === 'unhealthy') return health
+  const unlisted = harms.find(({ kind }) => kind === 'unlisted')
+  if (unlisted) return { state: 'unhealthy', reason: unlisted.text ?? unlisted.reason }
+  if (delivery?.hasFailed) return { state: 'failed', reason: delivery.refusal ?? '' }
+  const metrics = health.state === 'healthy' && sight.arrival === 'applied' ? metricsOf(sight) : undefined
+  if (metrics?.cause !== 'failed') return undefined
+  const isUnmet = expected.some((metric) => metricVerdictSince(metric, undefined) === 'unmet')
+  return { state: isUnmet ? 'unmet' : 'no-metric', reason: metrics.reason }
+}
+
+const byStanding: Readonly<Record<Standing, Settled['is']>> = {
+  open: 'failing',
+  failing: 'failing',
+  blamed: 'broken',
+  sick: 'skipped',
+  gone: 'skipped',
+}
+
+export function settledOf(sight: Sight, { nowMs, standing, appliedMs, reslots, hasLists }: Circumstances): Settled {
+  const { health, process, presence, keys } = sight
+  const wasSick = standing === 'sick'
   const as = (is: Settled['is'], state: string = health.state, reason = health.reason): Settled => ({
     is,
     state,
     reason,
-    witness,
+    wasSick,
+    sight,
   })
   if (process.placement?.job && !process.stopped) return as('skipped', 'scheduled', 'it is a job')
   if (reslots && (health.state === 'healthy' || health.state === 'stopped')) return as('coming', 'not yet', reslots)
-  if (finding?.cause === 'harm') return as(says === 'against' ? 'broken' : 'coming', 'unhealthy', finding.reason)
-  if (finding?.cause === 'lone-failure') return as('coming', 'not yet', finding.reason)
-  // Its health is that of a standby, and no restart will show that it is well with the change.
-  if (benchedBy && !isWatched && !witness.wasSick)
-    return as('broken', 'unhealthy', `it stands by after a failure: ${benchedBy}`)
-  if ((presence === 'crashed' || hasVanished(witness)) && says === 'against')
-    return as('broken', 'unhealthy', finding?.reason)
-  if (presence !== 'here' && says !== 'due' && process.placement?.host !== '')
+  const fault = faultOf(sight)
+  if (fault) return as(byStanding[standing], fault.state, fault.reason)
+  if (standing === 'failing') return as('failing', 'not yet', 'it has failed with the change')
+  if (presence !== 'here' && process.placement?.host !== '')
     return as('skipped', presence === 'idle' ? health.state : 'unknown')
-  const run = currentRun(process)
-  const ageMs = nowMs - (run?.sinceWallMs ?? 0)
-  // After a rollout has gone back, an attempt that has outlived the previous one may be the cure.
-  const hasOutlived =
-    health.cause === 'crashing' && run?.state === 'running' && ageMs > (run.exits.at(-1)?.ageMs ?? ageMs)
-  const isFailing = says !== 'due' || (isChange ? health.cause === 'start-failed' && !witness.wasSick : !hasOutlived)
-  if (health.state === 'unhealthy' && hasChange(witness) && isFailing) return as('broken')
-  if (keys?.fault) return as('refused', 'rejected', keys.fault)
-  if (health.state === 'unhealthy') return as('coming', 'not yet', `${whyUndecided(witness)}: ${health.reason}`)
   if (health.state !== 'healthy') return as('coming')
-  if (witness.isOutdated) return as('coming', 'outdated', witness.wait?.why)
+  if (sight.isOutdated) return as('coming', 'outdated', 'it waits for its restart; keeper ps says for what')
   if (keys?.isPending) return as('coming', 'outdated', 'its agent tries the new keys of its role')
   // A program with the SDK is healthy as soon as it joins, but may still exit on its first config.
-  if (ageMs < limits.waitSteadyMs) return as('coming', 'starting', 'it has just come up')
-  if (witness.arrival !== 'applied') return as('healthy')
+  if (nowMs - (currentRun(process)?.sinceWallMs ?? 0) < limits.waitSteadyMs)
+    return as('coming', 'starting', 'it has just come up')
+  if (sight.arrival !== 'applied') return as('healthy')
   if ((process.placement || hasLists) && nowMs - appliedMs < limits.waitSteadyMs)
     return as('coming', 'not yet', 'it has just applied the change')
-  const metrics = metricsOf(witness)
-  if (metrics?.cause !== 'failed') return metrics ? as('unproven', 'not yet', metrics.reason) : as('healthy')
-  const isUnmet = witness.expected.some((metric) => metricVerdictSince(metric, undefined) === 'unmet')
-  return as('broken', isUnmet ? 'unmet' : 'no-metric', metrics.reason)
-}
-
-/** True if a fault from before the change explains why the process fails a wait. */
-export const clearsChange = ({ wasSick, hasRelapsed, hasMissedBefore, says }: Witness): boolean =>
-  (wasSick && !hasRelapsed) || (hasMissedBefore && says === 'well')
-
-function whyUndecided({ health: { cause, reason }, wasSick, oldTrouble }: Witness): string {
-  if (cause === 'hung') return 'it hangs, and takes the change only by a restart'
-  return wasSick && reason === oldTrouble ? 'the change may still cure it; before the change' : 'it may still recover'
+  const metrics = metricsOf(sight)
+  return metrics ? as('unproven', 'not yet', metrics.reason) : as('healthy')
 }

@@ -2,6 +2,7 @@ import { limits } from '../../base/limits.js'
 import type { Health } from '../health.js'
 import { isSupervisor, type Process } from '../process.js'
 import type { FinalStateRecord } from '../records/process.js'
+import type { Cause } from '../records/verdict.js'
 import type { Baseline, ExpectedMetric } from '../status/expect.js'
 import type { Fault } from '../status/fault.js'
 import type { Delivery } from '../status/row.js'
@@ -30,6 +31,8 @@ export interface Sighting {
   /** True if the change concerns it, whichever values it is sent. */
   readonly isConcerned: boolean
   readonly wait?: Wait | undefined
+  /** How many processes it stands for, all plainly well and with the same values. Default: 1. */
+  readonly count?: number | undefined
 }
 
 /** What is known of one process, now and since the change. Durations are by the monotonic clock. */
@@ -50,8 +53,6 @@ export interface Facts extends Sighting {
   readonly wasSick: boolean
   /** True if it was up when the change came and has failed since, or crashes in a new way. No older sickness clears that. */
   readonly hasRelapsed: boolean
-  /** Why it was unhealthy before the change, if that is known. */
-  readonly oldTrouble: string | undefined
   /** True if it fell ill with the others, without the change, and has not been well since. Its failure is only a doubt. */
   readonly isUnrecovered: boolean
   /** True once the change was sent to it, and once it has shown that it got it. */
@@ -93,6 +94,9 @@ export interface Facts extends Sighting {
 /** After this time a probe or heartbeat is missing. */
 export const OVERDUE_MS = 1.5 * limits.heartbeatIntervalMs
 
+export const sizeOf = (some: readonly Pick<Sighting, 'count'>[]): number =>
+  some.reduce((sum, { count = 1 }) => sum + count, 0)
+
 export const hasChange = ({ arrival }: Pick<Facts, 'arrival'>): boolean => arrival === 'due' || arrival === 'applied'
 
 /** True for a process that has fallen silent, and has no agent to say why. */
@@ -102,23 +106,16 @@ export const hasVanished = ({ presence, process }: Facts): boolean => presence =
 export const runsNothing = ({ isStandby, process }: Pick<Facts, 'isStandby' | 'process'>): boolean =>
   isStandby && isSupervisor(process.live?.identity)
 
-/** Why a verdict is what it is. docs/reference/verdicts.md explains each. */
-export type Cause =
-  | ('proven' | 'untried')
-  | ('refused' | 'failed' | 'errors' | 'harm' | 'vanished' | 'cannot-run' | 'went-back')
-  | ('arriving' | 'watching' | 'next-canary')
-  | ('common-failure' | 'lone-failure' | 'no-evidence' | 'blocked' | 'needs-restart' | 'brake')
-
 export interface Finding {
   readonly cause: Cause
   /** For people. */
   readonly reason: string
   /** True if time alone may not end it. It makes the verdict `inconclusive` when it lasts. */
   readonly isDoubt?: boolean | undefined
-  /** The role that it is about, if that is not the one on trial. */
+  /** The role of the processes that `reason` names. */
   readonly role?: string
   /** The instances that cause the doubt, or the one that tries the change next. */
-  readonly doubted?: readonly string[]
+  readonly doubted?: readonly string[] | undefined
   readonly canary?: string
 }
 

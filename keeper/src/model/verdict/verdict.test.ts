@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest'
 import { limits } from '../../base/limits.js'
 import { metricsOf, witnessOf } from './outcome.js'
-import { settledOf } from './settled.js'
-import { leftOut } from './trial.js'
 import { verdictOf } from './verdict.js'
 
 const times = { watchMs: 10_000, startMs: 60_000 }
@@ -50,6 +48,10 @@ const kinds = {
   once: { exits: 1, lastTrouble: 'exit code 1', wellMs: 2_000, provenMs: 0 },
   silent: { ...ill, presence: 'silent' },
   left: { presence: 'left', final: { identity: { labels: {} } } },
+  standby: { isStandby: true },
+  stopped: { presence: 'idle' },
+  job: { presence: 'idle', process: { placement: { job: {} } } },
+  crowd: { count: 100 },
   far: { host: 'h2' },
   'far-silent': { ...ill, presence: 'silent', host: 'h2' },
   old,
@@ -64,6 +66,11 @@ test.each([
   [1, 'well sick sick-reload old', 'good proven'],
   [1, 'well old-unheard', 'pending watching'],
   [undefined, 'silent silent sick', 'inconclusive vanished'],
+  [undefined, 'standby standby', 'inconclusive no-evidence'],
+  [undefined, 'stopped stopped', 'inconclusive no-evidence'],
+  [undefined, 'stopped well', 'good proven'],
+  [undefined, 'job', 'good untried'],
+  [undefined, 'ill ill crowd', 'inconclusive lone-failure'],
   [2, 'well young', 'pending watching'],
   [1, 'unheard', 'pending watching'],
   [2, 'well stalled', 'pending arriving'],
@@ -105,7 +112,7 @@ test.each([
   expect(`${is} ${cause}`).toBe(expected)
 })
 
-test('a standby that has failed halts a change, until an operator goes on without it', () => {
+test('a standby that has failed halts a change', () => {
   const process = { live: { identity: { sdk: 'node +program' } } }
   const failed = witnessOf(
     { ...well, ...kinds.once, benchedBy: 'exit code 1', path: 'a/b/0', process, isStandby: true },
@@ -113,7 +120,7 @@ test('a standby that has failed halts a change, until an operator goes on withou
   )
   const other = witnessOf({ ...well, path: 'a/b/1' }, times)
   const causeWith = (one) => verdictOf({ ...times, witnesses: [one, other], step: 2, stepMs: 60_000 }).cause
-  expect([causeWith(failed), causeWith(leftOut(failed))]).toEqual(['lone-failure', 'proven'])
+  expect(causeWith(failed)).toBe('lone-failure')
 })
 
 const latency = (values, more = {}) => ({
@@ -139,14 +146,4 @@ test.each([
   ['a metric that never came proves nothing', latency([], gone), new Map(), 'no-evidence'],
 ])('with `expect`, %s', (_, metric, baseline, cause) => {
   expect(metricsOf({ expected: [metric] }, baseline)?.cause).toBe(cause)
-})
-
-test.each([
-  ['running', 'coming'],
-  ['backoff', 'broken'],
-])('for a wait without a change, a process that has crashed and is %s is %s', (state, is) => {
-  const run = { state, restarts: 2, exits: [{ ageMs: 500 }], sinceWallMs: 104_000 }
-  const health = { state: 'unhealthy', cause: 'crashing', reason: 'exit code 3' }
-  const facts = { ...well, path: 'a/b/c', health, wasSick: true, changedMs: 0, process: { placement: {}, run } }
-  expect(settledOf(witnessOf(facts, times), { nowMs: 105_000, isChange: false }).is).toBe(is)
 })

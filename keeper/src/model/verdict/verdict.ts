@@ -3,17 +3,18 @@
 import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
-import { isSupervisor } from '../process.js'
+import { isSupervisor, roleOf } from '../process.js'
 import { DEPLOYED_LABEL } from '../records/deploy.js'
+import type { Cause } from '../records/verdict.js'
 import { idleMetricsOf } from './outcome.js'
 import {
-  type Cause,
   type ChangeVerdict,
   type Finding,
   hasChange,
   hasVanished,
   OVERDUE_MS,
   runsNothing,
+  sizeOf,
   type Witness,
 } from './types.js'
 
@@ -33,6 +34,8 @@ export interface Evidence {
   /** For how long the error rate has been worse with the change, and for how long there has been a doubt. */
   readonly worseMs: number
   readonly doubtMs: number
+  /** True if the verdict has been pending for longer than it may. */
+  readonly isOverdue: boolean
 }
 
 type Witnesses = readonly Witness[]
@@ -54,14 +57,28 @@ export function verdictOf(evidence: Evidence): ChangeVerdict {
   const bad = evidence.fault ?? guiltOf(evidence, common !== undefined || evidence.isRecovering)
   if (bad) return { is: 'bad', ...bad }
   const doubt = isPromoted ? undefined : (common ?? doubtOf(evidence))
-  const open = obstacle ?? doubt ?? awaited(saying(all, 'due')) ?? (isPromoted ? undefined : lackOfProof(evidence))
+  const lack = obstacle ?? doubt ?? awaited(saying(all, 'due')) ?? (isPromoted ? undefined : lackOfProof(evidence))
+  const open = lack && evidence.isOverdue && !lack.isDoubt ? overdue(lack, all) : lack
   if (open)
     return { is: open.isDoubt && evidence.doubtMs > limits.problemStuckMs ? 'inconclusive' : 'pending', ...open }
   return { is: 'good', cause: all.some(isFor) ? 'proven' : 'untried', reason: '' }
 }
 
 export const saying = (all: Witnesses, says: Witness['says']): Witness[] => all.filter((one) => one.says === says)
-const instancesOf = (some: Witnesses): string[] => some.map(({ instance }) => instance)
+
+const overdue = ({ reason, ...lack }: Finding, all: Witnesses): Finding => ({
+  ...lack,
+  cause: 'overdue',
+  reason: reason || 'no process has stayed well for a whole watch',
+  isDoubt: true,
+  doubted: instancesOf(saying(all, 'due')),
+})
+
+/** A finding names the processes of one role, because only the readers of that role may see it. */
+const about = (some: Witnesses): Pick<Finding, 'role'> => (some[0] ? { role: roleOf(some[0].path) } : {})
+const sameRole = (some: Witnesses, like: Witness | undefined): Witness[] =>
+  some.filter(({ path }) => like && roleOf(path) === roleOf(like.path))
+const instancesOf = (some: Witnesses): string[] => sameRole(some, some[0]).map(({ instance }) => instance)
 const namesOf = (some: Witnesses): string => briefList(instancesOf(some))
 const isTroubled = ({ troubledMs }: Witness): boolean => troubledMs !== undefined
 const troubleOf = ({ health, lastTrouble }: Witness): string =>
@@ -70,7 +87,8 @@ const troubleOf = ({ health, lastTrouble }: Witness): string =>
 const beganTogether = (a: Witness, b: Witness | undefined): boolean =>
   Math.abs((a.troubledMs ?? Number.NaN) - (b?.troubledMs ?? Number.NaN)) <= limits.rolloutAlikeMs
 
-const isFor = (one: Witness): boolean => one.says === 'well' && !runsNothing(one)
+/** An idle standby proves nothing. */
+const isFor = (one: Witness): boolean => one.says === 'well' && !one.isStandby
 
 /** The processes that lack the change and were healthy. They show what happens without it. */
 const controlsOf = (all: Witnesses): Witness[] =>
@@ -78,9 +96,10 @@ const controlsOf = (all: Witnesses): Witness[] =>
     (one) => (!one.isConcerned || !hasChange(one)) && !one.wasSick && (one.presence === 'here' || isTroubled(one)),
   )
 
-const quoted = ({ instance, finding, delivery }: Witness): Finding | undefined =>
+const quoted = ({ path, instance, finding, delivery }: Witness): Finding | undefined =>
   finding && {
     ...finding,
+    role: roleOf(path),
     reason: `${instance}${delivery?.refusal || finding.cause === 'needs-restart' ? '' : ':'} ${finding.reason}`,
   }
 
@@ -91,11 +110,11 @@ export function commonFailure(all: Witnesses): Finding | undefined {
   const changed = working.filter((one) => one.hasRun && !one.wasSick)
   const failing = changed.filter((one) => one.says === 'against' || (one.says !== 'nothing' && isTroubled(one)))
   const alike = controls.filter((one) => isTroubled(one) && (one.presence === 'here' || beganTogether(one, failing[0])))
-  const share = failing.length / changed.length
-  const isChance = alike.length === 1 && controls.length > 1
-  if (!alike[0] || isChance || !share || alike.length / controls.length <= share / 2) return undefined
+  const share = failing.length / sizeOf(changed)
+  const isChance = alike.length === 1 && sizeOf(controls) > 1
+  if (!alike[0] || isChance || !share || alike.length / sizeOf(controls) <= share / 2) return undefined
   const reason = `${namesOf(alike)} without the change ${alike.length > 1 ? 'fail' : 'fails'}, too: ${troubleOf(alike[0])}`
-  return { cause: 'common-failure', reason, isDoubt: true }
+  return { cause: 'common-failure', reason, isDoubt: true, ...about(alike) }
 }
 
 export function areMostWell(all: Witnesses): boolean {
@@ -103,22 +122,7 @@ export function areMostWell(all: Witnesses): boolean {
   const well = working.filter(
     (one) => one.health.state === 'healthy' && !isTroubled(one) && one.provenAgoMs <= OVERDUE_MS,
   )
-  return well.length > working.length / 2
-}
-
-/** True if several healthy processes have failed with the change, and none is well with it. */
-export function isRoleLost(all: Witnesses): boolean {
-  const failing = all.filter(
-    (one) => one.says === 'against' || (one.hasRun && !one.wasSick && one.says === 'due' && isTroubled(one)),
-  )
-  return failing.length > 1 && !all.some(isFor)
-}
-
-/** While no process is well with the change, a goal must not do without the healthy ones: first those that may still speak. */
-export function neededWithoutProof(all: Witnesses): (one: Witness) => boolean {
-  if (all.some(isFor)) return () => false
-  const maySpeak = (one: Witness): boolean => one.says === 'due' && !one.wasSick
-  return all.some(maySpeak) ? maySpeak : ({ says }) => says === 'against'
+  return sizeOf(well) > sizeOf(working) / 2
 }
 
 /** Why the change is bad. With `isExcused`, failures have another cause. */
@@ -144,24 +148,25 @@ function guiltOf(evidence: Evidence, isExcused: boolean): Finding | undefined {
   const [first, ...others] = changed.filter(
     (one) => one.lastTrouble && one.exits + one.lapses > 0 && one.provenMs < watchMs,
   )
-  if (!first || others.length === 0 || others.length + 1 <= changed.length / 2 || !areControlsHeard(all, first))
+  if (!first || others.length === 0 || others.length + 1 <= sizeOf(changed) / 2 || !areControlsHeard(all, first))
     return undefined
-  return { cause: 'failed', reason: `${namesOf([first, ...others])} failed with the change: ${first.lastTrouble}` }
+  const reason = `${namesOf([first, ...others])} failed with the change: ${first.lastTrouble}`
+  return { cause: 'failed', reason, ...about([first]) }
 }
 
 /** Probes take longer to fail than a start does. So most controls must have passed one since this process failed. */
 function areControlsHeard(all: Witnesses, { troubledMs }: Witness): boolean {
   if (troubledMs === undefined || troubledMs > limits.verdictControlsMs) return true
   const controls = controlsOf(all)
-  return controls.filter((one) => !isTroubled(one) && one.provenAgoMs <= troubledMs).length >= controls.length / 2
+  return sizeOf(controls.filter((one) => !isTroubled(one) && one.provenAgoMs <= troubledMs)) >= sizeOf(controls) / 2
 }
 
 function isLone({ witnesses: all, step }: Evidence): boolean {
-  const { length } = saying(all, 'against')
-  const others = all.filter(
-    (one) => one.wasSent && !one.isStandby && (one.says === 'well' || one.says === 'due'),
-  ).length
-  return step !== 1 && others >= MANY && (length === 1 || length < others * LONE_SHARE)
+  const against = saying(all, 'against')
+  const others = all.filter((one) => one.wasSent && !one.isStandby && (one.says === 'well' || one.says === 'due'))
+  // The failure of a whole role is no chance, however many processes of other roles have the change.
+  const isFew = against.length < sizeOf(others) * LONE_SHARE && sameRole(others, against[0]).length > 0
+  return step !== 1 && sizeOf(others) >= MANY && (against.length === 1 || isFew)
 }
 
 /**
@@ -190,11 +195,12 @@ function doubtOf(evidence: Evidence): Finding | undefined {
     reason: `${what} · that may have another cause`,
     isDoubt: true,
     doubted: instancesOf(some),
+    ...about(some),
   })
   // `keeper exec` reports the failures of its program, so its silence is that of its host.
   const gone = vanishedOf(evidence).filter(({ final }) => !isSupervisor(final?.identity))
   // In a small role, one process that never answered says nothing.
-  const goneMin = all.length <= MANY && !gone[0]?.hasRun ? 2 : Math.max(1, Math.floor(all.length * VANISHED_SHARE))
+  const goneMin = sizeOf(all) <= MANY && !gone[0]?.hasRun ? 2 : Math.max(1, Math.floor(sizeOf(all) * VANISHED_SHARE))
   const isSuspicious = gone.length >= goneMin || gone.some(isNoChance)
   // A rollout without a well process asks one more canary.
   if (isSuspicious && (step === undefined || all.some(isFor) || (isRecovering && gone.length > 1)))
@@ -207,7 +213,8 @@ function awaited(some: Witnesses): Finding | undefined {
   const worst = some.find(({ finding }) => finding?.isDoubt) ?? some.find(({ finding }) => finding)
   const why = worst && quoted(worst)
   if (why?.isDoubt || some.length === 0) return why
-  return { cause: 'arriving', reason: `waits for ${namesOf(some)}${why ? ` · ${why.reason}` : ''}` }
+  const named = sameRole(some, worst ?? some[0])
+  return { cause: 'arriving', reason: `waits for ${namesOf(named)}${why ? ` · ${why.reason}` : ''}`, ...about(named) }
 }
 
 /** For how long all processes with the change have been well. One that has passed a whole watch needs no second. */
@@ -221,8 +228,9 @@ export function goodMsOf({ witnesses, watchMs, stepMs }: Evidence): number {
 }
 
 function lackOfProof(evidence: Evidence): Finding | undefined {
-  const { witnesses: all, watchMs } = evidence
+  const { witnesses: all, watchMs, step } = evidence
   const well = all.filter(isFor)
+  if (well.length === 0 && step === undefined) return withoutEvidence(evidence)
   const doubtful = higherErrors(all) ?? awaited(well.filter(({ finding }) => finding)) ?? unobserved(well)
   const overMs = goodMsOf(evidence) - watchMs
   if (doubtful || overMs < 0) return doubtful ?? { cause: 'watching', reason: '' }
@@ -233,7 +241,8 @@ function lackOfProof(evidence: Evidence): Finding | undefined {
     provenAgoMs > OVERDUE_MS &&
     Math.max(provenAgoMs, overMs) < limits.verdictControlsMs
   const late = watchMs > 0 ? all.filter((one) => (isFor(one) ? one.provenAgoMs > overMs : isUnclear(one))) : []
-  if (late.length > 0) return { cause: 'watching', reason: `waits for a probe or heartbeat of ${namesOf(late)}` }
+  if (late.length > 0)
+    return { cause: 'watching', reason: `waits for a probe or heartbeat of ${namesOf(late)}`, ...about(late) }
   return well.length > 0 ? undefined : withoutEvidence(evidence)
 }
 
@@ -242,7 +251,12 @@ function unobserved(well: Witnesses): Finding | undefined {
   const measured = well.filter(({ expected }) => expected.length > 0).map(idleMetricsOf)
   const idle = measured[0]?.find((metric) => measured.every((some) => some.includes(metric)))
   if (idle === undefined) return undefined
-  return { cause: 'no-evidence', reason: `waits for an observation of ${idle} in ${namesOf(well)}`, isDoubt: true }
+  return {
+    cause: 'no-evidence',
+    reason: `waits for an observation of ${idle} in ${namesOf(well)}`,
+    isDoubt: true,
+    ...about(well),
+  }
 }
 
 /** No process is well with the change. Names the next to try it, which is never the last that may serve. */
@@ -251,7 +265,7 @@ function withoutEvidence(evidence: Evidence): Finding | undefined {
   const waiting = all.filter(({ isReached, presence }) => !isReached && presence === 'here')
   const sick = saying(all, 'sick')
   const mayServe = ({ health: { cause } }: Witness): boolean => !cause || cause === 'probe' || cause === 'hung'
-  const healthy = waiting.filter((one) => !isTroubled(one) && !runsNothing(one))
+  const healthy = waiting.filter((one) => !isTroubled(one) && !one.isStandby)
   const spared = healthy[0] ?? waiting.findLast(mayServe)
   // If most have fallen ill since, they get time to recover, because their failure with the change would go unseen.
   const steady = waiting.filter((one) => one.wasSick || !isTroubled(one))
@@ -273,6 +287,7 @@ function withoutEvidence(evidence: Evidence): Finding | undefined {
       reason: `${namesOf(left)} left with the change, and no process is well with it`,
       isDoubt: true,
       doubted: instancesOf(left),
+      ...about(left),
     }
   if (next) return { cause: 'next-canary', reason: `goes to ${next.instance} next`, canary: next.instance }
   if (waiting[0] && !fit[0])
@@ -280,7 +295,7 @@ function withoutEvidence(evidence: Evidence): Finding | undefined {
   if (step && all.every(({ presence }) => presence === 'left'))
     return { cause: 'no-evidence', reason: 'no process is left to try it', isDoubt: true }
   const mute = sick[0] ? sick : all.filter((one) => one.isConcerned && one.presence === 'silent')
-  if (!mute[0]) return undefined
+  if (!mute[0]) return idleOf(all)
   const how = sick[0]
     ? `${sick[1] ? 'are' : 'is'} as unhealthy with the change as before: ${troubleOf(sick[0])}`
     : 'cannot be heard'
@@ -291,7 +306,20 @@ function withoutEvidence(evidence: Evidence): Finding | undefined {
     reason: `${gone[0] ? `${namesOf(gone)} fell silent with the change · ` : ''}${namesOf(mute)} ${how} · ${rest}`,
     isDoubt: true,
     doubted: instancesOf([...gone, ...mute]),
+    ...about(mute),
   }
+}
+
+/** A job is not expected to run. */
+function idleOf(all: Witnesses): Finding | undefined {
+  const idle = all.filter(
+    ({ isConcerned, isStandby, presence, process }) =>
+      isConcerned && (isStandby || (presence === 'idle' && !process.placement?.job)),
+  )
+  if (!idle[0]) return undefined
+  const why = idle[0].isStandby ? 'it stands by' : idle[0].health.reason
+  const reason = `no process works with the change · ${namesOf(idle)}: ${why}`
+  return { cause: 'no-evidence', reason, isDoubt: true, doubted: instancesOf(idle), ...about(idle) }
 }
 
 /** The mean error rate of the processes; -1 if none reports one. */

@@ -42,6 +42,7 @@ export type Topic =
   | 'telemetry.series'
   | 'telemetry.unasked'
   | 'telemetry.usage'
+  | 'verdict.progress'
   | 'vitals'
   | 'zookeeper.limits'
   | 'zookeeper.shut-out'

@@ -40,18 +40,18 @@ describe('a rollout', () => {
     expect(paths('hold')).toEqual(['push/common', 'push/room'])
   })
 
-  test('stays with a name that restarts, and goes back at the second exit', async () => {
+  test('stays with a name that restarts, and goes back at the third end without a word', async () => {
     const { fleet, rooms, apply, reach, values, end } = await open(slow)
     await apply({ room: 2 })
     await reach('2111')
-    for (const at of [0, 1, 1, 1]) {
+    for (const at of [0, 1, 1, 1, 0]) {
       await fleet.pass(500)
       rooms[at]?.start()
     }
     await fleet.pass(1_000)
     expect(values()).toBe('2111')
     rooms[0]?.start()
-    expect(await end()).toBe('reverted room-0: exited twice')
+    expect(await end()).toBe('reverted room-0: exited 3 times')
   })
 
   test('goes back when a process that is heard does not apply it in time', async () => {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { limits } from '../../../../keeper/src/base/limits.js'
 import type { DeployedRoom } from '../deployed-room.js'
 import { version } from '../room.js'
 import { open } from './deployed.js'
@@ -19,6 +20,7 @@ async function crashLoop() {
   const files = (n: number, file = FILE) => version(n, file, { password: `\${secret:db}` })
   await putSecret('db', 'the first value')
   const { changeSet } = await fleet.apply(files(2))
+  await fleet.pass(limits.changeWatchMs + 15_000)
   isSick = true
   room(2).service.exit(1)
   const run = () => fleet.record('run', 'push/room/room-2')

@@ -233,7 +233,7 @@ describe('a rollout', () => {
 })
 
 test('a config that cures a crash loop does not wait for the backoff', async () => {
-  const text = 'deploy: { count: 3, command: [room, v1] }'
+  const text = 'takeBack: false\ndeploy: { count: 3, command: [room, v1] }'
   const onStart = (room) => {
     room.onValue = (n) => n === 2 && later(room, 300, crash)
   }

@@ -26,32 +26,23 @@ async function afterCrashes(file: string, crashes: number, { code = 3, afterMs =
   }
   await fleet.pass(15_000)
   expect(room(0).isServing).toBe(true)
-  const { revision } = await fleet.apply(version(2, file))
-  const request = { names: ['push/room'], revision, share: 1, settled: true }
-  /** What a plain wait says of room-0, in so many calls. */
-  const follow = async (calls: number) => {
-    const seen = []
-    for (let call = 0; call < calls; call++) {
-      const [{ settling }] = await fleet.ask('changes', 'Follow', request)
-      seen.push(...settling.unsettled.filter(({ instance }) => instance === 'room-0'))
-      await fleet.pass(1_000)
-    }
-    return seen
-  }
-  return { fleet, follow }
+  await fleet.apply(version(2, file))
+  return { fleet }
 }
 
-test.each([3, 1])('a process that served in a crash loop and exits with %d does not clear the change', async (code) => {
-  const { follow } = await afterCrashes(FILE, 2, { code })
-  const seen = await follow(4)
-  const broken = seen.filter(({ state }) => state === 'unhealthy')
-  expect(new Set(broken.map(({ wasSick }) => wasSick))).toEqual(new Set([false]))
+test.each([
+  [3, 1],
+  [1, 2],
+])('without steps, a process that served in a crash loop and exits with %d leaves version %d live', async (code, n) => {
+  const { fleet } = await afterCrashes(FILE, 2, { code })
+  await fleet.pass(120_000)
+  expect(fleet.config('push/room').n).toBe(n)
 })
 
-test('one earlier exit is no sickness, also for a wait that begins after the next', async () => {
-  const { fleet, follow } = await afterCrashes(FILE, 1, { code: 1 })
-  await fleet.pass(12_000)
-  expect(await follow(1)).toMatchObject([{ wasSick: false }])
+test('one earlier exit is no sickness', async () => {
+  const { fleet } = await afterCrashes(FILE, 1, { code: 1 })
+  await fleet.until('the take-back', () => fleet.config('push/room').n === 1, 30_000)
+  expect(fleet.record('hold', 'push/room').reason).toMatch(/^room-0: exited twice/)
 })
 
 test('a rollout goes back when a process that served in a crash loop crashes in a new way', async () => {

@@ -89,7 +89,7 @@ test.each([
   const { revision } = await fleet.apply(version(2, '{}'))
   const request = { names: ['push/room'], revision, share: 1, settled: true, watchMs: 10_000 }
   let verdict = { state: 'pending' }
-  for (let seconds = 0; seconds < 60 && verdict.state === 'pending'; seconds++) {
+  for (let seconds = 0; seconds < 90 && verdict.state === 'pending'; seconds++) {
     await fleet.pass(1_000)
     verdict = (await fleet.ask('changes', 'Follow', request))[0].verdict
   }
@@ -123,7 +123,7 @@ test.each([
   const { revision } = await fleet.apply(version(2, '{}'))
   const request = { names: ['push/room'], revision, share, settled: true, watchMs: 10_000 }
   const verdict = async () => (await fleet.ask('changes', 'Follow', request))[0].verdict
-  for (let seconds = 0; seconds < 25; seconds++) await verdict().then(() => fleet.pass(1_000))
+  for (let seconds = 0; seconds < 70; seconds++) await verdict().then(() => fleet.pass(1_000))
   expect((await verdict()).cause).toBe(cause)
 })
 
@@ -246,10 +246,12 @@ test('a plain wait fails for such a standby, and counts the idle ones apart', as
   const request = { names: ['push/room'], revision, share: 1, settled: true }
   expect((await fleet.ask('changes', 'Follow', request)).at(-1)).toMatchObject({
     enough: false,
-    settling: {
-      unsettled: [{ instance: victim.name, state: 'unhealthy', reason: expect.stringContaining('stands by') }],
+    verdict: {
+      state: 'inconclusive',
+      reason: expect.stringContaining(`${victim.name}: it stands by`),
+      changed: 4,
+      idleStandbys: 1,
     },
-    verdict: { changed: 4, idleStandbys: 1 },
   })
 })
 

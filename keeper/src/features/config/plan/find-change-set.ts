@@ -86,7 +86,7 @@ export function withUndos(changeSets: readonly Stored<ChangeSetRecord>[]): Known
   const undoers = new Map<string, string>()
   const undoneNames = new Map<string, Set<string>>()
   return changeSets.map((changeSet) => {
-    const { id, undoes, isPart, secret } = changeSet.record
+    const { id, undoes, alsoUndoes = [], isPart, secret } = changeSet.record
     const names = namesOf(changeSet.record)
     const open = names.filter((name) => !undoneNames.get(id)?.has(name))
     const isUndone = undone.has(id) || undone.has(changeSet.modRevision) || (names.length > 0 && open.length === 0)
@@ -96,6 +96,10 @@ export function withUndos(changeSets: readonly Stored<ChangeSetRecord>[]): Known
       if (!undoers.has(undoes)) undoers.set(undoes, id)
       if (isPart) undoneNames.set(undoes, new Set([...(undoneNames.get(undoes) ?? []), ...open]))
       else undone.add(undoes)
+      for (const older of alsoUndoes) {
+        undone.add(older)
+        if (!undoers.has(older)) undoers.set(older, id)
+      }
     }
     return { ...changeSet, open, isUndone, undoneBy: undoers.get(id) ?? '' }
   })

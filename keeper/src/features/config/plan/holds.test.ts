@@ -152,7 +152,11 @@ describe('corrected files', () => {
     const shop = makeShop()
     await shop.publish(release(1, 1))
     shop.enter('push', 'room', 'room-0')
-    await shop.publisher.revert((await shop.publish(release(2, 2))).changeSet, 'room-0 refused it', [])
+    await shop.publisher.takeBack(
+      [(await shop.publish(release(2, 2))).changeSet],
+      { is: 'bad', reason: 'room-0 refused it' },
+      [],
+    )
     expect(await shop.publish(release(2, 2, '# again\n'), corrected)).toMatchObject({ changed: false })
     const { deltas, rollouts, changeSet } = await shop.publish(release(3, 2), corrected)
     expect([deltas.map(({ name }) => name), rollouts?.length, held(shop)]).toEqual([
@@ -162,7 +166,7 @@ describe('corrected files', () => {
     ])
 
     // A plain apply ends only the hold of the file that was put back.
-    await shop.publisher.revert(changeSet, 'room-0 refused it', [])
+    await shop.publisher.takeBack([changeSet], { is: 'bad', reason: 'room-0 refused it' }, [])
     await shop.publish(release(1, 2))
     expect(held(shop)).toEqual(['push/room/other'])
     expect(await shop.publish(release(1, 2), corrected)).toMatchObject({ deltas: [{ name: 'push/room/other' }] })

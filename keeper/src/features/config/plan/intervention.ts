@@ -7,7 +7,6 @@ import type { ConfigRecord, ParkedIntervention, PendingRecord, Verdict } from '.
 import { KEEPER_AUTHOR } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
 import { markOperating } from '../../../model/rollout/operating.js'
-import type { Rollout } from '../../../model/rollout/record.js'
 import type { Draft } from '../../../model/rollout/staging.js'
 import { deployGuards, isRestored, rolloutConflicts } from '../../../model/rollout/staging.js'
 import { writeGoingBack, writeLastStep } from '../../../model/rollout/writes.js'
@@ -21,6 +20,7 @@ import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
 import { guardsOf, noAffectedLimit } from './guards.js'
 import { carryRevisions } from './variants.js'
+import { writeChangeWatch, writeWentBack } from './watch.js'
 
 /**
  * Returns the plan that writes `wanted`, the new config records, and sets the holds. `blobs` has the values that the
@@ -46,13 +46,15 @@ export function planIntervention(
   // A hold would keep out the files that the operator publishes after the restore.
   const isUnheld = undone !== undefined && options.author === KEEPER_AUTHOR && isRestored(view, undone)
   const effects = isUnheld ? { ...intervention, holds: [] } : intervention
-  if (drafts.length > 0) writeIntervention(writes, view, drafts, effects, options, wentBack)
-  if (undone) {
-    writeGoingBack(writes, undone, isPart ? holds : undone.record.names, options)
-    writeUnpublished(writes, view, undone, drafts)
-  }
-  const { puts, deletes, compares } = writes
   const touches = touchesOf(view, { drafts, blobs })
+  if (drafts.length > 0) {
+    writeIntervention(writes, view, drafts, effects, options, wentBack)
+    writeChangeWatch(writes, view, { drafts, blobs, touches }, options)
+  }
+  if (undone) writeGoingBack(writes, undone, isPart ? holds : undone.record.names, options)
+  for (const source of undone ? [undone.record.source] : (options.unpublishedFrom ?? []))
+    writeUnpublished(writes, view, source, drafts)
+  const { puts, deletes, compares } = writes
   const values = { fresh: blobs, stored: view }
   return {
     puts,
@@ -81,6 +83,7 @@ function writeIntervention(
   rollout: string | undefined,
 ): void {
   writeDrafts(writes, view, drafts, { ...options, ...undo })
+  writeWentBack(writes, view, { ...options, ...undo })
   writeHolds(writes, view, holds, options, rollout)
   if (compiledAt !== undefined) writes.expectUnwritten(recordRange(view.namespace, 'config'), view.revision)
   const names = new Set(drafts.map(({ record }) => record.name))
@@ -126,20 +129,20 @@ export function publishedSince(view: PublishView, { compiledAt, holds: [edited =
 }
 
 /**
- * Removes the configs of a rollout that `drafts` revert from its source's record of published configs. Otherwise a later
+ * Removes the configs that `drafts` take back from their source's record of published configs. Otherwise a later
  * publish of a fixed program would omit the config that was reverted with the bad one.
  */
-function writeUnpublished(writes: Writes, view: PublishView, rollout: Rollout, drafts: readonly Draft[]): void {
-  const source = view.source(rollout.record.source)
+function writeUnpublished(writes: Writes, view: PublishView, name: string, drafts: readonly Draft[]): void {
+  const source = view.source(name)
   if (!source) return
   const published = new Map(Object.entries(source.record.published))
   const { prefixes } = ownersOf(view)
   for (const { record } of drafts) {
-    const owner = prefixes.get(prefixOf(record.name)) ?? rollout.record.source
+    const owner = prefixes.get(prefixOf(record.name)) ?? name
     if (record.removed) published.delete(record.name)
-    else if (owner === rollout.record.source) published.set(record.name, digestOf(record))
+    else if (owner === name) published.set(record.name, digestOf(record))
   }
-  const key = recordKey(view.namespace, 'source', rollout.record.source)
+  const key = recordKey(view.namespace, 'source', name)
   writes.expect(key, source)
   writes.put(key, 'source', { ...source.record, published: Object.fromEntries(published) })
 }

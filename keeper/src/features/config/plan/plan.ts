@@ -20,6 +20,7 @@ import { approvedAhead, withStops } from './approval.js'
 import { deltaOf } from './deltas.js'
 import { clusterFileGuards, guardsOf, listGuards, noAffectedLimit } from './guards.js'
 import { type Proposal, propose } from './proposal.js'
+import { mayGoBack, writeChangeWatch, writeWentBack } from './watch.js'
 import {
   narrowed,
   revertedParking,
@@ -94,9 +95,14 @@ function planProposal(
   const writes = new Writes()
   const [way] = ways
   const undoing = way && way.why !== 'restored' && { undoes: way.id }
-  if (drafts.length > 0) writeDrafts(writes, view, drafts, { ...options, ...undoing }, staging.roles.length > 0)
+  const goesBack = mayGoBack(view, change, options)
+  if (drafts.length > 0) {
+    writeDrafts(writes, view, drafts, { ...options, ...undoing }, staging.roles.length > 0)
+    writeWentBack(writes, view, { ...options, ...undoing })
+    writeChangeWatch(writes, view, change, options, { goesBack: goesBack && !way && !staging.isAtOnce, staging })
+  }
   if (way) writeWayBack(writes, way, options)
-  if (staging.roles.length > 0) writeBeginning(writes, view, drafts, staging, options)
+  if (staging.roles.length > 0) writeBeginning(writes, view, drafts, staging, options, goesBack)
   writeSources(writes, view, source, proposal, options)
   expectTargets(writes, view, drafts, proposal.published)
   writeReleases(writes, view, proposal, options)

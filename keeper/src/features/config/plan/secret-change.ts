@@ -9,7 +9,12 @@ import { decodeText, encodeText } from '../../../base/codec.js'
 import { KeeperError } from '../../../base/errors.js'
 import { sha256 } from '../../../compiler/text/canonical.js'
 import type { Stored } from '../../../model/read.js'
-import type { ChangedSecret, ChangeSetRecord, ConfigRecord } from '../../../model/records/config.js'
+import {
+  type ChangedSecret,
+  type ChangeSetRecord,
+  type ConfigRecord,
+  namesSecret,
+} from '../../../model/records/config.js'
 import { placeholderOf } from '../../../model/records/secret.js'
 import { recordRange } from '../../../model/records.js'
 import type { Rollout } from '../../../model/rollout/record.js'
@@ -24,6 +29,7 @@ import type { ChangeSetPlan, PublishOptions, PublishView, SecretRolloutRequest }
 import { secretDelta } from './deltas.js'
 import { guardsOf, noAffectedLimit } from './guards.js'
 import { carryRevisions } from './variants.js'
+import { mayGoBack, writeChangeWatch, writeWentBack } from './watch.js'
 
 /** Plans a new value that reaches each role by its steps. Throws E_SECRET_UNKNOWN, E_ROLLING_OUT. */
 export function planSecretRollout(
@@ -33,7 +39,7 @@ export function planSecretRollout(
 ): ChangeSetPlan {
   if (!view.secret(name)) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
   const change = changeOf(view, name)
-  const staging = planStaging(view, change, {})
+  const staging = planStaging(view, change, options)
   const [blocking] = staging.guards
   if (blocking)
     throw new KeeperError('E_ROLLING_OUT', `a rollout of the secret ${name} ${blocking.message}: try again then`)
@@ -43,7 +49,9 @@ export function planSecretRollout(
   const value = { sealed, origin: options.changeSet }
   const secret = writeSecret(writes, view, { name, value, repeats: repeats?.(options.wallMs) }, options)
   writeDrafts(writes, view, drafts, { ...options, secret }, true)
-  if (drafts.length > 0) writeBeginning(writes, view, drafts, staging, options)
+  const goesBack = mayGoBack(view, change, options)
+  if (drafts.length > 0) writeBeginning(writes, view, drafts, staging, options, goesBack)
+  if (!secret.repeats && !secret.adopts) writeChangeWatch(writes, view, change, options, { goesBack, staging })
   return { ...planOf(writes, view, change, secret), drafts, rollouts: staging.roles, problems: staging.problems }
 }
 
@@ -66,6 +74,8 @@ export function planSecretUndo(
   const writes = new Writes()
   const secret = writeSecret(writes, view, { name, value }, options)
   writeDrafts(writes, view, drafts, { ...options, secret, undoes: target.record.id })
+  writeWentBack(writes, view, { ...options, undoes: target.record.id })
+  writeChangeWatch(writes, view, change, options)
   if (rollout)
     writeEnd(writes, rollout, {
       as: 'reverted',
@@ -108,7 +118,7 @@ export function valueBefore(
 
 /** The live configs that name a secret. */
 export const usersOf = (view: Pick<PublishView, 'configs'>, name: string): Stored<ConfigRecord>[] =>
-  view.configs().filter(({ record }) => record.secrets?.some((use) => use.name === name))
+  view.configs().filter(({ record }) => namesSecret(record, name))
 
 /** Those of them that processes get. A role file names a secret only as the login of its artefact. */
 export const deliveredUsersOf = (view: Pick<PublishView, 'configs'>, name: string): Stored<ConfigRecord>[] =>

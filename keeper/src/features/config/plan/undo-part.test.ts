@@ -78,7 +78,7 @@ test.each(['shop/lb', 'shop/lb/more', '_keeper/roles/shop/lb'])(
       ],
     })
     expect([record.ended, record.roles[1].restarts]).toEqual([undefined, undefined])
-    await shop.publisher.revert(id, 'db-0 fails', [])
+    await shop.publisher.takeBack([id], { is: 'bad', reason: 'db-0 fails' }, [])
     expect(['db', 'common', 'lb'].map((one) => shop.value(`shop/${one}`))).toEqual([{ n: 1 }, { n: 1 }, { n: 1 }])
   },
 )

@@ -74,7 +74,7 @@ export function undoDrafts(
   const sorted = names.toSorted()
   requireUnmoved(view, target, sorted)
   const blobs = new Map<string, Uint8Array>()
-  return { drafts: sorted.flatMap((name) => draftOf(view, target, name, undoId, blobs)), blobs }
+  return { drafts: sorted.flatMap((name) => undoDraftOf(view, target, name, undoId, blobs)), blobs }
 }
 
 /** The configs of a change set, as far as the history reaches. */
@@ -115,7 +115,7 @@ function isUnchangedSince(view: PublishView, { record, modRevision }: FoundChang
   return isUnfinishedWave(view, record) && differInOperatingKeys(left, live, view.blob)
 }
 
-function draftOf(
+function undoDraftOf(
   view: PublishView,
   target: Stored<ChangeSetRecord>,
   name: string,
@@ -125,22 +125,38 @@ function draftOf(
   const live = view.config(name)
   if (!live) return []
   const old = recordBefore(view, target, name)
-  if (old && contentOf(old) !== contentOf(live.record)) requireBlobs(view, old, `before r${target.modRevision}`)
   // Only operating keys can have changed since, such as `count`. The undo keeps those edits.
   const rolledOut = view.historyAt(name, target.modRevision)?.config
   const isEdited = rolledOut !== undefined && contentOf(rolledOut) !== contentOf(live.record)
-  const wanted =
+  const withEdits = (): ConfigRecord | undefined =>
     old && !old.removed && isEdited ? withOperatingKeys(view, { old, rolledOut, live: live.record }, blobs) : old
+  return draftOf(view, { name, old, revision: target.modRevision }, changeSet, withEdits)
+}
+
+/** The draft that restores `old`, the record from before `revision`. There is none if that is live. */
+export function draftOf(
+  view: PublishView,
+  { name, old, revision }: { readonly name: string; readonly old: ConfigRecord | undefined; readonly revision: number },
+  changeSet: string,
+  adapted: () => ConfigRecord | undefined = () => old,
+): Draft[] {
+  const live = view.config(name)
+  if (!live) return []
+  if (old && contentOf(old) !== contentOf(live.record)) requireBlobs(view, old, `before r${revision}`)
+  const wanted = adapted()
   const record = wanted ? restored(wanted, live, changeSet) : removedRecord(live.record, changeSet)
-  if (contentOf(record) === contentOf(live.record)) return []
-  return [{ record, before: live }]
+  return contentOf(record) === contentOf(live.record) ? [] : [{ record, before: live }]
 }
 
 /**
  * Returns a config's record from before the change set, or undefined if the change set added the config. Throws
  * E_NOT_FOUND if the history does not reach back that far.
  */
-function recordBefore(view: PublishView, target: Stored<ChangeSetRecord>, name: string): ConfigRecord | undefined {
+export function recordBefore(
+  view: PublishView,
+  target: Stored<ChangeSetRecord>,
+  name: string,
+): ConfigRecord | undefined {
   const revisions = view.historyRevisions(name)
   const before = revisions.findLast((revision) => revision < target.modRevision)
   if (before !== undefined) return view.historyAt(name, before)?.config

@@ -6,6 +6,7 @@ import { answerOf } from '../../../model/answers.js'
 import { newChangeSetId } from '../../../model/history.js'
 import { KEEPER_AUTHOR, type PendingRecord } from '../../../model/records/config.js'
 import { SECRET_ACTION } from '../../../model/records/secret.js'
+import type { StoredVerdict } from '../../../model/records/verdict.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { findRollout } from '../../../model/rollout/writes.js'
 import { WAY_BACK_RULE } from '../../../model/sources.js'
@@ -32,6 +33,7 @@ import { idleReleases, planChangeSet } from '../plan/plan.js'
 import { planRollback } from '../plan/rollback.js'
 import { withRolledBackDependents } from '../plan/rollback-dependents.js'
 import { planSecretRollout } from '../plan/secret-change.js'
+import { planTakeBack } from '../plan/take-back.js'
 import { planUndo } from '../plan/undo.js'
 import { ownersOf } from '../records/owners.js'
 import { viewOf } from '../records/view.js'
@@ -70,6 +72,8 @@ export interface PublisherOptions {
   readonly readers?: () => Promise<PublishView['readers']>
   /** Warnings about changed keys that no running process takes. */
   readonly keyWarnings?: KeyWarnings
+  /** True for `keeper dev`, whose user breaks things on purpose. */
+  readonly neverTakesBack?: boolean | undefined
 }
 
 /** Fields that all requests have. */
@@ -84,6 +88,7 @@ export class Publisher {
   readonly #clock: Clock
   readonly #random: Random
   readonly #writer: ChangeSetWriter
+  readonly #neverTakesBack: boolean
   readonly #keyWarnings: PublisherOptions['keyWarnings']
   /** Why this member must not publish (E_SETTINGS_DIFFER); undefined when it may. */
   readonly refusedHere: () => KeeperError | undefined
@@ -97,6 +102,7 @@ export class Publisher {
     this.#clock = clock
     this.#random = random
     this.#keyWarnings = options.keyWarnings
+    this.#neverTakesBack = options.neverTakesBack === true
     this.refusedHere = refusedHere
     this.#writer = new ChangeSetWriter({
       member,
@@ -277,13 +283,11 @@ export class Publisher {
     return this.#writer.write({ ...writeRequestOf(request, options), permission: 'approve', plan })
   }
 
-  /** Reverts a failing rollout. `reason` quotes a process of `role`. Rejects with E_NOT_FOUND if it has ended. */
-  revert(id: string, reason: string, guardedBy: readonly Compare[], role?: string): Promise<PublishResult> {
-    const options = this.#options({ author: KEEPER_AUTHOR, reason }, { source: 'undo', action: 'undo' })
-    const plan = (view: PublishView) => {
-      if (findRollout(view, id)?.record.ended) throw new KeeperError('E_NOT_FOUND', `the rollout ${id} has ended`)
-      return planUndo(view, { changeSet: id }, { ...options, reasonOf: role }).plan
-    }
+  /** Takes failing change sets back. Rejects as `planTakeBack` throws. */
+  takeBack(ids: readonly string[], verdict: StoredVerdict, guardedBy: readonly Compare[]): Promise<PublishResult> {
+    const by = { author: KEEPER_AUTHOR, reason: verdict.reason }
+    const options = { ...this.#options(by, { source: 'undo', action: 'undo' }), verdict }
+    const plan = (view: PublishView) => planTakeBack(view, ids, options)
     return this.#writer.write({ ...writeRequestOf({}, options), plan, guardedBy })
   }
 
@@ -377,7 +381,9 @@ export class Publisher {
     const { author, reason, gitCommit = '', spreadMs = 0, affected } = request
     const changeSet = request.wave?.changeSet || request.takeBackId || newChangeSetId(this.#random)
     const wallMs = this.#clock.wall()
-    const how = { gitCommit, spreadMs, ...(affected !== undefined && { affected }) }
+    const { wave } = request
+    const watch = { watchMs: wave?.watchMs, neverGoesBack: this.#neverTakesBack || (wave && !wave.needsUndo) }
+    const how = { gitCommit, spreadMs, ...watch, ...(affected !== undefined && { affected }) }
     return { ...rest, ...how, author, reason, changeSet, wallMs, takeover: false, release: [] }
   }
 

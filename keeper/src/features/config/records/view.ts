@@ -10,6 +10,7 @@ import { recordKey } from '../../../model/records.js'
 import { readRoleNames, roleFileName } from '../../../model/role.js'
 import { secretsViewOf } from '../../../model/secret-writes.js'
 import { readShutOut } from '../../../model/shut-out.js'
+import { readWatched, storesVerdicts } from '../../../model/verdict/stored.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { PublishView } from '../types.js'
@@ -67,6 +68,8 @@ export function viewOf(
     // `ledSinceMs: 0` allows no grace period after an outage of the keepers.
     unhealthy: (role) =>
       new Set(nowMs === undefined ? [] : readUnhealthy(store, role, { nowMs, ledSinceMs: 0 }).keys()),
+    storesVerdicts: storesVerdicts(store, namespace),
+    watched: (revision) => readWatched(store, revision),
     placed: (role) => readPlaced(store, role),
   }
 }

@@ -28,7 +28,7 @@ export function writeDrafts(
   if (isBulk) writes.expectUnwritten(recordRange(view.namespace, 'config'), view.revision)
   compareBlobs(writes, view, drafts)
   compareSecrets(writes, view, drafts)
-  const { author, reason, wallMs, action, changeSet, undoes, isPart, secret, reasonOf } = options
+  const { author, reason, wallMs, action, changeSet, undoes, alsoUndoes, isPart, secret, verdict } = options
   const names = drafts.filter(({ record }) => !record.removed).map(({ record }) => record.name)
   const removed = drafts.filter(({ record }) => record.removed).map(({ record }) => record.name)
   const record: ChangeSetRecord = {
@@ -42,8 +42,9 @@ export function writeDrafts(
     wallMs,
     action,
     ...(undoes !== undefined && { undoes }),
+    ...(alsoUndoes?.[0] && { alsoUndoes }),
     ...(isPart && { isPart }),
-    ...(reasonOf && { reasonOf }),
+    ...(verdict?.role && { reasonOf: verdict.role }),
     ...(secret && { secret }),
     ...approvedBy(options),
   }

@@ -19,7 +19,7 @@ import { rollbackFromWire } from './configs-service.js'
 import { changeSetView } from './control-service.js'
 import { endWave } from './end-wave.js'
 import { explain } from './explain.js'
-import { followChange, type Watches } from './follow.js'
+import { followChange } from './follow.js'
 import { diff, edit, sendFiles } from './live-files.js'
 import { requireChangeSet, requireNoNewerSecret, visibleTo } from './permitted.js'
 import { plan } from './plan.js'
@@ -27,11 +27,10 @@ import { affectedLimit, type Requester, requesterOf, spreadOf } from './publish-
 
 /** keeper.v1.Changes: plan, follow, undo, diff, explain and edit. */
 export function changesService(context: ConfigContext, calls: Calls): ChangesHandlers {
-  const watches: Watches = new Map()
   const limited = atMost(limits.appliesInFlightMax)
   return {
     Plan: calls.bidi((requests, sink, caller) => limited(caller, () => plan(context, requests, sink, caller))),
-    Follow: calls.serverStream((request, sink, caller) => followChange(context, request, sink, caller, watches)),
+    Follow: calls.serverStream((request, sink, caller) => followChange(context, request, sink, caller)),
     Undo: calls.unary((request, caller) => undo(context, request, caller, {})),
     FindChangeSet: calls.unary(async (request, caller) => {
       // The check returns the id to use. An empty id stands for the newest change set that the caller may see.

@@ -6,7 +6,6 @@ import type {
   HistoryEntry,
   HistoryRequest__Output,
   HistoryResponse,
-  LedgerRow,
   RollbackRequest__Output,
 } from '@keeper/proto'
 import { Changes } from '../../../base/change-flag.js'
@@ -21,7 +20,7 @@ import { readConfigs, readPaths, readRecord } from '../../../model/read.js'
 import type { HistoryRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { isOwnFile } from '../../../model/sources.js'
-import { bystandersOf, earlierVictims, recentlyRepeated } from '../../../model/verdict/victims.js'
+import { unprovenRevisions } from '../../../model/verdict/told.js'
 import { fencedRows } from '../../../session/fenced.js'
 import { type Caller, type Calls, type Sink, uint } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
@@ -72,9 +71,10 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
       const nodes = context.unbridged?.(request.namespace || DEFAULT_NAMESPACE, [request.name || BRIDGE_CONFIG]) ?? []
       const unbridged = nodes.map(({ name }) => name).filter((name) => caller.rights.may('read', name))
       const view = await ledger(context, request)
+      const { store } = context.member
       const lost =
         request.withLost && (request.namespace || DEFAULT_NAMESPACE) === DEFAULT_NAMESPACE
-          ? configsLostWith(context, view.rows)
+          ? [...unprovenRevisions(store, readPaths(store, DEFAULT_NAMESPACE, 'config')).keys()]
           : []
       return { ...view, oldSinceMs, unbridged, lostWith: lost.filter((name) => caller.rights.may('read', name)) }
     }),
@@ -193,15 +193,6 @@ async function ledger(context: ConfigContext, request: { name: string; namespace
     throw new KeeperError('E_NOT_FOUND', `no config ${name}, and no process asks for it`, { name })
   const view = ledgerView(context, entries)
   return { ...view, keys, rows: [...(view.rows ?? []), ...fencedRows(context, namespace, name)] }
-}
-
-function configsLostWith({ member: { store }, quorum }: ConfigContext, rows: readonly LedgerRow[]): string[] {
-  const read = new Set(rows.map(({ cluster, role, name }) => `${cluster}/${role} ${name}`))
-  const reads = (role: string, name: string): boolean => read.has(`${role} ${name}`)
-  const change = { names: readPaths(store, DEFAULT_NAMESPACE, 'config'), revision: 0, reads }
-  const { nowMs } = quorum.moment()
-  const harmful = bystandersOf(store, recentlyRepeated(store, change, nowMs), nowMs).map(({ config }) => config)
-  return [...new Set([...earlierVictims(store, change, nowMs).flatMap(({ suspects }) => suspects), ...harmful])]
 }
 
 async function watchLedger(

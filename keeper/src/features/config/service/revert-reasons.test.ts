@@ -18,7 +18,11 @@ test.each([
   const seen = (author) => reasonFor(reader, shop.member.store, { author, reason: 'api-1 refused' })
   await shop.publish(files(1))
   expect(seen('keeper'), 'without its change set').toBe(HIDDEN_REASON)
-  await shop.publisher.revert((await shop.publish(files(2))).changeSet, 'api-1 refused', [], role)
+  await shop.publisher.takeBack(
+    [(await shop.publish(files(2))).changeSet],
+    { is: 'bad', reason: 'api-1 refused', role },
+    [],
+  )
   expect(seen('keeper')).toBe(isShown ? 'api-1 refused' : HIDDEN_REASON)
   expect(seen('ann')).toBe('api-1 refused')
 })

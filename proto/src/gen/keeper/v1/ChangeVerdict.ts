@@ -1,5 +1,6 @@
 // Original file: proto/keeper/v1/rollout.proto
 
+import type { Long } from '@grpc/proto-loader';
 
 export interface ChangeVerdict {
   'state'?: (string);
@@ -14,6 +15,9 @@ export interface ChangeVerdict {
   'sickBeforeCount'?: (number);
   'doubted'?: (string)[];
   'idleStandbys'?: (number);
+  'revision'?: (number | string | Long);
+  'fate'?: (string);
+  'watchLeftMs'?: (number);
 }
 
 export interface ChangeVerdict__Output {
@@ -29,4 +33,7 @@ export interface ChangeVerdict__Output {
   'sickBeforeCount': (number);
   'doubted': (string)[];
   'idleStandbys': (number);
+  'revision': (string);
+  'fate': (string);
+  'watchLeftMs': (number);
 }

@@ -8,6 +8,8 @@ export interface Wave {
   'needsUndo'?: (boolean);
   'leavesOut'?: (boolean);
   'leftOut'?: (string)[];
+  'watchMs'?: (number);
+  '_watchMs'?: "watchMs";
 }
 
 export interface Wave__Output {
@@ -16,4 +18,6 @@ export interface Wave__Output {
   'needsUndo': (boolean);
   'leavesOut': (boolean);
   'leftOut': (string)[];
+  'watchMs'?: (number);
+  '_watchMs'?: "watchMs";
 }

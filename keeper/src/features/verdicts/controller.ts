@@ -1,0 +1,218 @@
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { changeSetAt } from '../../model/history.js'
+import { isControlPaused, readRecord, readRecords } from '../../model/read.js'
+import { KEEPER_AUTHOR } from '../../model/records/config.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
+import type { StoredVerdict, VerdictEnd, VerdictRecord } from '../../model/records/verdict.js'
+import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
+import { StatusReader } from '../../model/status/read.js'
+import { namesReachedBy } from '../../model/verdict/concerned.js'
+import {
+  isOpen,
+  readOpenVerdicts,
+  readWatched,
+  resultOf,
+  type Watched,
+  writeVerdict,
+} from '../../model/verdict/stored.js'
+import { rolloutAt, type WatchProgress } from '../../model/verdict/told.js'
+import { byPath, type Judged } from '../../model/verdict/trial.js'
+import { sizeOf } from '../../model/verdict/types.js'
+import { type Reconciler, type Scope, termCondition } from '../../runtime/controller.js'
+import type { RecordChange } from '../../runtime/record-watch.js'
+import type { RolloutConfigs } from '../config/types.js'
+import type { Platform } from '../feature.js'
+import type { NotHealthy, Rows } from '../processes/types.js'
+import type { Deployments } from '../rollout/types.js'
+import { ChangeWatch } from './change-watch.js'
+import type { Round, Watch } from './types.js'
+
+export interface WatchesOptions extends Pick<Platform, 'member' | 'clock' | 'quorum'> {
+  readonly configs: Pick<RolloutConfigs, 'takeBack'>
+  readonly rows: Rows
+  readonly notHealthy: NotHealthy
+  readonly deployments: Pick<Deployments, 'waitOf'>
+}
+
+/** A change of one of these may be a failure that is over by the next look. */
+export const tracedKinds = ['run', 'lastword', 'demoted', 'unlisted'] as const
+
+interface Open {
+  watched: Watched
+  /** From the first look on. */
+  seen?: { readonly watch: Watch; readonly firstAt: number; lastAt: number; progress?: WatchProgress }
+}
+
+type News = Pick<VerdictRecord, 'result' | 'end'>
+
+/** Judges the open verdicts during one leader term, stores their results, and takes bad changes back. */
+export class Watches implements Reconciler {
+  readonly #options: WatchesOptions
+  readonly #scope: Scope
+  /** By revision, the oldest first. A new leader watches each again. */
+  readonly #open = new Map<number, Open>()
+  /** By path: the revision at which one of its `tracedKinds` last changed. Empty without an open verdict. */
+  readonly #traced = new Map<string, number>()
+  #pauseMs: number = limits.rolloutCheckMs
+  /** When the next round is due. A change gets one pause to arrive, so that no look slows its push. */
+  #dueAt: number | undefined
+
+  constructor(options: WatchesOptions, scope: Scope) {
+    const { store } = options.member
+    this.#options = options
+    this.#scope = scope
+    for (const watched of readOpenVerdicts(store)) this.#open.set(watched.revision, { watched })
+    for (const kind of this.#open.size > 0 ? tracedKinds : [])
+      for (const { path, kv } of readRecords(store, DEFAULT_NAMESPACE, kind)) this.changed({ kind, path, kv })
+  }
+
+  progress(revisions: readonly number[]): Record<number, WatchProgress | undefined> {
+    return Object.fromEntries(revisions.map((revision) => [revision, this.#open.get(revision)?.seen?.progress]))
+  }
+
+  changed({ kind, path, kv }: RecordChange): boolean {
+    if (kind !== 'verdict') {
+      if (kv && this.#open.size > 0) this.#traced.set(path, Math.max(kv.modRevision, this.#traced.get(path) ?? 0))
+      return false
+    }
+    const revision = Number(path)
+    const record = kv && decodeRecord('verdict', kv.value)
+    if (!kv || !record || !isOpen(record)) {
+      this.#open.delete(revision)
+      return false
+    }
+    this.#open.set(revision, {
+      ...this.#open.get(revision),
+      watched: { record, revision, modRevision: kv.modRevision },
+    })
+    return true
+  }
+
+  async reconcile(): Promise<number | undefined> {
+    const { clock } = this.#options
+    const [since = Number.POSITIVE_INFINITY] = this.#open.keys()
+    for (const [path, revision] of this.#traced) if (revision < since) this.#traced.delete(path)
+    if (this.#open.size === 0) {
+      this.#dueAt = undefined
+      return undefined
+    }
+    const now = clock.monotonic()
+    this.#dueAt ??= now + this.#pauseMs
+    if (now < this.#dueAt) return this.#dueAt - now
+    const due = this.#due(now)
+    if (due.length > 0) await this.#judge(due, await this.#gather(since, now))
+    this.#dueAt = clock.monotonic() + this.#pauseMs
+    return this.#pauseMs
+  }
+
+  /** The watches that need a look, those that have waited longest first. */
+  #due(now: number): Open[] {
+    const { store } = this.#options.member
+    for (const open of this.#open.values()) {
+      const set = open.seen ? undefined : changeSetAt(store, open.watched.revision)
+      if (set) open.seen = { watch: new ChangeWatch(store, open.watched, set), firstAt: now, lastAt: 0 }
+    }
+    return [...this.#open.values()]
+      .filter(({ watched, seen }) => seen && (!watched.record.result || now - seen.lastAt >= limits.watchCheckMaxMs))
+      .sort((a, b) => (a.seen?.lastAt ?? 0) - (b.seen?.lastAt ?? 0))
+  }
+
+  async #gather(since: number, now: number): Promise<Round> {
+    const { member, quorum, notHealthy, deployments } = this.#options
+    const { store } = member
+    const exceptions = new Set([...notHealthy(quorum.moment()), ...this.#traced.keys()])
+    const newest = new Map<string, number>()
+    const paths = new Set(exceptions)
+    for (const [revision, { watched, seen }] of this.#open) {
+      for (const path of seen?.watch.tracked ?? []) paths.add(path)
+      for (const name of watched.record.result ? [] : (seen?.watch.names ?? [])) newest.set(name, revision)
+    }
+    // An agent's heartbeat proves that its reports are current.
+    const agents = [...paths].flatMap((path) => {
+      const host = readRecord(store, DEFAULT_NAMESPACE, 'placement', path)?.record.host
+      return host ? `${AGENT_ROLE}/${host}` : []
+    })
+    const watch = { since, paths: [...new Set([...paths, ...agents])] }
+    const { rows, isCurrentAt } = await this.#options.rows.gather({ watch })
+    const workMs = sizeOf(rows) * limits.rolloutCheckPerProcessMs + rows.length * limits.watchCheckPerExceptionMs
+    this.#pauseMs = Math.min(limits.watchCheckMaxMs, Math.max(limits.rolloutCheckMs, workMs))
+    const moment = quorum.moment()
+    const statuses = new StatusReader(store, moment, rows)
+    const waitOf: Round['waitOf'] = (path) => deployments.waitOf(path)
+    return { store, moment, now, statuses, rows: byPath(rows), exceptions, newest, isCurrentAt, waitOf }
+  }
+
+  async #judge(due: readonly Open[], round: Round): Promise<void> {
+    const news = new Map<Watched, News>()
+    const count = Math.ceil(limits.watchWorkMax / (limits.watchWork + round.rows.size + round.exceptions.size))
+    for (const { watched, seen } of due.slice(0, count)) {
+      // A take-back may have closed it.
+      if (!seen || !this.#open.has(watched.revision)) continue
+      seen.lastAt = round.now
+      seen.progress = seen.watch.judge(round)
+      const { judged } = seen.progress
+      const found = watched.record.result
+        ? this.#laterNews(watched, judged)
+        : await this.#firstNews(watched, judged, round, round.now - seen.firstAt)
+      if (found) news.set(watched, found)
+    }
+    if (news.size === 0) return
+    await this.#scope.transact((tx) => {
+      for (const [watched, found] of news)
+        if (readWatched(tx.store, watched.revision)?.modRevision === watched.modRevision)
+          writeVerdict(tx, watched, found)
+    })
+  }
+
+  /** A doubt is stored only when the watch is over, because it may still turn out to be a failure. */
+  async #firstNews(watched: Watched, judged: Judged, round: Round, ageMs: number): Promise<News | undefined> {
+    const { is } = judged
+    if (is === 'pending' || (is === 'inconclusive' && ageMs < watched.record.watchMs)) return undefined
+    const result = resultOf(judged, is, this.#options.clock.wall())
+    if (is !== 'bad' || !this.#goesBack(watched)) return { result }
+    try {
+      await this.#options.configs.takeBack(this.#blamedWith(watched, result, round), result, termCondition(this.#scope))
+      return undefined
+    } catch (error) {
+      if (!(error instanceof KeeperError) || error.kind.retry || error.code === 'E_CONFLICT') throw error
+      return { result: { ...result, reason: `${result.reason} · it cannot go back: ${error.message}` } }
+    }
+  }
+
+  /** Nothing moves by itself during a pause. After a restore, the keepers do not know what has happened since. */
+  #goesBack({ record: { subject, storeEpoch, result } }: Watched): boolean {
+    const { member } = this.#options
+    const isRestored = storeEpoch !== member.status().identity.storeEpoch
+    return subject.goesBack && !result && !isRestored && !isControlPaused(member.store)
+  }
+
+  /** A refusal names its change. Any other failure may come from each change of the role whose watch still runs. */
+  #blamedWith(failing: Watched, { cause, role }: StoredVerdict, round: Round): string[] {
+    return [...this.#open.values()].flatMap(({ watched, seen }) => {
+      const isSuspect = cause === 'failed' && this.#goesBack(watched) && seen?.watch.reaches(round, role)
+      return seen && (watched.revision === failing.revision || isSuspect) ? seen.watch.id : []
+    })
+  }
+
+  /** After its watch a change never goes back, but its processes may still prove it, or recover. */
+  #laterNews({ record, revision }: Watched, judged: Judged): News | undefined {
+    const { member, clock } = this.#options
+    const { store } = member
+    const end = (as: VerdictEnd['as']): News => ({
+      end: { as, author: KEEPER_AUTHOR, reason: '', wallMs: clock.wall() },
+    })
+    if (judged.is === 'good' && record.result?.is === 'inconclusive')
+      return { result: resultOf(judged, 'good', clock.wall()) }
+    const rollout = rolloutAt(store, revision)
+    if (rollout && !rollout.record.ended) return undefined
+    if (judged.is === 'good') return end('recovered')
+    const set = changeSetAt(store, revision)
+    const newer = set?.secret
+      ? [readRecord(store, DEFAULT_NAMESPACE, 'secret', set.secret.name)]
+      : (set ? namesReachedBy(store, set) : []).map((name) => readRecord(store, DEFAULT_NAMESPACE, 'config', name))
+    const isProven = (one: { readonly modRevision: number } | undefined): boolean =>
+      readWatched(store, one?.modRevision ?? 0)?.record.result?.is === 'good'
+    return newer.every(isProven) ? end('replaced') : undefined
+  }
+}

@@ -1,0 +1,38 @@
+import { limits } from '../../base/limits.js'
+import type { LeaderProgress } from '../../model/verdict/told.js'
+import { Leading } from '../../runtime/controller.js'
+import { MemberCall } from '../../runtime/member-call.js'
+import type { Feature, Platform } from '../feature.js'
+import { tracedKinds, Watches, type WatchesOptions } from './controller.js'
+
+export interface VerdictsOptions extends Omit<WatchesOptions, keyof Platform> {
+  /** The progress of the rollouts at this member. */
+  readonly steps: () => LeaderProgress['steps']
+}
+
+export interface VerdictsFeature extends Feature {
+  /** The leader's last look at these watches, and at all rollouts. Never rejects. */
+  progressAtLeader(revisions: readonly number[]): Promise<LeaderProgress>
+}
+
+/** Watches each change that has no steps, stores its verdict, and takes it back if processes fail. */
+export function verdictsFeature(platform: Platform, options: VerdictsOptions): VerdictsFeature {
+  const watches = new Leading(
+    'verdicts',
+    ['verdict', ...tracedKinds],
+    (scope) => new Watches({ ...platform, ...options }, scope),
+  )
+  const call = new MemberCall(
+    platform.member,
+    'verdict.progress',
+    (revisions: readonly number[]): LeaderProgress => ({
+      watches: watches.current?.progress(revisions) ?? {},
+      steps: options.steps(),
+    }),
+  )
+  return {
+    progressAtLeader: (revisions) =>
+      call.leader(revisions, limits.ledgerAskMs).catch(() => ({ watches: {}, steps: {} })),
+    controllers: [watches],
+  }
+}

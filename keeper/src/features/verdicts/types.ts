@@ -1,0 +1,29 @@
+/** What the leader's watches share in one round. */
+
+import type { LiveRow } from '../../model/status/row.js'
+import type { Scene } from '../../model/verdict/look.js'
+import type { WatchProgress } from '../../model/verdict/told.js'
+import type { Wait } from '../../model/verdict/types.js'
+
+export interface Round extends Scene {
+  readonly rows: ReadonlyMap<string, LiveRow>
+  /** The processes that are not healthy by the records, or whose records have changed during a watch. */
+  readonly exceptions: ReadonlySet<string>
+  /** By config: the revision of the newest change that is being watched and is no undo. A refusal is its. */
+  readonly newest: ReadonlyMap<string, number>
+  isCurrentAt(revision: number): boolean
+  waitOf(path: string): Wait | undefined
+}
+
+/** Gathers the evidence on the subject of one record. */
+export interface Watch {
+  /** The processes that need a row of their own. */
+  readonly tracked: ReadonlySet<string>
+  /** The configs whose refusal it answers for. */
+  readonly names: ReadonlySet<string>
+  /** The id of the change set that a take-back would undo. */
+  readonly id: string
+  judge(round: Round): WatchProgress
+  /** True if processes of the role have its change. */
+  reaches(round: Round, role: string): boolean
+}

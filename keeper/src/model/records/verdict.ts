@@ -1,0 +1,67 @@
+/** Records of verdicts. docs/reference/verdicts.md has their rules. */
+
+import type { Verdict } from './config.js'
+
+/** Why a verdict is what it is. */
+export type Cause =
+  | ('proven' | 'untried' | 'cleared')
+  | ('refused' | 'failed' | 'errors' | 'harm' | 'vanished' | 'cannot-run' | 'went-back')
+  | ('arriving' | 'watching' | 'next-canary')
+  | ('common-failure' | 'lone-failure' | 'no-evidence' | 'blocked' | 'needs-restart' | 'brake' | 'overdue')
+
+/** The counts of `ChangeVerdict` in rollout.proto. */
+export interface Tally {
+  readonly changed: number
+  readonly changedWell: number
+  readonly unchanged: number
+  readonly unchangedWell: number
+  readonly sickBefore: string[]
+  readonly sickBeforeCount: number
+  readonly idleStandbys: number
+}
+
+export interface StoredVerdict {
+  readonly is: 'good' | 'bad' | 'inconclusive'
+  readonly cause: Cause
+  /** For people. It may quote a process of `role`. */
+  readonly reason: string
+  /** The role that decided; empty if none did. */
+  readonly role: string
+  /** The first instances that cause a doubt. */
+  readonly doubted?: readonly string[] | undefined
+  readonly tally?: Tally | undefined
+  readonly wallMs: number
+}
+
+/** The change set of the same revision. */
+export interface WatchedChange {
+  readonly kind: 'change'
+  /** True if a `bad` verdict takes it back. */
+  readonly goesBack: boolean
+  /** Its configs that stay even then. */
+  readonly keptNames?: readonly string[]
+  /** The roles that its rollout judges. The result covers all others, unless it is `bad`. */
+  readonly steppedRoles?: readonly string[]
+}
+
+/** `/<ns>/verdict/<revision>`: written with its subject. Only the leader adds the result. */
+export interface VerdictRecord {
+  readonly v: 1
+  readonly subject: WatchedChange
+  readonly wallMs: number
+  readonly watchMs: number
+  /** The store epoch in which it began. */
+  readonly storeEpoch?: number
+  /** Absent during the watch. Only `inconclusive` may change later, to `good`. */
+  readonly result?: StoredVerdict
+  /** Why the leader has stopped looking, though the result is not `good`. */
+  readonly end?: VerdictEnd
+}
+
+export interface VerdictEnd extends Verdict {
+  /**
+   * `recovered`: the processes have been well with it for a whole watch since. `replaced`: good changes have replaced
+   * all its configs. `accepted`: an operator lets it stay.
+   */
+  readonly as: 'went-back' | 'recovered' | 'replaced' | 'accepted'
+}

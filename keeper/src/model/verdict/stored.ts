@@ -1,0 +1,76 @@
+/** Reads and writes the stored verdicts. */
+
+import { sinceVersion } from '../../base/cluster-versions.js'
+import { limits } from '../../base/limits.js'
+import { revisionSuffix } from '../../store/keys/key-range.js'
+import type { StoreReader } from '../../store/types.js'
+import { changeSetAt } from '../history.js'
+import { readRecord, readRecords, type Stored } from '../read.js'
+import type { StoredVerdict, VerdictRecord } from '../records/verdict.js'
+import { DEFAULT_NAMESPACE, recordKey } from '../records.js'
+import type { Writes } from '../writes.js'
+import type { Judged } from './trial.js'
+
+export interface Watched extends Stored<VerdictRecord> {
+  /** The revision of its subject. */
+  readonly revision: number
+}
+
+/** Only the default namespace has processes that count. */
+export const storesVerdicts = (store: StoreReader, namespace: string): boolean =>
+  namespace === DEFAULT_NAMESPACE && store.clusterVersion() >= sinceVersion.verdicts
+
+export function readWatched(store: StoreReader, revision: number): Watched | undefined {
+  const stored = readRecord(store, DEFAULT_NAMESPACE, 'verdict', revisionSuffix(revision))
+  return stored && { ...stored, revision }
+}
+
+/** A rotation that repeats the live value has the verdict of the first one. */
+export function judgedRevisionOf(store: StoreReader, revision: number): number {
+  const { repeats, adopts } = changeSetAt(store, revision)?.secret ?? {}
+  return repeats ?? adopts ?? revision
+}
+
+/** True while the leader looks at its processes. */
+export const isOpen = ({ result, end }: VerdictRecord): boolean => !end && result?.is !== 'good'
+
+/** The oldest first. */
+export const readOpenVerdicts = (store: StoreReader): Watched[] =>
+  readRecords(store, DEFAULT_NAMESPACE, 'verdict').flatMap(({ path, record, kv }) =>
+    isOpen(record) ? { record, modRevision: kv.modRevision, revision: Number(path) } : [],
+  )
+
+/** Begins the watch of what this transaction does. */
+export function writeWatch(writes: Writes, record: Omit<VerdictRecord, 'v'>): void {
+  writes.put(recordKey(DEFAULT_NAMESPACE, 'verdict', ''), 'verdict', { v: 1, ...record }, true)
+}
+
+/** Adds a result or an end, provided that the record is unchanged. */
+export function writeVerdict(writes: Writes, watched: Watched, news: Pick<VerdictRecord, 'result' | 'end'>): void {
+  const key = recordKey(DEFAULT_NAMESPACE, 'verdict', revisionSuffix(watched.revision))
+  writes.expect(key, watched)
+  writes.put(key, 'verdict', { ...watched.record, ...news })
+}
+
+/** The result for a subject that concerns no process. */
+export const untried = (wallMs: number): StoredVerdict => ({
+  is: 'good',
+  cause: 'untried',
+  reason: '',
+  role: '',
+  wallMs,
+})
+
+export const resultOf = (
+  { cause, reason, role, doubted, tally }: Judged,
+  is: StoredVerdict['is'],
+  wallMs: number,
+): StoredVerdict => ({
+  is,
+  cause,
+  role,
+  tally,
+  wallMs,
+  reason: reason.slice(0, limits.eventTextChars),
+  doubted: doubted?.slice(0, limits.problemProcessesMax),
+})

@@ -1,0 +1,250 @@
+import { expect, test } from 'vitest'
+import { limits } from '../../../../keeper/src/base/limits.js'
+import { pieces } from '../../../../keeper/src/client/send-tree.js'
+import { tree } from '../../../../keeper/src/compiler/testing/tree.js'
+import { readWatched } from '../../../../keeper/src/model/verdict/stored.js'
+import { ROLE_FILE, version } from '../room.js'
+import { open as openDeployed } from './deployed.js'
+import { backUp, openScene } from './scene.js'
+
+const AFTER_WATCH_MS = limits.changeWatchMs + 15_000
+
+const helpersOf = (fleet) => ({
+  live: () => fleet.config('push/room').n,
+  verdictAt: ({ revision }) => {
+    const { result, end } = readWatched(fleet.store, Number(revision)).record
+    return [result?.is ?? 'pending', result?.cause, end?.as].filter(Boolean).join(' ')
+  },
+  follow: async ({ revision }, more = {}) => {
+    fleet.operator.timeoutMs = 200_000
+    const request = { names: ['push/room'], revision, share: 1, settled: true, timeoutMs: 150_000, ...more }
+    return (await fleet.ask('changes', 'Follow', request)).at(-1)
+  },
+})
+
+/** Rooms without agents and without `rollout`. */
+async function open(count, isIll = () => false, file = '') {
+  const fleet = await openScene(version(1, file))
+  const rooms = fleet.add(count)
+  for (const room of rooms) room.onJoin = (keeper) => keeper.health(() => (isIll(room) ? new Error('ill') : true))
+  await fleet.join(rooms)
+  await fleet.pass(AFTER_WATCH_MS)
+  return { fleet, rooms, ...helpersOf(fleet) }
+}
+
+/** Three rooms under agents. Each exits some time after it has got a value for which `kills` is true. */
+async function openCrashing(kills, afterMs = 500, more = '') {
+  const file = `${more}deploy: { count: 3, command: [room, v1] }`
+  const onStart = (room) => {
+    room.onValue = (n) => {
+      if (kills(n)) room.service.clock.setTimer(afterMs, () => kills(room.value.own) && room.service.exit(1))
+    }
+  }
+  const scene = await openDeployed(file, { onStart })
+  await scene.fleet.pass(AFTER_WATCH_MS)
+  return { ...scene, ...helpersOf(scene.fleet), file, apply: (n) => scene.fleet.apply(version(n, file)) }
+}
+
+test.each([500, 50_000])('a config that crashes its role after %i ms goes back', async (afterMs) => {
+  const { fleet, apply, live, reach, verdictAt } = await openCrashing((n) => n === 2, afterMs)
+  const change = await apply(2)
+  await fleet.until('the take-back', () => live() === 1, afterMs + 5_000)
+  await reach('v1:1 v1:1 v1:1')
+  expect(verdictAt(change)).toBe('bad failed went-back')
+  expect(fleet.record('hold', 'push/room').author).toBe('keeper')
+})
+
+test('a failure after the verdict takes nothing back', async () => {
+  const { fleet, apply, live, verdictAt } = await openCrashing((n) => n === 2, AFTER_WATCH_MS)
+  const change = await apply(2)
+  await fleet.pass(3 * AFTER_WATCH_MS)
+  expect([live(), verdictAt(change)]).toEqual([2, 'good proven'])
+})
+
+test('with `takeBack: false` a bad change stays, and its watch ends when the processes recover', async () => {
+  let isDown = true
+  const { fleet, apply, live, verdictAt, follow } = await openCrashing(
+    (n) => n === 2 && isDown,
+    500,
+    'takeBack: false\n',
+  )
+  const change = await apply(2)
+  await fleet.pass(20_000)
+  expect([live(), verdictAt(change)]).toEqual([2, 'bad failed'])
+  expect((await follow({ revision: 0 })).verdict).toMatchObject({ state: 'bad', fate: 'stays' })
+  isDown = false
+  await fleet.until('the recovery', () => verdictAt(change) === 'bad failed recovered', 240_000)
+  expect(await follow({ revision: 0 })).toMatchObject({ enough: true })
+})
+
+test('with `takeBack: false` a bad rollout halts at its step', async () => {
+  const more = 'takeBack: false\nrollout: { watch: 10s }\n'
+  const { fleet, apply, step, verdictAt } = await openCrashing((n) => n === 2, 500, more)
+  const change = await apply(2)
+  await fleet.pass(AFTER_WATCH_MS)
+  expect([step(), fleet.rollouts[0].record.ended, verdictAt(change)]).toEqual([1, undefined, 'bad failed'])
+})
+
+test('a take-back whose old value fails too is not taken back', async () => {
+  let isBroken = false
+  const { fleet, apply, live } = await openCrashing((n) => n === 2 || isBroken)
+  await apply(2)
+  isBroken = true
+  await fleet.pass(5 * AFTER_WATCH_MS)
+  expect([live(), fleet.records('changeset').length]).toEqual([1, 3])
+})
+
+test('one undo takes back all changes of the last minute, and no process gets a value in between', async () => {
+  const { fleet, apply, live, all, reach } = await openCrashing((n) => n === 101)
+  for (let n = 2; n <= 101; n++) {
+    await apply(n)
+    await fleet.pass(100)
+  }
+  const started = all.length
+  await fleet.until('the take-back', () => live() !== 101, 10_000)
+  await reach('v1:1 v1:1 v1:1')
+  await fleet.pass(AFTER_WATCH_MS)
+  expect(fleet.records('changeset').length).toBe(102)
+  expect(all.slice(started).flatMap(({ seen }) => seen.filter((n) => n !== 1 && n !== 101))).toEqual([])
+})
+
+test('a refusal takes back only the change that it names', async () => {
+  const { fleet, live, verdictAt, follow } = await open(10)
+  const first = await fleet.apply(version(2, ''))
+  await fleet.pass(5_000)
+  const second = await fleet.apply(version(3, '', { refusedBy: ['room-4'] }))
+  expect(await follow(second)).toMatchObject({
+    enough: false,
+    rejected: 1,
+    verdict: { state: 'bad', cause: 'refused', fate: 'went-back', role: 'push/room' },
+  })
+  await fleet.pass(AFTER_WATCH_MS)
+  expect([live(), verdictAt(first)]).toEqual([2, 'good proven'])
+})
+
+test('a take-back does not overwrite a later edit', async () => {
+  const { fleet, apply, live, verdictAt } = await openCrashing((n) => n >= 2, 20_000)
+  const change = await apply(2)
+  const files = [...pieces(tree({ 'push/room.json': '{"n":3}' }).files[0])]
+  const header = { name: 'push/room', baseRevision: change.revision, author: 'ann', reason: 'try' }
+  await fleet.awaited(fleet.operator.call('changes', 'Edit', { header }, ...files.map((file) => ({ file }))))
+  await fleet.pass(AFTER_WATCH_MS)
+  expect([live(), verdictAt(change)]).toEqual([3, 'bad failed'])
+})
+
+test('one failure among many leaves the change in doubt, until that process is well', async () => {
+  let isIll = true
+  const { fleet, live, verdictAt, follow } = await open(
+    10,
+    ({ name, value }) => isIll && name === 'room-5' && value?.own === 2,
+  )
+  const change = await fleet.apply(version(2, ''))
+  await fleet.pass(AFTER_WATCH_MS)
+  expect([live(), verdictAt(change)]).toEqual([2, 'inconclusive lone-failure'])
+  expect(await follow(change)).toMatchObject({ enough: false, verdict: { state: 'inconclusive' } })
+  expect(await follow(change, { share: 0.9 })).toMatchObject({ enough: true, verdict: { state: 'good' } })
+  isIll = false
+  await fleet.until('the proof', () => verdictAt(change) === 'good proven', 200_000)
+})
+
+test('a process that was sick before neither fails the wait nor the change', async () => {
+  const { fleet, verdictAt, follow } = await open(3, ({ name }) => name === 'room-1')
+  const change = await fleet.apply(version(2, ''))
+  const began = fleet.keepers.time.now
+  const { enough, settling, verdict } = await follow(change)
+  expect([enough, settling.skipped, verdict.fate]).toMatchObject([
+    true,
+    [{ instance: 'room-1', wasSick: true }],
+    'may-go-back',
+  ])
+  expect(fleet.keepers.time.now - began).toBeLessThan(2_000)
+  await fleet.pass(AFTER_WATCH_MS)
+  expect(verdictAt(change)).toBe('good proven')
+})
+
+test('a change that only sick processes have passes nothing', async () => {
+  const { fleet, follow } = await open(2, () => true)
+  expect(await follow(await fleet.apply(version(2, '')))).toMatchObject({
+    enough: false,
+    verdict: { state: 'inconclusive', cause: 'no-evidence' },
+  })
+})
+
+test('a change to a stopped role is inconclusive', async () => {
+  const { fleet, apply, verdictAt, follow } = await openCrashing(() => false)
+  await fleet.ask('operations', 'SetStopped', { target: 'push/room', stopped: true })
+  await fleet.pass(20_000)
+  const change = await apply(2)
+  expect(await follow(change)).toMatchObject({ enough: false, settling: { unknownRoles: ['push/room'] } })
+  await fleet.pass(AFTER_WATCH_MS)
+  expect(verdictAt(change)).toBe('inconclusive no-evidence')
+})
+
+test('processes without an agent that only fall silent take nothing back', async () => {
+  const { fleet, rooms, live, verdictAt } = await open(6)
+  for (const room of rooms) room.onValue = (n) => n === 2 && room.kill()
+  const change = await fleet.apply(version(2, ''))
+  await fleet.pass(AFTER_WATCH_MS)
+  expect([live(), verdictAt(change)]).toEqual([2, 'inconclusive vanished'])
+})
+
+test('a crash loop under another supervisor takes the change back', async () => {
+  const { fleet, rooms, live } = await open(6)
+  const later = (ms, step) => fleet.keepers.time.after(ms, step)
+  for (const room of rooms)
+    room.onValue = (n, common) => {
+      if (n !== 2 || common !== 2 || room.isDying) return
+      room.isDying = true
+      later(300, () => room.kill())
+      later(2_000, () => {
+        room.isDying = false
+        room.start()
+      })
+    }
+  await fleet.apply(version(2, ''))
+  await fleet.until('the take-back', () => live() === 1, 30_000)
+})
+
+test('two restarts of all processes by another supervisor take nothing back', async () => {
+  const { fleet, rooms, live, verdictAt } = await open(6)
+  const change = await fleet.apply(version(2, ''))
+  for (const pauseMs of [5_000, 20_000]) {
+    await fleet.pass(pauseMs)
+    for (const room of rooms) room.start()
+  }
+  await fleet.pass(2 * AFTER_WATCH_MS)
+  expect([live(), verdictAt(change)]).toEqual([2, 'good proven'])
+})
+
+test('scaling during a watch takes nothing back', async () => {
+  const { fleet, file, apply, live, verdictAt } = await openCrashing(() => false)
+  const change = await apply(2)
+  await fleet.pass(10_000)
+  await fleet.apply({ ...version(2, file), [ROLE_FILE]: file.replace('3', '6') })
+  await fleet.pass(10_000)
+  const { parked } = await fleet.apply({ ...version(2, file), [ROLE_FILE]: file.replace('3', '1') })
+  await fleet.ask('control', 'Approve', { id: parked.id })
+  await fleet.pass(AFTER_WATCH_MS)
+  expect([live(), verdictAt(change)]).toEqual([2, 'good proven'])
+})
+
+test('a new leader goes on with the watch', async () => {
+  const { fleet, apply, live } = await openCrashing((n) => n === 2, 20_000)
+  await apply(2)
+  await fleet.pass(5_000)
+  fleet.leader.crash('kill')
+  await fleet.pass(10_000)
+  await fleet.until('the take-back', () => live() === 1, 120_000)
+})
+
+test('restored keepers take nothing back that their snapshot was watching', async () => {
+  let isBroken = false
+  const { fleet, rooms, live, verdictAt } = await open(3, () => isBroken)
+  const change = await fleet.apply(version(2, ''))
+  await (await backUp(fleet))()
+  await fleet.ask('operations', 'SetPaused', { paused: false })
+  isBroken = true
+  await fleet.pass(3 * AFTER_WATCH_MS)
+  expect([live(), rooms[0].value.own]).toEqual([2, 2])
+  expect(verdictAt(change)).not.toMatch(/^pending/)
+})
