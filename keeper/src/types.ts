@@ -20,6 +20,8 @@ export interface KeeperOptions {
   readonly configDir?: string
   /** If set, polls `configDir` with this pause between scans. Use it for mounts that send no file events. */
   readonly configPollMs?: number | undefined
+  /** True for `keeper dev`: a change that is published here stays, whatever its verdict. */
+  readonly neverTakesBack?: boolean
   /**
    * Labels that every process gets, such as `env`. They must be the same on all members. Each process sets `cluster`,
    * `role` and `instance` itself.

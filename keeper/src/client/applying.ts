@@ -22,6 +22,7 @@ export interface DirectoryOptions {
   readonly takeover?: boolean
   readonly releaseCorrected?: boolean
   readonly acceptTypes?: boolean
+  readonly now?: boolean
 }
 
 /** The fields of the header that describe a directory, without those of `sourceHeader`. */
@@ -30,6 +31,7 @@ export const directoryHeader = async (dir: string, options: DirectoryOptions, no
     author: await authorOf(dir),
     takeover: options.takeover ?? false,
     releaseCorrected: options.releaseCorrected ?? false,
+    now: options.now ?? false,
     refuseTypeChanges: !options.acceptTypes,
     ...(await originOf(dir, notify)),
   })
@@ -47,12 +49,14 @@ export const applyAnswering = (
     ({ unseen }) => unseen,
   )
 
+const newOptionOf = ({ now }: { readonly now?: boolean | undefined }): string | undefined => (now ? '--now' : undefined)
+
 export async function sendApply(
   context: ClientContext,
   header: ApplyHeader,
   tree: SourceTree,
 ): Promise<PublishResult__Output> {
-  const open = (requestId: string) => context.client.stream('configs', 'Apply', requestId)
+  const open = (requestId: string) => context.client.stream('configs', 'Apply', requestId, newOptionOf(header))
   const answers = await sendTree(context, open, header, tree)
   const result = answers.findLast((answer) => answer.result)?.result
   if (!result) throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a result')
@@ -70,7 +74,7 @@ export async function fetchPlan<Header extends Sendable<ApplyHeader>>(
   header: Exact<Header, ApplyHeader>,
   tree: SourceTree,
 ): Promise<FetchedPlan> {
-  const open = (requestId: string) => context.client.stream('changes', 'Plan', requestId)
+  const open = (requestId: string) => context.client.stream('changes', 'Plan', requestId, newOptionOf(header))
   const pieces = await sendTree<PlanPiece__Output, Header>(context, open, header, tree)
   const summary = pieces.findLast((piece) => piece.summary)?.summary
   if (!summary) throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a plan')

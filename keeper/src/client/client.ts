@@ -17,7 +17,7 @@ import { limits } from '../base/limits.js'
 import { versionNumber } from '../base/version.js'
 import { growingWindows } from './growing-windows.js'
 import { fromGrpcError } from './grpc-errors.js'
-import { oldKeeperError, requireRelease } from './release-check.js'
+import { oldKeeperError, requireRelease, unknownOptionError } from './release-check.js'
 import { isKeeperFailure, newRequestId, withRetries } from './retry.js'
 
 /** The metadata key of the request id. It must match session/grpc/calls.ts. */
@@ -240,8 +240,11 @@ export class KeeperClient {
     service: Service,
     method: Method,
     requestId?: string,
+    /** An option of the request that a keeper of the previous release would ignore. */
+    newOption?: string,
   ): Promise<StreamCall<RequestOf<Service, Method>, ResponseOf<Service, Method>>> {
     const { client, definition, endpoint } = await this.#connected(service, method)
+    if (newOption && !(await this.#identity(endpoint)).release) throw unknownOptionError(endpoint, newOption)
     const call = client.makeBidiStreamRequest(
       definition.path,
       definition.requestSerialize,

@@ -27,6 +27,13 @@ export const oldKeeperError = (endpoint: string, what: string): KeeperError =>
     { endpoint },
   )
 
+export const unknownOptionError = (endpoint: string, option: string): KeeperError =>
+  new KeeperError(
+    'E_UNSUPPORTED',
+    `the keeper at ${endpoint} runs ${previousRelease.number}, which does not know ${option}`,
+    { endpoint },
+  )
+
 /** Rejects with E_UNSUPPORTED, or as the calls do. One call is enough for a keeper from 0.15.0 on. */
 export async function requireRelease(endpoint: string, ask: ReleaseQuestions): Promise<void> {
   const identity = await unless('E_UNSUPPORTED', ask.identity())

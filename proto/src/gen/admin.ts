@@ -153,6 +153,7 @@ import type { Peer as _keeper_v1_Peer, Peer__Output as _keeper_v1_Peer__Output }
 import type { PlannedName as _keeper_v1_PlannedName, PlannedName__Output as _keeper_v1_PlannedName__Output } from './keeper/v1/PlannedName.js';
 import type { PlannedRollout as _keeper_v1_PlannedRollout, PlannedRollout__Output as _keeper_v1_PlannedRollout__Output } from './keeper/v1/PlannedRollout.js';
 import type { PlannedStep as _keeper_v1_PlannedStep, PlannedStep__Output as _keeper_v1_PlannedStep__Output } from './keeper/v1/PlannedStep.js';
+import type { PlannedWatch as _keeper_v1_PlannedWatch, PlannedWatch__Output as _keeper_v1_PlannedWatch__Output } from './keeper/v1/PlannedWatch.js';
 import type { Presence as _keeper_v1_Presence, Presence__Output as _keeper_v1_Presence__Output } from './keeper/v1/Presence.js';
 import type { ProcessCause as _keeper_v1_ProcessCause, ProcessCause__Output as _keeper_v1_ProcessCause__Output } from './keeper/v1/ProcessCause.js';
 import type { ProcessIdentity as _keeper_v1_ProcessIdentity, ProcessIdentity__Output as _keeper_v1_ProcessIdentity__Output } from './keeper/v1/ProcessIdentity.js';
@@ -219,6 +220,7 @@ import type { TypeField as _keeper_v1_TypeField, TypeField__Output as _keeper_v1
 import type { TypeNode as _keeper_v1_TypeNode, TypeNode__Output as _keeper_v1_TypeNode__Output } from './keeper/v1/TypeNode.js';
 import type { UnseenPublish as _keeper_v1_UnseenPublish, UnseenPublish__Output as _keeper_v1_UnseenPublish__Output } from './keeper/v1/UnseenPublish.js';
 import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from './keeper/v1/WaitingChangeSet.js';
+import type { WatchView as _keeper_v1_WatchView, WatchView__Output as _keeper_v1_WatchView__Output } from './keeper/v1/WatchView.js';
 import type { Wave as _keeper_v1_Wave, Wave__Output as _keeper_v1_Wave__Output } from './keeper/v1/Wave.js';
 import type { Welcome as _keeper_v1_Welcome, Welcome__Output as _keeper_v1_Welcome__Output } from './keeper/v1/Welcome.js';
 import type { ZooKeeperStatus as _keeper_v1_ZooKeeperStatus, ZooKeeperStatus__Output as _keeper_v1_ZooKeeperStatus__Output } from './keeper/v1/ZooKeeperStatus.js';
@@ -385,6 +387,7 @@ export interface ProtoGrpcType {
       PlannedName: MessageTypeDefinition<_keeper_v1_PlannedName, _keeper_v1_PlannedName__Output>
       PlannedRollout: MessageTypeDefinition<_keeper_v1_PlannedRollout, _keeper_v1_PlannedRollout__Output>
       PlannedStep: MessageTypeDefinition<_keeper_v1_PlannedStep, _keeper_v1_PlannedStep__Output>
+      PlannedWatch: MessageTypeDefinition<_keeper_v1_PlannedWatch, _keeper_v1_PlannedWatch__Output>
       Presence: MessageTypeDefinition<_keeper_v1_Presence, _keeper_v1_Presence__Output>
       ProcessCause: MessageTypeDefinition<_keeper_v1_ProcessCause, _keeper_v1_ProcessCause__Output>
       ProcessIdentity: MessageTypeDefinition<_keeper_v1_ProcessIdentity, _keeper_v1_ProcessIdentity__Output>
@@ -453,6 +456,7 @@ export interface ProtoGrpcType {
       TypeNode: MessageTypeDefinition<_keeper_v1_TypeNode, _keeper_v1_TypeNode__Output>
       UnseenPublish: MessageTypeDefinition<_keeper_v1_UnseenPublish, _keeper_v1_UnseenPublish__Output>
       WaitingChangeSet: MessageTypeDefinition<_keeper_v1_WaitingChangeSet, _keeper_v1_WaitingChangeSet__Output>
+      WatchView: MessageTypeDefinition<_keeper_v1_WatchView, _keeper_v1_WatchView__Output>
       Wave: MessageTypeDefinition<_keeper_v1_Wave, _keeper_v1_Wave__Output>
       Welcome: MessageTypeDefinition<_keeper_v1_Welcome, _keeper_v1_Welcome__Output>
       ZooKeeperStatus: MessageTypeDefinition<_keeper_v1_ZooKeeperStatus, _keeper_v1_ZooKeeperStatus__Output>

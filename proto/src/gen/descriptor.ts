@@ -4896,6 +4896,10 @@ export const descriptor: object = {
          "type": "bool",
          "id": 48
         },
+        "now": {
+         "type": "bool",
+         "id": 49
+        },
         "wholeDiffOf": {
          "type": "string",
          "id": 60
@@ -5196,6 +5200,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 56
+        },
+        "watch": {
+         "type": "PlannedWatch",
+         "id": 57
         }
        }
       },
@@ -5700,6 +5708,10 @@ export const descriptor: object = {
         "fromRevision": {
          "type": "uint64",
          "id": 61
+        },
+        "verdict": {
+         "type": "ChangeVerdict",
+         "id": 62
         }
        }
       },
@@ -6607,6 +6619,40 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "RolloutView",
          "id": 1
+        },
+        "watches": {
+         "rule": "repeated",
+         "type": "WatchView",
+         "id": 2
+        }
+       }
+      },
+      "WatchView": {
+       "fields": {
+        "revision": {
+         "type": "uint64",
+         "id": 1
+        },
+        "changeSet": {
+         "type": "string",
+         "id": 2
+        },
+        "author": {
+         "type": "string",
+         "id": 3
+        },
+        "wallMs": {
+         "type": "uint64",
+         "id": 4
+        },
+        "names": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 5
+        },
+        "verdict": {
+         "type": "ChangeVerdict",
+         "id": 6
         }
        }
       },
@@ -6899,6 +6945,18 @@ export const descriptor: object = {
         "estimateMs": {
          "type": "uint64",
          "id": 6
+        }
+       }
+      },
+      "PlannedWatch": {
+       "fields": {
+        "watchMs": {
+         "type": "uint32",
+         "id": 1
+        },
+        "goesBack": {
+         "type": "bool",
+         "id": 2
         }
        }
       },
@@ -7227,6 +7285,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 55
+        },
+        "watch": {
+         "type": "PlannedWatch",
+         "id": 57
         }
        }
       },
@@ -8198,6 +8260,10 @@ export const descriptor: object = {
         "isRevert": {
          "type": "bool",
          "id": 18
+        },
+        "verdict": {
+         "type": "ChangeVerdict",
+         "id": 19
         }
        }
       },
@@ -8377,6 +8443,10 @@ export const descriptor: object = {
         "wave": {
          "type": "Wave",
          "id": 7
+        },
+        "now": {
+         "type": "bool",
+         "id": 8
         }
        }
       },
@@ -8401,6 +8471,10 @@ export const descriptor: object = {
         "rollout": {
          "type": "bool",
          "id": 5
+        },
+        "now": {
+         "type": "bool",
+         "id": 6
         }
        }
       },
@@ -8439,6 +8513,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 5
+        },
+        "watch": {
+         "type": "PlannedWatch",
+         "id": 6
         }
        }
       },

@@ -44,11 +44,12 @@ export function applyCommand(): Command {
       [],
     )
     .option('--release-corrected', 'end each hold whose files have been corrected, and publish them; for pipelines')
+    .option('--now', 'skip the steps of all roles, and keep the change even if processes fail')
     .option('--only-revert', 'publish only files that revert a change which is still on its way; for pipelines')
   return waveOptions(command)
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper apply ./config --reason "raise limits"\n  keeper apply ./config --wait --timeout 10s\n  keeper apply ./config --spread 60s --wait 20 --wait-for zone=bj\n  keeper apply ./config --source config --release-corrected --wait    # in a pipeline\n  keeper apply ./config --source config --site all    # wave by wave\n  keeper apply plan.keeper --wait    # a plan that `keeper plan ./config --out plan.keeper` saved',
+      '\nExamples:\n  keeper apply ./config --reason "raise limits"\n  keeper apply ./config --wait --timeout 10s\n  keeper apply ./config --now    # in an incident\n  keeper apply ./config --spread 60s --wait 20 --wait-for zone=bj\n  keeper apply ./config --source config --release-corrected --wait    # in a pipeline\n  keeper apply ./config --source config --site all    # wave by wave\n  keeper apply plan.keeper --wait    # a plan that `keeper plan ./config --out plan.keeper` saved',
     )
     .action(
       withContext<Options, [string]>(
@@ -93,10 +94,16 @@ async function readRequest(path: string, options: Options, context: Context): Pr
     }
     return { header: exact<ApplyHeader>()({ ...own, ...common }), tree: await readDirectory(path, context.output) }
   }
-  if (options.source !== undefined || options.takeover || options.release.length > 0 || options.releaseCorrected)
+  if (
+    options.source !== undefined ||
+    options.takeover ||
+    options.release.length > 0 ||
+    options.releaseCorrected ||
+    options.now
+  )
     throw new KeeperError(
       'E_INVALID_ARGUMENT',
-      'a plan has its --source, --takeover, --release and --release-corrected: make it with those',
+      'a plan has its --source, --takeover, --release, --release-corrected and --now: make it with those',
     )
   const { header, tree } = await readPlanFile(path)
   if (header.namespace !== namespace)

@@ -109,6 +109,7 @@ async function startDevKeeper(
     dataDir: join(folder, 'data'),
     configDir: dir,
     configPollMs,
+    neverTakesBack: true,
     labels,
     listenClient: anywhere,
     listenPeer: anywhere,

@@ -30,6 +30,7 @@ interface Options extends Pick<WaveOptions, 'skip'> {
   maxAffected?: string
   release: string[]
   releaseCorrected?: boolean
+  now?: boolean
   check?: boolean
   rendered?: boolean
   output: GlobalOptions['output']
@@ -56,6 +57,7 @@ export function planCommand(): Command {
       [],
     )
     .option('--release-corrected', 'plan as if each hold whose files have been corrected had ended')
+    .option('--now', 'plan an apply that skips the steps of all roles, and stays even if processes fail')
     .option(
       '--check',
       'exit with 1 if any live config differs from its files, held or not, or if a site has an old secret',
@@ -158,6 +160,7 @@ const headerOf = async ({ dir, origin }: Directory, options: Options, context: C
     namespace: context.namespace,
     takeover: options.takeover ?? false,
     releaseCorrected: options.releaseCorrected ?? false,
+    now: options.now ?? false,
     ...(options.maxAffected !== undefined && { maxAffected: parseShare('--max-affected', options.maxAffected) }),
     ...origin,
   })

@@ -31,7 +31,10 @@ export async function applyInWaves(
   several.output.error(strayOverlays(tree, several.choice.file))
   const source = sourceNameOf(dir, options)
   const common = { ...runHeader(several, options), ...(await directoryHeader(dir, options, several.notify)) }
-  return inWaves(several, directoryChange(dir, tree, common, { ...options, source }), options)
+  return inWaves(several, directoryChange(dir, tree, common, { ...options, source }), {
+    ...options,
+    ...(options.now && { keep: true }),
+  })
 }
 
 export async function secretInWaves(several: Several, secret: SecretValue, options: RunOptions): Promise<number> {

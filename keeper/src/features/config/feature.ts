@@ -56,6 +56,7 @@ export interface ConfigFeatureOptions extends WatchedOptions, Pick<SweeperOption
   readonly sealingKeys?: SealingKeys | undefined
   /** Labels that every process of this keeper cluster has, e.g. `env`. */
   readonly labels?: Readonly<Record<string, string>> | undefined
+  readonly neverTakesBack?: boolean | undefined
   /** Why this member publishes nothing; undefined when it may. */
   readonly refusedHere: () => KeeperError | undefined
 }
@@ -103,6 +104,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
   const publisher = new Publisher({
     ...platform,
     refusedHere,
+    neverTakesBack: options.neverTakesBack,
     checkChange,
     collectChangeWarnings,
     onPublished: (one) => published.call(one),

@@ -15,6 +15,8 @@ export interface PublishRequest extends ChangeRequest {
   readonly takeover?: boolean
   readonly release?: readonly string[]
   readonly releasesCorrected?: boolean
+  /** `--now`: all processes get it at once, and it never goes back by itself. */
+  readonly skipsSteps?: boolean
   readonly checkout?: Checkout
   /** What an earlier plan showed. The publish fails with E_MOVED if the change set would differ from it. */
   readonly planned?: readonly PlannedName[]

@@ -81,6 +81,7 @@ export interface PublishView extends StagingView, SecretsView {
   hasSecret(name: string): boolean
   /** False outside the default namespace, and until all keepers are upgraded. */
   readonly storesVerdicts: boolean
+  readonly hasOlderKeepers: boolean
   watched(revision: number): Watched | undefined
 }
 

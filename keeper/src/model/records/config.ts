@@ -277,6 +277,10 @@ export interface PendingRecord {
   readonly release: readonly string[]
   /** Set if the change set also ends the holds whose files are corrected. */
   readonly releasesCorrected?: true
+  /** As in `PublishOptions`. */
+  readonly skipsSteps?: boolean
+  readonly neverGoesBack?: boolean
+  readonly watchMs?: number
   /** As `Wave.leftOut`. */
   readonly leftOut?: readonly string[]
   readonly checkout?: Checkout

@@ -55,6 +55,9 @@ function planFiles(
   options: PublishOptions,
 ): ChangeSetPlan {
   if (!output.ok) return refused(invalid(output))
+  // An older keeper could approve or resume the change set, and would send it by steps.
+  if (options.skipsSteps && view.hasOlderKeepers)
+    return refused(new KeeperError('E_UNSUPPORTED', '--now needs all keepers upgraded: see `keeper member list`'))
   const proposal = propose(view, output, source?.record, options)
   const problems = [...ownerProblems(proposal.otherOwners, source, options), ...proposal.stale]
   if (problems.length > 0) return refused(...problems)

@@ -371,6 +371,7 @@ export class Publisher {
       takeover,
       release,
       ...folderOptionsOf(request),
+      skipsSteps: request.skipsSteps,
       ...(request.wave?.leftOut && { leftOut: request.wave.leftOut }),
       ...(request.onlyBack && { onlyBack: request.onlyBack }),
       ...(seen !== undefined && { seen }),

@@ -1,3 +1,4 @@
+import { sinceVersion } from '../../../base/cluster-versions.js'
 import { linesOf } from '../../../model/grants.js'
 import { readUnhealthy } from '../../../model/health.js'
 import { historyAt, historyRevisions, newestChangeSets, surplusChangeSets } from '../../../model/history.js'
@@ -69,6 +70,7 @@ export function viewOf(
     unhealthy: (role) =>
       new Set(nowMs === undefined ? [] : readUnhealthy(store, role, { nowMs, ledSinceMs: 0 }).keys()),
     storesVerdicts: storesVerdicts(store, namespace),
+    hasOlderKeepers: store.clusterVersion() < sinceVersion.verdicts,
     watched: (revision) => readWatched(store, revision),
     placed: (role) => readPlaced(store, role),
   }

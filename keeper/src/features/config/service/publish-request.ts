@@ -36,6 +36,7 @@ export function publishRequest(header: ApplyHeader__Output, output: CompileOutpu
     releasesCorrected: header.releaseCorrected,
     ...(header.checkout && { checkout: checkoutOf(header.checkout) }),
     dryRun: header.dryRun,
+    skipsSteps: header.now,
     gitCommit: header.gitCommit,
     ...requesterOf(caller),
     spreadMs: spreadOf(header.spreadMs),

@@ -30,6 +30,7 @@ export interface ApplyHeader {
   'onlyRevert'?: (boolean);
   'revertedWave'?: (string);
   'refuseUndone'?: (boolean);
+  'now'?: (boolean);
   'wholeDiffOf'?: (string);
 }
 
@@ -59,5 +60,6 @@ export interface ApplyHeader__Output {
   'onlyRevert': (boolean);
   'revertedWave': (string);
   'refuseUndone': (boolean);
+  'now': (boolean);
   'wholeDiffOf': (string);
 }

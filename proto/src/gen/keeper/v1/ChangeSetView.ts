@@ -2,6 +2,7 @@
 
 import type { ConfigDelta as _keeper_v1_ConfigDelta, ConfigDelta__Output as _keeper_v1_ConfigDelta__Output } from '../../keeper/v1/ConfigDelta.js';
 import type { SecretChange as _keeper_v1_SecretChange, SecretChange__Output as _keeper_v1_SecretChange__Output } from '../../keeper/v1/SecretChange.js';
+import type { ChangeVerdict as _keeper_v1_ChangeVerdict, ChangeVerdict__Output as _keeper_v1_ChangeVerdict__Output } from '../../keeper/v1/ChangeVerdict.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface ChangeSetView {
@@ -23,6 +24,7 @@ export interface ChangeSetView {
   'waveEnded'?: (boolean);
   'rolloutRestored'?: (boolean);
   'isRevert'?: (boolean);
+  'verdict'?: (_keeper_v1_ChangeVerdict | null);
 }
 
 export interface ChangeSetView__Output {
@@ -44,4 +46,5 @@ export interface ChangeSetView__Output {
   'waveEnded': (boolean);
   'rolloutRestored': (boolean);
   'isRevert': (boolean);
+  'verdict': (_keeper_v1_ChangeVerdict__Output | null);
 }

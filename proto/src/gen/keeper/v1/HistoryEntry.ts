@@ -3,6 +3,7 @@
 import type { PathChange as _keeper_v1_PathChange, PathChange__Output as _keeper_v1_PathChange__Output } from '../../keeper/v1/PathChange.js';
 import type { SecretChange as _keeper_v1_SecretChange, SecretChange__Output as _keeper_v1_SecretChange__Output } from '../../keeper/v1/SecretChange.js';
 import type { Difference as _keeper_v1_Difference, Difference__Output as _keeper_v1_Difference__Output } from '../../keeper/v1/Difference.js';
+import type { ChangeVerdict as _keeper_v1_ChangeVerdict, ChangeVerdict__Output as _keeper_v1_ChangeVerdict__Output } from '../../keeper/v1/ChangeVerdict.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface HistoryEntry {
@@ -23,6 +24,7 @@ export interface HistoryEntry {
   'secretChanges'?: (_keeper_v1_SecretChange)[];
   'diff'?: (_keeper_v1_Difference | null);
   'fromRevision'?: (number | string | Long);
+  'verdict'?: (_keeper_v1_ChangeVerdict | null);
 }
 
 export interface HistoryEntry__Output {
@@ -43,4 +45,5 @@ export interface HistoryEntry__Output {
   'secretChanges': (_keeper_v1_SecretChange__Output)[];
   'diff': (_keeper_v1_Difference__Output | null);
   'fromRevision': (string);
+  'verdict': (_keeper_v1_ChangeVerdict__Output | null);
 }

@@ -7,6 +7,7 @@ export interface PlanSecretRequest {
   'value'?: (Buffer | Uint8Array | string);
   'mustExist'?: (boolean);
   'rollout'?: (boolean);
+  'now'?: (boolean);
 }
 
 export interface PlanSecretRequest__Output {
@@ -15,4 +16,5 @@ export interface PlanSecretRequest__Output {
   'value': (Buffer);
   'mustExist': (boolean);
   'rollout': (boolean);
+  'now': (boolean);
 }

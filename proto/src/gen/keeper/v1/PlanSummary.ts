@@ -7,6 +7,7 @@ import type { PlanGuard as _keeper_v1_PlanGuard, PlanGuard__Output as _keeper_v1
 import type { PlannedRollout as _keeper_v1_PlannedRollout, PlannedRollout__Output as _keeper_v1_PlannedRollout__Output } from '../../keeper/v1/PlannedRollout.js';
 import type { ProcessTouches as _keeper_v1_ProcessTouches, ProcessTouches__Output as _keeper_v1_ProcessTouches__Output } from '../../keeper/v1/ProcessTouches.js';
 import type { UnseenPublish as _keeper_v1_UnseenPublish, UnseenPublish__Output as _keeper_v1_UnseenPublish__Output } from '../../keeper/v1/UnseenPublish.js';
+import type { PlannedWatch as _keeper_v1_PlannedWatch, PlannedWatch__Output as _keeper_v1_PlannedWatch__Output } from '../../keeper/v1/PlannedWatch.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface PlanSummary {
@@ -29,6 +30,7 @@ export interface PlanSummary {
   'differing'?: (string)[];
   'released'?: (string)[];
   'leftOut'?: (string)[];
+  'watch'?: (_keeper_v1_PlannedWatch | null);
 }
 
 export interface PlanSummary__Output {
@@ -51,4 +53,5 @@ export interface PlanSummary__Output {
   'differing': (string)[];
   'released': (string)[];
   'leftOut': (string)[];
+  'watch': (_keeper_v1_PlannedWatch__Output | null);
 }

@@ -9,6 +9,7 @@ import type { PlannedRollout as _keeper_v1_PlannedRollout, PlannedRollout__Outpu
 import type { ProcessTouches as _keeper_v1_ProcessTouches, ProcessTouches__Output as _keeper_v1_ProcessTouches__Output } from '../../keeper/v1/ProcessTouches.js';
 import type { UnseenPublish as _keeper_v1_UnseenPublish, UnseenPublish__Output as _keeper_v1_UnseenPublish__Output } from '../../keeper/v1/UnseenPublish.js';
 import type { SecretChange as _keeper_v1_SecretChange, SecretChange__Output as _keeper_v1_SecretChange__Output } from '../../keeper/v1/SecretChange.js';
+import type { PlannedWatch as _keeper_v1_PlannedWatch, PlannedWatch__Output as _keeper_v1_PlannedWatch__Output } from '../../keeper/v1/PlannedWatch.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface PublishResult {
@@ -29,6 +30,7 @@ export interface PublishResult {
   'secret'?: (_keeper_v1_SecretChange | null);
   'leftOut'?: (string)[];
   'waiting'?: (string)[];
+  'watch'?: (_keeper_v1_PlannedWatch | null);
 }
 
 export interface PublishResult__Output {
@@ -49,4 +51,5 @@ export interface PublishResult__Output {
   'secret': (_keeper_v1_SecretChange__Output | null);
   'leftOut': (string)[];
   'waiting': (string)[];
+  'watch': (_keeper_v1_PlannedWatch__Output | null);
 }

@@ -10,6 +10,7 @@ export interface PutSecretRequest {
   'reason'?: (string);
   'mustExist'?: (boolean);
   'wave'?: (_keeper_v1_Wave | null);
+  'now'?: (boolean);
 }
 
 export interface PutSecretRequest__Output {
@@ -20,4 +21,5 @@ export interface PutSecretRequest__Output {
   'reason': (string);
   'mustExist': (boolean);
   'wave': (_keeper_v1_Wave__Output | null);
+  'now': (boolean);
 }
