@@ -6,7 +6,7 @@ export const verdict: readonly Mutant[] = [
     name: 'crashed-canary-is-skipped',
     bug: 'a canary that crashes under `keeper exec` is skipped, and the next one gets the change',
     patches: [
-      { file: 'keeper/src/model/verdict/trial.ts', find: "isCrash(final) ? 'crashed' : 'left'", replace: "'idle'" },
+      { file: 'keeper/src/model/verdict/look.ts', find: "isCrash(final) ? 'crashed' : 'left'", replace: "'idle'" },
       { file: 'keeper/src/model/verdict/memory.ts', find: ': !isCrash(final)) return 0', replace: ': true) return 0' },
     ],
     noticed: ['bad for all', 'bad for some'],

@@ -14,7 +14,7 @@ beforeAll(async () => {
 /** The first seed that fits, among those of a small, healthy role with steps. */
 function seedOf(fits: (scene: Scene) => boolean): number {
   for (let seed = 1; ; seed++) {
-    const scene = sceneOf(seed)
+    const scene = sceneOf(seed, true)
     if (scene.count <= 3 && scene.watchMs <= 15_000 && scene.steps && !scene.sick && fits(scene)) return seed
   }
 }
@@ -22,13 +22,15 @@ function seedOf(fits: (scene: Scene) => boolean): number {
 /** The line of each seed. */
 const linesOf = (seeds: number[], ...flags: string[]): Promise<string[]> =>
   new Promise((resolve) => {
-    execFile(process.execPath, [...thriftyFlags, bundle, '--seed', seeds.join(), ...flags], (_error, stdout, stderr) =>
-      resolve(`${stdout}${stderr}`.split('\n').slice(0, seeds.length)),
+    execFile(
+      process.execPath,
+      [...thriftyFlags, bundle, '--seed', seeds.join(), '--basic', ...flags],
+      (_error, stdout, stderr) => resolve(`${stdout}${stderr}`.split('\n').slice(0, seeds.length)),
     )
   })
 
 test.each([
-  ['good', 'right (small role) done'],
+  ['good', 'right (good) done'],
   ['bad-for-all', 'right (bad for all) back'],
 ])('a change that is %s gets its verdict, however its program runs', async (truth, verdict) => {
   const isPlain = ({ incident, isRestarted, ailment }: Scene): boolean =>

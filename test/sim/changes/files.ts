@@ -20,7 +20,11 @@ export interface Values {
 
 export const renderedFileOf = (instance: string): string => `/srv/${instance}.json`
 
-export function filesOf({ what, way, count, slots, away, steps, watchMs }: Scene, version: Version): Files {
+export function filesOf(
+  { what, way, count, slots, away, steps, watchMs }: Scene,
+  version: Version,
+  note?: string,
+): Files {
   const { hasAgent, hasSdk } = ways[way]
   const withoutSdk = {
     ports: { http: `${FIRST_PORT}-${FIRST_PORT + 99}` },
@@ -32,6 +36,10 @@ export function filesOf({ what, way, count, slots, away, steps, watchMs }: Scene
   const deploy = hasAgent ? { count, command, place: { hostLost: '1m' }, ...(!hasSdk && withoutSdk) } : undefined
   return {
     [ROLE_FILE]: JSON.stringify({ slots, away, rollout: steps && { steps, watch: watchMs }, deploy }),
-    [`${CONFIG}.json`]: JSON.stringify({ config: what === 'config' ? version : OLD, secret: `\${secret:${SECRET}}` }),
+    [`${CONFIG}.json`]: JSON.stringify({
+      config: what === 'config' ? version : OLD,
+      secret: `\${secret:${SECRET}}`,
+      note,
+    }),
   }
 }

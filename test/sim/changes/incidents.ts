@@ -17,6 +17,19 @@ function strikeOne(site: Site): Program | undefined {
   return program
 }
 
+/** The database fails for a while, and each program that something restarts ends and cannot start. */
+export async function lateOutage(site: Site, pass: (ms: number) => Promise<void>): Promise<void> {
+  site.note('a late outage begins')
+  site.failsStarts = true
+  site.outage = { ailment: { kind: 'crashes', afterMs: site.fleet.keepers.random.below(1_000) } }
+  site.review()
+  await pass(pick(site.fleet.keepers.random, [10_000, 30_000]))
+  site.note('the database is back')
+  site.failsStarts = false
+  site.outage = undefined
+  site.review()
+}
+
 /** Each resolves when it is over. It lets time pass by `pass`. */
 export const incidents: Record<Incident['kind'], (site: Site, pass: (ms: number) => Promise<void>) => Promise<void>> = {
   crash: async (site) => strikeOne(site)?.service.exit(),
@@ -70,6 +83,7 @@ export const incidents: Record<Incident['kind'], (site: Site, pass: (ms: number)
     await fleet.pass(fleet.ttlMs + random.below(fleet.ttlMs))
     await restore(keepers, pick(random, archivist.saved), MEMBERS)
     site.note('new keepers have the snapshot')
+    site.unsettle(RECONNECT_MS)
     await pass(RECONNECT_MS)
   },
 }

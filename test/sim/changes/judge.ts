@@ -2,14 +2,14 @@
 
 import { ExitCode } from '../../../keeper/src/base/errors.js'
 import type { CommandLine } from './command-line.js'
-import { isBad, type Scene, stepsOf, ways } from './scene.js'
+import { hasStepsOrWaves, isBad, type Scene, stepsOf, ways } from './scene.js'
 import type { Site } from './site.js'
 
-/** `failed`: the command has said so, and nothing takes back a change that has neither steps nor waves. */
+/** `failed`: the verdict is `bad`, and the change stays. */
 export const outcomes = ['done', 'back', 'failed', 'halted'] as const
 export type Outcome = (typeof outcomes)[number]
 
-export type Row = 'bad for all' | 'bad for some' | 'cure' | 'good' | 'small role' | 'last step' | 'no harm'
+export type Row = 'bad for all' | 'bad for some' | 'cure' | 'good' | 'last step' | 'no harm'
 
 export interface Judgement {
   readonly row: Row
@@ -30,15 +30,14 @@ export function hasArrived({ running, size, sick, struck }: Site): boolean {
 }
 
 export function outcomeOf(scene: Scene, sites: readonly Site[], { exitCode }: CommandLine): Outcome {
+  // A plain `--wait` ends before the watch does, but waves do not.
+  if (scene.isInWaves && exitCode === ExitCode.done) return 'done'
   const states = sites.flatMap(({ rollouts }) => rollouts.at(-1)?.state ?? [])
-  if (exitCode === ExitCode.done && isBad(scene)) return 'done'
-  if (states.includes('reverted') || (scene.isInWaves && exitCode === ExitCode.rejected)) return 'back'
-  if (sites.some(({ isRollingOut }) => isRollingOut)) return 'halted'
-  if (exitCode === ExitCode.done) return 'done'
-  if (scene.isInWaves) return 'halted'
-  // A plain `--wait` also fails for a process that was sick before, and the change is done all the same.
-  if (states.includes('done') || (!isBad(scene) && sites.every(hasArrived))) return 'done'
-  return exitCode === ExitCode.rejected ? 'failed' : 'halted'
+  if (sites.every(({ isLive }) => !isLive) || (scene.isInWaves && states.includes('reverted'))) return 'back'
+  if (scene.isInWaves) return exitCode === ExitCode.rejected ? 'failed' : 'halted'
+  if (sites.some(({ isWatching }) => isWatching)) return 'halted'
+  const open = sites.flatMap(({ verdicts }) => verdicts).flatMap(({ result, end }) => (end ? [] : result?.is))
+  return open.includes('bad') ? 'failed' : open.includes('inconclusive') ? 'halted' : 'done'
 }
 
 const canariesOf = ({ tried, healthy, struck }: Site): string[] =>
@@ -69,6 +68,14 @@ function spreadOf({ waves }: Scene, sites: readonly Site[]): string | undefined 
   return passed.length > 1 ? `reached ${passed.length} waves` : undefined
 }
 
+/** Processes without an agent that only fall silent take nothing back, but the verdict must say so. */
+function stayOf({ way }: Scene, sites: readonly Site[], outcome: Outcome): string | undefined {
+  const causes = sites.flatMap(({ verdicts }) => verdicts.map(({ result }) => result?.cause))
+  return outcome === 'back' || (!ways[way].hasAgent && causes.includes('vanished'))
+    ? undefined
+    : `${outcome}, and stays live`
+}
+
 function rowOf(scene: Scene, sites: readonly Site[]): Row {
   if (scene.truth === 'bad-for-all' && sites.some(({ programs }) => programs.length > 0)) return 'bad for all'
   if (isBad(scene))
@@ -76,14 +83,16 @@ function rowOf(scene: Scene, sites: readonly Site[]): Row {
   if (sites.some(({ hasFailedInLastStep }) => hasFailedInLastStep)) return 'last step'
   // For the healthy rest of a small role, a cure is a good change like any other.
   const onlyHealthyLack = scene.count < LARGE_ROLE && sites.every(({ isCured }) => isCured) && !sites.every(hasArrived)
-  if (scene.truth === 'cure' && !onlyHealthyLack) return 'cure'
-  return scene.count < LARGE_ROLE ? 'small role' : 'good'
+  return scene.truth === 'cure' && !onlyHealthyLack ? 'cure' : 'good'
 }
 
-function missOf(scene: Scene, sites: readonly Site[], outcome: Outcome): string | undefined {
+function missOf(scene: Scene, sites: readonly Site[], outcome: Outcome, row: Row): string | undefined {
   if (isBad(scene) && outcome === 'done') return `done, and harmed ${sites.flatMap(({ harmed }) => [...harmed]).length}`
-  if (isBad(scene)) return scene.truth === 'bad-for-all' ? spreadOf(scene, sites) : undefined
-  if (outcome === 'back' || (scene.truth === 'good' && outcome !== 'done')) return outcome
+  if (scene.truth === 'bad-for-all')
+    return hasStepsOrWaves(scene) ? spreadOf(scene, sites) : stayOf(scene, sites, outcome)
+  if (isBad(scene)) return undefined
+  if (outcome === 'back') return outcome
+  if (scene.truth === 'good' || row === 'good') return undefined
   const behind = sites.find((site) => !hasArrived(site))
   const well = behind?.running.filter(({ hasChange, isWell }) => hasChange && isWell)
   return behind && `${outcome}, and ${well?.length} of ${behind.size} are well with it at ${behind.name}`
@@ -92,11 +101,12 @@ function missOf(scene: Scene, sites: readonly Site[], outcome: Outcome): string 
 export function judge(scene: Scene, sites: readonly Site[], command: CommandLine): Judgement {
   const [row, outcome] = [rowOf(scene, sites), outcomeOf(scene, sites, command)]
   const view = sites.flatMap(({ rollouts }) => rollouts).find(({ state }) => state !== 'done')
-  const words = view?.waitsFor || view?.stateReason || command.lines.slice(-4).join(' | ')
+  const words =
+    view?.waitsFor || view?.stateReason || sites[0]?.verdicts[0]?.result?.reason || command.lines.slice(-4).join(' | ')
   return {
     row,
     outcome,
-    miss: row === 'no harm' ? undefined : missOf(scene, sites, outcome),
+    miss: row === 'no harm' ? undefined : missOf(scene, sites, outcome, row),
     said: `exit ${command.exitCode ?? 'none'}: ${words.replace(/ +/g, ' ')}`,
   }
 }

@@ -15,6 +15,7 @@ know the truth. Prints each change that was misjudged, and a table. Exit 1 when 
   --seed X,Y     only these seeds; prints each outcome, and the digest of its trace
   --only TEXT    only the seeds whose scene has this text; may be given several times
   --again        after a halt or a failure, restart all keepers and repeat the command
+  --basic        without second changes, late outages, and the further roles that lack \`rollout\`
   --trace        print what the programs do, the rollouts, and the output of the command line
   --records      with --trace: also what the keepers do and write
 
@@ -33,6 +34,7 @@ const { values } = toolOptions({
     seed: { type: 'string' },
     only: { type: 'string', multiple: true, default: [] },
     again: { type: 'boolean', default: false },
+    basic: { type: 'boolean', default: false },
     trace: { type: 'boolean', default: false },
     records: { type: 'boolean', default: false },
   },
@@ -40,7 +42,9 @@ const { values } = toolOptions({
 const first = numberOption(name, 'from', values.from)
 const named = values.seed?.split(',').map((seed) => numberOption(name, 'seed', seed))
 const range = Array.from({ length: numberOption(name, 'seeds', values.seeds, 1) }, (_, at) => first + at)
-const seeds = (named ?? range).filter((seed) => values.only.every((text) => describe(sceneOf(seed)).includes(text)))
+const seeds = (named ?? range).filter((seed) =>
+  values.only.every((text) => describe(sceneOf(seed, values.basic)).includes(text)),
+)
 if (seeds.length === 0) wrongUsage(name, `no scene of these seeds has ${values.only.join(' and ')}`)
 
 // Each call ends with an abort, whose stack costs much. A world that breaks shows its stack with --trace.
@@ -58,9 +62,13 @@ let seed = first
 
 function breaks(error: unknown): void {
   broken.add(seed)
-  console.log(`seed ${seed} BROKE · ${describe(sceneOf(seed))}\n${error instanceof Error ? error.stack : error}`)
+  console.log(
+    `seed ${seed} BROKE · ${describe(sceneOf(seed, values.basic))}\n${error instanceof Error ? error.stack : error}`,
+  )
 }
 process.on('unhandledRejection', breaks)
+
+const staleCount = (): number => results.filter(({ staleStarts }) => staleStarts[0]).length
 
 function printTable(): void {
   const { lines } = reachOf(results)
@@ -69,6 +77,8 @@ function printTable(): void {
     `${results.length} changes`,
     `${results.filter(({ scene }) => scene.sick).length} with sick processes`,
     `${results.filter(({ hadIncident }) => hadIncident).length} with an incident`,
+    `${results.filter(({ scene }) => !scene.steps).length} without a rollout`,
+    `${staleCount()} started with what was not live`,
     `${broken.size} worlds broke`,
     `${Math.round(results.reduce((sum, { virtualMs }) => sum + virtualMs, 0) / 60_000)} virtual minutes`,
     `${Math.round((user + system) / 1e6)} CPU s`,
@@ -80,11 +90,12 @@ for (seed of seeds) {
   if (results.length > 0 && results.length % TABLE_EVERY === 0) printTable()
   // Node frees what weak references hold only in a new turn.
   await new Promise((resolve) => setImmediate(resolve))
-  if (values.trace) console.log(describe(sceneOf(seed)))
+  if (values.trace) console.log(describe(sceneOf(seed, values.basic)))
   const result = await new ChangeWorld(seed, values.trace ? print : undefined, values).run().catch(breaks)
   if (!result) continue
   results.push(result)
-  const { row, miss, outcome, scene, said, digest } = result
+  const { row, miss, outcome, scene, said, digest, staleStarts } = result
+  if (staleStarts[0]) console.log(`seed ${seed} STALE START of ${staleStarts.join(', ')} — ${describe(scene)}`)
   const verdict = miss ? `${reaches[row].goal ? 'MISS' : 'apart'} (${row}) ${miss}` : `right (${row}) ${outcome}`
   if (miss || named)
     console.log(
@@ -93,4 +104,4 @@ for (seed of seeds) {
 }
 
 if (seeds.length > 1) printTable()
-process.exitCode = reachOf(results).isMet && broken.size === 0 ? 0 : 1
+process.exitCode = reachOf(results).isMet && broken.size + staleCount() === 0 ? 0 : 1

@@ -8,6 +8,10 @@ export interface Fate {
   ailmentOf(program: Program, hasChange: boolean): Ailment | undefined
   /** The program runs the change, or refuses it. */
   reached(program: Program): void
+  /** The program starts with these values. */
+  started(program: Program, values: Values): void
+  /** True while a program that reads a file cannot start, because it connects to its database first. */
+  readonly failsStarts: boolean
   suffers(program: Program, ailment: Ailment): void
 }
 
@@ -62,8 +66,9 @@ export class Program {
     const read = (): void => this.#take(JSON.parse(files.get(renderedFileOf(this.name)) ?? ''))
     service.onHangUp = read
     await this.#boot()
-    listeners.set(port, { service, status: () => this.#status })
     read()
+    if (this.#fate.failsStarts) service.exit(1)
+    else listeners.set(port, { service, status: () => this.#status })
   }
 
   /** Begins or ends an ailment, after its values or its surroundings have changed. */
@@ -97,6 +102,7 @@ export class Program {
 
   #take(values: Values): void {
     const verb = this.hasChange === undefined ? 'starts' : 'runs'
+    if (verb === 'starts') this.#fate.started(this, values)
     this.hasChange = this.#isChanged(values)
     this.service.note(`${verb} ${this.hasChange ? 'WITH' : 'without'} the change`)
     if (this.hasChange) this.#fate.reached(this)

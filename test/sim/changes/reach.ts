@@ -12,13 +12,12 @@ interface Reach {
 export const reaches: Readonly<Record<Row, Reach>> = {
   'bad for all': {
     truth: 'bad for every process',
-    goal: { text: 'none is done, or passes the first healthy step', missesPercentMax: 0 },
+    goal: { text: 'none stays live, or passes the first healthy step', missesPercentMax: 0 },
   },
   'bad for some': { truth: 'bad for a zone or a tenth', goal: { text: 'none is done', missesPercentMax: 0 } },
   cure: { truth: 'a cure', goal: { text: 'all arrive', missesPercentMax: 0 } },
-  good: { truth: 'good, in roles of ten or more', goal: { text: '99 % are done', missesPercentMax: 1 } },
-  'small role': { truth: 'apart: good, in smaller roles' },
-  'last step': { truth: 'apart: all fail in the last step' },
+  good: { truth: 'good', goal: { text: '99 % stay', missesPercentMax: 1 } },
+  'last step': { truth: 'apart: good, but all fail in its last watch' },
   'no harm': { truth: 'apart: bad, but its victims were gone' },
 }
 

@@ -1,5 +1,6 @@
 /** What a seed chooses. */
 
+import { limits } from '../../../keeper/src/base/limits.js'
 import type { Random } from '../../../keeper/src/base/random.js'
 import { seededRandom } from '../../../keeper/src/base/testing/seeded-random.js'
 import { pick } from '../swarm.js'
@@ -60,6 +61,10 @@ export interface Scene extends Setting {
   /** These are sick before the change and with it. */
   readonly sick: { readonly count: number; readonly sites: readonly string[]; readonly ailment: Ailment } | undefined
   readonly incident: Incident | undefined
+  /** When a second, harmless change of the same config is applied, from the first one. */
+  readonly secondAfterMs?: number | undefined
+  /** True if the database fails once the change has its verdict, and programs restart meanwhile. */
+  readonly hasLateOutage?: boolean
 }
 
 export const isBad = ({ truth }: Setting): boolean => truth !== 'good' && truth !== 'cure'
@@ -118,9 +123,9 @@ function settingOf(random: Random): Setting {
   }
 }
 
-const isWatched = (setting: Setting): boolean => setting.isInWaves || stepsOf(setting) !== undefined
+export const hasStepsOrWaves = (setting: Setting): boolean => setting.isInWaves || stepsOf(setting) !== undefined
 
-/** It shows within the watch, and at once if there is none. */
+/** It shows within the watch. */
 function flawOf(random: Random, setting: Setting): Ailment {
   const { way, what, watchMs } = setting
   const { hasSdk } = ways[way]
@@ -130,7 +135,7 @@ function flawOf(random: Random, setting: Setting): Ailment {
     refuses: Number(hasSdk && what !== 'program'),
     'answers-503': Number(!hasSdk),
   })
-  const mayBeLate = kind !== 'refuses' && isWatched(setting)
+  const mayBeLate = kind !== 'refuses' && hasStepsOrWaves(setting)
   return { kind, afterMs: mayBeLate ? pick(random, [0, 300, 2_000, watchMs * 0.7]) : 0 }
 }
 
@@ -147,12 +152,37 @@ function incidentOf(random: Random, setting: Setting): Incident {
   return {
     kind: pick(random, incidentKinds),
     site: pick(random, waves.slice(0, isBad(setting) ? 1 : undefined).flat()),
-    afterMs: isWatched(setting) ? random.below(watches * watchMs) : 0,
+    afterMs: hasStepsOrWaves(setting) ? random.below(watches * watchMs) : 0,
   }
 }
 
-export function sceneOf(seed: number): Scene {
+/** With `isBasic`, a scene lacks the twists. The seeds that tests name keep their scenes that way. */
+export function sceneOf(seed: number, isBasic = false): Scene {
   const random = seededRandom(seed)
+  const basic = basicSceneOf(random)
+  return isBasic ? basic : withTwists(random, basic)
+}
+
+/** More roles lose their `rollout`. Their flaws and incidents come at any time of the watch. */
+function withTwists(random: Random, basic: Scene): Scene {
+  const steps = basic.what === 'program' || random.unit() < 0.75 ? basic.steps : undefined
+  const scene = {
+    ...basic,
+    steps,
+    secondAfterMs: !basic.isInWaves && random.unit() < 0.2 ? 500 + random.below(20_000) : undefined,
+    hasLateOutage: random.unit() < 0.25,
+  }
+  if (hasStepsOrWaves(scene)) return scene
+  const { ailment, incident } = scene
+  const isLate = isBad(scene) && ailment.kind !== 'refuses'
+  return {
+    ...scene,
+    ailment: isLate ? { ...ailment, afterMs: pick(random, [0, 300, 2_000, 0.5 * limits.changeWatchMs]) } : ailment,
+    incident: incident && { ...incident, afterMs: random.below((isBad(scene) ? 0.3 : 1) * limits.changeWatchMs) },
+  }
+}
+
+function basicSceneOf(random: Random): Scene {
   const setting = settingOf(random)
   const { truth, what, count, waves } = setting
   const sick = {
@@ -185,6 +215,8 @@ export function describe(scene: Scene): string {
     (steps || scene.isInWaves) && `watch ${scene.watchMs / 1_000} s`,
     scene.isInWaves ? `waves ${scene.waves.join(' ')}` : 'plain wait',
     sick && `${sick.count} sick at ${sick.sites}: ${spoken(sick.ailment)}`,
+    scene.secondAfterMs && `a second change after ${scene.secondAfterMs / 1_000} s`,
+    scene.hasLateOutage && 'a late outage',
     incident && `incident ${spoken(incident)} at ${incident.site}`,
   ]
     .filter(Boolean)

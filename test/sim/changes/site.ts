@@ -1,14 +1,19 @@
 import type { RolloutView__Output } from '@keeper/proto'
+import type { VerdictRecord } from '../../../keeper/src/model/records/verdict.js'
 import type { AgentHost } from '../fleet/agent-host.js'
 import type { Fleet } from '../fleet/fleet.js'
+import { ROLE_FILE } from '../fleet/room.js'
 import { pick } from '../swarm.js'
-import { filesOf, OLD, SECRET, SOURCE } from './files.js'
+import { CONFIG, filesOf, NEW, OLD, SECRET, SOURCE, type Values } from './files.js'
 import { startHosts, zoneOf } from './hosts.js'
 import { type Fate, Program } from './program.js'
 import { type Ailment, isBad, type Scene, ways } from './scene.js'
 
 /** The fields of a rollout that say nothing in a trace, or change all the time. */
 const untraced = /^(?:role|changeSet|author|reason|names|stateBy|errors.*|.*Ms)$/
+
+/** A program may start with a value that was live so recently, because its file or its request was on its way. */
+const STALE_MS = 15_000
 
 /** One cluster with its role, and the truth about its programs. The sets hold names of instances. */
 export class Site implements Fate {
@@ -35,6 +40,16 @@ export class Site implements Fate {
   rollouts: readonly RolloutView__Output[] = []
   /** The step of a rollout that has brought each of the `tried` the change. */
   readonly steps = new Map<string, number>()
+  /** The records of the verdicts since the scene began, as of the last look. The oldest first. */
+  verdicts: readonly VerdictRecord[] = []
+  /** True if the change was live at the last look. */
+  isLive = false
+  /** The programs that started with values that were not live, though keepers answered and nothing was refused. */
+  readonly staleStarts: string[] = []
+  failsStarts = false
+  /** When a look last found the live values changed, or a rollout running. */
+  #unsteadyAt = 0
+  #firstOrigin: string | undefined
   /** The newest process of each name. */
   readonly #programs = new Map<string, Program>()
   /** Does the change harm or cure it? */
@@ -69,6 +84,10 @@ export class Site implements Fate {
     return this.rollouts.some(({ state }) => state !== 'done' && state !== 'reverted')
   }
 
+  get isWatching(): boolean {
+    return this.isRollingOut || this.verdicts.some(({ result }) => !result)
+  }
+
   note(line: string): void {
     this.fleet.keepers.trace.note(`[world] ${line}`)
   }
@@ -80,6 +99,7 @@ export class Site implements Fate {
     await fleet.awaited(fleet.operator.call('secrets', 'Put', { name: SECRET, value: Buffer.from(OLD) }))
     const { revision } = await fleet.awaited(fleet.operator.apply(filesOf(scene, OLD), { source: SOURCE }))
     this.#firstRevision = Number(revision)
+    this.#firstOrigin = fleet.record('secret', SECRET)?.origin
     this.hosts = startHosts(fleet, scene, (service, version) => {
       const program = new Program(service, this, version)
       this.#programs.set(program.name, program)
@@ -129,6 +149,20 @@ export class Site implements Fate {
     this.tried.add(name)
   }
 
+  started({ name, service }: Program, values: Values): void {
+    const { what, ailment } = this.scene
+    const isSteady = this.fleet.keepers.time.now - this.#unsteadyAt > STALE_MS && this.fleet.leader
+    if (what === 'program' || !isSteady || service.computer.isCutOff || this.#readIsLive() !== this.isLive) return
+    const isExcused = ailment.kind === 'refuses' || this.isRollingOut
+    if ((values[what] === NEW) !== this.isLive && !isExcused) this.staleStarts.push(name)
+  }
+
+  #readIsLive(): boolean {
+    const { fleet, scene } = this
+    if (scene.what === 'secret') return fleet.record('secret', SECRET)?.origin !== this.#firstOrigin
+    return JSON.stringify(fleet.config(scene.what === 'config' ? CONFIG : ROLE_FILE.replace('.yaml', ''))).includes(NEW)
+  }
+
   suffers({ name }: Program, ailment: Ailment): void {
     if (isBad(this.scene) && ailment === this.scene.ailment) this.harmed.add(name)
   }
@@ -139,14 +173,40 @@ export class Site implements Fate {
     this.rollouts = (list?.rollouts ?? [])
       .filter(({ revision }) => Number(revision) > this.#firstRevision)
       .sort((a, b) => Number(a.revision) - Number(b.revision))
+    this.#readVerdicts()
     const [first] = this.rollouts
-    if (this.outage && this.tried.size > 0 && (!first || first.state === 'done' || first.step >= first.steps))
+    if (
+      this.outage &&
+      this.isWatching &&
+      this.tried.size > 0 &&
+      (!first || first.state === 'done' || first.step >= first.steps)
+    )
       this.hasFailedInLastStep = true
     const text = JSON.stringify(this.rollouts, (key, value) =>
       untraced.test(key) || !value || value.length === 0 ? undefined : value,
     )
     if (text && text !== this.#traced) this.note(`rollout ${text.slice(2, -2).replace(/(,?)"(\w+)":/g, '$1 $2 ')}`)
     this.#traced = text
+  }
+
+  #readVerdicts(): void {
+    const { fleet } = this
+    const before = JSON.stringify(this.verdicts)
+    this.verdicts = fleet
+      .records('verdict')
+      .flatMap(({ path, record }) => (Number(path) > this.#firstRevision ? record : []))
+    const said = this.verdicts.map(({ result, end }) =>
+      [result?.is ?? 'pending', result?.reason, end?.as].filter(Boolean),
+    )
+    if (JSON.stringify(this.verdicts) !== before) this.note(`verdicts ${said.join(' | ')}`)
+    const isLive = this.#readIsLive()
+    if (isLive !== this.isLive || this.isRollingOut) this.#unsteadyAt = fleet.keepers.time.now
+    this.isLive = isLive
+  }
+
+  /** Keepers that come back, or are restored, have not answered for a while. */
+  unsettle(forMs: number): void {
+    this.#unsteadyAt = this.fleet.keepers.time.now + forMs
   }
 
   #some(count: number): string[] {

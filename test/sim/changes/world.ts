@@ -10,7 +10,7 @@ import { Violation } from '../trace.js'
 import { VirtualTime } from '../virtual-time.js'
 import { CommandLine, SITES_FILE } from './command-line.js'
 import { filesOf, NEW, SECRET, SOURCE } from './files.js'
-import { incidents } from './incidents.js'
+import { incidents, lateOutage } from './incidents.js'
 import { hasArrived, type Judgement, judge, outcomeOf } from './judge.js'
 import { type Incident, isBad, type Scene, sceneOf } from './scene.js'
 import { Site } from './site.js'
@@ -22,6 +22,7 @@ export interface Result extends Judgement {
   /** False if the change was over before its incident. */
   readonly hadIncident: boolean
   readonly virtualMs: number
+  readonly staleStarts: readonly string[]
   readonly digest: string
 }
 
@@ -55,11 +56,12 @@ export class ChangeWorld {
   readonly #triesAgain: boolean
   #desk!: Computer
   #command!: CommandLine
+  #second: CommandLine | undefined
   #hadIncident = false
 
   /** `print` gets every line of the traces of all sites. */
-  constructor(seed: number, print: (line: string) => void = () => {}, { again = false } = {}) {
-    const scene = sceneOf(seed)
+  constructor(seed: number, print: (line: string) => void = () => {}, { again = false, basic = false } = {}) {
+    const scene = sceneOf(seed, basic)
     const { incident, waves } = scene
     this.#scene = scene
     this.#triesAgain = again
@@ -81,16 +83,22 @@ export class ChangeWorld {
   /** Rejects if the world itself breaks, as when a keeper logs an error. */
   async run(): Promise<Result> {
     const [scene, sites] = [this.#scene, this.#sites]
+    let judgement!: Judgement
     await inWorld(this.#time, new Map(sites.map(({ name, fleet }) => [name, fleet])), async () => {
       await this.#prepare()
       this.#command = this.#makeChange()
+      if (scene.secondAfterMs) this.#time.after(scene.secondAfterMs, () => this.#makeSecondChange())
       if (scene.incident) await this.#meet(scene.incident)
       await this.#follow(() => false)
       if (this.#triesAgain) await this.#tryAgain()
       await this.#aftermath()
+      judgement = judge(scene, sites, this.#command)
+      if (scene.hasLateOutage && scene.isRestarted && judgement.outcome === 'done')
+        judgement = await this.#outlast(judgement)
     })
     return {
-      ...judge(scene, sites, this.#command),
+      ...judgement,
+      staleStarts: sites.flatMap(({ staleStarts }) => staleStarts),
       scene,
       hadIncident: this.#hadIncident,
       virtualMs: this.#time.now,
@@ -99,7 +107,8 @@ export class ChangeWorld {
   }
 
   get #isOver(): boolean {
-    return !this.#command.service.isAlive && !this.#sites.some(({ isRollingOut }) => isRollingOut)
+    const isSecondOver = !this.#scene.secondAfterMs || this.#second?.service.isAlive === false
+    return !this.#command.service.isAlive && isSecondOver && !this.#sites.some(({ isWatching }) => isWatching)
   }
 
   async #prepare(): Promise<void> {
@@ -131,10 +140,29 @@ export class ChangeWorld {
   }
 
   #makeChange(): CommandLine {
-    const { what, steps, isInWaves } = this.#scene
-    const rotate = `secret rotate ${SECRET} --from-file ${SECRET_FILE}${steps ? ' --rollout' : ''}`
+    const { what, isInWaves } = this.#scene
+    const rotate = `secret rotate ${SECRET} --from-file ${SECRET_FILE} --rollout`
     const where = isInWaves ? '--site all' : `--site ${this.#first.name} --wait`
     return this.#keeper(`${what === 'secret' ? rotate : `apply ${DIRECTORY} --source ${SOURCE}`} ${where}`)
+  }
+
+  /** A colleague's next commit has the first change too. */
+  #makeSecondChange(): void {
+    const { files } = systemOf(this.#desk)
+    for (const [path, text] of Object.entries(filesOf(this.#scene, NEW, 'second')))
+      files.set(`${DIRECTORY}/${path}`, text)
+    this.#second = this.#keeper(`apply ${DIRECTORY} --source ${SOURCE} --site ${this.#first.name}`)
+  }
+
+  /** A change that is done must stay through an outage, in the keepers and in every program. */
+  async #outlast(judgement: Judgement): Promise<Judgement> {
+    const site = this.#first
+    await lateOutage(site, (ms) => this.#pass(ms))
+    for (const end = this.#time.now + FOLLOW_MS; !hasArrived(site) && this.#time.now < end; ) await this.#pass(LOOK_MS)
+    const isLost = !site.isLive || site.running.some(({ hasChange }) => !hasChange)
+    return isLost && !judgement.miss
+      ? { ...judgement, miss: 'done, and an outage brought the old values back' }
+      : judgement
   }
 
   async #meet({ kind, site: name, afterMs }: Incident): Promise<void> {
@@ -181,7 +209,7 @@ export class ChangeWorld {
     for (let end = Number.POSITIVE_INFINITY; this.#time.now < end && !isDone() && !this.#isOver; ) {
       await this.#pass(LOOK_MS)
       const rollouts = this.#sites.flatMap((site) => site.rollouts)
-      const stage = `${this.#sites.map(({ tried }) => tried.size)} ${rollouts.map(({ state, step }) => state + step)}`
+      const stage = `${this.#sites.map(({ tried }) => tried.size)} ${rollouts.map(({ state, step }) => state + step)} ${this.#sites.map(({ verdicts }) => verdicts.length)}`
       const watchMs = Math.max(this.#scene.watchMs, ...rollouts.map((one) => one.watchMs))
       if (!seen.has(stage)) end = this.#time.now + STILL_MS + 2 * watchMs
       seen.add(stage)

@@ -129,11 +129,12 @@ export class ChangeWatch implements Watch {
       const deliveries = paths.map((path) => this.#deliveryIn(rows.get(path), round))
       const isRead = this.#roles.has(role) || deliveries.some((one) => one && !one.isUnchanged)
       const some = paths.flatMap((path, at): Sighting[] => {
-        const delivery = deliveries[at]
-        const isConcerned = delivery
-          ? !delivery.isUnchanged || concerned.hasFileOf(role)
+        const known = deliveries[at]
+        const isConcerned = known
+          ? !known.isUnchanged || concerned.hasFileOf(role)
           : concerned.reachesDeployed(path, statuses.roleAt(role), isRead) || !!concerned.endWithIt(path, isRead)
-        if (!delivery && !isConcerned && !this.tracked.has(path)) return []
+        if (!known && !isConcerned && !this.tracked.has(path)) return []
+        const delivery = rows.get(path)?.connected || known?.refusal ? known : undefined
         const { wallMs: reachedMs } = this.#watched.record
         const { count } = rows.get(path) ?? {}
         return [{ path, delivery, isConcerned, count, reachedMs, isReached: true, wait: round.waitOf(path) }]
@@ -158,7 +159,7 @@ export class ChangeWatch implements Watch {
       .filter(({ name, wanted }) => wanted >= revision && this.#concerned.names.has(name))
       .map(own)
       .sort((a, b) => deliveryOrder.indexOf(a.state) - deliveryOrder.indexOf(b.state))
-    return row.connected || worst.refusal ? worst : undefined
+    return worst
   }
 
   #termsOf({ store, statuses }: Round, role: string): Terms {

@@ -230,7 +230,9 @@ export function goodMsOf({ witnesses, watchMs, stepMs }: Evidence): number {
 function lackOfProof(evidence: Evidence): Finding | undefined {
   const { witnesses: all, watchMs, step } = evidence
   const well = all.filter(isFor)
-  if (well.length === 0 && step === undefined) return withoutEvidence(evidence)
+  // No later step is waiting for its turn.
+  const lack = well.length === 0 && step === undefined ? withoutEvidence(evidence) : undefined
+  if (lack) return lack
   const doubtful = higherErrors(all) ?? awaited(well.filter(({ finding }) => finding)) ?? unobserved(well)
   const overMs = goodMsOf(evidence) - watchMs
   if (doubtful || overMs < 0) return doubtful ?? { cause: 'watching', reason: '' }

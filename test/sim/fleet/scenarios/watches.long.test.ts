@@ -188,6 +188,14 @@ test('processes without an agent that only fall silent take nothing back', async
   expect([live(), verdictAt(change)]).toEqual([2, 'inconclusive vanished'])
 })
 
+test('a watch does not pass while its processes have lost their connections', async () => {
+  const { fleet, rooms, verdictAt } = await open(3)
+  for (const room of rooms) room.onValue = (n) => n === 2 && fleet.keepers.time.after(50, () => room.kill())
+  const change = await fleet.apply(version(2, ''))
+  await fleet.pass(2_000)
+  expect(verdictAt(change)).toBe('pending')
+})
+
 test('a crash loop under another supervisor takes the change back', async () => {
   const { fleet, rooms, live } = await open(6)
   const later = (ms, step) => fleet.keepers.time.after(ms, step)
