@@ -1,4 +1,4 @@
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { authorOf } from '../../client/git/author.js'
 import { type Context, oneSiteError, withContext } from '../context.js'
@@ -29,6 +29,7 @@ export function secretCommand(): Command {
 
 interface PutOptions extends WaitOptions, WaveOptions {
   rollout?: boolean
+  now?: boolean
   fromFile?: string
   keepNewline?: boolean
   reason: string
@@ -38,6 +39,12 @@ interface PutOptions extends WaitOptions, WaveOptions {
 const withInput = (command: Command): Command =>
   waveOptions(waitingOptions(command))
     .option('--rollout', 'send the new value by the steps of each role’s `rollout`, and take it back if processes fail')
+    .addOption(
+      new Option(
+        '--now',
+        'send it to all processes at once, even in roles with `rollout`, and keep it if they fail',
+      ).conflicts('rollout'),
+    )
     .option(
       '--from-file <file>',
       'read the value from a file, or from standard input (-); one trailing newline is removed',
@@ -47,7 +54,7 @@ const withInput = (command: Command): Command =>
 
 function putCommand(): Command {
   return withInput(new Command('put'))
-    .description('Create or update a secret. Processes that use it get the value at once, or by steps with --rollout')
+    .description('Create or update a secret. If a role with `rollout` uses it, give --rollout or --now')
     .argument('<name>', 'letters, digits, and . _ - / between them')
     .addHelpText(
       'after',
@@ -75,7 +82,7 @@ function rotateCommand(): Command {
 Examples:
   keeper secret rotate redis/password --from-file new.txt
   keeper secret rotate redis/password --from-file new.txt --rollout --wait
-  keeper secret rotate redis/password --from-file new.txt --site all
+  keeper secret rotate redis/password --from-file new.txt --now --site all
   keeper undo redis/password                     # the value before
   keeper secret keygen /etc/keeper/secret.key    # add a key; then restart every keeper with this file
   keeper secret rotate                           # encrypt all secrets with the new key`,
@@ -99,10 +106,9 @@ async function put(context: Context, name: string, options: PutOptions, mustExis
   if (options.rollout) {
     const result = await client.call('secrets', 'RollOut', request)
     const code = printPublished(output, result)
-    if (result.rollouts.length === 0) output.error(`note · ${AT_ONCE}`)
     return wait ? waitForPublished(context, result, wait) : code
   }
-  const done = await client.call('secrets', 'Put', request)
+  const done = await client.call('secrets', 'Put', { ...request, now: options.now ?? false })
   // `plain` converts a protobuf message to the form of `--output json`.
   if (output.json) output.value({ name, ...(plain(done) as object) })
   else {
@@ -127,17 +133,16 @@ async function putInWaves(
 ): Promise<number> {
   if (name === undefined) throw oneSiteError('`keeper secret rotate` without a name')
   const { secretInWaves } = await import('../waves/commands.js')
-  return secretInWaves(several, { name, mustExist, value: await readValue(name, options, several.output) }, options)
+  const value = await readValue(name, options, several.output)
+  return secretInWaves(several, { name, mustExist, value, now: options.now ?? false }, options)
 }
 
-const AT_ONCE = 'the value went out at once: no role that you may read has a `rollout` and a process with this secret'
-
 /** Re-encrypts ("reseals") all secrets with the newest key. */
-async function reseal({ client, output, namespace }: Context, { rollout, wait }: PutOptions): Promise<number> {
-  if (rollout || wait !== undefined)
+async function reseal({ client, output, namespace }: Context, { rollout, now, wait }: PutOptions): Promise<number> {
+  if (rollout || now || wait !== undefined)
     throw new KeeperError(
       'E_INVALID_ARGUMENT',
-      '--rollout and --wait need the name of the secret that gets a new value',
+      '--rollout, --now and --wait need the name of the secret that gets a new value',
     )
   const done = await client.call('secrets', 'Reseal', { namespace })
   if (output.json) output.value(plain(done))

@@ -10,6 +10,7 @@ export interface SecretValue {
   readonly name: string
   readonly value: Buffer
   readonly mustExist: boolean
+  readonly now: boolean
 }
 
 /** `onPut` gets the answer of each site at which the value went out at once. */

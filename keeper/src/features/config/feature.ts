@@ -34,9 +34,9 @@ import { changeMetrics } from './service/change-metrics.js'
 import { changesService } from './service/changes-service.js'
 import { configsService } from './service/configs-service.js'
 import { controlService } from './service/control-service.js'
-import { secretReach, secretRollout } from './service/secret-rollout.js'
+import { secretReach, secretRollout, secretWithoutSteps } from './service/secret-rollout.js'
 import { configStatus } from './service/status.js'
-import type { ConfigStatus, Published, RollOutSecret, RolloutConfigs, SecretReach } from './types.js'
+import type { ConfigStatus, Published, RequireNoSteps, RollOutSecret, RolloutConfigs, SecretReach } from './types.js'
 import { DirectorySource } from './watched-directory/directory-source.js'
 import { PublisherLease } from './watched-directory/publisher-lease.js'
 import type { SourceOutcome, SourceState } from './watched-directory/types.js'
@@ -72,6 +72,7 @@ export interface ConfigFeature extends Feature {
   readonly forRollouts: RolloutConfigs
   readonly rollOutSecret: RollOutSecret
   readonly secretReach: SecretReach
+  readonly requireNoSteps: RequireNoSteps
   /** Fills the secrets into a string of a role file. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
   fillSecrets(text: string): string
   readonly masks: ProcessSecrets
@@ -172,6 +173,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     },
     rollOutSecret: secretRollout(publisher),
     secretReach: secretReach(platform.member),
+    requireNoSteps: secretWithoutSteps(platform.member),
     forRollouts: {
       takeBack: (ids, verdict, guardedBy) => publisher.takeBack(ids, verdict, guardedBy),
       resume: (id, guardedBy) => publisher.resume(id, guardedBy),

@@ -286,6 +286,9 @@ export interface SecretRolloutRequest extends ChangeRequest {
 /** Publishes such a value. Rejects with E_SECRET_UNKNOWN or E_ROLLING_OUT. */
 export type RollOutSecret = (request: SecretRolloutRequest) => Promise<WirePublishResult>
 
+/** Throws E_INVALID_ARGUMENT if a value that goes out at once would skip the steps in a role's file. */
+export type RequireNoSteps = (namespace: string, name: string, rights: Rights) => void
+
 /** Says what a new value does to processes if it goes out at once, as far as the client may know. */
 export type SecretReach = (
   namespace: string,

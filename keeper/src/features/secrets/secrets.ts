@@ -49,6 +49,8 @@ export interface ChangeOrigin {
   /** The request id. A retry gets the first result and changes nothing. */
   readonly request?: ClientRequest
   readonly wave?: Wave
+  /** Runs in the transaction that replaces a value, and throws to refuse it. */
+  readonly check?: (() => void) | undefined
 }
 
 export interface SecretView {
@@ -92,6 +94,7 @@ export class Secrets {
       const keys = this.#keys()
       const before = tx.get('secret', name)
       if (!before && mustExist) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
+      if (before) by.check?.()
       if (by.wave) requireAsChecked(tx.store, by.namespace, by.wave, { kind: 'secret', name })
       const own = (): number =>
         readRecords(tx.store, by.namespace, 'secret').filter(({ record }) => isBy(record.author, by.principal)).length

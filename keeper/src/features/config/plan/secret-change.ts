@@ -21,7 +21,7 @@ import type { Rollout } from '../../../model/rollout/record.js'
 import { type Change, type Draft, planStaging } from '../../../model/rollout/staging.js'
 import { writeBeginning, writeEnd } from '../../../model/rollout/writes.js'
 import { runningRolloutOf, type SealedValue, writeSecret } from '../../../model/secret-writes.js'
-import type { Subject } from '../../../model/touches/subjects.js'
+import { roleSpecsOf, type Subject } from '../../../model/touches/subjects.js'
 import { type Touches, touchesOf } from '../../../model/touches.js'
 import { Writes } from '../../../model/writes.js'
 import { writeDrafts } from '../records/writes.js'
@@ -91,6 +91,15 @@ export function planSecretUndo(
 export function reachOfSecret(view: PublishView, name: string): { touches: Touches; roles: string[] } {
   const change = changeOf(view, name)
   return { touches: change.touches, roles: planStaging(view, change, {}).roles.map(({ role }) => role) }
+}
+
+/** The roles with `rollout` in their file whose processes a new value reaches. */
+export function steppedRolesOf(view: PublishView, name: string): string[] {
+  const change = changeOf(view, name)
+  const stepped = new Set(planStaging(view, change, {}).roles.map(({ role }) => role))
+  return roleSpecsOf(view, change.drafts, view.blob).flatMap(({ role, after }) =>
+    after.hasRollout && stepped.has(role) ? role : [],
+  )
 }
 
 /** The value that a change set replaced; undefined if it created the secret. Throws as `planSecretUndo`. */
