@@ -60,7 +60,7 @@ jobs:
       - uses: actions/checkout@v4
       - run: npm ci
       - name: What it would change, for which live processes
-        run: npx keeper plan config --site all --release-corrected --output markdown | tee plan.md "$GITHUB_STEP_SUMMARY"
+        run: npx keeper plan config --site all --output markdown | tee plan.md "$GITHUB_STEP_SUMMARY"
       - name: The plan as a comment, also if it is refused
         if: always()
         run: gh pr comment "$PULL_REQUEST" --body-file plan.md
@@ -84,7 +84,7 @@ jobs:
         with: { ref: main }
       - run: npm ci
       - name: Publish in waves; exit 4 when a change waits for a hold, 5 when the change fails, 6 when a site or a process is late
-        run: npx keeper apply config --site all --release-corrected --reason "$REASON"
+        run: npx keeper apply config --site all --reason "$REASON"
 
   # In no queue: the revert of a release must not wait for that release's waves. Any other merge changes nothing here.
   revert:

@@ -66,7 +66,7 @@ export const errorKinds = {
   ),
   E_HELD: kind(
     'failedPrecondition',
-    'A rollback, undo or edit holds the config until its files say what is live. Commit the lines that `keeper plan` prints for it. To publish the files as they are, run `keeper release NAME` first.',
+    'A rollback, undo or edit holds the config until its files are corrected, or say what is live. Commit the lines that `keeper plan` prints for it. To publish the files as they are, run `keeper release NAME` first.',
     { exit: 'conflict' },
   ),
   E_ROLLING_OUT: kind(

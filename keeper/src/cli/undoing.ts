@@ -90,7 +90,7 @@ function afterLines(
   const rest = `r${set.revision} also changed these, which stay: ${staying.join(', ')}; \`keeper undo r${set.revision}${siteOption}\` takes them back`
   return [
     ...(held.length > 0
-      ? [`held: ${held.join(', ')}; a hold ends when the files say what is live, or with \`keeper release NAME\``]
+      ? [`held: ${held.join(', ')}; a hold ends when the files are corrected, or with \`keeper release NAME\``]
       : []),
     ...(staying.length > 0 ? [rest] : []),
   ]

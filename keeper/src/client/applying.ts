@@ -20,7 +20,6 @@ import type { ClientContext, Notify } from './types.js'
 
 export interface DirectoryOptions {
   readonly takeover?: boolean
-  readonly releaseCorrected?: boolean
   readonly acceptTypes?: boolean
   readonly now?: boolean
 }
@@ -30,7 +29,7 @@ export const directoryHeader = async (dir: string, options: DirectoryOptions, no
   exact<ApplyHeader>()({
     author: await authorOf(dir),
     takeover: options.takeover ?? false,
-    releaseCorrected: options.releaseCorrected ?? false,
+    releaseCorrected: true,
     now: options.now ?? false,
     refuseTypeChanges: !options.acceptTypes,
     ...(await originOf(dir, notify)),

@@ -22,6 +22,7 @@ export const rolloutLimits = {
   /** A failure waits this long at most for the probes and heartbeats of the processes without the change. */
   verdictControlsMs: 30_000,
   changeWatchMs: 60_000, // watch of a change that has no steps
+  takeBackRelapseMs: 120_000, // after two take-backs of a config within this time, its files must drop each line that went back
   verdictsKeptMax: 2_000, // verdicts kept
   /** The leader looks less often at a watch of many processes, and at a verdict that is not good. */
   watchCheckMaxMs: 3_000,

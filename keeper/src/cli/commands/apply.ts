@@ -12,7 +12,7 @@ import { isCommitId } from '../../model/commits.js'
 import { type Context, withContext } from '../context.js'
 import { isPlanFile, readPlanFile } from '../files/plan-file.js'
 import { readDirectory } from '../files/read-directory.js'
-import { type ApplyOptions, runHeader } from '../input/applying.js'
+import { type ApplyOptions, releaseCorrectedOption, runHeader } from '../input/applying.js'
 import { guardOption } from '../input/guarded.js'
 import { parseWait, waitAndSpreadOptions } from '../input/waiting.js'
 import { refuseWaveOptions, type WaveOptions, waveOptions } from '../input/waves.js'
@@ -43,13 +43,13 @@ export function applyCommand(): Command {
       (name: string, all: string[]) => [...all, name],
       [],
     )
-    .option('--release-corrected', 'end each hold whose files have been corrected, and publish them; for pipelines')
+    .addOption(releaseCorrectedOption())
     .option('--now', 'skip the steps of all roles, and keep the change even if processes fail')
     .option('--only-revert', 'publish only files that revert a change which is still on its way; for pipelines')
   return waveOptions(command)
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper apply ./config --reason "raise limits"\n  keeper apply ./config --wait --timeout 10s\n  keeper apply ./config --now    # in an incident\n  keeper apply ./config --spread 60s --wait 20 --wait-for zone=bj\n  keeper apply ./config --source config --release-corrected --wait    # in a pipeline\n  keeper apply ./config --source config --site all    # wave by wave\n  keeper apply plan.keeper --wait    # a plan that `keeper plan ./config --out plan.keeper` saved',
+      '\nExamples:\n  keeper apply ./config --reason "raise limits"\n  keeper apply ./config --wait --timeout 10s\n  keeper apply ./config --now    # in an incident\n  keeper apply ./config --spread 60s --wait 20 --wait-for zone=bj\n  keeper apply ./config --source config --wait    # in a pipeline\n  keeper apply ./config --source config --site all    # wave by wave\n  keeper apply plan.keeper --wait    # a plan that `keeper plan ./config --out plan.keeper` saved',
     )
     .action(
       withContext<Options, [string]>(
@@ -94,16 +94,10 @@ async function readRequest(path: string, options: Options, context: Context): Pr
     }
     return { header: exact<ApplyHeader>()({ ...own, ...common }), tree: await readDirectory(path, context.output) }
   }
-  if (
-    options.source !== undefined ||
-    options.takeover ||
-    options.release.length > 0 ||
-    options.releaseCorrected ||
-    options.now
-  )
+  if (options.source !== undefined || options.takeover || options.release.length > 0 || options.now)
     throw new KeeperError(
       'E_INVALID_ARGUMENT',
-      'a plan has its --source, --takeover, --release, --release-corrected and --now: make it with those',
+      'a plan has its --source, --takeover, --release and --now: make it with those',
     )
   const { header, tree } = await readPlanFile(path)
   if (header.namespace !== namespace)

@@ -14,6 +14,7 @@ import { type Context, type GlobalOptions, oneSiteError, withContext } from '../
 import { writePlanFile } from '../files/plan-file.js'
 import { plannedTexts } from '../files/planned-lists.js'
 import { readDirectory } from '../files/read-directory.js'
+import { releaseCorrectedOption } from '../input/applying.js'
 import { parseShare } from '../input/arguments.js'
 import { refuseWaveOptions, skipOption, type WaveOptions } from '../input/waves.js'
 import { hasDiffering } from '../output/files-state.js'
@@ -29,7 +30,6 @@ interface Options extends Pick<WaveOptions, 'skip'> {
   takeover?: boolean
   maxAffected?: string
   release: string[]
-  releaseCorrected?: boolean
   now?: boolean
   check?: boolean
   rendered?: boolean
@@ -56,7 +56,7 @@ export function planCommand(): Command {
       (name: string, all: string[]) => [...all, name],
       [],
     )
-    .option('--release-corrected', 'plan as if each hold whose files have been corrected had ended')
+    .addOption(releaseCorrectedOption())
     .option('--now', 'plan an apply that skips the steps of all roles, and stays even if processes fail')
     .option(
       '--check',
@@ -159,7 +159,7 @@ const headerOf = async ({ dir, origin }: Directory, options: Options, context: C
     ...(await sourceHeader(context, dir, options)),
     namespace: context.namespace,
     takeover: options.takeover ?? false,
-    releaseCorrected: options.releaseCorrected ?? false,
+    releaseCorrected: true,
     now: options.now ?? false,
     ...(options.maxAffected !== undefined && { maxAffected: parseShare('--max-affected', options.maxAffected) }),
     ...origin,

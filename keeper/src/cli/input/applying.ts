@@ -1,4 +1,5 @@
 import type { ApplyHeader } from '@keeper/proto'
+import { Option } from 'commander'
 import type { DirectoryOptions } from '../../client/applying.js'
 import { exact } from '../../client/exact.js'
 import type { Context } from '../types.js'
@@ -12,6 +13,9 @@ export interface ApplyOptions extends WaitOptions, GuardOptions, DirectoryOption
   release: string[]
   onlyRevert?: boolean
 }
+
+/** Scripts of 0.14.0 pass it. It asks for the default. */
+export const releaseCorrectedOption = (): Option => new Option('--release-corrected').hideHelp()
 
 /** The fields of the header that a saved plan does not have. Throws E_INVALID_ARGUMENT. */
 export function runHeader({ namespace, output }: Omit<Context, 'client'>, options: ApplyOptions): ApplyHeader {

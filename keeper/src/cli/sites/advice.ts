@@ -12,11 +12,10 @@ export type AdvisedLack = Lack & { readonly command: string }
 
 /** `all` are the sites that have a quorum. */
 export function withCommands(several: Several, lacks: readonly Lack[], all: readonly FullReading[]): AdvisedLack[] {
-  const release = all.some(({ status }) => status.holds.length > 0) ? ['--release-corrected'] : []
   const words: Readonly<Record<Lack['kind'], (name: string) => string[]>> = {
     secret: (name) => ['secret', 'put', name],
     undo: (name) => ['undo', name],
-    source: (name) => ['apply', ...directoryOf(several.choice.file, name), ...release],
+    source: (name) => ['apply', ...directoryOf(several.choice.file, name)],
     token: (name) => ['token', 'revoke', name],
   }
   return lacks.map(({ kind, name, sites }) => {

@@ -14,7 +14,6 @@ export interface PublishRequest extends ChangeRequest {
   readonly action: string
   readonly takeover?: boolean
   readonly release?: readonly string[]
-  readonly releasesCorrected?: boolean
   /** `--now`: all processes get it at once, and it never goes back by itself. */
   readonly skipsSteps?: boolean
   readonly checkout?: Checkout

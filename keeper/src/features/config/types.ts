@@ -128,8 +128,6 @@ export interface PublishOptions {
   readonly takeover: boolean
   /** The configs whose holds this change set releases. */
   readonly release: readonly string[]
-  /** Also ends the holds whose files are corrected. */
-  readonly releasesCorrected?: boolean
   /** Set for waves: these configs stay as they are, and so does all else that a hold concerns. */
   readonly leftOut?: readonly string[]
   /** Whether the client may see the lines of a config. Default: it sees none. */
@@ -208,7 +206,7 @@ export interface FilesState {
   readonly released: readonly string[]
   /** The configs that are published although their files are unchanged, because their hold was released before. */
   readonly restored: readonly string[]
-  /** For people: what `releasesCorrected` would publish, or the lines for which it keeps a hold. */
+  /** For people: the lines for which a hold stays. */
   readonly advice?: string
   /** For people: the lines whose commit ends a hold. */
   readonly toCommit?: readonly Diagnostic[]

@@ -119,11 +119,7 @@ export const clusterTexts = {
   reverted: ({ subject, reason }) => ({
     title: ['The rollout of {0} went back', subject],
     detail: [verbatim(reason)],
-    advice: [
-      [
-        'Its configs are held, and the status lists them. Revert the change in its source, or apply a correction with --release-corrected.',
-      ],
-    ],
+    advice: [['Its configs are held, and the status lists them. Correct or revert the files, and apply them.']],
     command: ['keeper', 'rollout', subject],
   }),
   'rollout-stuck': ({ subject, reason, rollout }) =>

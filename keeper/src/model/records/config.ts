@@ -275,8 +275,6 @@ export interface PendingRecord {
   readonly takeover: boolean
   /** The held configs that the change set releases. */
   readonly release: readonly string[]
-  /** Set if the change set also ends the holds whose files are corrected. */
-  readonly releasesCorrected?: true
   /** As in `PublishOptions`. */
   readonly skipsSteps?: boolean
   readonly neverGoesBack?: boolean

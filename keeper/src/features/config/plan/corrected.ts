@@ -1,5 +1,6 @@
 /** Finds the held configs whose files have been corrected since their hold was set. */
 
+import { limits } from '../../../base/limits.js'
 import { KEEPER_AUTHOR } from '../../../model/records/config.js'
 import { valuesOf } from '../records/digest.js'
 import type { PublishView } from '../types.js'
@@ -14,8 +15,9 @@ type Verdict = 'corrected' | 'uncorrected' | 'unaffected'
  *
  * - A config that was undone or rolled back, if its files bring back nothing of the mistake.
  * - An edited config, if its files have the edit.
- * - All configs of a rollout that went back, once one of them is corrected. If the keepers or waves took it back, any
- *   other value counts as a correction, because they would take the same mistake back again.
+ * - All configs of a change that went back, once one of them is corrected. If the keepers or waves took it back, any
+ *   other value counts as a correction, because they would take the same mistake back again. That ends when two
+ *   take-backs follow each other closely, or files that change all the time would bring the mistake back for ever.
  */
 export function correctedOf(view: PublishView, folder: Folder, held: readonly string[]): string[] {
   /** By the revision of a change set, because all its configs would ask. */
@@ -30,7 +32,8 @@ export function correctedOf(view: PublishView, folder: Folder, held: readonly st
     const { rollout, author, isTakeBack = false } = view.hold(name)?.record ?? {}
     const hasOtherValues = valuesOf(folder.configs.get(name)) !== valuesOf(past[0]?.entry.config)
     const isTakenBack = isTakeBack || (rollout !== undefined && author === KEEPER_AUTHOR)
-    const isRetried = isTakenBack && (hasOtherValues || wasCorrectedAt(past[0]?.revision ?? 0))
+    const isRetried =
+      isTakenBack && !isRelapse(view, name) && (hasOtherValues || wasCorrectedAt(past[0]?.revision ?? 0))
     return { name, rollout, verdict: isRetried ? 'corrected' : verdictOf(folder, name, past) }
   })
   const retried = new Set(judged.flatMap(({ rollout, verdict }) => (verdict === 'corrected' ? (rollout ?? []) : [])))
@@ -43,6 +46,18 @@ export function correctedOf(view: PublishView, folder: Folder, held: readonly st
   const going = reachOf('corrected')
   const staying = reachOf('uncorrected')
   return held.filter((name) => going.has(name) && !staying.has(name))
+}
+
+/** True if the keepers' last two take-backs of the config followed each other closely. */
+function isRelapse(view: PublishView, name: string): boolean {
+  const heldMs = view.hold(name)?.record.wallMs ?? 0
+  // The newest revision is the take-back that holds it.
+  for (const revision of view.historyRevisions(name).toReversed().slice(1)) {
+    const entry = view.historyAt(name, revision)
+    if (!entry || heldMs - entry.wallMs > limits.takeBackRelapseMs) return false
+    if (entry.author === KEEPER_AUTHOR) return true
+  }
+  return false
 }
 
 /** True if the keepers took back a config of that change set, whose corrected files an earlier apply has released. */

@@ -5,7 +5,6 @@ import { allRights } from '../../../session/rights.js'
 import { type Files, makeShop, type Shop } from '../testing/shop.js'
 
 const by = { author: 'on-call', reason: 'an incident' }
-const corrected = { releasesCorrected: true }
 const room = (limit: number, size = 1) => ({ 'push/room.yaml': `limit: ${limit}\nsize: ${size}\n` })
 const held = ({ member }: Shop) => readPaths(member.store, 'default', 'hold')
 
@@ -82,7 +81,7 @@ describe('corrected files', () => {
     ['reverted, and changed in the same push', room(1, 5), 1],
   ])('are told from files %s', async (_what, files, limit) => {
     const shop = await undone(room(1), room(2))
-    await shop.publish(files, corrected)
+    await shop.publish(files)
     const isCorrected = !files['push/room.yaml'].includes('limit: 2')
     expect(shop.value('push/room')).toMatchObject({ limit })
     expect(held(shop)).toEqual(isCorrected ? [] : ['push/room'])
@@ -94,7 +93,7 @@ describe('corrected files', () => {
   ])('in %s that keep an undone line are told its number', async (format, line, text) => {
     const files = (a: number, b: number) => ({ [`push/room.${format}`]: text(a, b) })
     const shop = await undone(files(1, 1), files(2, 2))
-    expect((await shop.publish(files(3, 2), corrected)).files.advice).toContain(`: push/room.${format}:${line} (`)
+    expect((await shop.publish(files(3, 2))).files.advice).toContain(`: push/room.${format}:${line} (`)
   })
 
   test('must not bring back what a person undid during a rollout', async () => {
@@ -107,8 +106,8 @@ describe('corrected files', () => {
     shop.enter('push', 'room', 'room-0')
     await shop.publish(files(2, 1))
     await shop.publisher.undo({ changeSet: '', ...by })
-    expect(await shop.publish(files(2, 5), corrected)).toMatchObject({ changed: false })
-    expect(await shop.publish(files(3, 5), corrected)).toMatchObject({ changed: true })
+    expect(await shop.publish(files(2, 5))).toMatchObject({ changed: false })
+    expect(await shop.publish(files(3, 5))).toMatchObject({ changed: true })
   })
 
   test('of a shared value release a config that went back alone for it', async () => {
@@ -119,8 +118,8 @@ describe('corrected files', () => {
     const shop = makeShop()
     for (const host of ['old', 'wrong']) await shop.publish(files(host, 1))
     await shop.publisher.undo({ changeSet: 'push/room', only: 'push/room', ...by })
-    expect(await shop.publish(files('wrong', 2), corrected)).toMatchObject({ changed: false })
-    await shop.publish(files('right', 2), corrected)
+    expect(await shop.publish(files('wrong', 2))).toMatchObject({ changed: false })
+    await shop.publish(files('right', 2))
     expect(shop.value('push/room')).toEqual({ db: 'right', size: 2 })
   })
 
@@ -128,19 +127,34 @@ describe('corrected files', () => {
     const shop = makeShop()
     await shop.publish(room(1))
     await edit(shop, 'push/room', room(2)['push/room.yaml'])
-    expect(await shop.publish(room(3), corrected)).toMatchObject({ changed: false })
-    expect(await shop.publish(room(2, 5), corrected)).toMatchObject({ changed: true })
+    expect(await shop.publish(room(3))).toMatchObject({ changed: false })
+    expect(await shop.publish(room(2, 5))).toMatchObject({ changed: true })
   })
 
-  test('wait without the option', async () => {
+  test('end a hold for a watched directory too', async () => {
     const shop = await undone(room(1), room(2))
-    expect(await shop.publish(room(3))).toMatchObject({ changed: false, held: [{ name: 'push/room' }] })
+    expect(await shop.publish(room(2, 5), { action: 'watch' })).toMatchObject({ changed: false })
+    await shop.publish(room(3), { action: 'watch' })
+    expect([shop.value('push/room'), held(shop)]).toEqual([{ limit: 3, size: 1 }, []])
+  })
+
+  test('that change all the time bring a mistake back only once', async () => {
+    const shop = makeShop()
+    await shop.publish(room(1))
+    const published = []
+    for (let size = 2; size < 9; size++) {
+      const { changed, changeSet } = await shop.publish(room(2, size), { action: 'watch' })
+      if (changed) await shop.publisher.takeBack([changeSet], { is: 'bad', reason: 'room-0 exited' }, [])
+      published.push(changed)
+    }
+    expect(published).toEqual([true, true, false, false, false, false, false])
+    expect(await shop.publish(room(3, 9), { action: 'watch' })).toMatchObject({ changed: true })
   })
 
   test('must lack every change that was undone', async () => {
     const shop = await undone(room(1), room(2), room(3))
     await shop.publisher.undo({ changeSet: '', ...by })
-    expect(await shop.publish(room(2), corrected)).toMatchObject({ changed: false })
+    expect(await shop.publish(room(2))).toMatchObject({ changed: false })
   })
 
   test('of a rollout that went back go out together, once one of them has other values', async () => {
@@ -157,19 +171,16 @@ describe('corrected files', () => {
       { is: 'bad', reason: 'room-0 refused it' },
       [],
     )
-    expect(await shop.publish(release(2, 2, '# again\n'), corrected)).toMatchObject({ changed: false })
-    const { deltas, rollouts, changeSet } = await shop.publish(release(3, 2), corrected)
+    expect(await shop.publish(release(2, 2, '# again\n'))).toMatchObject({ changed: false })
+    const { deltas, rollouts, changeSet } = await shop.publish(release(3, 2))
     expect([deltas.map(({ name }) => name), rollouts?.length, held(shop)]).toEqual([
       ['push/room', 'push/room/other'],
       1,
       [],
     ])
 
-    // A plain apply ends only the hold of the file that was put back.
     await shop.publisher.takeBack([changeSet], { is: 'bad', reason: 'room-0 refused it' }, [])
-    await shop.publish(release(1, 2))
-    expect(held(shop)).toEqual(['push/room/other'])
-    expect(await shop.publish(release(1, 2), corrected)).toMatchObject({ deltas: [{ name: 'push/room/other' }] })
+    expect(await shop.publish(release(1, 2))).toMatchObject({ deltas: [{ name: 'push/room/other' }] })
   })
 })
 
@@ -181,11 +192,10 @@ test('a config that refers to an edited one keeps the edit until the files have 
   const shop = makeShop()
   await shop.publish(files('old', 1))
   await edit(shop, '_shared/db', 'host: new')
-  for (const request of [{}, corrected])
-    expect(await shop.publish(files('old', 2), request)).toMatchObject({
-      changed: false,
-      held: [{ name: 'push/room' }],
-    })
+  expect(await shop.publish(files('old', 2))).toMatchObject({
+    changed: false,
+    held: [{ name: 'push/room' }],
+  })
   await shop.publish(files('new', 2))
   expect([shop.value('push/room'), held(shop)]).toEqual([{ db: 'new', size: 2 }, []])
 })

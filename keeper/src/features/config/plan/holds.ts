@@ -36,7 +36,7 @@ export interface HeldSource {
 export function holdsOf(
   view: PublishView,
   { folder, names, losses, isIntervened }: HeldSource,
-  { release, releasesCorrected, mayPublish = () => true, mayRead = () => false }: PublishOptions,
+  { release, mayPublish = () => true, mayRead = () => false }: PublishOptions,
 ): Holds {
   const all = new Set(view.heldNames())
   const held = names.filter((name) => all.has(name) && !release.includes(name))
@@ -44,30 +44,25 @@ export function holdsOf(
   const agreeing = endable.filter((name) => valuesOf(folder.configs.get(name)) === valuesOf(view.config(name)?.record))
   const doubts = agreeing.flatMap((name) => losses?.ofNewest(name) ?? [])
   const doubted = new Set(doubts.map(({ name }) => name))
-  const corrected = releasesCorrected || endable.some(mayRead) ? correctedOf(view, folder, endable) : []
-  const released = new Set([...agreeing.filter((name) => !doubted.has(name)), ...(releasesCorrected ? corrected : [])])
+  const corrected = correctedOf(view, folder, endable)
+  const released = new Set([...agreeing.filter((name) => !doubted.has(name)), ...corrected])
   const staying = held.filter((name) => !released.has(name))
   const holdOf = new Map(staying.map((name) => [name, name]))
   // An edit or a rollback holds only its own config. But it changed the dependents too, and their files would take that back.
   for (const name of staying.filter((one) => view.hold(one)?.record.action !== 'undo'))
     for (const dependent of withDependents([name], [...folder.configs.values()]))
       if (!holdOf.has(dependent) && !release.includes(dependent) && isIntervened(dependent)) holdOf.set(dependent, name)
-  const advice = releasesCorrected
-    ? uncorrectedText(
-        folder,
-        staying.filter((name) => mayPublish(name) && view.hold(name)?.record.action !== 'edit'),
-      )
-    : correctedText(corrected.filter((name) => !agreeing.includes(name)))
+  const advice = uncorrectedText(
+    folder,
+    staying.filter((name) => mayPublish(name) && view.hold(name)?.record.action !== 'edit'),
+  )
   const toCommit = staying
-    .filter((name) => mayRead(name) && !corrected.includes(name) && !agreeing.includes(name))
+    .filter((name) => mayRead(name) && !agreeing.includes(name))
     .slice(0, limits.uncorrectedNamesMax)
     .flatMap((name) => linesToCommit(view, folder, name))
   const forPeople = { ...(advice && { advice }), ...(toCommit.length > 0 && { toCommit }) }
   return { released: [...released], holdOf, doubts, forPeople }
 }
-
-const correctedText = (names: readonly string[]): string | undefined =>
-  names[0] && `the files of ${briefList(names)} are corrected: \`--release-corrected\` publishes them`
 
 /** What has changed in each file of a held config since its source last had it. */
 function linesToCommit(view: PublishView, folder: Folder, name: string): Diagnostic[] {

@@ -97,7 +97,7 @@ describe('files that revert a rollout whose role was scaled by hand', () => {
   test('leave the hold until the files have the count', async () => {
     const shop = await scaled()
     await shop.publish(yaml('a', 3))
-    const publish = (count) => shop.publish(yaml('c', count), { releasesCorrected: true })
+    const publish = (count) => shop.publish(yaml('c', count))
     expect(await publish(3)).toMatchObject({ changed: false, held: [{ name: NAME }] })
     expect(await publish(5)).toMatchObject({ changed: true, held: [] })
   })

@@ -86,10 +86,9 @@ const hasSameEffect = (
   record: PendingRecord,
   content: string,
   plan: ChangeSetPlan,
-  { spreadMs = 0, releasesCorrected = false, skipsSteps = false }: PublishOptions,
+  { spreadMs = 0, skipsSteps = false }: PublishOptions,
 ): boolean =>
   record.content === content &&
-  (record.releasesCorrected ?? false) === releasesCorrected &&
   (record.spreadMs ?? 0) === spreadMs &&
   (record.skipsSteps ?? false) === skipsSteps &&
   movedSince(view, record, plan).length === 0 &&
@@ -118,7 +117,7 @@ function declined({ id, rejected }: PendingRecord): KeeperError {
 
 function pendingRecord(content: string, plan: ChangeSetPlan, options: PublishOptions): PendingRecord {
   const { changeSet, source, author, reason, action, gitCommit, place = '', takeover, release, wallMs } = options
-  const { spreadMs = 0, releasesCorrected, checkout, leftOut, skipsSteps, neverGoesBack, watchMs } = options
+  const { spreadMs = 0, checkout, leftOut, skipsSteps, neverGoesBack, watchMs } = options
   const changes = plan.deltas.map(({ name, kind, fromRevision }) => ({ name, kind, fromRevision }))
   const { guards, intervention } = plan
   const secrets = plan.drafts.flatMap(({ record }) => record.secrets?.map(({ name }) => name) ?? [])
@@ -137,7 +136,6 @@ function pendingRecord(content: string, plan: ChangeSetPlan, options: PublishOpt
     takeover,
     release,
     wallMs,
-    ...(releasesCorrected && { releasesCorrected }),
     ...(skipsSteps && { skipsSteps }),
     ...(neverGoesBack && { neverGoesBack }),
     ...(watchMs !== undefined && { watchMs }),
@@ -262,9 +260,9 @@ function planContent(view: PublishView, record: PendingRecord, options: PublishO
 /** The options of the parked request. The change set keeps its id. */
 const optionsOf = (record: PendingRecord): PublishOptions => {
   const { source, author, reason, action, takeover, release, id, gitCommit, place, wallMs, spreadMs = 0 } = record
-  const { releasesCorrected = false, checkout, changes, leftOut, skipsSteps, neverGoesBack, watchMs } = record
+  const { checkout, changes, leftOut, skipsSteps, neverGoesBack, watchMs } = record
   const folder = { gitCommit, place, ...(checkout && { checkout }) }
-  const holds = { release, releasesCorrected, restorable: changes.map(({ name }) => name), ...(leftOut && { leftOut }) }
+  const holds = { release, restorable: changes.map(({ name }) => name), ...(leftOut && { leftOut }) }
   return {
     source,
     author,

@@ -93,7 +93,7 @@ describe('Plan', () => {
     })
     await fixture.call('configs', 'Rollback', { name: 'push/room', stepsBack: 1, author: 'ann', reason: 'why' })
     // The held name would stay as it is, and is no reason to refuse the rest.
-    const { summary, configs } = await planned(room(3))
+    const { summary, configs } = await planned({ 'push/room.yaml': `${room(2)['push/room.yaml']}\nmore: 1\n` })
     expect(summary).toMatchObject({ refusals: [], holds: [{ name: 'push/room', author: 'ann', reason: 'why' }] })
     expect(configs).toEqual([])
     await expect(planned(room(3), { asPlanned: true, clusterId: 'other' })).rejects.toMatchObject({ code: 'E_MOVED' })

@@ -258,7 +258,7 @@ test('history, newest first, with who and why; list and release', async () => {
   expect(configs).toMatchObject([
     { name: 'push/room', held: true, removed: false, audience: { cluster: 'push', role: 'room' } },
   ])
-  expect(await applied(room(3))).toMatchObject({
+  expect(await applied({ 'push/room.yaml': `${room(2)['push/room.yaml']}\nmore: 1\n` })).toMatchObject({
     ok: true,
     changed: false,
     held: [{ name: 'push/room', author: 'oncall' }],

@@ -33,7 +33,6 @@ export function publishRequest(header: ApplyHeader__Output, output: CompileOutpu
     action: 'apply',
     takeover: header.takeover,
     release: header.release,
-    releasesCorrected: header.releaseCorrected,
     ...(header.checkout && { checkout: checkoutOf(header.checkout) }),
     dryRun: header.dryRun,
     skipsSteps: header.now,
