@@ -31,6 +31,8 @@ export interface UndoDoubt {
   readonly text: string
   /** Without a terminal, the undo then needs `--yes`. Otherwise it goes on with a note. */
   readonly stopsScripts: boolean
+  /** Set if no answer helps: the command that names the older change. */
+  readonly instead?: string
 }
 
 export const AFTER_UNDO = 'The newest change is an undo already.'
@@ -45,6 +47,13 @@ export function wentBackDoubt(change: ChangeSetView__Output, instead: ChangeSetV
   return { text: `The ${changeText(change)} has gone back already, so this would ${effect}.`, stopsScripts: true }
 }
 
+/** For an undo after an automatic take-back. `command` names the change that it would hit. */
+export const takenBackDoubt = (change: ChangeSetView__Output | null, command: string): UndoDoubt => ({
+  text: `The ${change ? changeText(change) : 'newest change'} has gone back already.`,
+  stopsScripts: true,
+  instead: command,
+})
+
 /** Names the change, and asks if there is a doubt. Resolves with false if the undo must not happen. */
 export async function confirmUndo(
   output: Output,
@@ -52,6 +61,10 @@ export async function confirmUndo(
   doubt: UndoDoubt | undefined,
   { yes, dryRun }: UndoOptions,
 ): Promise<boolean> {
+  if (doubt?.instead) {
+    output.error(`${doubt.text} Nothing was changed. \`${doubt.instead}\` takes back ${change}`)
+    return false
+  }
   const needsAnswer = doubt && !yes && !dryRun
   if (needsAnswer && process.stdin.isTTY) return await confirmed(`${doubt.text} Take back ${change}?`, false)
   if (needsAnswer && doubt.stopsScripts) {

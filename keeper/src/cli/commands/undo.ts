@@ -10,6 +10,7 @@ import {
   changeText,
   confirmUndo,
   revertDoubt,
+  takenBackDoubt,
   type UndoDoubt,
   type UndoOptions,
   undoTarget,
@@ -27,7 +28,7 @@ export function undoCommand(): Command {
   return guardOption(waitAndSpreadOptions(command))
     .option('--reason <text>', 'the reason, shown in `keeper history`', '')
     .option('--dry-run', 'show what would change, and whether it would need approval; change nothing')
-    .option('--yes', 'go further back without asking, when the newest change has gone back already')
+    .option('--yes', 'go further back without asking, when a person has undone the newest change already')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper undo push/room --reason "rooms refuse it" --wait\n  keeper undo                       # the newest change set\n  keeper undo redis/password        # the value of a secret before its last change\n  keeper undo push/room --site all  # at every site that has the change\n  keeper undo r12 --dry-run --max-affected 10%\n  keeper history push/room          # lists the change sets of a config\n  keeper release push/room          # let its source change it again',
@@ -55,15 +56,19 @@ async function resolveTarget(
 ): Promise<Target | undefined> {
   const found = await findChangeSet(client, { namespace, changeSet: what })
   const { set } = found
-  const doubt = doubtOf(found, what)
+  const doubt = doubtOf(found, what, output.siteOption)
   const isMeant = !doubt || (await confirmUndo(output, `r${set.revision}, too: ${changeText(set)}`, doubt, options))
   return isMeant ? targetOf(set, what) : undefined
 }
 
 /** A second undo of a name is deliberate, so only a bare one has a doubt after any undo. */
-function doubtOf({ set, wentBack, afterUndo, afterRevert }: FoundChangeSet, what: string): UndoDoubt | undefined {
-  if (what === '' && afterRevert)
-    return { text: 'The keepers have taken the newest change back already.', stopsScripts: true }
+function doubtOf(
+  { set, wentBack, afterUndo, afterRevert }: FoundChangeSet,
+  what: string,
+  siteOption: string,
+): UndoDoubt | undefined {
+  if (afterRevert && (wentBack || what === ''))
+    return takenBackDoubt(wentBack, `keeper undo r${set.revision}${siteOption}`)
   if (wentBack) return wentBackDoubt(wentBack, set)
   if (set.isRevert && (what === '' || targetOf(set, what).only)) return revertDoubt
   return what === '' && afterUndo ? { text: AFTER_UNDO, stopsScripts: false } : undefined

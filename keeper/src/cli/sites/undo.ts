@@ -15,6 +15,7 @@ import {
   changeText,
   confirmUndo,
   revertDoubt,
+  takenBackDoubt,
   type UndoDoubt,
   type UndoOptions,
   undoTarget,
@@ -97,7 +98,7 @@ const stateTexts = {
  * Undefined if no site has one.
  */
 async function newestChange(
-  { output }: Several,
+  several: Several,
   what: string,
   searches: ReadonlyMap<Site, Promise<Found>>,
   options: UndoOptions,
@@ -117,17 +118,26 @@ async function newestChange(
         newest,
         answers.flatMap((found) => found ?? []),
         silent,
+        several.nameOf(),
       )
-  return (await confirmUndo(output, change, doubt, options)) ? newest : 'declined'
+  return (await confirmUndo(several.output, change, doubt, options)) ? newest : 'declined'
 }
 
 /** A script that undoes a second time, or after a take-back, means the change that has gone back. */
-function doubtOf(newest: ChangeSet, answers: readonly Found[], silent: readonly string[]): UndoDoubt | undefined {
+function doubtOf(
+  newest: ChangeSet,
+  answers: readonly Found[],
+  silent: readonly string[],
+  sites: string,
+): UndoDoubt | undefined {
   const hasNewest = ({ set }: Found): boolean => !!set && isSameChange(set, newest)
   const isLater = (set: ChangeSet): boolean => Number(set.wallMs) > Number(newest.wallMs) && !isSameChange(set, newest)
+  const skips = (found: Found): boolean => !!found.wentBack && (hasNewest(found) || isLater(found.wentBack))
+  const takenBack = answers.find((found) => found.afterRevert && skips(found))?.wentBack
+  if (takenBack) return takenBackDoubt(takenBack, `keeper undo ${newest.id} --site ${sites}`)
   if (newest.isRevert) return revertDoubt
   if (answers.some((found) => found.afterUndo && hasNewest(found))) return { text: AFTER_UNDO, stopsScripts: true }
-  const skipping = answers.find((found) => found.wentBack && (hasNewest(found) || isLater(found.wentBack)))
+  const skipping = answers.find(skips)
   if (skipping?.wentBack) return wentBackDoubt(skipping.wentBack, skipping.set ?? newest)
   if (silent.length === 0) return undefined
   return { text: `The newest change of ${silent.join(', ')} is not known.`, stopsScripts: false }

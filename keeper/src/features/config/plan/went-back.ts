@@ -9,7 +9,7 @@ import type { TimelineEntry } from '../../../model/records.js'
 import { isFromFiles, sourceParts } from '../../../model/sources.js'
 import { isWaveId } from '../../../model/waves.js'
 import type { PublishResult, PublishView } from '../types.js'
-import { type KnownChangeSet, knownChangeSets, namesOf } from './find-change-set.js'
+import { type ChangeHistory, isUndo, type KnownChangeSet, knownChangeSets, namesOf } from './find-change-set.js'
 
 interface Undoer {
   readonly author: string
@@ -18,21 +18,36 @@ interface Undoer {
   readonly since: readonly TimelineEntry[]
 }
 
+/** Only the take-back of waves is an undo with the id of a wave. */
+const isTakeBack = (record: ChangeSetRecord): boolean =>
+  isUndo(record) && (record.author === KEEPER_AUTHOR || isWaveId(record.id))
+
 /**
- * The change that `last` took back, if an undo may still mean it, as one after a failed `--wait` does. An author's
- * second undo is meant to go further back, unless a rerun of the change came between the two.
+ * The change that went back automatically, if `last` is that take-back or one of the changes that it undid. An undo
+ * without a revision then means that change, and must not hit an older one.
+ */
+export function takenBackAt(view: ChangeHistory, last: ChangeSetRecord): KnownChangeSet | undefined {
+  const known = knownChangeSets(view)
+  const takeBacks = new Set(known.flatMap(({ record, isUndone }) => (isTakeBack(record) && !isUndone ? record.id : [])))
+  return known.find(
+    ({ record: { id }, undoneBy, isUndone }) =>
+      takeBacks.has(undoneBy) && (undoneBy === last.id || (id === last.id && isUndone)),
+  )
+}
+
+/**
+ * The change that a person or the files took back with `last`, if an undo may still mean it. An author's second undo is
+ * meant to go further back, unless a rerun of the change came between the two.
  */
 export function wentBackBy(
   view: PublishView,
   last: ChangeSetRecord,
   { author, nowMs, since }: Undoer,
 ): KnownChangeSet | undefined {
-  // Only the take-back of waves is an undo with such an id.
-  const isAutomatic = last.author === KEEPER_AUTHOR || isWaveId(last.id) || isFromFiles(last)
   const isRace = last.author !== author && nowMs - last.wallMs < limits.undoRaceMs
   // A pipeline's apply names the author of the commit, and its undo the runner.
   const isRerun = since.some((entry) => entry.code === 'E_HELD' && isBy(entry.author ?? '', author))
-  if (!isAutomatic && !isRace && !isRerun) return undefined
+  if (!isFromFiles(last) && !isRace && !isRerun) return undefined
   return knownChangeSets(view).find(({ record }) => record.id === last.undoes)
 }
 

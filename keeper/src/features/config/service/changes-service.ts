@@ -4,14 +4,13 @@ import { limits } from '../../../base/limits.js'
 import { Shares } from '../../../base/shares.js'
 import { answerOf } from '../../../model/answers.js'
 import { newestEntries } from '../../../model/history.js'
-import { KEEPER_AUTHOR } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { checkedWaveId } from '../../../model/waves.js'
 import type { Caller, Calls } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
 import { findChangeSet, isUndo, newestOfName } from '../plan/find-change-set.js'
 import { deliveredUsersOf } from '../plan/secret-change.js'
-import { wentBackBy } from '../plan/went-back.js'
+import { takenBackAt, wentBackBy } from '../plan/went-back.js'
 import { viewOf } from '../records/view.js'
 import type { UndoRequest } from '../requests.js'
 import { wireResult } from './apply.js'
@@ -58,9 +57,10 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       const { secret } = found.record
       const secretUsers = secret ? deliveredUsersOf(view, secret.name).map(({ record }) => record.name) : []
       const afterUndo = newest !== undefined && isUndo(newest.record)
-      const afterRevert = afterUndo && newest.record.author === KEEPER_AUTHOR
-      const result = { set, afterUndo, afterRevert, secretUsers }
+      const result = { set, afterUndo, secretUsers }
       const last = found.isByName ? newestOfName(visible, id) : request.changeSet === '' && newest
+      const takenBack = last && takenBackAt(view, last.record)
+      if (takenBack) return { ...result, afterRevert: true, wentBack: changeSetView(takenBack) }
       if (!last || last.record.undoes === undefined) return result
       const back = wentBackBy(view, last.record, {
         author: request.author || caller.principal,
@@ -128,7 +128,7 @@ async function undo(
 ): Promise<PublishResult> {
   const part = how.only === undefined ? 'whole' : 'named'
   const changeSet = await requireChangeSet(context, caller, [how.dryRun ? 'read' : 'undo'], { namespace, id }, part)
-  if (id === '') await requireNewest(context, namespace || DEFAULT_NAMESPACE, caller)
+  await requireMeant(context, namespace || DEFAULT_NAMESPACE, id, caller)
   const who = { author: author || caller.principal, reason, ...requesterOf(caller) }
   const ownId = takeBackId === '' ? {} : { takeBackId: checkedWaveId(takeBackId) }
   return wireResult(
@@ -137,17 +137,27 @@ async function undo(
   )
 }
 
-/** Rejects with E_MOVED if a bare undo would skip the change of a secret, and with E_NOT_FOUND. */
-async function requireNewest(
+/**
+ * Rejects with E_MOVED if an undo without an id or revision would skip the change of a secret, or one that has just gone
+ * back automatically. Also rejects with E_NOT_FOUND.
+ */
+async function requireMeant(
   { member }: ConfigContext,
   namespace: string,
+  which: string,
   { rights, request, signal }: Caller,
 ): Promise<void> {
   await member.linearizableRead({ signal })
   // A retry gets its stored result.
   if (answerOf(member.store, namespace, request)) return
   const view = viewOf(member.store, namespace)
-  requireNoNewerSecret(rights, view, findChangeSet(visibleTo(rights, view), ''))
+  const visible = visibleTo(rights, view)
+  if (which === '') requireNoNewerSecret(rights, view, findChangeSet(visible, ''))
+  const last = which === '' ? visible.changeSets(1)[0] : newestOfName(visible, which)
+  const takenBack = last && takenBackAt(view, last.record)
+  if (!takenBack) return
+  const message = `r${takenBack.modRevision} has gone back automatically: name the revision of an older change to undo that`
+  throw new KeeperError('E_MOVED', message, { names: [] })
 }
 
 /** Returns a function that limits how many calls run at once. It rejects with E_TOO_MANY above `max`. */
