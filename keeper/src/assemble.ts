@@ -157,6 +157,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     configs: config.forRollouts,
     rows,
     deployments: deploy.deployments,
+    watchProgress: (revisions): Promise<LeaderProgress> => verdicts.progressAtLeader(revisions),
     compareCanary: (pair, seconds) => telemetry.compareCanary(pair, seconds),
   })
   const telemetry = telemetryFeature(platform, {

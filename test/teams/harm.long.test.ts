@@ -112,7 +112,7 @@ test.each([
   const { site, run, clientOf, configs, inWaves } = await scene(roleFile)
   const how = by === 'waves' ? inWaves : ['--wait']
   expect(await run('admin', 'apply', await configs('bad'), '--source', 'git', ...how)).toMatch(/^5 /)
-  if (by !== 'waves') await expect.poll(() => run('push', 'status')).toContain('The rollout of push/web went back')
+  if (by !== 'waves') await expect.poll(() => run('push', 'status')).toContain('A change of push/web went back')
   for (const command of commands)
     await expectGuarded(command, (token) => run(token, ...command.split(' '), '--output', 'json'))
   for (const route of routes) {

@@ -1,11 +1,25 @@
 /** The words for a verdict. Every command and the console use them. */
 
-import type { ChangeVerdict__Output } from '@keeper/proto'
+import type { ChangeVerdict__Output, PlannedWatch__Output } from '@keeper/proto'
 import { oneLine } from '../base/one-line.js'
 import { spokenDuration } from '../base/times.js'
 
 type Shown = Pick<ChangeVerdict__Output, 'state' | 'role' | 'reason' | 'fate' | 'watchLeftMs'> & {
   readonly revision: string | number
+}
+
+/** One or two words for a table. */
+export function verdictWord({ state, cause, fate }: Pick<ChangeVerdict__Output, 'state' | 'cause' | 'fate'>): string {
+  if (state === 'good') return cause === 'untried' || cause === 'cleared' ? cause : state
+  if (state === 'bad') return fate === 'went-back' ? 'went back' : state
+  return state === 'pending' ? state : 'inconclusive'
+}
+
+/** What the keepers do with a new change. `name` is its revision, such as `r12`; without one, the text is for a plan. */
+export function watchText({ watchMs, goesBack }: PlannedWatch__Output, name?: string): string {
+  const how = watchMs > 0 ? `for ${spokenDuration(watchMs, 1)}` : 'at each step'
+  if (name) return `${name} is watched ${how}, and ${goesBack ? 'goes back if' : 'stays even if'} processes fail`
+  return `it would be watched ${how}, and ${goesBack ? 'go back if' : 'stay even if'} processes fail`
 }
 
 /**

@@ -62,7 +62,7 @@ export const DEFAULT_NAMESPACE = 'default'
 
 /** The kinds of timeline entries. `gap` marks missing entries. */
 export const timelineKinds = [
-  ...(['published', 'refused', 'parked', 'rejected', 'superseded', 'expired', 'rollout'] as const),
+  ...(['published', 'refused', 'parked', 'rejected', 'superseded', 'expired', 'rollout', 'verdict'] as const),
   ...(['held', 'released', 'takeover', 'source', 'secret', 'token'] as const),
   ...(['joined', 'left', 'process-rejected', 'process-failed'] as const),
   ...(['host', 'member', 'leader', 'gap'] as const),

@@ -19,7 +19,7 @@ export const HIDDEN_REASON = 'the reason needs the permission read on the role t
 
 const EVERY_NAME = ''
 
-interface Reader {
+export interface Reader {
   may(permission: 'read', name: string): boolean
 }
 

@@ -5712,6 +5712,10 @@ export const descriptor: object = {
         "verdict": {
          "type": "ChangeVerdict",
          "id": 62
+        },
+        "reverted": {
+         "type": "bool",
+         "id": 63
         }
        }
       },
@@ -6586,6 +6590,10 @@ export const descriptor: object = {
         "target": {
          "type": "string",
          "id": 2
+        },
+        "withWatches": {
+         "type": "bool",
+         "id": 3
         }
        }
       },

@@ -23,6 +23,7 @@ export const rolloutLimits = {
   verdictControlsMs: 30_000,
   changeWatchMs: 60_000, // watch of a change that has no steps
   takeBackRelapseMs: 120_000, // after two take-backs of a config within this time, its files must drop each line that went back
+  watchesListedMax: 100, // open verdicts that `keeper rollout` lists
   verdictsKeptMax: 2_000, // verdicts kept
   /** The leader looks less often at a watch of many processes, and at a verdict that is not good. */
   watchCheckMaxMs: 3_000,

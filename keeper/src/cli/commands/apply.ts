@@ -18,6 +18,7 @@ import { parseWait, waitAndSpreadOptions } from '../input/waiting.js'
 import { refuseWaveOptions, type WaveOptions, waveOptions } from '../input/waves.js'
 import { NOTHING_REVERTED } from '../output/files-state.js'
 import { printDiagnostics, printPublished } from '../output/published.js'
+import { printWatch } from '../output/watch-view.js'
 import { waitForPublished, waitForUnchanged } from '../waiting/change.js'
 
 type Options = ApplyOptions & WaveOptions
@@ -65,6 +66,7 @@ export function applyCommand(): Command {
             return ExitCode.done
           }
           const code = printPublished(context.output, result, header.asPlanned ? '' : path)
+          if (!wait) printWatch(context.output, result)
           if (!wait || options.dryRun) return code
           if (!result.changed) return options.onlyRevert ? code : code || (await waitForUnchanged(context, tree, wait))
           // A config on hold is left out of the change set. The other configs were published, so wait for them.

@@ -17,6 +17,7 @@ import { Draft } from '../files/editor.js'
 import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.js'
 import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions } from '../input/waiting.js'
 import { printPublished } from '../output/published.js'
+import { printWatch } from '../output/watch-view.js'
 import { waitForPublished } from '../waiting/change.js'
 
 interface Options extends WaitOptions, GuardOptions {
@@ -72,6 +73,7 @@ export function editCommand(): Command {
             `held: ${name}; its source cannot change it`,
             ...commitAdvice(context, name, sent, options.site),
           ])
+        if (!wait) printWatch(context.output, result)
         if (code !== ExitCode.done || !wait || !result.changed) return code
         return waitForPublished(context, result, wait)
       }),

@@ -9,16 +9,18 @@ import { type Context, withContext } from '../context.js'
 import { shortReason } from '../input/reason.js'
 import { parseWait, type WaitOptions, waitingOptions } from '../input/waiting.js'
 import { printRollouts } from '../output/rollout-view.js'
+import { isOpenWatch, printWatches } from '../output/watch-view.js'
 import { waitForChange } from '../waiting/change.js'
 
-const TARGET = 'a role (push/room) or the revision of a rollout (r51)'
+const TARGET = 'a role (push/room) or the revision of a change (r51)'
 
 /** `keeper rollout`, with `pause`, `resume` and `promote`. */
 export const rolloutCommand = (): Command =>
   new Command('rollout')
-    .description('Show the rollouts in progress, or the last one that ended')
+    .description('Show the rollouts and watches in progress, and the last that ended')
     .argument('[role|revision]', TARGET)
-    .option('--all', 'also show the rollouts that ended recently')
+    .option('--all', 'also show those that ended recently')
+    .option('--watches', 'with `--output json`: also print the watches, each as {"watch": …}')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper rollout\n  keeper rollout pause push/room --reason "look at room-0 first"\n  keeper rollout promote r51    # skip the remaining steps\n  keeper undo r51               # revert it, at any step',
@@ -30,14 +32,14 @@ export const rolloutCommand = (): Command =>
       ),
     )
     .addCommand(
-      switchCommand('resume', 'Resume a paused rollout, or continue a halted one without the processes that halt it'),
+      switchCommand('resume', 'Resume a paused or halted rollout, or accept a change whose verdict is not good'),
     )
     .addCommand(promoteCommand())
     .action(
-      withContext<{ all?: boolean }, [string | undefined]>(
-        async ({ client, output, namespace }, [target = ''], { all }) => {
-          const { rollouts } = await client.call('rollouts', 'List', { namespace, target })
-          if (target !== '' && rollouts.length === 0)
+      withContext<{ all?: boolean; watches?: boolean }, [string | undefined]>(
+        async ({ client, output, namespace }, [target = ''], { all, watches: withWatches }) => {
+          const { rollouts, watches } = await client.call('rollouts', 'List', { namespace, target, withWatches: true })
+          if (target !== '' && rollouts.length + watches.length === 0)
             throw new KeeperError('E_NOT_FOUND', `no rollout of ${target} is known: give ${TARGET}`)
           if (!rollouts.some(isInProgress) && !output.json) output.line('no rollout is under way')
           printRollouts(
@@ -45,6 +47,14 @@ export const rolloutCommand = (): Command =>
             // The first rollout in the list is shown even if it has ended. It has one view for each of its roles.
             rollouts.filter((view) => all || isInProgress(view) || view.revision === rollouts[0]?.revision),
           )
+          const stepped = new Set(rollouts.map(({ revision }) => revision))
+          const shown = watches.filter((view, at) =>
+            stepped.has(view.revision)
+              ? isOpenWatch(view) && view.verdict?.state === 'bad'
+              : all || at === 0 || isOpenWatch(view),
+          )
+          // Scripts read each line of JSON as a rollout, unless they ask for more.
+          if (!output.json || withWatches) printWatches(output, shown)
           return 0
         },
         { atSites: { heading: 'ROLLOUT' } },
@@ -62,7 +72,8 @@ const switchCommand = (name: 'pause' | 'resume', description: string): Command =
         // The keeper counts the author towards the reason's limit.
         const short = shortReason(reason, limits.reasonBytesMax - limits.nameBytesMax)
         const request = { namespace, target, paused: name === 'pause', author: await authorOf(), reason: short }
-        const { rollouts } = await client.call('rollouts', 'Pause', request)
+        const { rollouts, watches } = await client.call('rollouts', 'Pause', request)
+        if (rollouts.length === 0) printWatches(output, watches)
         printRollouts(
           output,
           rollouts.filter(({ revision }) => revision === rollouts[0]?.revision),

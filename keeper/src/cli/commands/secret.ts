@@ -10,6 +10,7 @@ import { ago, type Output, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { printPublished } from '../output/published.js'
 import { atOnceNotes } from '../output/secret-change.js'
+import { printWatch } from '../output/watch-view.js'
 import type { Several } from '../sites/several.js'
 import { waitForPublished, waitForSecret } from '../waiting/change.js'
 
@@ -106,6 +107,7 @@ async function put(context: Context, name: string, options: PutOptions, mustExis
   if (options.rollout) {
     const result = await client.call('secrets', 'RollOut', request)
     const code = printPublished(output, result)
+    if (!wait) printWatch(output, result)
     return wait ? waitForPublished(context, result, wait) : code
   }
   const done = await client.call('secrets', 'Put', { ...request, now: options.now ?? false })
@@ -116,6 +118,7 @@ async function put(context: Context, name: string, options: PutOptions, mustExis
     output.line(`r${done.revision} ${name}  version ${done.version}  ${uses}`)
     for (const note of atOnceNotes(name, done, output.siteOption)) output.error(note)
   }
+  if (!wait) printWatch(output, done)
   return wait ? waitForSecret(context, { names: done.usedBy, revision: done.revision }, wait) : 0
 }
 

@@ -8,6 +8,7 @@ import type {
 } from '@keeper/proto'
 import { errorKinds, isErrorCode } from '../../base/errors.js'
 import type { FetchedPlan } from '../../client/applying.js'
+import { watchText } from '../../client/verdict-text.js'
 import { joined } from '../../model/difference.js'
 import type { PlannedText } from '../files/planned-lists.js'
 import { counted } from './counted.js'
@@ -54,7 +55,11 @@ export function describePlan(
       const lines = configLines(output, config, rest, !isForAnySite)
       return { title: configTitle(output, isForAnySite ? { ...config, fromRevision: '0' } : config), lines, rest }
     }),
-    effects: [...touchLines(summary.touches), ...summary.rollouts.flatMap((planned) => plannedLines(output, planned))],
+    effects: [
+      ...touchLines(summary.touches),
+      ...summary.rollouts.flatMap((planned) => plannedLines(output, planned)),
+      ...(summary.watch ? [watchText(summary.watch)] : []),
+    ],
     notices: [...releases(summary), ...blockers(summary), ...unknowns(summary)],
   }
   return lists ? withLists(description, lists.texts, lists.areShown) : description

@@ -67,6 +67,7 @@ export function printPublished(output: Output, result: PublishResult__Output, fo
       ...(result.touches && { touches: result.touches }),
       ...(result.held.length > 0 && { held: plain(result.held) }),
       ...(result.rollouts.length > 0 && { rollouts: plain(result.rollouts) }),
+      ...(result.watch && { watch: result.watch }),
       ...(result.parked && { parked: result.parked }),
       ...(result.differing.length > 0 && { differing: result.differing }),
       ...(result.released.length > 0 && !result.parked && { released: result.released }),

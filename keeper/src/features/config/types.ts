@@ -292,9 +292,12 @@ export type SecretReach = (
   namespace: string,
   name: string,
   rights: Rights,
-) => Pick<PutSecretResponse, 'touches' | 'skippedSteps'>
+  revision: number,
+) => Pick<PutSecretResponse, 'touches' | 'skippedSteps' | 'watch'>
 
 export interface PublishResult {
+  /** Absent if no keeper watches the change. `watchMs` is 0 if it has steps. */
+  readonly watch?: { readonly watchMs: number; readonly goesBack: boolean }
   /** False when there was nothing to do (or the run was dry). */
   readonly changed: boolean
   /** The revision of the change set, or the store's current one if nothing changed. */

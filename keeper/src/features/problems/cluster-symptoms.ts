@@ -18,13 +18,14 @@ import { readRollouts, readRunningRollout } from '../../model/rollout/record.js'
 import { refusedFault } from '../../model/status/row-faults.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Actor } from '../../runtime/transact.js'
+import { changeSymptoms } from './change-symptoms.js'
 import { keeperTroubles } from './keeper-troubles.js'
 import { symptomOf } from './symptom.js'
 import type { ProblemSources, Symptom } from './types.js'
 
 const namespace = DEFAULT_NAMESPACE
 
-export const clusterWatches = ['host', 'task', 'rollout', 'hold', 'paused'] as const
+export const clusterWatches = ['host', 'task', 'rollout', 'hold', 'paused', 'verdict'] as const
 
 /** By the path of a `paused` record. The brake stops the replacement of processes while many hosts are silent. */
 const kindsByPause: Readonly<Record<string, ProblemKind>> = { control: 'paused', brake: 'brake', restore: 'restored' }
@@ -40,8 +41,8 @@ export class ClusterSymptoms {
   readonly #hosts = new Map<string, HostRecord>()
   /** The handler tasks that failed or that no process can handle. */
   readonly #tasks = new Map<string, TaskRecord>()
-  /** Caches the symptoms of reverted rollouts; undefined after a change. */
-  #reverted: Symptom[] | undefined
+  /** Caches the symptoms of changes; undefined after one of their records has changed. */
+  #changes: Symptom[] | undefined
   /** By role: since when its way back has been blocked, by the monotonic clock. */
   #blockedAt = new Map<string, number>()
 
@@ -61,12 +62,12 @@ export class ClusterSymptoms {
       const task = kv && decodeRecord('task', kv.value)
       if (task?.reason !== undefined) this.#tasks.set(path, task)
       else this.#tasks.delete(path)
-    } else if (kind === 'rollout' || kind === 'hold') this.#reverted = undefined
+    } else if (kind === 'rollout' || kind === 'hold' || kind === 'verdict') this.#changes = undefined
   }
 
   /** Returns the current symptoms. `isUsed` tells whether instances are placed on a host. */
   symptoms(isUsed: (host: string) => boolean): Symptom[] {
-    this.#reverted ??= this.#ofReverted()
+    this.#changes ??= changeSymptoms(this.#actor.member.store)
     return [
       ...this.#ofPauses(),
       ...this.#ofKeepers(),
@@ -77,7 +78,7 @@ export class ClusterSymptoms {
       ...this.#ofStuck(),
       ...this.#ofWaysBack(),
       ...this.#ofCrowded(),
-      ...this.#reverted,
+      ...this.#changes,
       ...this.#ofBridge(),
       ...this.#ofImports(),
       ...this.#sources.accessWarnings().map((reason) => ({ ...ofAccessFile, item: reason, reason })),
@@ -175,6 +176,7 @@ export class ClusterSymptoms {
       const [id, role = ''] = key.split(' ')
       const rollout = readRollouts(member.store, namespace).find(({ record }) => record.id === id && !record.ended)
       if (!rollout || rollout.part(role)?.paused) return []
+      if (this.#changes?.some((one) => one.facts?.rollout === rollout.revision && one.role === role)) return []
       const [sinceMs, facts] = [Math.round(clock.wall() - blockedMs), { rollout: rollout.revision }]
       return { kind: 'rollout-stuck', subject: role, role, reason: waitsFor, sinceMs, facts, count: 0 }
     })
@@ -209,17 +211,5 @@ export class ClusterSymptoms {
       count: 0,
       ...(isPinned && { facts: { pinned: instanceOf(path) } }),
     }))
-  }
-
-  /** Returns the automatically reverted rollouts. Each is a problem until the holds on its configs are released. */
-  #ofReverted(): Symptom[] {
-    const { store } = this.#actor.member
-    return readRollouts(store, namespace).flatMap(({ revision, record: { ended, names, roles } }) => {
-      if (ended?.as !== 'reverted' || ended.author !== 'keeper') return []
-      // A hold belongs to this revert only if it has the revert's timestamp.
-      if (!names.some((name) => readRecord(store, namespace, 'hold', name)?.record.wallMs === ended.wallMs)) return []
-      const about = { reason: ended.reason, sinceMs: ended.wallMs, facts: { rollout: revision }, count: 0 }
-      return roles.map(({ role }): Symptom => ({ kind: 'reverted', subject: role, role, ...about }))
-    })
   }
 }

@@ -12,7 +12,7 @@ import { kindsByCause, problemOf, problemPath } from '../../model/problems/list.
 import { withSpread } from '../../model/problems/spread.js'
 import { readSession } from '../../model/process.js'
 import { readMemberName, readNamespaces, readRecords } from '../../model/read.js'
-import { FAILURE, type ProblemRecord } from '../../model/records/problem.js'
+import { FAILURE, type ProblemKind, type ProblemRecord } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
@@ -43,6 +43,12 @@ export const problemsController = (options: ControllerOptions): Controller => ({
   watches: [...new Set([...processWatches, ...clusterWatches])],
   open: (scope) => new Problems(options, scope),
 })
+
+/** These kinds follow from records in the store alone, so their evidence is never missing. */
+const recordedKinds: ReadonlySet<ProblemKind> = new Set([
+  ...(['paused', 'brake', 'restored', 'backup'] as const),
+  ...(['reverted', 'bad-change', 'unproven'] as const),
+])
 
 interface StoredProblem {
   readonly namespace: string
@@ -325,9 +331,7 @@ class Problems implements Reconciler {
   #lacksEvidence(record: ProblemRecord, unreachable: ReadonlySet<string>, now: Now): boolean {
     const { store } = this.#options.platform.member
     const { kind, role, member, processes } = record
-    // These kinds follow from records in the store alone, so their evidence is never missing.
-    if (kind === 'paused' || kind === 'brake' || kind === 'restored' || kind === 'reverted' || kind === 'backup')
-      return false
+    if (recordedKinds.has(kind)) return false
     if (member !== undefined) return unreachable.has(member)
     if (now.at - this.#opened.at < limits.problemNewLeaderMs) return true
     if (role === '') return false

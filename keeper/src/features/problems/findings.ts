@@ -21,6 +21,8 @@ const delays: Partial<Record<ProblemKind, number>> = {
   brake: 0,
   restored: 0,
   reverted: 0,
+  'bad-change': 0,
+  unproven: 0,
   'rollout-stuck': 0,
   // These rest on several samples or requests already.
   unmet: 0,

@@ -17,6 +17,7 @@ export interface RolloutOptions {
   readonly configs: RolloutConfigs
   readonly deployments: Deployments
   readonly compareCanary: CompareCanary
+  readonly watchProgress: ServiceContext['watchProgress']
 }
 
 export interface RolloutFeature extends Feature {
@@ -35,11 +36,9 @@ export function rolloutFeature(platform: Platform, options: RolloutOptions): Rol
   const progress: ServiceContext['progress'] = () =>
     progressCall.leader(undefined, limits.ledgerAskMs).catch(() => ({}))
   return {
-    liftBrakes: (author, reason) => liftBrakes({ ...platform, progress }, author, reason),
+    liftBrakes: (author, reason) => liftBrakes({ ...parts, progress }, author, reason),
     progress: () => steps.current?.progress() ?? {},
-    services: [
-      { definition: services.rollouts, handlers: (calls) => rolloutsService({ ...platform, progress }, calls) },
-    ],
+    services: [{ definition: services.rollouts, handlers: (calls) => rolloutsService({ ...parts, progress }, calls) }],
     metrics: [
       {
         name: 'keeper_rollouts_under_way',

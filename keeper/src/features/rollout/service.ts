@@ -19,6 +19,7 @@ import { transact } from '../../runtime/transact.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
 import type { StoreReader } from '../../store/types.js'
 import type { LeaderView, Progress } from './role-watch.js'
+import { isAcceptable, listWatches, type WatchProgressOf, writeAccepted } from './watches.js'
 
 /** The value of `errors` and `errorsOfOthers` in a view when no error rate is known. */
 const UNKNOWN_RATE = -1
@@ -26,6 +27,7 @@ const UNKNOWN_RATE = -1
 export interface ServiceContext extends Actor {
   /** Returns the leader's view of the progress, keyed by `ROLLOUT_ID ROLE`; empty if it does not answer. */
   progress(): Promise<Record<string, LeaderView | undefined>>
+  readonly watchProgress: WatchProgressOf
 }
 
 /** keeper.v1.Rollouts: lists, watches, pauses and resumes rollouts. */
@@ -40,14 +42,18 @@ export const rolloutsService = (context: ServiceContext, calls: Calls): Rollouts
   }),
   Pause: calls.unary(async (request, caller) => {
     await pause(context, request, caller)
-    return list(context, request, caller)
+    return list(context, { ...request, withWatches: !request.paused }, caller)
   }),
 })
+
+/** Only the default namespace has verdicts. */
+const isDefault = ({ namespace }: { readonly namespace: string }): boolean =>
+  (namespace || DEFAULT_NAMESPACE) === DEFAULT_NAMESPACE
 
 /** The rollouts that match a request, each with its matching roles. */
 function matching(
   store: StoreReader,
-  { namespace, target }: RolloutsRequest__Output,
+  { namespace, target }: Pick<RolloutsRequest__Output, 'namespace' | 'target'>,
 ): { rollout: Rollout; parts: RoleRollout[] }[] {
   return readRollouts(store, namespace || DEFAULT_NAMESPACE).flatMap((rollout) => {
     // A target is a role, or else a whole rollout: by revision, by id, or empty for all.
@@ -60,7 +66,7 @@ function matching(
 async function list(
   context: ServiceContext,
   request: RolloutsRequest__Output,
-  { signal }: Caller,
+  { signal, rights }: Caller,
 ): Promise<RolloutList> {
   const { store } = context.member
   await context.member.linearizableRead({ signal })
@@ -69,7 +75,8 @@ async function list(
   const rollouts = found.flatMap(({ rollout, parts }) =>
     parts.map((part) => viewOf(store, rollout, part, progress[`${rollout.record.id} ${part.role}`])),
   )
-  return { rollouts }
+  if (!request.withWatches || !isDefault(request)) return { rollouts }
+  return { rollouts, watches: await listWatches(store, rights, request.target, context.watchProgress) }
 }
 
 function viewOf(
@@ -170,8 +177,8 @@ export async function liftBrakes(context: ServiceContext, author: string, reason
 }
 
 /**
- * Pauses or resumes a rollout. Resuming a halted rollout skips the processes that halt it. Rejects with E_NOT_FOUND or
- * E_PERMISSION.
+ * Pauses or resumes a rollout. Resuming a halted rollout skips the processes that halt it. Resuming also accepts a
+ * change whose verdict is not good. Rejects with E_NOT_FOUND or E_PERMISSION.
  */
 async function pause(context: ServiceContext, request: PauseRolloutRequest__Output, caller: Caller): Promise<void> {
   const { target, paused, reason } = request
@@ -182,8 +189,15 @@ async function pause(context: ServiceContext, request: PauseRolloutRequest__Outp
   const progress = await context.progress()
   await transact(context, caller, (tx) => {
     const found = matching(tx.store, request).find(({ rollout }) => !rollout.record.ended)
-    if (!found)
-      throw new KeeperError('E_NOT_FOUND', `no rollout of ${target} is under way: see \`keeper rollout --all\``)
+    const revision = found?.rollout.revision ?? Number(/^r(\d{1,15})$/.exec(target)?.[1] ?? 0)
+    const accepts = !paused && isDefault(request) && isAcceptable(tx.store, revision)
+    if (!found && !accepts) {
+      const other = paused ? '' : ', and it is no revision with a verdict to accept'
+      throw new KeeperError('E_NOT_FOUND', `no rollout of ${target} is under way${other}: see \`keeper rollout --all\``)
+    }
+    // The permission to resume a rollout covers its verdict.
+    if (accepts) writeAccepted(tx, revision, by, found ? undefined : caller.rights)
+    if (!found) return true
     const parts = found.parts.map(({ paused: before, ...part }): RoleRollout => {
       // Either the permission `undo` or the permission `publish` on the role is enough.
       if (!caller.rights.may('undo', part.role)) caller.rights.require('publish', part.role)

@@ -32,7 +32,7 @@ export function secretsService(
       const by = { ...requesterOf(request, caller), author, reason, ...waveField(request.wave) }
       const check = now ? undefined : () => requireNoSteps(by.namespace, name, caller.rights)
       const { revision, version, usedBy } = await secrets.put(name, value, { ...by, check }, mustExist)
-      return { revision, version, usedBy: [...usedBy], ...reach(by.namespace, name, caller.rights) }
+      return { revision, version, usedBy: [...usedBy], ...reach(by.namespace, name, caller.rights, revision) }
     }),
     RollOut: calls.unary(async (request, caller) => {
       const { name, value, author, reason } = request

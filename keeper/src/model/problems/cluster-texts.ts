@@ -1,6 +1,7 @@
 /** The wording of problems of keepers, hosts, rollouts and sources. */
 
-import { type ProblemTexts, type Sentence, verbatim } from './sentence.js'
+import type { Problem } from '../records/problem.js'
+import { type ProblemText, type ProblemTexts, type Sentence, verbatim } from './sentence.js'
 
 const resume = ['keeper', 'control', 'resume']
 // A brake is an automatic pause of deployments, after many hosts fell silent or after a restore.
@@ -19,6 +20,31 @@ function keepersLeft(spare: number): Sentence[] {
         : 'The other keepers go on.',
     ],
   ]
+}
+
+/** For a change whose verdict is not good. A problem without `rollout` is about an undo, which has no way back. */
+function stayingText({ role, reason, rollout }: Problem, title: Sentence): ProblemText {
+  const detail = [verbatim([role, reason].filter(Boolean).join(': '))]
+  if (!rollout)
+    return {
+      title: ['Processes are not well with the earlier values either'],
+      detail: [['An undo brought those values back, and they stay live.'], ...detail],
+      advice: [['The cause may lie outside the configs. Look at the processes:']],
+      command: ['keeper', 'ps', ...(role ? [role] : [])],
+    }
+  return {
+    title,
+    detail,
+    advice: [
+      [
+        'The keepers do not take it back by themselves. {0} takes it back, and {1} accepts it.',
+        { name: `keeper undo r${rollout}` },
+        { name: `keeper rollout resume r${rollout}` },
+      ],
+      ['This shows the evidence, and the commands that fit:'],
+    ],
+    command: ['keeper', 'rollout', `r${rollout}`],
+  }
 }
 
 export const clusterTexts = {
@@ -116,8 +142,12 @@ export const clusterTexts = {
     advice: [['When the reason is gone, let them go on:']],
     command: resume,
   }),
+  'bad-change': (problem) =>
+    stayingText(problem, ['Processes fail with {0}, and it stays live', `r${problem.rollout}`]),
+  unproven: (problem) =>
+    stayingText(problem, ['Nothing shows that {0} works, and it stays live', `r${problem.rollout}`]),
   reverted: ({ subject, reason }) => ({
-    title: ['The rollout of {0} went back', subject],
+    title: ['A change of {0} went back', subject],
     detail: [verbatim(reason)],
     advice: [['Its configs are held, and the status lists them. Correct or revert the files, and apply them.']],
     command: ['keeper', 'rollout', subject],

@@ -38,6 +38,9 @@ export const problemKinds = [
   'rejected',
   'job-failed',
   'job-overdue',
+  // A change has a verdict that is not good, and has not gone back.
+  'bad-change',
+  'unproven',
   'reverted',
   'rollout-stuck',
   'tree-closed',
@@ -102,7 +105,7 @@ export interface ProblemFacts {
   readonly keeper?: { readonly peer: string; readonly spare: number }
   /** The number of slots or processes that the role should have. */
   readonly wanted?: number
-  /** The revision of a rollout. */
+  /** The revision of a rollout, or of a watched change that is no undo. */
   readonly rollout?: number
   /** The event loop lag and the longest stall of the worst process. */
   readonly lagMs?: number

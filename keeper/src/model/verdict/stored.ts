@@ -50,6 +50,13 @@ export function writeVerdict(writes: Writes, watched: Watched, news: Pick<Verdic
   const key = recordKey(DEFAULT_NAMESPACE, 'verdict', revisionSuffix(watched.revision))
   writes.expect(key, watched)
   writes.put(key, 'verdict', { ...watched.record, ...news })
+  const { result } = news
+  // An operator's undo has its own entry.
+  if (!result || result.is === 'good' || result.cause === 'went-back' || result.is === watched.record.result?.is) return
+  const { is, role, reason, wallMs } = result
+  const text = `r${watched.revision} is ${is}${role && ` for ${role}`}, and ${news.end ? 'goes back' : 'stays'}`
+  const about = role === '' ? {} : { about: role, names: [role] }
+  writes.addToTimeline(DEFAULT_NAMESPACE, wallMs, { kind: 'verdict', code: is, text, reason, ...about })
 }
 
 /** The result for a subject that concerns no process. */

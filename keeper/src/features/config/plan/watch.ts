@@ -2,13 +2,14 @@
 
 import { limits } from '../../../base/limits.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
-import type { StoredVerdict } from '../../../model/records/verdict.js'
+import type { StoredVerdict, VerdictRecord } from '../../../model/records/verdict.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordKey } from '../../../model/records.js'
 import { differInOperatingKeys } from '../../../model/rollout/operating.js'
 import type { Change, Draft, Staging } from '../../../model/rollout/staging.js'
 import { concerns, roleSpecsOf } from '../../../model/touches/subjects.js'
 import { untried, writeVerdict, writeWatch } from '../../../model/verdict/stored.js'
 import type { Writes } from '../../../model/writes.js'
-import type { PublishOptions, PublishView } from '../types.js'
+import type { ChangeSetPlan, PublishOptions, PublishResult, PublishView } from '../types.js'
 
 type Planned = Pick<Change, 'drafts' | 'blobs' | 'touches'>
 
@@ -61,6 +62,21 @@ export function writeChangeWatch(
     ...(view.storeEpoch !== undefined && { storeEpoch: view.storeEpoch }),
     ...(!hasProcesses && { result: untried(wallMs) }),
   })
+}
+
+/** The field `watch` of a result. It is absent if the change concerns no process. */
+export function watchField(record: VerdictRecord | undefined): Pick<PublishResult, 'watch'> {
+  if (record?.subject.kind !== 'change') return {}
+  const { goesBack, steppedRoles } = record.subject
+  if (steppedRoles) return { watch: { watchMs: 0, goesBack } }
+  return record.result?.cause === 'untried' ? {} : { watch: { watchMs: record.watchMs, goesBack } }
+}
+
+/** The same for the watch that a plan begins. */
+export function plannedWatch({ puts }: Pick<ChangeSetPlan, 'puts'>): Pick<PublishResult, 'watch'> {
+  const key = recordKey(DEFAULT_NAMESPACE, 'verdict', '')
+  const put = puts.find((one) => one.revisionSuffix && Buffer.compare(one.key, key) === 0)
+  return watchField(put && decodeRecord('verdict', put.value))
 }
 
 /** Ends the watches of the change sets that this one undoes. A verdict that is `good` stays so. */

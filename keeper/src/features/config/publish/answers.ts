@@ -6,11 +6,13 @@ import { readRecord } from '../../../model/read.js'
 import type { ClientRequest } from '../../../model/records/request.js'
 import type { RoleRollout } from '../../../model/records/rollout.js'
 import { readRollout } from '../../../model/rollout/record.js'
+import { readWatched } from '../../../model/verdict/stored.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import { secretDelta } from '../plan/deltas.js'
 import { pendingPlan } from '../plan/parking.js'
 import { deltaAt } from '../plan/past.js'
+import { watchField } from '../plan/watch.js'
 import { viewOf } from '../records/view.js'
 import type { ConfigDelta, FilesState, PublishResult } from '../types.js'
 
@@ -71,6 +73,7 @@ export async function publishAnswerOf(
       reaches: reaches[at] ?? delta.reaches,
     })),
     diagnostics: [],
+    ...(answer.changed && watchField(readWatched(store, found.revision)?.record)),
     ...stepsOf(readRollout(store, namespace, answer.changeSet)?.record.roles),
   }
 }

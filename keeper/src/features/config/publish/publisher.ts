@@ -88,7 +88,7 @@ export class Publisher {
   readonly #clock: Clock
   readonly #random: Random
   readonly #writer: ChangeSetWriter
-  readonly #neverTakesBack: boolean
+  readonly neverTakesBack: boolean
   readonly #keyWarnings: PublisherOptions['keyWarnings']
   /** Why this member must not publish (E_SETTINGS_DIFFER); undefined when it may. */
   readonly refusedHere: () => KeeperError | undefined
@@ -102,7 +102,7 @@ export class Publisher {
     this.#clock = clock
     this.#random = random
     this.#keyWarnings = options.keyWarnings
-    this.#neverTakesBack = options.neverTakesBack === true
+    this.neverTakesBack = options.neverTakesBack === true
     this.refusedHere = refusedHere
     this.#writer = new ChangeSetWriter({
       member,
@@ -383,7 +383,7 @@ export class Publisher {
     const changeSet = request.wave?.changeSet || request.takeBackId || newChangeSetId(this.#random)
     const wallMs = this.#clock.wall()
     const { wave } = request
-    const watch = { watchMs: wave?.watchMs, neverGoesBack: this.#neverTakesBack || (wave && !wave.needsUndo) }
+    const watch = { watchMs: wave?.watchMs, neverGoesBack: this.neverTakesBack || (wave && !wave.needsUndo) }
     const how = { gitCommit, spreadMs, ...watch, ...(affected !== undefined && { affected }) }
     return { ...rest, ...how, author, reason, changeSet, wallMs, takeover: false, release: [] }
   }

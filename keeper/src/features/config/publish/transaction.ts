@@ -17,6 +17,7 @@ import type { Parking } from '../plan/parking.js'
 import { deltasOf } from '../plan/past.js'
 import { accessWarnings } from '../plan/plan.js'
 import { slotWarnings } from '../plan/slot-notes.js'
+import { plannedWatch } from '../plan/watch.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { viewOf } from '../records/view.js'
 import type { ChangeSetPlan, Published, PublishOptions, PublishResult, PublishView } from '../types.js'
@@ -231,6 +232,7 @@ export class ChangeSetWriter {
       ...(files && { files }),
       ...(secret && { secret }),
       ...stepsOf(plan.rollouts),
+      ...plannedWatch(plan),
     }
     const answer = new Writes()
     // The revision is not known yet. It is later read from the stored result's own record.

@@ -8,6 +8,7 @@ import { touchGroupsOf } from '../../../model/touches.js'
 import { comparisonOf } from '../plan/deltas.js'
 import { planChangeSet } from '../plan/plan.js'
 import { staleness } from '../plan/staleness.js'
+import { plannedWatch } from '../plan/watch.js'
 import type { ChangeSetPlan, PlannedName, PublishOptions, PublishView } from '../types.js'
 import { reviewConfig } from './review-config.js'
 import type { LiveProcess, Review } from './types.js'
@@ -50,6 +51,7 @@ export function reviewPublish(
     files: plan.files,
     guards: plan.guards,
     rollouts: plan.rollouts ?? [],
+    ...(!againstLive && plannedWatch(plan)),
   }
 }
 

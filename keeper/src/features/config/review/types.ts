@@ -6,7 +6,7 @@ import type { ConfigRecord, Guard, Selector } from '../../../model/records/confi
 import type { RoleRollout } from '../../../model/records/rollout.js'
 import type { TouchGroup } from '../../../model/touches/kinds.js'
 import type { Operation } from '../../../store/types.js'
-import type { FilesState, HeldName, PathDelta, PlannedName } from '../types.js'
+import type { FilesState, HeldName, PathDelta, PlannedName, PublishResult } from '../types.js'
 
 /** A process and the state of its stream. One without a session counts as `connected`. */
 export interface LiveProcess {
@@ -80,6 +80,7 @@ export interface Review {
   /** Guards that would park the change set. */
   readonly guards: readonly Guard[]
   readonly rollouts: readonly RoleRollout[]
+  readonly watch?: NonNullable<PublishResult['watch']>
   readonly touches: readonly TouchGroup[]
   /**
    * The processes of the namespace; `affected`: those that the change touches; `unknown`: affected processes whose

@@ -156,6 +156,7 @@ const wireOfConfigs = async (result: PublishResult, rights: Rights): Promise<Wir
   held: (result.held ?? []).map((one) => ({ ...one })),
   ...wireFiles(result.files),
   rollouts: (result.rollouts ?? []).map(wireRollout),
+  ...(result.watch && { watch: result.watch }),
   ...(result.parked && {
     parked: { id: result.parked.id, guards: result.parked.guards.map(({ message }) => message) },
   }),

@@ -68,6 +68,7 @@ export async function plan(
     release,
     changeSet: '',
     wallMs,
+    neverGoesBack: context.publisher.neverTakesBack,
   }
   const nameOf = (labels: LiveProcess['labels']): string => nameFor(rights, labels)
   const named = processes.map((one) => ({ ...one, instance: nameOf(one.labels) }))
@@ -156,6 +157,7 @@ const summaryOf = (output: CompileOutput, review: Review): PlanSummary => ({
   holds: review.holds.map((hold) => ({ ...hold })),
   guards: review.guards.map((guard) => ({ ...guard })),
   rollouts: review.rollouts.map(wireRollout),
+  watch: review.watch ?? null,
 })
 
 export const wireConfig = (config: ReviewedConfig, diffs: ReviewedDiffs | undefined): PlannedConfig => ({

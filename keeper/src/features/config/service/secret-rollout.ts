@@ -1,8 +1,10 @@
 import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
 import { touchGroupsOf } from '../../../model/touches.js'
+import { readWatched } from '../../../model/verdict/stored.js'
 import type { Member } from '../../../node/types.js'
 import { reachOfSecret, steppedRolesOf } from '../plan/secret-change.js'
+import { watchField } from '../plan/watch.js'
 import type { Publisher } from '../publish/publisher.js'
 import { viewOf } from '../records/view.js'
 import type { RequireNoSteps, RollOutSecret, SecretReach } from '../types.js'
@@ -17,11 +19,15 @@ export const secretRollout =
 
 export const secretReach =
   (member: Member): SecretReach =>
-  (namespace, name, rights) => {
+  (namespace, name, rights, revision) => {
     const { touches, roles } = reachOfSecret(viewOf(member.store, namespace), name)
     // The permission on a secret does not cover the keys of the configs that name it.
     const groups = touchGroupsOf(touches).map(({ startOnly: _, ...group }) => group)
-    return { touches: wireTouches(groups, rights), skippedSteps: roles.filter((role) => rights.may('read', role)) }
+    return {
+      touches: wireTouches(groups, rights),
+      skippedSteps: roles.filter((role) => rights.may('read', role)),
+      ...watchField(readWatched(member.store, revision)?.record),
+    }
   }
 
 export const secretWithoutSteps =

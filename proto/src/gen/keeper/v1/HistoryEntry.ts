@@ -25,6 +25,7 @@ export interface HistoryEntry {
   'diff'?: (_keeper_v1_Difference | null);
   'fromRevision'?: (number | string | Long);
   'verdict'?: (_keeper_v1_ChangeVerdict | null);
+  'reverted'?: (boolean);
 }
 
 export interface HistoryEntry__Output {
@@ -46,4 +47,5 @@ export interface HistoryEntry__Output {
   'diff': (_keeper_v1_Difference__Output | null);
   'fromRevision': (string);
   'verdict': (_keeper_v1_ChangeVerdict__Output | null);
+  'reverted': (boolean);
 }

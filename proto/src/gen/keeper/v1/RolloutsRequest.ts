@@ -4,9 +4,11 @@
 export interface RolloutsRequest {
   'namespace'?: (string);
   'target'?: (string);
+  'withWatches'?: (boolean);
 }
 
 export interface RolloutsRequest__Output {
   'namespace': (string);
   'target': (string);
+  'withWatches': (boolean);
 }

@@ -1,0 +1,56 @@
+/** Finds the symptoms of changes that went back, or that stay although their verdict is not good. */
+
+import { limits } from '../../base/limits.js'
+import { changeSetAt, newestChangeSets } from '../../model/history.js'
+import { readRecords } from '../../model/read.js'
+import { KEEPER_AUTHOR } from '../../model/records/config.js'
+import type { Cause } from '../../model/records/verdict.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { readRollout } from '../../model/rollout/record.js'
+import { isFromFiles } from '../../model/sources.js'
+import { readOpenVerdicts } from '../../model/verdict/stored.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Symptom } from './types.js'
+
+/** The doubts that may hide an outage. Each other doubt is a problem of its own processes, or harms nobody. */
+const alarming: ReadonlySet<Cause> = new Set(['vanished', 'brake', 'overdue'])
+
+export const changeSymptoms = (store: StoreReader): Symptom[] => [...ofTakeBacks(store), ...ofVerdicts(store)]
+
+/** A take-back by the keepers is a problem until its holds end. */
+function ofTakeBacks(store: StoreReader): Symptom[] {
+  const holds = readRecords(store, DEFAULT_NAMESPACE, 'hold').filter(({ record }) => record.author === KEEPER_AUTHOR)
+  if (holds.length === 0) return []
+  const sets = newestChangeSets(store, DEFAULT_NAMESPACE, limits.undoChangeSetsMax)
+  // A take-back writes all its holds at its own revision.
+  return [...new Map(holds.map((hold) => [hold.kv.modRevision, hold.record]))].flatMap(([at, hold]) => {
+    const { rollout: id = '', reason, wallMs: sinceMs } = hold
+    const rollout = readRollout(store, DEFAULT_NAMESPACE, id)
+    const revision = rollout?.revision ?? sets.find(({ record }) => record.id === id)?.modRevision
+    const failed = changeSetAt(store, at)?.reasonOf
+    const roles = rollout?.record.roles.map(({ role }) => role) ?? (failed ? [failed] : [])
+    const about = { item: id, reason, sinceMs, count: 0, ...(revision && { facts: { rollout: revision } }) }
+    return roles.map((role): Symptom => ({ kind: 'reverted', subject: role, role, ...about }))
+  })
+}
+
+function ofVerdicts(store: StoreReader): Symptom[] {
+  return readOpenVerdicts(store).flatMap(({ revision, record: { result } }): Symptom[] => {
+    const set = result && (result.is === 'bad' || alarming.has(result.cause)) && changeSetAt(store, revision)
+    if (!result || !set) return []
+    const { is, role, reason, wallMs: sinceMs } = result
+    const isUndo = set.undoes !== undefined && !isFromFiles(set)
+    return [
+      {
+        kind: is === 'bad' ? 'bad-change' : 'unproven',
+        subject: role || `r${revision}`,
+        item: `r${revision}`,
+        role,
+        reason: isUndo ? `r${revision}: ${reason}` : reason,
+        sinceMs,
+        count: 0,
+        ...(!isUndo && { facts: { rollout: revision } }),
+      },
+    ]
+  })
+}
