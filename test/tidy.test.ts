@@ -110,6 +110,7 @@ function isAllowed(from: string, to: string): boolean {
       'features/console/routes.ts',
       'features/console/types.ts',
       'client/sites/overview-types.ts',
+      'client/verdict-text.ts',
       'model/difference.ts',
       'model/problems/sentence.ts',
       'model/problems/texts.ts',

@@ -1,5 +1,6 @@
 import type {
   ChangeSetsResponse__Output,
+  ChangeVerdict__Output,
   ConfigDelta__Output,
   PublishResult__Output,
   RollbackRequest,
@@ -11,6 +12,7 @@ import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { authorOf } from '../../client/git/author.js'
 import { storedName } from '../../client/stored-name.js'
+import { verdictWord } from '../../client/verdict-text.js'
 import { type Context, withContext } from '../context.js'
 import { parseRevision } from '../input/arguments.js'
 import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.js'
@@ -92,7 +94,11 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
   const rows = entries.flatMap((entry) => {
     const { revision, secretChanges } = entry
     const ofSecrets = secretChanges.map((change) => ({
-      cells: [...cellsOf(change, secretText(change), change.reason), ...used.cells(change.revision)],
+      cells: [
+        ...cellsOf(change, secretText(change), change.reason),
+        verdictCell(change.revision === revision ? entry : {}),
+        ...used.cells(change.revision),
+      ],
       below: [],
     }))
     // The rollout of a secret writes a revision of its own, which has no other change.
@@ -101,14 +107,17 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
     const cells = cellsOf({ ...entry, action }, entry.source, reasonText(entry.reason, entry.approvedBy))
     const rest = wholeDiffCommand(request.name, entry.fromRevision, revision)
     const below = request.diff ? plainLines(changeLines(output, entry, rest), 4) : []
-    return [...ofSecrets, { cells: [...cells, ...used.cells(revision)], below }]
+    return [...ofSecrets, { cells: [...cells, verdictCell(entry), ...used.cells(revision)], below }]
   })
   const shown = rows.slice(0, request.limit || undefined)
-  const head = ['REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CHANGE SET', 'REASON', ...used.head]
+  const head = ['REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CHANGE SET', 'REASON', 'VERDICT', ...used.head]
   const empty = `${request.name} has no history`
   output.table({ head, rows: shown.map(({ cells }) => cells), empty, below: shown.map(({ below }) => below) })
   output.line(used.linesBelow(request.name, entries))
 }
+
+const verdictCell = ({ verdict }: { readonly verdict?: ChangeVerdict__Output | null }): string =>
+  verdict ? verdictWord(verdict) : '-'
 
 const cellsOf = (
   { revision, wallMs, action, author, changeSet }: Omit<SecretChange__Output, 'name' | 'version'>,
@@ -149,8 +158,9 @@ function printChangeSets(output: Output, { sets, oldSinceMs }: ChangeSetsRespons
     set.source,
     set.secret ? secretText(set.secret) : briefList([...set.names, ...set.removed.map((name) => `-${name}`)], 3),
     reasonText(set.reason, set.approvedBy),
+    verdictCell(set),
   ])
-  const head = ['CHANGE SET', 'REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CONFIGS', 'REASON']
+  const head = ['CHANGE SET', 'REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CONFIGS', 'REASON', 'VERDICT']
   const below = sets.map(({ deltas, revision }) => deltas.flatMap((delta) => deltaLines(output, delta, revision)))
   output.table({ head, rows, empty: 'no change sets yet: keeper apply DIR', below })
 }

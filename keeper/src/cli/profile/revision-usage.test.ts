@@ -39,6 +39,14 @@ test.each([
   expect(usage.linesBelow('push/room', entries()).at(-1)).toContain(`keeper rollback push/room --to ${back} `)
 })
 
+test.each([{ reverted: true }, { verdict: { state: 'bad' } }])(
+  'history never suggests a cheap revision with %o',
+  (mark) => {
+    const marked = entries().map((entry, at) => (at === 1 ? { ...entry, ...mark } : entry))
+    expect(history([100, 0.01], [20, 0.01]).linesBelow('push/room', marked)).toEqual([])
+  },
+)
+
 test('the metric that changed has the first column, and a histogram shows its p99', () => {
   const usage = history([100, 0.05], [100, 0.005])
   expect([usage.head[3], usage.cells('44')[3], usage.cells('7')[3]]).toEqual(['request_seconds p99', '≤ 50 ms', '-'])

@@ -3,7 +3,7 @@ import { lagOf, megabytesOf, percentOf, stallJson } from '../commands/ps.js'
 import type { Context } from '../context.js'
 import { table } from '../output/output.js'
 
-type Entry = Pick<HistoryEntry__Output, 'revision' | 'action' | 'hash' | 'removed'>
+type Entry = Pick<HistoryEntry__Output, 'revision' | 'action' | 'hash' | 'removed' | 'reverted' | 'verdict'>
 
 /** The maximum number of metric columns. */
 const METRICS_SHOWN = 3
@@ -71,17 +71,17 @@ export class RevisionUsage {
   /**
    * The revision to suggest for a rollback: the newest one that was clearly better than the live revision in some
    * figure, and clearly worse in none. The fallback is the previous revision, unless it was worse or its memory grew.
-   * Removals and revisions that were rolled back are never suggested.
+   * Removals, and revisions that were bad, rolled back or reverted, are never suggested.
    */
   #rollbackCandidate(entries: readonly Entry[]): string | undefined {
     const [live, previous] = entries
     const now = this.#byRevision.get(live?.revision ?? '')
     // Without usage figures for the live revision, there is nothing to compare with.
     if (!live || !now) return undefined
-    const candidates = entries.flatMap(({ revision, removed }, at) => {
+    const candidates = entries.flatMap(({ revision, removed, reverted, verdict }, at) => {
       const used = this.#byRevision.get(revision)
       const isLive = at === 0
-      if (isLive || !used || removed) return []
+      if (isLive || !used || removed || reverted || verdict?.state === 'bad') return []
       // `entries` is newest first, so `at - 1` is the change that replaced this revision.
       const wasRolledBack = isRevert(entries[at - 1])
       return wasRolledBack || isClearlyWorse(used, now) ? [] : used

@@ -95,6 +95,17 @@ export interface Plan {
   readonly guards: readonly string[]
 }
 
+/** As `ChangeVerdict` in rollout.proto. */
+export interface ShownVerdict {
+  readonly revision: string
+  readonly state: string
+  readonly cause: string
+  readonly reason: string
+  readonly role: string
+  readonly fate: string
+  readonly watchLeftMs: number
+}
+
 /** One source file of a live config. */
 export interface LiveFile {
   readonly path: string
@@ -126,6 +137,7 @@ export interface Arrival {
     readonly reason: string
     readonly hangs: boolean
   }[]
+  readonly verdict?: ShownVerdict | null
   /** A later change set of the same configs. If it is set, the counts may reflect that later change set. */
   readonly replacedBy?: { readonly revision: number; readonly author: string; readonly reason: string }
 }

@@ -155,6 +155,7 @@ export async function arrival({ client, query, overview }: RequestContext<'arriv
       .filter(({ role, suspects }) => roles.has(role) || suspects[0]?.revision === revision)
       .slice(0, limits.consoleListedMax),
     done: view.enough && !later,
+    verdict: view.verdict,
     missing: [...groupBy(missing, ({ path }) => path).values()]
       .slice(0, limits.consoleListedMax)
       .map(([one]) => ({ ...one, hangs: hung.has(one.path) })),

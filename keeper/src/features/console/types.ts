@@ -7,7 +7,7 @@ import type { Difference } from '../../model/difference.js'
 import type { Change, Problem as Listed } from '../../model/records/problem.js'
 import type { CanaryProfiles } from '../../model/records/rollout.js'
 import type { VersionGroup } from '../../model/versions.js'
-import type { Arrival, LiveFile, PathChange, Plan } from './action-types.js'
+import type { Arrival, LiveFile, PathChange, Plan, ShownVerdict } from './action-types.js'
 import type { Exit, Merge, ProfileInfo, RevisionFigures, Series, Stacks } from './evidence-types.js'
 
 export type * from './action-types.js'
@@ -321,6 +321,7 @@ export interface HistoryEntry extends Authored {
   readonly source: string
   readonly file: string
   readonly removed: boolean
+  readonly verdict?: ShownVerdict | null
 }
 
 /** Routes that answer at once. */

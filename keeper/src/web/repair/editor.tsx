@@ -192,6 +192,7 @@ function FileEditor({ name, live, data: { summary, hold } }: Props & { readonly 
                 ? 'A changed program restarts every process of the role, one batch after the other, without the steps of a rollout.'
                 : 'It goes to all processes at once, without the steps of a rollout.',
             )}{' '}
+            {t('It stays even if processes fail.')}{' '}
             {sentence(
               'An edit holds {0}: its source cannot change it until the files agree, or you release it.',
               mono(name),

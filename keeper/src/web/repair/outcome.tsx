@@ -2,6 +2,7 @@
 
 import type { ComponentChildren, VNode } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
+import { verdictText } from '../../client/verdict-text.js'
 import type {
   ActionName,
   ActionRequest,
@@ -121,9 +122,11 @@ function Arriving({ revision }: { readonly revision: number }): VNode {
 }
 
 function arrivalView(
-  { action, replacedBy, processes, applied, failed, unconfirmed, skipped, done, missing, problems }: Arrival,
+  { action, replacedBy, processes, applied, failed, unconfirmed, skipped, done, missing, problems, verdict }: Arrival,
   revision: number,
 ): VNode {
+  const said = verdict && verdictText(verdict)
+  if (verdict?.fate === 'went-back') return <p class="wrong b">{said}</p>
   if (replacedBy)
     return (
       <p>
@@ -136,7 +139,7 @@ function arrivalView(
   // Processes that merely hang do not make the change a failure. If the change caused a hang, it is the first suspect
   // (likeliest cause) of a problem, and that does count.
   const isOnlyHung = missing.length > 0 && missing.every(({ hangs }) => hangs)
-  const hasFailures = (failed > 0 && !isOnlyHung) || problems.some(isSuspectOf)
+  const hasFailures = (failed > 0 && !isOnlyHung) || problems.some(isSuspectOf) || verdict?.state === 'bad'
   const hasNoProblems = problems.length + missing.length === 0
   return (
     <>
@@ -158,6 +161,7 @@ function arrivalView(
         ['wrong', failed],
         ['todo', processes - applied - failed],
       ])}
+      {said && <p class={verdict.state === 'pending' ? 'dim' : 'wrong'}>{said}</p>}
       {unconfirmed > 0 && <p>{t('{0} got the file. Nothing shows that the program uses it.', unconfirmed)}</p>}
       {skipped > 0 && <p>{t('Not counted: {0} stopped, scheduled or unknown.', skipped)}</p>}
       {missing.map(({ path, state, reason, hangs }) => (

@@ -1,6 +1,7 @@
 /** The revisions of a config: their differences, the resource usage under each, and rollback buttons. */
 
 import type { VNode } from 'preact'
+import { verdictText, verdictWord } from '../../client/verdict-text.js'
 import type { HistoryEntry, RevisionFigures } from '../../features/console/types.js'
 import { setQuery, type ViewProps } from '../address.js'
 import { sampleTick, useDetail } from '../api.js'
@@ -10,7 +11,7 @@ import { type Column, Table } from '../parts/table.js'
 import { clock } from '../parts/time.js'
 import { ActionButton, useLogin } from '../repair/actions.js'
 import { namespace } from '../settings.js'
-import { bytes, count, milliseconds, percent, person, t } from '../words.js'
+import { bytes, count, milliseconds, percent, person, stateWord, t } from '../words.js'
 
 type Props = ViewProps<'config'> & { readonly entries: readonly HistoryEntry[] }
 
@@ -114,6 +115,18 @@ export function History(props: Props): VNode {
           { title: t('New'), class: 'tight', cell: radio('to', t('New')) },
           { title: t('Revision'), cell: ({ revision }) => revisionLink(revision) },
           { title: t('Time'), class: 'narrow-off', cell: ({ wallMs }) => clock(wallMs) },
+          {
+            title: t('Verdict'),
+            cell: ({ verdict }) =>
+              verdict && (
+                <span
+                  class={verdict.state === 'bad' ? 'wrong' : 'dim'}
+                  title={verdict.state === 'pending' ? undefined : verdictText(verdict)}
+                >
+                  {stateWord(verdictWord(verdict))}
+                </span>
+              ),
+          },
           {
             title: t('Reason'),
             class: 'wide',

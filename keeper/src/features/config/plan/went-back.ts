@@ -8,6 +8,7 @@ import { type ChangeSetRecord, KEEPER_AUTHOR } from '../../../model/records/conf
 import type { TimelineEntry } from '../../../model/records.js'
 import { isFromFiles, sourceParts } from '../../../model/sources.js'
 import { isWaveId } from '../../../model/waves.js'
+import { valuesOf } from '../records/digest.js'
 import type { PublishResult, PublishView } from '../types.js'
 import { type ChangeHistory, isUndo, type KnownChangeSet, knownChangeSets, namesOf } from './find-change-set.js'
 
@@ -49,6 +50,18 @@ export function wentBackBy(
   const isRerun = since.some((entry) => entry.code === 'E_HELD' && isBy(entry.author ?? '', author))
   if (!isFromFiles(last) && !isRace && !isRerun) return undefined
   return knownChangeSets(view).find(({ record }) => record.id === last.undoes)
+}
+
+/** The revisions of a config after which a later one brought back earlier values, by an undo or by its files. */
+export function revertedRevisions(view: PublishView, name: string): Set<number> {
+  const revisions = view.historyRevisions(name)
+  const values = revisions.map((revision) => valuesOf(view.historyAt(name, revision)?.config))
+  return new Set(
+    values.flatMap((value, at) => {
+      const before = values.slice(0, at).lastIndexOf(value)
+      return before < 0 ? [] : revisions.slice(before + 1, at)
+    }),
+  )
 }
 
 /** E_HELD for a publish that changed nothing, because an undo or a rollback holds the source's last change. */

@@ -20,11 +20,13 @@ import { readConfigs, readPaths, readRecord } from '../../../model/read.js'
 import type { HistoryRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { isOwnFile } from '../../../model/sources.js'
+import { shownVerdict } from '../../../model/verdict/shown.js'
 import { unprovenRevisions } from '../../../model/verdict/told.js'
 import { fencedRows } from '../../../session/fenced.js'
 import { type Caller, type Calls, type Sink, uint } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
 import { deltaAt } from '../plan/past.js'
+import { revertedRevisions } from '../plan/went-back.js'
 import { sourceFinder } from '../records/owners.js'
 import { viewOf } from '../records/view.js'
 import type { RollbackRequest } from '../requests.js'
@@ -150,10 +152,13 @@ async function history(
   const found = (await mapYielding(wanted, read, signal)).flat()
   const diffs = await differFor(rights, { signal }).ofDeltas(found.flatMap(({ delta }) => delta ?? []))
   const secretChangesOf = secretHistory(store, namespace)
+  const reverted = revertedRevisions(viewOf(store, namespace), request.name)
   return {
     entries: found.map(({ revision, record, delta }, at) => ({
       ...historyEntry(revision, record, delta),
       diff: diffs[at] ?? null,
+      verdict: namespace === DEFAULT_NAMESPACE ? shownVerdict(rights, store, revision) : null,
+      reverted: reverted.has(revision),
       secretChanges: secretChangesOf(record.config, revision, found[at - 1]?.revision),
     })),
   }

@@ -13,6 +13,7 @@ import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { isRestored } from '../../../model/rollout/staging.js'
 import { isFromFiles, isOwnFile, plainName } from '../../../model/sources.js'
 import { touchGroupsOf } from '../../../model/touches.js'
+import { shownVerdict } from '../../../model/verdict/shown.js'
 import { checkedWaveId } from '../../../model/waves.js'
 import { transact } from '../../../runtime/transact.js'
 import type { Calls } from '../../../session/grpc/calls.js'
@@ -59,6 +60,7 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
       const restored = view.rollouts().filter((rollout) => !rollout.record.ended && isRestored(view, rollout))
       const wireSet = (set: KnownChangeSet): ChangeSetView => ({
         ...changeSetView(set),
+        verdict: namespace === DEFAULT_NAMESPACE ? shownVerdict(caller.rights, member.store, set.modRevision) : null,
         waveEnded: view.hasWaveEnded(set.record.id),
         rolloutRestored: restored.some(({ revision }) => revision === set.modRevision),
       })
