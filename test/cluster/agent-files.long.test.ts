@@ -165,17 +165,20 @@ describe.concurrent('a rendered config', () => {
     expect((await change({ text: 'fatal' })).text).toMatch(/failed: the program ended after SIGHUP/)
   })
 
-  test('is only written without onChange, and a wrong key is refused while the process runs on', async ({ expect }) => {
-    const { base, change, answer, eventually, ledger, state, crash, site } = await scene(expect)
+  test('needs a restart without onChange, and a wrong key is refused while the process runs on', async ({ expect }) => {
+    const { base, change, publish, answer, eventually, ledger, state, crash, site } = await scene(expect)
     expect((await change({ text: 'one' }, { deploy: base })).text).toContain('1/1 applied')
     expect(await change({ text: 'two' })).toMatchObject({
-      code: 0,
-      text: expect.stringMatching(/1\/1 written[\s\S]*onChange/),
+      code: 1,
+      text: expect.stringMatching(/needs restart: .*deploy\.signal or deploy\.onChange/),
     })
     const { rows } = JSON.parse((await site.keeper('ledger', 'shop/app', '--output', 'json')).stdout)
-    expect(rows).toMatchObject([{ state: 'applied', standing: 'applied', taken: 'written' }])
+    expect(rows).toMatchObject([{ standing: 'needs restart', taken: 'unread' }])
+    expect(rows[0].revision).not.toBe(rows[0].wantedRevision)
+    expect(await answer()).toBe('one')
 
-    const wrong = await change({ text: 'two' }, { deploy: { ...base, render: { 'shop/ap': 'app.json' } } })
+    const misspelled = { deploy: { ...base, render: { 'shop/ap': 'app.json' } } }
+    const wrong = await publish({ text: 'two' }, misspelled, '--now', '--wait')
     expect(wrong).toMatchObject({ code: 5, text: expect.stringContaining('there is no config shop/ap ') })
     await eventually(async () => (await site.keeper('status')).stdout).toMatch(
       /^rejected: .* _keeper\/roles\/shop\/app .*\n.*no config shop\/ap .*\n.*keeper undo/m,
@@ -189,6 +192,20 @@ describe.concurrent('a rendered config', () => {
     expect((await change({ text: 'three' })).text).toMatch(/1\/1 written[\s\S]*deploy\.verify/)
     expect(state().report).toMatchObject({ pid })
     expect(state().report.keysFault).toBeUndefined()
+  })
+
+  test('halts a rollout for a file that nothing tells the program of, until keeper restart', async ({ expect }) => {
+    const { base, change, answer, eventually, ledger, site } = await scene(expect)
+    await change({ text: 'one' }, { rollout: { watch: '1s' }, deploy: base })
+    expect(await change({ text: 'two' })).toMatchObject({
+      code: 1,
+      text: expect.stringMatching(/app-0 needs a restart: .*deploy\.signal or deploy\.onChange/),
+    })
+    expect(await answer()).toBe('one')
+    expect(await site.keeper('restart', 'app-0')).toMatchObject({ code: 0 })
+    await eventually(ledger).toContain('1/1 applied')
+    await eventually(async () => (await site.keeper('rollout')).stdout).toContain('done')
+    expect(await answer()).toBe('two')
   })
 
   test('restarts a program that has signal: TERM', async ({ expect }) => {

@@ -70,6 +70,8 @@ export class ConfigFiles {
       ...(rules.check && { check }),
       apply: (configs, context) => this.#apply(rules, configs, context),
       runs: () => this.#working?.configs,
+      unread: () => this.#unreadConfigs(),
+      isRunning: this.#reader.files !== undefined,
     }
   }
 
@@ -131,7 +133,7 @@ export class ConfigFiles {
       signal.throwIfAborted()
       // Only the process that got the signal can end a refusal.
       if (!this.#hasProcessWith(set)) await this.#requireUnrefused(set)
-      await this.#recordTaken(rules, set, taken)
+      await this.#recordTaken(set, taken)
       return taken
     } catch (error) {
       signal.throwIfAborted()
@@ -240,14 +242,16 @@ export class ConfigFiles {
     const names = changed.map((file) => basename(file)).join(', ')
     this.#options.restartFor?.(needsRestart ? `r${revision} changes ${names}` : undefined)
     if (needsRestart) await reader.awaitRestart(signal)
+    if (changed.length > 0 && !onChange && !rules.verify) return 'unread'
     if (changed.length > 0 && onChange !== 'signal') {
       if (onChange === 'reread') reader.markNotified(hashes)
       await rules.settle?.(revision)
       if (!rules.verify) return 'written'
     }
     await reader.awaitUp(signal)
-    // Either the program has the current files, or it is not running and will read them when it starts.
-    if (!reader.files || onChange === 'restart') return 'applied'
+    // It will read the files when it starts. If it has never run, no others are better.
+    if (!reader.files) return this.#lastGood.set ? 'standby' : 'applied'
+    if (onChange === 'restart') return 'applied'
     if (onChange === 'signal' && reader.lacking(hashes).length > 0 && !(await reader.signal(rules, hashes, signal))) {
       await reader.awaitEnd(hashes, signal)
       return await this.#notify(rules, set, context)
@@ -257,10 +261,15 @@ export class ConfigFiles {
     return onChange === 'signal' ? 'signalled' : 'written'
   }
 
-  async #recordTaken({ onChange }: FileRules, set: FileSet, taken: Taken): Promise<void> {
+  #unreadConfigs(): string[] {
+    const { files = [], hashes = {} } = this.#working ?? {}
+    const unread = this.#reader.lacking(hashes)
+    return files.flatMap(({ file, config }) => (config && unread.includes(file) ? [config] : []))
+  }
+
+  async #recordTaken(set: FileSet, taken: Taken): Promise<void> {
     this.#working = set
-    const isRead = taken === 'applied' || onChange !== undefined
-    if (isRead && this.#reader.files && !this.#starting && this.#options.isAlive()) this.#lastGood.keep(set)
+    if (taken !== 'unread' && this.#reader.files && !this.#starting && this.#options.isAlive()) this.#lastGood.keep(set)
     await this.#lastGood.saved
   }
 

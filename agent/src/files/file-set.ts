@@ -6,6 +6,8 @@ import type { FedConfigs } from '@keeper/sdk'
 export interface Rendering {
   readonly file: string
   readonly text: string
+  /** The name of its config. A stored set may lack it. */
+  readonly config?: string
   /** If true, only the file's user and group may read it. */
   readonly isSecret?: boolean
 }

@@ -53,6 +53,13 @@ export class ListUpdates {
     return { ...reader, apply }
   }
 
+  /** Call it when a process is up. Its start has read the files that waited for one, and a delivery reports that. */
+  up(): void {
+    if (this.#reported !== 'standby' && this.#reported !== 'unread') return
+    this.#isDue = true
+    this.#schedule(0)
+  }
+
   close(): void {
     this.#isClosed = true
     this.lists.close()
@@ -145,7 +152,8 @@ export class ListUpdates {
       return new Error(`${what}: ${reasonOf(error)}`)
     })
     const text = outcome instanceof Error ? outcome.message : outcome
-    if (own?.signal.aborted || text === this.#reported) return
+    // `unread` may be about other files than the last time.
+    if (own?.signal.aborted || (text === this.#reported && text !== 'unread')) return
     this.#reported = text
     if (outcome instanceof Error) this.#options.tell(text)
     this.#options.link.fared(base.configs, outcome)

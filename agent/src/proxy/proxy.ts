@@ -213,6 +213,7 @@ export class ProxySession {
   #becomeUp(): void {
     this.#isUp = true
     this.files?.up()
+    this.#updates?.up()
     this.#starting?.resolve()
   }
 
@@ -323,8 +324,9 @@ export class ProxySession {
   /** Resolves when the first files are written, however long the keepers are unreachable. */
   async #awaitFiles(keeper: Keeper): Promise<void> {
     let wake = (): void => {}
-    // A program that has its own session runs already.
-    let isReady = this.isCompanion || this.files !== undefined
+    // A program that has its own session runs already. So does an adopted one, which gets no files in an outage.
+    const keepsFiles = this.#options.running() !== undefined && keeper.status.state !== 'live'
+    let isReady = this.isCompanion || this.files !== undefined || keepsFiles
     this.files ??= await filesOfProcess(this.#options, keeper.program.memory, () => {
       isReady = true
       wake()

@@ -53,6 +53,7 @@ export function outcomeOf({ rollouts, view, goal }: Waited): WaitOutcome {
   const objection = view && objectionTo(view)
   if (objection) return objection
   if (goal === 'reached' || view?.enough) return 'reached'
+  if (!view && rollouts.some(awaitsOperator)) return 'needs-restart'
   if (!view) return rollouts.length > 0 ? 'inconclusive' : 'interrupted'
   const isJudged = view.verdict?.state === 'inconclusive' || view.verdict?.state === 'pending'
   if ((failuresIn(view) > 0 && !isJudged) || view.unbridged.some(({ failed }) => failed)) return 'bad'
@@ -87,7 +88,7 @@ export async function awaitRollout(context: ClientContext, changed: Changed, wai
     const mayEnd = isLate || !isMajority(wait) || rollouts.some(isStill)
     if (mayEnd && (await isPartialGoalReached(context, changed, wait, rollouts)))
       return { rollouts, goal: isMajority(wait) && rollouts.some(isInDoubt) ? 'in-doubt' : 'reached' }
-    if (isLate) return { rollouts }
+    if (isLate || rollouts.some(awaitsOperator)) return { rollouts }
     context.notify({ kind: 'rolling-out', rollouts, before })
     before = rollouts
   }
@@ -96,6 +97,10 @@ export async function awaitRollout(context: ClientContext, changed: Changed, wai
 
 const hasFailedAndStays = ({ verdict }: RolloutView__Output): boolean =>
   verdict?.state === 'bad' && verdict.fate === 'stays'
+
+/** Only a restart that nothing has ordered can move it. */
+const awaitsOperator = ({ verdict }: RolloutView__Output): boolean =>
+  isHalted(verdict) && verdict?.cause === 'needs-restart'
 
 const isStill = ({ state, verdict }: RolloutView__Output): boolean => state === 'paused' || isHalted(verdict)
 

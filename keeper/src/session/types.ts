@@ -77,7 +77,7 @@ export interface LedgerEntry {
   readonly atUnixMs: number
   /** Set if an agent delivered the config to a program that reads files. The value says how. */
   readonly taken?: Taken
-  /** Set if the process has the live value, and needs a restart to use it: who can restart it. `reason` has the keys. */
+  /** Set if the process has the live value, and needs a restart to use it: who restarts it. `reason` says why. */
   readonly restartBy?: 'agent' | 'operator'
   /** True if the process has applied the live value. */
   readonly current: boolean
@@ -133,10 +133,10 @@ export interface InstanceEntry {
   readonly configsCurrent: number
 }
 
-/** How an agent delivered a config to a program that reads files. No ack follows, so the config counts as applied. */
-export type Taken = 'written' | 'signalled'
+/** How an agent delivered a config to a program that reads files. It counts as applied, unless it is `unread`. */
+export type Taken = 'written' | 'signalled' | 'unread'
 
 export const takenOf = (text: string): Taken | undefined =>
-  text === 'written' || text === 'signalled' ? text : undefined
+  text === 'written' || text === 'signalled' || text === 'unread' ? text : undefined
 
 export const isRefusal = (state: StateNumber): boolean => state === State.rejected || state === State.failed

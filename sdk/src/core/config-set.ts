@@ -46,6 +46,7 @@ export class ConfigSet {
   readonly #good: Map<string, SavedVersion>
   #swapping: Swapping | undefined
   #isDisconnected = false
+  #awaitsKeepers = false
 
   constructor(deps: ConfigSetDeps) {
     this.#deps = deps
@@ -197,8 +198,15 @@ export class ConfigSet {
 
   /** Gives the last good values to the calls that wait for a first value, because no keeper answers. */
   disconnected(): void {
+    if (this.#awaitsKeepers) return
     this.#isDisconnected = true
     for (const entry of this.#entries.values()) this.adoptGood(entry)
+  }
+
+  /** From here on, an outage of the keepers gives no config its last good value. */
+  awaitKeepers(): void {
+    this.#awaitsKeepers = true
+    this.#isDisconnected = false
   }
 
   answered({ refused, absent, current }: SubscribeOutcome): void {

@@ -69,9 +69,9 @@ export class Entry {
   reported: Reported = 'received'
   reason = ''
   reportedAtMs = 0
-  /** `written` or `signalled` if an agent delivered the value without a confirmation; otherwise empty. */
+  /** `written`, `signalled` or `unread` if an agent delivered the value without a confirmation; otherwise empty. */
   taken = ''
-  /** The value in the program's files, if they were put back after `held` had failed. */
+  /** The value that the program runs, if its files were put back after `held` had failed, or are `unread`. */
   running: { readonly revision: number; readonly hash: string } | undefined
   /** Set while a `Feed` delivers this config to another program and acks for it. Called for each new value. */
   onFed: ((push?: Position) => void) | undefined

@@ -42,14 +42,17 @@ export interface FeedContext {
 
 /**
  * How the program got its values: it confirmed them (`applied`), its files were `written`, or it was also `signalled`.
- * Keepers count all three as applied, and show which it was.
+ * Keepers count all three as applied, and show which it was. With the other two the values are not good yet: `standby`
+ * has no process, which counts as applied too, and the process of `unread` needs a restart.
  */
-export type Taken = 'applied' | 'written' | 'signalled'
+export type Taken = 'applied' | 'written' | 'signalled' | 'standby' | 'unread'
 
 /** Both callbacks get all configs of the feed, and only when each has a value. */
 export interface ConfigReader {
   /** The parts of the configs that the program gets. Default: the whole of each. */
   readonly parts?: readonly { readonly name: string; readonly pointer: string }[]
+  /** True if the program runs already. It then gets no last good values while no keeper answers: its own may be newer. */
+  readonly isRunning?: boolean
   /** Rejects to refuse values before they become live. */
   readonly check?: (configs: FedConfigs, signal: AbortSignal) => Promise<void>
   /**
@@ -59,6 +62,8 @@ export interface ConfigReader {
   apply(configs: FedConfigs, context: FeedContext): Promise<Taken>
   /** After `apply` has failed: the values that the program runs instead, if it has got others. */
   readonly runs?: () => FedConfigs | undefined
+  /** After the outcome `unread`: the configs whose files the program has not read. */
+  readonly unread?: () => readonly string[]
 }
 
 export interface FeedDeps {
@@ -104,6 +109,7 @@ export class Feed {
   follow(names: readonly string[], reader: ConfigReader): void {
     const { configs } = this.#deps
     const before = this.#entries
+    if (reader.isRunning) configs.awaitKeepers()
     this.#entries = [...new Set(names)].map((name) => configs.want(name))
     this.#reader = reader
     this.#unapplied.clear()
@@ -163,11 +169,12 @@ export class Feed {
     else if (this.#failure && this.#entries.every(isCurrent)) this.#failed(outcome)
     for (const entry of this.#entries) {
       if (!isCurrent(entry) || this.#unapplied.has(entry) || entry.reported === 'rejected') continue
-      const atMs = this.#deps.runtime.wallMs()
-      if (outcome instanceof Error) entry.report('failed', cutReason(outcome.message), atMs)
-      else entry.report('applied', '', atMs, outcome === 'applied' ? '' : outcome)
+      if (outcome instanceof Error) entry.report('failed', cutReason(outcome.message), this.#deps.runtime.wallMs())
+      else this.#report(entry, outcome)
       this.#deps.configs.resubscribe(entry)
     }
+    if (!(outcome instanceof Error) && this.#unapplied.size === 0 && this.#entries.every(isCurrent))
+      this.#keepIfGood(outcome)
   }
 
   /** True if the feed delivers this config, and checks its values. */
@@ -248,12 +255,26 @@ export class Feed {
   }
 
   #succeeded(taken: Taken): void {
-    this.#answer('applied', '', taken === 'applied' ? '' : taken)
+    for (const entry of this.#unapplied) this.#report(entry, taken)
+    this.#answer('applied', '')
+    this.#keepIfGood(taken)
+    this.#unapplied.clear()
+  }
+
+  #report(entry: Entry, taken: Taken): void {
+    const { name, good, held } = entry
+    const isUnread = taken === 'unread' && this.#reader?.unread?.().includes(name) === true
+    const isShown = isUnread || taken === 'written' || taken === 'signalled'
+    entry.report('applied', '', this.#deps.runtime.wallMs(), isShown ? taken : '')
+    entry.running = isUnread && good?.hash !== held?.hash ? good : undefined
+  }
+
+  #keepIfGood(taken: Taken): void {
+    if (taken === 'standby' || taken === 'unread') return
     for (const entry of this.#entries) {
       if (entry.good !== entry.held) this.#deps.goodChanged()
       entry.good = entry.held
     }
-    this.#unapplied.clear()
   }
 
   #failed(error: unknown): void {
@@ -262,24 +283,28 @@ export class Feed {
     const revision = this.#revision
     this.#failure = error
     this.#deps.log.warn({ revision, reason }, `config r${revision} ${state}: ${reason}`)
-    this.#answer(state, reason, '', this.#reader?.runs?.())
-  }
-
-  /** Acks every unapplied config with `state`, in one ack for each push. `runs` are the values that were put back. */
-  #answer(state: Reported, reason: string, taken: string, runs?: FedConfigs): void {
+    // These values were put back.
+    const runs = this.#reader?.runs?.()
     const atUnixMs = this.#deps.runtime.wallMs()
-    const byPush = new Map<Position, Entry[]>()
     const isChanged = ({ name, held }: Entry): boolean => runs?.[name]?.hash !== held?.hash
     const hasChanged = [...this.#unapplied].some(isChanged)
     for (const entry of this.#unapplied) {
       const running = runs?.[entry.name]
       // A new session delivers all configs again. Those that the program runs have no part in the failure.
-      const isInnocent = hasChanged && !isChanged(entry)
-      if (isInnocent) entry.report('applied', '', atUnixMs)
-      else entry.report(state, reason, atUnixMs, taken)
+      if (hasChanged && !isChanged(entry)) entry.report('applied', '', atUnixMs)
+      else entry.report(state, reason, atUnixMs)
       entry.running =
         running && isChanged(entry) ? { revision: running.revision ?? 0, hash: running.hash ?? '' } : undefined
-      const position = entry.held && !isInnocent && this.#pushes.get(entry.held)
+    }
+    this.#answer(state, reason)
+  }
+
+  /** Acks the unapplied configs that have `state`, in one ack for each push. */
+  #answer(state: Reported, reason: string): void {
+    const atUnixMs = this.#deps.runtime.wallMs()
+    const byPush = new Map<Position, Entry[]>()
+    for (const entry of this.#unapplied) {
+      const position = entry.held && entry.reported === state && this.#pushes.get(entry.held)
       if (position) byPush.set(position, [...(byPush.get(position) ?? []), entry])
       // There is no push to ack, so the state is reported by subscribing again. The keeper would ignore an ack for a
       // value from before a restore.

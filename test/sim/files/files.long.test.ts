@@ -46,6 +46,66 @@ function rebootWithoutKeepers(world) {
   world.startAgent()
 }
 
+describe('a set that nothing tells the program of', () => {
+  async function unread() {
+    const { world, first } = await serving(undefined)
+    const second = world.publish('good')
+    await pass(60)
+    expect([world.serves, world.disk.get('main')]).toEqual([first, `${second} a`])
+    expect(world.row).toMatchObject({ state: 'unread', runs: first })
+    return { world, first, second }
+  }
+
+  test('is applied by the next start', async () => {
+    const { world, second } = await unread()
+    world.killProgram()
+    await pass(5)
+    expect([world.faults, world.row]).toEqual([[], { state: 'applied', reason: '', runs: second }])
+  })
+
+  test('needs no restart once the old text is back', async () => {
+    const { world, first } = await unread()
+    world.publish('good', first)
+    await pass(5)
+    expect([world.starts.length, world.row.state]).toEqual([1, 'applied'])
+  })
+
+  test('is not the last good one', async () => {
+    const { world, first } = await unread()
+    rebootWithoutKeepers(world)
+    await pass(5)
+    expect(world.serves).toBe(first)
+  })
+
+  test('stays on disk under a program that an agent adopts without keepers', async () => {
+    const { world, second } = await unread()
+    world.killAgent()
+    world.areKeepersUp = false
+    world.startAgent()
+    await pass(60)
+    expect([world.starts.length, world.disk.get('main')]).toEqual([1, `${second} a`])
+  })
+})
+
+test.each([false, true])(
+  'the set of a standby is the last good one only if it has started since: %s',
+  async (starts) => {
+    const { world, first } = await serving('signal')
+    world.isStandby = true
+    world.killProgram()
+    await pass(5)
+    const second = world.publish('good')
+    await pass(15)
+    expect(world.row).toMatchObject({ state: 'applied', runs: second })
+    world.isStandby = !starts
+    await pass(5)
+    rebootWithoutKeepers(world)
+    world.isStandby = false
+    await pass(15)
+    expect(world.serves).toBe(starts ? second : first)
+  },
+)
+
 describe('a set that a reload has refused', () => {
   async function refusing() {
     const { world, first } = await serving('signal')

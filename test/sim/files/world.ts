@@ -86,6 +86,7 @@ class Agent {
   isDead = false
   applier: Applier | undefined
   configs: ConfigSet | undefined
+  updates: ListUpdates | undefined
   readonly #world: World
 
   constructor(world: World) {
@@ -110,7 +111,7 @@ class Agent {
     let wantsRestart = false
     const files = new ConfigFiles({
       running: program?.files,
-      mayStandBy: () => false,
+      mayStandBy: () => world.isStandby,
       memory: {
         load: async () => world.memory,
         save: async (content) => {
@@ -131,12 +132,14 @@ class Agent {
     const attempt = { firstRevision: world.values.length - 1, hadKeepers: world.areKeepersUp }
     const close = this.#open(files, () => program)
     for (let waited = 0; !isReady && !program && waited < 100; waited++) await this.#pass(100)
+    world.hasStoodBy ||= world.isStandby
+    while (world.isStandby && !program) await this.#pass(100)
     const started = !program && isReady && (await files.starting().catch(() => undefined))
     await this.#pass(1)
     if (started) world.judgeStart(attempt)
     if (started) program = world.program = Object.assign(new Program(world), { files: started })
     for (let isUp = false; program && !program.hasEnded; await this.#pass(50)) {
-      if (program.isUp && !isUp) files.up()
+      if (program.isUp && !isUp) for (const told of [files, this.updates]) told.up()
       isUp = program.isUp
       world.judgeLedger()
       if (wantsRestart && world.areKeepersUp) world.restart()
@@ -182,6 +185,7 @@ class Agent {
     const role = { all, pickable: all, isReceived: () => true, onChange: (call) => (world.onList = call), use() {} }
     const link = { follow: async () => role, fared: (...outcome) => applier.feed.fared(...outcome) }
     const updates = new ListUpdates({ link, tell() {}, isRunning: () => program()?.hasEnded === false })
+    this.updates = updates
     const recovery = async (signal) => {
       while (world.isAiling()) await sleep(500, undefined, { signal })
     }
@@ -192,7 +196,7 @@ class Agent {
       render: (fed, purpose) =>
         updates.lists.render(purpose, async (lists) => {
           const text = `${fed[NAME].value} ${(await lists.of('shop/api')).map(({ name }) => name)}`
-          return FILES.map((file) => ({ file, text }))
+          return FILES.map((file) => ({ file, text, config: NAME }))
         }),
       withDraft: (_, use) => (world.isDiskFull ? Promise.reject(new Error('the disk is full')) : use('')),
       read: async (file) => world.disk.get(file),
@@ -232,7 +236,7 @@ class Agent {
 }
 
 export class World {
-  readonly onChange: 'signal' | 'restart'
+  readonly onChange: 'signal' | 'restart' | undefined
   readonly disk = new Map<string, string>()
   readonly faults: string[] = []
   /** The main file at each start. */
@@ -252,6 +256,9 @@ export class World {
   /** While it is set, a reload refuses each value that has not run before. */
   isPortTaken = false
   areKeepersUp = true
+  /** While it is set, no process starts. */
+  isStandby = false
+  hasStoodBy = false
   /** True if a start fails with a good text, as in an outage of a database or after its password was revoked. */
   isUnusable = (_text: string) => false
   /** True while the program fails its probe after a reload. */
@@ -274,9 +281,9 @@ export class World {
 
   /** What the ledger shows. */
   get row() {
-    const { state, reason, revision, runningRevision } = this.agent.configs.entry(NAME).asHeld()
+    const { state, reason, revision, runningRevision, taken } = this.agent.configs.entry(NAME).asHeld()
     return {
-      state: state.slice('ACK_STATE_'.length).toLowerCase(),
+      state: taken === 'unread' ? taken : state.slice('ACK_STATE_'.length).toLowerCase(),
       reason,
       runs: this.values[runningRevision ?? revision],
     }
@@ -294,7 +301,8 @@ export class World {
   /** No value is `applied` before a program has run it. */
   judgeLedger() {
     const { state, runs } = this.row
-    if (state === 'applied' && !this.ran.has(runs)) this.faults.push(`"${runs}" is applied, and has never run`)
+    if (state === 'applied' && !this.ran.has(runs) && !this.hasStoodBy)
+      this.faults.push(`"${runs}" is applied, and has never run`)
   }
 
   publish(kind: (typeof kinds)[number], value = `${kind} ${this.values.length}`) {

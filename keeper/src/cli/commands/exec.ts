@@ -55,7 +55,7 @@ export function execCommand(): Command {
     .option('--signal <name>', 'the signal to send when a file changes: HUP, USR1, USR2, or none', 'none')
     .option(
       '--on-change <how>',
-      'how the command picks up a changed file: signal (the default with --signal), or reread if it reloads by itself',
+      'how the command picks up a changed file: signal (the default with --signal), or reread if it reloads by itself; with neither it needs a restart',
     )
     .option(
       '--check <command>',

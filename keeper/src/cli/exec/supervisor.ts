@@ -104,7 +104,7 @@ export class Supervisor {
     }
     if (signal.aborted) return
     report('')
-    this.#files?.up()
+    this.#becomeUp()
     this.#prober = new Prober(up, report)
   }
 
@@ -207,6 +207,7 @@ export class Supervisor {
           Promise.all(
             targets.map(async (target) => ({
               file: target.file,
+              config: target.name,
               text: await renderedByExec(target, configs[target.name] ?? { value: undefined }, instance, from),
               isSecret: configs[target.name]?.isSecret ?? false,
             })),
@@ -241,6 +242,11 @@ export class Supervisor {
     return this.#stopping || this.#suspension !== undefined
   }
 
+  #becomeUp(): void {
+    this.#files?.up()
+    this.#updates?.up()
+  }
+
   async #start(): Promise<void> {
     const { command, child: options, up } = this.#options
     try {
@@ -259,7 +265,7 @@ export class Supervisor {
     this.#resolveStarted(child)
     const settled = this.#settled(child, this.#revision, true)
     // Without an `up` probe, the command counts as up once it has survived the settle time.
-    settled.then(() => !up && child.code === undefined && this.#files?.up(), ignore)
+    settled.then(() => !up && child.code === undefined && this.#becomeUp(), ignore)
     this.#lastRunEnded = child.ended.then(async (code) => {
       const early = await settled.catch((error: unknown) => error)
       const hasCrashed = !this.#isLeaving && code !== 0

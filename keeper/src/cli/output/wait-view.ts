@@ -135,9 +135,7 @@ function missingLines(output: Output, { settling, unreachableMembers, ...view }:
       return `  ${row.instance}  ${row.name}  ${state}${why ? `: ${why}` : ''}${runs}`
     }),
     ...(more > 0 ? [`  and ${more} more: keeper ledger NAME`] : []),
-    ...(view.needsRestart > 0
-      ? ['  the change is published; restart these processes, because no agent runs them']
-      : []),
+    ...(view.needsRestart > 0 ? ['  the change is published; restart these processes, because nothing else will'] : []),
     ...view.unbridged.map(({ path, name, reason }) =>
       oneLine(`ZooKeeper's clients lack ${name} at ${path}: ${reason}`),
     ),

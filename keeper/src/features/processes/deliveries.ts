@@ -43,7 +43,8 @@ export function deliveryOf(revision: number, rows: readonly LedgerEntry[]): Deli
   const open = changed.find(
     (row) => !isSent(row) || (!row.reader && !row.restartBy && (row.state === 'sent' || row.state === 'received')),
   )
-  if (!open && changed.some(({ restartBy }) => restartBy)) return { state: 'restart' }
+  const restart = changed.find(({ restartBy }) => restartBy === 'agent') ?? changed.find(({ restartBy }) => restartBy)
+  if (!open && restart) return { state: 'restart', ...(restart.taken === 'unread' && { unread: restart.reason }) }
   if (!open) return { state: 'has', ...(changed.length === 0 && { isUnchanged: true }) }
   return {
     state: open.dueUnixMs ? 'spread' : 'due',

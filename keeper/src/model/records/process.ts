@@ -157,7 +157,7 @@ export interface FileRow {
   readonly runRevision: number
   readonly state: 'unknown' | 'sent' | 'received' | 'applied' | 'rejected' | 'failed'
   readonly reason: string
-  readonly taken?: 'written' | 'signalled'
+  readonly taken?: 'written' | 'signalled' | 'unread'
   readonly restartFor: readonly string[]
 }
 

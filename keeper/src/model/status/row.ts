@@ -50,6 +50,8 @@ export interface Delivery {
   readonly state: 'old' | 'spread' | 'due' | 'has' | 'refused' | 'restart'
   /** What the process refused, and why. */
   readonly refusal?: string
+  /** With `restart`: the reason, if it is an unread file, for which no agent restarts it. */
+  readonly unread?: string
   /** With `due`: true if the values have not left its keeper yet. */
   readonly isUnsent?: boolean
   /** With `due`: true if it has the values, and its callbacks have not returned. */

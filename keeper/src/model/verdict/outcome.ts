@@ -124,7 +124,9 @@ function isUncured(facts: Facts, { watchMs }: Times): boolean {
 }
 
 /** Why a process that the change has reached is not well with it yet, if the reason is known. */
-function delayOf({ arrival, wait, process, health, harm }: Facts): Finding | undefined {
+function delayOf({ arrival, wait, process, health, harm, delivery, isOutdated }: Facts): Finding | undefined {
+  if (delivery?.unread && !isOutdated && health.state === 'healthy')
+    return { cause: 'needs-restart', reason: `needs a restart: ${delivery.unread}`, isDoubt: true }
   if (arrival === 'awaits-restart' && wait && process.placement)
     return { cause: 'blocked', reason: wait.cause ?? wait.why, isDoubt: wait.isBlocked }
   if (arrival === 'awaits-restart' && !process.placement && health.state === 'healthy')

@@ -156,7 +156,8 @@ const hashOrNone = (hash: string): string => (hash.length <= 64 ? hash : 'not a 
 export function runningOf(held: HeldConfig__Output): Pick<ReportedVersion, 'running' | 'untilRestart'> {
   if (!held.runningHash) return {}
   const value = { hash: hashOrNone(held.runningHash), revision: toSafe(held.runningRevision) }
-  const needsRestart = stateOfAck(held.state) === State.applied && held.restartFor.length > 0
+  const needsRestart =
+    stateOfAck(held.state) === State.applied && (held.restartFor.length > 0 || held.taken === 'unread')
   return needsRestart ? { untilRestart: value } : { running: value }
 }
 

@@ -35,6 +35,12 @@ export interface PushSupport {
   readonly findStartOnly?: ((hash: string, target: Target) => readonly string[]) | undefined
 }
 
+/** Why a program needs a restart for a rendered file, by what runs it. */
+const unreadReasons = {
+  agent: 'nothing tells it of its new file; deploy.signal or deploy.onChange would',
+  exec: 'nothing tells it of its new file; --signal or --on-change of keeper exec would',
+} as const
+
 export const wouldRoundReason =
   'it has an integer beyond 2^53, which this process would round: upgrade its @keeper/sdk, agent or keeper exec'
 
@@ -279,7 +285,7 @@ export class Subscription implements Subscriber {
   state: StateNumber = State.unknown
   reason = ''
   atUnixMs = 0
-  /** For a program without the SDK: whether its file was only `written`, or the program was also `signalled`. */
+  /** For a program without the SDK: how its file was delivered. */
   taken: Taken | undefined
   /** The changed start-only keys that the process has reported. */
   restartFor = noKeys
@@ -316,13 +322,22 @@ export class Subscription implements Subscriber {
 
   /** Has the process applied the live value? Equal bytes count, whatever their revision. */
   get current(): boolean {
-    return this.#hasLiveValue && this.#changedAtStart.length === 0
+    return this.#hasLiveValue && this.taken !== 'unread' && this.#changedAtStart.length === 0
   }
 
-  /** Why the process, which has the live value, needs a restart to use it; undefined if it needs none. */
+  /** The start-only keys for which the process, which has the live value, needs a restart; undefined without any. */
   get restartReason(): string | undefined {
     const keys = this.#hasLiveValue ? this.#changedAtStart : noKeys
     return keys.length > 0 ? startOnlyText(keys) : undefined
+  }
+
+  /** A mark asks for a restart. An unread file does not, so that restart is left to an operator. */
+  get #restart(): Pick<LedgerEntry, 'reason' | 'restartBy' | 'taken'> | undefined {
+    if (!this.#hasLiveValue || this.current) return undefined
+    const isDeployed = DEPLOYED_LABEL in this.labels
+    const reason = this.restartReason
+    if (reason !== undefined) return { reason, restartBy: isDeployed ? 'agent' : 'operator' }
+    return { reason: unreadReasons[isDeployed ? 'agent' : 'exec'], restartBy: 'operator', taken: 'unread' }
   }
 
   get #hasLiveValue(): boolean {
@@ -358,7 +373,7 @@ export class Subscription implements Subscriber {
     const { identity, connected, member } = this.outbox.session
     const { target } = this.group
     const wouldRound = this.outbox.wouldRound(this)
-    const { restartReason } = this
+    const restart = this.#restart
     return {
       name: this.interest.name,
       cluster: identity.cluster,
@@ -374,12 +389,7 @@ export class Subscription implements Subscriber {
       atUnixMs: this.atUnixMs,
       current: this.current,
       ...(this.taken && this.current && { taken: this.taken }),
-      ...(restartReason !== undefined && {
-        state: 'received',
-        reason: restartReason,
-        ...this.untilRestart,
-        restartBy: DEPLOYED_LABEL in this.labels ? 'agent' : 'operator',
-      }),
+      ...(restart && { state: 'received', ...this.untilRestart, ...restart }),
       connected,
       member,
       ...(lacks(this.hash, target) && !wouldRound && { lacking: true, dueUnixMs: this.outbox.dueUnixMs }),

@@ -86,6 +86,7 @@ function deliveryIn(row: Row | undefined, isRestored: boolean): Delivery {
   if (!row) return readsNone
   const { status, entry } = row
   if (status === 'not yet' && entry.state === 'received' && !entry.lacking) return { state: 'due', isApplying: true }
+  if (status === 'needs restart' && entry.taken === 'unread') return { state: 'restart', unread: entry.reason }
   if (!isRefusal(status))
     return { state: deliveries[status] ?? 'due', isUnsent: status === 'unknown' ? !isRestored : entry.lacking === true }
   const hasFailed = status === 'failed'
