@@ -78,7 +78,7 @@ describe('a value', () => {
     expect([room.value, room.status]).toEqual([1, { revision: 4, from: 'live', removed: true }])
     await keeper.push(6, { 'push/room': 2 })
     expect([room.value, room.status]).toEqual([2, { revision: 6, from: 'live', removed: false }])
-    expect(keeper.outcomes).toEqual(['r4 APPLIED', 'r5 APPLIED', 'r6 APPLIED'])
+    expect(keeper.acks).toEqual(['r4 APPLIED', 'r5 APPLIED', 'r6 APPLIED'])
   })
 
   test('never steps back within an epoch; a newer epoch always wins, an older never', async () => {
@@ -220,7 +220,7 @@ describe('a callback', () => {
     await keeper.welcome({ resumed: true, sessionSecret: Buffer.alloc(0) })
     await keeper.push(5, { 'push/room': 'five' })
     expect(calls).toEqual([['five', 'four', 5]])
-    expect(keeper.outcomes).toEqual(['r5 APPLIED'])
+    expect(keeper.acks).toEqual(['r5 APPLIED'])
   })
 
   test('is not called for the same bytes under a later revision', async () => {
@@ -266,7 +266,7 @@ describe('a callback', () => {
       [5, 4],
       [7, 5],
     ])
-    expect(keeper.acks.slice(-2)).toEqual(['r7 RECEIVED', 'r7 APPLIED'])
+    expect(keeper.acks.slice(-2)).toEqual(['r5 RECEIVED', 'r7 APPLIED'])
   })
 
   test('that hangs holds up nobody else', async () => {
@@ -299,7 +299,7 @@ describe('a callback', () => {
     )
     await keeper.runtime.settle()
     await keeper.keeper.ready()
-    expect([most, seen]).toEqual([1, [4, 6]])
+    expect([most, seen]).toEqual([1, [5, 6]])
   })
 
   test('may stop itself, and its neighbours still hear', async () => {
@@ -393,14 +393,20 @@ describe('asking for a config', () => {
   })
 })
 
-describe('the keeper of a process without an agent', () => {
+describe('a keeper that wants receipts', () => {
   async function withTwoPushes(...then) {
     const keeper = await new ScriptedKeeper().welcomed()
     const room = await keeper.config('push/room', 4, 4)
     const seen = []
     room.onUpdate((value) => void seen.push([value, keeper.acks.at(-1)]))
     for (const revision of [5, 6])
-      keeper.now.peer.send({ push: { storeEpoch: 1, revision, changes: [changeOf('push/room', revision, revision)] } })
+      keeper.now.peer.send({
+        push: {
+          storeEpoch: 1,
+          revision,
+          changes: [{ ...changeOf('push/room', revision, revision), wantsReceipt: true }],
+        },
+      })
     for (const frame of then) keeper.now.peer.send(frame)
     await keeper.runtime.settle()
     return { keeper, seen }
@@ -413,6 +419,12 @@ describe('the keeper of a process without an agent', () => {
       [6, 'r6 RECEIVED'],
     ])
     expect(keeper.acks).toEqual(['r4 APPLIED', 'r5 RECEIVED', 'r5 APPLIED', 'r6 RECEIVED', 'r6 APPLIED'])
+  })
+
+  test('gets none for a push that does not ask', async () => {
+    const { keeper } = await withTwoPushes()
+    await keeper.push(7, { 'push/room': 7 })
+    expect(keeper.acks.slice(-2)).toEqual(['r6 APPLIED', 'r7 APPLIED'])
   })
 
   test('sends no frame that overtakes a push', async () => {

@@ -41,7 +41,7 @@ test('a difference that comes again is taken as what it is', async () => {
   const { keeper, config, change } = await withFirst()
   for (let time = 0; time < 2; time++) await change({ check: checkOf(after) })
   expect(config.value).toBe('a brief whole')
-  expect(keeper.outcomes.slice(-2)).toEqual(['r5 APPLIED', 'r5 APPLIED'])
+  expect(keeper.acks.slice(-2)).toEqual(['r5 APPLIED', 'r5 APPLIED'])
 })
 
 test.each([

@@ -19,7 +19,7 @@ test('an overtaken call that throws does not count, also when the value changes 
   })
   for (const [at, value] of ['slow', 'a', 'slow', 'b', 'c'].entries()) await keeper.push(5 + at, { 'push/room': value })
   expect(calls).toEqual(['a→slow', 'a→a', 'a→slow', 'a→b', 'b→c'])
-  expect(keeper.outcomes.slice(-3)).toEqual(['r6 APPLIED', 'r8 APPLIED', 'r9 APPLIED'])
+  expect(keeper.acks.slice(-3)).toEqual(['r6 APPLIED', 'r8 APPLIED', 'r9 APPLIED'])
 })
 
 test('the test keeper gives no previous value until a first call has completed', async () => {
@@ -61,16 +61,16 @@ test('the same value under a later revision is not applied before its callback h
   const { keeper, room } = await withRoom()
   const calls = []
   room.onUpdate(() => new Promise((resolve, reject) => calls.push({ resolve, reject })))
-  const before = keeper.outcomes.length
+  const before = keeper.acks.length
   await keeper.push(5, { 'push/room': 'b' })
   await keeper.push(6, { 'push/room': 'b' })
   calls[0].reject(new Error('no redis'))
   await keeper.runtime.settle()
   await keeper.push(7, { 'push/room': 'b' })
-  expect(keeper.outcomes.slice(before)).toEqual([])
+  expect(keeper.acks.slice(before)).toEqual([])
   calls[1].resolve()
   await keeper.runtime.settle()
-  expect([calls.length, keeper.outcomes.slice(before)]).toEqual([2, ['r7 APPLIED']])
+  expect([calls.length, keeper.acks.slice(before)]).toEqual([2, ['r7 APPLIED']])
 })
 
 test('a call that is given up because its callback is cancelled is reported failed', async () => {
@@ -79,7 +79,7 @@ test('a call that is given up because its callback is cancelled is reported fail
   await keeper.push(5, { 'push/room': 'b' })
   cancel()
   await keeper.runtime.settle()
-  expect(keeper.outcomes.at(-1)).toMatch(/^r5 FAILED the callback was removed before it completed/)
+  expect(keeper.acks.at(-1)).toMatch(/^r5 FAILED the callback was removed before it completed/)
 })
 
 test('a call that is given up because the process leaves gets no ack', async () => {
@@ -89,5 +89,5 @@ test('a call that is given up because the process leaves gets no ack', async () 
   const left = keeper.keeper.leave()
   await keeper.runtime.settle()
   await left
-  expect(keeper.outcomes.filter((ack) => ack.startsWith('r5'))).toEqual([])
+  expect(keeper.acks.filter((ack) => ack.startsWith('r5'))).toEqual([])
 })

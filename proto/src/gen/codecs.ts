@@ -2698,6 +2698,10 @@ function readCompare(reader: WireReader, end: number): Compare__Output {
 }
 
 function writeConfigChange(writer: WireWriter, message: ConfigChange): void {
+  if (message.wantsReceipt) {
+    writer.byte(message.wantsReceipt ? 1 : 0)
+    writer.varint(136)
+  }
   if (message.shortSecrets) for (let at = message.shortSecrets.length - 1; at >= 0; at--) {
     const item = message.shortSecrets[at] as NonNullable<(typeof message.shortSecrets)[number]>
     writer.string(item)
@@ -2762,6 +2766,7 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
   const startOnly: Mutable<ConfigChange__Output['startOnly']> = []
   let syntax = ''
   const shortSecrets: Mutable<ConfigChange__Output['shortSecrets']> = []
+  let wantsReceipt = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2778,11 +2783,12 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
       case 90: startOnly.push(reader.string()); break
       case 98: syntax = reader.string(); break
       case 114: shortSecrets.push(reader.string()); break
+      case 136: wantsReceipt = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly, syntax, shortSecrets } as ConfigChange__Output
+  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly, syntax, shortSecrets, wantsReceipt } as ConfigChange__Output
 }
 
 function writeConfigSelectors(writer: WireWriter, message: ConfigSelectors): void {

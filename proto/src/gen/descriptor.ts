@@ -3957,6 +3957,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 14
+        },
+        "wantsReceipt": {
+         "type": "bool",
+         "id": 17
         }
        },
        "reserved": [

@@ -263,9 +263,9 @@ export class Client {
     })
   }
 
-  /** Without an agent, only a receipt tells a process that a push has hung from one that is cut off. */
+  /** A keeper asks for a receipt to tell a process that a push has hung from one that is cut off. */
   #sendReceipt(push: Push__Output): boolean {
-    const isSent = !this.identity.labels?.deployed && this.applier.announce(push)
+    const isSent = push.changes.some(({ wantsReceipt }) => wantsReceipt) && this.applier.announce(push)
     if (isSent) this.#outbox.flush()
     return isSent
   }

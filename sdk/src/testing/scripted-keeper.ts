@@ -75,11 +75,6 @@ export class ScriptedKeeper {
     )
   }
 
-  /** As `acks`, without the receipts. */
-  get outcomes(): string[] {
-    return this.acks.filter((ack) => !ack.endsWith(' RECEIVED'))
-  }
-
   /** Starts the process and welcomes it. */
   async welcomed(welcome: ServerFrame['welcome'] = {}): Promise<this> {
     this.client.start()

@@ -909,10 +909,10 @@ type HeldConfig struct {
 	State    AckState `protobuf:"varint,5,opt,name=state,proto3,enum=keeper.v1.AckState" json:"state,omitempty"`
 	Reason   string   `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`
 	AtUnixMs uint64   `protobuf:"varint,7,opt,name=at_unix_ms,json=atUnixMs,proto3" json:"at_unix_ms,omitempty"`
-	Taken    string   `protobuf:"bytes,8,opt,name=taken,proto3" json:"taken,omitempty"` // written | signalled, if an agent delivered a file and no ack is possible
+	Taken    string   `protobuf:"bytes,8,opt,name=taken,proto3" json:"taken,omitempty"` // written | signalled | unread, if an agent delivered a file and no ack is possible
 	// The start-only keys whose value differs from the one that the program has read, as JSON Pointers; at most 100.
 	RestartFor []string `protobuf:"bytes,9,rep,name=restart_for,json=restartFor,proto3" json:"restart_for,omitempty"`
-	// The value that the program runs in place of this one: after a failure, or, beside APPLIED and `restart_for`, until its restart.
+	// The value that the program runs in place of this one: after a failure, or, beside APPLIED and `restart_for` or `unread`, until its restart.
 	RunningRevision uint64 `protobuf:"varint,10,opt,name=running_revision,json=runningRevision,proto3" json:"running_revision,omitempty"`
 	RunningHash     string `protobuf:"bytes,11,opt,name=running_hash,json=runningHash,proto3" json:"running_hash,omitempty"`
 	unknownFields   protoimpl.UnknownFields
@@ -1884,7 +1884,9 @@ type ConfigChange struct {
 	Syntax string `protobuf:"bytes,12,opt,name=syntax,proto3" json:"syntax,omitempty"`
 	// The secrets in `value` that have fewer than 6 bytes without the white space around them. A client cannot find these
 	// by their pieces, and masks them as words.
-	ShortSecrets  []string `protobuf:"bytes,14,rep,name=short_secrets,json=shortSecrets,proto3" json:"short_secrets,omitempty"`
+	ShortSecrets []string `protobuf:"bytes,14,rep,name=short_secrets,json=shortSecrets,proto3" json:"short_secrets,omitempty"`
+	// The process is in a step of a rollout before the last, so it sends RECEIVED before its callbacks.
+	WantsReceipt  bool `protobuf:"varint,17,opt,name=wants_receipt,json=wantsReceipt,proto3" json:"wants_receipt,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2008,6 +2010,13 @@ func (x *ConfigChange) GetShortSecrets() []string {
 		return x.ShortSecrets
 	}
 	return nil
+}
+
+func (x *ConfigChange) GetWantsReceipt() bool {
+	if x != nil {
+		return x.WantsReceipt
+	}
+	return false
 }
 
 // A push larger than one chunk: the serialized Push in pieces, in order, not interleaved with another push.
@@ -4400,7 +4409,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\vstore_epoch\x18\x01 \x01(\x04R\n" +
 	"storeEpoch\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x121\n" +
-	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\xa3\x03\n" +
+	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\xc8\x03\n" +
 	"\fConfigChange\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x12\x12\n" +
@@ -4416,7 +4425,8 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\n" +
 	"start_only\x18\v \x03(\tR\tstartOnly\x12\x16\n" +
 	"\x06syntax\x18\f \x01(\tR\x06syntax\x12#\n" +
-	"\rshort_secrets\x18\x0e \x03(\tR\fshortSecretsJ\x04\b\r\x10\x0eJ\x04\b\x0f\x10\x10J\x04\b\x10\x10\x11R\vis_way_backR\blast_runR\ris_last_start\"Z\n" +
+	"\rshort_secrets\x18\x0e \x03(\tR\fshortSecrets\x12#\n" +
+	"\rwants_receipt\x18\x11 \x01(\bR\fwantsReceiptJ\x04\b\r\x10\x0eJ\x04\b\x0f\x10\x10J\x04\b\x10\x10\x11R\vis_way_backR\blast_runR\ris_last_start\"Z\n" +
 	"\tPushChunk\x12\x1f\n" +
 	"\vtotal_bytes\x18\x01 \x01(\x04R\n" +
 	"totalBytes\x12\x16\n" +

@@ -11,7 +11,7 @@ import { Spellings } from '../../../compiler/formats/spelling.js'
 import { inAudience, matches } from '../../../model/audience.js'
 import type { ConfigRecord, HistoryRecord } from '../../../model/records/config.js'
 import { decodeRecord, recordKey } from '../../../model/records.js'
-import { type Staged, stagedOf } from '../../../model/rollout/record.js'
+import { isAtLastStep, type Staged, stagedOf } from '../../../model/rollout/record.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Filled, SecretValues } from './secret-values.js'
@@ -87,6 +87,14 @@ export class Interest<S extends Subscriber> {
   /** The id of the rollout of the newest revision. */
   get rollout(): string | undefined {
     return this.#staged?.rollout.record.id
+  }
+
+  /** True if this process has the newest revision by a step of its rollout before the last. */
+  isCanary({ key }: Group<S>, { cluster, role }: Readonly<Record<string, string>>): boolean {
+    const rollout = this.#staged?.rollout
+    if (!rollout || rollout.record.ended || key.startsWith(BEFORE)) return false
+    const part = rollout.part(`${cluster}/${role}`)
+    return part !== undefined && !isAtLastStep(part)
   }
 
   /** The group of processes with these labels; made if there is none yet. */

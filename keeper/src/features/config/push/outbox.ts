@@ -17,7 +17,7 @@ import type { Frames } from './chunk-frames.js'
 import type { Group, Interest, Subscriber } from './interest.js'
 import type { PushCache, PushNode } from './push-cache.js'
 import { shareOf } from './staggering.js'
-import { dueTarget, lacks, type Target, withAllStartOnly } from './target.js'
+import { dueTarget, lacks, type Target, withAllStartOnly, withReceipt } from './target.js'
 
 /** Which values and delta encodings a process supports. */
 export interface PushSupport {
@@ -221,7 +221,10 @@ export class Outbox implements RowConfigs {
   #dueTarget({ interest, group, revision, runRevision, isAhead }: Subscription): Target {
     const plain = dueTarget(group.target, revision)
     const due = this.support.takesSpellings ? interest.spelled(group, plain) : plain
-    const target = this.isAllStartOnly ? withAllStartOnly(due) : due
+    const marked = this.isAllStartOnly ? withAllStartOnly(due) : due
+    // Without an agent, only a receipt tells a canary that a push has hung from one that is cut off.
+    const { labels } = this.session
+    const target = interest.isCanary(group, labels) && !(DEPLOYED_LABEL in labels) ? withReceipt(marked) : marked
     const leastRevision = isAhead ? Math.max(revision, runRevision) + 1 : 0
     if (target.revision >= leastRevision && this.pushEpoch === this.storeEpoch) return target
     return { ...target, raised: { storeEpoch: this.pushEpoch, revision: Math.max(target.revision, leastRevision) } }

@@ -174,7 +174,7 @@ export class PushCache {
 
   /** Encodes only the fields that the process cannot derive, so that a small delta has little overhead. */
   #encodeBrief(target: Target, delta: Uint8Array, pushRevision: number): Uint8Array {
-    const { name, revision, hash, syntax = '' } = target
+    const { name, revision, hash, syntax = '', wantsReceipt = false } = target
     this.made.changes++
     const check = Buffer.from(hash.slice(0, 2 * CHECK_BYTES), 'hex')
     const startOnly = [...(target.startOnly ?? [])]
@@ -184,22 +184,24 @@ export class PushCache {
       check,
       startOnly,
       syntax,
+      wantsReceipt,
       ...(revision !== pushRevision && { revision }),
     })
   }
 
   #encode(target: Target): Parts {
     this.made.changes++
-    const { name, revision, hash, committedUnixMs, syntax = '' } = target
-    if (target.kind !== 'value') return [configChange.encode({ name, revision, removed: true, committedUnixMs })]
+    const { name, revision, hash, committedUnixMs, syntax = '', wantsReceipt = false } = target
+    const common = { name, revision, committedUnixMs, wantsReceipt }
+    if (target.kind !== 'value') return [configChange.encode({ ...common, removed: true })]
     const startOnly = [...(target.startOnly ?? [])]
     if (target.delta) {
       const { baseHash, bytes: delta } = target.delta
-      return [configChange.encode({ name, revision, hash, committedUnixMs, baseHash, delta, startOnly, syntax })]
+      return [configChange.encode({ ...common, hash, baseHash, delta, startOnly, syntax })]
     }
     const value = target.opened ?? this.#valueOf(hash)
     const secrets = { secret: target.opened !== undefined, shortSecrets: [...(target.shortSecrets ?? [])] }
-    return partsOfChange({ name, revision, hash, value, committedUnixMs, ...secrets, startOnly, syntax })
+    return partsOfChange({ ...common, hash, value, ...secrets, startOnly, syntax })
   }
 
   /** A large value is read from the store while it is sent. */

@@ -35,6 +35,8 @@ export interface Target {
   readonly startOnly?: readonly string[]
   /** As `ConfigChange.syntax`. */
   readonly syntax?: string
+  /** As `ConfigChange.wants_receipt`. */
+  readonly wantsReceipt?: true
   /** A delta from another value, sent instead of the value. */
   readonly delta?: Delta
   /** Why the value is missing: a secret cannot be decrypted. */
@@ -64,15 +66,20 @@ export function lacks(hash: string, target: Target): boolean {
 export const dueTarget = (target: Target, revision: number): Target =>
   revision >= target.revision && target.late ? target.late : target
 
-/** Each target has one twin, so that the processes of a role share its encoded bytes. */
-const allStartOnly = new WeakMap<Target, Target>()
+/** Gives each target one twin with `fields`, so that the processes of a role share its encoded bytes. */
+function twinsWith(fields: Partial<Target>): (target: Target) => Target {
+  const twins = new WeakMap<Target, Target>()
+  return (target) => {
+    const twin = twins.get(target) ?? { ...target, ...fields }
+    twins.set(target, twin)
+    return twin
+  }
+}
 
 /** The target for a process that reads every key only at its start. */
-export function withAllStartOnly(target: Target): Target {
-  const twin = allStartOnly.get(target) ?? { ...target, startOnly: ALL_KEYS }
-  allStartOnly.set(target, twin)
-  return twin
-}
+export const withAllStartOnly = twinsWith({ startOnly: ALL_KEYS })
+
+export const withReceipt = twinsWith({ wantsReceipt: true })
 
 const bySyntax = new WeakMap<Target, Map<string, Target>>()
 

@@ -16,6 +16,7 @@ export interface ConfigChange {
   'startOnly'?: (string)[];
   'syntax'?: (string);
   'shortSecrets'?: (string)[];
+  'wantsReceipt'?: (boolean);
 }
 
 export interface ConfigChange__Output {
@@ -32,4 +33,5 @@ export interface ConfigChange__Output {
   'startOnly': (string)[];
   'syntax': (string);
   'shortSecrets': (string)[];
+  'wantsReceipt': (boolean);
 }
