@@ -50,26 +50,27 @@ const pidOf = (command, run = 0) => until('the program', () => pidsOf(command)[r
 const standsBy = (name) => until(`${name} stands by`, async () => new RegExp(`${name} .*standby`).test(await cli('ps')))
 
 test('a changed file needs a restart without --signal or --on-change, and a restart applies it', async () => {
-  const [file, other] = [join(folder, 'job.json'), join(folder, 'other.json')]
+  const [file, other] = [join(folder, 'job.json'), join(folder, 'common.json')]
   const publish = async (n) => [
     'apply',
-    await writeTree(join(folder, 'config'), { 'push/job.json': `[${n}]`, 'push/other.json': '[]' }),
+    await writeTree(join(folder, 'config'), { 'push/job.json': `[${n}]`, 'push/common.json': '[]' }),
     '--wait',
   ]
+  await setRole('slots: 1')
   await cli(...(await publish(1)))
   const args = ['exec', '--as', 'cluster=push,role=job,instance=a', '--render', `push/job=${file}`]
   const script = `echo "has $(tr -dc 0-9 < ${file})"; ${program}`
-  const command = new RunningCommand([...args, '--render', `push/other=${other}`, '--', 'sh', '-c', script], env())
+  const command = new RunningCommand([...args, '--render', `push/common=${other}`, '--', 'sh', '-c', script], env())
   commands.push(command)
+  await command.says('has 1')
   await expect.poll(() => cli('ledger', 'push/job')).toContain('1/1 applied')
   expect(await keeperCommand(await publish(2), env())).toMatchObject({
     code: 1,
     stderr: expect.stringMatching(/needs restart: .*--signal or --on-change/),
   })
-  expect(await cli('ledger', 'push/other')).toContain('1/1 applied')
-  await cli('stop', 'a', '--wait')
-  await cli('start', 'a')
-  await expect.poll(() => command.stdout).toContain('has 2')
+  expect(await cli('ledger', 'push/common')).toContain('1/1 applied')
+  await setRole('slots: 2')
+  await command.says('has 2')
   await expect.poll(() => cli('ledger', 'push/job')).toContain('1/1 applied')
 })
 

@@ -40,12 +40,11 @@ const fanOut: Table = {
   intro:
     'One server, 3,000 sessions and a value of 1 KB. Keeper’s sessions use the Node SDK, and the others lean clients. Cold is the first ' +
     'update on a fresh server. Warm are those after 37 updates. etcd’s times and memory are those of a bare watch. For its CPU, each ' +
-    'session confirms by a put. Keeper’s sessions have no agent, so each sends a receipt before its callback, by which a hang there ' +
-    'differs from a lost host. The release lacks that second write.',
+    'session confirms by a put.',
   subjects: ['keeper', 'release', 'etcd', 'floor'],
   rows: [
     ...rowsOf(
-      `push --only keeper,keeper-deployed,floor,etcd,etcd-ack --updates 10 --rounds 3 ${withRelease}`,
+      `push --only keeper,floor,etcd,etcd-ack --updates 10 --rounds 3 ${withRelease}`,
       'own',
       ['cold: from the request to the median callback', 'reports $ coldP50Ms', 'ms'],
       ['cold: to the last callback', 'reports $ coldLastMs', 'ms'],
@@ -56,7 +55,6 @@ const fanOut: Table = {
         { paths: { etcd: 'reports etcd-ack coldCpuPerDeliveryUs' } },
       ],
       ['warm: from the request to the median callback', 'reports $ p50Ms', 'ms'],
-      ['the same without receipts, as under an agent', 'reports keeper-deployed p50Ms', 'ms', keeperOnly],
       ['warm: to the last callback', 'reports $ lastMs', 'ms'],
       [
         'warm: server CPU for each confirmed delivery',

@@ -21,7 +21,6 @@ Subjects:
   etcd-ack          each session also writes its ack, which is what a ledger needs
   zookeeper         a bare watch and the read that it needs, with lean clients
   keeper-types      the sessions report their type as the Go SDK does
-  keeper-deployed   the sessions have the label that an agent gives
 
   --only NAMES      subjects, separated by commas (the first four)
 ${releaseHelp}

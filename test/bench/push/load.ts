@@ -8,7 +8,7 @@ import { authorityOf } from '../clients/line.js'
 import { configName, configPath, seqOf, ttlMs } from '../clients/room.js'
 import { ZooKeeperClient } from '../clients/zookeeper.js'
 
-export type LoadKind = 'keeper' | 'keeper-types' | 'keeper-deployed' | 'lean' | 'etcd' | 'etcd-ack' | 'zookeeper'
+export type LoadKind = 'keeper' | 'keeper-types' | 'lean' | 'etcd' | 'etcd-ack' | 'zookeeper'
 
 /** `count` asks how many sessions are done with an update. */
 export type ToLoad = { do: 'report' } | { do: 'end' } | { do: 'count'; seq: number }
@@ -24,7 +24,7 @@ const [kind, endpoint = '', first = '0', count = '0', ca = '', tree = ''] = proc
   LoadKind,
   ...string[],
 ]
-const isKeeper = kind === 'keeper' || kind === 'keeper-types' || kind === 'keeper-deployed'
+const isKeeper = kind === 'keeper' || kind === 'keeper-types'
 const authority = authorityOf({ ca: ca || undefined })
 const times: Record<number, number[]> = {}
 const away = new Set<number>()
@@ -64,7 +64,6 @@ async function joinKeeper(index: number): Promise<void> {
     endpoints: [endpoint],
     stateDir: false,
     logger: { info() {}, warn() {} },
-    ...(kind === 'keeper-deployed' && { labels: { deployed: '1' } }),
     ...(ca && { tls: { ca } }),
   })
   const keeper = new sdk.Keeper(parts)

@@ -17,7 +17,6 @@ export interface Pairing {
 const pairs = {
   keeper: ['keeper', 'keeper'],
   'keeper-types': ['keeper', 'keeper-types'],
-  'keeper-deployed': ['keeper', 'keeper-deployed'],
   release: ['release', 'keeper'],
   floor: ['floor', 'lean'],
   etcd: ['etcd', 'etcd'],
