@@ -29,7 +29,7 @@ describe.concurrent('a drain', () => {
     await writeTree(site.folder, { 'srv/broken': '' })
     const { code, stdout, stderr } = await site.keeper('host', 'drain', 'h1', '--output', 'json')
     expect([code, JSON.parse(stdout)]).toEqual([5, { host: 'h1', action: 'drain', processes: 1 }])
-    expect(stderr).toMatch(/h1 is empty, and moved .*\n +app-0 on h2: exit code 7.*keeper logs app-0/)
+    expect(stderr).toMatch(/the drain is bad: .*exit code 7.*\n +app-0 on h2: .*keeper logs app-0\nh1 is empty/s)
   })
 
   test('moves no further process of a role while a moved one is down', async ({ expect }) => {
@@ -37,7 +37,7 @@ describe.concurrent('a drain', () => {
     const [, { pid }] = await site.until('shop/app')
     await writeTree(site.folder, { 'srv/broken': '' })
     const { code, stderr } = await site.keeper('host', 'drain', 'h1')
-    expect([code, stderr]).toEqual([5, expect.stringMatching(/h1 still has app-1, .*\n +app-0 on h2: exit code 7/)])
+    expect([code, stderr]).toEqual([5, expect.stringMatching(/app-0: exited twice: exit code 7.*\nh1 still has app-1/s)])
     expect(await site.placements('app-1')).toMatchObject([{ host: 'h1', up: true, pid }])
     await rm(srv('broken'))
     await site.keeper('restart', 'app-0')
@@ -56,7 +56,7 @@ describe.concurrent('a drain', () => {
     const { site } = await serving(expect, { deploy: { command } })
     await writeTree(site.folder, { 'srv/slow': '' })
     const { code, stderr } = await site.keeper('host', 'drain', 'h1', '--timeout', '8s')
-    expect([code, stderr]).toEqual([6, expect.stringMatching(/h1 is empty, .*\n +app-0 on h2: .*keeper logs app-0/)])
+    expect([code, stderr]).toEqual([6, expect.stringMatching(/not done, .*\n +app-0 on h2: .*keeper logs app-0/)])
   })
 
   test('succeeds beside a sick process, a stopped one, a job and a standby', async ({ expect }) => {

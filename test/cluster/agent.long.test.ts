@@ -108,7 +108,7 @@ describe('one host', () => {
       await expect.poll(() => keeper('ps')).toMatch(row)
     await expect.poll(() => keeper('status'), { interval: 500 }).toContain('absent-0 does not run')
     expect(await site.keeper('restart', 'absent-0')).toMatchObject({
-      code: 1,
+      code: 6,
       stderr: expect.stringContaining('no such command'),
     })
   })

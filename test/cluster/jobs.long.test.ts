@@ -60,7 +60,7 @@ describe('jobs under a real agent', () => {
 
   test.concurrent('`restart` fails for a job that cannot start', async ({ expect }) => {
     expect(await site.keeper('restart', 'shop/absent')).toMatchObject({
-      code: 1,
+      code: 5,
       stderr: expect.stringContaining('no such command'),
     })
     await expect.poll(() => runs('shop/absent')).toMatchObject([{ result: 'failed', attempts: 1 }])

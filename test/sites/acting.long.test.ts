@@ -86,18 +86,21 @@ describe('sites with agents', () => {
     expect([...(await pids(a)), ...(await pids(b))].filter((pid) => before.includes(pid))).toEqual([])
   })
 
-  test('a process that exits during the watch stops the restart before the next wave', async () => {
+  test('a process that exits twice during the watch stops the restart before the next wave', async () => {
     const before = await pids(a)
     const restart = new RunningCommand(['restart', 'shop/web', '--yes', '--watch', '10m', '--site', 'all'], env())
     try {
-      await until('the watch', () => restart.stderr.includes('watching b'))
-      process.kill((await pids(b))[0], 'SIGKILL')
-      expect(await restart.ended()).toBe(1)
+      await until('the watch', () => restart.stderr.includes('is watched for 10 min'))
+      const [first] = await pids(b)
+      process.kill(first, 'SIGKILL')
+      const [{ pid }] = await b.until('web-0', (one) => one.up && one.pid !== first)
+      process.kill(pid, 'SIGKILL')
+      expect(await restart.ended()).toBe(5)
     } finally {
       await restart.kill()
     }
-    expect(restart.stdout).toMatch(/^b +failed: web-0: .*keeper logs web-0 --site b/m)
-    expect(restart.stderr).toContain('not done at a · to finish: keeper restart shop/web --site a')
+    expect(restart.stderr).toMatch(/^b +the restart is bad: shop\/web: web-0: exited twice/m)
+    expect(restart.stderr).toContain('not done at a, b · to finish: keeper restart shop/web --site a,b')
     expect(await pids(a)).toEqual(before)
     await b.until('shop/web')
   })

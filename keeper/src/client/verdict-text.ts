@@ -41,3 +41,7 @@ export function verdictText(
   const then = fate === 'may-go-back' ? 'goes back if processes fail' : 'stays even if processes fail'
   return `${name} is watched for ${spokenDuration(watchLeftMs, 1)} more, and ${then}`
 }
+
+/** `the restart is bad: push/room: room-0: exited twice`, for a verdict that is final and not `good`. */
+export const orderVerdictText = (kind: 'restart' | 'drain', { state, role, reason }: Shown): string =>
+  oneLine([`the ${kind} is ${state === 'bad' ? 'bad' : 'inconclusive'}`, role, reason].filter(Boolean).join(': '))

@@ -43,10 +43,12 @@ import type { AgentTrialResult as _keeper_v1_AgentTrialResult, AgentTrialResult_
 import type { AgentUsage as _keeper_v1_AgentUsage, AgentUsage__Output as _keeper_v1_AgentUsage__Output } from './keeper/v1/AgentUsage.js';
 import type { AgentUsageMap as _keeper_v1_AgentUsageMap, AgentUsageMap__Output as _keeper_v1_AgentUsageMap__Output } from './keeper/v1/AgentUsageMap.js';
 import type { AgentWantedArtefact as _keeper_v1_AgentWantedArtefact, AgentWantedArtefact__Output as _keeper_v1_AgentWantedArtefact__Output } from './keeper/v1/AgentWantedArtefact.js';
+import type { CanaryProfiles as _keeper_v1_CanaryProfiles, CanaryProfiles__Output as _keeper_v1_CanaryProfiles__Output } from './keeper/v1/CanaryProfiles.js';
 import type { ChangeDataRequest as _keeper_v1_ChangeDataRequest, ChangeDataRequest__Output as _keeper_v1_ChangeDataRequest__Output } from './keeper/v1/ChangeDataRequest.js';
 import type { ChangeDataResponse as _keeper_v1_ChangeDataResponse, ChangeDataResponse__Output as _keeper_v1_ChangeDataResponse__Output } from './keeper/v1/ChangeDataResponse.js';
 import type { ChangeHostRequest as _keeper_v1_ChangeHostRequest, ChangeHostRequest__Output as _keeper_v1_ChangeHostRequest__Output } from './keeper/v1/ChangeHostRequest.js';
 import type { ChangeHostResponse as _keeper_v1_ChangeHostResponse, ChangeHostResponse__Output as _keeper_v1_ChangeHostResponse__Output } from './keeper/v1/ChangeHostResponse.js';
+import type { ChangeVerdict as _keeper_v1_ChangeVerdict, ChangeVerdict__Output as _keeper_v1_ChangeVerdict__Output } from './keeper/v1/ChangeVerdict.js';
 import type { DataFolderView as _keeper_v1_DataFolderView, DataFolderView__Output as _keeper_v1_DataFolderView__Output } from './keeper/v1/DataFolderView.js';
 import type { DataFoldersRequest as _keeper_v1_DataFoldersRequest, DataFoldersRequest__Output as _keeper_v1_DataFoldersRequest__Output } from './keeper/v1/DataFoldersRequest.js';
 import type { DataFoldersResponse as _keeper_v1_DataFoldersResponse, DataFoldersResponse__Output as _keeper_v1_DataFoldersResponse__Output } from './keeper/v1/DataFoldersResponse.js';
@@ -60,14 +62,23 @@ import type { KeptExit as _keeper_v1_KeptExit, KeptExit__Output as _keeper_v1_Ke
 import type { KeptExitList as _keeper_v1_KeptExitList, KeptExitList__Output as _keeper_v1_KeptExitList__Output } from './keeper/v1/KeptExitList.js';
 import type { LogsRequest as _keeper_v1_LogsRequest, LogsRequest__Output as _keeper_v1_LogsRequest__Output } from './keeper/v1/LogsRequest.js';
 import type { LogsResponse as _keeper_v1_LogsResponse, LogsResponse__Output as _keeper_v1_LogsResponse__Output } from './keeper/v1/LogsResponse.js';
+import type { OrderRequest as _keeper_v1_OrderRequest, OrderRequest__Output as _keeper_v1_OrderRequest__Output } from './keeper/v1/OrderRequest.js';
+import type { OrderView as _keeper_v1_OrderView, OrderView__Output as _keeper_v1_OrderView__Output } from './keeper/v1/OrderView.js';
+import type { PauseRolloutRequest as _keeper_v1_PauseRolloutRequest, PauseRolloutRequest__Output as _keeper_v1_PauseRolloutRequest__Output } from './keeper/v1/PauseRolloutRequest.js';
 import type { PlacementUsage as _keeper_v1_PlacementUsage, PlacementUsage__Output as _keeper_v1_PlacementUsage__Output } from './keeper/v1/PlacementUsage.js';
 import type { PlacementView as _keeper_v1_PlacementView, PlacementView__Output as _keeper_v1_PlacementView__Output } from './keeper/v1/PlacementView.js';
 import type { PlacementsRequest as _keeper_v1_PlacementsRequest, PlacementsRequest__Output as _keeper_v1_PlacementsRequest__Output } from './keeper/v1/PlacementsRequest.js';
 import type { PlacementsResponse as _keeper_v1_PlacementsResponse, PlacementsResponse__Output as _keeper_v1_PlacementsResponse__Output } from './keeper/v1/PlacementsResponse.js';
+import type { PlannedRollout as _keeper_v1_PlannedRollout, PlannedRollout__Output as _keeper_v1_PlannedRollout__Output } from './keeper/v1/PlannedRollout.js';
+import type { PlannedStep as _keeper_v1_PlannedStep, PlannedStep__Output as _keeper_v1_PlannedStep__Output } from './keeper/v1/PlannedStep.js';
 import type { ProcessCause as _keeper_v1_ProcessCause, ProcessCause__Output as _keeper_v1_ProcessCause__Output } from './keeper/v1/ProcessCause.js';
 import type { ProcessStack as _keeper_v1_ProcessStack, ProcessStack__Output as _keeper_v1_ProcessStack__Output } from './keeper/v1/ProcessStack.js';
 import type { RestartRequest as _keeper_v1_RestartRequest, RestartRequest__Output as _keeper_v1_RestartRequest__Output } from './keeper/v1/RestartRequest.js';
 import type { RestartResponse as _keeper_v1_RestartResponse, RestartResponse__Output as _keeper_v1_RestartResponse__Output } from './keeper/v1/RestartResponse.js';
+import type { RolloutList as _keeper_v1_RolloutList, RolloutList__Output as _keeper_v1_RolloutList__Output } from './keeper/v1/RolloutList.js';
+import type { RolloutView as _keeper_v1_RolloutView, RolloutView__Output as _keeper_v1_RolloutView__Output } from './keeper/v1/RolloutView.js';
+import type { RolloutsClient as _keeper_v1_RolloutsClient, RolloutsDefinition as _keeper_v1_RolloutsDefinition } from './keeper/v1/Rollouts.js';
+import type { RolloutsRequest as _keeper_v1_RolloutsRequest, RolloutsRequest__Output as _keeper_v1_RolloutsRequest__Output } from './keeper/v1/RolloutsRequest.js';
 import type { RunsRequest as _keeper_v1_RunsRequest, RunsRequest__Output as _keeper_v1_RunsRequest__Output } from './keeper/v1/RunsRequest.js';
 import type { RunsResponse as _keeper_v1_RunsResponse, RunsResponse__Output as _keeper_v1_RunsResponse__Output } from './keeper/v1/RunsResponse.js';
 import type { Scalar as _keeper_v1_Scalar, Scalar__Output as _keeper_v1_Scalar__Output } from './keeper/v1/Scalar.js';
@@ -76,6 +87,8 @@ import type { ScalarMap as _keeper_v1_ScalarMap, ScalarMap__Output as _keeper_v1
 import type { StackFrame as _keeper_v1_StackFrame, StackFrame__Output as _keeper_v1_StackFrame__Output } from './keeper/v1/StackFrame.js';
 import type { StackThread as _keeper_v1_StackThread, StackThread__Output as _keeper_v1_StackThread__Output } from './keeper/v1/StackThread.js';
 import type { TextMap as _keeper_v1_TextMap, TextMap__Output as _keeper_v1_TextMap__Output } from './keeper/v1/TextMap.js';
+import type { TroubledProcess as _keeper_v1_TroubledProcess, TroubledProcess__Output as _keeper_v1_TroubledProcess__Output } from './keeper/v1/TroubledProcess.js';
+import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from './keeper/v1/WaitingChangeSet.js';
 
 type SubtypeConstructor<Constructor extends new (...args: any) => any, Subtype> = {
   new(...args: ConstructorParameters<Constructor>): Subtype;
@@ -126,10 +139,12 @@ export interface ProtoGrpcType {
       AgentUsage: MessageTypeDefinition<_keeper_v1_AgentUsage, _keeper_v1_AgentUsage__Output>
       AgentUsageMap: MessageTypeDefinition<_keeper_v1_AgentUsageMap, _keeper_v1_AgentUsageMap__Output>
       AgentWantedArtefact: MessageTypeDefinition<_keeper_v1_AgentWantedArtefact, _keeper_v1_AgentWantedArtefact__Output>
+      CanaryProfiles: MessageTypeDefinition<_keeper_v1_CanaryProfiles, _keeper_v1_CanaryProfiles__Output>
       ChangeDataRequest: MessageTypeDefinition<_keeper_v1_ChangeDataRequest, _keeper_v1_ChangeDataRequest__Output>
       ChangeDataResponse: MessageTypeDefinition<_keeper_v1_ChangeDataResponse, _keeper_v1_ChangeDataResponse__Output>
       ChangeHostRequest: MessageTypeDefinition<_keeper_v1_ChangeHostRequest, _keeper_v1_ChangeHostRequest__Output>
       ChangeHostResponse: MessageTypeDefinition<_keeper_v1_ChangeHostResponse, _keeper_v1_ChangeHostResponse__Output>
+      ChangeVerdict: MessageTypeDefinition<_keeper_v1_ChangeVerdict, _keeper_v1_ChangeVerdict__Output>
       DataFolderView: MessageTypeDefinition<_keeper_v1_DataFolderView, _keeper_v1_DataFolderView__Output>
       DataFoldersRequest: MessageTypeDefinition<_keeper_v1_DataFoldersRequest, _keeper_v1_DataFoldersRequest__Output>
       DataFoldersResponse: MessageTypeDefinition<_keeper_v1_DataFoldersResponse, _keeper_v1_DataFoldersResponse__Output>
@@ -143,14 +158,23 @@ export interface ProtoGrpcType {
       KeptExitList: MessageTypeDefinition<_keeper_v1_KeptExitList, _keeper_v1_KeptExitList__Output>
       LogsRequest: MessageTypeDefinition<_keeper_v1_LogsRequest, _keeper_v1_LogsRequest__Output>
       LogsResponse: MessageTypeDefinition<_keeper_v1_LogsResponse, _keeper_v1_LogsResponse__Output>
+      OrderRequest: MessageTypeDefinition<_keeper_v1_OrderRequest, _keeper_v1_OrderRequest__Output>
+      OrderView: MessageTypeDefinition<_keeper_v1_OrderView, _keeper_v1_OrderView__Output>
+      PauseRolloutRequest: MessageTypeDefinition<_keeper_v1_PauseRolloutRequest, _keeper_v1_PauseRolloutRequest__Output>
       PlacementUsage: MessageTypeDefinition<_keeper_v1_PlacementUsage, _keeper_v1_PlacementUsage__Output>
       PlacementView: MessageTypeDefinition<_keeper_v1_PlacementView, _keeper_v1_PlacementView__Output>
       PlacementsRequest: MessageTypeDefinition<_keeper_v1_PlacementsRequest, _keeper_v1_PlacementsRequest__Output>
       PlacementsResponse: MessageTypeDefinition<_keeper_v1_PlacementsResponse, _keeper_v1_PlacementsResponse__Output>
+      PlannedRollout: MessageTypeDefinition<_keeper_v1_PlannedRollout, _keeper_v1_PlannedRollout__Output>
+      PlannedStep: MessageTypeDefinition<_keeper_v1_PlannedStep, _keeper_v1_PlannedStep__Output>
       ProcessCause: MessageTypeDefinition<_keeper_v1_ProcessCause, _keeper_v1_ProcessCause__Output>
       ProcessStack: MessageTypeDefinition<_keeper_v1_ProcessStack, _keeper_v1_ProcessStack__Output>
       RestartRequest: MessageTypeDefinition<_keeper_v1_RestartRequest, _keeper_v1_RestartRequest__Output>
       RestartResponse: MessageTypeDefinition<_keeper_v1_RestartResponse, _keeper_v1_RestartResponse__Output>
+      RolloutList: MessageTypeDefinition<_keeper_v1_RolloutList, _keeper_v1_RolloutList__Output>
+      RolloutView: MessageTypeDefinition<_keeper_v1_RolloutView, _keeper_v1_RolloutView__Output>
+      Rollouts: SubtypeConstructor<typeof grpc.Client, _keeper_v1_RolloutsClient> & { service: _keeper_v1_RolloutsDefinition }
+      RolloutsRequest: MessageTypeDefinition<_keeper_v1_RolloutsRequest, _keeper_v1_RolloutsRequest__Output>
       RunsRequest: MessageTypeDefinition<_keeper_v1_RunsRequest, _keeper_v1_RunsRequest__Output>
       RunsResponse: MessageTypeDefinition<_keeper_v1_RunsResponse, _keeper_v1_RunsResponse__Output>
       Scalar: MessageTypeDefinition<_keeper_v1_Scalar, _keeper_v1_Scalar__Output>
@@ -159,6 +183,8 @@ export interface ProtoGrpcType {
       StackFrame: MessageTypeDefinition<_keeper_v1_StackFrame, _keeper_v1_StackFrame__Output>
       StackThread: MessageTypeDefinition<_keeper_v1_StackThread, _keeper_v1_StackThread__Output>
       TextMap: MessageTypeDefinition<_keeper_v1_TextMap, _keeper_v1_TextMap__Output>
+      TroubledProcess: MessageTypeDefinition<_keeper_v1_TroubledProcess, _keeper_v1_TroubledProcess__Output>
+      WaitingChangeSet: MessageTypeDefinition<_keeper_v1_WaitingChangeSet, _keeper_v1_WaitingChangeSet__Output>
     }
   }
 }

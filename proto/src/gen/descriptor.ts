@@ -8772,6 +8772,10 @@ export const descriptor: object = {
          "requestType": "RestartRequest",
          "responseType": "RestartResponse"
         },
+        "Order": {
+         "requestType": "OrderRequest",
+         "responseType": "OrderView"
+        },
         "Logs": {
          "requestType": "LogsRequest",
          "responseType": "LogsResponse"
@@ -8951,6 +8955,10 @@ export const descriptor: object = {
         "processes": {
          "type": "uint32",
          "id": 1
+        },
+        "order": {
+         "type": "uint64",
+         "id": 2
         }
        }
       },
@@ -9111,6 +9119,10 @@ export const descriptor: object = {
         "dryRun": {
          "type": "bool",
          "id": 5
+        },
+        "watchMs": {
+         "type": "uint32",
+         "id": 6
         }
        }
       },
@@ -9120,6 +9132,40 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 1
+        },
+        "order": {
+         "type": "uint64",
+         "id": 2
+        }
+       }
+      },
+      "OrderRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "revision": {
+         "type": "uint64",
+         "id": 2
+        }
+       }
+      },
+      "OrderView": {
+       "fields": {
+        "verdict": {
+         "type": "ChangeVerdict",
+         "id": 1
+        },
+        "unfinished": {
+         "rule": "repeated",
+         "type": "PlacementView",
+         "id": 2
+        },
+        "sick": {
+         "rule": "repeated",
+         "type": "PlacementView",
+         "id": 3
         }
        }
       },

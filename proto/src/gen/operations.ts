@@ -183,6 +183,8 @@ import type { Omission as _keeper_v1_Omission, Omission__Output as _keeper_v1_Om
 import type { Operation as _keeper_v1_Operation, Operation__Output as _keeper_v1_Operation__Output } from './keeper/v1/Operation.js';
 import type { OperationResult as _keeper_v1_OperationResult, OperationResult__Output as _keeper_v1_OperationResult__Output } from './keeper/v1/OperationResult.js';
 import type { OperationsClient as _keeper_v1_OperationsClient, OperationsDefinition as _keeper_v1_OperationsDefinition } from './keeper/v1/Operations.js';
+import type { OrderRequest as _keeper_v1_OrderRequest, OrderRequest__Output as _keeper_v1_OrderRequest__Output } from './keeper/v1/OrderRequest.js';
+import type { OrderView as _keeper_v1_OrderView, OrderView__Output as _keeper_v1_OrderView__Output } from './keeper/v1/OrderView.js';
 import type { ParkedSet as _keeper_v1_ParkedSet, ParkedSet__Output as _keeper_v1_ParkedSet__Output } from './keeper/v1/ParkedSet.js';
 import type { PathChange as _keeper_v1_PathChange, PathChange__Output as _keeper_v1_PathChange__Output } from './keeper/v1/PathChange.js';
 import type { PauseRolloutRequest as _keeper_v1_PauseRolloutRequest, PauseRolloutRequest__Output as _keeper_v1_PauseRolloutRequest__Output } from './keeper/v1/PauseRolloutRequest.js';
@@ -495,6 +497,8 @@ export interface ProtoGrpcType {
       Operation: MessageTypeDefinition<_keeper_v1_Operation, _keeper_v1_Operation__Output>
       OperationResult: MessageTypeDefinition<_keeper_v1_OperationResult, _keeper_v1_OperationResult__Output>
       Operations: SubtypeConstructor<typeof grpc.Client, _keeper_v1_OperationsClient> & { service: _keeper_v1_OperationsDefinition }
+      OrderRequest: MessageTypeDefinition<_keeper_v1_OrderRequest, _keeper_v1_OrderRequest__Output>
+      OrderView: MessageTypeDefinition<_keeper_v1_OrderView, _keeper_v1_OrderView__Output>
       ParkedSet: MessageTypeDefinition<_keeper_v1_ParkedSet, _keeper_v1_ParkedSet__Output>
       PathChange: MessageTypeDefinition<_keeper_v1_PathChange, _keeper_v1_PathChange__Output>
       PauseRolloutRequest: MessageTypeDefinition<_keeper_v1_PauseRolloutRequest, _keeper_v1_PauseRolloutRequest__Output>

@@ -2,7 +2,6 @@ import type { HostsResponse__Output, HostView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
-import { departuresFrom } from '../../client/draining.js'
 import { membersIfKnown } from '../../client/fleet.js'
 import { authorOf } from '../../client/git/author.js'
 import { versionGroups } from '../../model/versions.js'
@@ -11,7 +10,7 @@ import { parseDuration } from '../input/arguments.js'
 import { ago, paint } from '../output/output.js'
 import { warnIfStale } from '../output/stale.js'
 import { noteIfMixed, versionText } from '../output/versions-view.js'
-import { waitForDrain } from '../waiting/drain.js'
+import { waitForDrain } from '../waiting/orders.js'
 
 interface Options {
   reason: string
@@ -43,7 +42,7 @@ export const hostCommand = (): Command =>
       )
         .option(
           '--wait',
-          'wait until the host is empty and the moved processes are up; exit code 5 if one does not come up (default)',
+          'wait until the host is empty and the moved processes are up; exit code 5 if one fails, and 6 in doubt (default)',
         )
         .option('--no-wait', 'return at once; the keepers continue')
         .option('--timeout <duration>', 'stop waiting after this time, with exit code 6'),
@@ -64,11 +63,11 @@ const changeCommand = (verb: string, description: string, result: string): Comma
         // The API and the JSON output call a removal `forget`.
         const action = verb === 'remove' ? 'forget' : verb
         const request = { namespace, name, action, reason, author: await authorOf() }
-        const departures = verb === 'drain' && wait !== false ? await departuresFrom(context, name) : undefined
-        const { processes } = await client.call('deploy', 'ChangeHost', request)
+        const { processes, order } = await client.call('deploy', 'ChangeHost', request)
         if (output.json) output.value({ host: name, action, processes })
         else output.line(`${name} ${result}`)
-        return departures ? waitForDrain(context, name, departures, timeoutMs) : ExitCode.done
+        if (verb !== 'drain' || wait === false) return ExitCode.done
+        return waitForDrain(context, { target: name, revision: order, timeoutMs })
       }),
     )
 

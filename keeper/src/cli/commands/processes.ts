@@ -1,3 +1,4 @@
+import type { RestartRequest, RestartResponse__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -9,7 +10,8 @@ import { parseDuration, parseLabelOption, targetHelp } from '../input/arguments.
 import { confirmed } from '../input/confirm.js'
 import { refuseWaveOptions, skipOption, type WaveOptions, watchOption } from '../input/waves.js'
 import type { Several } from '../sites/several.js'
-import { waitForRestart, waitForStop } from '../waiting/processes.js'
+import { waitForRestart } from '../waiting/orders.js'
+import { waitForStop } from '../waiting/processes.js'
 import { printPeers } from './ps.js'
 
 interface WaitOptions {
@@ -108,7 +110,10 @@ export const restartCommand = (): Command =>
     .argument('<target>', targetHelp)
     .option('--reason <text>', 'the reason, shown in `keeper events`', '')
     .option('--yes', 'skip the confirmation for more than one process')
-    .option('--wait', 'wait until the processes have restarted and are healthy (default)')
+    .option(
+      '--wait',
+      'wait until the processes have restarted and are healthy; exit code 5 if one fails, and 6 in doubt (default)',
+    )
     .option('--no-wait', 'return at once; the keepers continue')
     .option('--timeout <duration>', 'stop waiting after this time, with exit code 6')
     .addOption(skipOption())
@@ -123,10 +128,9 @@ async function askRestart(
   { client, namespace }: ClientContext,
   target: string,
   { reason }: WaitOptions,
-  dryRun: boolean,
-) {
-  return (await client.call('deploy', 'Restart', { namespace, target, reason, author: await authorOf(), dryRun }))
-    .processes
+  how: Pick<RestartRequest, 'dryRun' | 'watchMs'>,
+): Promise<RestartResponse__Output> {
+  return client.call('deploy', 'Restart', { namespace, target, reason, author: await authorOf(), ...how })
 }
 
 function restartAtOne(context: Context, [target]: [string], options: WaitOptions & WaveOptions): Promise<number> {
@@ -136,21 +140,33 @@ function restartAtOne(context: Context, [target]: [string], options: WaitOptions
 
 async function restartAtSites(several: Several, [target]: [string], options: WaitOptions): Promise<number> {
   const { restartInWaves } = await import('../sites/restart.js')
-  const dryRun = (context: ClientContext): Promise<string[]> => askRestart(context, target, options, true)
-  const run = (context: Context) => restart(context, target, { ...options, yes: true }, limits.waveSilentMs)
+  const dryRun = async (context: ClientContext): Promise<string[]> =>
+    (await askRestart(context, target, options, { dryRun: true })).processes
+  const run = (context: Context, watchMs: number): Promise<number> =>
+    restart(context, target, { ...options, yes: true }, { watchMs, silentMs: limits.waveSilentMs })
   return restartInWaves(several, { target, dryRun, run }, options)
 }
 
-async function restart(context: Context, target: string, options: WaitOptions, silentMs?: number): Promise<number> {
+async function restart(
+  context: Context,
+  target: string,
+  options: WaitOptions,
+  wave?: { readonly watchMs: number; readonly silentMs: number },
+): Promise<number> {
   const { output } = context
   const timeoutMs = options.timeout === undefined ? undefined : parseDuration('--timeout', options.timeout)
-  const { length } = await askRestart(context, target, options, true)
+  const { length } = (await askRestart(context, target, options, { dryRun: true })).processes
   if (length > 1 && !(await confirmed(`Restart ${length} processes (${target})?`, options.yes))) return ExitCode.failed
-  const processes = await askRestart(context, target, options, false)
+  const { processes, order } = await askRestart(context, target, options, { watchMs: wave?.watchMs ?? 0 })
   if (output.json) output.value({ target, processes })
   else output.line(`${target} restarts · ${counted(processes)}`)
   if (options.wait === false) return ExitCode.done
-  const code = await waitForRestart(context, target, new Set(processes), timeoutMs, silentMs)
+  const code = await waitForRestart(context, {
+    target,
+    revision: order,
+    timeoutMs: timeoutMs && timeoutMs + (wave?.watchMs ?? 0),
+    ...wave,
+  })
   if (code === ExitCode.done && !output.json) output.line(`${target} has restarted`)
   return code
 }

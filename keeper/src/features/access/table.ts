@@ -256,6 +256,8 @@ export const table: Readonly<Record<string, Rule>> = {
   'Deploy.Placements': reader,
   'Deploy.Runs': reader,
   'Deploy.Restart': onTarget('command'),
+  // Its handler hides the processes that the client may not read.
+  'Deploy.Order': { needs: ['command'] },
   'Deploy.Logs': onTarget('read'),
   'Deploy.Questions': on('agent', 'host'),
   'Deploy.Answer': on('agent', 'host'),

@@ -6,6 +6,7 @@ import type {
   DeployHandlers,
   LogsRequest__Output,
   LogsResponse,
+  OrderRequest__Output,
   PlacementsRequest__Output,
   PlacementsResponse,
   PlacementView,
@@ -15,13 +16,14 @@ import type {
 import { type AgentAsk, fromPlain, type Plain, toPlain } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import type { Moment } from '../../model/health.js'
 import { isUnmanaged, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { selectPlaced } from '../../model/selector.js'
-import type { Actor, Tx } from '../../runtime/transact.js'
-import { transact } from '../../runtime/transact.js'
-import type { Caller, Calls } from '../../session/grpc/calls.js'
+import type { Tx } from '../../runtime/transact.js'
+import { commit } from '../../runtime/transact.js'
+import { type Caller, type Calls, uint } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import { changeData, listData } from './data-service.js'
@@ -29,6 +31,8 @@ import { readFleet, readInstance } from './fleet.js'
 import { listRuns } from './job-runs.js'
 import { type LogSource, readLogPage } from './logs.js'
 import { maskOfInstance } from './masking.js'
+import { orderView, watchOrder } from './order-verdicts.js'
+import { pinOf } from './pins.js'
 import { plan } from './plan.js'
 import type { Questions } from './questions.js'
 import { readDeployedRoles } from './roles.js'
@@ -78,20 +82,32 @@ export function deployService(context: Context, all: Calls): DeployHandlers {
       return {}
     }),
     ChangeData: calls.unary((request, caller) => changeData(context, request, caller)),
+    Order: reading((_context, { revision }: OrderRequest__Output, { rights }) =>
+      orderView(member.store, uint('revision', revision), placementViews(context, '', rights), rights),
+    ),
     ChangeHost: calls.unary((request, caller) => once(context, changeHost, request, caller)),
     Restart: calls.unary((request, caller) => once(context, restart, request, caller)),
   }
 }
 
+interface Ordered<Processes> {
+  readonly processes: Processes
+  /** True if the transaction has begun a watch. */
+  readonly isWatched?: boolean
+}
+
 /** Applies a change exactly once, even if its request is retried. */
-function once<Request extends { author: string; reason: string }, Answer>(
-  actor: Actor,
-  change: (tx: Tx, request: Request, rights: Rights) => Answer,
+async function once<Request extends { author: string; reason: string }, Processes>(
+  context: Context,
+  change: (tx: Tx, request: Request, moment: Moment, rights: Rights) => Ordered<Processes>,
   request: Request,
   caller: Caller,
-): Promise<Answer> {
+): Promise<{ processes: Processes; order: number }> {
   const signed = { author: request.author || caller.principal, reason: request.reason.slice(0, limits.reasonBytesMax) }
-  return transact(actor, caller, (tx) => change(tx, { ...request, ...signed }, caller.rights))
+  const { answer, revision } = await commit(context, caller, (tx) =>
+    change(tx, { ...request, ...signed }, context.quorum.moment(), caller.rights),
+  )
+  return { processes: answer.processes, order: answer.isWatched ? revision : 0 }
 }
 
 /** The deployed instances of a target that the client may read, sorted by path; all for ''. */
@@ -179,9 +195,10 @@ async function logs(
 
 function restart(
   tx: Tx,
-  { target, author, reason, dryRun }: RestartRequest__Output,
+  { target, author, reason, dryRun, watchMs }: RestartRequest__Output,
+  moment: Moment,
   rights: Rights,
-): { processes: string[] } {
+): Ordered<string[]> {
   const roles = readDeployedRoles(tx.store)
   const blockerOf = (path: string): string | undefined => {
     const instance = readInstance(tx.store, path, undefined)
@@ -208,10 +225,14 @@ function restart(
     ...(reason && { reason }),
     names: processes,
   })
-  return { processes }
+  return { processes, isWatched: watchOrder(tx, moment, { kind: 'restart', target, paths: processes }, watchMs) }
 }
 
-function changeHost(tx: Tx, { name, action, author, reason }: ChangeHostRequest__Output): { processes: number } {
+function changeHost(
+  tx: Tx,
+  { name, action, author, reason }: ChangeHostRequest__Output,
+  moment: Moment,
+): Ordered<number> {
   const host = tx.get('host', name)
   if (!host) throw new KeeperError('E_NOT_FOUND', `there is no host ${name}: \`keeper host list\` shows them`)
   if (action === 'drain') tx.set('host', name, { ...host, drained: { author, reason, wallMs: tx.wallMs } })
@@ -228,7 +249,12 @@ function changeHost(tx: Tx, { name, action, author, reason }: ChangeHostRequest_
     ...(reason && { reason }),
     names: [name],
   })
+  const placed = readRecords(tx.store, namespace, 'placement').filter(({ record }) => record.host === name)
+  const paths = placed.flatMap(({ path, record }) =>
+    pinOf(readInstance(tx.store, path, undefined), record.program) === name ? [] : path,
+  )
   return {
-    processes: readRecords(tx.store, namespace, 'placement').filter(({ record }) => record.host === name).length,
+    processes: placed.length,
+    isWatched: action === 'drain' && watchOrder(tx, moment, { kind: 'drain', target: name, paths }),
   }
 }

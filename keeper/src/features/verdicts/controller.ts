@@ -21,11 +21,13 @@ import { byPath, type Judged } from '../../model/verdict/trial.js'
 import { sizeOf } from '../../model/verdict/types.js'
 import { type Reconciler, type Scope, termCondition } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
+import type { StoreReader } from '../../store/types.js'
 import type { RolloutConfigs } from '../config/types.js'
 import type { Platform } from '../feature.js'
 import type { NotHealthy, Rows } from '../processes/types.js'
 import type { Deployments } from '../rollout/types.js'
 import { ChangeWatch } from './change-watch.js'
+import { OrderWatch } from './order-watch.js'
 import type { Round, Watch } from './types.js'
 
 export interface WatchesOptions extends Pick<Platform, 'member' | 'clock' | 'quorum'> {
@@ -45,6 +47,13 @@ interface Open {
 }
 
 type News = Pick<VerdictRecord, 'result' | 'end'>
+
+function watchOf(store: StoreReader, watched: Watched): Watch | undefined {
+  const { subject } = watched.record
+  if (subject.kind !== 'change') return new OrderWatch(store, watched.record, subject)
+  const set = changeSetAt(store, watched.revision)
+  return set && new ChangeWatch(store, watched, set)
+}
 
 /** Judges the open verdicts during one leader term, stores their results, and takes bad changes back. */
 export class Watches implements Reconciler {
@@ -110,8 +119,8 @@ export class Watches implements Reconciler {
   #due(now: number): Open[] {
     const { store } = this.#options.member
     for (const open of this.#open.values()) {
-      const set = open.seen ? undefined : changeSetAt(store, open.watched.revision)
-      if (set) open.seen = { watch: new ChangeWatch(store, open.watched, set), firstAt: now, lastAt: 0 }
+      const watch = open.seen ? undefined : watchOf(store, open.watched)
+      if (watch) open.seen = { watch, firstAt: now, lastAt: 0 }
     }
     return [...this.#open.values()]
       .filter(({ watched, seen }) => seen && (!watched.record.result || now - seen.lastAt >= limits.watchCheckMaxMs))
@@ -191,7 +200,7 @@ export class Watches implements Reconciler {
   #blamedWith(failing: Watched, { cause, role }: StoredVerdict, round: Round): string[] {
     return [...this.#open.values()].flatMap(({ watched, seen }) => {
       const isSuspect = cause === 'failed' && this.#goesBack(watched) && seen?.watch.reaches(round, role)
-      return seen && (watched.revision === failing.revision || isSuspect) ? seen.watch.id : []
+      return seen && (watched.revision === failing.revision || isSuspect) ? (seen.watch.id ?? []) : []
     })
   }
 

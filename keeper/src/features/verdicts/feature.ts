@@ -15,7 +15,7 @@ export interface VerdictsFeature extends Feature {
   progressAtLeader(revisions: readonly number[]): Promise<LeaderProgress>
 }
 
-/** Watches each change that has no steps, stores its verdict, and takes it back if processes fail. */
+/** Watches restarts, drains and each change without steps, stores their verdicts, and takes a bad change back. */
 export function verdictsFeature(platform: Platform, options: VerdictsOptions): VerdictsFeature {
   const watches = new Leading(
     'verdicts',

@@ -21,8 +21,8 @@ export interface Watch {
   readonly tracked: ReadonlySet<string>
   /** The configs whose refusal it answers for. */
   readonly names: ReadonlySet<string>
-  /** The id of the change set that a take-back would undo. */
-  readonly id: string
+  /** The id of the change set that a take-back would undo. A restart and a drain have none. */
+  readonly id?: string
   judge(round: Round): WatchProgress
   /** True if processes of the role have its change. */
   reaches(round: Round, role: string): boolean

@@ -44,10 +44,22 @@ export interface WatchedChange {
   readonly steppedRoles?: readonly string[]
 }
 
+/** The restart or the drain that the same revision has ordered. Its first result is final. */
+export interface WatchedOrder extends Partial<Record<'keptNames' | 'steppedRoles', never>> {
+  readonly kind: 'restart' | 'drain'
+  readonly goesBack: false
+  /** The target of the restart, or the drained host. */
+  readonly target: string
+  /** The processes that must restart, or leave the host. */
+  readonly paths: readonly string[]
+  /** Those of them that were sick before. */
+  readonly sick: readonly string[]
+}
+
 /** `/<ns>/verdict/<revision>`: written with its subject. Only the leader adds the result. */
 export interface VerdictRecord {
   readonly v: 1
-  readonly subject: WatchedChange
+  readonly subject: WatchedChange | WatchedOrder
   readonly wallMs: number
   readonly watchMs: number
   /** The store epoch in which it began. */

@@ -32,7 +32,8 @@ export function judgedRevisionOf(store: StoreReader, revision: number): number {
 }
 
 /** True while the leader looks at its processes. */
-export const isOpen = ({ result, end }: VerdictRecord): boolean => !end && result?.is !== 'good'
+export const isOpen = ({ subject, result, end }: VerdictRecord): boolean =>
+  subject.kind === 'change' ? !end && result?.is !== 'good' : !result
 
 /** The oldest first. */
 export const readOpenVerdicts = (store: StoreReader): Watched[] =>

@@ -7,6 +7,7 @@ export interface RestartRequest {
   'author'?: (string);
   'reason'?: (string);
   'dryRun'?: (boolean);
+  'watchMs'?: (number);
 }
 
 export interface RestartRequest__Output {
@@ -15,4 +16,5 @@ export interface RestartRequest__Output {
   'author': (string);
   'reason': (string);
   'dryRun': (boolean);
+  'watchMs': (number);
 }

@@ -1,0 +1,91 @@
+/** Waits for the verdict on `keeper restart` or `keeper host drain`, prints it, and chooses the exit code. */
+
+import type { OrderView__Output, PlacementView__Output } from '@keeper/proto'
+import { briefList } from '../../base/brief-list.js'
+import { ExitCode, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { oneLine } from '../../base/one-line.js'
+import { spokenDuration } from '../../base/times.js'
+import { awaitOrder, type OrderWait } from '../../client/orders.js'
+import { placementsOf } from '../../client/placements.js'
+import { orderVerdictText } from '../../client/verdict-text.js'
+import type { Output } from '../output/output.js'
+import type { Context } from '../types.js'
+import { exitCodeOfWait } from './change.js'
+import { interrupted } from './processes.js'
+
+export interface Order extends Omit<OrderWait, 'watched'> {
+  /** The target of the restart, or the drained host. */
+  readonly target: string
+  /** From the keepers' answer. It is 0 if they store no verdict. */
+  readonly revision: string
+  /** The watch that the command has asked for. */
+  readonly watchMs?: number | undefined
+}
+
+type Kind = 'restart' | 'drain'
+type Views = readonly PlacementView__Output[]
+
+function printProcesses({ error, siteOption }: Output, heading: string, some: Views): void {
+  const lines = some
+    .slice(0, limits.waitsShownMax)
+    .map(({ name, host, state, reason }) =>
+      oneLine(`${name} on ${host || 'no host'}: ${reason || state} · keeper logs ${name}${siteOption}`),
+    )
+  const more = some.length - lines.length
+  if (more > 0) lines.push(`and ${more} more: keeper ps${siteOption}`)
+  if (some.length > 0) error([heading, ...lines.map((line) => `  ${line}`)])
+}
+
+/** Resolves with the exit code. Rejects with E_TIMEOUT. */
+async function waitForOrder(context: Context, kind: Kind, order: Order): Promise<number> {
+  const { output } = context
+  const { target, revision, watchMs } = order
+  const ps = `keeper ps${output.siteOption}`
+  if (Number(revision) === 0) {
+    output.error(
+      `the ${kind} is ordered, but its result is unknown: the keepers store verdicts only once all run 0.15.0 · see ${ps}`,
+    )
+    return exitCodeOfWait.inconclusive
+  }
+  const watched = { name: target, state: `is watched${watchMs ? ` for ${spokenDuration(watchMs)}` : ''}`, reason: '' }
+  const { view, timeout } = await awaitOrder(context, revision, { ...order, watched })
+  const { verdict, unfinished = [], sick = [] }: Partial<OrderView__Output> = view ?? {}
+  const isPending = !verdict || verdict.state === 'pending'
+  if (isPending && !timeout) return interrupted(context)
+  printProcesses(output, `sick before the ${kind}, and not up:`, sick)
+  if (verdict?.state === 'good') return ExitCode.done
+  if (!isPending) output.error(orderVerdictText(kind, verdict))
+  printProcesses(output, 'not done, and the keepers continue:', unfinished)
+  if (timeout) throw timeout
+  return exitCodeOfWait[verdict?.state === 'bad' ? 'bad' : 'inconclusive']
+}
+
+export const waitForRestart = (context: Context, order: Order): Promise<number> =>
+  waitForOrder(context, 'restart', order)
+
+const namesOf = (some: Views): string => briefList(some.map(({ name }) => name))
+
+/** As `waitForRestart`. It rejects with E_CONFLICT if the host is resumed, or if a process with data still runs there. */
+export async function waitForDrain(context: Context, order: Order): Promise<number> {
+  const { client, namespace, output } = context
+  const { target: host } = order
+  const code = await waitForOrder(context, 'drain', order)
+  if (context.signal.aborted || Number(order.revision) === 0) return code
+  const here = await placementsOf(context, `host=${host}`)
+  const left = here.filter(({ dataHost, state }) => dataHost !== host || state !== 'stopped')
+  const { hosts } = await client.call('deploy', 'Hosts', { namespace })
+  if (left.length > 0 && hosts.some(({ name, drainedMs }) => name === host && Number(drainedMs) === 0))
+    throw new KeeperError('E_CONFLICT', `${host} was resumed before it was empty: keeper events says by whom`)
+  const keeps = here.length > 0 ? `runs nothing, and keeps the data of ${namesOf(here)}` : 'is empty'
+  const text = `${host} ${left.length > 0 ? `still has ${namesOf(left)}` : keeps}`
+  const one = left[0]?.name
+  if (code !== ExitCode.done) output.error(text)
+  else if (one)
+    throw new KeeperError(
+      'E_CONFLICT',
+      `${host} is not empty: it has the data of ${namesOf(left)}. For maintenance: keeper stop ${one}${left.length > 1 ? ', and the others' : ''}. To leave for good: keeper data move ${one} --help`,
+    )
+  else if (!output.json) output.line(text)
+  return code
+}

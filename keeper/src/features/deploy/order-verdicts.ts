@@ -1,0 +1,72 @@
+/** Begins the watch of a restart or a drain, and shows its verdict. `features/verdicts/order-watch.ts` judges. */
+
+import type { OrderView, PlacementView } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import type { Moment } from '../../model/health.js'
+import { currentRun, readProcess } from '../../model/process.js'
+import type { WatchedOrder } from '../../model/records/verdict.js'
+import { StatusReader } from '../../model/status/read.js'
+import { hasObeyed } from '../../model/verdict/order.js'
+import { readWatched, storesVerdicts, writeWatch } from '../../model/verdict/stored.js'
+import { verdictAt } from '../../model/verdict/told.js'
+import { verdictOnWire } from '../../model/verdict/trial.js'
+import type { Tx } from '../../runtime/transact.js'
+import type { Rights } from '../../session/rights.js'
+import type { StoreReader } from '../../store/types.js'
+
+/** Returns false if the keepers store no verdicts yet. */
+export function watchOrder(
+  tx: Tx,
+  moment: Moment,
+  order: Pick<WatchedOrder, 'kind' | 'target' | 'paths'>,
+  watchMs = 0,
+): boolean {
+  if (!storesVerdicts(tx.store, tx.namespace)) return false
+  const statuses = new StatusReader(tx.store, moment)
+  const sick = order.paths.filter((path) => {
+    const process = statuses.processAt(path)
+    const isSick = statuses.of(process).health.state === 'unhealthy' || currentRun(process)?.state === 'backoff'
+    return isSick && !process.placement?.job
+  })
+  writeWatch(tx, {
+    wallMs: tx.wallMs,
+    watchMs: Math.min(Math.max(watchMs, limits.waitSteadyMs), limits.waveWatchMsMax),
+    subject: { ...order, sick, goesBack: false },
+  })
+  return true
+}
+
+/** `views` are the placements that the client may read. Throws E_NOT_FOUND. */
+export function orderView(
+  store: StoreReader,
+  revision: number,
+  views: readonly PlacementView[],
+  rights: Rights,
+): OrderView {
+  const order = readWatched(store, revision)?.record.subject
+  const told = verdictAt(store, revision, { watches: {}, steps: {} })
+  if (!told || !order || order.kind === 'change')
+    throw new KeeperError('E_NOT_FOUND', `no restart or drain of r${revision} is known`)
+  const paths = new Set(order.paths)
+  const wasSick = new Set(order.sick)
+  const unfinished: PlacementView[] = []
+  const sick: PlacementView[] = []
+  for (const view of views) {
+    const path = `${view.role}/${view.name}`
+    if (!paths.has(path)) continue
+    const process = readProcess(store, path)
+    const job = process.placement?.job
+    const isExcused = order.kind === 'drain' && (job || process.stopped)
+    const isBack = job ? !job.isDue : view.up
+    if (!hasObeyed(order, process)) unfinished.push(view)
+    else if (!isBack && !isExcused) (wasSick.has(path) ? sick : unfinished).push(view)
+  }
+  // The reason may quote a process.
+  const hidden = { reason: `the reason needs the permission read on ${told.role}`, doubted: [], tally: undefined }
+  return {
+    verdict: verdictOnWire(!told.role || rights.may('read', told.role) ? told : { ...told, ...hidden }),
+    unfinished: unfinished.slice(0, limits.followMissingMax),
+    sick: sick.slice(0, limits.followMissingMax),
+  }
+}

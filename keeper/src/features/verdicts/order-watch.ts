@@ -1,0 +1,135 @@
+/** Puts a restart or a drain on the same trial as a change. No I/O. */
+
+import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
+import { currentRun, instanceOf, type Process, roleOf } from '../../model/process.js'
+import { readRecord } from '../../model/read.js'
+import type { VerdictRecord, WatchedOrder } from '../../model/records/verdict.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { restartMsOf } from '../../model/role.js'
+import { StatusReader } from '../../model/status/read.js'
+import { OldProblems } from '../../model/verdict/harm.js'
+import type { Scene } from '../../model/verdict/look.js'
+import { hasObeyed } from '../../model/verdict/order.js'
+import type { WatchProgress } from '../../model/verdict/told.js'
+import { Trial } from '../../model/verdict/trial.js'
+import { type Finding, runsNothing, type Witness } from '../../model/verdict/types.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Round, Watch } from './types.js'
+
+const about = (path: string, cause: Finding['cause'], reason: string, isDoubt = false): Finding => ({
+  cause,
+  isDoubt,
+  role: roleOf(path),
+  reason: `${instanceOf(path)}: ${reason}`,
+})
+
+export class OrderWatch implements Watch {
+  readonly names = new Set<string>()
+  /** Empty for the shortest watch. That goes by the records alone, and so waits for no heartbeat or metric. */
+  readonly tracked: ReadonlySet<string>
+  readonly #record: VerdictRecord
+  readonly #order: WatchedOrder
+  readonly #sick: ReadonlySet<string>
+  readonly #trial: Trial
+
+  constructor(store: StoreReader, record: VerdictRecord, order: WatchedOrder) {
+    this.tracked = new Set(record.watchMs > limits.waitSteadyMs ? order.paths : [])
+    this.#record = record
+    this.#order = order
+    this.#sick = new Set(order.sick)
+    this.#trial = new Trial(new OldProblems(store, record.wallMs))
+  }
+
+  reaches(): boolean {
+    return false
+  }
+
+  judge(round: Round): WatchProgress {
+    const { store, moment } = round
+    const { watchMs } = this.#record
+    const scene: Scene =
+      this.tracked.size > 0 ? round : { ...round, rows: undefined, statuses: new StatusReader(store, moment) }
+    // An instance has no placement once its role's count is smaller.
+    const all = this.#order.paths.map((path) => scene.statuses.processAt(path)).filter(({ placement }) => placement)
+    const byRole = groupBy(
+      all.filter((one) => this.#mustComeUp(one)),
+      ({ path }) => roleOf(path),
+    )
+    const witnesses = [...byRole].flatMap(([role, some]) => this.#hear(scene, round, role, some))
+    const open = [
+      ...witnesses.flatMap(({ says, path, health }) =>
+        says === 'nothing' ? about(path, 'no-evidence', health.reason, true) : [],
+      ),
+      ...all.flatMap((one) => (this.#mustComeUp(one) ? [] : (this.#awaited(round, one) ?? []))),
+    ]
+    const restartMs = Math.max(0, ...all.map(({ path }) => restartMsOf(scene.statuses.roleAt(path))))
+    const judged = this.#trial.judge(scene, {
+      watchMs,
+      // No values are on trial, so a healthy standby is as good as a holder.
+      witnesses: witnesses.flatMap((one) =>
+        one.says === 'well' && runsNothing(one) ? [] : { ...one, isStandby: runsNothing(one) },
+      ),
+      // A process that exits once starts a second time. A job's run takes as long as it takes.
+      deadlineMs: all.some(({ placement }) => placement?.job?.isDue) ? undefined : 2 * (watchMs + restartMs),
+      fault: open.find(({ cause }) => cause === 'failed'),
+      obstacle: open.find(({ isDoubt }) => isDoubt) ?? open[0],
+    })
+    const end = judged.is === 'pending' ? this.#earlyEnd(round, all, judged) : undefined
+    return { judged: end ? { ...judged, ...end, is: 'inconclusive' } : judged, sick: [], failing: [], gone: [] }
+  }
+
+  /** A drain asks only that a sick or stopped process leaves. A job is judged by its run. */
+  #mustComeUp({ path, placement, stopped }: Process): boolean {
+    return !placement?.job && (this.#order.kind === 'restart' || (!stopped && !this.#sick.has(path)))
+  }
+
+  #hear(scene: Scene, { waitOf }: Round, role: string, some: readonly Process[]): Witness[] {
+    const { statuses } = scene
+    const { watchMs, wallMs } = this.#record
+    const sick = some.filter(({ path }) => this.#sick.has(path))
+    const reached = { delivery: { state: 'has' }, isReached: true, isConcerned: true, reachedMs: wallMs } as const
+    return this.#trial.hear(scene, role, {
+      sightings: some.map(({ path }) => ({ ...reached, path, wait: waitOf(path) })),
+      statuses: new Map(some.map((one) => [one.path, statuses.of(one)])),
+      terms: {
+        watchMs,
+        startMs: statuses.roleAt(role).startMs,
+        hasRoleFile: false,
+        awaitsHosts: true,
+        hasProgram: (process) => hasObeyed(this.#order, process),
+        unhealthy: Object.fromEntries(sick.map(({ path }) => [instanceOf(path), undefined])),
+      },
+    })
+  }
+
+  /** What the order still awaits of a process that need not come up, or why its run has failed. */
+  #awaited({ waitOf, statuses }: Round, process: Process): Finding | undefined {
+    const { path, placement, stopped } = process
+    const wait = waitOf(path)
+    if (!hasObeyed(this.#order, process))
+      return about(path, 'blocked', wait?.why ?? 'it is not its turn yet', wait?.isBlocked)
+    if (this.#order.kind === 'drain' || !placement?.job) return undefined
+    const { isDue, last } = placement.job
+    const { health } = statuses.of(process)
+    if (stopped) return about(path, 'no-evidence', health.reason, true)
+    // The next firing may have begun since.
+    if (isDue && (last?.firingWallMs ?? 0) < this.#record.wallMs) {
+      const isDown = health.state === 'unhealthy' && currentRun(process)?.state !== 'running'
+      return about(path, 'arriving', health.reason || 'its run goes on', isDown)
+    }
+    return last && last.result !== 'succeeded' && last.result !== 'stopped'
+      ? about(path, 'failed', `its run did not succeed: ${last.reason}`)
+      : undefined
+  }
+
+  /** Why the leader stops waiting, though the trial would go on. */
+  #earlyEnd({ store, moment }: Round, all: readonly Process[], { reason }: Finding): Finding | undefined {
+    const { kind, target } = this.#order
+    const isResumed = kind === 'drain' && !readRecord(store, DEFAULT_NAMESPACE, 'host', target)?.record.drained
+    if (isResumed && all.some(({ placement }) => placement?.host === target && !placement.leaving))
+      return { cause: 'blocked', role: '', reason: `${target} is no longer drained` }
+    const { wallMs, watchMs } = this.#record
+    return moment.nowMs - wallMs > watchMs + limits.orderWatchMaxMs ? { cause: 'overdue', reason } : undefined
+  }
+}
