@@ -183,7 +183,7 @@ const requestOf = (
 
 const VIEW_TIMEOUT_MS = 15_000
 
-/** One whole view. With `watchMs`, the keeper keeps its evidence for the next call. */
+/** One whole view. Only a keeper of 0.14.0 reads `watchMs`: it judges from one such call to the next. */
 export async function viewNow(
   context: ClientContext,
   changed: Changed,

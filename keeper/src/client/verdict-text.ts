@@ -29,11 +29,13 @@ export function watchText({ watchMs, goesBack }: PlannedWatch__Output, name?: st
 export function verdictText(
   { state, role, reason, fate, watchLeftMs, revision }: Shown,
   siteOption = '',
+  namesUndo = true,
 ): string | undefined {
   const name = Number(revision) > 0 ? `r${revision}` : 'the change'
   const why = oneLine([role, reason].filter(Boolean).join(': '))
-  const undo = Number(revision) > 0 ? ` · go back: keeper undo ${name}${siteOption}` : ''
+  const undo = namesUndo && Number(revision) > 0 ? ` · go back: keeper undo ${name}${siteOption}` : ''
   if (state === 'good') return undefined
+  if (state === 'bad' && fate === 'may-go-back') return `${name} is bad: ${why}`
   if (state === 'bad')
     return fate === 'went-back' ? `${name} went back: ${why}` : `${name} is bad, and stays: ${why}${undo}`
   if (state !== 'pending') return `${name} is inconclusive, and stays: ${why}${undo}`

@@ -11,10 +11,9 @@ export async function awaitUnchanged<Failure>(
   context: ClientContext,
   { files }: SourceTree,
   waiter: (changed: Changed) => Promise<Failure | undefined>,
-  isWanted: (name: string) => boolean = () => true,
 ): Promise<Failure | undefined> {
-  const roles = files.flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? []).filter(isWanted)
-  const configs = new Set([...configsOf(files)].filter(isWanted))
+  const roles = files.flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? [])
+  const configs = configsOf(files)
   const hidden = await unreadableConfigs(context, configs)
   if (hidden.length > 0) context.notify({ kind: 'configs-hidden', names: hidden })
   for (const running of await runningRollouts(context, new Set([...roles, ...configs]))) {

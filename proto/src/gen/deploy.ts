@@ -71,6 +71,7 @@ import type { PlacementsRequest as _keeper_v1_PlacementsRequest, PlacementsReque
 import type { PlacementsResponse as _keeper_v1_PlacementsResponse, PlacementsResponse__Output as _keeper_v1_PlacementsResponse__Output } from './keeper/v1/PlacementsResponse.js';
 import type { PlannedRollout as _keeper_v1_PlannedRollout, PlannedRollout__Output as _keeper_v1_PlannedRollout__Output } from './keeper/v1/PlannedRollout.js';
 import type { PlannedStep as _keeper_v1_PlannedStep, PlannedStep__Output as _keeper_v1_PlannedStep__Output } from './keeper/v1/PlannedStep.js';
+import type { PlannedWatch as _keeper_v1_PlannedWatch, PlannedWatch__Output as _keeper_v1_PlannedWatch__Output } from './keeper/v1/PlannedWatch.js';
 import type { ProcessCause as _keeper_v1_ProcessCause, ProcessCause__Output as _keeper_v1_ProcessCause__Output } from './keeper/v1/ProcessCause.js';
 import type { ProcessStack as _keeper_v1_ProcessStack, ProcessStack__Output as _keeper_v1_ProcessStack__Output } from './keeper/v1/ProcessStack.js';
 import type { RestartRequest as _keeper_v1_RestartRequest, RestartRequest__Output as _keeper_v1_RestartRequest__Output } from './keeper/v1/RestartRequest.js';
@@ -89,6 +90,7 @@ import type { StackThread as _keeper_v1_StackThread, StackThread__Output as _kee
 import type { TextMap as _keeper_v1_TextMap, TextMap__Output as _keeper_v1_TextMap__Output } from './keeper/v1/TextMap.js';
 import type { TroubledProcess as _keeper_v1_TroubledProcess, TroubledProcess__Output as _keeper_v1_TroubledProcess__Output } from './keeper/v1/TroubledProcess.js';
 import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from './keeper/v1/WaitingChangeSet.js';
+import type { WatchView as _keeper_v1_WatchView, WatchView__Output as _keeper_v1_WatchView__Output } from './keeper/v1/WatchView.js';
 
 type SubtypeConstructor<Constructor extends new (...args: any) => any, Subtype> = {
   new(...args: ConstructorParameters<Constructor>): Subtype;
@@ -167,6 +169,7 @@ export interface ProtoGrpcType {
       PlacementsResponse: MessageTypeDefinition<_keeper_v1_PlacementsResponse, _keeper_v1_PlacementsResponse__Output>
       PlannedRollout: MessageTypeDefinition<_keeper_v1_PlannedRollout, _keeper_v1_PlannedRollout__Output>
       PlannedStep: MessageTypeDefinition<_keeper_v1_PlannedStep, _keeper_v1_PlannedStep__Output>
+      PlannedWatch: MessageTypeDefinition<_keeper_v1_PlannedWatch, _keeper_v1_PlannedWatch__Output>
       ProcessCause: MessageTypeDefinition<_keeper_v1_ProcessCause, _keeper_v1_ProcessCause__Output>
       ProcessStack: MessageTypeDefinition<_keeper_v1_ProcessStack, _keeper_v1_ProcessStack__Output>
       RestartRequest: MessageTypeDefinition<_keeper_v1_RestartRequest, _keeper_v1_RestartRequest__Output>
@@ -185,6 +188,7 @@ export interface ProtoGrpcType {
       TextMap: MessageTypeDefinition<_keeper_v1_TextMap, _keeper_v1_TextMap__Output>
       TroubledProcess: MessageTypeDefinition<_keeper_v1_TroubledProcess, _keeper_v1_TroubledProcess__Output>
       WaitingChangeSet: MessageTypeDefinition<_keeper_v1_WaitingChangeSet, _keeper_v1_WaitingChangeSet__Output>
+      WatchView: MessageTypeDefinition<_keeper_v1_WatchView, _keeper_v1_WatchView__Output>
     }
   }
 }

@@ -8273,6 +8273,14 @@ export const descriptor: object = {
          "type": "bool",
          "id": 18
         },
+        "isKept": {
+         "type": "bool",
+         "id": 30
+        },
+        "isDoubted": {
+         "type": "bool",
+         "id": 31
+        },
         "verdict": {
          "type": "ChangeVerdict",
          "id": 19

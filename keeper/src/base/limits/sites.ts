@@ -12,14 +12,11 @@ export const siteLimits = {
   waveWatchMs: 60_000, // time for which a wave must stay good if the file has no `watch`
   waveWatchMsMax: 7 * 86_400_000, // longest `watch`
   wavePollMs: 1_000, // time between two looks at a site that has the change
+  waveFirstPollMs: 50,
   waveSilentMs: 30_000, // silence of a site that stops the waves
   /** Attempts of a publish or a wait at a site whose keepers fail, but which answers in between. */
-  waveDoubtMs: 60_000, // time for which a verdict may be inconclusive before the waves stop, unless `--timeout` is given
-  waveOutageMs: 180_000, // the same while processes without the change fail too
-  waveFirstPollMs: 50,
   waveAttemptsMax: 5,
   waveResumeMs: 86_400_000, // time beyond `watch` in which a second run still takes an unfinished change back
-  waveFinishedMs: 3_600_000, // the same for a change that all sites have, if none has recorded its end
   /** `keeper console` asks this often which keeper of a site should get its requests. */
   siteUpstreamMs: 10_000,
   /** Its first view waits this long for newer data, and then shows what it has. */

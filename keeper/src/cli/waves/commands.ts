@@ -37,12 +37,17 @@ export async function applyInWaves(
   })
 }
 
-export async function secretInWaves(several: Several, secret: SecretValue, options: RunOptions): Promise<number> {
+export async function secretInWaves(
+  several: Several,
+  secret: SecretValue,
+  options: RunOptions & { readonly rollout?: boolean },
+): Promise<number> {
   const change = await secretChange(secret, options, (site, answer) => {
     const notes = atOnceNotes(secret.name, answer, ` --site ${several.nameOf()}`)
     for (const note of notes) several.output.error(`${site}  ${note}`)
   })
-  return inWaves(several, change, options)
+  // A former secret may be revoked or leaked, so it returns by itself only after `--rollout`.
+  return inWaves(several, change, { ...options, ...(!options.rollout && { keep: true }) })
 }
 
 /** Returns the exit code. */

@@ -88,7 +88,13 @@ export class WaveLines {
   }
 
   /** `wave 1  staging  r812  12/12 applied · good for 10 min` */
-  row(site: WaveSite, result: 'good' | Result, text: string, details: readonly string[] = []): void {
+  row(
+    site: WaveSite,
+    result: 'good' | Result,
+    text: string,
+    details: readonly string[] = [],
+    hasRevision = false,
+  ): void {
     const revision = site.standing.set?.revision
     if (this.#output.json)
       this.#output.value({
@@ -100,7 +106,8 @@ export class WaveLines {
         text,
         details,
       })
-    else this.#output.line([`${this.#head(site)}  ${revision ? `r${revision}  ` : ''}${text}`, ...details])
+    else
+      this.#output.line([`${this.#head(site)}  ${revision && !hasRevision ? `r${revision}  ` : ''}${text}`, ...details])
   }
 
   /** Says what each site has. One without an entry in `sites` is unknown. */

@@ -6,7 +6,6 @@ import { oneLine } from '../../base/one-line.js'
 import { spokenDuration } from '../../base/times.js'
 import { canGoBack } from '../../client/sites/history.js'
 import { summary } from '../../client/summary.js'
-import { namesOf } from '../../client/undoing.js'
 import type { Checked } from '../../client/waves/change.js'
 import type { Check } from '../../client/waves/check.js'
 import type { Decision } from '../../client/waves/decision.js'
@@ -53,7 +52,6 @@ export class Report {
   }
 
   show(event: WaveEvent): void {
-    const { output } = this.#several
     if (event.kind === 'reverted') this.#reverted(event)
     else if (event.kind === 'checked') this.#printCheck(event.check)
     else if (event.kind === 'at-site') this.#atSite(event.site, event.event)
@@ -62,15 +60,11 @@ export class Report {
       // One approval covers all sites, so the approver must see what it lets through at each.
       for (const site of event.run.sites)
         for (const guard of checkedAt(event.run, site).guards) this.#lines.say(`  ${site.name} will park it: ${guard}`)
-    } else if (event.kind === 'watching') {
-      const { sites, watchMs } = event
-      const until = new Date(Date.now() + watchMs).toISOString()
-      const names = sites.map(({ name }) => name).join(', ')
-      output.error(`wave ${sites[0]?.wave}  watching ${names} for ${spokenDuration(watchMs)}, until ${until}`)
     } else if (event.kind === 'passed') {
-      const { site, isWatched, isEarlier } = event
+      const { site } = event
       const { watchMs } = this.#plan
-      const goodFor = isEarlier ? 'in an earlier run' : watchMs > 0 && `for ${spokenDuration(watchMs)}`
+      const isWatched = typeof site.said === 'object' && site.said.verdict.cause !== 'untried'
+      const goodFor = site.isResumed ? 'since an earlier run' : watchMs > 0 && `for ${spokenDuration(watchMs)}`
       const [result = 'no config uses it', ...details] = this.#saidAt(site)
       const time = isWatched && goodFor ? ` · good ${goodFor}` : ''
       this.#lines.row(site, 'good', site.standing.set ? `${result}${time}` : this.#lines.idleText, details)
@@ -139,7 +133,12 @@ export class Report {
   #atSite(site: WaveSite, event: WaveSiteEvent): void {
     const output = this.#lines.outputOf(site)
     if (event.kind === 'judging') output.progress(`${summary(event.view)}${awaitedText(event.view)}`)
-    else if (event.kind === 'parked') {
+    else if (event.kind === 'watching') {
+      const until = new Date(Date.now() + event.leftMs).toISOString()
+      this.#several.output.error(
+        `wave ${site.wave}  watching ${site.name} for ${spokenDuration(event.leftMs)}, until ${until}`,
+      )
+    } else if (event.kind === 'parked') {
       const guards = event.parked.guards.map(({ message }) => message).join('; ')
       const all = this.#several.nameOf(this.#plan.waves.flat().map(({ name }) => name))
       output.error(
@@ -177,7 +176,7 @@ export class Report {
     else {
       this.#isStopped = true
       const details = this.#saidAt(site).map((line) => `  ${line.trimStart()}`)
-      this.#lines.row(site, stop.kind === 'failure' ? 'failed' : 'stopped', stopText(stop), details)
+      this.#lines.row(site, stop.kind === 'failure' ? 'failed' : 'stopped', stopText(stop), details, stop.isVerdict)
       if (why instanceof KeeperError) this.#several.output.error(remediesOf([why]))
     }
   }
@@ -243,31 +242,18 @@ export class Report {
     return ExitCode.done
   }
 
-  #halt(run: RunState, { site, kind, why }: Stop): number {
+  #halt(run: RunState, { kind, why }: Stop): number {
     const code = exitCodeOf(why)
     // After a failure or another operator's change, the files need an update first.
     const again = code === ExitCode.rejected || code === ExitCode.conflict ? [] : ['the same command continues']
-    const advice = [...again, ...this.#waysBack(run, site)].join(' · ')
+    const advice = [...again, ...this.#waysBack(run)].join(' · ')
     this.#lines.end(kind === 'failure' ? 'failed' : 'stopped', run.id, run.sites, advice ? [advice] : [])
     return code
   }
 
-  #waysBack(run: RunState, site: WaveSite): string[] {
-    const earlier = site.withdrawn || site.isSilent ? [] : site.earlierOnTrial
-    if (earlier.length > 0) {
-      const names = new Set(earlier.flatMap(namesOf))
-      const own = site.standing.set
-      // A config's changes go back newest first.
-      const sets = own && namesOf(own).some((name) => names.has(name)) ? [own, ...earlier] : earlier
-      return [
-        `to take that back: ${sets.map(({ revision }) => `keeper undo r${revision} --site ${site.name}`).join(' && ')}`,
-      ]
-    }
+  #waysBack(run: RunState): string[] {
     const stays = run.sites.some(({ standing, isSilent }) => isSilent || canGoBack(standing))
-    return [
-      ...(site.hadIt && !site.withdrawn ? [`to find that change and its undo: keeper status --site ${site.name}`] : []),
-      ...(stays ? [`to take it back: ${this.#undoCommand(run)}`] : []),
-    ]
+    return stays ? [`to take it back: ${this.#undoCommand(run)}`] : []
   }
 
   /** `codes` are those of the sites at which the take-back has not ended. */

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto'
 import { WAVE_KEY_CHARS, type Wave } from '../../model/waves.js'
-import type { Changed } from '../following.js'
 import type { SiteClient } from '../sites/sites.js'
 
 /** What goes to the sites: a directory, or the value of a secret. */
@@ -32,12 +31,6 @@ export interface Checked {
   readonly waiting?: readonly string[]
   /** Publishes it. It is safe to repeat. */
   publish(wave: Wave): Promise<void>
-  /** Waits for these configs, at a site that has the change without a change set of this id. */
-  awaitUnchanged?(
-    context: SiteClient,
-    waiter: (changed: Changed) => Promise<undefined>,
-    names: ReadonlySet<string>,
-  ): Promise<void>
 }
 
 /** A key for these parts. Each counts with its length, so that no two lists give the same text. */

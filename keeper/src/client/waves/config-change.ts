@@ -6,7 +6,6 @@ import type { SourceTree } from '../../compiler/types.js'
 import { applyAnswering, hasReverted } from '../applying.js'
 import { sourceSubject } from '../sites/history.js'
 import { sourceHeader } from '../stored-name.js'
-import { awaitUnchanged } from '../waiting-for-unchanged.js'
 import { type Change, keyOf } from './change.js'
 import type { Revertible } from './revert.js'
 
@@ -38,8 +37,6 @@ export function directoryChange(
           (await applyAnswering(context, { ...tried.header, dryRun: false, wave: { ...wave, ...around } }, tree, dir))
             .reply,
         ),
-      awaitUnchanged: (at, waiter, names) =>
-        awaitUnchanged(at, tree, waiter, (name) => names.has(name) && !waiting.includes(name)),
     }
   }
   const revert: Revertible['revert'] = async (context, revertedWave) => {

@@ -56,12 +56,7 @@ test.each([
     SECOND,
   ],
   ['but not while it is parked', [site([set(FIRST, 5 * limits.waveResumeMs)]), site([], parked(FIRST))], 'go', FIRST],
-  [
-    'without a recorded end, a finished one is over after an hour',
-    [site([set(FIRST, WATCH + limits.waveFinishedMs + 1)])],
-    'go',
-    SECOND,
-  ],
+  ['one that all sites have needs only its end', [site([set(FIRST, 10 * WATCH)])], 'go', FIRST],
   [
     'one that is done keeps its id for a new site',
     [site([set(FIRST, 5 * limits.waveResumeMs, { waveEnded: true })]), site()],
@@ -120,6 +115,13 @@ test.each([
   ['an operator’s undo is for its own site', [site([set(FIRST)]), held(undone(FIRST, 'u'))], 'go', SECOND],
   ['a release allows another attempt', [site([set(FIRST)]), lacking(undone(FIRST, takeBack))], 'go', SECOND],
   ['another change is watched', [lacking([set(`${OTHER}-1`, WATCH - 1)]), site()], 'give-way', `${OTHER}-1`],
+  ['another change has a bad verdict', [lacking([set(`${OTHER}-1`, 0, { isDoubted: true })]), site()], 'go', FIRST],
+  [
+    'a change that must stay is not taken back after a rejection',
+    [site([set(FIRST, 0, { isKept: true })]), site([], parked(FIRST, 'ann'))],
+    'go',
+    SECOND,
+  ],
   ['another change is parked', [site([], parked(`${OTHER}-1`))], 'give-way', `${OTHER}-1`],
   ['another change was left behind', [lacking([set(`${OTHER}-1`, WATCH)]), site()], 'go', FIRST],
   ['another change has reached all sites', [lacking([set(`${OTHER}-1`)])], 'go', FIRST],

@@ -70,7 +70,7 @@ export function decide(
   // A change that is done keeps its id for the sites that still lack it.
   const isOpen = attempt > 0 && (isDone || !isOver(found, rules)) && found.every(hasOurContent)
   const failed = found.find((one) => isKnownFailure(one, last))
-  if (isOpen && !isDone && failed && !rules.keep && found.some(({ standing }) => canGoBack(standing)))
+  if (isOpen && !isDone && failed && !rules.keep && !isKept(found) && found.some(({ standing }) => canGoBack(standing)))
     return { to: 'take-back', id: last, site: failed.site, standing: failed.standing }
   const goesOn = isOpen && !found.some(({ standing }) => hasFailed(standing)) && !isFollowed(found, subject)
   const id = goesOn ? last : waveId(key, attempt + 1)
@@ -89,6 +89,10 @@ function isFollowed(found: readonly Found[], subject: string): boolean {
 /** One site's record is enough, because another may have been silent at the end, or restored since. */
 export const hasEnded = (sites: readonly Pick<Found, 'standing'>[]): boolean =>
   sites.some(({ standing }) => standing.set?.waveEnded)
+
+/** A site at which the change reaches a role with `takeBack: false` speaks for all. */
+export const isKept = (sites: readonly Pick<Found, 'standing'>[]): boolean =>
+  sites.some(({ standing }) => standing.set?.isKept)
 
 /** The id of the newest other change in waves that is not done. */
 export function openChange(
@@ -112,9 +116,8 @@ export function openChange(
 /** For a change without a recorded end: it was given up, or a release before 0.14.0 has stored it. */
 function isOver(found: readonly Found[], { watchMs }: Pick<Rules, 'watchMs'>): boolean {
   if (found.some(({ standing }) => standing.stage === 'parked' || standing.stage === 'rolling-out')) return false
-  const isEverywhere = found.every(({ standing, checked }) => (standing.set || checked?.isLive) && !hasFailed(standing))
   const ageMs = Math.min(...found.map(({ nowMs, standing }) => nowMs - standing.movedMs))
-  return ageMs > watchMs + (isEverywhere ? limits.waveFinishedMs : limits.waveResumeMs)
+  return ageMs > watchMs + limits.waveResumeMs
 }
 
 /** False if the live change set of this id has other content. The id of a secret does not depend on its value. */
@@ -168,6 +171,8 @@ function otherOnItsWay(subject: string, own: string, all: readonly Seen[], { wat
     const found = foundAt(all, id)
     const stages = found.map(({ standing }) => standing.stage)
     if (found.some(({ standing }) => hasFailed(standing) || standing.stage === 'replaced')) continue
+    // Its command has stopped.
+    if (found.some(({ standing }) => standing.stage === 'live' && standing.set?.isDoubted)) continue
     const busy = found.find(
       ({ standing: { stage, movedMs, set }, nowMs }) =>
         stage === 'parked' ||

@@ -1,7 +1,6 @@
 /** Brings one change to several sites, wave by wave. See README.md. */
 
 import { setMaxListeners } from 'node:events'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
@@ -9,10 +8,10 @@ import type { ChangeSet } from '../sites/history.js'
 import type { Sites } from '../sites/sites.js'
 import type { Change, Checked } from './change.js'
 import { type Check, checkEverywhere } from './check.js'
-import { type Decision, decide, hasEnded } from './decision.js'
-import { forerunnerAt, unprovenAt } from './forerunner.js'
+import { type Decision, decide, hasEnded, isKept } from './decision.js'
+import { earlierAt } from './earlier.js'
 import { type Revertible, revertEverywhere } from './revert.js'
-import { asStop, failureIn, resultOf, Stop, WaveSite } from './site.js'
+import { asStop, failureIn, resultOf, Stop, WaveSite, type WaveTerms } from './site.js'
 import { takeBack } from './take-back.js'
 import type { RunPlan, RunState, WaveEvent, WaveOutcome } from './types.js'
 
@@ -141,21 +140,16 @@ class Run implements RunState {
       sites.every((site) => !lacks(site) && site.standing.set)
     // A site that has the files gets them too, because they may end a hold there.
     await this.#publish(sites)
-    const passage = {
-      id: this.id,
-      subject: this.#change.subject,
-      watchMs: this.#plan.watchMs,
-      later: later.map((site) => ({ history: site.history, names: this.#checked(site).names })),
-    }
+    const lacking = later.flatMap((site) => this.#checked(site).names)
+    const passage = { id: this.id, subject: this.#change.subject, lacking }
     for (const site of isPassed ? [] : sites) {
-      site.forerunner = forerunnerAt(this.#seen(site), this.#checked(site).names, passage)
-      site.unproven = unprovenAt(this.#seen(site).history, passage)
+      const { history, stalled = [] } = this.#seen(site)
+      const all = earlierAt(history.sets, this.#checked(site), passage)
+      site.earlier = all.filter((set) => !stalled.some(({ id }) => id === set.id))
     }
-    // Nobody has watched since an earlier run died or halted, so its watch begins again.
-    const watched = await this.#waitAndWatch(sites, isPassed ? 0 : this.#plan.watchMs)
-    // A site's own change set comes first, because it may be the cure.
-    await atEach(sites, (site) => site.judgeForerunner(this.#plan.wait))
-    for (const site of sites) this.#notify({ kind: 'passed', site, isWatched: watched.has(site), isEarlier: isPassed })
+    // Keepers of 0.14.0 store no verdict, and would watch a wave that has passed again.
+    await this.#pass(sites, { ...this.#plan, ...(isPassed && { watchMs: 0 }) })
+    for (const site of sites) this.#notify({ kind: 'passed', site })
   }
 
   async #publish(sites: readonly WaveSite[]): Promise<void> {
@@ -163,7 +157,7 @@ class Run implements RunState {
     for (const some of [sites.slice(0, 1), sites.slice(1)]) {
       this.#signal.throwIfAborted()
       // A take-back must not overtake a publish, so all of them end first.
-      const steps = some.map((site) => atEach([site], () => site.publish(this.#checked(site), !this.#plan.keep)))
+      const steps = some.map((site) => atEach([site], () => site.publish(this.#checked(site), this.#plan)))
       const stops = (await Promise.allSettled(steps)).flatMap((one): Stop[] =>
         one.status === 'rejected' ? [one.reason] : [],
       )
@@ -171,43 +165,29 @@ class Run implements RunState {
     }
   }
 
-  /**
-   * Returns the watched sites, each with the length of its watch. Meanwhile it looks at every site that has the
-   * change, because an earlier wave may turn bad late.
-   */
-  async #waitAndWatch(sites: readonly WaveSite[], waveWatchMs: number): Promise<Map<WaveSite, number>> {
+  /** Meanwhile it looks at every site that has the change, because somebody may take it back there. */
+  async #pass(sites: readonly WaveSite[], terms: WaveTerms): Promise<void> {
     const ended = new AbortController()
     const signal = AbortSignal.any([ended.signal, this.#signal])
     setMaxListeners(0, signal)
     const having = this.sites.filter(
-      (site) => sites.includes(site) || site.forerunner || site.standing.stage !== 'absent',
+      (site) => sites.includes(site) || site.earlier.length > 0 || site.standing.stage !== 'absent',
     )
-    const watched = new Map<WaveSite, number>()
-    const waitAndWatch = async (): Promise<void> => {
-      await atEach(sites, async (site) => {
-        const forMs = await site.wait(this.#checked(site), this.#plan.wait, waveWatchMs, signal)
-        if (forMs !== undefined) watched.set(site, forMs)
-      })
-      const watchMs = Math.max(0, ...watched.values())
-      if (watchMs === 0) return
-      this.#notify({ kind: 'watching', sites: sites.filter((site) => watched.has(site)), watchMs })
-      await sleep(watchMs, undefined, { signal })
-      await atEach(having, (site) => site.until('good', signal))
-    }
     try {
-      await Promise.race([waitAndWatch(), atEach(having, (site) => site.monitor(signal))])
+      await Promise.race([
+        atEach(sites, (site) => site.pass(terms, signal)),
+        atEach(having, (site) => site.monitor(signal)),
+      ])
     } finally {
       ended.abort()
     }
-    // Silence during the last seconds of the watch is no evidence.
     await atEach(having, (site) => site.look())
-    return watched
   }
 
   async #stop(stop: Stop): Promise<WaveOutcome> {
     const { site, kind, message } = stop
     this.#notify({ kind: 'stopped', stop })
-    if (kind !== 'failure' || this.#plan.keep) return { state: 'stopped', run: this, stop }
+    if (kind !== 'failure' || this.#plan.keep || isKept(this.sites)) return { state: 'stopped', run: this, stop }
     const result = typeof site.said === 'object' ? [resultOf(site.said)] : []
     return this.#takeBack(
       `failed at ${site.name}: ${[message, ...result].map(oneLine).join(' · ').replace(/ {2,}/g, ' ')}`,

@@ -1,4 +1,4 @@
-/** One site during the waves: it publishes, waits, watches and takes back. */
+/** One site during the waves: it publishes, and waits for the site's verdict. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ChangeVerdict__Output, FollowView__Output, PendingSet__Output } from '@keeper/proto'
@@ -10,15 +10,15 @@ import { isMajority } from '../../model/verdict/goal.js'
 import type { Changed, Wait } from '../following.js'
 import { awaitRollout, isRoleFile, viewNow } from '../following.js'
 import { isKeeperFailure, retryDelay } from '../retry.js'
-import { isHalted, isInProgress } from '../rollouts.js'
+import { isInProgress } from '../rollouts.js'
 import { type ChangeSet, type History, hasFailed, readHistory, type Standing, standingOf } from '../sites/history.js'
 import { within } from '../sites/link.js'
 import type { SiteClient } from '../sites/sites.js'
 import { headline, summary } from '../summary.js'
 import type { ClientEvent } from '../types.js'
 import { namesOf } from '../undoing.js'
+import { verdictText } from '../verdict-text.js'
 import type { Checked } from './change.js'
-import type { Forerunner } from './forerunner.js'
 
 /** Ends the waves. Only a `failure` is evidence against the change. */
 export class Stop extends Error {
@@ -26,8 +26,10 @@ export class Stop extends Error {
   readonly kind: 'failure' | 'halt'
   /** `conflict`: another change has come between. An error is that of a call. */
   readonly why: 'bad' | 'inconclusive' | 'needs-restart' | 'conflict' | KeeperError
-  /** The earlier publishes, if only their verdict has stayed inconclusive. */
+  /** The earlier publishes, if only their verdict is open or inconclusive. */
   doubted: readonly ChangeSet[] = []
+  /** True if the message begins with the revision. */
+  isVerdict = false
   /** The view that has stayed inconclusive, if a lower goal might be reached. */
   view: FollowView__Output | undefined
 
@@ -47,14 +49,17 @@ export function failureIn({ stage, later, parked }: Standing): string | undefine
   return `${later?.author === KEEPER_AUTHOR ? 'went back' : `undone by ${later?.author}`}${because(later?.reason)}`
 }
 
-type Verdict = Pick<ChangeVerdict__Output, 'state' | 'cause' | 'reason' | 'role'>
+type Verdict = Pick<ChangeVerdict__Output, 'state' | 'cause' | 'reason' | 'role' | 'fate' | 'revision' | 'watchLeftMs'>
 
-/** Keepers give no verdict outside the default namespace, because only that one has processes. */
+/** Keepers give no verdict outside the default namespace, and none on a change set from before they stored any. */
 const verdictOfCounts = (view: FollowView__Output): Verdict => ({
-  state: view.enough ? 'good' : 'inconclusive',
+  state: view.enough ? 'good' : 'pending',
   reason: summary(view),
   role: '',
   cause: '',
+  fate: '',
+  revision: '0',
+  watchLeftMs: 0,
 })
 
 /** What a site has said last. With `isEarly` its goal is reached, but its rollout goes on. */
@@ -73,6 +78,7 @@ export type WaveSiteEvent =
   | { readonly kind: 'parked'; readonly parked: PendingSet__Output }
   /** The verdict is still open. */
   | { readonly kind: 'judging'; readonly view: FollowView__Output }
+  | { readonly kind: 'watching'; readonly leftMs: number }
   /** The change is undone, but not every process is well with the values from before. */
   | { readonly kind: 'stragglers'; readonly view: FollowView__Output | undefined }
   | { readonly kind: 'end-unrecorded'; readonly error: KeeperError }
@@ -80,11 +86,17 @@ export type WaveSiteEvent =
 /** The change sets that a look reads first. */
 const RECENT_SETS = 20
 
-interface Followed {
-  readonly set: Standing['set']
-  readonly changed: Changed
+export interface WaveTerms {
   readonly wait: Wait
   readonly watchMs: number
+  /** A bad change stays at the sites that have it. */
+  readonly keep: boolean
+}
+
+interface Followed extends WaveTerms {
+  readonly changed: Changed
+  /** The earlier publishes that it is about; none for the change itself. */
+  readonly earlier: readonly ChangeSet[]
 }
 
 export class WaveSite {
@@ -103,17 +115,16 @@ export class WaveSite {
   isBegun = false
   /** True if it had the files, or the secret's value, before this run, by another change set. */
   readonly hadIt: boolean
+  /** True if an earlier run has published the change there. */
+  readonly isResumed: boolean
   /** True if the change is undone, and some process has not taken the values from before. */
   hasStragglers = false
   /** `ended`: earlier waves have brought the change to its end here. Undefined if it has judged nothing. */
   said: Said | 'ended' | undefined
   /** The share of its processes that were sick before the change. */
   sickShare = 0
-  forerunner: Forerunner | undefined
-  /** What it waits for if it has the files already. */
-  unproven: ReadonlySet<string> = new Set()
-  #followed: Followed | undefined
-  #doubtAt: number | undefined
+  /** The earlier publishes that its wave passes on. */
+  earlier: readonly ChangeSet[] = []
 
   constructor(
     context: SiteClient,
@@ -130,18 +141,13 @@ export class WaveSite {
     this.id = id
     this.history = history
     this.standing = standingOf(history, id)
+    this.isResumed = this.standing.set !== undefined
     this.hadIt = isLive && this.standing.stage === 'absent'
-  }
-
-  /** The earlier publishes that it is judging; none while it judges its own change set. */
-  get earlierOnTrial(): readonly ChangeSet[] {
-    const all = this.forerunner?.all ?? []
-    return all.some(({ id }) => id === this.#followed?.set?.id) ? all : []
   }
 
   /** An earlier publish that has gone back since the check. */
   get withdrawn(): Standing | undefined {
-    return this.forerunner?.all.map(({ id }) => standingOf(this.history, id)).find(hasFailed)
+    return this.earlier.map(({ id }) => standingOf(this.history, id)).find(hasFailed)
   }
 
   /** Repeats a step through a failover. Rejects with E_TIMEOUT when the site has been silent for too long. */
@@ -192,43 +198,6 @@ export class WaveSite {
     const { withdrawn } = this
     if (withdrawn)
       throw new Stop(this, 'halt', 'bad', `the earlier r${withdrawn.set?.revision}: ${failureIn(withdrawn)}`)
-    if (this.#followed?.set) await this.#verdict(this.#followed, false)
-  }
-
-  /** Asks the site for its verdict. Rejects with a Stop if that is bad, or has been inconclusive for too long. */
-  async #verdict({ set, changed, wait, watchMs }: Followed, isFinal: boolean): Promise<Verdict> {
-    const { context } = this
-    const view = await this.patiently(() => viewNow(context, changed, wait, watchMs))
-    if (!view) throw context.signal.reason
-    const verdict = view.verdict ?? verdictOfCounts(view)
-    // The verdict counts only the role that decided.
-    const sick = Math.max(
-      view.verdict?.sickBeforeCount ?? 0,
-      view.settling?.unsettled.filter(({ wasSick }) => wasSick).length ?? 0,
-    )
-    this.sickShare = Math.max(this.sickShare, sick / (view.processes || 1))
-    const isEarly = verdict.state === 'good' && !isMajority(wait) && this.standing.stage === 'rolling-out'
-    this.said = { view, verdict, isEarly }
-    if (verdict.cause !== 'watching' && isFinal) this.notify({ kind: 'judging', view })
-    if (isFinal || view.verdict) this.#doubtAt = isHalted(verdict) ? (this.#doubtAt ?? performance.now()) : undefined
-    const doubtMs = performance.now() - (this.#doubtAt ?? Number.POSITIVE_INFINITY)
-    const earlier = set && set.id !== this.id && `the earlier r${set.revision}`
-    const why = oneLine([earlier, verdict.role, verdict.reason].filter(Boolean).join(': '))
-    if (verdict.state === 'bad') {
-      // A site that had the files before says nothing about the change at the others.
-      const text = failureIn(await this.read()) ?? why
-      throw new Stop(this, set?.id === this.id ? 'failure' : 'halt', 'bad', text)
-    }
-    if (isFinal && verdict.cause === 'needs-restart') throw new Stop(this, 'halt', 'needs-restart', why)
-    const patienceMs = verdict.cause === 'common-failure' ? limits.waveOutageMs : limits.waveDoubtMs
-    if (doubtMs > (wait.hasDefaultTimeout ? patienceMs : wait.timeoutMs)) {
-      throw this.#timedOut(`${verdict.state}: ${why}`, this.standing.stage === 'rolling-out' ? undefined : view)
-    }
-    return verdict
-  }
-
-  #timedOut(text: string, view?: FollowView__Output): Stop {
-    return Object.assign(new Stop(this, 'halt', 'inconclusive', text), { doubted: this.earlierOnTrial, view })
   }
 
   /** Looks again and again, until `signal` aborts. */
@@ -240,9 +209,9 @@ export class WaveSite {
   }
 
   /** A large directory may take long to compile. So the call has no deadline, but the site must answer meanwhile. */
-  async publish(checked: Checked, needsUndo: boolean): Promise<void> {
+  async publish(checked: Checked, { keep, watchMs }: WaveTerms): Promise<void> {
     this.isBegun = true
-    const wave = { changeSet: this.id, checkedRevision: checked.revision, needsUndo }
+    const wave = { changeSet: this.id, checkedRevision: checked.revision, needsUndo: !keep, watchMs }
     try {
       await this.#whileAnswering(() => checked.publish(wave))
     } catch (thrown) {
@@ -272,76 +241,101 @@ export class WaveSite {
   }
 
   /**
-   * Waits until the processes have the change, and their watch begins. A `monitor` must accompany it. Resolves with
-   * the length of that watch; undefined if the change concerns no config here.
+   * Waits until the site's verdict on the change is `good`, and then that on the earlier publishes. A `monitor` must
+   * accompany it. Rejects with a Stop.
    */
-  async wait(checked: Checked, wait: Wait, watchMs: number, signal: AbortSignal): Promise<number | undefined> {
-    await this.#untilApproved(wait, signal)
+  async pass(terms: WaveTerms, signal: AbortSignal): Promise<void> {
+    await this.#untilApproved(terms.wait, signal)
     const { set, hasRollout } = this.standing
-    // Done is final, so nothing is judged again.
-    if (set?.waveEnded) {
-      this.said = 'ended'
-      return undefined
+    const names = await this.changedNames()
+    if (set?.waveEnded) this.said = 'ended'
+    else if (set && names.length > 0)
+      await this.#untilGood({ ...terms, changed: { names, revision: set.revision, hasRollout }, earlier: [] }, signal)
+    // The change itself came first, because it may be the cure.
+    const { said, earlier } = this
+    const rolling = earlier.filter(({ id }) =>
+      this.history.rollouts.some((one) => one.changeSet === id && isInProgress(one)),
+    )
+    for (const one of rolling)
+      await this.#untilGood({ ...terms, watchMs: 0, changed: { ...one, hasRollout: true }, earlier: [one] }, signal)
+    if (earlier.length > 0) {
+      const changed = { names: earlier.flatMap(namesOf), revision: 0 }
+      await this.#untilGood({ ...terms, watchMs: set ? 0 : terms.watchMs, changed, earlier }, signal)
     }
-    if (set) {
-      const names = await this.changedNames()
-      if (names.length === 0) return undefined
-      await this.#follow({ set, changed: { names, revision: set.revision, hasRollout }, wait, watchMs }, signal)
-      return watchMs
-    }
-    if (this.forerunner) {
-      await this.#followForerunner(this.forerunner, wait, signal)
-      return this.forerunner.watchMs
-    }
-    const follow = async (changed: Changed): Promise<undefined> =>
-      void (await this.#follow({ set, changed, wait, watchMs: 0 }, signal))
-    if (this.unproven.size > 0) await checked.awaitUnchanged?.({ ...this.context, signal }, follow, this.unproven)
-    this.#followed = undefined
-    this.said = undefined
-    return undefined
-  }
-
-  /** For a site whose own change set has passed its watch. */
-  async judgeForerunner(wait: Wait): Promise<void> {
-    if (!this.forerunner || !this.standing.set) return
-    const followed = this.#followed
-    const { said } = this
-    await this.#followForerunner({ ...this.forerunner, watchMs: 0 }, wait, this.context.signal)
-    this.#followed = followed
     this.said = said
   }
 
-  /** Each publish may have a rollout to wait for. The oldest comes last, and is watched. */
-  async #followForerunner({ all, set: oldest, watchMs }: Forerunner, wait: Wait, signal: AbortSignal): Promise<void> {
-    for (const set of [...all.slice(0, -1), oldest]) {
-      const hasRollout = this.history.rollouts.some((one) => one.changeSet === set.id && isInProgress(one))
-      const changed = { names: set.names, revision: set.revision, hasRollout }
-      await this.#follow({ set, changed, wait, watchMs: set === oldest ? watchMs : 0 }, signal)
-    }
-  }
-
-  async #follow(followed: Followed, signal: AbortSignal): Promise<void> {
+  async #untilGood(followed: Followed, signal: AbortSignal): Promise<void> {
     const { changed, wait, watchMs } = followed
     const beganAt = performance.now()
-    this.#followed = { ...followed, watchMs: Math.ceil(watchMs) }
-    if (changed.hasRollout) await this.#whileAnswering(() => awaitRollout({ ...this.context, signal }, changed, wait))
-    await this.until(watchMs > 0 ? 'watching' : 'good', signal, beganAt)
+    const ended = new AbortController()
+    // This only shows the steps.
+    if (changed.hasRollout) awaitRollout({ ...this.context, signal: ended.signal }, changed, wait).catch(() => {})
+    let watchedAt: number | undefined
+    try {
+      for (let pauseMs: number = limits.waveFirstPollMs; ; pauseMs = Math.min(2 * pauseMs, limits.wavePollMs)) {
+        const { view, verdict, isEarly } = await this.#ask(followed)
+        const rollouts = this.history.rollouts.filter((one) => one.revision === changed.revision && isInProgress(one))
+        const isWatching = isEarly || verdict.cause === 'watching' || isInLastWatch(rollouts, watchMs)
+        const now = performance.now()
+        if (isWatching && watchedAt === undefined && watchMs > 0)
+          this.notify({ kind: 'watching', leftMs: (followed.earlier[0] && verdict.watchLeftMs) || watchMs })
+        if (isWatching) watchedAt ??= now
+        // A rollout has the wave's watch in its last step, which a goal of a few processes does not wait for.
+        if (verdict.state === 'good' && (!isEarly || now - (watchedAt ?? now) >= watchMs)) return
+        const isTimed = watchedAt === undefined && (!wait.hasDefaultTimeout || !view.verdict)
+        const isLate = now - beganAt > wait.timeoutMs
+        // A halted rollout may go on by itself, so `--timeout` waits for it.
+        const isHalted = verdict.state !== 'pending' && verdict.state !== 'good'
+        const mayGoOn = verdict.state !== 'bad' && rollouts.length > 0 && !wait.hasDefaultTimeout && !isLate
+        const needsRestart = verdict.cause === 'needs-restart' && rollouts.length === 0
+        if ((isHalted && !mayGoOn) || needsRestart || (isTimed && isLate))
+          throw await this.#stopFor(followed, view, verdict)
+        if (!isWatching && rollouts.length === 0) this.notify({ kind: 'judging', view })
+        await sleep(pauseMs, undefined, { signal })
+      }
+    } finally {
+      ended.abort()
+    }
   }
 
-  /** Asks until the verdict has come so far. */
-  async until(goal: 'watching' | 'good', signal: AbortSignal, beganAt = performance.now()): Promise<void> {
-    for (
-      let pauseMs: number = limits.waveFirstPollMs;
-      this.#followed;
-      pauseMs = Math.min(2 * pauseMs, limits.wavePollMs)
-    ) {
-      const { hasDefaultTimeout, timeoutMs } = this.#followed.wait
-      const { state, cause, reason } = await this.#verdict(this.#followed, true)
-      if (state === 'good' || cause === goal) return
-      if (!hasDefaultTimeout && cause !== 'watching' && performance.now() - beganAt > timeoutMs)
-        throw this.#timedOut(oneLine(`the time is over: ${reason || state}`))
-      await sleep(pauseMs, undefined, { signal })
-    }
+  async #ask({ changed, wait, watchMs }: Followed): Promise<Said> {
+    const { context } = this
+    const view = await this.patiently(() => viewNow(context, changed, wait, watchMs))
+    if (!view) throw context.signal.reason
+    const verdict = view.verdict ?? verdictOfCounts(view)
+    // The verdict counts only the role that decided.
+    const sick = Math.max(
+      view.verdict?.sickBeforeCount ?? 0,
+      view.settling?.unsettled.filter(({ wasSick }) => wasSick).length ?? 0,
+    )
+    this.sickShare = Math.max(this.sickShare, sick / (view.processes || 1))
+    const isEarly = verdict.state === 'good' && !isMajority(wait) && this.standing.stage === 'rolling-out'
+    this.said = { view, verdict, isEarly }
+    return this.said
+  }
+
+  /** For a verdict that is not `good`. Only the change's own failure takes it back. */
+  async #stopFor({ earlier, keep }: Followed, view: FollowView__Output, verdict: Verdict): Promise<Stop> {
+    const { state, cause, role, reason } = verdict
+    // A keeper of 0.14.0 names no revision.
+    const named = earlier.filter(({ revision }) => revision === verdict.revision)
+    const doubted = named.length > 0 ? named : earlier
+    const { set, stage } = await this.read()
+    const isOwn = earlier.length === 0
+    const willGoBack = isOwn && !keep && !set?.isKept
+    const hasGoneBack = verdict.fate === 'went-back' || (isOwn && stage === 'undone')
+    const fate = hasGoneBack ? 'went-back' : willGoBack ? 'may-go-back' : 'stays'
+    const revision = (doubted[0] ?? set)?.revision ?? 0
+    const why = cause === 'needs-restart' ? cause : state === 'bad' ? state : 'inconclusive'
+    const open = oneLine([why !== cause && 'the time is over', role, reason || state].filter(Boolean).join(': '))
+    const text =
+      state === 'pending' ? open : verdictText({ ...verdict, revision, fate }, ` --site ${this.name}`, !isOwn)
+    const message = isOwn ? (text ?? open) : `the earlier ${state === 'pending' ? `r${revision}: ` : ''}${text}`
+    return Object.assign(new Stop(this, isOwn && state === 'bad' ? 'failure' : 'halt', why, message), {
+      isVerdict: isOwn && state !== 'pending',
+      ...(why === 'inconclusive' && { doubted, view: stage === 'rolling-out' ? undefined : view }),
+    })
   }
 
   /** The configs by which the change reaches processes: its own, or those that name its secret. */
@@ -364,6 +358,12 @@ export class WaveSite {
     }
   }
 }
+
+/** True while all these rollouts are well in their last step, and that has the wave's watch. */
+const isInLastWatch = (rollouts: History['rollouts'], watchMs: number): boolean =>
+  watchMs > 0 &&
+  rollouts.length > 0 &&
+  rollouts.every((one) => one.step === one.steps && one.watchMs === watchMs && one.verdict?.cause === 'watching')
 
 /** The Stop for anything that a step at a site has thrown. */
 export function asStop(site: WaveSite, thrown: unknown): Stop {

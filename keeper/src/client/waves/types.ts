@@ -1,15 +1,11 @@
 import type { KeeperError } from '../../base/errors.js'
-import type { Wait } from '../following.js'
 import type { WavePlan } from '../sites/file.js'
 import type { Check } from './check.js'
 import type { Decision } from './decision.js'
 import type { Reverted } from './revert.js'
-import type { Stop, WaveSite, WaveSiteEvent } from './site.js'
+import type { Stop, WaveSite, WaveSiteEvent, WaveTerms } from './site.js'
 
-export interface RunPlan extends WavePlan {
-  readonly wait: Wait
-  /** A failed change stays at the sites that have it. */
-  readonly keep: boolean
+export interface RunPlan extends WavePlan, WaveTerms {
   readonly dryRun: boolean
   readonly onlyRevert: boolean
 }
@@ -29,9 +25,7 @@ export type WaveEvent =
   | { readonly kind: 'checked'; readonly check: Check }
   | { readonly kind: 'began'; readonly run: RunState }
   | { readonly kind: 'at-site'; readonly site: WaveSite; readonly event: WaveSiteEvent }
-  | { readonly kind: 'watching'; readonly sites: readonly WaveSite[]; readonly watchMs: number }
-  /** With `isEarlier`, an earlier run has watched its wave. */
-  | { readonly kind: 'passed'; readonly site: WaveSite; readonly isWatched: boolean; readonly isEarlier: boolean }
+  | { readonly kind: 'passed'; readonly site: WaveSite }
   /** `left-out`: the run begins again without the earlier changes that the stop doubts. */
   | { readonly kind: 'left-out' | 'stopped' | 'take-back-stopped'; readonly stop: Stop }
 

@@ -38,6 +38,8 @@ export interface WatchedChange {
   readonly kind: 'change'
   /** True if a `bad` verdict takes it back. */
   readonly goesBack: boolean
+  /** Set if it came in waves, and they must not take it back at any site. */
+  readonly isKept?: true
   /** Its configs that stay even then. */
   readonly keptNames?: readonly string[]
   /** The roles that its rollout judges. The result covers all others, unless it is `bad`. */
@@ -45,7 +47,7 @@ export interface WatchedChange {
 }
 
 /** The restart or the drain that the same revision has ordered. Its first result is final. */
-export interface WatchedOrder extends Partial<Record<'keptNames' | 'steppedRoles', never>> {
+export interface WatchedOrder extends Partial<Record<'isKept' | 'keptNames' | 'steppedRoles', never>> {
   readonly kind: 'restart' | 'drain'
   readonly goesBack: false
   /** The target of the restart, or the drained host. */

@@ -33,10 +33,11 @@ export function writeChangeWatch(
   writes: Writes,
   view: PublishView,
   change: Planned,
-  { wallMs, watchMs = limits.changeWatchMs }: PublishOptions,
+  options: PublishOptions,
   { goesBack = false, staging }: { readonly goesBack?: boolean; readonly staging?: Staging } = {},
 ): void {
   if (!view.storesVerdicts) return
+  const { wallMs, watchMs = limits.changeWatchMs } = options
   // A process must not undo a restriction by failing, and capacity that was added in an incident must stay.
   const isKept = ({ record, before }: Draft): boolean =>
     record.name === ACCESS_CONFIG ||
@@ -56,6 +57,7 @@ export function writeChangeWatch(
     subject: {
       kind: 'change',
       goesBack: goesBack && (hasEarlier || steppedRoles.length > 0),
+      ...(options.watchMs !== undefined && !mayGoBack(view, change, options) && { isKept: true }),
       ...(keptNames.length > 0 && { keptNames }),
       ...(steppedRoles.length > 0 && { steppedRoles }),
     },

@@ -9,6 +9,7 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { mapYielding } from '../../../base/map-yielding.js'
 import type { PendingRecord } from '../../../model/records/config.js'
+import type { VerdictRecord } from '../../../model/records/verdict.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { isRestored } from '../../../model/rollout/staging.js'
 import { isFromFiles, isOwnFile, plainName } from '../../../model/sources.js'
@@ -62,6 +63,7 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
         ...changeSetView(set),
         verdict: namespace === DEFAULT_NAMESPACE ? shownVerdict(caller.rights, member.store, set.modRevision) : null,
         waveEnded: view.hasWaveEnded(set.record.id),
+        ...forWaves(view.watched(set.modRevision)?.record),
         rolloutRestored: restored.some(({ revision }) => revision === set.modRevision),
       })
       const sets = withUndos(visible.changeSets(Math.min(request.limit || 20, limits.rangeLimitDefault)))
@@ -164,4 +166,8 @@ export function changeSetView(set: KnownChangeSet): ChangeSetView {
     isRevert: set.record.undoes !== undefined && isFromFiles(set.record),
     ...(secret && { secret: wireSecretChange(set, secret) }),
   }
+}
+
+function forWaves(record: VerdictRecord | undefined): Pick<ChangeSetView, 'isKept' | 'isDoubted'> {
+  return { isKept: record?.subject.isKept === true, isDoubted: !!record?.result && record.result.is !== 'good' }
 }

@@ -29,7 +29,8 @@ export function withVerdict(
 ): Progress {
   const isPartial = goal.count > 0 || goal.share < 1
   const stored = settling.verdict(hearing, isPartial && seen.enough && !isMajority(goal))
-  if (!stored) return { ...seen, verdict: isOneView ? unwatched : undefined }
+  // A change set from before the upgrade has no record, so its counts decide.
+  if (!stored) return { ...seen, verdict: isOneView && !settling.storesVerdicts ? unwatched : undefined }
   const { is, fate, tally } = stored
   if (is === 'bad') {
     // After a take-back, every process has the live value, but not the change.

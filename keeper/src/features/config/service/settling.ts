@@ -78,6 +78,10 @@ export class SettlingProcesses {
     return Math.max(limits.waitHealthMs, this.#counted.size / 10)
   }
 
+  get storesVerdicts(): boolean {
+    return storesVerdicts(this.#context.member.store, DEFAULT_NAMESPACE)
+  }
+
   /** The last look, unless the next one is due. */
   get recent(): Hearing | undefined {
     return this.#last && this.#context.clock.monotonic() - this.#last.at < this.pauseMs ? this.#last : undefined
@@ -97,7 +101,7 @@ export class SettlingProcesses {
   verdict({ revisions, leader }: Pick<Hearing, 'revisions' | 'leader'>, ignoresSteps = false): Told | undefined {
     const { store } = this.#context.member
     const [first, ...others] = revisions.flatMap((one) => verdictAt(store, one, leader, ignoresSteps) ?? [])
-    const isProven = this.#followed.revision === 0 && storesVerdicts(store, DEFAULT_NAMESPACE)
+    const isProven = this.#followed.revision === 0 && this.storesVerdicts
     if (!first) return isProven ? { is: 'good', cause: 'proven', reason: '', role: '' } : undefined
     return others.reduce(worseOf, first)
   }

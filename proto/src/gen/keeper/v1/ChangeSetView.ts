@@ -25,6 +25,8 @@ export interface ChangeSetView {
   'rolloutRestored'?: (boolean);
   'isRevert'?: (boolean);
   'verdict'?: (_keeper_v1_ChangeVerdict | null);
+  'isKept'?: (boolean);
+  'isDoubted'?: (boolean);
 }
 
 export interface ChangeSetView__Output {
@@ -47,4 +49,6 @@ export interface ChangeSetView__Output {
   'rolloutRestored': (boolean);
   'isRevert': (boolean);
   'verdict': (_keeper_v1_ChangeVerdict__Output | null);
+  'isKept': (boolean);
+  'isDoubted': (boolean);
 }
