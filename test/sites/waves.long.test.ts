@@ -99,6 +99,16 @@ describe.skipIf(noCertificates())('a change in waves', () => {
     expect(await world.live()).toEqual([good, good, good, good])
   })
 
+  test('stays at all sites if its role has `takeBack: false`, also in a second run', async ({ onTestFinished }) => {
+    onTestFinished(() => rm(join(world.dir, '_keeper/roles'), { recursive: true }))
+    await world.write({ max: good }, { '_keeper/roles/push/room.yaml': 'takeBack: false\n' })
+    await world.publish({ max: good })
+    await world.write({ max: 22, refusedAt: 'bj' })
+    const stays = { code: 5, stdout: expect.stringMatching(/r\d+ is bad, and stays: .*\nlive at staging, bj · sh/s) }
+    expect([await apply(), await apply()]).toMatchObject([stays, stays])
+    expect(await world.live()).toEqual([22, 22, good, good])
+  })
+
   test('is taken back without approval, also if that removes a config which processes hold', async () => {
     await world.write(
       { max: 15, refusedAt: 'bj' },
@@ -179,7 +189,7 @@ describe.skipIf(noCertificates())('a change in waves', () => {
       expect((await world.run(...command('put'))).code).toBe(0)
       await world.publish({ max: good, refusedAt: '${secret:push/key}' })
       await writeFile(file, 'two')
-      expect(await withCrash(...command('rotate'))).toMatchObject(failed)
+      expect(await withCrash(...command('rotate'), '--rollout')).toMatchObject(failed)
     })
 
     test('goes on if the change is for another zone of its cluster', async ({ onTestFinished }) => {
@@ -226,7 +236,7 @@ describe.skipIf(noCertificates())('a change in waves', () => {
     await world.write({ max: 19, refusedAt: 'bj' })
     const { code, stdout } = await apply()
     expect(code).toBe(5)
-    expect(stdout).toMatch(/wave 2 {2}bj +r\d+ {2}went back: .*not enough memory/)
+    expect(stdout).toMatch(/wave 2 {2}bj +r\d+ went back: .*not enough memory/)
     await world.allHave(good)
     await world.write({ max: ++good })
     expect(await apply('--release-corrected')).toMatchObject({
@@ -257,15 +267,19 @@ describe.skipIf(noCertificates())('a change in waves', () => {
       const listed = jsonLines({ stdout: await world.site('bj').command('secret', 'list', '--output', 'json') })
       expect(listed).toContainEqual(expect.objectContaining({ name: 'push/word', version: 1 }))
       expect((await apply()).code).toBe(0)
-      for (const how of [[], ['--rollout']]) {
-        await world.write({ max: good, refusedAt: '${secret:push/word}' }, how.length > 0 ? rollout : {})
-        expect((await apply()).code).toBe(0)
-        expect(await secret('rotate', 'sh', ...how)).toMatchObject({
-          code: 5,
-          stdout: expect.stringContaining('taken back at staging, bj, sh · gz never had it'),
-        })
-        await expect.poll(inProcesses).toEqual(['one', 'one', 'one', 'one'])
-      }
+      expect(await secret('rotate', 'sh')).toMatchObject({
+        code: 5,
+        stdout: expect.stringMatching(/is bad, and stays: .*live at staging, bj, sh · gz never had it/s),
+      })
+      expect((await world.run('undo', 'push/word', '--site', 'all')).code).toBe(0)
+      await expect.poll(inProcesses).toEqual(['one', 'one', 'one', 'one'])
+      await world.write({ max: good, refusedAt: '${secret:push/word}' }, rollout)
+      expect((await apply()).code).toBe(0)
+      expect(await secret('rotate', 'sh', '--rollout')).toMatchObject({
+        code: 5,
+        stdout: expect.stringContaining('taken back at staging, bj, sh · gz never had it'),
+      })
+      await expect.poll(inProcesses).toEqual(['one', 'one', 'one', 'one'])
       await rm(join(world.dir, '_keeper/roles'), { recursive: true })
       const { code, stdout } = await secret('rotate', 'two')
       expect([code, ...inProcesses()]).toEqual([0, 'two', 'two', 'two', 'two'])

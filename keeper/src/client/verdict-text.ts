@@ -45,5 +45,5 @@ export function verdictText(
 }
 
 /** `the restart is bad: push/room: room-0: exited twice`, for a verdict that is final and not `good`. */
-export const orderVerdictText = (kind: 'restart' | 'drain', { state, role, reason }: Shown): string =>
+export const actionVerdictText = (kind: 'restart' | 'drain', { state, role, reason }: Shown): string =>
   oneLine([`the ${kind} is ${state === 'bad' ? 'bad' : 'inconclusive'}`, role, reason].filter(Boolean).join(': '))

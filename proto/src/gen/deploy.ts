@@ -1,6 +1,8 @@
 import type * as grpc from '@grpc/grpc-js';
 import type { MessageTypeDefinition } from '@grpc/proto-loader';
 
+import type { ActionRequest as _keeper_v1_ActionRequest, ActionRequest__Output as _keeper_v1_ActionRequest__Output } from './keeper/v1/ActionRequest.js';
+import type { ActionView as _keeper_v1_ActionView, ActionView__Output as _keeper_v1_ActionView__Output } from './keeper/v1/ActionView.js';
 import type { AgentAbility as _keeper_v1_AgentAbility, AgentAbility__Output as _keeper_v1_AgentAbility__Output } from './keeper/v1/AgentAbility.js';
 import type { AgentAnswer as _keeper_v1_AgentAnswer, AgentAnswer__Output as _keeper_v1_AgentAnswer__Output } from './keeper/v1/AgentAnswer.js';
 import type { AgentAnswerRequest as _keeper_v1_AgentAnswerRequest, AgentAnswerRequest__Output as _keeper_v1_AgentAnswerRequest__Output } from './keeper/v1/AgentAnswerRequest.js';
@@ -62,8 +64,6 @@ import type { KeptExit as _keeper_v1_KeptExit, KeptExit__Output as _keeper_v1_Ke
 import type { KeptExitList as _keeper_v1_KeptExitList, KeptExitList__Output as _keeper_v1_KeptExitList__Output } from './keeper/v1/KeptExitList.js';
 import type { LogsRequest as _keeper_v1_LogsRequest, LogsRequest__Output as _keeper_v1_LogsRequest__Output } from './keeper/v1/LogsRequest.js';
 import type { LogsResponse as _keeper_v1_LogsResponse, LogsResponse__Output as _keeper_v1_LogsResponse__Output } from './keeper/v1/LogsResponse.js';
-import type { OrderRequest as _keeper_v1_OrderRequest, OrderRequest__Output as _keeper_v1_OrderRequest__Output } from './keeper/v1/OrderRequest.js';
-import type { OrderView as _keeper_v1_OrderView, OrderView__Output as _keeper_v1_OrderView__Output } from './keeper/v1/OrderView.js';
 import type { PauseRolloutRequest as _keeper_v1_PauseRolloutRequest, PauseRolloutRequest__Output as _keeper_v1_PauseRolloutRequest__Output } from './keeper/v1/PauseRolloutRequest.js';
 import type { PlacementUsage as _keeper_v1_PlacementUsage, PlacementUsage__Output as _keeper_v1_PlacementUsage__Output } from './keeper/v1/PlacementUsage.js';
 import type { PlacementView as _keeper_v1_PlacementView, PlacementView__Output as _keeper_v1_PlacementView__Output } from './keeper/v1/PlacementView.js';
@@ -99,6 +99,8 @@ type SubtypeConstructor<Constructor extends new (...args: any) => any, Subtype> 
 export interface ProtoGrpcType {
   keeper: {
     v1: {
+      ActionRequest: MessageTypeDefinition<_keeper_v1_ActionRequest, _keeper_v1_ActionRequest__Output>
+      ActionView: MessageTypeDefinition<_keeper_v1_ActionView, _keeper_v1_ActionView__Output>
       AgentAbility: MessageTypeDefinition<_keeper_v1_AgentAbility, _keeper_v1_AgentAbility__Output>
       AgentAnswer: MessageTypeDefinition<_keeper_v1_AgentAnswer, _keeper_v1_AgentAnswer__Output>
       AgentAnswerRequest: MessageTypeDefinition<_keeper_v1_AgentAnswerRequest, _keeper_v1_AgentAnswerRequest__Output>
@@ -160,8 +162,6 @@ export interface ProtoGrpcType {
       KeptExitList: MessageTypeDefinition<_keeper_v1_KeptExitList, _keeper_v1_KeptExitList__Output>
       LogsRequest: MessageTypeDefinition<_keeper_v1_LogsRequest, _keeper_v1_LogsRequest__Output>
       LogsResponse: MessageTypeDefinition<_keeper_v1_LogsResponse, _keeper_v1_LogsResponse__Output>
-      OrderRequest: MessageTypeDefinition<_keeper_v1_OrderRequest, _keeper_v1_OrderRequest__Output>
-      OrderView: MessageTypeDefinition<_keeper_v1_OrderView, _keeper_v1_OrderView__Output>
       PauseRolloutRequest: MessageTypeDefinition<_keeper_v1_PauseRolloutRequest, _keeper_v1_PauseRolloutRequest__Output>
       PlacementUsage: MessageTypeDefinition<_keeper_v1_PlacementUsage, _keeper_v1_PlacementUsage__Output>
       PlacementView: MessageTypeDefinition<_keeper_v1_PlacementView, _keeper_v1_PlacementView__Output>

@@ -8780,9 +8780,9 @@ export const descriptor: object = {
          "requestType": "RestartRequest",
          "responseType": "RestartResponse"
         },
-        "Order": {
-         "requestType": "OrderRequest",
-         "responseType": "OrderView"
+        "Action": {
+         "requestType": "ActionRequest",
+         "responseType": "ActionView"
         },
         "Logs": {
          "requestType": "LogsRequest",
@@ -8964,7 +8964,7 @@ export const descriptor: object = {
          "type": "uint32",
          "id": 1
         },
-        "order": {
+        "verdictRevision": {
          "type": "uint64",
          "id": 2
         }
@@ -9141,13 +9141,13 @@ export const descriptor: object = {
          "type": "string",
          "id": 1
         },
-        "order": {
+        "verdictRevision": {
          "type": "uint64",
          "id": 2
         }
        }
       },
-      "OrderRequest": {
+      "ActionRequest": {
        "fields": {
         "namespace": {
          "type": "string",
@@ -9159,7 +9159,7 @@ export const descriptor: object = {
         }
        }
       },
-      "OrderView": {
+      "ActionView": {
        "fields": {
         "verdict": {
          "type": "ChangeVerdict",

@@ -88,7 +88,7 @@ export interface Methods {
     ChangeHost: { kind: 'unary'; request: import('./keeper/v1/ChangeHostRequest.js').ChangeHostRequest; response: import('./keeper/v1/ChangeHostResponse.js').ChangeHostResponse__Output }
     Placements: { kind: 'unary'; request: import('./keeper/v1/PlacementsRequest.js').PlacementsRequest; response: import('./keeper/v1/PlacementsResponse.js').PlacementsResponse__Output }
     Restart: { kind: 'unary'; request: import('./keeper/v1/RestartRequest.js').RestartRequest; response: import('./keeper/v1/RestartResponse.js').RestartResponse__Output }
-    Order: { kind: 'unary'; request: import('./keeper/v1/OrderRequest.js').OrderRequest; response: import('./keeper/v1/OrderView.js').OrderView__Output }
+    Action: { kind: 'unary'; request: import('./keeper/v1/ActionRequest.js').ActionRequest; response: import('./keeper/v1/ActionView.js').ActionView__Output }
     Logs: { kind: 'unary'; request: import('./keeper/v1/LogsRequest.js').LogsRequest; response: import('./keeper/v1/LogsResponse.js').LogsResponse__Output }
     Runs: { kind: 'unary'; request: import('./keeper/v1/RunsRequest.js').RunsRequest; response: import('./keeper/v1/RunsResponse.js').RunsResponse__Output }
     DataFolders: { kind: 'unary'; request: import('./keeper/v1/DataFoldersRequest.js').DataFoldersRequest; response: import('./keeper/v1/DataFoldersResponse.js').DataFoldersResponse__Output }

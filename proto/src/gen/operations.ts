@@ -3,6 +3,8 @@ import type { EnumTypeDefinition, MessageTypeDefinition } from '@grpc/proto-load
 
 import type { Ack as _keeper_v1_Ack, Ack__Output as _keeper_v1_Ack__Output } from './keeper/v1/Ack.js';
 import type { AckBatch as _keeper_v1_AckBatch, AckBatch__Output as _keeper_v1_AckBatch__Output } from './keeper/v1/AckBatch.js';
+import type { ActionRequest as _keeper_v1_ActionRequest, ActionRequest__Output as _keeper_v1_ActionRequest__Output } from './keeper/v1/ActionRequest.js';
+import type { ActionView as _keeper_v1_ActionView, ActionView__Output as _keeper_v1_ActionView__Output } from './keeper/v1/ActionView.js';
 import type { AddMemberRequest as _keeper_v1_AddMemberRequest, AddMemberRequest__Output as _keeper_v1_AddMemberRequest__Output } from './keeper/v1/AddMemberRequest.js';
 import type { AgentAbility as _keeper_v1_AgentAbility, AgentAbility__Output as _keeper_v1_AgentAbility__Output } from './keeper/v1/AgentAbility.js';
 import type { AgentAnswer as _keeper_v1_AgentAnswer, AgentAnswer__Output as _keeper_v1_AgentAnswer__Output } from './keeper/v1/AgentAnswer.js';
@@ -183,8 +185,6 @@ import type { Omission as _keeper_v1_Omission, Omission__Output as _keeper_v1_Om
 import type { Operation as _keeper_v1_Operation, Operation__Output as _keeper_v1_Operation__Output } from './keeper/v1/Operation.js';
 import type { OperationResult as _keeper_v1_OperationResult, OperationResult__Output as _keeper_v1_OperationResult__Output } from './keeper/v1/OperationResult.js';
 import type { OperationsClient as _keeper_v1_OperationsClient, OperationsDefinition as _keeper_v1_OperationsDefinition } from './keeper/v1/Operations.js';
-import type { OrderRequest as _keeper_v1_OrderRequest, OrderRequest__Output as _keeper_v1_OrderRequest__Output } from './keeper/v1/OrderRequest.js';
-import type { OrderView as _keeper_v1_OrderView, OrderView__Output as _keeper_v1_OrderView__Output } from './keeper/v1/OrderView.js';
 import type { ParkedSet as _keeper_v1_ParkedSet, ParkedSet__Output as _keeper_v1_ParkedSet__Output } from './keeper/v1/ParkedSet.js';
 import type { PathChange as _keeper_v1_PathChange, PathChange__Output as _keeper_v1_PathChange__Output } from './keeper/v1/PathChange.js';
 import type { PauseRolloutRequest as _keeper_v1_PauseRolloutRequest, PauseRolloutRequest__Output as _keeper_v1_PauseRolloutRequest__Output } from './keeper/v1/PauseRolloutRequest.js';
@@ -315,6 +315,8 @@ export interface ProtoGrpcType {
       Ack: MessageTypeDefinition<_keeper_v1_Ack, _keeper_v1_Ack__Output>
       AckBatch: MessageTypeDefinition<_keeper_v1_AckBatch, _keeper_v1_AckBatch__Output>
       AckState: EnumTypeDefinition
+      ActionRequest: MessageTypeDefinition<_keeper_v1_ActionRequest, _keeper_v1_ActionRequest__Output>
+      ActionView: MessageTypeDefinition<_keeper_v1_ActionView, _keeper_v1_ActionView__Output>
       AddMemberRequest: MessageTypeDefinition<_keeper_v1_AddMemberRequest, _keeper_v1_AddMemberRequest__Output>
       AgentAbility: MessageTypeDefinition<_keeper_v1_AgentAbility, _keeper_v1_AgentAbility__Output>
       AgentAnswer: MessageTypeDefinition<_keeper_v1_AgentAnswer, _keeper_v1_AgentAnswer__Output>
@@ -497,8 +499,6 @@ export interface ProtoGrpcType {
       Operation: MessageTypeDefinition<_keeper_v1_Operation, _keeper_v1_Operation__Output>
       OperationResult: MessageTypeDefinition<_keeper_v1_OperationResult, _keeper_v1_OperationResult__Output>
       Operations: SubtypeConstructor<typeof grpc.Client, _keeper_v1_OperationsClient> & { service: _keeper_v1_OperationsDefinition }
-      OrderRequest: MessageTypeDefinition<_keeper_v1_OrderRequest, _keeper_v1_OrderRequest__Output>
-      OrderView: MessageTypeDefinition<_keeper_v1_OrderView, _keeper_v1_OrderView__Output>
       ParkedSet: MessageTypeDefinition<_keeper_v1_ParkedSet, _keeper_v1_ParkedSet__Output>
       PathChange: MessageTypeDefinition<_keeper_v1_PathChange, _keeper_v1_PathChange__Output>
       PauseRolloutRequest: MessageTypeDefinition<_keeper_v1_PauseRolloutRequest, _keeper_v1_PauseRolloutRequest__Output>

@@ -24,7 +24,7 @@ export const rolloutLimits = {
   changeWatchMs: 60_000, // watch of a change that has no steps
   takeBackRelapseMs: 120_000, // after two take-backs of a config within this time, its files must drop each line that went back
   watchesListedMax: 100, // open verdicts that `keeper rollout` lists
-  orderWatchMaxMs: 86_400_000, // time beyond its watch after which an unfinished restart or drain is `inconclusive`
+  actionWatchMaxMs: 86_400_000, // time beyond its watch after which an unfinished restart or drain is `inconclusive`
   verdictsKeptMax: 2_000, // verdicts kept
   /** The leader looks less often at a watch of many processes, and at a verdict that is not good. */
   watchCheckMaxMs: 3_000,

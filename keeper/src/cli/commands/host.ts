@@ -10,7 +10,7 @@ import { parseDuration } from '../input/arguments.js'
 import { ago, paint } from '../output/output.js'
 import { warnIfStale } from '../output/stale.js'
 import { noteIfMixed, versionText } from '../output/versions-view.js'
-import { waitForDrain } from '../waiting/orders.js'
+import { waitForDrain } from '../waiting/actions.js'
 
 interface Options {
   reason: string
@@ -63,11 +63,11 @@ const changeCommand = (verb: string, description: string, result: string): Comma
         // The API and the JSON output call a removal `forget`.
         const action = verb === 'remove' ? 'forget' : verb
         const request = { namespace, name, action, reason, author: await authorOf() }
-        const { processes, order } = await client.call('deploy', 'ChangeHost', request)
+        const { processes, verdictRevision } = await client.call('deploy', 'ChangeHost', request)
         if (output.json) output.value({ host: name, action, processes })
         else output.line(`${name} ${result}`)
         if (verb !== 'drain' || wait === false) return ExitCode.done
-        return waitForDrain(context, { target: name, revision: order, timeoutMs })
+        return waitForDrain(context, { target: name, revision: verdictRevision, timeoutMs })
       }),
     )
 

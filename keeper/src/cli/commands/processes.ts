@@ -10,7 +10,7 @@ import { parseDuration, parseLabelOption, targetHelp } from '../input/arguments.
 import { confirmed } from '../input/confirm.js'
 import { refuseWaveOptions, skipOption, type WaveOptions, watchOption } from '../input/waves.js'
 import type { Several } from '../sites/several.js'
-import { waitForRestart } from '../waiting/orders.js'
+import { waitForRestart } from '../waiting/actions.js'
 import { waitForStop } from '../waiting/processes.js'
 import { printPeers } from './ps.js'
 
@@ -157,13 +157,13 @@ async function restart(
   const timeoutMs = options.timeout === undefined ? undefined : parseDuration('--timeout', options.timeout)
   const { length } = (await askRestart(context, target, options, { dryRun: true })).processes
   if (length > 1 && !(await confirmed(`Restart ${length} processes (${target})?`, options.yes))) return ExitCode.failed
-  const { processes, order } = await askRestart(context, target, options, { watchMs: wave?.watchMs ?? 0 })
+  const { processes, verdictRevision } = await askRestart(context, target, options, { watchMs: wave?.watchMs ?? 0 })
   if (output.json) output.value({ target, processes })
   else output.line(`${target} restarts · ${counted(processes)}`)
   if (options.wait === false) return ExitCode.done
   const code = await waitForRestart(context, {
     target,
-    revision: order,
+    revision: verdictRevision,
     timeoutMs: timeoutMs && timeoutMs + (wave?.watchMs ?? 0),
     ...wave,
   })

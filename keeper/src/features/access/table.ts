@@ -257,7 +257,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Deploy.Runs': reader,
   'Deploy.Restart': onTarget('command'),
   // Its handler hides the processes that the client may not read.
-  'Deploy.Order': { needs: ['command'] },
+  'Deploy.Action': { needs: ['command'] },
   'Deploy.Logs': onTarget('read'),
   'Deploy.Questions': on('agent', 'host'),
   'Deploy.Answer': on('agent', 'host'),

@@ -1,12 +1,12 @@
 import { once as onceEvent } from 'node:events'
 import type { LogPage, Used } from '@keeper/agent'
 import type {
+  ActionRequest__Output,
   ChangeHostRequest__Output,
   DataFoldersRequest__Output,
   DeployHandlers,
   LogsRequest__Output,
   LogsResponse,
-  OrderRequest__Output,
   PlacementsRequest__Output,
   PlacementsResponse,
   PlacementView,
@@ -26,12 +26,12 @@ import { commit } from '../../runtime/transact.js'
 import { type Caller, type Calls, uint } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
+import { actionView, watchAction } from './action-verdicts.js'
 import { changeData, listData } from './data-service.js'
 import { readFleet, readInstance } from './fleet.js'
 import { listRuns } from './job-runs.js'
 import { type LogSource, readLogPage } from './logs.js'
 import { maskOfInstance } from './masking.js'
-import { orderView, watchOrder } from './order-verdicts.js'
 import { pinOf } from './pins.js'
 import { plan } from './plan.js'
 import type { Questions } from './questions.js'
@@ -82,8 +82,8 @@ export function deployService(context: Context, all: Calls): DeployHandlers {
       return {}
     }),
     ChangeData: calls.unary((request, caller) => changeData(context, request, caller)),
-    Order: reading((_context, { revision }: OrderRequest__Output, { rights }) =>
-      orderView(member.store, uint('revision', revision), placementViews(context, '', rights), rights),
+    Action: reading((_context, { revision }: ActionRequest__Output, { rights }) =>
+      actionView(member.store, uint('revision', revision), placementViews(context, '', rights), rights),
     ),
     ChangeHost: calls.unary((request, caller) => once(context, changeHost, request, caller)),
     Restart: calls.unary((request, caller) => once(context, restart, request, caller)),
@@ -102,12 +102,12 @@ async function once<Request extends { author: string; reason: string }, Processe
   change: (tx: Tx, request: Request, moment: Moment, rights: Rights) => Ordered<Processes>,
   request: Request,
   caller: Caller,
-): Promise<{ processes: Processes; order: number }> {
+): Promise<{ processes: Processes; verdictRevision: number }> {
   const signed = { author: request.author || caller.principal, reason: request.reason.slice(0, limits.reasonBytesMax) }
   const { answer, revision } = await commit(context, caller, (tx) =>
     change(tx, { ...request, ...signed }, context.quorum.moment(), caller.rights),
   )
-  return { processes: answer.processes, order: answer.isWatched ? revision : 0 }
+  return { processes: answer.processes, verdictRevision: answer.isWatched ? revision : 0 }
 }
 
 /** The deployed instances of a target that the client may read, sorted by path; all for ''. */
@@ -225,7 +225,7 @@ function restart(
     ...(reason && { reason }),
     names: processes,
   })
-  return { processes, isWatched: watchOrder(tx, moment, { kind: 'restart', target, paths: processes }, watchMs) }
+  return { processes, isWatched: watchAction(tx, moment, { kind: 'restart', target, paths: processes }, watchMs) }
 }
 
 function changeHost(
@@ -255,6 +255,6 @@ function changeHost(
   )
   return {
     processes: placed.length,
-    isWatched: action === 'drain' && watchOrder(tx, moment, { kind: 'drain', target: name, paths }),
+    isWatched: action === 'drain' && watchAction(tx, moment, { kind: 'drain', target: name, paths }),
   }
 }

@@ -26,8 +26,8 @@ import type { RolloutConfigs } from '../config/types.js'
 import type { Platform } from '../feature.js'
 import type { NotHealthy, Rows } from '../processes/types.js'
 import type { Deployments } from '../rollout/types.js'
+import { ActionWatch } from './action-watch.js'
 import { ChangeWatch } from './change-watch.js'
-import { OrderWatch } from './order-watch.js'
 import type { Round, Watch } from './types.js'
 
 export interface WatchesOptions extends Pick<Platform, 'member' | 'clock' | 'quorum'> {
@@ -50,7 +50,7 @@ type News = Pick<VerdictRecord, 'result' | 'end'>
 
 function watchOf(store: StoreReader, watched: Watched): Watch | undefined {
   const { subject } = watched.record
-  if (subject.kind !== 'change') return new OrderWatch(store, watched.record, subject)
+  if (subject.kind !== 'change') return new ActionWatch(store, watched.record, subject)
   const set = changeSetAt(store, watched.revision)
   return set && new ChangeWatch(store, watched, set)
 }

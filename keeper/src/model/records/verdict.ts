@@ -47,7 +47,7 @@ export interface WatchedChange {
 }
 
 /** The restart or the drain that the same revision has ordered. Its first result is final. */
-export interface WatchedOrder extends Partial<Record<'isKept' | 'keptNames' | 'steppedRoles', never>> {
+export interface WatchedAction extends Partial<Record<'isKept' | 'keptNames' | 'steppedRoles', never>> {
   readonly kind: 'restart' | 'drain'
   readonly goesBack: false
   /** The target of the restart, or the drained host. */
@@ -61,7 +61,7 @@ export interface WatchedOrder extends Partial<Record<'isKept' | 'keptNames' | 's
 /** `/<ns>/verdict/<revision>`: written with its subject. Only the leader adds the result. */
 export interface VerdictRecord {
   readonly v: 1
-  readonly subject: WatchedChange | WatchedOrder
+  readonly subject: WatchedChange | WatchedAction
   readonly wallMs: number
   readonly watchMs: number
   /** The store epoch in which it began. */

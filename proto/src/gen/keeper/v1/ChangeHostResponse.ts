@@ -4,10 +4,10 @@ import type { Long } from '@grpc/proto-loader';
 
 export interface ChangeHostResponse {
   'processes'?: (number);
-  'order'?: (number | string | Long);
+  'verdictRevision'?: (number | string | Long);
 }
 
 export interface ChangeHostResponse__Output {
   'processes': (number);
-  'order': (string);
+  'verdictRevision': (string);
 }

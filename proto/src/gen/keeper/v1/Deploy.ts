@@ -2,6 +2,8 @@
 
 import type * as grpc from '@grpc/grpc-js'
 import type { MethodDefinition } from '@grpc/proto-loader'
+import type { ActionRequest as _keeper_v1_ActionRequest, ActionRequest__Output as _keeper_v1_ActionRequest__Output } from '../../keeper/v1/ActionRequest.js';
+import type { ActionView as _keeper_v1_ActionView, ActionView__Output as _keeper_v1_ActionView__Output } from '../../keeper/v1/ActionView.js';
 import type { AgentAnswerRequest as _keeper_v1_AgentAnswerRequest, AgentAnswerRequest__Output as _keeper_v1_AgentAnswerRequest__Output } from '../../keeper/v1/AgentAnswerRequest.js';
 import type { AgentAnswerResponse as _keeper_v1_AgentAnswerResponse, AgentAnswerResponse__Output as _keeper_v1_AgentAnswerResponse__Output } from '../../keeper/v1/AgentAnswerResponse.js';
 import type { AgentAsk as _keeper_v1_AgentAsk, AgentAsk__Output as _keeper_v1_AgentAsk__Output } from '../../keeper/v1/AgentAsk.js';
@@ -16,8 +18,6 @@ import type { HostsRequest as _keeper_v1_HostsRequest, HostsRequest__Output as _
 import type { HostsResponse as _keeper_v1_HostsResponse, HostsResponse__Output as _keeper_v1_HostsResponse__Output } from '../../keeper/v1/HostsResponse.js';
 import type { LogsRequest as _keeper_v1_LogsRequest, LogsRequest__Output as _keeper_v1_LogsRequest__Output } from '../../keeper/v1/LogsRequest.js';
 import type { LogsResponse as _keeper_v1_LogsResponse, LogsResponse__Output as _keeper_v1_LogsResponse__Output } from '../../keeper/v1/LogsResponse.js';
-import type { OrderRequest as _keeper_v1_OrderRequest, OrderRequest__Output as _keeper_v1_OrderRequest__Output } from '../../keeper/v1/OrderRequest.js';
-import type { OrderView as _keeper_v1_OrderView, OrderView__Output as _keeper_v1_OrderView__Output } from '../../keeper/v1/OrderView.js';
 import type { PlacementsRequest as _keeper_v1_PlacementsRequest, PlacementsRequest__Output as _keeper_v1_PlacementsRequest__Output } from '../../keeper/v1/PlacementsRequest.js';
 import type { PlacementsResponse as _keeper_v1_PlacementsResponse, PlacementsResponse__Output as _keeper_v1_PlacementsResponse__Output } from '../../keeper/v1/PlacementsResponse.js';
 import type { RestartRequest as _keeper_v1_RestartRequest, RestartRequest__Output as _keeper_v1_RestartRequest__Output } from '../../keeper/v1/RestartRequest.js';
@@ -26,6 +26,15 @@ import type { RunsRequest as _keeper_v1_RunsRequest, RunsRequest__Output as _kee
 import type { RunsResponse as _keeper_v1_RunsResponse, RunsResponse__Output as _keeper_v1_RunsResponse__Output } from '../../keeper/v1/RunsResponse.js';
 
 export interface DeployClient extends grpc.Client {
+  Action(argument: _keeper_v1_ActionRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ActionView__Output>): grpc.ClientUnaryCall;
+  Action(argument: _keeper_v1_ActionRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ActionView__Output>): grpc.ClientUnaryCall;
+  Action(argument: _keeper_v1_ActionRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ActionView__Output>): grpc.ClientUnaryCall;
+  Action(argument: _keeper_v1_ActionRequest, callback: grpc.requestCallback<_keeper_v1_ActionView__Output>): grpc.ClientUnaryCall;
+  action(argument: _keeper_v1_ActionRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ActionView__Output>): grpc.ClientUnaryCall;
+  action(argument: _keeper_v1_ActionRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ActionView__Output>): grpc.ClientUnaryCall;
+  action(argument: _keeper_v1_ActionRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ActionView__Output>): grpc.ClientUnaryCall;
+  action(argument: _keeper_v1_ActionRequest, callback: grpc.requestCallback<_keeper_v1_ActionView__Output>): grpc.ClientUnaryCall;
+  
   Answer(argument: _keeper_v1_AgentAnswerRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_AgentAnswerResponse__Output>): grpc.ClientUnaryCall;
   Answer(argument: _keeper_v1_AgentAnswerRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_AgentAnswerResponse__Output>): grpc.ClientUnaryCall;
   Answer(argument: _keeper_v1_AgentAnswerRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_AgentAnswerResponse__Output>): grpc.ClientUnaryCall;
@@ -80,15 +89,6 @@ export interface DeployClient extends grpc.Client {
   logs(argument: _keeper_v1_LogsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_LogsResponse__Output>): grpc.ClientUnaryCall;
   logs(argument: _keeper_v1_LogsRequest, callback: grpc.requestCallback<_keeper_v1_LogsResponse__Output>): grpc.ClientUnaryCall;
   
-  Order(argument: _keeper_v1_OrderRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_OrderView__Output>): grpc.ClientUnaryCall;
-  Order(argument: _keeper_v1_OrderRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_OrderView__Output>): grpc.ClientUnaryCall;
-  Order(argument: _keeper_v1_OrderRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_OrderView__Output>): grpc.ClientUnaryCall;
-  Order(argument: _keeper_v1_OrderRequest, callback: grpc.requestCallback<_keeper_v1_OrderView__Output>): grpc.ClientUnaryCall;
-  order(argument: _keeper_v1_OrderRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_OrderView__Output>): grpc.ClientUnaryCall;
-  order(argument: _keeper_v1_OrderRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_OrderView__Output>): grpc.ClientUnaryCall;
-  order(argument: _keeper_v1_OrderRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_OrderView__Output>): grpc.ClientUnaryCall;
-  order(argument: _keeper_v1_OrderRequest, callback: grpc.requestCallback<_keeper_v1_OrderView__Output>): grpc.ClientUnaryCall;
-  
   Placements(argument: _keeper_v1_PlacementsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PlacementsResponse__Output>): grpc.ClientUnaryCall;
   Placements(argument: _keeper_v1_PlacementsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_PlacementsResponse__Output>): grpc.ClientUnaryCall;
   Placements(argument: _keeper_v1_PlacementsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PlacementsResponse__Output>): grpc.ClientUnaryCall;
@@ -124,6 +124,8 @@ export interface DeployClient extends grpc.Client {
 }
 
 export interface DeployHandlers extends grpc.UntypedServiceImplementation {
+  Action: grpc.handleUnaryCall<_keeper_v1_ActionRequest__Output, _keeper_v1_ActionView>;
+  
   Answer: grpc.handleUnaryCall<_keeper_v1_AgentAnswerRequest__Output, _keeper_v1_AgentAnswerResponse>;
   
   ChangeData: grpc.handleUnaryCall<_keeper_v1_ChangeDataRequest__Output, _keeper_v1_ChangeDataResponse>;
@@ -136,8 +138,6 @@ export interface DeployHandlers extends grpc.UntypedServiceImplementation {
   
   Logs: grpc.handleUnaryCall<_keeper_v1_LogsRequest__Output, _keeper_v1_LogsResponse>;
   
-  Order: grpc.handleUnaryCall<_keeper_v1_OrderRequest__Output, _keeper_v1_OrderView>;
-  
   Placements: grpc.handleUnaryCall<_keeper_v1_PlacementsRequest__Output, _keeper_v1_PlacementsResponse>;
   
   Questions: grpc.handleServerStreamingCall<_keeper_v1_AgentQuestionsRequest__Output, _keeper_v1_AgentAsk>;
@@ -149,13 +149,13 @@ export interface DeployHandlers extends grpc.UntypedServiceImplementation {
 }
 
 export interface DeployDefinition extends grpc.ServiceDefinition {
+  Action: MethodDefinition<_keeper_v1_ActionRequest, _keeper_v1_ActionView, _keeper_v1_ActionRequest__Output, _keeper_v1_ActionView__Output>
   Answer: MethodDefinition<_keeper_v1_AgentAnswerRequest, _keeper_v1_AgentAnswerResponse, _keeper_v1_AgentAnswerRequest__Output, _keeper_v1_AgentAnswerResponse__Output>
   ChangeData: MethodDefinition<_keeper_v1_ChangeDataRequest, _keeper_v1_ChangeDataResponse, _keeper_v1_ChangeDataRequest__Output, _keeper_v1_ChangeDataResponse__Output>
   ChangeHost: MethodDefinition<_keeper_v1_ChangeHostRequest, _keeper_v1_ChangeHostResponse, _keeper_v1_ChangeHostRequest__Output, _keeper_v1_ChangeHostResponse__Output>
   DataFolders: MethodDefinition<_keeper_v1_DataFoldersRequest, _keeper_v1_DataFoldersResponse, _keeper_v1_DataFoldersRequest__Output, _keeper_v1_DataFoldersResponse__Output>
   Hosts: MethodDefinition<_keeper_v1_HostsRequest, _keeper_v1_HostsResponse, _keeper_v1_HostsRequest__Output, _keeper_v1_HostsResponse__Output>
   Logs: MethodDefinition<_keeper_v1_LogsRequest, _keeper_v1_LogsResponse, _keeper_v1_LogsRequest__Output, _keeper_v1_LogsResponse__Output>
-  Order: MethodDefinition<_keeper_v1_OrderRequest, _keeper_v1_OrderView, _keeper_v1_OrderRequest__Output, _keeper_v1_OrderView__Output>
   Placements: MethodDefinition<_keeper_v1_PlacementsRequest, _keeper_v1_PlacementsResponse, _keeper_v1_PlacementsRequest__Output, _keeper_v1_PlacementsResponse__Output>
   Questions: MethodDefinition<_keeper_v1_AgentQuestionsRequest, _keeper_v1_AgentAsk, _keeper_v1_AgentQuestionsRequest__Output, _keeper_v1_AgentAsk__Output>
   Restart: MethodDefinition<_keeper_v1_RestartRequest, _keeper_v1_RestartResponse, _keeper_v1_RestartRequest__Output, _keeper_v1_RestartResponse__Output>

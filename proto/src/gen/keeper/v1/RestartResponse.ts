@@ -4,10 +4,10 @@ import type { Long } from '@grpc/proto-loader';
 
 export interface RestartResponse {
   'processes'?: (string)[];
-  'order'?: (number | string | Long);
+  'verdictRevision'?: (number | string | Long);
 }
 
 export interface RestartResponse__Output {
   'processes': (string)[];
-  'order': (string);
+  'verdictRevision': (string);
 }

@@ -1,11 +1,11 @@
 /** Waits for the keepers' verdict on a restart or a drain. */
 
-import type { OrderView__Output } from '@keeper/proto'
+import type { ActionView__Output } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../base/errors.js'
 import { untilFinished } from './placements.js'
 import type { ClientContext, Unfinished } from './types.js'
 
-export interface OrderWait {
+export interface ActionWait {
   readonly timeoutMs: number | undefined
   /** For how long the keepers may be silent. Default: for ever. */
   readonly silentMs?: number | undefined
@@ -15,19 +15,19 @@ export interface OrderWait {
 
 export interface Awaited {
   /** The last answer. Its verdict is still `pending` after an interrupt, or with a `timeout`. */
-  readonly view: OrderView__Output | undefined
+  readonly view: ActionView__Output | undefined
   readonly timeout?: KeeperError
 }
 
-export async function awaitOrder(
+export async function awaitAction(
   context: ClientContext,
   revision: string,
-  { timeoutMs, silentMs, watched }: OrderWait,
+  { timeoutMs, silentMs, watched }: ActionWait,
 ): Promise<Awaited> {
   const { client, namespace } = context
-  let view: OrderView__Output | undefined
+  let view: ActionView__Output | undefined
   const unfinished = async (): Promise<readonly Unfinished[]> => {
-    view = await client.call('deploy', 'Order', { namespace, revision })
+    view = await client.call('deploy', 'Action', { namespace, revision })
     if (view.verdict?.state !== 'pending') return []
     const left = [...view.unfinished, ...view.sick]
     return left.length > 0 ? left : [watched]

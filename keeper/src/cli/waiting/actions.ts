@@ -1,20 +1,20 @@
 /** Waits for the verdict on `keeper restart` or `keeper host drain`, prints it, and chooses the exit code. */
 
-import type { OrderView__Output, PlacementView__Output } from '@keeper/proto'
+import type { ActionView__Output, PlacementView__Output } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { spokenDuration } from '../../base/times.js'
-import { awaitOrder, type OrderWait } from '../../client/orders.js'
+import { type ActionWait, awaitAction } from '../../client/actions.js'
 import { placementsOf } from '../../client/placements.js'
-import { orderVerdictText } from '../../client/verdict-text.js'
+import { actionVerdictText } from '../../client/verdict-text.js'
 import type { Output } from '../output/output.js'
 import type { Context } from '../types.js'
 import { exitCodeOfWait } from './change.js'
 import { interrupted } from './processes.js'
 
-export interface Order extends Omit<OrderWait, 'watched'> {
+export interface Action extends Omit<ActionWait, 'watched'> {
   /** The target of the restart, or the drained host. */
   readonly target: string
   /** From the keepers' answer. It is 0 if they store no verdict. */
@@ -38,9 +38,9 @@ function printProcesses({ error, siteOption }: Output, heading: string, some: Vi
 }
 
 /** Resolves with the exit code. Rejects with E_TIMEOUT. */
-async function waitForOrder(context: Context, kind: Kind, order: Order): Promise<number> {
+async function waitForAction(context: Context, kind: Kind, action: Action): Promise<number> {
   const { output } = context
-  const { target, revision, watchMs } = order
+  const { target, revision, watchMs } = action
   const ps = `keeper ps${output.siteOption}`
   if (Number(revision) === 0) {
     output.error(
@@ -49,29 +49,29 @@ async function waitForOrder(context: Context, kind: Kind, order: Order): Promise
     return exitCodeOfWait.inconclusive
   }
   const watched = { name: target, state: `is watched${watchMs ? ` for ${spokenDuration(watchMs)}` : ''}`, reason: '' }
-  const { view, timeout } = await awaitOrder(context, revision, { ...order, watched })
-  const { verdict, unfinished = [], sick = [] }: Partial<OrderView__Output> = view ?? {}
+  const { view, timeout } = await awaitAction(context, revision, { ...action, watched })
+  const { verdict, unfinished = [], sick = [] }: Partial<ActionView__Output> = view ?? {}
   const isPending = !verdict || verdict.state === 'pending'
   if (isPending && !timeout) return interrupted(context)
   printProcesses(output, `sick before the ${kind}, and not up:`, sick)
   if (verdict?.state === 'good') return ExitCode.done
-  if (!isPending) output.error(orderVerdictText(kind, verdict))
+  if (!isPending) output.error(actionVerdictText(kind, verdict))
   printProcesses(output, 'not done, and the keepers continue:', unfinished)
   if (timeout) throw timeout
   return exitCodeOfWait[verdict?.state === 'bad' ? 'bad' : 'inconclusive']
 }
 
-export const waitForRestart = (context: Context, order: Order): Promise<number> =>
-  waitForOrder(context, 'restart', order)
+export const waitForRestart = (context: Context, action: Action): Promise<number> =>
+  waitForAction(context, 'restart', action)
 
 const namesOf = (some: Views): string => briefList(some.map(({ name }) => name))
 
 /** As `waitForRestart`. It rejects with E_CONFLICT if the host is resumed, or if a process with data still runs there. */
-export async function waitForDrain(context: Context, order: Order): Promise<number> {
+export async function waitForDrain(context: Context, action: Action): Promise<number> {
   const { client, namespace, output } = context
-  const { target: host } = order
-  const code = await waitForOrder(context, 'drain', order)
-  if (context.signal.aborted || Number(order.revision) === 0) return code
+  const { target: host } = action
+  const code = await waitForAction(context, 'drain', action)
+  if (context.signal.aborted || Number(action.revision) === 0) return code
   const here = await placementsOf(context, `host=${host}`)
   const left = here.filter(({ dataHost, state }) => dataHost !== host || state !== 'stopped')
   const { hosts } = await client.call('deploy', 'Hosts', { namespace })

@@ -4,13 +4,13 @@ import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { currentRun, instanceOf, type Process, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
-import type { VerdictRecord, WatchedOrder } from '../../model/records/verdict.js'
+import type { VerdictRecord, WatchedAction } from '../../model/records/verdict.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { restartMsOf } from '../../model/role.js'
 import { StatusReader } from '../../model/status/read.js'
+import { hasObeyed } from '../../model/verdict/action.js'
 import { OldProblems } from '../../model/verdict/harm.js'
 import type { Scene } from '../../model/verdict/look.js'
-import { hasObeyed } from '../../model/verdict/order.js'
 import type { WatchProgress } from '../../model/verdict/told.js'
 import { Trial } from '../../model/verdict/trial.js'
 import { type Finding, runsNothing, type Witness } from '../../model/verdict/types.js'
@@ -24,20 +24,20 @@ const about = (path: string, cause: Finding['cause'], reason: string, isDoubt = 
   reason: `${instanceOf(path)}: ${reason}`,
 })
 
-export class OrderWatch implements Watch {
+export class ActionWatch implements Watch {
   readonly names = new Set<string>()
   /** Empty for the shortest watch. That goes by the records alone, and so waits for no heartbeat or metric. */
   readonly tracked: ReadonlySet<string>
   readonly #record: VerdictRecord
-  readonly #order: WatchedOrder
+  readonly #action: WatchedAction
   readonly #sick: ReadonlySet<string>
   readonly #trial: Trial
 
-  constructor(store: StoreReader, record: VerdictRecord, order: WatchedOrder) {
-    this.tracked = new Set(record.watchMs > limits.waitSteadyMs ? order.paths : [])
+  constructor(store: StoreReader, record: VerdictRecord, action: WatchedAction) {
+    this.tracked = new Set(record.watchMs > limits.waitSteadyMs ? action.paths : [])
     this.#record = record
-    this.#order = order
-    this.#sick = new Set(order.sick)
+    this.#action = action
+    this.#sick = new Set(action.sick)
     this.#trial = new Trial(new OldProblems(store, record.wallMs))
   }
 
@@ -51,7 +51,7 @@ export class OrderWatch implements Watch {
     const scene: Scene =
       this.tracked.size > 0 ? round : { ...round, rows: undefined, statuses: new StatusReader(store, moment) }
     // An instance has no placement once its role's count is smaller.
-    const all = this.#order.paths.map((path) => scene.statuses.processAt(path)).filter(({ placement }) => placement)
+    const all = this.#action.paths.map((path) => scene.statuses.processAt(path)).filter(({ placement }) => placement)
     const byRole = groupBy(
       all.filter((one) => this.#mustComeUp(one)),
       ({ path }) => roleOf(path),
@@ -64,14 +64,16 @@ export class OrderWatch implements Watch {
       ...all.flatMap((one) => (this.#mustComeUp(one) ? [] : (this.#awaited(round, one) ?? []))),
     ]
     const restartMs = Math.max(0, ...all.map(({ path }) => restartMsOf(scene.statuses.roleAt(path))))
+    // Progress extends a process's drain and start, and a job leaves its host only when its attempt has ended.
+    const isMoving = all.some((one) => one.placement?.job?.isDue || scene.statuses.of(one).health.state === 'starting')
     const judged = this.#trial.judge(scene, {
       watchMs,
       // No values are on trial, so a healthy standby is as good as a holder.
       witnesses: witnesses.flatMap((one) =>
         one.says === 'well' && runsNothing(one) ? [] : { ...one, isStandby: runsNothing(one) },
       ),
-      // A process that exits once starts a second time. A job's run takes as long as it takes.
-      deadlineMs: all.some(({ placement }) => placement?.job?.isDue) ? undefined : 2 * (watchMs + restartMs),
+      // A process that exits once is watched a second time.
+      deadlineMs: isMoving ? undefined : 2 * watchMs + restartMs,
       fault: open.find(({ cause }) => cause === 'failed'),
       obstacle: open.find(({ isDoubt }) => isDoubt) ?? open[0],
     })
@@ -81,7 +83,7 @@ export class OrderWatch implements Watch {
 
   /** A drain asks only that a sick or stopped process leaves. A job is judged by its run. */
   #mustComeUp({ path, placement, stopped }: Process): boolean {
-    return !placement?.job && (this.#order.kind === 'restart' || (!stopped && !this.#sick.has(path)))
+    return !placement?.job && (this.#action.kind === 'restart' || (!stopped && !this.#sick.has(path)))
   }
 
   #hear(scene: Scene, { waitOf }: Round, role: string, some: readonly Process[]): Witness[] {
@@ -97,26 +99,28 @@ export class OrderWatch implements Watch {
         startMs: statuses.roleAt(role).startMs,
         hasRoleFile: false,
         awaitsHosts: true,
-        hasProgram: (process) => hasObeyed(this.#order, process),
+        hasProgram: (process) => hasObeyed(this.#action, process),
         unhealthy: Object.fromEntries(sick.map(({ path }) => [instanceOf(path), undefined])),
       },
     })
   }
 
-  /** What the order still awaits of a process that need not come up, or why its run has failed. */
-  #awaited({ waitOf, statuses }: Round, process: Process): Finding | undefined {
+  /** What the action still awaits of a process that need not come up, or why its run has failed. */
+  #awaited({ waitOf, statuses, moment }: Round, process: Process): Finding | undefined {
     const { path, placement, stopped } = process
     const wait = waitOf(path)
-    if (!hasObeyed(this.#order, process))
+    if (!hasObeyed(this.#action, process))
       return about(path, 'blocked', wait?.why ?? 'it is not its turn yet', wait?.isBlocked)
-    if (this.#order.kind === 'drain' || !placement?.job) return undefined
+    if (this.#action.kind === 'drain' || !placement?.job) return undefined
     const { isDue, last } = placement.job
     const { health } = statuses.of(process)
     if (stopped) return about(path, 'no-evidence', health.reason, true)
     // The next firing may have begun since.
     if (isDue && (last?.firingWallMs ?? 0) < this.#record.wallMs) {
-      const isDown = health.state === 'unhealthy' && currentRun(process)?.state !== 'running'
-      return about(path, 'arriving', health.reason || 'its run goes on', isDown)
+      const run = currentRun(process)
+      if (health.state === 'healthy' && run && moment.nowMs - run.sinceWallMs >= this.#record.watchMs) return undefined
+      const isDown = health.state === 'unhealthy' && run?.state !== 'running'
+      return about(path, 'arriving', health.reason || 'its run has just begun', isDown)
     }
     return last && last.result !== 'succeeded' && last.result !== 'stopped'
       ? about(path, 'failed', `its run did not succeed: ${last.reason}`)
@@ -125,11 +129,11 @@ export class OrderWatch implements Watch {
 
   /** Why the leader stops waiting, though the trial would go on. */
   #earlyEnd({ store, moment }: Round, all: readonly Process[], { reason }: Finding): Finding | undefined {
-    const { kind, target } = this.#order
+    const { kind, target } = this.#action
     const isResumed = kind === 'drain' && !readRecord(store, DEFAULT_NAMESPACE, 'host', target)?.record.drained
     if (isResumed && all.some(({ placement }) => placement?.host === target && !placement.leaving))
       return { cause: 'blocked', role: '', reason: `${target} is no longer drained` }
     const { wallMs, watchMs } = this.#record
-    return moment.nowMs - wallMs > watchMs + limits.orderWatchMaxMs ? { cause: 'overdue', reason } : undefined
+    return moment.nowMs - wallMs > watchMs + limits.actionWatchMaxMs ? { cause: 'overdue', reason } : undefined
   }
 }

@@ -11,8 +11,8 @@ async function open(more = '') {
   }
   const deployed = await openDeployed(`${more}deploy: { count: 3, command: [room, v1] }`, { onStart })
   const { fleet } = deployed
-  await fleet.pass(limits.changeWatchMs + 15_000)
-  const view = ({ order }) => fleet.ask('deploy', 'Order', { revision: order })
+  await fleet.until('the first verdict', () => readOpenVerdicts(fleet.store).length === 0)
+  const view = async ([{ verdictRevision }]) => (await fleet.ask('deploy', 'Action', { revision: verdictRevision }))[0]
   return Object.assign(scene, deployed, {
     view,
     restart: (target = 'push/room', watchMs = 0) => fleet.ask('deploy', 'Restart', { target, watchMs }),
@@ -104,11 +104,10 @@ test('a drain that cannot go on ends at its deadline', async () => {
 })
 
 test('a standby counts as up', async () => {
-  const fleetOf = await openDeployed('slots: 1\ndeploy: { count: 3, command: [room, v1] }', { count: 1 })
-  const { fleet } = fleetOf
-  await fleet.pass(limits.changeWatchMs + 15_000)
-  const standby = [0, 1, 2].find((at) => !fleetOf.room(at))
-  const { order } = await fleet.ask('deploy', 'Restart', { target: `room-${standby}` })
+  const scene = await openDeployed('slots: 1\ndeploy: { count: 3, command: [room, v1] }', { count: 1 })
+  const { fleet } = scene
+  const standby = [0, 1, 2].find((at) => !scene.room(at))
+  const [{ verdictRevision }] = await fleet.ask('deploy', 'Restart', { target: `room-${standby}` })
   await fleet.pass(10_000)
-  expect((await fleet.ask('deploy', 'Order', { revision: order })).verdict.state).toBe('good')
+  expect((await fleet.ask('deploy', 'Action', { revision: verdictRevision }))[0].verdict.state).toBe('good')
 })

@@ -1,13 +1,13 @@
-/** Begins the watch of a restart or a drain, and shows its verdict. `features/verdicts/order-watch.ts` judges. */
+/** Begins the watch of a restart or a drain, and shows its verdict. `features/verdicts/action-watch.ts` judges. */
 
-import type { OrderView, PlacementView } from '@keeper/proto'
+import type { ActionView, PlacementView } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Moment } from '../../model/health.js'
 import { currentRun, readProcess } from '../../model/process.js'
-import type { WatchedOrder } from '../../model/records/verdict.js'
+import type { WatchedAction } from '../../model/records/verdict.js'
 import { StatusReader } from '../../model/status/read.js'
-import { hasObeyed } from '../../model/verdict/order.js'
+import { hasObeyed } from '../../model/verdict/action.js'
 import { readWatched, storesVerdicts, writeWatch } from '../../model/verdict/stored.js'
 import { verdictAt } from '../../model/verdict/told.js'
 import { verdictOnWire } from '../../model/verdict/trial.js'
@@ -16,15 +16,15 @@ import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 
 /** Returns false if the keepers store no verdicts yet. */
-export function watchOrder(
+export function watchAction(
   tx: Tx,
   moment: Moment,
-  order: Pick<WatchedOrder, 'kind' | 'target' | 'paths'>,
+  action: Pick<WatchedAction, 'kind' | 'target' | 'paths'>,
   watchMs = 0,
 ): boolean {
   if (!storesVerdicts(tx.store, tx.namespace)) return false
   const statuses = new StatusReader(tx.store, moment)
-  const sick = order.paths.filter((path) => {
+  const sick = action.paths.filter((path) => {
     const process = statuses.processAt(path)
     const isSick = statuses.of(process).health.state === 'unhealthy' || currentRun(process)?.state === 'backoff'
     return isSick && !process.placement?.job
@@ -32,24 +32,24 @@ export function watchOrder(
   writeWatch(tx, {
     wallMs: tx.wallMs,
     watchMs: Math.min(Math.max(watchMs, limits.waitSteadyMs), limits.waveWatchMsMax),
-    subject: { ...order, sick, goesBack: false },
+    subject: { ...action, sick, goesBack: false },
   })
   return true
 }
 
 /** `views` are the placements that the client may read. Throws E_NOT_FOUND. */
-export function orderView(
+export function actionView(
   store: StoreReader,
   revision: number,
   views: readonly PlacementView[],
   rights: Rights,
-): OrderView {
-  const order = readWatched(store, revision)?.record.subject
+): ActionView {
+  const action = readWatched(store, revision)?.record.subject
   const told = verdictAt(store, revision, { watches: {}, steps: {} })
-  if (!told || !order || order.kind === 'change')
+  if (!told || !action || action.kind === 'change')
     throw new KeeperError('E_NOT_FOUND', `no restart or drain of r${revision} is known`)
-  const paths = new Set(order.paths)
-  const wasSick = new Set(order.sick)
+  const paths = new Set(action.paths)
+  const wasSick = new Set(action.sick)
   const unfinished: PlacementView[] = []
   const sick: PlacementView[] = []
   for (const view of views) {
@@ -57,9 +57,9 @@ export function orderView(
     if (!paths.has(path)) continue
     const process = readProcess(store, path)
     const job = process.placement?.job
-    const isExcused = order.kind === 'drain' && (job || process.stopped)
-    const isBack = job ? !job.isDue : view.up
-    if (!hasObeyed(order, process)) unfinished.push(view)
+    const isExcused = action.kind === 'drain' && (job || process.stopped)
+    const isBack = view.up || job?.isDue === false
+    if (!hasObeyed(action, process)) unfinished.push(view)
     else if (!isBack && !isExcused) (wasSick.has(path) ? sick : unfinished).push(view)
   }
   // The reason may quote a process.

@@ -2,12 +2,12 @@
 
 import type { Long } from '@grpc/proto-loader';
 
-export interface OrderRequest {
+export interface ActionRequest {
   'namespace'?: (string);
   'revision'?: (number | string | Long);
 }
 
-export interface OrderRequest__Output {
+export interface ActionRequest__Output {
   'namespace': (string);
   'revision': (string);
 }
