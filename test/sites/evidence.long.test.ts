@@ -8,7 +8,7 @@ import { World } from './world.js'
 describe.skipIf(noCertificates())('the evidence of a wave', () => {
   let world: World
   const staging = () => world.site('staging')
-  const applyByHand = () => staging().command('apply', world.dir, '--source', 'config', '--wait')
+  const applyByHand = (...more) => staging().command('apply', world.dir, '--source', 'config', '--wait', ...more)
   const harm = (some) => {
     for (const one of some)
       one.health(() => staging().rooms[0].value.max !== 2 && staging().rooms[0].value.password !== 'bad-value')
@@ -37,6 +37,24 @@ describe.skipIf(noCertificates())('the evidence of a wave', () => {
     await world.write({ max: 2 })
     await applyByHand()
     await failsInTheWatch(world.applyAll, staging().processes)
+    expect(await world.live()).toEqual([1, 1])
+  })
+
+  test('the keepers go on watching without the command, and a second run watches nothing again', async () => {
+    await world.write({ max: 2 })
+    const running = world.start(...world.applyAll, '--watch', '3s')
+    await until('the watch', () => running.stderr.includes('watching'))
+    await running.kill()
+    const second = world.start(...world.applyAll, '--watch', '10m')
+    await until('the next wave', () => second.stderr.includes('watching bj'))
+    expect(second.stdout).toMatch(/staging .*good since an earlier run/)
+  })
+
+  test('a site at which the role is stopped is inconclusive', async () => {
+    await staging().command('stop', 'push/room', '--yes')
+    await world.write({ max: 2 })
+    const { code, stdout } = await world.run(...world.applyAll)
+    expect([code, stdout]).toEqual([6, expect.stringMatching(/r\d+ is inconclusive, and stays: .*stopped by/)])
     expect(await world.live()).toEqual([2, 1])
   })
 
@@ -48,27 +66,27 @@ describe.skipIf(noCertificates())('the evidence of a wave', () => {
 
   test('the victims of those files do not count as sick before', async () => {
     await world.write({ max: 2 })
-    await applyByHand()
+    await applyByHand('--now')
     await harmMost()
     const { code, stdout } = await world.run(...world.applyAll)
     expect(stdout).not.toContain('sick before')
     expect([code, await world.live()]).toEqual([5, [2, 1]])
   })
 
-  test('the next commits do not carry interrupted waves past their victims, until one is the cure', async () => {
+  test('the next commits do not carry a kept change past its victims, until one is the cure', async () => {
     await world.write({ max: 2 })
-    const running = world.start(...world.applyAll, '--watch', '10m')
-    await until('the watch', () => running.stderr.includes('watching'))
-    await running.kill()
-    await harmMost()
-    for (const room of [{ max: 2 }, { max: 2, pool: 1 }]) {
-      await world.write(room, { 'push/other.yaml': 'a: 1\n' })
-      expect(await world.run(...world.applyAll)).toMatchObject({
-        code: 5,
-        stdout: expect.stringMatching(/the earlier (r\d+).*keeper undo \1 --site staging\n$/s),
-      })
-      expect(await world.live()).toEqual([2, 1])
-    }
+    await failsInTheWatch([...world.applyAll, '--keep'], staging().processes.slice(1))
+    await world.write({ max: 2 }, { 'push/other.yaml': 'a: 1\n' })
+    expect(await world.run(...world.applyAll)).toMatchObject({
+      code: 5,
+      stdout: expect.stringMatching(/the earlier (r\d+) is bad, and stays: .*keeper undo \1 --site staging\n/),
+    })
+    await world.write({ max: 2, pool: 1 })
+    expect(await world.run(...world.applyAll)).toMatchObject({
+      code: 6,
+      stdout: expect.stringContaining('it has not cured room-1, room-2'),
+    })
+    expect(await world.live()).toEqual([2, 1])
     await world.publish({ max: 3 })
     await world.allHave(3)
   })

@@ -86,7 +86,7 @@ describe.skipIf(noCertificates())('waves that are interrupted', () => {
     const { code, stdout } = await world.run(...world.applyAll)
     expect({ code, stdout }).toMatchObject({
       code: 0,
-      stdout: expect.stringMatching(/staging .*good in an earlier run\nwave 2 /),
+      stdout: expect.stringMatching(/staging .*good since an earlier run\nwave 2 /),
     })
     expect(await countAt('staging')).toBe(before + 1)
     await world.allHave(2)

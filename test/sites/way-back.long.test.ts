@@ -79,11 +79,11 @@ describe.skipIf(noCertificates())('the way back in waves', () => {
 
   test('waves say that a site has the bad files from an apply of its own', async () => {
     await world.write({ max: good + 1, refusedAt: 'staging' })
-    await world.site('staging').command('apply', world.dir, '--source', 'config')
+    await world.site('staging').command('apply', world.dir, '--source', 'config', '--now')
     expect(await apply()).toMatchObject({
       code: 5,
       stdout: expect.stringMatching(
-        /live at staging by an earlier change · bj never had it\n.*keeper undo r\d+ --site staging/,
+        /keeper undo r\d+ --site staging\n.*live at staging by an earlier change · bj never had it/s,
       ),
     })
   })
@@ -163,7 +163,7 @@ describe.skipIf(noCertificates())('the way back in waves', () => {
     const noted = { code: 0, stderr: expect.stringContaining('--rollout sends it by the steps of push/room') }
     expect(await put('two', 'staging')).toMatchObject(noted)
     expect(await put('bj', ...everywhere, '--skip', 'bj')).toMatchObject(noted)
-    expect(await put('bj', ...everywhere)).toMatchObject({ code: 5 })
+    expect(await put('bj', ...everywhere, '--rollout')).toMatchObject({ code: 5 })
     expect(world.sites.map(({ rooms }) => rooms[0].value.refusedAt)).toEqual(['bj', 'one'])
   })
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { earlierAt } from './earlier.js'
+import { earlierAt, failedAt } from './earlier.js'
 
 const OWN = 'aaaaaaaaaaaa-1'
 const set = (id, names, more = {}) => ({ id, names, removed: [], action: 'apply', source: 'config', ...more })
@@ -22,4 +22,13 @@ test.each([
       .map(({ id, names }) => `${id}:${names}`)
       .join(' '),
   ).toBe(expected)
+})
+
+test.each([
+  ['counts behind a later edit', [set(OWN, ['a']), set('x', ['a'], { isDoubted: true })], 'x'],
+  ['does not count once it is undone', [set('x', ['a'], { isDoubted: true, undone: true })], undefined],
+  ['does not count if later sites have its configs', [set('x', ['c'], { isDoubted: true })], undefined],
+  ['ends with finished waves', [set('y', ['a'], { waveEnded: true }), set('x', ['a'], { isDoubted: true })], undefined],
+])('a failed publish %s', (_, sets, expected) => {
+  expect(failedAt(sets, passage)?.id).toBe(expected)
 })

@@ -32,3 +32,14 @@ export function earlierAt(
     return own.length === 0 || isSettled ? [] : { ...set, names: own, removed: [] }
   })
 }
+
+/**
+ * The newest publish since the last finished waves that has failed and stayed, if later sites lack one of its configs.
+ * Its victims count as sick before the next edit, so a `good` verdict on that edit does not show that it is the cure.
+ */
+export function failedAt(sets: readonly ChangeSet[], { id, subject, lacking }: Passage): ChangeSet | undefined {
+  const isFailed = (set: ChangeSet): boolean =>
+    set.isDoubted && !set.undone && set.id !== id && namesOf(set).some((name) => lacking.includes(name))
+  const found = sets.find((set) => subjectOf(set) === subject && (set.waveEnded || isFailed(set)))
+  return found?.waveEnded ? undefined : found
+}

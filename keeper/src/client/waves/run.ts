@@ -9,7 +9,7 @@ import type { Sites } from '../sites/sites.js'
 import type { Change, Checked } from './change.js'
 import { type Check, checkEverywhere } from './check.js'
 import { type Decision, decide, hasEnded, isKept } from './decision.js'
-import { earlierAt } from './earlier.js'
+import { earlierAt, failedAt } from './earlier.js'
 import { type Revertible, revertEverywhere } from './revert.js'
 import { asStop, failureIn, resultOf, Stop, WaveSite, type WaveTerms } from './site.js'
 import { takeBack } from './take-back.js'
@@ -146,6 +146,7 @@ class Run implements RunState {
       const { history, stalled = [] } = this.#seen(site)
       const all = earlierAt(history.sets, this.#checked(site), passage)
       site.earlier = all.filter((set) => !stalled.some(({ id }) => id === set.id))
+      site.failed = failedAt(history.sets, passage)
     }
     // Keepers of 0.14.0 store no verdict, and would watch a wave that has passed again.
     await this.#pass(sites, { ...this.#plan, ...(isPassed && { watchMs: 0 }) })

@@ -2,6 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ChangeVerdict__Output, FollowView__Output, PendingSet__Output } from '@keeper/proto'
+import { briefList } from '../../base/brief-list.js'
 import { asKeeperError, type KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
@@ -125,6 +126,8 @@ export class WaveSite {
   sickShare = 0
   /** The earlier publishes that its wave passes on. */
   earlier: readonly ChangeSet[] = []
+  /** As `failedAt` finds it. */
+  failed: ChangeSet | undefined
 
   constructor(
     context: SiteClient,
@@ -263,6 +266,11 @@ export class WaveSite {
       await this.#untilGood({ ...terms, watchMs: set ? 0 : terms.watchMs, changed, earlier }, signal)
     }
     this.said = said
+    const sick = typeof said === 'object' ? said.view.settling?.skipped.filter(({ wasSick }) => wasSick) : undefined
+    if (!this.failed || !sick?.length || terms.wait.share < 1) return
+    const victims = briefList(sick.map(({ instance }) => instance))
+    const message = `it has not cured ${victims} after the earlier r${this.failed.revision} · a share such as --wait 90% allows for that`
+    throw new Stop(this, 'halt', 'inconclusive', message)
   }
 
   async #untilGood(followed: Followed, signal: AbortSignal): Promise<void> {
@@ -276,7 +284,7 @@ export class WaveSite {
       for (let pauseMs: number = limits.waveFirstPollMs; ; pauseMs = Math.min(2 * pauseMs, limits.wavePollMs)) {
         const { view, verdict, isEarly } = await this.#ask(followed)
         const rollouts = this.history.rollouts.filter((one) => one.revision === changed.revision && isInProgress(one))
-        const isWatching = isEarly || verdict.cause === 'watching' || isInLastWatch(rollouts, watchMs)
+        const isWatching = isEarly || (rollouts[0] ? isInLastWatch(rollouts, watchMs) : verdict.cause === 'watching')
         const now = performance.now()
         if (isWatching && watchedAt === undefined && watchMs > 0)
           this.notify({ kind: 'watching', leftMs: (followed.earlier[0] && verdict.watchLeftMs) || watchMs })
@@ -362,7 +370,6 @@ export class WaveSite {
 /** True while all these rollouts are well in their last step, and that has the wave's watch. */
 const isInLastWatch = (rollouts: History['rollouts'], watchMs: number): boolean =>
   watchMs > 0 &&
-  rollouts.length > 0 &&
   rollouts.every((one) => one.step === one.steps && one.watchMs === watchMs && one.verdict?.cause === 'watching')
 
 /** The Stop for anything that a step at a site has thrown. */

@@ -48,7 +48,7 @@ test.each(['restart', 'drain'])('a %s is bad if a process keeps exiting, and not
   scene.crashes = () => true
   const answer = await (kind === 'restart' ? scene.restart() : scene.drain(host))
   const { verdict } = await scene.ended(answer)
-  expect(verdict).toMatchObject({ state: 'bad', fate: 'stays', reason: expect.stringContaining('exited twice') })
+  expect(verdict).toMatchObject({ state: 'bad', fate: 'stays', reason: expect.stringContaining('exit code 7') })
   scene.crashes = () => false
   await scene.fleet.pass(120_000)
   expect([scene.state(), (await scene.view(answer)).verdict.state]).toEqual(['v1:1 v1:1 v1:1', 'bad'])
