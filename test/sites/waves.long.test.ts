@@ -121,12 +121,11 @@ describe.skipIf(noCertificates())('a change in waves', () => {
     for (const path of ['push/room', '_keeper/settings.yaml']) await rm(join(world.dir, path), { recursive: true })
   })
 
-  test('is corrected by any other value after its take-back, as a rollout is', async () => {
+  test('is corrected without a flag after its take-back, as a rollout is', async () => {
     await world.write({ max: ++good, refusedAt: 'bj' })
     expect((await apply()).code).toBe(5)
-    await world.write({ max: good })
-    expect((await apply()).code).toBe(4)
-    expect((await apply('--release-corrected')).code).toBe(0)
+    await world.write({ max: ++good })
+    expect((await apply()).code).toBe(0)
     await world.allHave(good)
   })
 

@@ -161,8 +161,8 @@ describe.skipIf(noCertificates())('the way back in waves', () => {
     await world.write({}, { '_keeper/roles/push/room.yaml': 'rollout: { steps: [1], watch: 100ms }\n' })
     await world.publish({ max: good, refusedAt: '${secret:push/word}' })
     const noted = { code: 0, stderr: expect.stringContaining('--rollout sends it by the steps of push/room') }
-    expect(await put('two', 'staging')).toMatchObject(noted)
-    expect(await put('bj', ...everywhere, '--skip', 'bj')).toMatchObject(noted)
+    expect(await put('two', 'staging', '--now')).toMatchObject(noted)
+    expect(await put('bj', ...everywhere, '--skip', 'bj', '--now')).toMatchObject(noted)
     expect(await put('bj', ...everywhere, '--rollout')).toMatchObject({ code: 5 })
     expect(world.sites.map(({ rooms }) => rooms[0].value.refusedAt)).toEqual(['bj', 'one'])
   })

@@ -55,7 +55,11 @@ export function writeVerdict(writes: Writes, watched: Watched, news: Pick<Verdic
   // An operator's undo has its own entry.
   if (!result || result.is === 'good' || result.cause === 'went-back' || result.is === watched.record.result?.is) return
   const { is, role, reason, wallMs } = result
-  const text = `r${watched.revision} is ${is}${role && ` for ${role}`}, and ${news.end ? 'goes back' : 'stays'}`
+  const { subject } = watched.record
+  const text =
+    subject.kind === 'change'
+      ? `r${watched.revision} is ${is}${role && ` for ${role}`}, and ${news.end ? 'goes back' : 'stays'}`
+      : `the ${subject.kind} of ${subject.target} is ${is}`
   const about = role === '' ? {} : { about: role, names: [role] }
   writes.addToTimeline(DEFAULT_NAMESPACE, wallMs, { kind: 'verdict', code: is, text, reason, ...about })
 }
