@@ -64,7 +64,7 @@ test('rollback brings an earlier value back and holds the name until it is relea
   await run('apply', dir)
   const back = await run('rollback', 'two/room', '--to', '~1', '--reason', 'too many')
   expect(back).toMatchObject({ code: 0, stdout: expect.stringContaining('two/room  /max 2 → 1') })
-  await writeFile(join(dir, 'two/room.yaml'), 'max: 3\n')
+  await writeFile(join(dir, 'two/room.yaml'), 'max: 2\nmore: 1\n')
   expect(await spawned('apply', dir)).toMatchObject({
     code: 4,
     stderr: expect.stringMatching(/E_HELD.*\n.*keeper release/),
@@ -72,7 +72,7 @@ test('rollback brings an earlier value back and holds the name until it is relea
   expect((await run('get', 'two/room')).stdout).toBe('{"max":1}\n')
   expect((await run('release', 'two/room')).stdout).toContain('released')
   expect((await run('apply', dir)).code).toBe(0)
-  expect((await run('get', 'two/room')).stdout).toBe('{"max":3}\n')
+  expect((await run('get', 'two/room')).stdout).toBe('{"max":2,"more":1}\n')
   const held = await run('events', '--kind', 'held', '--last', '1')
   expect(held.stdout).toMatch(/^\S+ {2}r\d+ {2}held .*\n$/)
   expect((await run('events', '--last', '0')).stdout).toBe('')
@@ -97,6 +97,38 @@ test('files with mistakes are refused with every place, by check and by apply, a
   expect((await run('get', 'three/a')).stdout).toBe('{"max":1}\n')
 })
 
+test('a refused change goes back, and neither its rerun nor a bare undo moves anything until it is corrected', async () => {
+  const dir = await directory('back', { 'back/room.yaml': 'max: 1\n' })
+  await run('apply', dir)
+  const room = await join_('room', 'back-1', 'back')
+  await room.config('back/room', {
+    validate: ({ max }) => {
+      if (max === 2) throw new Error('not two')
+    },
+  })
+  await writeFile(join(dir, 'back/room.yaml'), 'max: 2\n')
+  expect((await run('apply', dir)).stderr).toMatch(/^r\d+ is watched for 60 s, and goes back if processes fail\n$/)
+  await expect.poll(async () => (await run('rollout', 'back/room')).stdout).toMatch(/r\d+ went back: .*not two/)
+  expect((await run('history', 'back/room')).stdout).toMatch(/ apply .* went back/)
+  for (const args of [[], ['--yes'], ['back/room', '--yes']])
+    expect(await run('undo', ...args)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('Nothing was changed'),
+    })
+  expect((await run('apply', dir, '--wait')).code).toBe(4)
+  await writeFile(join(dir, 'back/room.yaml'), 'max: 3\n')
+  expect((await run('apply', dir, '--release-corrected', '--wait')).code, 'a script of 0.14.0').toBe(0)
+
+  await writeFile(join(dir, 'back/room.yaml'), 'max: 2\n')
+  const plan = `${dir}.plan`
+  expect((await run('plan', dir, '--now', '--out', plan)).stdout).toContain('and stay even if processes fail')
+  const revision = /^r\d+/.exec((await run('apply', plan)).stdout)?.[0] ?? ''
+  await expect.poll(async () => (await run('status')).stdout).toContain(`Processes fail with ${revision}`)
+  expect((await run('rollout')).stdout).toContain(`accept it: keeper rollout resume ${revision}`)
+  expect((await run('rollout', 'resume', revision)).stdout).toContain(`${revision}  cleared`)
+  await room.leave()
+})
+
 test('apply --wait says who refused and ends with 5, and with 6 when somebody does not answer', async () => {
   const dir = await directory('four', { 'four/room.yaml': 'max: 1\n' })
   await run('apply', dir)
@@ -107,7 +139,7 @@ test('apply --wait says who refused and ends with 5, and with 6 when somebody do
     },
   })
   await writeFile(join(dir, 'four/room.yaml'), 'max: 2\n')
-  const rejected = await spawned('apply', dir, '--wait', '100%')
+  const rejected = await spawned('apply', dir, '--now', '--wait', '100%')
   expect(rejected).toMatchObject({
     code: 5,
     stderr: expect.stringMatching(/room-4 {2}four\/room {2}rejected: .*too many for me/),

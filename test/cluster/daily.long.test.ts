@@ -66,6 +66,7 @@ test('plan shows what changes for whom; what it kept is applied, or refused once
     '- p/old  rN',
     '    /a 1 → (gone)',
     '    removed, the last value stays for no live process',
+    'it would be watched for 60 s, and go back if processes fail',
     `kept in ${plan}: keeper apply ${plan}`,
     '',
   ])

@@ -67,8 +67,9 @@ async function cluster(name: string, watch: string) {
 
 test('a rotation shows in the history, and each bare undo takes back the newest change', async () => {
   const { secret, values, rotate } = await cluster('plain', '1h')
-  expect(await rotate('second-value', '--reason', 'every quarter', '--wait')).toMatch(/^0 .*4\/4 applied/s)
-  await rotate('third-value')
+  expect(await rotate('second-value')).toMatch(/^2 .*plain\/room.*--rollout.*--now/)
+  expect(await rotate('second-value', '--now', '--reason', 'every quarter', '--wait')).toMatch(/^0 .*4\/4 applied/s)
+  await rotate('third-value', '--now')
   for (const args of [['plain/room'], ['--changesets'], [secret]])
     expect(await keeper('history', ...args, '--diff')).toMatch(
       /secret plain\/password, version 2.*every quarter|every quarter.*secret plain\/password, version 2/s,
@@ -101,7 +102,7 @@ test('a value that the first process refuses goes back by itself, and reaches no
   const { apply, seen, values, rotate } = await cluster('refusing', '1s')
   expect(await rotate(REFUSED, '--rollout', '--wait')).toMatch(/^5 .*went back.*refuses the password/s)
   expect(seen.slice(1, 3)).toEqual([['first-value'], ['first-value']])
-  expect(await keeper('undo')).toMatch(/^1 The keepers have taken the newest change back already/)
+  expect(await keeper('undo')).toMatch(/^1 .*has gone back already/)
   expect(await apply(1)).toBe('0 nothing to change\n')
   expect(await rotate('second-value', '--rollout', '--wait')).toMatch(/^0 /)
   expect(values()).toBe('second second second second')
@@ -117,24 +118,24 @@ test('a running rollout is taken back by an undo, and overtaken by a value that 
   expect(values()).toBe('first first first first')
   await rotate('second-value', '--rollout')
   await expect.poll(values).toBe('second first first second')
-  expect(await rotate('third-value', '--wait')).toMatch(/^0 /)
+  expect(await rotate('third-value', '--now', '--wait')).toMatch(/^0 /)
   expect(values()).toBe('third third third third')
   expect(await keeper('rollout')).not.toMatch(/urgent\/room.*step/)
 })
 
-test('an undo by name needs --yes if the keepers have taken the newest change back already', async () => {
+test('an undo needs a revision if the keepers have taken the newest change back already', async () => {
   const { secret, values, rotate } = await cluster('twice', '100ms')
-  await rotate('second-value')
+  const second = /r\d+/.exec(await rotate('second-value', '--now'))?.[0] ?? ''
   expect(await rotate(REFUSED, '--rollout', '--wait')).toMatch(/^5 /)
   await counter.secret('put', 'unrelated', 'first-value')
-  expect(await keeper('undo', secret, '--wait')).toMatch(/^1 .*has gone back already.*Nothing was changed/s)
+  expect(await keeper('undo', secret, '--yes')).toMatch(/^1 .*has gone back already.*Nothing was changed/s)
   await expect.poll(values).toBe('second second second second')
-  expect(await keeper('undo', secret, '--wait', '--yes')).toMatch(/^0 /)
+  expect(await keeper('undo', second, '--wait')).toMatch(/^0 /)
   expect(values()).toBe('first first first first')
 })
 
 test.each([
-  ['rerun', []],
+  ['rerun', ['--now']],
   ['stepped', ['--rollout', '--wait']],
 ])('an undo takes a rotation back together with its reruns: %s', async (name, flags) => {
   const { secret, values, rotate } = await cluster(name, '0s')

@@ -142,7 +142,7 @@ test('a secret reaches the processes whose config names it, again when it change
 
 test('no command, answer, log or file has its bytes', async () => {
   await files({ 'push/room.yaml': 'redis: {url: "redis://${secret:redis/password}"}\nmax: 2\n' })
-  expect(await run('apply', config(), '--output', 'json')).toMatchObject({ code: 0 })
+  expect(await run('apply', config(), '--now', '--output', 'json')).toMatchObject({ code: 0 })
   const rejected = await until('the refusal', async () => {
     const { stdout } = await run('ledger', 'push/room')
     return /room-2.*rejected.*/.exec(stdout)?.[0]

@@ -95,8 +95,7 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
     const { revision, secretChanges } = entry
     const ofSecrets = secretChanges.map((change) => ({
       cells: [
-        ...cellsOf(change, secretText(change), change.reason),
-        verdictCell(change.revision === revision ? entry : {}),
+        ...cellsOf(change, secretText(change), change.reason, change.revision === revision ? entry.verdict : null),
         ...used.cells(change.revision),
       ],
       below: [],
@@ -104,26 +103,35 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
     // The rollout of a secret writes a revision of its own, which has no other change.
     if (secretChanges.some((change) => change.revision === revision)) return ofSecrets
     const action = entry.removed ? 'removed' : entry.action
-    const cells = cellsOf({ ...entry, action }, entry.source, reasonText(entry.reason, entry.approvedBy))
+    const cells = cellsOf({ ...entry, action }, entry.source, reasonText(entry.reason, entry.approvedBy), entry.verdict)
     const rest = wholeDiffCommand(request.name, entry.fromRevision, revision)
     const below = request.diff ? plainLines(changeLines(output, entry, rest), 4) : []
-    return [...ofSecrets, { cells: [...cells, verdictCell(entry), ...used.cells(revision)], below }]
+    return [...ofSecrets, { cells: [...cells, ...used.cells(revision)], below }]
   })
   const shown = rows.slice(0, request.limit || undefined)
-  const head = ['REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CHANGE SET', 'REASON', 'VERDICT', ...used.head]
+  const head = ['REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CHANGE SET', 'VERDICT', 'REASON', ...used.head]
   const empty = `${request.name} has no history`
   output.table({ head, rows: shown.map(({ cells }) => cells), empty, below: shown.map(({ below }) => below) })
   output.line(used.linesBelow(request.name, entries))
 }
 
-const verdictCell = ({ verdict }: { readonly verdict?: ChangeVerdict__Output | null }): string =>
-  verdict ? verdictWord(verdict) : '-'
+const verdictCell = (verdict: ChangeVerdict__Output | null): string => (verdict ? verdictWord(verdict) : '-')
 
 const cellsOf = (
   { revision, wallMs, action, author, changeSet }: Omit<SecretChange__Output, 'name' | 'version'>,
   source: string,
   reason: string,
-): string[] => [`r${revision}`, new Date(Number(wallMs)).toISOString(), action, author, source, changeSet, reason]
+  verdict: ChangeVerdict__Output | null,
+): string[] => [
+  `r${revision}`,
+  new Date(Number(wallMs)).toISOString(),
+  action,
+  author,
+  source,
+  changeSet,
+  verdictCell(verdict),
+  reason,
+]
 
 /** Lists the changes of the secret `name`. Throws `ofConfig`, the error of that name as a config, if it has none. */
 async function listSecret(
@@ -157,10 +165,10 @@ function printChangeSets(output: Output, { sets, oldSinceMs }: ChangeSetsRespons
     set.author,
     set.source,
     set.secret ? secretText(set.secret) : briefList([...set.names, ...set.removed.map((name) => `-${name}`)], 3),
+    verdictCell(set.verdict),
     reasonText(set.reason, set.approvedBy),
-    verdictCell(set),
   ])
-  const head = ['CHANGE SET', 'REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CONFIGS', 'REASON', 'VERDICT']
+  const head = ['CHANGE SET', 'REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CONFIGS', 'VERDICT', 'REASON']
   const below = sets.map(({ deltas, revision }) => deltas.flatMap((delta) => deltaLines(output, delta, revision)))
   output.table({ head, rows, empty: 'no change sets yet: keeper apply DIR', below })
 }

@@ -1,4 +1,4 @@
-import type { RolloutView__Output } from '@keeper/proto'
+import type { RolloutView__Output, WatchView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -47,19 +47,27 @@ export const rolloutCommand = (): Command =>
             // The first rollout in the list is shown even if it has ended. It has one view for each of its roles.
             rollouts.filter((view) => all || isInProgress(view) || view.revision === rollouts[0]?.revision),
           )
-          const stepped = new Set(rollouts.map(({ revision }) => revision))
-          const shown = watches.filter((view, at) =>
-            stepped.has(view.revision)
-              ? isOpenWatch(view) && view.verdict?.state === 'bad'
-              : all || at === 0 || isOpenWatch(view),
-          )
           // Scripts read each line of JSON as a rollout, unless they ask for more.
-          if (!output.json || withWatches) printWatches(output, shown)
+          if (!output.json || withWatches) printWatches(output, shownWatches(watches, rollouts, all === true))
           return 0
         },
         { atSites: { heading: 'ROLLOUT' } },
       ),
     )
+
+/** The open watches and the last other one, or all. A rollout's own line says everything but that it is bad and stays. */
+function shownWatches(
+  watches: readonly WatchView__Output[],
+  rollouts: readonly RolloutView__Output[],
+  all: boolean,
+): WatchView__Output[] {
+  const stepped = new Set(rollouts.map(({ revision }) => revision))
+  const own = watches.filter(
+    (view) => !stepped.has(view.revision) || (isOpenWatch(view) && view.verdict?.state === 'bad'),
+  )
+  const last = own.find((view) => !isOpenWatch(view))
+  return own.filter((view) => all || view === last || isOpenWatch(view))
+}
 
 const switchCommand = (name: 'pause' | 'resume', description: string): Command =>
   new Command(name)
