@@ -49,6 +49,7 @@ const effects: Effects = {
   rollout: (_id, _before, after) => ({ names: after()?.names ?? [], what: 'a config of the rollout' }),
   history: bookkeeping,
   changeset: bookkeeping,
+  verdict: bookkeeping,
   event: bookkeeping,
   request: bookkeeping,
 }
