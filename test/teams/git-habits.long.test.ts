@@ -328,8 +328,7 @@ describe('after an undo', () => {
     expect(await check()).toMatch(/^0 .*nothing to change/)
     await keeper('undo')
     expect(await check()).toMatch(/^1 .*differ from what is live: push\/room/s)
-    for (const said of [await check(), await apply(runner(), '--release-corrected')])
-      expect(said).not.toContain('nothing to change')
+    for (const said of [await check(), await apply(runner())]) expect(said).not.toContain('nothing to change')
     ann.git('revert', '--no-edit', 'HEAD')
     ann.push()
     expect(await apply(runner())).toMatch(/^0 .*released.*push\/room/s)
@@ -349,6 +348,14 @@ describe('after an undo', () => {
     expect([await live(), await live('push/gate')]).toMatchObject([{ limit: 1 }, { limit: 3 }])
   })
 
+  test('a checkout from before the mistake corrects nothing by another change of the same file', async () => {
+    const { ann, bob, keeper, apply, live } = await team()
+    await apply(ann.commit(room(2)).push())
+    await keeper('undo')
+    expect(await apply(bob.commit(room(1, 5)))).toMatch(/^4 /)
+    expect(await live()).not.toMatchObject({ size: 5 })
+  })
+
   test('a checkout that still has the mistake cannot bring it back once the hold has ended', async () => {
     const { ann, bob, keeper, apply } = await team()
     await apply(ann.commit(room(2)).push())
@@ -364,7 +371,7 @@ describe('after an undo', () => {
     await apply(ann.commit(room(2)))
     await keeper('undo')
     bob.commit(room(1, 5)).push()
-    expect(await apply(runner(), '--release-corrected')).toMatch(/^0 /)
+    expect(await apply(runner())).toMatch(/^0 /)
     expect(await live()).toMatchObject({ limit: 1, size: 5 })
   })
 })

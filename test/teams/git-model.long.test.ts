@@ -157,7 +157,7 @@ class World {
   }
 
   pipeline() {
-    return this.#apply(this.#clone(`runner-${this.#ids++}`, '--depth=1'), '--release-corrected')
+    return this.#apply(this.#clone(`runner-${this.#ids++}`, '--depth=1'))
   }
 
   async held(): Promise<string[]> {

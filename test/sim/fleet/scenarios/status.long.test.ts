@@ -65,7 +65,7 @@ describe('a role with `expect`', () => {
   test('lets `--wait` end only with a sample from after the change', async () => {
     const { fleet } = await measured(EXPECTING, slowWith(3))
     const wait = async (n) => {
-      const { revision } = await fleet.apply(version(n, EXPECTING))
+      const { revision } = await fleet.apply(version(n, EXPECTING), { now: true })
       fleet.operator.timeoutMs = 70_000
       const request = { names: ['push/room'], revision, share: 1, settled: true, timeoutMs: 60_000 }
       return (await fleet.ask('changes', 'Follow', request)).at(-1)
@@ -78,7 +78,10 @@ describe('a role with `expect`', () => {
       reason: 'latency_ms is 7000, and should be below 200',
     })
     await fleet.pass(15_000)
-    expect(await listOf(fleet)).toMatchObject([{ kind: 'unmet', count: 3, undo: expect.stringMatching(/^r\d+$/) }])
+    expect(await listOf(fleet)).toMatchObject([
+      { kind: 'unmet', count: 3, undo: expect.stringMatching(/^r\d+$/) },
+      { kind: 'bad-change' },
+    ])
   })
 })
 
@@ -133,7 +136,7 @@ describe('status, ps, a rollout and a wait agree on a process', () => {
       (keeper) => void keepers.push(keeper),
     )
     prepare(rooms[2])
-    await fleet.apply({ ...version(2, '{}', more), 'push/room/extra.json': '[1]' })
+    await fleet.apply({ ...version(2, '{}', more), 'push/room/extra.json': '[1]' }, { now: true })
     await fleet.apply({ ...version(2, LONG, more), 'push/room/extra.json': '[1]' })
     for (const keeper of keepers) void keeper.config('push/room/extra')
     await fleet.pass(1_000)

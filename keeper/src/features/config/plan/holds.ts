@@ -18,7 +18,7 @@ export interface Holds {
   readonly released: readonly string[]
   /** Maps each config that stays as it is to the held config that is the reason. */
   readonly holdOf: ReadonlyMap<string, string>
-  /** The undone publishes that the checkout has not seen. Their holds stay, although its files give the live values. */
+  /** The undone publishes that the checkout has not seen. Their holds stay, although its files lack the mistake. */
   readonly doubts: readonly Loss[]
   readonly forPeople: Pick<FilesState, 'advice' | 'toCommit'>
 }
@@ -42,10 +42,17 @@ export function holdsOf(
   const held = names.filter((name) => all.has(name) && !release.includes(name))
   const endable = held.filter(mayPublish)
   const agreeing = endable.filter((name) => valuesOf(folder.configs.get(name)) === valuesOf(view.config(name)?.record))
-  const doubts = agreeing.flatMap((name) => losses?.ofNewest(name) ?? [])
-  const doubted = new Set(doubts.map(({ name }) => name))
   const corrected = correctedOf(view, folder, endable)
-  const released = new Set([...agreeing.filter((name) => !doubted.has(name)), ...corrected])
+  const isAgreeing = new Set(agreeing)
+  // A checkout from before a pushed mistake corrects nothing, whatever else it changes.
+  const isFromBefore = ({ tree, edits }: Loss): boolean =>
+    !tree.isUnpushed && edits.every(({ fate }) => fate === 'taken-back')
+  const ending = [...new Set([...agreeing, ...corrected])]
+  const doubts = ending
+    .flatMap((name) => losses?.ofNewest(name) ?? [])
+    .filter((loss) => isAgreeing.has(loss.name) || isFromBefore(loss))
+  const doubted = new Set(doubts.map(({ name }) => name))
+  const released = new Set(ending.filter((name) => !doubted.has(name)))
   const staying = held.filter((name) => !released.has(name))
   const holdOf = new Map(staying.map((name) => [name, name]))
   // An edit or a rollback holds only its own config. But it changed the dependents too, and their files would take that back.
@@ -57,7 +64,7 @@ export function holdsOf(
     staying.filter((name) => mayPublish(name) && view.hold(name)?.record.action !== 'edit'),
   )
   const toCommit = staying
-    .filter((name) => mayRead(name) && !agreeing.includes(name))
+    .filter((name) => mayRead(name) && !isAgreeing.has(name))
     .slice(0, limits.uncorrectedNamesMax)
     .flatMap((name) => linesToCommit(view, folder, name))
   const forPeople = { ...(advice && { advice }), ...(toCommit.length > 0 && { toCommit }) }
