@@ -46,7 +46,7 @@ export function holdsOf(
   const isAgreeing = new Set(agreeing)
   // A checkout from before a pushed mistake corrects nothing, whatever else it changes.
   const isFromBefore = ({ tree, edits }: Loss): boolean =>
-    !tree.isUnpushed && edits.every(({ fate }) => fate === 'taken-back')
+    !tree.git?.isUnpushed && edits.every(({ fate }) => fate === 'taken-back')
   const ending = [...new Set([...agreeing, ...corrected])]
   const doubts = ending
     .flatMap((name) => losses?.ofNewest(name) ?? [])
