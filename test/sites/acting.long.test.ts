@@ -99,7 +99,7 @@ describe('sites with agents', () => {
     } finally {
       await restart.kill()
     }
-    expect(restart.stderr).toMatch(/^b +the restart is bad: shop\/web: web-0: exited twice/m)
+    expect(restart.stderr).toMatch(/^b: the restart is bad: shop\/web: web-0: exited twice/m)
     expect(restart.stderr).toContain('not done at a, b · to finish: keeper restart shop/web --site a,b')
     expect(await pids(a)).toEqual(before)
     await b.until('shop/web')

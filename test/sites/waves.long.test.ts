@@ -152,7 +152,18 @@ describe.skipIf(noCertificates())('a change in waves', () => {
       await rm(crash, { force: true })
       const script = `while [ ! -e '${crash}' ]; do sleep 0.1; done; exit 139`
       const identity = ['--site', 'staging', '--as', `cluster=push,role=room,instance=edge-${++crashes}`]
-      const exec = world.start('exec', ...identity, '--render', `push/room=${file}`, '--', 'sh', '-c', script)
+      const exec = world.start(
+        'exec',
+        ...identity,
+        '--render',
+        `push/room=${file}`,
+        '--on-change',
+        'reread',
+        '--',
+        'sh',
+        '-c',
+        script,
+      )
       await until('the program', async () =>
         /edge-\d .*(written|applied)/.test(await world.site('staging').command('ledger')),
       )

@@ -84,6 +84,8 @@ export type WaveSiteEvent =
   | { readonly kind: 'stragglers'; readonly view: FollowView__Output | undefined }
   | { readonly kind: 'end-unrecorded'; readonly error: KeeperError }
 
+export const allProcesses: Wait = { share: 1, count: 0, selector: {}, timeoutMs: limits.applyWaitDefaultMs }
+
 /** The change sets that a look reads first. */
 const RECENT_SETS = 20
 
@@ -193,7 +195,7 @@ export class WaveSite {
     const standing = await this.read()
     const { stage, parked, later } = standing
     const failure = failureIn(standing)
-    if (failure) throw new Stop(this, 'failure', 'bad', failure)
+    if (failure) throw (await this.#keepersFailure(standing)) ?? new Stop(this, 'failure', 'bad', failure)
     const halt = (text: string): Stop => new Stop(this, 'halt', 'conflict', text)
     if (stage === 'replaced') throw halt(`${later?.author} has published r${later?.revision} after it`)
     if (parked?.stale) throw halt('it is parked, and the configs have changed since')
@@ -201,6 +203,21 @@ export class WaveSite {
     const { withdrawn } = this
     if (withdrawn)
       throw new Stop(this, 'halt', 'bad', `the earlier r${withdrawn.set?.revision}: ${failureIn(withdrawn)}`)
+  }
+
+  /** If the site's keepers have taken the change back, their verdict has the words that `--wait` prints. */
+  async #keepersFailure({ set, later }: Standing): Promise<Stop | undefined> {
+    const names = set && later?.author === KEEPER_AUTHOR ? await this.changedNames() : []
+    if (!set || names.length === 0) return undefined
+    const followed = {
+      changed: { names, revision: set.revision },
+      wait: allProcesses,
+      watchMs: 0,
+      keep: false,
+      earlier: [],
+    }
+    const { view, verdict } = await this.#ask(followed)
+    return verdict.fate === 'went-back' ? this.#stopFor(followed, view, verdict) : undefined
   }
 
   /** Looks again and again, until `signal` aborts. */

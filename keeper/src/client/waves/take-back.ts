@@ -1,20 +1,17 @@
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { waveId } from '../../model/waves.js'
-import type { Wait } from '../following.js'
 import { awaitChange } from '../following.js'
 import { type ChangeSet, canGoBack } from '../sites/history.js'
 import { within } from '../sites/link.js'
 import { takeBackKey } from './change.js'
 import { lastAttempt } from './decision.js'
-import type { WaveSite } from './site.js'
+import { allProcesses, type WaveSite } from './site.js'
 
 interface Why {
   readonly author: string
   readonly reason: string
 }
-
-const allProcesses: Wait = { share: 1, count: 0, selector: {}, timeoutMs: limits.applyWaitDefaultMs }
 
 /**
  * Undoes the change at one site, or rejects it while it is parked. It then waits until the processes have the values
