@@ -23,7 +23,7 @@ function keepersLeft(spare: number): Sentence[] {
 }
 
 /** For a change whose verdict is not good. A problem without `rollout` is about an undo, which has no way back. */
-function stayingText({ role, reason, rollout }: Problem, title: Sentence): ProblemText {
+function stayingText({ role, reason, rollout, undo }: Problem, title: Sentence): ProblemText {
   const detail = [verbatim([role, reason].filter(Boolean).join(': '))]
   if (!rollout)
     return {
@@ -32,15 +32,20 @@ function stayingText({ role, reason, rollout }: Problem, title: Sentence): Probl
       advice: [['The cause may lie outside the configs. Look at the processes:']],
       command: ['keeper', 'ps', ...(role ? [role] : [])],
     }
+  const accept = { name: `keeper rollout resume r${rollout}` }
+  // A problem without a role has no suspect, so nothing has checked its undo.
+  const mayUndo = undo || role === ''
   return {
     title,
     detail,
     advice: [
-      [
-        'The keepers do not take it back by themselves. {0} takes it back, and {1} accepts it.',
-        { name: `keeper undo r${rollout}` },
-        { name: `keeper rollout resume r${rollout}` },
-      ],
+      mayUndo
+        ? [
+            'The keepers do not take it back by themselves. {0} takes it back, and {1} accepts it.',
+            { name: `keeper undo r${rollout}` },
+            accept,
+          ]
+        : ['It is a first publish, or later changes build on it. Publish a correction, or accept it with {0}.', accept],
       ['This shows the evidence, and the commands that fit:'],
     ],
     command: ['keeper', 'rollout', `r${rollout}`],

@@ -22,7 +22,7 @@ async function refusing(count, more = '') {
   for (const name of ['h1', 'h2']) await drain(fleet, name)
   await fleet.until('all on h0', () => servesOn('h0') === count)
   for (const name of ['h1', 'h2']) await fleet.ask('deploy', 'ChangeHost', { name, action: 'resume' })
-  const { revision } = await fleet.apply(version(2, file, { refusedBy: ['all'] }))
+  const { revision } = await fleet.apply(version(2, file, { refusedBy: ['all'] }), { now: true })
   await fleet.until('the problem', () => fleet.record('problem', 'rejected/push/room'))
   return { ...scene, revision, serving, servesOn, mend: () => fleet.apply(version(3, file)) }
 }

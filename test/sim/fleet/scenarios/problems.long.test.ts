@@ -6,13 +6,17 @@ import { Service } from '../service.js'
 import { open, roleFile } from './deployed.js'
 import { openScene } from './scene.js'
 
-const listOf = async (fleet) => (await fleet.ask('problems', 'List', {}))[0].problems
+/** These tests need failing changes to stay. operators.long.test.ts has the problem that this opens. */
+const stays = { now: true }
+const listOf = async (fleet) =>
+  (await fleet.ask('problems', 'List', {}))[0].problems.filter(({ kind }) => kind !== 'bad-change')
 const kindsOf = async (fleet) => (await listOf(fleet)).map(({ kind }) => kind)
 const suspectsOf = ({ suspects }) => suspects.map(({ revision }) => revision)
 const told = (fleet) =>
   fleet
     .records('event')
     .flatMap(({ record }) => record.entries)
+    .filter(({ code }) => code !== 'bad-change')
     .flatMap(({ kind, code }) => (kind === 'problem' || kind === 'resolved' ? `${kind} ${code}` : []))
 
 /** Rooms without agents. Those in `failing` report errors. room-0 is in the zone bj. */
@@ -29,7 +33,7 @@ async function withRooms(files = version(1, '{}'), count = 3) {
 describe('a problem', () => {
   test('keeps its beginning through a new leader and later changes, and its suspects also through a relapse', async () => {
     const { fleet, failing } = await withRooms()
-    const { revision } = await fleet.apply(version(2, '{}'))
+    const { revision } = await fleet.apply(version(2, '{}'), stays)
     failing.add('room-1')
     await fleet.pass(25_000)
     const [first] = await listOf(fleet)
@@ -38,12 +42,12 @@ describe('a problem', () => {
 
     fleet.leader.crash('kill')
     await fleet.pass(40_000)
-    await fleet.apply(version(3, '{}'))
+    await fleet.apply(version(3, '{}'), stays)
     expect(await listOf(fleet)).toMatchObject([{ ...same, undo: '' }])
     failing.clear()
     await fleet.pass(20_000)
     expect(await listOf(fleet)).toEqual([])
-    const [{ record: ended }] = fleet.records('problem')
+    const { record: ended } = fleet.records('problem').find(({ record }) => record.kind === 'errors')
     failing.add('room-2')
     await fleet.pass(25_000)
     const again = await listOf(fleet)
@@ -66,8 +70,8 @@ describe('a problem', () => {
       if (state !== 'open') failing.clear()
       await fleet.pass(20_000)
       const files = version(2, '{}')
-      const { revision } = await fleet.apply(files)
-      await fleet.apply({ ...files, 'push/common/unread.json': '[1]' })
+      const { revision } = await fleet.apply(files, stays)
+      await fleet.apply({ ...files, 'push/common/unread.json': '[1]' }, stays)
       for (const name of ['room-0', 'room-1', 'room-2']) failing.add(name)
       await fleet.pass(25_000)
       expect(await listOf(fleet)).toMatchObject([{ kind: 'errors', count: 3, undo: `r${revision}` }])
@@ -105,7 +109,7 @@ describe('a problem', () => {
     const files = { ...version(1, '{}'), 'push/gate.json': '[1]', 'push/common/unread.json': '[1]' }
     const { fleet, failing } = await withRooms(files)
     await fleet.pass(limits.suspectAddedAgeMs)
-    const publish = async (more) => (await fleet.apply(Object.assign(files, more))).revision
+    const publish = async (more) => (await fleet.apply(Object.assign(files, more), stays)).revision
     const shared = await publish({ 'push/common.json': '{"n": 2}' })
     const own = await publish({ 'push/room@zone=sh.json': '{"n": 2}' })
     await publish({ 'push/room@zone=bj.json': '{"n": 3}' })
@@ -120,7 +124,7 @@ describe('a problem', () => {
     const fleet = await openScene(version(1, '{}'))
     const put = (name, text) => fleet.ask('secrets', 'Put', { name, value: Buffer.from(text), author: 'ops' })
     for (const name of ['db', 'other']) await put(name, 'first')
-    await fleet.apply(version(1, '{}', { password: `\${secret:db}` }))
+    await fleet.apply(version(1, '{}', { password: `\${secret:db}` }), stays)
     const [room] = fleet.add(1)
     room.errors = () => (room.password === 'second' ? 1 : 0)
     await fleet.join([room])
@@ -146,7 +150,7 @@ describe('a problem', () => {
     const { fleet, room } = await open(file, { onStart })
     room(0).service.exit(1)
     await fleet.pass(20_000)
-    const { revision } = await fleet.apply(version(2, file))
+    const { revision } = await fleet.apply(version(2, file), stays)
     await fleet.pass(120_000)
     expect(await listOf(fleet)).toMatchObject([{ kind: 'crashing', undo: `r${revision}` }])
     expect(told(fleet)).toEqual(['problem crashing'])
@@ -175,7 +179,7 @@ describe('a problem', () => {
     )
     const config = await fleet.awaited(keeper.config('push/room'))
     config.onUpdate(() => new Promise(() => service.pause(86_400_000)))
-    await fleet.apply(version(2, '{}'))
+    await fleet.apply(version(2, '{}'), stays)
     await fleet.pass(40_000)
     expect(told(fleet)).toEqual(['problem blocked'])
   })
@@ -186,10 +190,10 @@ describe('a problem', () => {
   ])('of the kind %s keeps its first suspect when the config changes again', async (kind, more) => {
     const { fleet, rooms } = await withRooms()
     if (kind === 'behind') rooms[0].onValue = () => new Promise(() => {})
-    const { revision } = await fleet.apply(version(2, '{}', more))
+    const { revision } = await fleet.apply(version(2, '{}', more), stays)
     for (const n of [3, 4]) {
       await fleet.pass(15_000)
-      await fleet.apply(version(n, '{}', more))
+      await fleet.apply(version(n, '{}', more), stays)
     }
     await fleet.pass(10_000)
     expect((await listOf(fleet)).map((one) => [one.kind, suspectsOf(one)[0]])).toEqual([[kind, revision]])
@@ -237,7 +241,7 @@ describe('a problem', () => {
     const events = []
     for (const kind of ['problem.opened', 'problem.closed'])
       room(1).service.keeper.onEvent({ kind }, (event) => events.push(event))
-    await fleet.pass(20_000)
+    await fleet.pass(limits.changeWatchMs + 20_000)
     room(0).service.pause(30_000)
     await fleet.pass(60_000)
     const problem = { kind: 'blocked', title: 'room-0 does not answer', processes: ['push/room/room-0'], count: 1 }
