@@ -92,8 +92,8 @@ const table = {
   },
   rollouts: {
     about: 'health, `--wait`, rollouts, scaling',
-    needs: ['chromium', 'go'],
-    files: long('test/cluster/{existing-service,expect,health,rollout*,scale,touches,verdict,wait}'),
+    needs: ['balancers', 'chromium', 'go'],
+    files: long('test/cluster/{existing-service,expect,health,rollout*,scale,touches,verdict,wait,way-back}'),
   },
   diagnosis: {
     about: 'problems, metrics, profiles, stacks, the console',

@@ -172,6 +172,8 @@ export class ChangeWatch implements Watch {
       awaitsHosts: hasRoleFile,
       watchMs: record.watchMs,
       startMs: statuses.roleAt(role).startMs,
+      // All processes have the change, so the default of `start` would be too long an outage.
+      failingStartMs: statuses.roleAt(role).stated.startMs,
       hasProgram: (process, spec) => !hasRoleFile || runsWantedProgram(process, spec),
     }
   }

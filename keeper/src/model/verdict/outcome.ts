@@ -10,6 +10,8 @@ export interface Times {
   readonly watchMs: number
   /** The role's time limit for a start. */
   readonly startMs: number
+  /** For how long a `start` may keep failing, if not for `startMs`. */
+  readonly failingStartMs?: number
 }
 
 /** One exit may be chance. The restart tries the change again, and a second exit decides. */
@@ -73,14 +75,18 @@ const harmMs = ({ harm }: Facts): number => (harm?.kind === 'slow' ? limits.verd
 
 const timesText = (count: number): string => (count === 2 ? 'twice' : `${count} times`)
 
+/** An instance that did not run before the change may be a script that ends without leaving. */
+const mayBeScript = ({ final, reachedMs }: Facts): boolean => (final?.inUseSinceWallMs ?? 0) > reachedMs
+
 /** How a process fails with the change, once that is certain. */
-function failureOf(facts: Facts, { watchMs, startMs }: Times): string | undefined {
+function failureOf(facts: Facts, { watchMs, startMs, failingStartMs = startMs }: Times): string | undefined {
   const { presence, exits, lapses, lastTrouble, troubledMs = 0 } = facts
   // A process that drains by itself, as before its next exit, is not excused.
   if (!hasChange(facts) || (presence === 'idle' && (facts.process.stopped || facts.process.placement))) return undefined
   const because = lastTrouble && `: ${lastTrouble}`
   if (facts.wellMs < Math.max(watchMs, limits.rolloutRecoveryMs)) {
-    if (exits > (lastTrouble || facts.process.placement ? EXITS_MAX : UNEXPLAINED_EXITS_MAX))
+    const isExplained = lastTrouble || facts.process.placement
+    if (isExplained ? exits > EXITS_MAX : exits > UNEXPLAINED_EXITS_MAX && !mayBeScript(facts))
       return `exited ${timesText(exits)}${because}`
     if (lapses > EXITS_MAX) return `became unhealthy ${timesText(lapses)}${because}`
   }
@@ -91,12 +97,14 @@ function failureOf(facts: Facts, { watchMs, startMs }: Times): string | undefine
   if ((facts.unjoinedMs ?? 0) > startMs)
     return `it has not joined ${within}, as the program before did. A program without the SDK needs deploy.up.`
   return (
-    healthFailure(facts, startMs) ?? (facts.unappliedMs > startMs ? `did not apply the change ${within}` : undefined)
+    healthFailure(facts, failingStartMs) ??
+    (facts.unappliedMs > startMs ? `did not apply the change ${within}` : undefined)
   )
 }
 
 function healthFailure({ health, process, troubledMs = 0, agentAgoMs }: Facts, startMs: number): string | undefined {
   const { cause, reason } = health
+  const limitMs = Math.max(startMs, limits.launchMsMin)
   if (cause === undefined) return undefined
   // Its exits were forgiven, and the next two are minutes away.
   if (cause === 'crashing')
@@ -104,9 +112,7 @@ function healthFailure({ health, process, troubledMs = 0, agentAgoMs }: Facts, s
   if (cause === 'cannot-start' || cause === 'unplaced') return reason
   // The SDK tries a failed `start` again.
   if (cause === 'start-failed')
-    return troubledMs > Math.max(startMs, limits.launchMsMin)
-      ? `not up within ${startMs / 1_000} s: ${reason}`
-      : undefined
+    return troubledMs > limitMs ? `not up within ${limitMs / 1_000} s: ${reason}` : undefined
   // The last report of an agent that died proves nothing.
   return agentAgoMs <= troubledMs && (cause === 'late' || troubledMs >= limits.rolloutAlikeMs) ? reason : undefined
 }

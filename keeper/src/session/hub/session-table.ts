@@ -170,6 +170,7 @@ export class SessionTable implements LocalSessions {
       v: 1,
       identity: session.identity,
       endedWallMs: this.#parts.clock.wall(),
+      inUseSinceWallMs: session.openedWallMs,
       why,
       ...(why === 'replaced' && session.connected && { wasConnected: true }),
       refusal: session.refusal,

@@ -7,6 +7,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import type { Random } from '../../base/random.js'
 import { isAgentsSession } from '../../model/process.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
@@ -164,8 +165,11 @@ export class SessionLog {
       before?.identity.incarnation === incarnation
         ? before.lostBeforeWallMs
         : before && isLoss(before) && before.endedWallMs
+    const follows = before && (finalState.inUseSinceWallMs ?? 0) - before.endedWallMs < limits.verdictCrashedMs
+    const { inUseSinceWallMs } = follows ? before : finalState
+    const record = { ...finalState, inUseSinceWallMs, ...(lostBeforeWallMs && { lostBeforeWallMs }) }
     // Lease 0 means no lease, so the final state outlives the session.
-    return putOf(key, encodeRecord('lastword', { ...finalState, ...(lostBeforeWallMs && { lostBeforeWallMs }) }), 0n)
+    return putOf(key, encodeRecord('lastword', record), 0n)
   }
 
   #planOpen(joining: JoiningSession, ttlSeconds: number, secret: Uint8Array, secretHash: string): Attempt<Opened> {
