@@ -29,6 +29,7 @@ import { sitesBench } from './sites.js'
 import { slowBench } from './slow.js'
 import { stacksBench } from './stacks.js'
 import { telemetryBench } from './telemetry.js'
+import { watchBench } from './watch.js'
 import { readsBench, writesBench } from './writes.js'
 import { zooKeeperBench } from './zookeeper.js'
 
@@ -49,6 +50,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   plan: planBench,
   repository: repositoryBench,
   rollout: rolloutBench,
+  watch: watchBench,
   scale: scaleBench,
   pauses: pausesBench,
   sites: sitesBench,
@@ -89,6 +91,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   plan       a plan, an apply and its wait, with thousands of live processes
   repository check, plan and apply of 300 or 3,000 configs with schemas, beside other sources, near and far
   rollout    the way back after a refusal, and the leader during ten steps
+  watch      the leader while it watches a change without steps
   scale      memory, restart and event-loop delay of a member full of keys, beside etcd
   control    roles, slots, discovery and commands with thousands of instances
   pauses     how long other clients wait while one deletes, reads or compacts many keys

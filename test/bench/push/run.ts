@@ -39,6 +39,8 @@ interface Figures {
   readonly commitP50Ms?: number
   readonly commitP99Ms?: number
   readonly cpuPerDeliveryUs: number
+  /** The same for the processes that have the sessions. */
+  readonly sessionsCpuPerDeliveryUs: number
 }
 
 /** The figures without a prefix are those of the warm updates. */
@@ -133,6 +135,7 @@ async function measure(
   last: number,
 ): Promise<Figures> {
   const cpuBefore = await fineCpuSeconds(subject.pid)
+  const sessionsCpuBefore = await cpuOfSessions(fleet)
   const spinners = spin(options.busy, options.updates * options.paceMs + SPIN_ON_MS)
   try {
     const { sent, committed } = await publishAll(subject, fleet, options, first, last)
@@ -141,11 +144,16 @@ async function measure(
     else await everywhere(fleet, last, options.sessions, SPIN_ON_MS).catch(() => {})
     await pause(TAIL_MS)
     const cpu = (await fineCpuSeconds(subject.pid)) - cpuBefore
-    return figuresOf({ sent, committed, heard: (await fleet.heard()).times, cpu }, options.sessions)
+    const sessionsCpu = (await cpuOfSessions(fleet)) - sessionsCpuBefore
+    const figures = figuresOf({ sent, committed, heard: (await fleet.heard()).times, cpu }, options.sessions)
+    return { ...figures, sessionsCpuPerDeliveryUs: (sessionsCpu * 1e6) / figures.deliveries }
   } finally {
     for (const spinner of spinners) spinner.kill('SIGKILL')
   }
 }
+
+const cpuOfSessions = async ({ pids }: Fleet): Promise<number> =>
+  (await Promise.all(pids.map((pid) => fineCpuSeconds(pid)))).reduce((sum, one) => sum + one, 0)
 
 async function publishAll(subject: Subject, fleet: Fleet, options: PushOptions, first: number, last: number) {
   const { bytes, paceMs, sessions, busy } = options
@@ -182,7 +190,10 @@ interface Measured {
   cpu: number
 }
 
-function figuresOf({ sent, committed, heard, cpu }: Measured, sessions: number): Figures {
+function figuresOf(
+  { sent, committed, heard, cpu }: Measured,
+  sessions: number,
+): Omit<Figures, 'sessionsCpuPerDeliveryUs'> {
   const updates = [...sent.keys()]
   const latencies = updates.flatMap((seq) => (heard.get(seq) ?? []).map((at) => at - (sent.get(seq) ?? at)))
   const commits = updates.flatMap((seq) => {

@@ -24,7 +24,9 @@ export async function publisherOf(blueprint: Blueprint): Promise<Publisher> {
   if (name === 'floor') return floorPublisher(await Promise.all(endpoints.map((endpoint) => dial(endpoint, ca))))
   if (kind === 'etcd') return etcdPublisher(await dial(endpoints[0] as string, ca))
   if (kind === 'zookeeper') return zooKeeperPublisher(new ZooKeeperClient(endpoints, { ca }))
-  return keeperPublisher(new KeeperClient(endpoints, { tls: blueprint.ca ? { ca: blueprint.ca } : undefined }))
+  return keeperPublisher(
+    new KeeperClient(endpoints, { tls: blueprint.ca ? { ca: blueprint.ca } : undefined, takesAnyRelease: true }),
+  )
 }
 
 const keeperPublisher = (client: KeeperClient): Publisher => ({
