@@ -1,13 +1,15 @@
 /** What `--wait` and `keeper ps` say of a program under an agent that has ended before. */
 
-import { writeFileSync } from 'node:fs'
+import { appendFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'vitest'
 import { until } from '../harness/keeper-process.js'
 import { scene } from './files-scene.js'
 
 test.concurrent('a crashing program that served and dies of a change does not clear it', async ({ expect }) => {
-  const { site, base, change, crash, answer, eventually } = await scene(expect)
+  const { site, srv, base, change, crash, answer, eventually } = await scene(expect)
+  // A start with the change must fail too, or the next process would prove it.
+  appendFileSync(srv('app.cjs'), "\nif (text === 'fatal') process.exit(3)")
   expect(await change({ text: 'one' }, { deploy: { ...base, signal: 'HUP' } })).toMatchObject({ code: 0 })
   await crash()
   await eventually(answer).toBe('one')
@@ -16,9 +18,7 @@ test.concurrent('a crashing program that served and dies of a change does not cl
   const { code, text } = await change({ text: 'fatal' })
   expect([code, text]).toEqual([5, expect.stringContaining('exit code 3')])
   expect(text).not.toMatch(/not to blame|sick before|before the change: exit code 3/)
-  await eventually(async () => (await site.keeper('ps')).stdout).toMatch(
-    /unhealthy .*it (failed on|refuses) shop\/app r\d+.*last exit/,
-  )
+  await eventually(async () => (await site.keeper('ps')).stdout).toMatch(/unhealthy .*exit code 3/)
 })
 
 test.concurrent('an end with the host is no crash, and an end without the agent alone is one', async ({ expect }) => {

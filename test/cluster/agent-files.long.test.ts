@@ -166,7 +166,7 @@ describe.concurrent('a rendered config', () => {
   })
 
   test('needs a restart without onChange, and a wrong key is refused while the process runs on', async ({ expect }) => {
-    const { base, change, publish, answer, eventually, ledger, state, crash, site } = await scene(expect)
+    const { base, change, answer, eventually, ledger, state, crash, site } = await scene(expect)
     expect((await change({ text: 'one' }, { deploy: base })).text).toContain('1/1 applied')
     expect(await change({ text: 'two' })).toMatchObject({
       code: 1,
@@ -177,8 +177,7 @@ describe.concurrent('a rendered config', () => {
     expect(rows[0].revision).not.toBe(rows[0].wantedRevision)
     expect(await answer()).toBe('one')
 
-    const misspelled = { deploy: { ...base, render: { 'shop/ap': 'app.json' } } }
-    const wrong = await publish({ text: 'two' }, misspelled, '--now', '--wait')
+    const wrong = await change({ text: 'two' }, { deploy: { ...base, render: { 'shop/ap': 'app.json' } } })
     expect(wrong).toMatchObject({ code: 5, text: expect.stringContaining('there is no config shop/ap ') })
     await eventually(async () => (await site.keeper('status')).stdout).toMatch(
       /^rejected: .* _keeper\/roles\/shop\/app .*\n.*no config shop\/ap .*\n.*keeper undo/m,

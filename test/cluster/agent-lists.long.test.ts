@@ -86,6 +86,7 @@ async function scene(members: number, count: number) {
     },
   })
   const lbRole = (more = {}) => ({
+    takeBack: false,
     deploy: { ...haproxy, ports: { http: port }, place: { hosts: { host: 'front' } }, ...more },
   })
   const write = (conf) => writeTree(site.folder, { 'config/shop/lb.json': JSON.stringify({ conf }) })
@@ -272,7 +273,7 @@ test('an instance that the list leaves out is a problem, by its own change or by
 
 test.each([
   ['`--wait` and its rerun', {}, /bad: shop\/api: bare is unlisted/, 5],
-  ['a rollout with a short watch', { rollout: { watch: '100ms' } }, /went back/, 4],
+  ['a rollout with a short watch', { rollout: { watch: '100ms' }, takeBack: true }, /went back/, 4],
 ])('a list that leaves an instance out fails %s', async (_, steps, words, rerunCode) => {
   const { site, port, lbRole, write, apply } = await scene(1, 0)
   const { endpoints } = site.cluster

@@ -52,7 +52,7 @@ test.concurrent.for(['callback', 'validator'])(
   { timeout: 180_000 },
   async (dies, { expect }) => {
     const { apply, row } = await deployed(dies)
-    expect((await apply('web', { dies }, '--wait')).code).toBe(5)
+    expect((await apply('web', { dies }, '--now', '--wait')).code).toBe(5)
     const placement = async () => (await site.placements(`${dies}/web`))[0]
     await expect.poll(async () => (await placement()).restarts, eventually).toBeGreaterThanOrEqual(4)
     expect(await row('web')).not.toMatchObject({ standing: 'applied' })

@@ -9,6 +9,7 @@ import { limits } from '../../keeper/src/base/limits.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess, until } from '../harness/keeper-process.js'
 import { RunningCommand } from '../harness/running-command.js'
+import { writeTree } from '../harness/tree.js'
 
 let folder: string
 let config: string
@@ -20,6 +21,7 @@ beforeAll(async () => {
   config = join(folder, 'config')
   await mkdir(join(config, 'push'), { recursive: true })
   await write('max: 1\n')
+  await writeTree(config, { '_keeper/roles/push/room.yaml': 'takeBack: false' })
   await writeFile(join(config, 'push/common.yaml'), 'redis: { addr: "10.0.0.1:6379" }\n')
   keeper = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir: config })
   env = { KEEPER_ENDPOINTS: keeper.endpoint, KEEPER_STATE_DIR: join(folder, 'state') }

@@ -31,6 +31,12 @@ const sdkApp = `import { Keeper } from '@keeper/sdk'
   console.log('program', process.argv[2], 'has', (await keeper.config('shop/app')).value.text)
   keeper.run()`
 
+interface RoleFile {
+  readonly rollout?: object
+  readonly onChange?: string
+  readonly deploy?: { readonly onChange?: string }
+}
+
 export const ends: (() => Promise<unknown>)[] = []
 afterAll(async () => {
   for (const end of ends.reverse()) await end()
@@ -58,9 +64,16 @@ export async function scene(expect: ExpectStatic, agentOptions: string[] = []) {
   await site.startAgent('h1', agentOptions)
   const port = await freePort()
   const srv = (file: string) => join(site.folder, 'srv', file)
-  const publish = async (config: object, role?: object, ...flags: string[]) => {
+  let hasSteps = false
+  /** In a role without steps the change stays, so that a test sees what a host does with a bad one. */
+  const publish = async (config: object, role?: RoleFile, ...flags: string[]) => {
+    if (role) hasSteps = role.rollout !== undefined || [role.onChange, role.deploy?.onChange].includes('restart')
     await writeTree(site.folder, { 'config/shop/app.json': JSON.stringify(config) })
-    const { code, stdout, stderr } = await site.apply(role ? { app: role } : {}, ...flags)
+    const { code, stdout, stderr } = await site.apply(
+      role ? { app: role } : {},
+      ...(hasSteps ? [] : ['--now']),
+      ...flags,
+    )
     return { code, text: stdout + stderr }
   }
   const ledger = async () => (await site.keeper('ledger', 'shop/app')).stdout
@@ -78,7 +91,7 @@ export async function scene(expect: ExpectStatic, agentOptions: string[] = []) {
     process.kill(pid, 'SIGKILL')
     await until('the next process', () => ![0, pid].includes(state().report.pid))
   }
-  const change = (config: object, role?: object) => publish(config, role, '--wait', '100%', '--timeout', '60s')
+  const change = (config: object, role?: RoleFile) => publish(config, role, '--wait', '100%', '--timeout', '60s')
   /** Replaces the killed keeper by one from a snapshot. */
   const restore = async (snapshot: string) => {
     const { cluster } = site

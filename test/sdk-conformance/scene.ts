@@ -117,7 +117,7 @@ export class Scene {
     }
   }
 
-  /** Publishes these configs as one change set, and gives its revision. `undefined` removes one. */
+  /** Publishes these configs as one change set that never goes back, and gives its revision. `undefined` removes one. */
   publish(configs: Readonly<Record<string, unknown>>): Promise<number> {
     for (const [name, value] of Object.entries(configs)) this.#files.set(`${this.name(name)}.json`, value)
     return this.#apply()
@@ -191,7 +191,7 @@ export class Scene {
 
   async #send(): Promise<number> {
     const stream = await this.client.stream('configs', 'Apply')
-    await stream.write({ header: { source: this.cluster } })
+    await stream.write({ header: { source: this.cluster, now: true } })
     for (const [path, value] of this.#files)
       if (value !== undefined)
         await stream.write({ file: { path, bytes: Buffer.from(JSON.stringify(value)), last: true } })
