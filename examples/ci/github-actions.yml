@@ -83,7 +83,7 @@ jobs:
       - uses: actions/checkout@v4
         with: { ref: main }
       - run: npm ci
-      - name: Publish in waves; exit 4 when a change waits for a hold, 5 when the change fails, 6 when a site or a process is late
+      - name: Publish in waves; exit 4 when a change waits for a hold, 5 when the change fails, 6 when a site is silent or its verdict is inconclusive
         run: npx keeper apply config --site all --reason "$REASON"
 
   # In no queue: the revert of a release must not wait for that release's waves. Any other merge changes nothing here.

@@ -291,6 +291,7 @@ describe.skipIf(noCertificates())('a change in waves', () => {
       })
       await expect.poll(inProcesses).toEqual(['one', 'one', 'one', 'one'])
       await rm(join(world.dir, '_keeper/roles'), { recursive: true })
+      expect((await apply()).code).toBe(0)
       const { code, stdout } = await secret('rotate', 'two')
       expect([code, ...inProcesses()]).toEqual([0, 'two', 'two', 'two', 'two'])
       // The id says nothing about the value.
