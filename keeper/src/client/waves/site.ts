@@ -20,6 +20,7 @@ import type { ClientEvent } from '../types.js'
 import { namesOf } from '../undoing.js'
 import { verdictText } from '../verdict-text.js'
 import type { Checked } from './change.js'
+import { moveAt } from './move.js'
 
 /** Ends the waves. Only a `failure` is evidence against the change. */
 export class Stop extends Error {
@@ -306,17 +307,12 @@ export class WaveSite {
         if (isWatching && watchedAt === undefined && watchMs > 0)
           this.notify({ kind: 'watching', leftMs: (followed.earlier[0] && verdict.watchLeftMs) || watchMs })
         if (isWatching) watchedAt ??= now
-        // A rollout has the wave's watch in its last step, which a goal of a few processes does not wait for.
-        if (verdict.state === 'good' && (!isEarly || now - (watchedAt ?? now) >= watchMs)) return
-        const isTimed = watchedAt === undefined && (!wait.hasDefaultTimeout || !view.verdict)
-        const isLate = now - beganAt > wait.timeoutMs
-        // A halted rollout may go on by itself, so `--timeout` waits for it.
-        const isHalted = verdict.state !== 'pending' && verdict.state !== 'good'
-        const mayGoOn = verdict.state !== 'bad' && rollouts.length > 0 && !wait.hasDefaultTimeout && !isLate
-        const needsRestart = verdict.cause === 'needs-restart' && rollouts.length === 0
-        if ((isHalted && !mayGoOn) || needsRestart || (isTimed && isLate))
-          throw await this.#stopFor(followed, view, verdict)
-        if (!isWatching && rollouts.length === 0) this.notify({ kind: 'judging', view })
+        const isRollingOut = rollouts.length > 0
+        const times = { waitedMs: now - beganAt, watchedMs: watchedAt === undefined ? undefined : now - watchedAt }
+        const move = moveAt({ verdict, isEarly, isRollingOut, isJudged: !!view.verdict, ...times }, wait, watchMs)
+        if (move === 'pass') return
+        if (move === 'stop') throw await this.#stopFor(followed, view, verdict)
+        if (!isWatching && !isRollingOut) this.notify({ kind: 'judging', view })
         await sleep(pauseMs, undefined, { signal })
       }
     } finally {
