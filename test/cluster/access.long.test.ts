@@ -213,7 +213,7 @@ describe.skipIf(noCertificates())('a cluster with an access file', () => {
     const files = { 'push/room.yaml': 'size: 23' }
     const reader = await joined('push/room/picky-1', { token: 'admin' })
     await reader.config('push/room', { validate: ({ size }) => size !== 23 })
-    await done('admin', ...applying('push', files))
+    await done('admin', ...applying('push', files), '--now')
     const waited = (more = {}) => cli('writer', ...applying('push', { ...files, ...more }), '--wait', '100%')
     const failed = {
       code: 5,

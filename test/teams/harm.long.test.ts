@@ -125,7 +125,7 @@ test.each([
   const find = async (token) =>
     JSON.stringify(await clientOf(token).call('changes', 'FindChangeSet', { changeSet: id }))
   await expectGuarded('FindChangeSet', find, writers)
-  const held = [await configs('other'), '--source', 'git', '--output', 'json']
+  const held = [await configs('bad # again'), '--source', 'git', '--output', 'json']
   for (const command of ['plan', 'apply'])
     await expectGuarded(command, (token) => run(token, command, ...held), writers)
   const refusal = await run('admin', 'apply', ...held, ...inWaves)

@@ -57,6 +57,15 @@ test('a take-back is a problem until corrected files end its hold, and no bare u
   expect([live(), await problemsOf(fleet)]).toEqual([4, []])
 })
 
+test('the wait of a rerun fails if the change goes back meanwhile', async () => {
+  const fleet = await openScene(version(1, ''))
+  await fleet.join(fleet.add(3))
+  await fleet.pass(AFTER_WATCH_MS)
+  await fleet.apply(version(2, '', { refusedBy: ['room-1'] }))
+  const views = await fleet.ask('changes', 'Follow', { names: ['push/room'], share: 1, settled: true })
+  expect(views.at(-1)).toMatchObject({ enough: false, verdict: { state: 'bad', fate: 'went-back' } })
+})
+
 test('a bad change with `--now` skips the steps, and is a problem until an operator accepts it', async () => {
   const { fleet, apply, live } = await openCrashing((n) => n === 2, 'rollout: { watch: 10m }\n')
   const { revision, rollouts, watch } = await apply(2, { now: true })

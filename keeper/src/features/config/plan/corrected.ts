@@ -34,7 +34,10 @@ export function correctedOf(view: PublishView, folder: Folder, held: readonly st
     const isTakenBack = isTakeBack || (rollout !== undefined && author === KEEPER_AUTHOR)
     const isRetried =
       isTakenBack && !isRelapse(view, name) && (hasOtherValues || wasCorrectedAt(past[0]?.revision ?? 0))
-    return { name, rollout, verdict: isRetried ? 'corrected' : verdictOf(folder, name, past) }
+    if (isRetried) return { name, rollout, verdict: 'corrected' }
+    // A comment or another layout changes the line of a mistake, but not its value.
+    const isSameMistake = !hasOtherValues && valuesOf(folder.configs.get(name)) !== valuesOf(view.config(name)?.record)
+    return { name, rollout, verdict: isSameMistake ? 'uncorrected' : verdictOf(folder, name, past) }
   })
   const retried = new Set(judged.flatMap(({ rollout, verdict }) => (verdict === 'corrected' ? (rollout ?? []) : [])))
   const reachOf = (wanted: Verdict): Set<string> => {

@@ -77,6 +77,7 @@ describe('corrected files', () => {
   test.each([
     ['unchanged', room(2), 1],
     ['with the mistake and another change', room(2, 5), 1],
+    ['with a comment on the mistake', { 'push/room.yaml': 'limit: 2 # why not\nsize: 1\n' }, 1],
     ['with another value', room(3), 3],
     ['reverted, and changed in the same push', room(1, 5), 1],
   ])('are told from files %s', async (_what, files, limit) => {

@@ -17,7 +17,7 @@ import { Concerned } from '../../../model/verdict/concerned.js'
 import { OldProblems } from '../../../model/verdict/harm.js'
 import { type LookTerms, lookAt, type Scene, type Sight } from '../../../model/verdict/look.js'
 import { type Settled, type Standing, settledOf } from '../../../model/verdict/settled.js'
-import { judgedRevisionOf, storesVerdicts } from '../../../model/verdict/stored.js'
+import { judgedRevisionOf, readWatched, storesVerdicts } from '../../../model/verdict/stored.js'
 import { type LeaderProgress, rolloutAt, unprovenRevisions, verdictAt } from '../../../model/verdict/told.js'
 import { type Told, worseOf } from '../../../model/verdict/trial.js'
 import type { StoreReader } from '../../../store/types.js'
@@ -112,7 +112,10 @@ export class SettlingProcesses {
     const { names, revision } = this.#followed
     this.#count(readers)
     const paths = groupBy([...this.#counted], roleOf)
-    const revisions = revision > 0 ? [revision] : [...new Set(unprovenRevisions(store, names).values())]
+    // A change that goes back during the wait is no longer live, and must still fail it.
+    const wentBack = this.#last?.revisions.filter((one) => readWatched(store, one)?.record.end?.as === 'went-back')
+    const revisions =
+      revision > 0 ? [revision] : [...new Set([...(wentBack ?? []), ...unprovenRevisions(store, names).values()])]
     const withMetrics = [...paths.keys()].filter((role) => readRole(store, role).expect.length > 0)
     const at = clock.monotonic()
     const [gathered, leader = nothingKnown] = await Promise.all([
