@@ -129,7 +129,7 @@ test.each([
   for (const command of ['plan', 'apply'])
     await expectGuarded(command, (token) => run(token, command, ...held), writers)
   const refusal = await run('admin', 'apply', ...held, ...inWaves)
-  expect(refusal).toContain('E_HELD')
+  expect(refusal).toMatch(/^4 .*"result":"refused".*"held":\[\{"name":"billing/s)
   expect(refusal).not.toMatch(OF_BILLING)
 })
 

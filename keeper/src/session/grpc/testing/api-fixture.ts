@@ -15,7 +15,7 @@ import { Publisher } from '../../../features/config/publish/publisher.js'
 import { changesService } from '../../../features/config/service/changes-service.js'
 import { configsService } from '../../../features/config/service/configs-service.js'
 import { controlService } from '../../../features/config/service/control-service.js'
-import { secretReach, secretRollout } from '../../../features/config/service/secret-rollout.js'
+import { secretReach, secretRollout, secretWithoutSteps } from '../../../features/config/service/secret-rollout.js'
 import { configStatus } from '../../../features/config/service/status.js'
 import { controlFeature } from '../../../features/control/feature.js'
 import type { Platform } from '../../../features/feature.js'
@@ -134,6 +134,7 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
     ...(secretsFeature(platform, {
       rollOut: secretRollout(publisher),
       reach: secretReach(platform.member),
+      requireNoSteps: secretWithoutSteps(platform.member),
       ...(keys && { keys }),
     }).services ?? []),
     ...(timelineFeature(platform).services ?? []),
