@@ -332,7 +332,8 @@ export class WaveSite {
     )
     this.sickShare = Math.max(this.sickShare, sick / (view.processes || 1))
     const isEarly = verdict.state === 'good' && !isMajority(wait) && this.standing.stage === 'rolling-out'
-    this.said = { view, verdict, isEarly }
+    // An early verdict leaves the rollout out, so it knows nothing of the processes that have reached the goal.
+    this.said = { view, isEarly, verdict: isEarly && view.applied > 0 ? { ...verdict, cause: 'proven' } : verdict }
     return this.said
   }
 
