@@ -36,8 +36,8 @@ describe.concurrent('a rendered config', () => {
     await crash()
     await eventually(answer).toBe('three')
     await eventually(ledger).toContain('rejected')
-    expect(readdirSync(srv('')).filter((name) => name.startsWith('.keeper'))).toEqual([])
     expect((await change(conf('five'))).text).toContain('1/1 applied')
+    expect(readdirSync(srv('')).filter((name) => name.startsWith('.keeper'))).toEqual([])
   })
 
   test('that nginx refuses at its reload has failed, until its port is free', async ({ expect }) => {
