@@ -61,7 +61,7 @@ export const state: readonly Mutant[] = [
     name: 'retry-not-idempotent',
     bug: 'a request that comes again is executed again',
     patches: [{ file: store('store'), find: 'if (known) return known.ok', replace: 'if (false) return known.ok' }],
-    noticed: ['acknowledged writes', 'linearizable', 'serializable', 'liveness'],
+    noticed: ['acknowledged writes', 'client', 'linearizable', 'serializable', 'liveness'],
     quick: true,
   },
   {
