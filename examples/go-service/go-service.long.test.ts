@@ -54,7 +54,7 @@ test.skipIf(!hasGo)(
     expect(await gate.ended()).toBe(3)
     expect(gate.stderr).toContain('this machine has no memory for them')
     expect(gate.stderr).toContain('the command ended with exit code 3')
-    // The file that it ran last is back for the next start.
-    expect(JSON.parse(await readFile(rendered, 'utf8'))).toMatchObject({ maxConnections: 2_000, idleMs: 120_000 })
+    // A crash changes no file.
+    expect(JSON.parse(await readFile(rendered, 'utf8'))).toMatchObject({ maxConnections: 2_000_000, idleMs: 60_000 })
   },
 )
