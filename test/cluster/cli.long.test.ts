@@ -78,6 +78,21 @@ test('rollback brings an earlier value back and holds the name until it is relea
   expect((await run('events', '--last', '0')).stdout).toBe('')
 })
 
+test('a rerun that waits for one config fails if another goes back meanwhile', async () => {
+  const files = (max) => ({ 'rerun/room.yaml': `max: ${max}\n`, 'rerun/other.yaml': `max: ${max}\n` })
+  await run('apply', await directory('rerun', files(1)))
+  const room = await (await join_('room', 'rerun-1', 'rerun')).config('rerun/room')
+  const mayEnd = new Promise((resolve) => room.onUpdate(() => new Promise(resolve)))
+  const dir = await directory('rerun', files(2))
+  await run('apply', dir)
+  const rerun = followCommand(['apply', dir, '--wait'], env)
+  await expect.poll(() => rerun.lines).toContain('nothing to change')
+  await run('rollback', 'rerun/other', '--to', '~1')
+  const endCallback = await mayEnd
+  endCallback()
+  expect(await rerun.exited).toBe(4)
+})
+
 test('files with mistakes are refused with every place, by check and by apply, and nothing moves', async () => {
   const dir = await directory('three', {
     'three/a.yaml': 'max: 1\n',

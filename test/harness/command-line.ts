@@ -98,14 +98,14 @@ export function followCommand(args: readonly string[], env: Record<string, strin
     rest = parts.pop() ?? ''
     lines.push(...parts)
   })
+  const exited = once(child, 'close').then(([code]) => code as number | null)
   return {
     lines,
     errors: () => errors,
-    async end(): Promise<number | null> {
-      const closed = once(child, 'close')
+    exited,
+    end(): Promise<number | null> {
       child.kill('SIGINT')
-      const [code] = (await closed) as [number | null]
-      return code
+      return exited
     },
   }
 }

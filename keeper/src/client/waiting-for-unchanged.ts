@@ -49,6 +49,11 @@ function nothingSeen(thrown: unknown): undefined {
   if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
 }
 
+export async function hasHolds({ client, namespace }: ClientContext): Promise<boolean> {
+  const listed = await client.call('configs', 'List', { namespace }).catch(nothingSeen)
+  return listed?.configs.some(({ held }) => held) ?? false
+}
+
 async function unreadableConfigs({ client, namespace }: ClientContext, own: ReadonlySet<string>): Promise<string[]> {
   const listed = await client.call('configs', 'List', { namespace }).catch(nothingSeen)
   const readable = new Set(listed?.configs.map(({ name }) => name))

@@ -7,6 +7,7 @@ import { exact } from '../../client/exact.js'
 import { authorOf, commitAuthor } from '../../client/git/author.js'
 import { answered } from '../../client/git/checkout.js'
 import { sourceHeader } from '../../client/stored-name.js'
+import { hasHolds } from '../../client/waiting-for-unchanged.js'
 import type { SourceTree } from '../../compiler/types.js'
 import { isCommitId } from '../../model/commits.js'
 import { type Context, withContext } from '../context.js'
@@ -68,7 +69,9 @@ export function applyCommand(): Command {
           const code = printPublished(context.output, result, header.asPlanned ? '' : path)
           if (!wait) printWatch(context.output, result)
           if (!wait || options.dryRun) return code
-          if (!result.changed) return options.onlyRevert ? code : code || (await waitForUnchanged(context, tree, wait))
+          if (!result.changed && options.onlyRevert) return code
+          if (!result.changed)
+            return code || (await waitForUnchanged(context, tree, wait)) || (await checkHolds(context, header, tree))
           // A config on hold is left out of the change set. The other configs were published, so wait for them.
           return (await waitForPublished(context, result, wait)) || code
         },
@@ -127,6 +130,13 @@ async function publish(
   if (result.status?.code !== 'E_TYPE_CHANGED' || !(await isAccepted(context, result.status.message, path)))
     return result
   return sendApply(context, { ...header, refuseTypeChanges: false }, tree)
+}
+
+/** A wait for unchanged files is about the live values, so it also passes if one of them has gone back meanwhile. */
+async function checkHolds(context: Context, header: ApplyHeader, tree: SourceTree): Promise<number> {
+  if (!(await hasHolds(context))) return ExitCode.done
+  const result = await sendApply(context, { ...header, dryRun: true }, tree)
+  return result.held.length > 0 ? printPublished(context.output, result) : ExitCode.done
 }
 
 async function isAccepted({ output }: Context, message: string, path: string): Promise<boolean> {
