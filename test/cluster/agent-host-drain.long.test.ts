@@ -37,7 +37,10 @@ describe.concurrent('a drain', () => {
     const [, { pid }] = await site.until('shop/app')
     await writeTree(site.folder, { 'srv/broken': '' })
     const { code, stderr } = await site.keeper('host', 'drain', 'h1')
-    expect([code, stderr]).toEqual([5, expect.stringMatching(/app-0: exited twice: exit code 7.*\nh1 still has app-1/s)])
+    expect([code, stderr]).toEqual([
+      5,
+      expect.stringMatching(/app-0: exited twice: exit code 7.*\nh1 still has app-1/s),
+    ])
     expect(await site.placements('app-1')).toMatchObject([{ host: 'h1', up: true, pid }])
     await rm(srv('broken'))
     await site.keeper('restart', 'app-0')

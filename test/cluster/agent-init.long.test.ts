@@ -111,7 +111,7 @@ test('an init that fails starts no program, fails --wait, and is tried again on 
   await expect.poll(() => runsOf('fails')).toBeGreaterThan(2)
   expect(await logOf('fails')).not.toContain('exit code 9')
   expect(await site.placements('shop/fails')).toMatchObject([{ state: 'failed', pid: 0 }])
-  const mended = await apply('fails', 'echo > {data}/rows', { deploy }, '--wait', '100%', '--release-corrected')
+  const mended = await apply('fails', 'echo > {data}/rows', { deploy }, '--wait', '100%')
   expect(mended.code, mended.stdout + mended.stderr).toBe(0)
   expect(filesOf('fails')).toEqual(['rows'])
 })

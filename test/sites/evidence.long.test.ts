@@ -116,7 +116,7 @@ describe.skipIf(noCertificates())('the evidence of a wave', () => {
     await world.write({ max: 1 }, roleFile)
     for (const site of world.sites) await site.command('apply', world.dir, '--source', 'config')
     await world.write({ max: 2 }, roleFile)
-    const apply = () => world.run(...world.applyAll, '--release-corrected', '--timeout', '3s')
+    const apply = () => world.run(...world.applyAll, '--timeout', '3s')
     expect((await apply()).code).toBe(0)
     await world.run('undo', '--site', 'all')
     await world.write({ max: 1 }, roleFile)

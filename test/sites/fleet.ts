@@ -74,10 +74,7 @@ export class Fleet {
   push(): RunningCommand {
     this.work.commit().push()
     const runner = this.origin.clone(`runner-${this.#running.length}`, '--depth=1')
-    const running = new RunningCommand(
-      ['apply', runner.config, '--site', 'all', '--release-corrected'],
-      this.#env(runner),
-    )
+    const running = new RunningCommand(['apply', runner.config, '--site', 'all'], this.#env(runner))
     this.#running.push(running)
     return running
   }

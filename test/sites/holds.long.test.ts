@@ -18,7 +18,7 @@ let world: World
 const write = (files: Record<string, string>) => writeTree(world.dir, files)
 const said = ({ code, stdout, stderr }) => ({ code, text: stdout + stderr })
 const run = async (...args: string[]) => said(await world.run(...args))
-const apply = (...more: string[]) => run(...world.applyAll, '--release-corrected', ...more)
+const apply = (...more: string[]) => run(...world.applyAll, ...more)
 const valuesOf = (name: string) => Promise.all(world.sites.map((site) => site.command('get', name)))
 
 async function edit(site: string, name: string, script: string) {
@@ -69,7 +69,6 @@ describe.skipIf(noCertificates())('three sites', () => {
     expect([await valuesOf('push/gate#/rate'), await valuesOf('push/common#/log')].flat().join('')).toBe('333111')
     const again = await apply()
     expect(again).toMatchObject({ code: 4, text: expect.stringContaining('(E_HELD) · the rest is done') })
-    expect(again.text).not.toContain('--release-corrected')
 
     await write({ 'push/room@site=b.yaml': 'max: 9\n' })
     expect(await apply()).toMatchObject({ code: 0 })
@@ -152,7 +151,7 @@ describe.skipIf(noCertificates())('three sites', () => {
     const { text } = await apply('--dry-run')
     expect(text).toContain('room@site=bb.yaml changes no site: there is no site "bb", only a, b, c')
     expect(text).toMatch(/room@zone=x.yaml: ignored: .* no --label zone/)
-    expect(await run('apply', world.dir, '--source', 'config', '--site', 'b', '--release-corrected')).toMatchObject({
+    expect(await run('apply', world.dir, '--source', 'config', '--site', 'b')).toMatchObject({
       code: 0,
       text: expect.stringContaining('released'),
     })

@@ -249,7 +249,7 @@ describe.skipIf(noCertificates())('a change in waves', () => {
     expect(stdout).toMatch(/wave 2 {2}bj +r\d+ went back: .*not enough memory/)
     await world.allHave(good)
     await world.write({ max: ++good })
-    expect(await apply('--release-corrected')).toMatchObject({
+    expect(await apply()).toMatchObject({
       code: 0,
       stdout: expect.stringMatching(/wave 2 {2}bj +r\d+ {2}2\/2 applied.*\nwave 3 /),
     })

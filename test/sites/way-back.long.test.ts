@@ -23,7 +23,7 @@ describe.skipIf(noCertificates())('the way back in waves', () => {
   })
   beforeEach(async () => {
     good += 10
-    await world.publish({ max: good }, '--release-corrected')
+    await world.publish({ max: good })
   })
   afterAll(() => world?.end())
 
@@ -53,11 +53,11 @@ describe.skipIf(noCertificates())('the way back in waves', () => {
     await world.write({ max: good + 1, pool: 'right' })
     const atOneSite = world.applyAll.map((word) => (word === 'all' ? 'bj' : word))
     const advice = /undone: push\/room.yaml:2 \(if that is right, add `--release (\S+)` to this command/
-    const refused = await apply('--release-corrected')
-    for (const one of [refused, await world.run(...atOneSite, '--release-corrected')])
+    const refused = await apply()
+    for (const one of [refused, await world.run(...atOneSite)])
       expect([one.code, one.stdout + one.stderr]).toEqual([4, expect.stringMatching(advice)])
     const [, name] = advice.exec(refused.stderr)
-    expect(await apply('--release-corrected', '--release', name, '--watch', '0s')).toMatchObject({ code: 0 })
+    expect(await apply('--release', name, '--watch', '0s')).toMatchObject({ code: 0 })
     await world.allHave(good + 1)
   })
 

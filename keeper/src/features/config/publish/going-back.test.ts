@@ -27,7 +27,7 @@ describe('undo', () => {
       undefined,
     ])
     expect(held(shop)).toEqual(['push/new', 'push/old', 'push/room'])
-    const again = await shop.publish({ ...room(3), 'push/new.yaml': 'b: 1\n' })
+    const again = await shop.publish({ 'push/room.yaml': 'max: 2\nmore: 1\n', 'push/new.yaml': 'b: 1\n' })
     expect([again.changed, again.held?.map(({ name }) => name)]).toEqual([false, ['push/room']])
   })
 

@@ -151,7 +151,7 @@ test('a held name stays as it is, everything else goes on, and the edit is tried
   show(files(2, 'a'))
   await told(2)
   await shop.publisher.rollback({ name: 'push/room', stepsBack: 1, author: 'oncall', reason: '' })
-  show(files(3, 'b'))
+  show({ ...files(2, 'b'), 'push/room.yaml': 'max: 2\nmore: 1\n' })
   await told(3)
   expect(outcomes[2]).toMatchObject({ kind: 'published', result: { deltas: [{ name: 'push/common' }] } })
   expect(source.state().held).toEqual(['push/room'])
@@ -159,7 +159,7 @@ test('a held name stays as it is, everything else goes on, and the edit is tried
   await shop.publisher.release({ name: 'push/room' })
   await told(4)
   expect(outcomes[3]).toMatchObject({ kind: 'published', result: { deltas: [{ name: 'push/room' }], held: [] } })
-  expect(shop.value('push/room')).toEqual({ max: 3 })
+  expect(shop.value('push/room')).toEqual({ max: 2, more: 1 })
   expect(source.state().held).toEqual([])
 })
 
