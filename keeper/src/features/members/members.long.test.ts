@@ -103,6 +103,7 @@ describe('the address book', () => {
     fixture = await Fixture.begin(3)
     const next = CLUSTER_VERSION + 1
     const { store } = await fixture.cluster.leader()
+    await soon(() => store.clusterVersion() === CLUSTER_VERSION)
     // No store knows that version, so its entry is only noted.
     const raises = []
     for (const member of fixture.cluster.members.values()) {

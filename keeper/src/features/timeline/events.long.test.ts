@@ -73,6 +73,6 @@ test('a refusal makes no false row in apply --wait, and a raw value stays exact'
   }
   await (await server.join('room', 'room-2')).config('push/room', { validate })
   const folder = server.directoryWith('push/room.json', JSON.stringify({ text: evil }))
-  expect((await keeper('apply', folder, '--takeover', '--wait', '100%')).stderr).toContain('no�[0m� room-9  applied')
+  expect((await keeper('apply', folder, '--takeover', '--now', '--wait')).stderr).toContain('no�[0m� room-9  applied')
   expect((await keeper('get', 'push/room', '--path', '/text', '--raw')).stdout).toBe(`${evil}\n`)
 })

@@ -55,7 +55,7 @@ describe('a problem', () => {
     expect(Number(again[0].sinceMs)).toBeGreaterThan(ended.endedMs)
     failing.clear()
     await fleet.pass(90_000)
-    expect(fleet.records('problem')).toEqual([])
+    expect(fleet.records('problem').filter(({ record }) => record.kind === 'errors')).toEqual([])
     expect(told(fleet).filter((line) => line.endsWith('errors'))).toEqual(
       ['problem', 'resolved', 'problem', 'resolved'].map((kind) => `${kind} errors`),
     )

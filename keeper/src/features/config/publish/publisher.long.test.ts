@@ -11,6 +11,8 @@ import { Publisher } from './publisher.js'
 
 const room = (max: number) => ({ 'push/room.yaml': `maxConnections: ${max}\n` })
 const both = (max: number, addr: string) => ({ ...room(max), 'push/common.yaml': `addr: ${addr}\n` })
+/** An edit that keeps the value which has gone back, so it ends no hold. */
+const stillWith = (max: number) => ({ 'push/room.yaml': `maxConnections: ${max}\nmore: 1\n` })
 
 const codeOf = (promise: Promise<unknown>): Promise<unknown> =>
   promise.then(
@@ -138,7 +140,10 @@ test('a rollback writes the old value as a new revision and holds the name', asy
   // The folder did not change: the rollback stays. Its next change of the name is refused; other names go on.
   expect(await shop.publish(both(2, 'a'))).toMatchObject({ changed: false, held: [] })
   const held = [{ name: 'push/room', author: 'oncall', reason: 'too many', action: 'rollback' }]
-  expect(await shop.publish(both(3, 'b'))).toMatchObject({ deltas: [{ name: 'push/common' }], held })
+  expect(await shop.publish({ ...both(2, 'b'), ...stillWith(2) })).toMatchObject({
+    deltas: [{ name: 'push/common' }],
+    held,
+  })
   expect(shop.value('push/common')).toEqual({ addr: 'b' })
   expect(shop.value('push/room')).toEqual({ maxConnections: 1 })
   expect(back.revision).toBeGreaterThan(first.revision)
@@ -154,9 +159,9 @@ test('a held name is free again once released, by itself or with the change set'
   expect(await shop.publisher.release({ name: 'push/room' })).toBe(false)
   await shop.publish(room(3))
   await rollback()
-  expect(await shop.publish(room(4))).toMatchObject({ changed: false, held: [{ name: 'push/room' }] })
-  await shop.publish(room(4), { release: ['push/room'] })
-  expect(shop.value('push/room')).toEqual({ maxConnections: 4 })
+  expect(await shop.publish(stillWith(3))).toMatchObject({ changed: false, held: [{ name: 'push/room' }] })
+  await shop.publish(stillWith(3), { release: ['push/room'] })
+  expect(shop.value('push/room')).toEqual({ maxConnections: 3, more: 1 })
   expect(readRecord(shop.member.store, 'default', 'hold', 'push/room')).toBeUndefined()
 })
 
@@ -255,7 +260,7 @@ test('a hold set meanwhile is respected', async () => {
   await shop.publish(room(2))
   const rival = makeRival(shop)
   meanwhile(shop, () => rival.rollback({ name: 'push/room', stepsBack: 1, author: 'o', reason: '' }))
-  expect(await shop.publish(room(3))).toMatchObject({ changed: false, held: [{ name: 'push/room' }] })
+  expect(await shop.publish(stillWith(2))).toMatchObject({ changed: false, held: [{ name: 'push/room' }] })
   expect(shop.value('push/room')).toEqual({ maxConnections: 1 })
 })
 
