@@ -32,8 +32,9 @@ describeReleases((_release, built) => {
     await site.publish(files(2))
     await expect.poll(() => till.value, eventually).toEqual({ limit: 2, password: 'hunter2' })
     await site.publish(files(3))
-    await expect.poll(() => site.runNew('ledger shop/till'), eventually).toMatch(/till-1.*rejected.*too many/)
+    await expect.poll(() => site.runNew('rollout'), eventually).toMatch(/went back: .*till-1 refused.*too many/)
     expect(list.value).toEqual(listWith('list 2'))
+    await site.publish(files(2))
 
     const { kv } = keeper
     const { id } = await kv.grantLease(60)
