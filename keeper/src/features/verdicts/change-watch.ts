@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../base/lists.js'
 import { runsWantedProgram } from '../../model/health.js'
+import { changeSetAt } from '../../model/history.js'
 import { roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
 import type { ChangeSetRecord } from '../../model/records/config.js'
@@ -145,13 +146,14 @@ export class ChangeWatch implements Watch {
     return sightings
   }
 
-  #deliveryIn(row: LiveRow | undefined, { newest }: Round): Delivery | undefined {
+  #deliveryIn(row: LiveRow | undefined, { newest, store }: Round): Delivery | undefined {
     if (!row) return undefined
     const { revision } = this.#watched
     const own = ({ name, wanted, runs, delivery }: ChangedValue): Delivery => {
       if (wanted === revision) return delivery
-      // It lags behind a later change, or has refused that.
-      const isOfLater = delivery.refusal ? (newest.get(name) ?? 0) > revision : true
+      // It lags behind a later change, or has refused that. A refused undo has brought back the newest watched value.
+      const isOfLater =
+        !delivery.refusal || changeSetAt(store, wanted)?.undoes === undefined || (newest.get(name) ?? 0) > revision
       if (isOfLater && runs >= revision) return { state: 'has' }
       return isOfLater && delivery.refusal ? { state: 'due' } : delivery
     }

@@ -9,7 +9,7 @@ export interface Round extends Scene {
   readonly rows: ReadonlyMap<string, LiveRow>
   /** The processes that are not healthy by the records, or whose records have changed during a watch. */
   readonly exceptions: ReadonlySet<string>
-  /** By config: the revision of the newest change that is being watched and is no undo. A refusal is its. */
+  /** By config: the revision of the newest change that is being watched and is no undo. */
   readonly newest: ReadonlyMap<string, number>
   isCurrentAt(revision: number): boolean
   waitOf(path: string): Wait | undefined

@@ -122,6 +122,15 @@ test('a refusal takes back only the change that it names', async () => {
   expect([live(), verdictAt(first)]).toEqual([2, 'good proven'])
 })
 
+test('the refusal of a rollout does not count against the change before it', async () => {
+  const { fleet, live, verdictAt } = await open(3)
+  const first = await fleet.apply(version(2, ''))
+  await fleet.pass(5_000)
+  await fleet.apply(version(3, 'takeBack: false\nrollout: { watch: 10s }', { refusedBy: ['all'] }))
+  await fleet.pass(AFTER_WATCH_MS)
+  expect([live(), verdictAt(first)]).toEqual([3, 'good proven'])
+})
+
 test('a take-back does not overwrite a later edit', async () => {
   const { fleet, apply, live, verdictAt } = await openCrashing((n) => n >= 2, 20_000)
   const change = await apply(2)
