@@ -135,6 +135,9 @@ describe.skipIf(noCertificates())('what stops a change before the first wave', (
       })
     }
 
+    // A change that concerns no process has no watch.
+    beforeAll(() => world.populate(1))
+
     test('the second is refused while the first change is on its way, and joins it with the same files', async () => {
       await world.write({ max: 21 })
       const first = world.start(
@@ -155,7 +158,9 @@ describe.skipIf(noCertificates())('what stops a change before the first wave', (
       })
       expect(await live()).toEqual([21, good, good])
       const before = (await world.site('a').changeSets()).length
-      expect((await apply()).code).toBe(0)
+      const second = world.start('apply', world.dir, '--source', 'config', ...current)
+      await until('the same watch', () => second.stderr.includes('watching a'))
+      await second.kill()
       expect((await world.site('a').changeSets()).length).toBe(before)
       // A change without a watch overtakes it. The first command then stops, and takes nothing back.
       expect((await other(23)).code).toBe(0)

@@ -3,6 +3,7 @@
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { CLUSTER_VERSION } from '../../keeper/src/base/cluster-versions.js'
 import { KeeperClient } from '../../keeper/src/client/client.js'
 import { noCertificates } from '../harness/certificates.js'
 import { keeperCommand, keeperProcess } from '../harness/command-line.js'
@@ -283,7 +284,9 @@ describe.skipIf(noCertificates() || !isInClone(release))('a site of 0.13.0', () 
     await old.cluster.start('n1', { program: undefined })
     await until(
       'the new version',
-      async () => JSON.parse(await old.command('status', '--output', 'json').catch(() => '{}')).clusterVersion === 14,
+      async () =>
+        JSON.parse(await old.command('status', '--output', 'json').catch(() => '{}')).clusterVersion ===
+        CLUSTER_VERSION,
     )
     const one = ['apply', world.dir, '--source', 'config', '--site', 'old']
     expect((await run('plan', ...one.slice(1))).text).toMatch(/slots.*30.*begins to count/s)

@@ -202,14 +202,15 @@ describe.skipIf(noCertificates())('a change in waves', () => {
       expect(await withCrash(...command('rotate'), '--rollout')).toMatchObject(failed)
     })
 
-    test('goes on if the change is for another zone of its cluster', async ({ onTestFinished }) => {
-      const files = {
-        'push/zoned.yaml': 'a: 1\n',
-        '_keeper/settings.yaml': 'audiences: { push/zoned: { cluster: push, zone: east } }\n',
-      }
-      await world.write({ max: good }, files)
-      onTestFinished(() => Promise.all(Object.keys(files).map((path) => rm(join(world.dir, path)))))
-      expect(await withCrash(...world.applyAll, '--skip', 'bj,sh,gz')).toMatchObject({ code: 0 })
+    test('goes on if only other processes get the change', async ({ onTestFinished }) => {
+      await world.write({ max: good }, { 'push/gate.yaml': 'a: 1\n' })
+      onTestFinished(() => rm(join(world.dir, 'push/gate.yaml')))
+      await world.publish({ max: good })
+      const gate = await world.site('staging').joinAs('gate', 'gate-1')
+      onTestFinished(() => gate.leave())
+      await gate.config('push/gate')
+      await world.write({ max: good }, { 'push/gate.yaml': 'a: 2\n' })
+      expect(await withCrash(...world.applyAll)).toMatchObject({ code: 0 })
     })
   })
 

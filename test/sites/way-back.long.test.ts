@@ -67,7 +67,7 @@ describe.skipIf(noCertificates())('the way back in waves', () => {
     const atStaging = world.applyAll.map((word) => (word === 'all' ? 'staging' : word))
     for (const format of [[], ['--output', 'json']]) {
       const { code, stdout, stderr } = await world.run(...atStaging, '--wait', ...format)
-      expect([code, stdout + stderr]).toEqual([4, expect.stringContaining('push/room was taken back')])
+      expect([code, stdout + stderr]).toEqual([4, expect.stringMatching(/held.*push\/room/)])
     }
     const refused = { code: 1, stderr: expect.stringContaining('has gone back already') }
     expect(await world.run('undo', '--site', 'staging')).toMatchObject(refused)
