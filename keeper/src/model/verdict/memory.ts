@@ -66,8 +66,8 @@ export class Memory {
   #errorsBefore = 0
   /** The incarnation whose end was counted last. */
   #ended: string | undefined
-  /** The generation that was starting when the change came, until it is up. */
-  #oldStart: number | undefined
+  /** The generation, or else the session, that was starting when the change came, until it is up. */
+  #oldStart: number | bigint | undefined
   // By the monotonic clock.
   #exitedAt = Number.NEGATIVE_INFINITY
   #changedAt: number | undefined
@@ -184,11 +184,12 @@ export class Memory {
     if (!last) this.#isChronic = this.#before !== 'well'
     const hasAnswered = !this.#isChronic && health.state === 'healthy' && look.provenAgoMs <= OVERDUE_MS
     if (this.#before === 'mute' && (hasAnswered || (presence === 'silent' && process.placement))) this.#before = 'well'
-    // A start that began without the change fails without it.
-    const run = currentRun(process)
+    // A start that began without the change fails without it. An SDK's `start` may have read it since.
+    const start = currentRun(process)?.generation ?? look.session
     if (health.state === 'healthy') this.#oldStart = undefined
-    else if (run?.state === 'launching' && run.sinceWallMs < reachedMs) this.#oldStart = run.generation
-    if (health.cause === 'late' && run && run.generation === this.#oldStart) this.#before = 'sick'
+    else if (health.state === 'starting' && health.sinceMs < reachedMs) this.#oldStart = start
+    const isLate = health.cause === 'late' || (health.cause === 'start-failed' && isSupervisor(process.live?.identity))
+    if (isLate && start !== undefined && start === this.#oldStart) this.#before = 'sick'
   }
 
   /** A process that was up, and then crashes as it never did before, gives evidence like one that was well. */

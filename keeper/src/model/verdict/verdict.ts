@@ -199,8 +199,7 @@ function doubtOf(evidence: Evidence): Finding | undefined {
   })
   // `keeper exec` reports the failures of its program, so its silence is that of its host.
   const gone = vanishedOf(evidence).filter(({ final }) => !isSupervisor(final?.identity))
-  // In a small role, one process that never answered says nothing.
-  const goneMin = sizeOf(all) <= MANY && !gone[0]?.hasRun ? 2 : Math.max(1, Math.floor(sizeOf(all) * VANISHED_SHARE))
+  const goneMin = Math.max(1, Math.floor(sizeOf(all) * VANISHED_SHARE))
   const isSuspicious = gone.length >= goneMin || gone.some(isNoChance)
   // A rollout without a well process asks one more canary.
   if (isSuspicious && (step === undefined || all.some(isFor) || (isRecovering && gone.length > 1)))
