@@ -1,6 +1,7 @@
 import { createInterface } from 'node:readline/promises'
 import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
+import { briefList } from '../../base/brief-list.js'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { applyAnswering, directoryHeader, hasReverted, sendApply } from '../../client/applying.js'
 import { exact } from '../../client/exact.js'
@@ -71,7 +72,11 @@ export function applyCommand(): Command {
           if (!wait || options.dryRun) return code
           if (!result.changed && options.onlyRevert) return code
           if (!result.changed)
-            return code || (await waitForUnchanged(context, tree, wait)) || (await checkHolds(context, header, tree))
+            return (
+              code ||
+              (await waitForUnchanged(context, tree, wait)) ||
+              (await checkStillLive(context, { header, tree }, result))
+            )
           // A config on hold is left out of the change set. The other configs were published, so wait for them.
           return (await waitForPublished(context, result, wait)) || code
         },
@@ -133,10 +138,18 @@ async function publish(
 }
 
 /** A wait for unchanged files is about the live values, so it also passes if one of them has gone back meanwhile. */
-async function checkHolds(context: Context, header: ApplyHeader, tree: SourceTree): Promise<number> {
+async function checkStillLive(
+  context: Context,
+  { header, tree }: ApplyInput,
+  before: PublishResult__Output,
+): Promise<number> {
   if (!(await hasHolds(context))) return ExitCode.done
-  const result = await sendApply(context, { ...header, dryRun: true }, tree)
-  return result.held.length > 0 ? printPublished(context.output, result) : ExitCode.done
+  const { differing } = await sendApply(context, { ...header, dryRun: true }, tree)
+  const names = differing.filter((name) => !before.differing.includes(name))
+  if (names.length === 0) return ExitCode.done
+  throw new KeeperError('E_HELD', `the files are no longer live: ${briefList(names)} changed during the wait`, {
+    names,
+  })
 }
 
 async function isAccepted({ output }: Context, message: string, path: string): Promise<boolean> {
