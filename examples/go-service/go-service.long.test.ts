@@ -1,4 +1,4 @@
-import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -54,7 +54,9 @@ test.skipIf(!hasGo)(
     expect(await gate.ended()).toBe(3)
     expect(gate.stderr).toContain('this machine has no memory for them')
     expect(gate.stderr).toContain('the command ended with exit code 3')
-    // A crash changes no file.
-    expect(JSON.parse(await readFile(rendered, 'utf8'))).toMatchObject({ maxConnections: 2_000_000, idleMs: 60_000 })
+    // Both edits were still watched, so the keeper takes both back.
+    await expect
+      .poll(async () => (await keeperCommand(['get', 'push/gate#/maxConnections'], env)).stdout)
+      .toBe('1000\n')
   },
 )

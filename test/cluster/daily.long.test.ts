@@ -111,7 +111,7 @@ test('apply --wait shows its way on a terminal, and says who is missing and why'
   for (const at of [1, 2, 3])
     await process_('w', `room-${at}`, { labels: { zone: at < 3 ? 'bj' : 'sh' }, max: at === 3 ? 4 : 9 })
   await writeFile(join(dir, 'w/room.yaml'), 'max: 5\n')
-  const { code, shown } = await onTerminal(['apply', dir, '--wait', '100%'], env)
+  const { code, shown } = await onTerminal(['apply', dir, '--now', '--wait', '100%'], env)
   expect(code).toBe(5)
   expect(shown).toMatch(/\[█+×+\] 2\/3 applied, 1 rejected/)
   expect(shown).toMatch(/room-3 {2}w\/room {2}.*rejected.*: w\/room: more than 4 · runs r\d+/)
