@@ -46,11 +46,11 @@ describe.runIf(isLinux)('evidence', { timeout }, () => {
       ),
     )
 
-  /** Gives the revision. */
+  /** Gives the revision. The change stays. */
   function spoil(role, text = 'bad: true\n') {
     publishing = publishing.then(async () => {
       await writeTree(join(site.folder, 'config'), { [`shop/${role}.yaml`]: text })
-      return String(JSON.parse((await site.apply({}, '--output', 'json')).stdout).revision)
+      return String(JSON.parse((await site.apply({}, '--now', '--output', 'json')).stdout).revision)
     })
     return publishing
   }

@@ -86,7 +86,7 @@ describe.runIf(isLinux && hasGo && chromiumPath)('incidents', { timeout }, () =>
         (await kept(`shop/${role}`)).some(({ kind }) => kind === 'cpu'),
       )
     await writeTree(join(site.folder, 'config'), configs(true))
-    spoiled = revisionOf(await site.apply({}, '--output', 'json'))
+    spoiled = revisionOf(await site.apply({}, '--now', '--output', 'json'))
     await writeFile(srv('bad'), '')
     deployed = revisionOf(
       await site.apply({ gocpu: watched([go2]), tscpu: watched([...node, ts2]) }, '--output', 'json'),

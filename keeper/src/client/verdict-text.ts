@@ -33,7 +33,8 @@ export function verdictText(
 ): string | undefined {
   const name = Number(revision) > 0 ? `r${revision}` : 'the change'
   const why = oneLine([role, reason].filter(Boolean).join(': '))
-  const undo = namesUndo && Number(revision) > 0 ? ` · go back: keeper undo ${name}${siteOption}` : ''
+  const undo =
+    namesUndo && Number(revision) > 0 && fate !== 'is-undo' ? ` · go back: keeper undo ${name}${siteOption}` : ''
   if (state === 'good') return undefined
   if (state === 'bad' && fate === 'may-go-back') return `${name} is bad: ${why}`
   if (state === 'bad')

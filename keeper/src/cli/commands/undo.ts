@@ -28,7 +28,7 @@ export function undoCommand(): Command {
   return guardOption(waitAndSpreadOptions(command))
     .option('--reason <text>', 'the reason, shown in `keeper history`', '')
     .option('--dry-run', 'show what would change, and whether it would need approval; change nothing')
-    .option('--yes', 'go further back without asking, when a person has undone the newest change already')
+    .option('--yes', 'do not ask on a terminal whether to go further back, when a person has undone the newest change')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper undo push/room --reason "rooms refuse it" --wait\n  keeper undo                       # the newest change set\n  keeper undo redis/password        # the value of a secret before its last change\n  keeper undo push/room --site all  # at every site that has the change\n  keeper undo r12 --dry-run --max-affected 10%\n  keeper history push/room          # lists the change sets of a config\n  keeper release push/room          # let its source change it again',

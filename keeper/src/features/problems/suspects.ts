@@ -15,6 +15,7 @@ import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../../m
 import { decodeRole, roleFileName } from '../../model/role.js'
 import { readRollout } from '../../model/rollout/record.js'
 import { labelsOfPath } from '../../model/selector.js'
+import { readWatched } from '../../model/verdict/stored.js'
 import { revisionSuffix } from '../../store/keys/key-range.js'
 import type { StoreReader } from '../../store/types.js'
 
@@ -119,13 +120,15 @@ export class Suspects {
       .map((set) => suspectOf(set, name, set.record.wallMs))
   }
 
-  /** An automatic revert is never a suspect, because it restores values that worked. */
+  /** The undo of a change that was never proven is no suspect, because it restores the values that worked. */
   #setsBefore(sinceMs: number): StoredChangeSet[] {
     this.#sets ??= this.#newestSets()
-    return this.#sets.filter(
-      ({ record: { wallMs, undoes, author } }) =>
-        wallMs <= sinceMs && (undoes === undefined || author !== KEEPER_AUTHOR),
-    )
+    const isWayBack = ({ undoes, author }: ChangeSetRecord): boolean => {
+      const undone = undoes === undefined ? undefined : this.#sets?.find(({ record }) => record.id === undoes)
+      const isUnproven = undone && readWatched(this.#store, undone.revision)?.record.end?.as === 'went-back'
+      return undoes !== undefined && (author === KEEPER_AUTHOR || !!isUnproven)
+    }
+    return this.#sets.filter(({ record }) => record.wallMs <= sinceMs && !isWayBack(record))
   }
 
   /** The change set that the problem itself names: the revision that a process refuses, or the rollout. */

@@ -1,6 +1,7 @@
 /** What the stored records say of a change, for all who read a verdict. Nothing here judges. */
 
 import type { StoreReader } from '../../store/types.js'
+import { changeSetAt } from '../history.js'
 import { readRecord } from '../read.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 import { type Rollout, readRollouts } from '../rollout/record.js'
@@ -83,5 +84,6 @@ export function verdictAt(
   const mayGoBack = isRollingOut
     ? !rollout.record.neverGoesBack
     : watched?.record.subject.goesBack && told.is === 'pending'
-  return { ...told, revision, fate: hasGoneBack ? 'went-back' : mayGoBack ? 'may-go-back' : 'stays' }
+  const stays = changeSetAt(store, revision)?.undoes === undefined ? 'stays' : 'is-undo'
+  return { ...told, revision, fate: hasGoneBack ? 'went-back' : mayGoBack ? 'may-go-back' : stays }
 }

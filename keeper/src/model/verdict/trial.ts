@@ -210,7 +210,7 @@ export const stepOver = { is: 'pending', cause: 'arriving' } as const
 export interface Told extends Pick<Judged, 'is' | 'cause' | 'reason' | 'role' | 'doubted'> {
   readonly tally?: Tally | undefined
   readonly revision?: number
-  readonly fate?: 'may-go-back' | 'went-back' | 'stays'
+  readonly fate?: 'may-go-back' | 'went-back' | 'stays' | 'is-undo'
   readonly watchLeftMs?: number
 }
 

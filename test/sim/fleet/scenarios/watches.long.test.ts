@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { limits } from '../../../../keeper/src/base/limits.js'
 import { pieces } from '../../../../keeper/src/client/send-tree.js'
+import { verdictText } from '../../../../keeper/src/client/verdict-text.js'
 import { tree } from '../../../../keeper/src/compiler/testing/tree.js'
 import { readWatched } from '../../../../keeper/src/model/verdict/stored.js'
 import { ROLE_FILE, version } from '../room.js'
@@ -87,11 +88,35 @@ test('with `takeBack: false` a bad rollout halts at its step', async () => {
 
 test('a take-back whose old value fails too is not taken back', async () => {
   let isBroken = false
-  const { fleet, apply, live } = await openCrashing((n) => n === 2 || isBroken)
+  const { fleet, apply, live, follow } = await openCrashing((n) => n === 2 || isBroken)
   await apply(2)
   isBroken = true
   await fleet.pass(5 * AFTER_WATCH_MS)
   expect([live(), fleet.records('changeset').length]).toEqual([1, 3])
+  expect(verdictText((await follow({ revision: 0 })).verdict)).toMatch(/^r\d+ is \w+, and stays(?!.*keeper undo)/)
+})
+
+test('a take-back names each change that goes back', async () => {
+  const { fleet, apply, follow } = await openCrashing((n) => n === 3)
+  const first = await apply(2)
+  await fleet.pass(10_000)
+  const second = await apply(3)
+  expect((await follow(second)).verdict.reason).toContain(`r${second.revision}, r${first.revision} went back together`)
+})
+
+test('the quick undo of a change is no suspect of the crashes that follow it', async () => {
+  let isDown = false
+  const { fleet, apply, all } = await openCrashing(() => isDown)
+  await apply(2)
+  await fleet.pass(5_000)
+  await fleet.ask('changes', 'Undo', { author: 'ann' })
+  await fleet.pass(5_000)
+  isDown = true
+  for (const room of all) room.service.exit(1)
+  await fleet.pass(30_000)
+  const { problems } = (await fleet.ask('problems', 'List', {}))[0]
+  const { suspects } = problems.find(({ kind }) => kind === 'crashing')
+  expect(suspects.map(({ action }) => action)).not.toContain('undo')
 })
 
 test('one undo takes back all changes of the last minute, and no process gets a value in between', async () => {

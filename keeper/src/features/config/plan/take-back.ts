@@ -1,5 +1,6 @@
 /** Plans the undo by which the keepers take failing changes back. */
 
+import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { type Draft, stoppingRoles } from '../../../model/rollout/staging.js'
@@ -53,8 +54,14 @@ export function planTakeBack(view: PublishView, ids: readonly string[], options:
     undoes: newest.record.id,
     ...(newest.open.some((name) => !after.has(name)) && { isPart: true as const }),
   }
+  const all = briefList(going.map(({ modRevision }) => `r${modRevision}`))
+  const reason = older[0]
+    ? `${options.reason} · ${all} went back together, since each was still watched`
+    : options.reason
   return planIntervention(view, drafts, intervention, {
     ...options,
+    reason,
+    ...(options.verdict && { verdict: { ...options.verdict, reason } }),
     isTakeBack: true,
     alsoUndoes: older.map(({ record }) => record.id),
     unpublishedFrom: [...new Set(going.map(({ record }) => sourceParts(record.source).name))],

@@ -38,6 +38,8 @@ export async function startTestServer(files: Readonly<Record<string, string>> = 
     listenPeer: loopback,
     listenClient: loopback,
     listenHttp: loopback,
+    // As the SDK's test kit, it leaves a refused value live.
+    neverTakesBack: true,
   })
   await server.ready()
   await server.published()
