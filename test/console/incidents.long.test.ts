@@ -11,12 +11,12 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
   const revisions = {}
 
   async function begin(role) {
-    revisions[role] = await shop.publish(`Tune ${role}`, { [`shop/${role}.yaml`]: `${bad[role]}\n` })
+    revisions[role] = await shop.publish(`Tune ${role}`, { [`shop/${role}.yaml`]: `${bad[role]}\n` }, '--now')
   }
 
   async function problem(hasText) {
     await tab.go('')
-    const article = page.locator('article', { hasText })
+    const article = page.locator('article', { hasText, hasNotText: 'it stays live' })
     // A problem needs samples, and its profile takes up to 30 s more.
     await article.waitFor({ timeout: 60_000 }).catch(() => tab.shows(hasText, 'article'))
     return article

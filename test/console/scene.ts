@@ -103,7 +103,7 @@ export class Scene {
   }
 
   /** Gives the revision, as `r12`. */
-  async publish(reason: string, files: Readonly<Record<string, string>>): Promise<string> {
+  async publish(reason: string, files: Readonly<Record<string, string>>, ...flags: string[]): Promise<string> {
     const [result] = await this.command(
       'apply',
       await writeTree(this.#configDir, files),
@@ -111,6 +111,7 @@ export class Scene {
       'ci',
       '--reason',
       reason,
+      ...flags,
     )
     return `r${result?.revision}`
   }

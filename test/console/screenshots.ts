@@ -43,7 +43,7 @@ await withFolder(async (folder) => {
     await scene.publish('Larger gates', { 'push/gate.yaml': 'maxConnections: 8000\n' })
     await takeProfile(tab)
     await tab.page.waitForTimeout(30_000)
-    const revision = await scene.publish('More phones for each room', roomConfig(250_000, 1))
+    const revision = await scene.publish('More phones for each room', roomConfig(250_000, 1), '--now')
     await takeProfile(tab)
     await tab.page.getByLabel('Compare').selectOption(revision.slice(1))
     await shoot(tab, 'profile', 'it took')
@@ -53,7 +53,7 @@ await withFolder(async (folder) => {
     await scene.cluster.kill('n2', 'SIGKILL')
     await tab.page.waitForTimeout(10_000)
     for (const [name, path, text] of [
-      ['now', '', '3 things are wrong'],
+      ['now', '', 'things are wrong'],
       ['processes', 'processes', '12 unknown'],
       ['process', 'process/room-3', 'connections'],
       ['config', 'config/push/room', 'What changed from'],

@@ -47,9 +47,19 @@ export class Shop {
   }
 
   /** Gives the revision, as `r12`. */
-  async publish(reason: string, files: Readonly<Record<string, string>>): Promise<string> {
+  async publish(reason: string, files: Readonly<Record<string, string>>, ...flags: string[]): Promise<string> {
     const folder = await writeTree(join(this.deployment.folder, 'config'), files)
-    const result = await this.command('apply', folder, '--source', 'ci', '--reason', reason, '--output', 'json')
+    const result = await this.command(
+      'apply',
+      folder,
+      '--source',
+      'ci',
+      '--reason',
+      reason,
+      '--output',
+      'json',
+      ...flags,
+    )
     return `r${JSON.parse(result).revision}`
   }
 

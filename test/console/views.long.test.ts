@@ -41,12 +41,12 @@ describe.skipIf(!chromiumPath)('the console of three keepers', () => {
   test('Now says that nothing is wrong, and shows an edit without a reload', async () => {
     await tab.go('')
     await tab.shows(/Nothing is wrong.*19 processes are fine/)
-    await scene.publish('fewer', roomConfig(100_000, 64))
+    await scene.publish('fewer', roomConfig(100_000, 64), '--now')
     await tab.shows('/maxConnections 200000 → 100000')
   })
 
   test('a refusal names the change before it and leads to its reason', async () => {
-    revision = await scene.publish(markup, roomConfig(250_000, 1))
+    revision = await scene.publish(markup, roomConfig(250_000, 1), '--now')
     await tab.shows(`2 of 15 processes refuse push/room ${revision}`)
     await tab.shows('/maxConnections 100000 → 250000', 'article')
     await tab.shows(`keeper undo ${revision}`)
