@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { durationOf, spokenDuration } from './times.js'
+import { durationOf, spokenDuration } from './duration-text.js'
 
 test.each([
   ['0s', '0 s', '0 s'],

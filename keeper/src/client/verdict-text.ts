@@ -1,8 +1,8 @@
 /** The words for a verdict. Every command and the console use them. */
 
 import type { ChangeVerdict__Output, PlannedWatch__Output } from '@keeper/proto'
+import { spokenDuration } from '../base/duration-text.js'
 import { oneLine } from '../base/one-line.js'
-import { spokenDuration } from '../base/times.js'
 
 type Shown = Pick<ChangeVerdict__Output, 'state' | 'role' | 'reason' | 'fate' | 'watchLeftMs'> & {
   readonly revision: string | number

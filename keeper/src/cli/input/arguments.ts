@@ -1,6 +1,6 @@
 import { parseHostPort } from '../../base/address.js'
+import { durationOf } from '../../base/duration-text.js'
 import { KeeperError } from '../../base/errors.js'
-import { durationOf } from '../../base/times.js'
 import { parseLabels } from '../../model/selector.js'
 
 /** The grammar of `<target>`, which `parseSelector` reads. */

@@ -1,6 +1,6 @@
+import { durationOf, spokenDuration } from '../../base/duration-text.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { durationOf, spokenDuration } from '../../base/times.js'
 
 /** Parses `--backup-max-age` to milliseconds; `off` is 0. Throws E_INVALID_ARGUMENT. */
 export function parseBackupMaxAge(text: string | undefined): number | undefined {

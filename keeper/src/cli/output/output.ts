@@ -3,8 +3,8 @@
 import { randomUUID } from 'node:crypto'
 import { stripVTControlCharacters } from 'node:util'
 import { plainJson } from '@keeper/proto/wire'
+import { spokenDuration } from '../../base/duration-text.js'
 import { safeJson, safeLine, safeLines } from '../../base/safe-text.js'
-import { spokenDuration } from '../../base/times.js'
 import { padded, widest } from './width.js'
 
 /** Text to print. Each string is one line. Control characters are escaped, because the text may be untrusted. */

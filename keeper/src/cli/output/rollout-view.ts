@@ -7,8 +7,8 @@ import type {
   TroubledProcess__Output,
 } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
+import { spokenDuration, spokenUnit } from '../../base/duration-text.js'
 import { oneLine } from '../../base/one-line.js'
-import { spokenDuration, spokenUnit } from '../../base/times.js'
 import { isHalted } from '../../client/rollouts.js'
 import { counted } from './counted.js'
 import { ago, type Output, paint, unbroken } from './output.js'

@@ -12,9 +12,9 @@ import type {
   UsageResponse__Output,
 } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
+import { spokenDuration } from '../../base/duration-text.js'
 import type { KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
-import { spokenDuration } from '../../base/times.js'
 import type { ProblemReading } from '../../client/keeper-state.js'
 import type { VersionGroup } from '../../model/versions.js'
 import { counted } from './counted.js'

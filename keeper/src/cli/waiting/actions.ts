@@ -2,10 +2,10 @@
 
 import type { ActionView__Output, PlacementView__Output } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
+import { spokenDuration } from '../../base/duration-text.js'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
-import { spokenDuration } from '../../base/times.js'
 import { type ActionWait, awaitAction } from '../../client/actions.js'
 import { placementsOf } from '../../client/placements.js'
 import { actionVerdictText } from '../../client/verdict-text.js'

@@ -1,9 +1,9 @@
 /** Prints the waves, and chooses their exit code. Results go to standard output, and progress to standard error. */
 
 import { briefList } from '../../base/brief-list.js'
+import { spokenDuration } from '../../base/duration-text.js'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
-import { spokenDuration } from '../../base/times.js'
 import { canGoBack } from '../../client/sites/history.js'
 import { summary } from '../../client/summary.js'
 import type { Checked } from '../../client/waves/change.js'

@@ -1,9 +1,9 @@
 /** The connection to one site. It sends the site's token only to keepers of that site's cluster. */
 
 import { readToken, secureContext } from '@keeper/proto/wire'
+import { spokenDuration } from '../../base/duration-text.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { spokenDuration } from '../../base/times.js'
 import { tokenHash } from '../../model/records/access.js'
 import type { KeeperClient, Questions } from '../client.js'
 import { type Connection, connectionOf } from '../connection.js'

@@ -1,7 +1,7 @@
 /** Compares the startup settings of the members, some of which must be equal on all. */
 
+import { spokenDuration } from '../../base/duration-text.js'
 import type { ErrorCode } from '../../base/errors.js'
-import { spokenDuration } from '../../base/times.js'
 import type { MemberSettings } from '../../model/member-settings.js'
 import type { MemberRecord } from '../../model/records.js'
 

@@ -1,6 +1,6 @@
 /** Finds that the last backup is too old. `features/members/snapshots/` records the backups. */
 
-import { spokenDuration } from '../../base/times.js'
+import { spokenDuration } from '../../base/duration-text.js'
 import { readBackup } from '../../model/backup.js'
 import { isFuture } from '../../model/clocks.js'
 import { type BackupRecord, LAST_BACKUP } from '../../model/records/backup.js'

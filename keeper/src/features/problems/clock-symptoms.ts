@@ -1,7 +1,7 @@
 /** Finds the keepers and hosts whose wall clocks differ from the cluster time. */
 
+import { spokenDuration } from '../../base/duration-text.js'
 import { limits } from '../../base/limits.js'
-import { spokenDuration } from '../../base/times.js'
 import { differs, measure, nearest } from '../../model/clocks.js'
 import { readMemberName, readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
