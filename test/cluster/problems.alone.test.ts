@@ -173,10 +173,10 @@ async function expectAgreement({ site }, one, kind) {
   await vi.waitFor(agree, { interval: 1_000, timeout: 30_000 })
 }
 
-const byMode = (kind) => ({ kind, cause: (one) => one.mode(kind), cure: (one) => one.mode('well') })
+const byMode = (kind) => ({ kind, cause: (one) => one.mode(kind, '--now'), cure: (one) => one.mode('well') })
 const byHang = (kind) => ({
   kind,
-  cause: (one) => writeFile(one.flag, '').then(() => one.mode(kind)),
+  cause: (one) => writeFile(one.flag, '').then(() => one.mode(kind, '--now')),
   cure: (one) => rm(one.flag),
 })
 const byKill = (kind, ttlMs) => ({
@@ -194,7 +194,7 @@ const ofRoles = [
   {
     ...byMode('start-failed'),
     prepare: (one) => one.roleFile({}),
-    cause: (one) => one.mode('start-failed').then(() => one.start()),
+    cause: (one) => one.mode('start-failed', '--now').then(() => one.start()),
   },
   {
     kind: 'slot-vacant',
@@ -345,11 +345,11 @@ describe.runIf(isLinux && hasPrometheus)('the page, status and Prometheus', () =
     test('keep the guilty change as the first suspect, and offer its undo until it is done', options, async () => {
       const [one, other] = [caseOf(scene, 'guilty'), caseOf(scene, 'bystander')]
       await Promise.all([one.deploy(), other.join()])
-      await one.mode('harmless')
+      await one.mode('harmless', '--now')
       let guilty = 0
       const cause = async () => {
         await other.mode('before')
-        guilty = await one.mode('crashing')
+        guilty = await one.mode('crashing', '--now')
         await other.mode('after')
       }
       const shown = () => scene.displays.seen.filter(({ role, suspects }) => role === one.role && suspects)

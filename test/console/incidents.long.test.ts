@@ -16,7 +16,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
 
   async function problem(hasText) {
     await tab.go('')
-    const article = page.locator('article', { hasText, hasNotText: 'it stays live' })
+    const article = page.locator('article', { hasText })
     // A problem needs samples, and its profile takes up to 30 s more.
     await article.waitFor({ timeout: 60_000 }).catch(() => tab.shows(hasText, 'article'))
     return article

@@ -53,7 +53,7 @@ await withFolder(async (folder) => {
     await scene.cluster.kill('n2', 'SIGKILL')
     await tab.page.waitForTimeout(10_000)
     for (const [name, path, text] of [
-      ['now', '', 'things are wrong'],
+      ['now', '', '3 things are wrong'],
       ['processes', 'processes', '12 unknown'],
       ['process', 'process/room-3', 'connections'],
       ['config', 'config/push/room', 'What changed from'],

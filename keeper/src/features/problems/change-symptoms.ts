@@ -1,19 +1,14 @@
-/** Finds the symptoms of changes that went back, or that stay although their verdict is not good. */
+/** Finds the symptoms of changes that went back, or that stay although they are bad. */
 
 import { limits } from '../../base/limits.js'
 import { changeSetAt, newestChangeSets } from '../../model/history.js'
 import { readRecords } from '../../model/read.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
-import type { Cause } from '../../model/records/verdict.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { readRollout } from '../../model/rollout/record.js'
-import { isFromFiles } from '../../model/sources.js'
 import { readOpenVerdicts } from '../../model/verdict/stored.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Symptom } from './types.js'
-
-/** The doubts that may hide an outage. Each other doubt is a problem of its own processes, or harms nobody. */
-const alarming: ReadonlySet<Cause> = new Set(['vanished', 'brake', 'overdue'])
 
 export const changeSymptoms = (store: StoreReader): Symptom[] => [...ofTakeBacks(store), ...ofVerdicts(store)]
 
@@ -34,23 +29,12 @@ function ofTakeBacks(store: StoreReader): Symptom[] {
   })
 }
 
+/** An undo has no way back, so only its processes are a problem. */
 function ofVerdicts(store: StoreReader): Symptom[] {
   return readOpenVerdicts(store).flatMap(({ revision, record: { result } }): Symptom[] => {
-    const set = result && (result.is === 'bad' || alarming.has(result.cause)) && changeSetAt(store, revision)
-    if (!result || !set) return []
-    const { is, role, reason, wallMs: sinceMs } = result
-    const isUndo = set.undoes !== undefined && !isFromFiles(set)
-    return [
-      {
-        kind: is === 'bad' ? 'bad-change' : 'unproven',
-        subject: role || `r${revision}`,
-        item: `r${revision}`,
-        role,
-        reason: isUndo ? `r${revision}: ${reason}` : reason,
-        sinceMs,
-        count: 0,
-        ...(!isUndo && { facts: { rollout: revision } }),
-      },
-    ]
+    if (result?.is !== 'bad' || changeSetAt(store, revision)?.undoes !== undefined) return []
+    const { role, reason, wallMs: sinceMs } = result
+    const about = { item: `r${revision}`, reason, sinceMs, count: 0, facts: { rollout: revision } }
+    return [{ kind: 'bad-change', subject: role, role, ...about }]
   })
 }

@@ -176,7 +176,6 @@ export class ClusterSymptoms {
       const [id, role = ''] = key.split(' ')
       const rollout = readRollouts(member.store, namespace).find(({ record }) => record.id === id && !record.ended)
       if (!rollout || rollout.part(role)?.paused) return []
-      if (this.#changes?.some((one) => one.facts?.rollout === rollout.revision && one.role === role)) return []
       const [sinceMs, facts] = [Math.round(clock.wall() - blockedMs), { rollout: rollout.revision }]
       return { kind: 'rollout-stuck', subject: role, role, reason: waitsFor, sinceMs, facts, count: 0 }
     })

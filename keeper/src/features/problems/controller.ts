@@ -30,7 +30,7 @@ import { ProblemProfiles, profileKindOf } from './profiles.js'
 import { afterRepair, sinceOf } from './recurrence.js'
 import { outageOf, withReports } from './reported.js'
 import { Suspects } from './suspects.js'
-import type { ProblemSources } from './types.js'
+import type { ProblemSources, Symptom } from './types.js'
 
 export interface ControllerOptions extends MembersOptions {
   readonly platform: Platform
@@ -45,10 +45,7 @@ export const problemsController = (options: ControllerOptions): Controller => ({
 })
 
 /** These kinds follow from records in the store alone, so their evidence is never missing. */
-const recordedKinds: ReadonlySet<ProblemKind> = new Set([
-  ...(['paused', 'brake', 'restored', 'backup'] as const),
-  ...(['reverted', 'bad-change', 'unproven'] as const),
-])
+const recordedKinds: readonly ProblemKind[] = ['paused', 'brake', 'restored', 'backup', 'reverted', 'bad-change']
 
 interface StoredProblem {
   readonly namespace: string
@@ -83,6 +80,7 @@ class Problems implements Reconciler {
   readonly #streams = new Map<string, { readonly ids: readonly string[]; readonly newAt: number }>()
   /** The configs whose readers the members must count in the next round. */
   #counted: readonly string[] = []
+  #told = new Set<Symptom['item']>()
   #hasFindings = false
 
   constructor(options: ControllerOptions, scope: Scope) {
@@ -128,7 +126,7 @@ class Problems implements Reconciler {
     ]
     const { symptoms, counted } = withReports(own, answers)
     this.#counted = counted
-    const found = bounded(this.#findings.of(symptoms, now), now)
+    const found = bounded(this.#findings.of(this.#toldOnce(symptoms), now), now)
     const openings = await this.#openings(found)
     // If two writes concern the same record, the later one wins.
     const writes = [...this.#updates(found, new Set(unreachable), now), ...openings, ...this.#outage(answers, now)]
@@ -139,6 +137,15 @@ class Problems implements Reconciler {
     )
     this.#hasFindings = found.size + this.#gone.size > 0
     return this.#hasFindings ? limits.problemCheckMs : this.#scope.untilNext(limits.problemIdleCheckMs)
+  }
+
+  /** A bad change is no problem of its own once a problem of its role's processes has told of it. */
+  #toldOnce(symptoms: readonly Symptom[]): Symptom[] {
+    const open = [...this.#records().values()].filter(({ record }) => !record.endedMs && record.processes.length > 0)
+    const isTold = ({ kind, item, role }: Symptom): boolean =>
+      kind === 'bad-change' && (this.#told.has(item) || open.some(({ record }) => record.role === role))
+    this.#told = new Set(symptoms.filter(isTold).map(({ item }) => item))
+    return symptoms.filter((one) => !isTold(one))
   }
 
   /** True while a problem may open or close, and while a new leader looks for an outage. */
@@ -331,7 +338,7 @@ class Problems implements Reconciler {
   #lacksEvidence(record: ProblemRecord, unreachable: ReadonlySet<string>, now: Now): boolean {
     const { store } = this.#options.platform.member
     const { kind, role, member, processes } = record
-    if (recordedKinds.has(kind)) return false
+    if (recordedKinds.includes(kind)) return false
     if (member !== undefined) return unreachable.has(member)
     if (now.at - this.#opened.at < limits.problemNewLeaderMs) return true
     if (role === '') return false

@@ -21,8 +21,6 @@ const delays: Partial<Record<ProblemKind, number>> = {
   brake: 0,
   restored: 0,
   reverted: 0,
-  'bad-change': 0,
-  unproven: 0,
   'rollout-stuck': 0,
   // These rest on several samples or requests already.
   unmet: 0,
@@ -39,6 +37,8 @@ const delays: Partial<Record<ProblemKind, number>> = {
   errors: limits.problemUnknownMs,
   'keeper-silent': limits.problemUnknownMs,
   behind: limits.problemBehindMs,
+  // The problems of its processes come first.
+  'bad-change': limits.problemBehindMs + limits.problemFlickerMs,
 }
 
 export const delayOf = (kind: ProblemKind): number => delays[kind] ?? limits.problemFlickerMs

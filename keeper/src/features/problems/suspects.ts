@@ -68,7 +68,7 @@ export class Suspects {
     if (problem.kind === 'refused') return this.#ofAccess(problem)
     if (problem.role === '' || problem.kind === 'token' || problem.kind === 'crowded') return []
     // The newest change of a way back is the undo, which must stay.
-    if (['rollout-stuck', 'bad-change', 'unproven'].includes(problem.kind) && !problem.rollout) return []
+    if (problem.kind === 'rollout-stuck' && !problem.rollout) return []
     // A process that is behind may hang on an earlier revision than the wanted one.
     const own = problem.kind === 'behind' ? undefined : this.#own(problem)
     if (!own) return this.#reaching(problem).slice(0, limits.suspectsMax)

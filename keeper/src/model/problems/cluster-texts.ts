@@ -1,7 +1,4 @@
-/** The wording of problems of keepers, hosts, rollouts and sources. */
-
-import type { Problem } from '../records/problem.js'
-import { type ProblemText, type ProblemTexts, type Sentence, verbatim } from './sentence.js'
+import { type ProblemTexts, type Sentence, verbatim } from './sentence.js'
 
 const resume = ['keeper', 'control', 'resume']
 // A brake is an automatic pause of deployments, after many hosts fell silent or after a restore.
@@ -20,36 +17,6 @@ function keepersLeft(spare: number): Sentence[] {
         : 'The other keepers go on.',
     ],
   ]
-}
-
-/** For a change whose verdict is not good. A problem without `rollout` is about an undo, which has no way back. */
-function stayingText({ role, reason, rollout, undo }: Problem, title: Sentence): ProblemText {
-  const detail = [verbatim([role, reason].filter(Boolean).join(': '))]
-  if (!rollout)
-    return {
-      title: ['Processes are not well with the earlier values either'],
-      detail: [['An undo brought those values back, and they stay live.'], ...detail],
-      advice: [['The cause may lie outside the configs. Look at the processes:']],
-      command: ['keeper', 'ps', ...(role ? [role] : [])],
-    }
-  const accept = { name: `keeper rollout resume r${rollout}` }
-  // A problem without a role has no suspect, so nothing has checked its undo.
-  const mayUndo = undo || role === ''
-  return {
-    title,
-    detail,
-    advice: [
-      mayUndo
-        ? [
-            'The keepers do not take it back by themselves. {0} takes it back, and {1} accepts it.',
-            { name: `keeper undo r${rollout}` },
-            accept,
-          ]
-        : ['It is a first publish, or later changes build on it. Publish a correction, or accept it with {0}.', accept],
-      ['This shows the evidence, and the commands that fit:'],
-    ],
-    command: ['keeper', 'rollout', `r${rollout}`],
-  }
 }
 
 export const clusterTexts = {
@@ -147,10 +114,22 @@ export const clusterTexts = {
     advice: [['When the reason is gone, let them go on:']],
     command: resume,
   }),
-  'bad-change': (problem) =>
-    stayingText(problem, ['Processes fail with {0}, and it stays live', `r${problem.rollout}`]),
-  unproven: (problem) =>
-    stayingText(problem, ['Nothing shows that {0} works, and it stays live', `r${problem.rollout}`]),
+  'bad-change': ({ role, reason, rollout, undo }) => {
+    const accept = { name: `keeper rollout resume r${rollout}` }
+    const advice: Sentence = undo
+      ? [
+          'The keepers do not take it back by themselves. {0} takes it back, and {1} accepts it.',
+          { name: `keeper undo r${rollout}` },
+          accept,
+        ]
+      : ['It is a first publish, or later changes build on it. Publish a correction, or accept it with {0}.', accept]
+    return {
+      title: ['Processes fail with {0}, and it stays live', `r${rollout}`],
+      detail: [verbatim(`${role}: ${reason}`)],
+      advice: [advice, ['This shows the evidence, and the commands that fit:']],
+      command: ['keeper', 'rollout', `r${rollout}`],
+    }
+  },
   reverted: ({ subject, reason }) => ({
     title: ['A change of {0} went back', subject],
     detail: [verbatim(reason)],

@@ -38,9 +38,8 @@ export const problemKinds = [
   'rejected',
   'job-failed',
   'job-overdue',
-  // A change has a verdict that is not good, and has not gone back.
+  // A bad change stays, and no problem of its processes says so.
   'bad-change',
-  'unproven',
   'reverted',
   'rollout-stuck',
   'tree-closed',

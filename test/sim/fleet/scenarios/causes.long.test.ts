@@ -139,10 +139,6 @@ test('a greater memory limit is no suspect of the next shortage', async () => {
   host.rssBytes = 190e6
   await fleet.pass(15_000)
   const [{ problems }] = await fleet.ask('problems', 'List', {})
-  // The watch of the first publish still runs, and has its own problem.
-  expect(problems).toMatchObject([
-    { kind: 'memory', undo: '' },
-    { kind: 'bad-change', undo: '' },
-  ])
+  expect(problems).toMatchObject([{ kind: 'memory', undo: '' }])
   expect(problems[0].suspects.map((one) => one.revision)).not.toContain(revision)
 })

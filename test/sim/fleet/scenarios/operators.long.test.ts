@@ -7,10 +7,8 @@ import { open } from './deployed.js'
 import { openScene } from './scene.js'
 
 const AFTER_WATCH_MS = limits.changeWatchMs + 15_000
-const ofChanges = ['reverted', 'bad-change', 'unproven', 'rollout-stuck']
 
-const problemsOf = async (fleet) =>
-  (await fleet.ask('problems', 'List', {}))[0].problems.filter(({ kind }) => ofChanges.includes(kind))
+const problemsOf = async (fleet) => (await fleet.ask('problems', 'List', {}))[0].problems
 const verdictLines = (fleet) =>
   fleet
     .records('event')
@@ -66,68 +64,73 @@ test('the wait of a rerun fails if the change goes back meanwhile', async () => 
   expect(views.at(-1)).toMatchObject({ enough: false, verdict: { state: 'bad', fate: 'went-back' } })
 })
 
-test('a bad change with `--now` skips the steps, and is a problem until an operator accepts it', async () => {
+test('a bad change with `--now` skips the steps, and is one problem that names its undo', async () => {
   const { fleet, apply, live } = await openCrashing((n) => n === 2, 'rollout: { watch: 10m }\n')
   const { revision, rollouts, watch } = await apply(2, { now: true })
   expect([rollouts, watch.goesBack]).toEqual([[], false])
-  await fleet.pass(20_000)
-  expect(await problemsOf(fleet)).toMatchObject([{ kind: 'bad-change', role: 'push/room', undo: `r${revision}` }])
+  await fleet.pass(AFTER_WATCH_MS)
+  expect(await problemsOf(fleet)).toMatchObject([{ kind: 'crashing', role: 'push/room', undo: `r${revision}` }])
   const [list] = await fleet.ask('rollouts', 'List', { withWatches: true })
   expect([list.rollouts, list.watches[0]]).toMatchObject([[], { revision, verdict: { state: 'bad', fate: 'stays' } }])
+  expect(live()).toBe(2)
+})
+
+test('a bad change whose processes have no problem is one itself, until an operator accepts it', async () => {
+  const fleet = await openScene(version(1, ''))
+  const rooms = await fleet.join(fleet.add(3))
+  await fleet.pass(AFTER_WATCH_MS)
+  const { revision } = await fleet.apply(version(2, ''), { now: true })
+  for (let round = 0; round < 15; round++) {
+    await fleet.pass(3_000)
+    for (const room of rooms) room.start()
+  }
+  expect(await problemsOf(fleet)).toMatchObject([{ kind: 'bad-change', role: 'push/room', undo: `r${revision}` }])
   await fleet.ask('rollouts', 'Pause', { target: `r${revision}`, author: 'ann' })
   await fleet.pass(10_000)
-  expect([live(), await problemsOf(fleet), verdictLines(fleet).at(-1)]).toEqual([
-    2,
-    [],
-    `r${revision} is accepted by ann`,
-  ])
+  expect([await problemsOf(fleet), verdictLines(fleet).at(-1)]).toEqual([[], `r${revision} is accepted by ann`])
+})
+
+test('a bad change that stays opens no second problem when its processes recover', async () => {
+  let isDown = true
+  const { fleet, apply } = await openCrashing((n) => n === 2 && isDown)
+  await apply(2, { now: true })
+  await fleet.pass(20_000)
+  isDown = false
+  await fleet.pass(3 * AFTER_WATCH_MS)
+  const entries = fleet.records('event').flatMap(({ record }) => record.entries)
+  expect(entries.flatMap(({ kind, code }) => (kind === 'problem' ? code : []))).toEqual(['crashing'])
 })
 
 test('a rollout that `takeBack: false` halts is one problem, which its undo ends', async () => {
   const { fleet, apply } = await openCrashing((n) => n === 2, 'takeBack: false\nrollout: { watch: 10s }\n')
   const { revision } = await apply(2)
   await fleet.pass(AFTER_WATCH_MS)
-  expect(await problemsOf(fleet)).toMatchObject([{ kind: 'bad-change', undo: `r${revision}` }])
+  expect(await problemsOf(fleet)).toMatchObject([{ kind: 'crashing', undo: `r${revision}` }])
   await fleet.ask('changes', 'Undo', { changeSet: `r${revision}` })
   await fleet.pass(2 * AFTER_WATCH_MS)
   expect(await problemsOf(fleet)).toEqual([])
 })
 
-test('an undo whose values fail too is a problem that advises no undo', async () => {
-  let isBroken = false
-  const { fleet, apply } = await openCrashing((n) => isBroken && n === 1)
-  const { revision } = await apply(2)
-  await fleet.pass(AFTER_WATCH_MS)
-  isBroken = true
-  await fleet.ask('changes', 'Undo', { changeSet: `r${revision}` })
-  await fleet.pass(AFTER_WATCH_MS)
-  const problems = await problemsOf(fleet)
-  expect(problems).toMatchObject([{ kind: 'bad-change', undo: '', title: expect.stringContaining('earlier values') }])
-  expect(problems[0].advice).not.toContain('undo')
-})
-
-test('a take-back whose values fail too says so', async () => {
+test('a take-back whose values fail too says so, and advises no undo', async () => {
   let isBroken = false
   const { fleet, apply } = await openCrashing(() => isBroken)
   isBroken = true
   await apply(2)
   await fleet.pass(3 * AFTER_WATCH_MS)
   expect(await problemsOf(fleet)).toMatchObject([
-    { undo: '', title: expect.stringContaining('earlier values') },
+    { kind: 'crashing', undo: '' },
     { kind: 'reverted', undo: '' },
   ])
 })
 
-test('a change after which processes fall silent is a problem that names its undo', async () => {
+test('a change after which processes fall silent is the first suspect of their problem', async () => {
   const fleet = await openScene(version(1, ''))
   const rooms = await fleet.join(fleet.add(6))
   await fleet.pass(AFTER_WATCH_MS)
   for (const room of rooms) room.onValue = (n) => n === 2 && room.kill()
   const { revision } = await fleet.apply(version(2, ''))
   await fleet.pass(AFTER_WATCH_MS)
-  expect(await problemsOf(fleet)).toMatchObject([
-    { kind: 'unproven', advice: expect.stringContaining(`keeper undo r${revision}`) },
-  ])
+  expect(await problemsOf(fleet)).toMatchObject([{ kind: 'lost', suspects: [{ revision }, {}] }])
 })
 
 test('a secret skips the steps of a role only when asked to', async () => {

@@ -6,17 +6,15 @@ import { Service } from '../service.js'
 import { open, roleFile } from './deployed.js'
 import { openScene } from './scene.js'
 
-/** These tests need failing changes to stay. operators.long.test.ts has the problem that this opens. */
+/** These tests need failing changes to stay. */
 const stays = { now: true }
-const listOf = async (fleet) =>
-  (await fleet.ask('problems', 'List', {}))[0].problems.filter(({ kind }) => kind !== 'bad-change')
+const listOf = async (fleet) => (await fleet.ask('problems', 'List', {}))[0].problems
 const kindsOf = async (fleet) => (await listOf(fleet)).map(({ kind }) => kind)
 const suspectsOf = ({ suspects }) => suspects.map(({ revision }) => revision)
 const told = (fleet) =>
   fleet
     .records('event')
     .flatMap(({ record }) => record.entries)
-    .filter(({ code }) => code !== 'bad-change')
     .flatMap(({ kind, code }) => (kind === 'problem' || kind === 'resolved' ? `${kind} ${code}` : []))
 
 /** Rooms without agents. Those in `failing` report errors. room-0 is in the zone bj. */
@@ -55,7 +53,7 @@ describe('a problem', () => {
     expect(Number(again[0].sinceMs)).toBeGreaterThan(ended.endedMs)
     failing.clear()
     await fleet.pass(90_000)
-    expect(fleet.records('problem').filter(({ record }) => record.kind === 'errors')).toEqual([])
+    expect(fleet.records('problem')).toEqual([])
     expect(told(fleet).filter((line) => line.endsWith('errors'))).toEqual(
       ['problem', 'resolved', 'problem', 'resolved'].map((kind) => `${kind} errors`),
     )

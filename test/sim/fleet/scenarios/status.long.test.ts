@@ -78,10 +78,7 @@ describe('a role with `expect`', () => {
       reason: 'latency_ms is 7000, and should be below 200',
     })
     await fleet.pass(15_000)
-    expect(await listOf(fleet)).toMatchObject([
-      { kind: 'unmet', count: 3, undo: expect.stringMatching(/^r\d+$/) },
-      { kind: 'bad-change' },
-    ])
+    expect(await listOf(fleet)).toMatchObject([{ kind: 'unmet', count: 3, undo: expect.stringMatching(/^r\d+$/) }])
   })
 })
 
