@@ -89,7 +89,19 @@ test('`keeper exec` gets its file in its turn, and a command that dies of it tak
     const as = `cluster=exec,role=room,instance=exec-${at}`
     const command = ['sh', '-c', 'until grep -q 13 "$0"; do sleep 0.1; done; exit 1', fileOf(at)]
     const running = followCommand(
-      ['exec', '--as', as, '--render', `exec/room=${fileOf(at)}`, '--settle', '3s', '--', ...command],
+      [
+        'exec',
+        '--as',
+        as,
+        '--render',
+        `exec/room=${fileOf(at)}`,
+        '--on-change',
+        'reread',
+        '--settle',
+        '3s',
+        '--',
+        ...command,
+      ],
       { ...env(), KEEPER_STATE_DIR: join(folder, 'state') },
     )
     // The first one has exited by then.
@@ -111,7 +123,7 @@ test('`keeper exec` gets its file in its turn, and a command that dies of it tak
   expect((await values())[1]).toBe(1)
 })
 
-test('the standby is first, and wait_share waits for the holder of the slot', async () => {
+test('the holder of the slot is first, and wait_share waits for its standby', async () => {
   const roleFile = 'slots: 1\nrollout: { watch: 300ms }'
   await apply('slot', files('slot', 1, roleFile))
   const holder = await room('slot', 0)
@@ -119,7 +131,7 @@ test('the standby is first, and wait_share waits for the holder of the slot', as
   const standby = await room('slot', 1)
   standby.joined.run({ needsSlot: true, start() {} })
   const [{ result }] = await apply('slot', files('slot', 2, roleFile), { waitShare: 1 })
-  expect(result.rollouts[0].steps).toEqual([{ instances: ['slot-1'] }, { instances: ['slot-0'] }])
+  expect(result.rollouts[0].steps).toEqual([{ instances: ['slot-0'] }, { instances: ['slot-1'] }])
   expect([holder.n(), standby.n()]).toEqual([2, 2])
 })
 
@@ -135,8 +147,9 @@ test('no wait succeeds for a program that no process runs', async () => {
     `start: 1s\nrollout: { watch: ${watch} }\ndeploy: { command: [${program}] }`
   await apply('idle', files('idle', 1, roleFile('v1', '1ms')))
   const dir = await write('idle', 1, roleFile('v2', '1ms'))
-  expect(await keeper('apply', dir, '--source', 'idle', '--wait', '100%')).toMatch(/^5 .*room-0 .*no host takes it/s)
-  const waited = apply('idle', files('idle', 1, roleFile('v3', '1h')), { waitShare: 1, waitTimeoutMs: 1_000 })
+  expect(await keeper('apply', dir, '--source', 'idle', '--wait')).toMatch(/^6 .*room-0: no host takes it.*it halts/s)
+  await apply('unplaced', files('unplaced', 1, roleFile('v1', '1h')))
+  const waited = apply('unplaced', files('unplaced', 1, roleFile('v2', '1h')), { waitShare: 1, waitTimeoutMs: 1_000 })
   await expect(waited).rejects.toThrow('still being deployed')
 })
 

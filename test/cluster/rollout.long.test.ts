@@ -205,7 +205,7 @@ test('get, explain, the ledger and HTTP say what each process is meant to have',
 
 test('a secret that changes during a rollout keeps no process from the change, and --wait ends', async () => {
   const put = async (text: string) =>
-    keeper('secret', 'put', 'bank/db', '--from-file', join(await writeTree(folder, { text }), 'text'))
+    keeper('secret', 'put', 'bank/db', '--now', '--from-file', join(await writeTree(folder, { text }), 'text'))
   await put('first')
   const { write, rooms, values } = await role('bank', 2, '{ watch: 1h }', 'password: ${secret:bank/db}')
   const revision = /^r\d+/.exec((await keeper('apply', await write('n: 2'))).stdout)?.[0] ?? ''

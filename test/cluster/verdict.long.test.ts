@@ -137,7 +137,7 @@ test.concurrent.for([
 
     const good = await apply('good', '--wait')
     expect(good.stdout).toMatch(new RegExp(`done .*\\n  well: 3 of 4 with the change · sick before: ${role}-2`))
-    expect([good.code, good.stderr]).toEqual([5, expect.stringMatching(/the change is not to blame.*--wait 90%/)])
+    expect([good.code, good.stderr]).toEqual([0, expect.stringMatching(/-2 .*skipped, sick before/)])
 
     expect(await apply('bad', '--wait')).toMatchObject({ code: 5, stdout: expect.stringContaining('went back') })
     expect(
@@ -169,7 +169,7 @@ test.concurrent('a program that recovers from a failed reload has taken the chan
   const file = { deploy: { command, ...rendering('late', FIRST_PORT + 50), signal: 'HUP' } }
   applying = applying.then(() => publish('late', file, 'first', '--wait'))
   expect((await applying).code).toBe(0)
-  const failed = await publish('late', file, 'down', '--wait')
+  const failed = await publish('late', file, 'down', '--now', '--wait')
   expect([failed.code, failed.stderr]).toEqual([5, expect.stringContaining('not up after SIGHUP')])
   await writeTree(site.folder, { 'srv/late-0.well': '' })
   await until('its ack', async () => (await site.client.call('configs', 'Ledger', { name: 'late/late' })).current === 1)
@@ -201,5 +201,6 @@ test.concurrent('a change that hangs one of three in its callback fails, and so 
   )
   expect(await apply('hung-1')).toMatchObject(halted)
   expect(await apply('hung-1')).toMatchObject(halted)
-  expect(await apply('first')).toMatchObject({ code: 0 })
+  const cured = await apply('first')
+  expect(cured.code, cured.stderr).toBe(0)
 })

@@ -64,7 +64,7 @@ describe.concurrent('--wait', () => {
     const broken = { common: {}, web: first.service(1, { command: ['./missing'] }), good: first.service(1) }
     expect(await first.apply(broken, ...all)).toEqual(ended(5, /web-0 {2}first\/web {2}unhealthy: .*missing/))
     expect(await first.apply(broken, ...all)).toEqual(ended(5, /nothing to change[\s\S]*web-0 .*missing/))
-    expect(await first.apply(broken, ...all, '--wait-for', 'role=good')).toEqual(ended(0, /nothing to change/))
+    expect(await first.apply(broken, ...all, '--wait-for', 'role=good')).toEqual(ended(5, /is bad, and stays/))
     // A role that does not read the config is not concerned.
     expect(await first.apply({ common: { more: 1 } }, ...all)).toEqual(ended(0, /1\/1 applied\n/))
     const cure = { web: { ...first.service(1), rollout: { watch: '1s' } } }
@@ -77,7 +77,7 @@ describe.concurrent('--wait', () => {
     expect(await shared.apply({ common: { fatal: false }, web: shared.service(2) }, ...all)).toEqual(
       ended(0, /2\/2 applied/),
     )
-    expect(await shared.apply({ common: { fatal: true } }, ...all)).toEqual(ended(5, /web-\d .*unhealthy: .*code 3/))
+    expect(await shared.apply({ common: { fatal: true } }, '--now', ...all)).toEqual(ended(5, /stays.*web-\d.*code 3/))
     await expect.poll(() => healthOf('shared/web'), { interval: 500 }).toEqual(['unhealthy', 'unhealthy'])
     expect(await shared.run('ps', 'shared/web')).toEqual(ended(0, /HEALTH[\s\S]*web-0 .*unhealthy.*code 3(?!.*code 3)/))
     const ledger = async () => (await shared.run('ledger', 'shared/common')).text

@@ -88,7 +88,8 @@ export async function awaitRollout(context: ClientContext, changed: Changed, wai
     const mayEnd = isLate || !isMajority(wait) || rollouts.some(isStill)
     if (mayEnd && (await isPartialGoalReached(context, changed, wait, rollouts)))
       return { rollouts, goal: isMajority(wait) && rollouts.some(isInDoubt) ? 'in-doubt' : 'reached' }
-    if (isLate || rollouts.some(awaitsOperator)) return { rollouts }
+    const hasHalted = wait.hasDefaultTimeout && rollouts.some(({ verdict }) => isHalted(verdict))
+    if (isLate || hasHalted || rollouts.some(awaitsOperator)) return { rollouts }
     context.notify({ kind: 'rolling-out', rollouts, before })
     before = rollouts
   }

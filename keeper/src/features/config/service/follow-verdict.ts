@@ -65,8 +65,8 @@ function withBridge(verdict: Told, { unbridged }: Progress): Told {
 
 /** The counts of a change that has gone back. `isLate`: the ledger knows nothing of it any more. */
 function withoutChange(seen: Progress, { cause }: Told, isLate: boolean): Progress {
-  const unsettled = seen.unsettled.map(
-    ([path, one]) => [path, one.is === 'failing' ? { ...one, is: 'broken' as const } : one] as const,
+  const unsettled = seen.unsettled.flatMap(([path, one]): Progress['unsettled'] =>
+    one.is === 'coming' ? [] : [[path, one.is === 'failing' ? { ...one, is: 'broken' } : one]],
   )
   const processes = seen.processes.map((status) => (status === 'applied' ? 'not yet' : status))
   const hasFailure = processes.some(isRefusal) || unsettled.some(([, { is }]) => is === 'broken')
