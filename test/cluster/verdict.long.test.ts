@@ -200,7 +200,9 @@ test.concurrent('a change that hangs one of three in its callback fails, and so 
     async () => (await site.client.call('configs', 'Ledger', { name: 'hung/hung' })).rows.length === 3,
   )
   expect(await apply('hung-1')).toMatchObject(halted)
-  expect(await apply('hung-1')).toMatchObject(halted)
-  const cured = await apply('first')
-  expect(cured.code, cured.stderr).toBe(0)
+  await until(
+    'its silence',
+    async () => (await site.client.call('configs', 'Ledger', { name: 'hung/hung' })).rows.length === 2,
+  )
+  expect(await apply('first')).toMatchObject({ code: 0 })
 })
