@@ -10,8 +10,8 @@ import { ACCESS_CONFIG } from '../records/access.js'
 import type { ProblemKind, ProblemRecord } from '../records/problem.js'
 import type { FinalStateRecord } from '../records/process.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
-import { readRollouts } from '../rollout/record.js'
 import { readShutOut } from '../shut-out.js'
+import { readWatched } from './stored.js'
 import type { Evidence } from './verdict.js'
 
 /** A process that a config shuts out, or leaves out of a list. */
@@ -63,23 +63,28 @@ function readRefused(store: StoreReader): Bystander[] {
 export class OldProblems {
   /** When the change was published. */
   readonly changeMs: number
-  /** When a rollout last went back; 0 if none has. */
-  readonly wentBackMs: number
+  readonly #store: StoreReader
   readonly #problems: readonly ProblemRecord[]
-  /** The revisions of the rollouts that have gone back. */
-  readonly #takenBack: ReadonlySet<number>
 
   constructor(store: StoreReader, changeMs: number) {
     this.changeMs = changeMs
+    this.#store = store
     this.#problems = readOpen(store).filter(({ sinceMs }) => sinceMs < changeMs)
-    const reverted = readRollouts(store, DEFAULT_NAMESPACE).filter(({ record }) => record.ended?.as === 'reverted')
-    this.wentBackMs = Math.max(0, ...reverted.map(({ record }) => record.ended?.wallMs ?? 0))
-    this.#takenBack = new Set(reverted.map(({ revision }) => revision))
   }
 
   /** True if a process has ended with values that are taken back. That is no sickness of its successor. */
-  isCured(final: FinalStateRecord | undefined): boolean {
-    return Object.values(final?.applied ?? {}).some(({ revision }) => this.#takenBack.has(revision))
+  isCured({ applied }: FinalStateRecord): boolean {
+    return Object.values(applied).some(
+      ({ revision }) => readWatched(this.#store, revision)?.record.end?.as === 'went-back',
+    )
+  }
+
+  /** True if a crash loop began while an earlier change was live that has gone back. */
+  beganWithTakenBack(sinceMs: number): boolean {
+    return readRecords(this.#store, DEFAULT_NAMESPACE, 'verdict').some(
+      ({ record: { wallMs, end } }) =>
+        end?.as === 'went-back' && wallMs <= sinceMs && sinceMs <= end.wallMs && end.wallMs < this.changeMs,
+    )
   }
 
   kindsOf(path: string): ProblemKind[] {

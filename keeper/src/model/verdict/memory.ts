@@ -259,7 +259,11 @@ export class Memory {
     }
     // The attempt of a sick process may have begun without the change, and a restart for the change is no failure.
     const isOldAttempt = this.#before !== 'well' && run && run.sinceWallMs - (exit?.ageMs ?? 0) < look.reachedMs
-    if (isChanged && !isOldAttempt && (run || !last || hasChange(last))) this.#exits += exits
+    const counted = isChanged && !isOldAttempt && (run || !last || hasChange(last)) ? exits : 0
+    this.#exits += counted
+    // The take-back has cured it, so the next change still has the mistake.
+    const sickSinceMs = process.placement?.unhealthySinceMs ?? run?.failingSinceWallMs ?? 0
+    if (counted > 0 && this.#before !== 'well' && look.old.beganWithTakenBack(sickSinceMs)) this.#before = 'well'
     if (
       (health.cause === 'probe' || health.cause === 'hung' || health.cause === 'start-failed') &&
       last &&
@@ -341,7 +345,7 @@ function wasSickByRecords({ process, health, presence, final, reachedMs, old }: 
   const isSameProcess = final?.identity.incarnation === live?.identity.incarnation
   if (final && !isSameProcess && isLoss(final) && isRecent(final.endedWallMs) && !old.isCured(final)) return true
   const hasEndedSince = final !== undefined && !placement && isLoss(final) && final.endedWallMs >= reachedMs
-  if (hasEndedSince && isRecent(final.lostBeforeWallMs) && !isRecent(old.wentBackMs)) return true
+  if (hasEndedSince && isRecent(final.lostBeforeWallMs)) return true
   const { isVictim, ranMs } = pastOf(process, health, reachedMs)
   if (isVictim) return false
   // A placement keeps the sickness of the generation before, also after a cure. A program that has run for long has its own health.

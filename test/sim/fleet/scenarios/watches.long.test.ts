@@ -96,6 +96,29 @@ test('a take-back whose old value fails too is not taken back', async () => {
   expect(verdictText((await follow({ revision: 0 })).verdict)).toMatch(/^r\d+ is \w+, and stays(?!.*keeper undo)/)
 })
 
+test('the victims of a take-back speak against the next change, if it still has the mistake', async () => {
+  const { fleet, apply, live, verdictAt } = await openCrashing((n) => n >= 2, 100)
+  await fleet.apply(version(2, 'deploy: { count: 3, command: [room, v1] }'), { now: true })
+  await fleet.pass(10_000)
+  await fleet.ask('changes', 'Undo', { author: 'ann' })
+  const next = await apply(3)
+  await fleet.pass(AFTER_WATCH_MS)
+  expect([live(), verdictAt(next)]).toEqual([1, 'bad failed went-back'])
+})
+
+test('a change set that waited behind a rollout does not correct it', async () => {
+  const file = 'rollout: { watch: 10s }\n'
+  const { fleet, apply, live, all } = await openCrashing((n) => n === 2, 3_000, file)
+  await apply(2)
+  const files = version(2, `${file}deploy: { count: 3, command: [room, v1] }`, { password: 'other' })
+  expect((await fleet.apply(files)).parked).toBeTruthy()
+  await fleet.until('the take-back', () => live() === 1, 60_000)
+  const started = all.length
+  await fleet.pass(AFTER_WATCH_MS)
+  expect([live(), all.slice(started).flatMap(({ seen }) => seen.filter((n) => n === 2))]).toEqual([1, []])
+  expect(fleet.records('rollout')).toHaveLength(1)
+})
+
 test('a take-back names each change that goes back', async () => {
   const { fleet, apply, follow } = await openCrashing((n) => n === 3)
   const first = await apply(2)

@@ -19,7 +19,7 @@ type Verdict = 'corrected' | 'uncorrected' | 'unaffected'
  *   other value counts as a correction, because they would take the same mistake back again. That ends when two
  *   take-backs follow each other closely, or files that change all the time would bring the mistake back for ever.
  */
-export function correctedOf(view: PublishView, folder: Folder, held: readonly string[]): string[] {
+export function correctedOf(view: PublishView, folder: Folder, held: readonly string[], writtenMs: number): string[] {
   /** By the revision of a change set, because all its configs would ask. */
   const earlierCorrections = new Map<number, boolean>()
   const wasCorrectedAt = (revision: number): boolean => {
@@ -29,9 +29,10 @@ export function correctedOf(view: PublishView, folder: Folder, held: readonly st
   }
   const judged = held.map((name) => {
     const past = sinceFiles(folder.pastOf(name))
-    const { rollout, author, isTakeBack = false } = view.hold(name)?.record ?? {}
+    const { rollout, author, isTakeBack = false, wallMs = 0 } = view.hold(name)?.record ?? {}
     const hasOtherValues = valuesOf(folder.configs.get(name)) !== valuesOf(past[0]?.entry.config)
-    const isTakenBack = isTakeBack || (rollout !== undefined && author === KEEPER_AUTHOR)
+    // Files that were parked before the take-back cannot answer it.
+    const isTakenBack = wallMs <= writtenMs && (isTakeBack || (rollout !== undefined && author === KEEPER_AUTHOR))
     const isRetried =
       isTakenBack && !isRelapse(view, name) && (hasOtherValues || wasCorrectedAt(past[0]?.revision ?? 0))
     if (isRetried) return { name, rollout, verdict: 'corrected' }

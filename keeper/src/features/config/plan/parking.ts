@@ -272,7 +272,7 @@ const optionsOf = (record: PendingRecord): PublishOptions => {
     changeSet: id,
     wallMs,
     spreadMs,
-    wasParked: true,
+    parkedMs: wallMs,
     skipsSteps,
     neverGoesBack,
     watchMs,
