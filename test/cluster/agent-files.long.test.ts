@@ -162,7 +162,7 @@ describe.concurrent('a rendered config', () => {
     await eventually(ledger).toContain('1/1 signalled')
     expect(log().match(/reloads/g)).toHaveLength(1)
     expect(state().report.restarts).toBe(0)
-    expect((await change({ text: 'fatal' })).text).toMatch(/failed: the program ended after SIGHUP/)
+    expect((await change({ text: 'fatal' })).text).toMatch(/failed on shop\/app: the program ended after SIGHUP/)
   })
 
   test('needs a restart without onChange, and a wrong key is refused while the process runs on', async ({ expect }) => {

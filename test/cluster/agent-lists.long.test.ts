@@ -272,7 +272,7 @@ test('an instance that the list leaves out is a problem, by its own change or by
 })
 
 test.each([
-  ['`--wait` and its rerun', {}, /bad: shop\/api: bare is unlisted/, 5],
+  ['`--wait` and its rerun', {}, /is bad, and stays: shop\/api: bare is unlisted/, 5],
   ['a rollout with a short watch', { rollout: { watch: '100ms' }, takeBack: true }, /went back/, 4],
 ])('a list that leaves an instance out fails %s', async (_, steps, words, rerunCode) => {
   const { site, port, lbRole, write, apply } = await scene(1, 0)

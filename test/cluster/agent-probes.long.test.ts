@@ -279,11 +279,11 @@ describe.concurrent('up', () => {
   test('a misspelled `up` is refused for a program with the SDK, also after a crash; a right one counts', async () => {
     const [{ pid }] = await site.until('typo-0')
     const isRefused = ({ reason }) => reason.includes('is refused: deploy.up: http/helthz answers 404')
-    await apply({ typo: { deploy: { ...typo, up: 'http/helthz' } } })
+    await apply({ typo: { takeBack: false, deploy: { ...typo, up: 'http/helthz' } } })
     await site.until('typo-0', isRefused)
     process.kill(pid, 'SIGKILL')
     await site.until('typo-0', (one) => one.pid !== pid && one.up && isRefused(one))
-    await apply({ typo: { deploy: { ...typo, up: 'http/healthz' } } })
+    await apply({ typo: { takeBack: false, deploy: { ...typo, up: 'http/healthz' } } })
     await site.until('typo-0', (one) => !isRefused(one))
     await writeFile(hangs('typo-0'), '')
     await becomes('typo-0', 'unhealthy')

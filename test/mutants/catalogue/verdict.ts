@@ -17,7 +17,7 @@ export const verdict: readonly Mutant[] = [
     patches: [
       {
         file: 'keeper/src/model/verdict/memory.ts',
-        find: "wasSick: this.#before !== 'well',",
+        find: 'wasSick: this.#wasSick,',
         replace: 'wasSick: false,',
       },
     ],

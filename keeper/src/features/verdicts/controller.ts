@@ -137,7 +137,7 @@ export class Watches implements Reconciler {
       for (const path of seen?.watch.tracked ?? []) paths.add(path)
       for (const name of watched.record.result ? [] : (seen?.watch.names ?? [])) newest.set(name, revision)
     }
-    // An agent's heartbeat proves that its reports are current.
+    // An agent's heartbeat proves the health of a program without a session.
     const agents = [...paths].flatMap((path) => {
       const host = readRecord(store, DEFAULT_NAMESPACE, 'placement', path)?.record.host
       return host ? `${AGENT_ROLE}/${host}` : []

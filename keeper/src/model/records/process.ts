@@ -51,8 +51,6 @@ export interface FinalStateRecord {
   readonly identity: ProcessIdentity
   readonly endedWallMs: number
   readonly why: 'left' | 'expired' | 'replaced'
-  /** When the process before it crashed or fell silent, if it did. */
-  readonly lostBeforeWallMs?: number
   /** When it joined, or the first of the processes that have had this name one after the other. */
   readonly inUseSinceWallMs?: number | undefined
   /** Set if the process was replaced while it was connected, so it probably still runs. */

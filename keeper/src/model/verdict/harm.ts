@@ -8,10 +8,9 @@ import { instanceOf, pathOf, roleOf } from '../process.js'
 import { readRecord, readRecords } from '../read.js'
 import { ACCESS_CONFIG } from '../records/access.js'
 import type { ProblemKind, ProblemRecord } from '../records/problem.js'
-import type { FinalStateRecord } from '../records/process.js'
+import type { VerdictRecord } from '../records/verdict.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 import { readShutOut } from '../shut-out.js'
-import { readWatched } from './stored.js'
 import type { Evidence } from './verdict.js'
 
 /** A process that a config shuts out, or leaves out of a list. */
@@ -64,6 +63,7 @@ export class OldProblems {
   /** When the change was published. */
   readonly changeMs: number
   readonly #store: StoreReader
+  #takenBack: readonly VerdictRecord[] | undefined
   readonly #problems: readonly ProblemRecord[]
 
   constructor(store: StoreReader, changeMs: number) {
@@ -72,18 +72,13 @@ export class OldProblems {
     this.#problems = readOpen(store).filter(({ sinceMs }) => sinceMs < changeMs)
   }
 
-  /** True if a process has ended with values that are taken back. That is no sickness of its successor. */
-  isCured({ applied }: FinalStateRecord): boolean {
-    return Object.values(applied).some(
-      ({ revision }) => readWatched(this.#store, revision)?.record.end?.as === 'went-back',
+  /** True if a crash at this time came with an earlier change that has gone back. Its last victims are seen late. */
+  isOfTakenBack(crashMs: number): boolean {
+    this.#takenBack ??= readRecords(this.#store, DEFAULT_NAMESPACE, 'verdict').flatMap(({ record }) =>
+      record.end?.as === 'went-back' && record.end.wallMs < this.changeMs ? record : [],
     )
-  }
-
-  /** True if a crash loop began while an earlier change was live that has gone back. */
-  beganWithTakenBack(sinceMs: number): boolean {
-    return readRecords(this.#store, DEFAULT_NAMESPACE, 'verdict').some(
-      ({ record: { wallMs, end } }) =>
-        end?.as === 'went-back' && wallMs <= sinceMs && sinceMs <= end.wallMs && end.wallMs < this.changeMs,
+    return this.#takenBack.some(
+      ({ wallMs, end }) => wallMs <= crashMs && crashMs <= (end?.wallMs ?? 0) + limits.sessionTtlMs,
     )
   }
 

@@ -3,7 +3,7 @@
 import { limits } from '../../base/limits.js'
 import type { StoreReader } from '../../store/types.js'
 import { type Health, hasQuorum, type Moment } from '../health.js'
-import { heldSlotOf, isSupervisor, isUnmanaged, keysCheckOf, type Process, restartReasonOf } from '../process.js'
+import { heldSlotOf, isUnmanaged, keysCheckOf, type Process, restartReasonOf } from '../process.js'
 import { hasRecord, readRecord, readSessionId } from '../read.js'
 import { AGENT_ROLE, isKept } from '../records/deploy.js'
 import type { FinalStateRecord } from '../records/process.js'
@@ -78,9 +78,7 @@ export function lookAt(scene: Scene, terms: LookTerms, sighting: Sighting, known
     demoted: role.slots ? readRecord(store, DEFAULT_NAMESPACE, 'demoted', path)?.record : undefined,
     row,
     session: readSessionId(store, path),
-    agentAgoMs,
     isOutdated,
-    reachedAgoMs: moment.nowMs - sighting.reachedMs,
     isStandby: role.slots !== undefined && live !== undefined && !heldSlotOf(process),
     arrival: !isReached || delivery?.state === 'spread' ? 'not-reached' : awaitsRestart ? 'awaits-restart' : delivered,
     presence: isGone ? absenceOf(final, role) : presenceOf(scene, process, health, isOutdated, terms),
@@ -127,8 +125,6 @@ function presenceOf(
 ): Facts['presence'] {
   const { store, moment } = scene
   const { placement, live } = process
-  // `keeper exec` also drains after a crash. Only its end says how the program has fared.
-  if (health.state === 'stopped' && !placement && !process.stopped && isSupervisor(live?.identity)) return 'here'
   if (health.state === 'stopped' || placement?.job || (isOutdated && isUnmanaged(process))) return 'idle'
   if (placement?.host === '') return terms.awaitsHosts ? 'here' : 'idle'
   if (!hasQuorum(moment)) return 'here'

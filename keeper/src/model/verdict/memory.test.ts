@@ -29,7 +29,6 @@ function wasSick(run, placement = {}) {
     isReached: true,
     isConcerned: true,
     reachedMs: CHANGE_MS,
-    reachedAgoMs: 100,
     arrival: 'due',
     presence: 'here',
     harms: [],

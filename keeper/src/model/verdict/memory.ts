@@ -16,10 +16,9 @@ import { type Facts, hasChange, OVERDUE_MS, runsNothing, type Sighting } from '.
 export interface Look
   extends Sighting,
     Pick<Facts, 'process' | 'health' | 'arrival' | 'isOutdated' | 'isStandby' | 'presence' | 'keys' | 'unjoinedMs'>,
-    Pick<Facts, 'final' | 'provenAgoMs' | 'agentAgoMs' | 'expected' | 'baseline'> {
+    Pick<Facts, 'final' | 'provenAgoMs' | 'expected' | 'baseline'> {
   readonly row: LiveRow | undefined
   readonly session: bigint | undefined
-  readonly reachedAgoMs: number
   readonly old: OldProblems
   /** True if its last session ended without a word, though the keepers were there to hear one. */
   readonly wasKilled: boolean
@@ -41,8 +40,8 @@ export class Memory {
   /** The kinds of faults that it had without the change. */
   readonly oldFaults: Set<ProblemKind>
   isConcerned = false
-  /** How it was without the change. `mute` is a sickness until it answers, or its host is lost. */
-  #before: 'well' | 'mute' | 'sick'
+  /** True if it was sick without the change. */
+  #wasSick: boolean
   /** True if it was sick at its first look already. */
   #isChronic = false
   #isUnrecovered = false
@@ -50,14 +49,11 @@ export class Memory {
   #past: Past | undefined
   /** Its first failure since then: `familiar` if its older sickness may explain it. */
   #relapse: 'none' | 'familiar' | 'new' = 'none'
-  /** The time of a handover that had another cause. */
-  #forgivenHandover: number | undefined
   /** The time of the last recorded failure that came before the change, or that the others have shared. */
   #excusedUntilMs = 0
   readonly #isNewcomer: boolean
   #last: Look | undefined
   #wasSent = false
-  #hasRun = false
   #isApplying = false
   #exits = 0
   #lapses = 0
@@ -76,7 +72,7 @@ export class Memory {
   #owingAt: number | undefined
 
   constructor({ wasSick, isNewcomer, faults, well }: Beginning) {
-    this.#before = wasSick ? 'sick' : 'well'
+    this.#wasSick = wasSick
     this.#provenMs = well ? well.untilAt - well.sinceAt : 0
     this.#wellAt = well?.sinceAt
     this.#isNewcomer = isNewcomer
@@ -94,9 +90,8 @@ export class Memory {
   /** A sickness that it has shared with the others does not excuse its failure with the change, and does not prove it. */
   forgetSickness(): void {
     if (this.#isChronic) return
-    this.#isUnrecovered ||= this.#before !== 'well'
-    this.#before = 'well'
-    this.#forgivenHandover = this.#last?.demoted?.wallMs
+    this.#isUnrecovered ||= this.#wasSick
+    this.#wasSick = false
   }
 
   update(look: Look, now: number): Facts {
@@ -112,19 +107,11 @@ export class Memory {
     if (!isChanged) this.#errorsBefore = row?.errors ?? 0
     const changedMs = now - (this.#changedAt ?? now)
     const delivery = look.delivery ?? row?.change
-    const isSent = delivery ? !delivery.isUnsent : (!last || presence !== 'silent') && !hasEndedBefore(look)
+    const isSent = delivery ? !delivery.isUnsent : !last || presence !== 'silent'
     this.#wasSent ||= isChanged && isSent
     const lastAcks = lastAcksOf(look)
     if (delivery) this.#isApplying = !!delivery.isApplying || (this.#isApplying && delivery.state === 'due')
     else this.#isApplying ||= !!lastAcks?.includes('received')
-    // One that falls silent without an ack may have been cut off. One that dies closes its connection.
-    const isUnheard =
-      !look.process.placement &&
-      look.arrival !== 'applied' &&
-      presence !== 'crashed' &&
-      row?.connected !== false &&
-      (!lastAcks || lastAcks.includes('sent'))
-    this.#hasRun ||= this.#wasSent && (!isUnheard || this.#exits > 0 || !!delivery?.refusal)
     const hasExited = this.#countFailures(look, isChanged, now)
     const harm = isChanged ? look.harms.find(({ kind }) => !this.oldFaults.has(kind)) : undefined
     this.#time(look, harm, hasExited, now)
@@ -134,12 +121,11 @@ export class Memory {
       ...look,
       harm,
       changedMs,
-      wasSick: this.#before !== 'well',
+      wasSick: this.#wasSick,
       hasRelapsed: this.#relapse === 'new' || (this.#relapse === 'familiar' && past.wasUp),
       isUnrecovered: this.#isUnrecovered,
       isNewcomer: this.#isNewcomer && this.#exits + this.#lapses === 0,
       wasSent: this.#wasSent,
-      hasRun: this.#hasRun,
       isApplying: this.#isApplying,
       benchedBy: runsNothing(look) ? this.#failureWithChange(look) : undefined,
       exits: this.#exits,
@@ -162,34 +148,26 @@ export class Memory {
   /** A standby does not fail again, so the records must say it after an election or an outage. */
   #failureWithChange(look: Look): string | undefined {
     if (this.#exits + this.#lapses > 0 && this.#lastTrouble) return this.#lastTrouble
-    const last = this.#before === 'well' && hasChange(look) ? recordedFailures(look).at(-1) : undefined
+    const last = !this.#wasSick && hasChange(look) ? recordedFailures(look).at(-1) : undefined
     return last && last.wallMs >= look.reachedMs && last.wallMs > this.#excusedUntilMs ? last.reason : undefined
   }
 
-  /** Its last look without the change decides. Until then, `sick` means sick before the change began. */
+  /** Its last look without the change decides. Until then, it counts as it was when the change began. */
   #recallSickness(look: Look, isArriving: boolean): void {
-    const { health, presence, process, demoted, reachedMs } = look
+    const { health, process, demoted, reachedMs } = look
     const last = this.#last
-    const wasDemoted = !!demoted && demoted.sinceWallMs < reachedMs && demoted.wallMs !== this.#forgivenHandover
+    const wasDemoted = !!demoted && demoted.sinceWallMs < reachedMs
     if (!last || isArriving) {
-      const wasSeenSick = last
-        ? (this.#isChronic && isBenched(last)) || this.#troubledAt !== undefined
-        : this.#before === 'sick' || (isBenched(look) && (recordedFailures(look)[0]?.wallMs ?? 0) < reachedMs)
-      // A failure since the publish may come from the change, or a common cause. The rollout names those that were sick at their step.
-      const isNamed = !last && process.placement
-      const recorded = isNamed ? { ...look, reachedMs: look.old.changeMs } : look
-      if (wasSeenSick || wasDemoted || wasSickByRecords(recorded)) this.#before = 'sick'
-      else this.#before = wasMute(look) || hasLostSession(last ?? look) ? 'mute' : 'well'
+      const wasSeenSick = last ? this.#troubledAt !== undefined : this.#wasSick
+      this.#wasSick = wasSeenSick || wasDemoted || wasSickByRecords(look)
     }
-    if (!last) this.#isChronic = this.#before !== 'well'
-    const hasAnswered = !this.#isChronic && health.state === 'healthy' && look.provenAgoMs <= OVERDUE_MS
-    if (this.#before === 'mute' && (hasAnswered || (presence === 'silent' && process.placement))) this.#before = 'well'
+    if (!last) this.#isChronic = this.#wasSick
     // A start that began without the change fails without it. An SDK's `start` may have read it since.
     const start = currentRun(process)?.generation ?? look.session
     if (health.state === 'healthy') this.#oldStart = undefined
     else if (health.state === 'starting' && health.sinceMs < reachedMs) this.#oldStart = start
     const isLate = health.cause === 'late' || (health.cause === 'start-failed' && isSupervisor(process.live?.identity))
-    if (isLate && start !== undefined && start === this.#oldStart) this.#before = 'sick'
+    if (isLate && start !== undefined && start === this.#oldStart) this.#wasSick = true
   }
 
   /** A process that was up, and then crashes as it never did before, gives evidence like one that was well. */
@@ -202,8 +180,8 @@ export class Memory {
     const isFailing = health.state === 'unhealthy' && health.cause !== 'crashing'
     if (!exit && !(isFailing && past.wasUp)) return
     this.#relapse = exit && isNewWay(exit, past) ? 'new' : 'familiar'
-    if (this.#relapse !== 'new' || !past.wasUp || this.#before === 'well') return
-    this.#before = 'well'
+    if (this.#relapse !== 'new' || !past.wasUp || !this.#wasSick) return
+    this.#wasSick = false
     this.#isChronic = false
     this.#troubledAt = undefined
   }
@@ -214,23 +192,10 @@ export class Memory {
       presence === 'here'
         ? health.state === 'unhealthy' || (look.delivery?.hasFailed && isSupervisor(process.live?.identity))
         : !process.placement && presence !== 'left' && presence !== 'idle'
-    // Neither a restart nor the loss of its host ends the trouble. Only health does.
-    const isUnproven =
-      this.#troubledAt !== undefined && (presence === 'here' || presence === 'silent') && health.state !== 'healthy'
-    // A handover ends a sick program, as an exit does.
-    if (this.#last && look.demoted && look.demoted.wallMs !== this.#last.demoted?.wallMs) this.#exitedAt = now
-    const isTroubled = isFailing || harm || isUnproven || now - this.#exitedAt < limits.crashLoopRecoveredMs
+    const isTroubled = isFailing || harm || now - this.#exitedAt < limits.crashLoopRecoveredMs
     this.#troubledAt = isTroubled ? (this.#troubledAt ?? now) : undefined
-    // A standby has not shown how it works with the change.
-    const hasTakenSlot = this.#last?.isStandby && !look.isStandby && process.live
-    if (hasTakenSlot) this.#provenMs = 0
-    // The end of a replaced session is recorded only after its successor has joined.
-    const isSuccessor =
-      this.#last?.session !== undefined && look.session !== undefined && look.session !== this.#last.session
     if (
       hasExited ||
-      isSuccessor ||
-      hasTakenSlot ||
       runsNothing(look) ||
       harm ||
       presence !== 'here' ||
@@ -258,12 +223,12 @@ export class Memory {
       if (run || final?.why !== 'left' || isCrash(final)) this.#exitedAt = now
     }
     // The attempt of a sick process may have begun without the change, and a restart for the change is no failure.
-    const isOldAttempt = this.#before !== 'well' && run && run.sinceWallMs - (exit?.ageMs ?? 0) < look.reachedMs
+    const isOldAttempt = this.#wasSick && run && run.sinceWallMs - (exit?.ageMs ?? 0) < look.reachedMs
     const counted = isChanged && !isOldAttempt && (run || !last || hasChange(last)) ? exits : 0
     this.#exits += counted
     // The take-back has cured it, so the next change still has the mistake.
     const sickSinceMs = process.placement?.unhealthySinceMs ?? run?.failingSinceWallMs ?? 0
-    if (counted > 0 && this.#before !== 'well' && look.old.beganWithTakenBack(sickSinceMs)) this.#before = 'well'
+    if (counted > 0 && this.#wasSick && look.old.isOfTakenBack(sickSinceMs)) this.#wasSick = false
     if (
       (health.cause === 'probe' || health.cause === 'hung' || health.cause === 'start-failed') &&
       last &&
@@ -286,12 +251,6 @@ export class Memory {
   }
 }
 
-/** A program that crashes loses its slot, and then looks healthy as a standby. */
-function isBenched(look: Look): boolean {
-  const { process, final } = look
-  return runsNothing(look) && Boolean(currentRun(process)?.restarts || (final && isCrash(final)))
-}
-
 /** By the keepers' clock, the oldest first. */
 function recordedFailures({ process, final, wasKilled, demoted }: Look): { wallMs: number; reason: string }[] {
   const run = currentRun(process)
@@ -305,9 +264,6 @@ function recordedFailures({ process, final, wasKilled, demoted }: Look): { wallM
   const handovers = demoted ? [{ wallMs: demoted.wallMs, reason: 'it was unhealthy, and handed its slot over' }] : []
   return [...exits, ...ends, ...handovers].sort((a, b) => a.wallMs - b.wallMs)
 }
-
-const hasEndedBefore = ({ process, final, reachedMs }: Look): boolean =>
-  !process.live && final !== undefined && final.endedWallMs < reachedMs
 
 /** The states of the configs of a process that is gone since the change. They outlast an election. */
 const lastAcksOf = ({ presence, final, reachedMs }: Look): string[] | undefined =>
@@ -326,26 +282,11 @@ function newExits({ process, health, reachedMs }: Look, last: Look | undefined):
   return Math.max(0, run.restarts - (before?.generation === run.generation ? before.restarts : 0))
 }
 
-/** True for a deployed process without the change that will soon count as hung. */
-const hasLostSession = (look: Look): boolean =>
-  look.health.state === 'unknown' && look.presence === 'here' && !look.process.live && !hasChange(look)
-
-function wasMute({ health, row, reachedMs, reachedAgoMs, process }: Look): boolean {
-  // Health lags behind the first missed probe or heartbeat. The greatest age means that its keeper has yet to get one.
-  const { provenAgoMs = 0 } = row ?? {}
-  if (provenAgoMs > reachedAgoMs + OVERDUE_MS && provenAgoMs < Number.MAX_SAFE_INTEGER) return true
-  const sinceMs = Math.max(health.sinceMs, process.placement?.wallMs ?? 0)
-  return health.state === 'unknown' && health.sinceMs > 0 && sinceMs < reachedMs
-}
-
 function wasSickByRecords({ process, health, presence, final, reachedMs, old }: Look): boolean {
   const { placement, live } = process
-  // Without an agent, only the last two ends show a crash loop. The last may have come between the change and this look.
-  const isRecent = (endedMs = 0): boolean => endedMs < reachedMs && reachedMs - endedMs < limits.verdictCrashedMs
-  const isSameProcess = final?.identity.incarnation === live?.identity.incarnation
-  if (final && !isSameProcess && isLoss(final) && isRecent(final.endedWallMs) && !old.isCured(final)) return true
-  const hasEndedSince = final !== undefined && !placement && isLoss(final) && final.endedWallMs >= reachedMs
-  if (hasEndedSince && isRecent(final.lostBeforeWallMs)) return true
+  const endedMs =
+    final && isLoss(final) && final.identity.incarnation !== live?.identity.incarnation ? final.endedWallMs : 0
+  if (endedMs < reachedMs && reachedMs - endedMs < limits.verdictCrashedMs && !old.isOfTakenBack(endedMs)) return true
   const { isVictim, ranMs } = pastOf(process, health, reachedMs)
   if (isVictim) return false
   // A placement keeps the sickness of the generation before, also after a cure. A program that has run for long has its own health.

@@ -1,7 +1,7 @@
 /** What came of a change for one process. Pure. */
 
 import { limits } from '../../base/limits.js'
-import { currentRun, instanceOf } from '../process.js'
+import { instanceOf } from '../process.js'
 import type { Cause } from '../records/verdict.js'
 import { type Baseline, type MetricVerdict, metricText, metricVerdictSince } from '../status/expect.js'
 import { type Facts, type Finding, hasChange, runsNothing, type Witness } from './types.js'
@@ -31,7 +31,7 @@ export function witnessOf(facts: Facts, times: Times): Witness {
     return against(facts.harm.kind === 'unlisted' ? 'harm' : 'failed', facts.harm.text ?? facts.harm.reason)
   const failure = wasSick ? undefined : failureOf(facts, times)
   if (failure !== undefined) return against('failed', failure)
-  if (presence === 'crashed' && facts.hasRun) return as(wasSick ? 'sick' : 'due')
+  if (presence === 'crashed' && facts.wasSent) return as(wasSick ? 'sick' : 'due')
   if (presence !== 'here') return as('nothing')
   if (wait?.fault && !hasChange(facts)) return against('cannot-run', wait.fault)
   if (wasSick && isUncured(facts, times)) return as('sick')
@@ -90,7 +90,7 @@ function failureOf(facts: Facts, { watchMs, startMs, failingStartMs = startMs }:
       return `exited ${timesText(exits)}${because}`
     if (lapses > EXITS_MAX) return `became unhealthy ${timesText(lapses)}${because}`
   }
-  if (presence === 'crashed' && facts.hasRun && troubledMs >= limits.rolloutAlikeMs)
+  if (presence === 'crashed' && facts.wasSent && troubledMs >= limits.rolloutAlikeMs)
     return `has ended and is not back${because}`
   if (presence !== 'here') return undefined
   const within = `within ${startMs / 1_000} s`
@@ -102,31 +102,24 @@ function failureOf(facts: Facts, { watchMs, startMs, failingStartMs = startMs }:
   )
 }
 
-function healthFailure({ health, process, troubledMs = 0, agentAgoMs }: Facts, startMs: number): string | undefined {
+function healthFailure({ health, troubledMs = 0 }: Facts, startMs: number): string | undefined {
   const { cause, reason } = health
   const limitMs = Math.max(startMs, limits.launchMsMin)
-  if (cause === undefined) return undefined
-  // Its exits were forgiven, and the next two are minutes away.
-  if (cause === 'crashing')
-    return troubledMs > limits.rolloutRecoveryMs && process.run?.state === 'backoff' ? reason : undefined
+  // The exits of a crash loop are counted.
+  if (cause === undefined || cause === 'crashing') return undefined
   if (cause === 'cannot-start' || cause === 'unplaced') return reason
   // The SDK tries a failed `start` again.
   if (cause === 'start-failed')
     return troubledMs > limitMs ? `not up within ${limitMs / 1_000} s: ${reason}` : undefined
-  // The last report of an agent that died proves nothing.
-  return agentAgoMs <= troubledMs && (cause === 'late' || troubledMs >= limits.rolloutAlikeMs) ? reason : undefined
+  return cause === 'late' || troubledMs >= limits.rolloutAlikeMs ? reason : undefined
 }
 
 /** True if a process that was sick has had its chance with the change, and has not been well for a watch since. */
 function isUncured(facts: Facts, { watchMs }: Times): boolean {
-  const { health, process, exits, lapses, changedMs } = facts
+  const { exits, lapses, changedMs } = facts
   if (!hasChange(facts)) return false
   if (isServing(facts)) return exits + lapses > 0 && facts.wellMs < Math.max(watchMs, limits.crashLoopRecoveredMs)
-  if (exits + lapses > 0) return true
-  // An attempt that began with the change ends by an exit, by its start timeout, or healthy.
-  const isTrying = health.state === 'starting' || (health.cause === 'crashing' && currentRun(process)?.pid)
-  const hasRestarted = health.state === 'unhealthy' && (process.placement?.wallMs ?? 0) >= facts.reachedMs
-  return !isTrying && (hasRestarted || changedMs > limits.waitRecoveryMs)
+  return exits + lapses > 0 || changedMs > limits.waitRecoveryMs
 }
 
 /** Why a process that the change has reached is not well with it yet, if the reason is known. */

@@ -76,10 +76,6 @@ export class Trial {
     const baselines = this.#baselines.get(role) ?? new Baselines()
     this.#baselines.set(role, baselines)
     const waiting = sightings.filter(({ isReached }) => !isReached)
-    // If most processes without the change are left out too, the list itself has changed.
-    const isListBroken =
-      waiting.filter(({ path }) => statuses.get(path)?.faults.some(({ kind }) => kind === 'unlisted')).length >
-      waiting.length / 2
     const counted = waiting.length === 0 ? [...harmKinds, ...loadKinds] : harmKinds
     const excused = new Set(terms.excused)
     const witnesses = sightings.map((sighting): Witness => {
@@ -97,7 +93,6 @@ export class Trial {
       memory.isConcerned ||= sighting.isConcerned || (!!delivery && delivery.state !== 'old' && !delivery.isUnchanged)
       const seen = lookAt(scene, terms, { ...sighting, isConcerned: memory.isConcerned }, statuses.get(path))
       if (!hasChange(seen)) for (const { kind } of seen.harms) memory.oldFaults.add(kind)
-      if (isListBroken) memory.oldFaults.add('unlisted')
       const harms = seen.harms.filter(({ kind }) => counted.includes(kind))
       const look = { ...seen, harms, baseline: baselines.of(path), old: this.#old }
       const witness = witnessOf(memory.update(look, scene.now), terms)
@@ -170,7 +165,7 @@ const leftOut = (one: Witness): Witness => ({
   ...one,
   says: 'nothing',
   presence: 'idle',
-  hasRun: false,
+  wasSent: false,
   isConcerned: false,
   finding: undefined,
   troubledMs: undefined,
@@ -178,7 +173,7 @@ const leftOut = (one: Witness): Witness => ({
 
 function tallyOf(all: readonly Witness[], role: string): Tally {
   const present = all.filter(
-    ({ presence, hasRun }) => presence === 'here' || (hasRun && presence !== 'left' && presence !== 'idle'),
+    ({ presence, wasSent }) => presence === 'here' || (wasSent && presence !== 'left' && presence !== 'idle'),
   )
   const counted = present.filter((one) => !runsNothing(one) || one.benchedBy || one.exits + one.lapses > 0)
   const others = counted.filter((one) => !one.isConcerned || !hasChange(one))

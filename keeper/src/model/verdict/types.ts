@@ -55,9 +55,8 @@ export interface Facts extends Sighting {
   readonly hasRelapsed: boolean
   /** True if it fell ill with the others, without the change, and has not been well since. Its failure is only a doubt. */
   readonly isUnrecovered: boolean
-  /** True once the change was sent to it, and once it has shown that it got it. */
+  /** True once the change was sent to it. */
   readonly wasSent: boolean
-  readonly hasRun: boolean
   /** True if its last word is that it has begun to apply the change. */
   readonly isApplying: boolean
   /** True if it has joined after the change began. No step waits for its watch. */
@@ -73,8 +72,6 @@ export interface Facts extends Sighting {
   /** Its longest time well with the change that a probe or heartbeat has confirmed, and the age of the last of those. */
   readonly provenMs: number
   readonly provenAgoMs: number
-  /** The age of its agent's last heartbeat; 0 without an agent. */
-  readonly agentAgoMs: number
   /** For how long it has shown signs of life without applying the change. */
   readonly unappliedMs: number
   /** For how long it has run without the session that the program before it had. */

@@ -13,7 +13,6 @@ const well = {
   isReached: true,
   isConcerned: true,
   wasSent: true,
-  hasRun: true,
   exits: 0,
   lapses: 0,
   lastTrouble: '',
@@ -21,7 +20,6 @@ const well = {
   wellMs: 30_000,
   provenMs: 29_000,
   provenAgoMs: 1_000,
-  agentAgoMs: 0,
   expected: [],
   baseline: new Map(),
 }
@@ -31,7 +29,8 @@ const ill = {
   wellMs: 0,
   provenMs: 0,
 }
-const old = { isReached: false, arrival: 'not-reached', wasSent: false, hasRun: false }
+const old = { isReached: false, arrival: 'not-reached', wasSent: false }
+const miss = { min: 300, max: 300, isSinceChange: true }
 const kinds = {
   well: {},
   young: { wellMs: 2_000, provenMs: 0 },
@@ -48,6 +47,11 @@ const kinds = {
   once: { exits: 1, lastTrouble: 'exit code 1', wellMs: 2_000, provenMs: 0 },
   silent: { ...ill, presence: 'silent' },
   left: { presence: 'left', final: { identity: { labels: {} } } },
+  unused: { expected: [{ metric: 'latency_ms', below: 200, absentMs: 0, values: [], isReportedSinceChange: true }] },
+  'missed-before': {
+    hasMissedBefore: true,
+    expected: [{ metric: 'latency_ms', below: 200, absentMs: 0, values: [miss, miss] }],
+  },
   standby: { isStandby: true },
   stopped: { presence: 'idle' },
   job: { presence: 'idle', process: { placement: { job: {} } } },
@@ -71,6 +75,8 @@ test.each([
   [undefined, 'stopped well', 'good proven'],
   [undefined, 'job', 'good untried'],
   [undefined, 'ill ill crowd', 'inconclusive lone-failure'],
+  [1, 'unused old', 'inconclusive no-evidence'],
+  [1, 'missed-before old', 'good proven'],
   [2, 'well young', 'pending watching'],
   [1, 'unheard', 'pending watching'],
   [2, 'well stalled', 'pending arriving'],

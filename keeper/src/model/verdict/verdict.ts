@@ -48,8 +48,6 @@ const MANY = 4
 const LONE_SHARE = 1 / 20
 /** It is doubtful if this share of a role has vanished within its watch. */
 const VANISHED_SHARE = 1 / 10
-/** How many processes get a change, one by one, though none gives evidence. A healthy one may still follow. */
-const BLIND_CANARIES_MAX = 3
 
 export function verdictOf(evidence: Evidence): ChangeVerdict {
   const { witnesses: all, obstacle, isPromoted } = evidence
@@ -105,14 +103,12 @@ const quoted = ({ path, instance, finding, delivery }: Witness): Finding | undef
 
 /** Set if the processes without the change fail about as often as those with it, as when their database is down. */
 export function commonFailure(all: Witnesses): Finding | undefined {
-  const working = all.filter((one) => !one.isStandby || isTroubled(one))
-  const controls = controlsOf(working)
-  const changed = working.filter((one) => one.hasRun && !one.wasSick)
+  const controls = controlsOf(all)
+  const changed = all.filter((one) => one.wasSent && !one.wasSick)
   const failing = changed.filter((one) => one.says === 'against' || (one.says !== 'nothing' && isTroubled(one)))
-  const alike = controls.filter((one) => isTroubled(one) && (one.presence === 'here' || beganTogether(one, failing[0])))
+  const alike = controls.filter((one) => isTroubled(one) && one.presence === 'here')
   const share = failing.length / sizeOf(changed)
-  const isChance = alike.length === 1 && sizeOf(controls) > 1
-  if (!alike[0] || isChance || !share || alike.length / sizeOf(controls) <= share / 2) return undefined
+  if (!alike[0] || !share || alike.length / sizeOf(controls) <= share / 2) return undefined
   const reason = `${namesOf(alike)} without the change ${alike.length > 1 ? 'fail' : 'fails'}, too: ${troubleOf(alike[0])}`
   return { cause: 'common-failure', reason, isDoubt: true, ...about(alike) }
 }
@@ -144,12 +140,11 @@ function guiltOf(evidence: Evidence, isExcused: boolean): Finding | undefined {
     !evidence.obstacle?.isDoubt
   )
     return { cause: 'vanished', reason: `${namesOf(gone)} fell silent with the change, one after the other` }
-  const changed = all.filter((one) => one.hasRun && !one.wasSick)
+  const changed = all.filter((one) => one.wasSent && !one.wasSick)
   const [first, ...others] = changed.filter(
     (one) => one.lastTrouble && one.exits + one.lapses > 0 && one.provenMs < watchMs,
   )
-  if (!first || others.length === 0 || others.length + 1 <= sizeOf(changed) / 2 || !areControlsHeard(all, first))
-    return undefined
+  if (!first || others.length === 0 || others.length + 1 <= sizeOf(changed) / 2) return undefined
   const reason = `${namesOf([first, ...others])} failed with the change: ${first.lastTrouble}`
   return { cause: 'failed', reason, ...about([first]) }
 }
@@ -184,10 +179,6 @@ function vanishedOf({ witnesses, watchMs }: Evidence): Witness[] {
   })
 }
 
-/** It has vanished in its callback, or for the second time with the change. */
-const isNoChance = ({ isApplying, exits, final, reachedMs }: Witness): boolean =>
-  isApplying || exits > 0 || (final?.lostBeforeWallMs ?? 0) > reachedMs
-
 function doubtOf(evidence: Evidence): Finding | undefined {
   const { witnesses: all, step, isRecovering } = evidence
   const doubt = (cause: Cause, what: string | undefined, some: Witnesses): Finding => ({
@@ -200,7 +191,7 @@ function doubtOf(evidence: Evidence): Finding | undefined {
   // `keeper exec` reports the failures of its program, so its silence is that of its host.
   const gone = vanishedOf(evidence).filter(({ final }) => !isSupervisor(final?.identity))
   const goneMin = Math.max(1, Math.floor(sizeOf(all) * VANISHED_SHARE))
-  const isSuspicious = gone.length >= goneMin || gone.some(isNoChance)
+  const isSuspicious = gone.length >= goneMin || gone.some(({ isApplying }) => isApplying)
   // A rollout without a well process asks one more canary.
   if (isSuspicious && (step === undefined || all.some(isFor) || (isRecovering && gone.length > 1)))
     return doubt('vanished', `${namesOf(gone)} fell silent with the change`, gone)
@@ -216,14 +207,11 @@ function awaited(some: Witnesses): Finding | undefined {
   return { cause: 'arriving', reason: `waits for ${namesOf(named)}${why ? ` · ${why.reason}` : ''}`, ...about(named) }
 }
 
-/** For how long all processes with the change have been well. One that has passed a whole watch needs no second. */
-export function goodMsOf({ witnesses, watchMs, stepMs }: Evidence): number {
+/** For how long all processes with the change have been well. */
+export function goodMsOf({ witnesses, stepMs }: Evidence): number {
   const well = witnesses.filter(isFor)
   const counted = well.every(({ isNewcomer }) => isNewcomer) ? well.slice(0, 1) : well.filter((one) => !one.isNewcomer)
-  return counted.reduce(
-    (ms, one) => (one.provenMs < watchMs || one.wellMs >= watchMs ? Math.min(ms, one.wellMs) : ms),
-    stepMs,
-  )
+  return counted.reduce((ms, { wellMs }) => Math.min(ms, wellMs), stepMs)
 }
 
 function lackOfProof(evidence: Evidence): Finding | undefined {
@@ -260,18 +248,16 @@ function unobserved(well: Witnesses): Finding | undefined {
   }
 }
 
-/** No process is well with the change. Names the next to try it, which is never the last that may serve. */
+/** No process is well with the change. Names the next to try it, which is never the last healthy one. */
 function withoutEvidence(evidence: Evidence): Finding | undefined {
   const { witnesses: all, step, stepMs, watchMs } = evidence
   const waiting = all.filter(({ isReached, presence }) => !isReached && presence === 'here')
   const sick = saying(all, 'sick')
-  const mayServe = ({ health: { cause } }: Witness): boolean => !cause || cause === 'probe' || cause === 'hung'
   const healthy = waiting.filter((one) => !isTroubled(one) && !one.isStandby)
-  const spared = healthy[0] ?? waiting.findLast(mayServe)
   // If most have fallen ill since, they get time to recover, because their failure with the change would go unseen.
   const steady = waiting.filter((one) => one.wasSick || !isTroubled(one))
   const fit = steady.length >= waiting.length / 2 || stepMs > watchMs + limits.rolloutRecoveryMs ? waiting : steady
-  const blind = sick.length < BLIND_CANARIES_MAX ? fit.find((one) => one !== spared) : undefined
+  const blind = fit.find((one) => one !== healthy[0])
   const next = healthy.length > 1 || !sick[0] ? (healthy[0] ?? fit[0]) : blind
   // A program may end in order because of the change. A smaller `count` is another matter.
   const left = all.filter(

@@ -19,7 +19,6 @@ import {
   unknownConfigs,
 } from '../../model/records/process.js'
 import { decodeRecord, encodeRecord, recordKey } from '../../model/records.js'
-import { isLoss } from '../../model/timeline/folding.js'
 import { putOf, unchanged } from '../../model/writes.js'
 import type { Member } from '../../node/types.js'
 import type { Command, CommandResult, Compare, KeyValue, Operation } from '../../store/types.js'
@@ -157,17 +156,13 @@ export class SessionLog {
   }
 
   #putFinalState(namespace: string, finalState: FinalStateRecord): Operation {
-    const { cluster, role, instance, incarnation } = finalState.identity
+    const { cluster, role, instance } = finalState.identity
     const key = recordKey(namespace, 'lastword', cluster, role, instance)
     const kv = this.#get(key)
     const before = kv && decodeRecord('lastword', kv.value)
-    const lostBeforeWallMs =
-      before?.identity.incarnation === incarnation
-        ? before.lostBeforeWallMs
-        : before && isLoss(before) && before.endedWallMs
     const follows = before && (finalState.inUseSinceWallMs ?? 0) - before.endedWallMs < limits.verdictCrashedMs
     const { inUseSinceWallMs } = follows ? before : finalState
-    const record = { ...finalState, inUseSinceWallMs, ...(lostBeforeWallMs && { lostBeforeWallMs }) }
+    const record = { ...finalState, inUseSinceWallMs }
     // Lease 0 means no lease, so the final state outlives the session.
     return putOf(key, encodeRecord('lastword', record), 0n)
   }

@@ -106,6 +106,20 @@ test('the victims of a take-back speak against the next change, if it still has 
   expect([live(), verdictAt(next)]).toEqual([1, 'bad failed went-back'])
 })
 
+test('a correction stays though its processes still die of the mistake before', async () => {
+  const onStart = (room) => {
+    room.onValue = (n) => n === 2 && room.service.clock.setTimer(3_000, () => room.service.exit(1))
+  }
+  const file = 'deploy: { count: 3, command: [room, v1] }'
+  const { fleet } = await openDeployed(file, { onStart })
+  await fleet.pass(AFTER_WATCH_MS)
+  await fleet.apply(version(2, file))
+  await fleet.until('the take-back', () => fleet.config('push/room').n === 1)
+  await fleet.apply(version(3, file))
+  await fleet.pass(AFTER_WATCH_MS)
+  expect(fleet.config('push/room').n).toBe(3)
+})
+
 test('a change set that waited behind a rollout does not correct it', async () => {
   const file = 'rollout: { watch: 10s }\n'
   const { fleet, apply, live, all } = await openCrashing((n) => n === 2, 3_000, file)
@@ -253,12 +267,13 @@ test('a watch does not pass while its processes have lost their connections', as
   expect(verdictAt(change)).toBe('pending')
 })
 
-test('a crash loop under another supervisor takes the change back', async () => {
-  const { fleet, rooms, live } = await open(6)
-  const later = (ms, step) => fleet.keepers.time.after(ms, step)
-  for (const room of rooms)
+/** Rooms under another supervisor, which starts each again 2 s after a value has killed it. */
+async function openSupervised(kills) {
+  const scene = await open(6)
+  const later = (ms, step) => scene.fleet.keepers.time.after(ms, step)
+  for (const room of scene.rooms)
     room.onValue = (n, common) => {
-      if (n !== 2 || common !== 2 || room.isDying) return
+      if (!kills(n) || common !== n || room.isDying) return
       room.isDying = true
       later(300, () => room.kill())
       later(2_000, () => {
@@ -266,8 +281,16 @@ test('a crash loop under another supervisor takes the change back', async () => 
         room.start()
       })
     }
-  await fleet.apply(version(2, ''))
-  await fleet.until('the take-back', () => live() === 1, 30_000)
+  return scene
+}
+
+test('a crash loop under another supervisor takes the change back, and the next one with its mistake', async () => {
+  const { fleet, live } = await openSupervised((n) => n >= 2)
+  for (const n of [2, 3]) {
+    await fleet.apply(version(n, ''))
+    await fleet.until('the take-back', () => live() === 1, 30_000)
+    await fleet.pass(5_000)
+  }
 })
 
 test('two restarts of all processes by another supervisor take nothing back', async () => {
