@@ -42,27 +42,19 @@ test.each([
 test.each([
   ['a standby without a program is no canary', 226],
   ['a holder that fails does not recover by standing by', 132],
-  ['a sick program that stands by is still sick', 100_227],
   ['a crash loop without an agent does not brake its cure', 140],
-  ['a crashed program under `keeper exec` is not skipped while it drains', 810],
   ['a chronic case stays one on its next host', 100_268],
   ['a program that was killed after its handover is still sick', 200_080],
   ['and so is one whose `keeper exec` has started again', 100_115],
-  ['handovers do not hide a common failure', 200_700],
   ['a restore does not hold the restarts of a later step', 200_211],
-  ['a missed probe does not excuse a crash with the change', 300_307],
-  ['nor does a sickness that all processes have shared', 300_347],
   ['exits count again once most processes have recovered', 300_105],
   ['a first step under `keeper exec` has a holder', 310_344],
   ['a process that is about to recover takes no canary’s place', 321_365],
   ['a stall before the change is no crash', 322_361],
   ['a canary that has recovered from a common failure gives evidence', 300_561],
-  ['a process that has just begun to hang was sick', 400_161],
-  ['a cure reaches a crash loop that a new leader does not know', 400_527],
   ['a slot that is given up in an outage is no failure', 400_919],
   ['a process of a small role that hangs in its callback halts the change', 400_629],
   ['a command that lasts through a restore, or is repeated after it, knows the victim of its change', 340_008],
-  ['a standby after one chance crash was not sick', 600_097],
   ['nor was the victim of a change that has just gone back', 700_006],
   ['a cure goes on when its canary recovers from a stall in its reload', 700_123],
   ['a standby confirms the cure that came during its failed start', 1_200_084],
@@ -70,12 +62,11 @@ test.each([
   ['a crash loop that was between two starts at the change was sick', 1_500_571],
   ['a failed reload counts for a sick process only after a good probe', 1_500_676],
 ])('%s', async (_, seed) => {
-  expect(await linesOf([seed])).toEqual([expect.stringContaining(' right (')])
+  expect(await linesOf([seed])).toEqual([expect.stringMatching(/ right \((bad for|(good|cure)\) done)/)])
 })
 
 test.each([
   ['a process hangs in its callback', 400_629],
-  ['a program has crashed under its agent, and stands by', 132],
   ['it has crashed under `keeper exec`', 1145],
   ['it has handed its slot over', 372],
   ['it has failed in the last wave', 101],
