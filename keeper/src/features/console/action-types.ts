@@ -1,5 +1,6 @@
 /** The JSON types of the console's actions: the changes that a user makes from the web page. */
 
+import type { ChangeVerdict__Output } from '@keeper/proto'
 import type { Difference } from '../../model/difference.js'
 import type { Problem } from '../../model/records/problem.js'
 import type { TouchGroup } from '../../model/touches/kinds.js'
@@ -95,17 +96,6 @@ export interface Plan {
   readonly guards: readonly string[]
 }
 
-/** As `ChangeVerdict` in rollout.proto. */
-export interface ShownVerdict {
-  readonly revision: string
-  readonly state: string
-  readonly cause: string
-  readonly reason: string
-  readonly role: string
-  readonly fate: string
-  readonly watchLeftMs: number
-}
-
 /** One source file of a live config. */
 export interface LiveFile {
   readonly path: string
@@ -137,7 +127,7 @@ export interface Arrival {
     readonly reason: string
     readonly hangs: boolean
   }[]
-  readonly verdict?: ShownVerdict | null
+  readonly verdict?: ChangeVerdict__Output | null
   /** A later change set of the same configs. If it is set, the counts may reflect that later change set. */
   readonly replacedBy?: { readonly revision: number; readonly author: string; readonly reason: string }
 }

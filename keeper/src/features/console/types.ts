@@ -3,11 +3,12 @@
  * A field that 0.14.0 lacks is optional, because `keeper console` shows this page for its keepers too.
  */
 
+import type { ChangeVerdict__Output } from '@keeper/proto'
 import type { Difference } from '../../model/difference.js'
 import type { Change, Problem as Listed } from '../../model/records/problem.js'
 import type { CanaryProfiles } from '../../model/records/rollout.js'
 import type { VersionGroup } from '../../model/versions.js'
-import type { Arrival, LiveFile, PathChange, Plan, ShownVerdict } from './action-types.js'
+import type { Arrival, LiveFile, PathChange, Plan } from './action-types.js'
 import type { Exit, Merge, ProfileInfo, RevisionFigures, Series, Stacks } from './evidence-types.js'
 
 export type * from './action-types.js'
@@ -321,7 +322,7 @@ export interface HistoryEntry extends Authored {
   readonly source: string
   readonly file: string
   readonly removed: boolean
-  readonly verdict?: ShownVerdict | null
+  readonly verdict?: ChangeVerdict__Output | null
 }
 
 /** Routes that answer at once. */

@@ -8,9 +8,8 @@ import { currentRun, readProcess } from '../../model/process.js'
 import type { WatchedAction } from '../../model/records/verdict.js'
 import { StatusReader } from '../../model/status/read.js'
 import { hasObeyed } from '../../model/verdict/action.js'
+import { shownVerdict } from '../../model/verdict/shown.js'
 import { readWatched, storesVerdicts, writeWatch } from '../../model/verdict/stored.js'
-import { verdictAt } from '../../model/verdict/told.js'
-import { verdictOnWire } from '../../model/verdict/trial.js'
 import type { Tx } from '../../runtime/transact.js'
 import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
@@ -45,8 +44,8 @@ export function actionView(
   rights: Rights,
 ): ActionView {
   const action = readWatched(store, revision)?.record.subject
-  const told = verdictAt(store, revision, { watches: {}, steps: {} })
-  if (!told || !action || action.kind === 'change')
+  const verdict = shownVerdict(rights, store, revision)
+  if (!verdict || !action || action.kind === 'change')
     throw new KeeperError('E_NOT_FOUND', `no restart or drain of r${revision} is known`)
   const paths = new Set(action.paths)
   const wasSick = new Set(action.sick)
@@ -62,10 +61,8 @@ export function actionView(
     if (!hasObeyed(action, process)) unfinished.push(view)
     else if (!isBack && !isExcused) (wasSick.has(path) ? sick : unfinished).push(view)
   }
-  // The reason may quote a process.
-  const hidden = { reason: `the reason needs the permission read on ${told.role}`, doubted: [], tally: undefined }
   return {
-    verdict: verdictOnWire(!told.role || rights.may('read', told.role) ? told : { ...told, ...hidden }),
+    verdict,
     unfinished: unfinished.slice(0, limits.followMissingMax),
     sick: sick.slice(0, limits.followMissingMax),
   }

@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.js'
-import type { LeaderProgress } from '../../model/verdict/told.js'
+import { type LeaderProgress, noProgress } from '../../model/verdict/told.js'
 import { Leading } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { Feature, Platform } from '../feature.js'
@@ -31,8 +31,7 @@ export function verdictsFeature(platform: Platform, options: VerdictsOptions): V
     }),
   )
   return {
-    progressAtLeader: (revisions) =>
-      call.leader(revisions, limits.ledgerAskMs).catch(() => ({ watches: {}, steps: {} })),
+    progressAtLeader: (revisions) => call.leader(revisions, limits.ledgerAskMs).catch(() => noProgress),
     controllers: [watches],
   }
 }

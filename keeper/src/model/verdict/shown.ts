@@ -3,10 +3,8 @@
 import type { ChangeVerdict } from '@keeper/proto'
 import type { StoreReader } from '../../store/types.js'
 import { HIDDEN_REASON, type Reader } from '../revert-reasons.js'
-import { type LeaderProgress, verdictAt } from './told.js'
+import { type LeaderProgress, noProgress, verdictAt } from './told.js'
 import { verdictOnWire } from './trial.js'
-
-const noProgress: LeaderProgress = { watches: {}, steps: {} }
 
 /** Null for a change without a verdict. The evidence of a role needs the permission to read that role. */
 export function shownVerdict(

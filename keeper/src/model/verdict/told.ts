@@ -27,6 +27,8 @@ export interface LeaderProgress {
   readonly steps: Readonly<Record<string, { readonly judged?: Judged } | undefined>>
 }
 
+export const noProgress: LeaderProgress = { watches: {}, steps: {} }
+
 export const rolloutAt = (store: StoreReader, revision: number): Rollout | undefined =>
   readRollouts(store, DEFAULT_NAMESPACE).find((one) => one.revision === revision)
 

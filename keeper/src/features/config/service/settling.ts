@@ -18,7 +18,13 @@ import { OldProblems } from '../../../model/verdict/harm.js'
 import { type LookTerms, lookAt, type Scene, type Sight } from '../../../model/verdict/look.js'
 import { type Settled, type Standing, settledOf } from '../../../model/verdict/settled.js'
 import { judgedRevisionOf, readWatched, storesVerdicts } from '../../../model/verdict/stored.js'
-import { type LeaderProgress, rolloutAt, unprovenRevisions, verdictAt } from '../../../model/verdict/told.js'
+import {
+  type LeaderProgress,
+  noProgress,
+  rolloutAt,
+  unprovenRevisions,
+  verdictAt,
+} from '../../../model/verdict/told.js'
 import { type Told, worseOf } from '../../../model/verdict/trial.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
@@ -50,8 +56,6 @@ export interface Hearing {
 }
 
 export const readsNone: Delivery = { state: 'has', isUnchanged: true }
-
-const nothingKnown: LeaderProgress = { watches: {}, steps: {} }
 
 export class SettlingProcesses {
   readonly #context: ConfigContext
@@ -118,7 +122,7 @@ export class SettlingProcesses {
       revision > 0 ? [revision] : [...new Set([...(wentBack ?? []), ...unprovenRevisions(store, names).values()])]
     const withMetrics = [...paths.keys()].filter((role) => readRole(store, role).expect.length > 0)
     const at = clock.monotonic()
-    const [gathered, leader = nothingKnown] = await Promise.all([
+    const [gathered, leader = noProgress] = await Promise.all([
       withMetrics[0] ? this.#context.rows.gather({ roles: withMetrics, change: { names, revision } }) : undefined,
       revisions[0] ? progressAtLeader?.(revisions.map((one) => judgedRevisionOf(store, one))) : undefined,
     ])
