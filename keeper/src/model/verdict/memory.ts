@@ -159,7 +159,9 @@ export class Memory {
     const wasDemoted = !!demoted && demoted.sinceWallMs < reachedMs
     if (!last || isArriving) {
       const wasSeenSick = last ? this.#troubledAt !== undefined : this.#wasSick
-      this.#wasSick = wasSeenSick || wasDemoted || wasSickByRecords(look)
+      // A failure since the publish may come from the change, or a common cause. The rollout names those that were sick at their step.
+      const recorded = !last && process.placement ? { ...look, reachedMs: look.old.changeMs } : look
+      this.#wasSick = wasSeenSick || wasDemoted || wasSickByRecords(recorded)
     }
     if (!last) this.#isChronic = this.#wasSick
     // A start that began without the change fails without it. An SDK's `start` may have read it since.

@@ -1,7 +1,7 @@
 /** What came of a change for one process. Pure. */
 
 import { limits } from '../../base/limits.js'
-import { instanceOf } from '../process.js'
+import { currentRun, instanceOf } from '../process.js'
 import type { Cause } from '../records/verdict.js'
 import { type Baseline, type MetricVerdict, metricText, metricVerdictSince } from '../status/expect.js'
 import { type Facts, type Finding, hasChange, runsNothing, type Witness } from './types.js'
@@ -116,10 +116,12 @@ function healthFailure({ health, troubledMs = 0 }: Facts, startMs: number): stri
 
 /** True if a process that was sick has had its chance with the change, and has not been well for a watch since. */
 function isUncured(facts: Facts, { watchMs }: Times): boolean {
-  const { exits, lapses, changedMs } = facts
+  const { health, process, exits, lapses, changedMs } = facts
   if (!hasChange(facts)) return false
   if (isServing(facts)) return exits + lapses > 0 && facts.wellMs < Math.max(watchMs, limits.crashLoopRecoveredMs)
-  return exits + lapses > 0 || changedMs > limits.waitRecoveryMs
+  // An attempt that began with the change ends by an exit, by its start timeout, or healthy.
+  const isTrying = health.state === 'starting' || (health.cause === 'crashing' && currentRun(process)?.pid)
+  return exits + lapses > 0 || (!isTrying && changedMs > limits.waitRecoveryMs)
 }
 
 /** Why a process that the change has reached is not well with it yet, if the reason is known. */

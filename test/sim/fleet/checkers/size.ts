@@ -14,6 +14,7 @@ const lasting: ReadonlySet<string> = new Set([
   'request',
   'history',
   'changeset',
+  'verdict',
   'rollout',
   'silent',
   'slot',
