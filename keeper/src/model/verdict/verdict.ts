@@ -209,7 +209,8 @@ function awaited(some: Witnesses): Finding | undefined {
 
 /** For how long all processes with the change have been well. */
 export function goodMsOf({ witnesses, stepMs }: Evidence): number {
-  const well = witnesses.filter(isFor)
+  // A holder that exits comes back as a standby, and its watch must still begin again.
+  const well = saying(witnesses, 'well').filter((one) => !one.isStandby || (one.exits > 0 && !runsNothing(one)))
   const counted = well.every(({ isNewcomer }) => isNewcomer) ? well.slice(0, 1) : well.filter((one) => !one.isNewcomer)
   return counted.reduce((ms, { wellMs }) => Math.min(ms, wellMs), stepMs)
 }
