@@ -73,13 +73,13 @@ describe('a rollout', () => {
     expect(await end()).toBe(outcome)
   })
 
-  test('passes a silent process over, which catches up', async () => {
-    const { rooms, apply, reach, values, end } = await open(`${quick}\nstart: 1s`)
+  test('passes one silent process of twenty over, which catches up', async () => {
+    const { rooms, apply, reach, values, end } = await open(`${quick}\nstart: 1s`, 20)
     rooms[0].computer.isCutOff = true
     await apply({ room: 2 })
-    expect([await end(), values()]).toEqual(['done', '1222'])
+    expect([await end(), values()]).toEqual(['done', `1${'2'.repeat(19)}`])
     rooms[0].computer.isCutOff = false
-    await reach('2222')
+    await reach('2'.repeat(20))
   })
 
   test('begins no step while a data centre is cut off, and does not go back', async () => {
