@@ -98,7 +98,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
     }
     await tab.shows(/order-0 of shop.order exited \d+ times since/, 'tr:has(.k.wrong)')
     await expect.poll(() => page.textContent('.log')).not.toContain('mail-0')
-    expect(await page.locator('.log tr', { hasText: /exited|ended on/ }).count()).toBe(1)
+    expect(await page.locator('.log tr', { hasText: /exited|ended on/, hasNotText: 'is bad for' }).count()).toBe(1)
     await tab.fitsPhone('timeline')
     await tab.go('timeline?to=1h')
     await tab.shows('No lines to show')

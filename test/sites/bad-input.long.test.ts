@@ -136,7 +136,12 @@ describe.skipIf(noCertificates())('what stops a change before the first wave', (
     }
 
     // A change that concerns no process has no watch.
-    beforeAll(() => world.populate(1))
+    beforeAll(async () => {
+      await world.writeSites({}, rest)
+      await world.write({ max: good })
+      await apply()
+      await world.populate(1)
+    })
 
     test('the second is refused while the first change is on its way, and joins it with the same files', async () => {
       await world.write({ max: 21 })

@@ -304,8 +304,8 @@ export class WaveSite {
         const rollouts = this.history.rollouts.filter((one) => one.revision === changed.revision && isInProgress(one))
         const isWatching = isEarly || (rollouts[0] ? isInLastWatch(rollouts, watchMs) : verdict.cause === 'watching')
         const now = performance.now()
-        if (isWatching && watchedAt === undefined && watchMs > 0)
-          this.notify({ kind: 'watching', leftMs: (followed.earlier[0] && verdict.watchLeftMs) || watchMs })
+        const leftMs = ((followed.earlier[0] || this.isResumed) && verdict.watchLeftMs) || watchMs
+        if (isWatching && watchedAt === undefined && leftMs > 0) this.notify({ kind: 'watching', leftMs })
         if (isWatching) watchedAt ??= now
         const isRollingOut = rollouts.length > 0
         const times = { waitedMs: now - beganAt, watchedMs: watchedAt === undefined ? undefined : now - watchedAt }
