@@ -17,7 +17,7 @@ import { clearsChange } from '../../model/verdict/outcome.js'
 import type { Watched } from '../../model/verdict/stored.js'
 import type { WatchProgress } from '../../model/verdict/told.js'
 import { Trial } from '../../model/verdict/trial.js'
-import type { Sighting, Witness } from '../../model/verdict/types.js'
+import { OVERDUE_MS, type Sighting, type Witness } from '../../model/verdict/types.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Round, Watch } from './types.js'
 
@@ -104,8 +104,8 @@ export class ChangeWatch implements Watch {
   /** A process that is no different from the plainly well ones joins them again. */
   #track(witnesses: readonly Witness[], plainMs: number): void {
     for (const one of witnesses) {
-      const isWell =
-        one.says === 'well' ? one.wellMs >= plainMs : one.says === 'without' && one.troubledMs === undefined
+      const isProven = one.wellMs >= plainMs && one.provenAgoMs <= OVERDUE_MS
+      const isWell = one.says === 'well' ? isProven : one.says === 'without' && one.troubledMs === undefined
       const hasPast = one.exits + one.lapses > 0 || one.wasSick || one.expected.length > 0
       if (!one.count && (!isWell || hasPast || !one.delivery)) this.tracked.add(one.path)
       else {

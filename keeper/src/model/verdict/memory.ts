@@ -73,7 +73,8 @@ export class Memory {
 
   constructor({ wasSick, isNewcomer, faults, well }: Beginning) {
     this.#wasSick = wasSick
-    this.#provenMs = well ? well.untilAt - well.sinceAt : 0
+    // The last proof of a plainly well process may be that old.
+    this.#provenMs = well ? Math.max(0, well.untilAt - well.sinceAt - OVERDUE_MS) : 0
     this.#wellAt = well?.sinceAt
     this.#isNewcomer = isNewcomer
     this.oldFaults = new Set(faults)

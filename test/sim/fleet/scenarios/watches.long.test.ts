@@ -259,6 +259,15 @@ test('processes without an agent that only fall silent take nothing back', async
   expect([live(), verdictAt(change)]).toEqual([2, 'inconclusive vanished'])
 })
 
+test('processes that fall silent late in the watch have not passed it when their sessions run out', async () => {
+  const { fleet, rooms, verdictAt } = await open(6)
+  const change = await fleet.apply(version(2, ''))
+  await fleet.pass(limits.changeWatchMs - 6_000)
+  for (const room of rooms.slice(3)) room.computer.isCutOff = true
+  await fleet.pass(AFTER_WATCH_MS)
+  expect(verdictAt(change)).toBe('inconclusive vanished')
+})
+
 test('a watch does not pass while its processes have lost their connections', async () => {
   const { fleet, rooms, verdictAt } = await open(3)
   for (const room of rooms) room.onValue = (n) => n === 2 && fleet.keepers.time.after(50, () => room.kill())
