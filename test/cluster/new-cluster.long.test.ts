@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { previousRelease } from '../../keeper/src/base/cluster-versions.js'
+import { CLUSTER_VERSION } from '../../keeper/src/base/cluster-versions.js'
 import { KeeperClient } from '../../keeper/src/client/client.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { withFolder } from '../harness/keeper-process.js'
@@ -12,9 +12,7 @@ test('new keepers have their cluster version and their addresses as soon as they
       const { members } = await clients[0].call('members', 'List', {})
       expect(members.flatMap((member) => member.clients).sort()).toEqual(cluster.endpoints.toSorted())
       const answers = clients.map((client) => client.call('cluster', 'Status', {}))
-      await expect(Promise.all(answers)).resolves.toMatchObject(
-        Array(3).fill({ clusterVersion: previousRelease.clusterVersion }),
-      )
+      await expect(Promise.all(answers)).resolves.toMatchObject(Array(3).fill({ clusterVersion: CLUSTER_VERSION }))
     } finally {
       for (const client of clients) client.close()
       await cluster.end()
