@@ -55,7 +55,7 @@ const valueAt = (process: SimProcess) => {
 
 const losses: readonly RestFault[] = [
   { kind: 'torn-tail', place: 'log', count: 4 },
-  { kind: 'stale-segment', place: 'log' },
+  { kind: 'stale-segment', place: 'log', count: 4 },
   { kind: 'lost-segment', place: 'log' },
   { kind: 'missing-file', place: 'mark' },
   { kind: 'missing-file', place: 'side' },

@@ -89,7 +89,7 @@ export class DoubleLog {
     const count = 'count' in fault ? (fault.count ?? 1) : 1
     if (fault.kind === 'bit-flip') return this.#flipBit()
     if (fault.kind === 'dropped-records') return this.#dropRecords(count)
-    if (fault.kind === 'stale-segment') return this.#tearTail(1 + this.#random.below(10), true)
+    if (fault.kind === 'stale-segment') return this.#tearTail(fault.count ?? 1 + this.#random.below(10), true)
     if (fault.kind === 'lost-segment') return this.#spoil(({ number }) => this.remove([number]))
     if (fault.kind === 'cut-segment') return this.#spoil((done) => this.#cut(done))
     return fault.kind === 'zeroed-page' ? this.#zeroPage() : this.#tearTail(count)

@@ -27,8 +27,10 @@ export type RestFault =
   | { readonly kind: 'unreadable'; readonly place: 'state' }
   /** A table is gone: the database does not open. */
   | { readonly kind: 'missing-table'; readonly place: 'state' }
-  /** A segment is gone, ends too early, has a page of zeros, or is as it was some writes ago. */
-  | { readonly kind: 'lost-segment' | 'cut-segment' | 'zeroed-page' | 'stale-segment'; readonly place: 'log' }
+  /** A segment is gone, ends too early, or has a page of zeros. */
+  | { readonly kind: 'lost-segment' | 'cut-segment' | 'zeroed-page'; readonly place: 'log' }
+  /** A segment is as it was some writes ago. */
+  | { readonly kind: 'stale-segment'; readonly place: 'log'; readonly count?: number }
   /** The file is gone, as if it had never been written. */
   | { readonly kind: 'missing-file'; readonly place: 'side' | 'mark' }
 
