@@ -44,11 +44,9 @@ test.each([
   ['a holder that fails does not recover by standing by', 132],
   ['a crash loop without an agent does not brake its cure', 140],
   ['a chronic case stays one on its next host', 100_268],
-  ['a program that was killed after its handover is still sick', 200_080],
-  ['and so is one whose `keeper exec` has started again', 100_115],
+  ['a program whose `keeper exec` has started again after its handover is still sick', 100_115],
   ['a restore does not hold the restarts of a later step', 200_211],
   ['exits count again once most processes have recovered', 300_105],
-  ['a first step under `keeper exec` has a holder', 310_344],
   ['a process that is about to recover takes no canary’s place', 321_365],
   ['a stall before the change is no crash', 322_361],
   ['a canary that has recovered from a common failure gives evidence', 300_561],
@@ -60,9 +58,14 @@ test.each([
   ['a standby confirms the cure that came during its failed start', 1_200_084],
   ['a victim does not recover by moving out of its zone', 1_400_516],
   ['a crash loop that was between two starts at the change was sick', 1_500_571],
+  ['a holder that fails as its database does is not cleared by standing by', 300_347],
   ['a failed reload counts for a sick process only after a good probe', 1_500_676],
 ])('%s', async (_, seed) => {
   expect(await linesOf([seed])).toEqual([expect.stringMatching(/ right \((bad for|(good|cure)\) done)/)])
+})
+
+test.each([200_080, 310_344])('a common failure does not clear a holder that stands by since (%i)', async (seed) => {
+  expect(await linesOf([seed])).toEqual([expect.stringMatching(/ halted .* it stands by after a failure/)])
 })
 
 test.each([

@@ -49,7 +49,7 @@ export class Memory {
   #past: Past | undefined
   /** Its first failure since then: `familiar` if its older sickness may explain it. */
   #relapse: 'none' | 'familiar' | 'new' = 'none'
-  /** The time of the last recorded failure that came before the change, or that the others have shared. */
+  /** The time of the last recorded failure that came before the change. */
   #excusedUntilMs = 0
   readonly #isNewcomer: boolean
   #last: Look | undefined
@@ -81,9 +81,8 @@ export class Memory {
   }
 
   /** Forgets the failures so far, if it had the change when their other cause was last seen. */
-  forgive(causeAt: number, cause: 'common-failure' | 'outage'): void {
+  forgive(causeAt: number): void {
     if ((this.#changedAt ?? causeAt) > causeAt) return
-    if (cause === 'common-failure' && this.#last) this.#excuseRecords(this.#last)
     this.#exits = 0
     this.#lapses = 0
   }
@@ -99,7 +98,7 @@ export class Memory {
     const { presence, row } = look
     const last = this.#last
     const isChanged = hasChange(look) && look.isConcerned
-    if (!look.isReached) this.#excuseRecords(look)
+    if (!look.isReached) this.#excusedUntilMs = recordedFailures(look).at(-1)?.wallMs ?? 0
     if (!this.#past || !last?.isReached) this.#past = pastOf(look.process, look.health, look.reachedMs)
     const past = this.#past
     this.#recallSickness(look, isChanged && this.#changedAt === undefined)
@@ -142,11 +141,7 @@ export class Memory {
     }
   }
 
-  #excuseRecords(look: Look): void {
-    this.#excusedUntilMs = recordedFailures(look).at(-1)?.wallMs ?? 0
-  }
-
-  /** A standby does not fail again, so the records must say it after an election or an outage. */
+  /** A standby does not fail again, so no other cause clears it, and the records say it after an election. */
   #failureWithChange(look: Look): string | undefined {
     if (this.#exits + this.#lapses > 0 && this.#lastTrouble) return this.#lastTrouble
     const last = !this.#wasSick && hasChange(look) ? recordedFailures(look).at(-1) : undefined

@@ -148,8 +148,8 @@ export class Trial {
       witnesses.some(({ process }) => process.placement)
     for (const memory of this.#memories.values()) {
       if (isAfterCommon) memory.forgetSickness()
-      if (now - this.#unwellAt < limits.rolloutAlikeMs) memory.forgive(this.#commonAt, 'common-failure')
-      if (isAfterOutage) memory.forgive(now - ledMs + limits.sessionTtlMs, 'outage')
+      if (now - this.#unwellAt < limits.rolloutAlikeMs) memory.forgive(this.#commonAt)
+      if (isAfterOutage) memory.forgive(now - ledMs + limits.sessionTtlMs)
     }
     return isAfterCommon || isAfterOutage
   }
