@@ -22,6 +22,7 @@ export const rolloutLimits = {
   /** A failure waits this long at most for the probes and heartbeats of the processes without the change. */
   verdictControlsMs: 30_000,
   changeWatchMs: 60_000, // watch of a change that has no steps
+  takeBackRestoredMs: 600_000, // age of a change without steps beyond which restored keepers do not take it back
   takeBackRelapseMs: 120_000, // after two take-backs of a config within this time, its files must drop each line that went back
   watchesListedMax: 100, // open verdicts that `keeper rollout` lists
   actionWatchMaxMs: 86_400_000, // time beyond its watch after which an unfinished restart or drain is `inconclusive`

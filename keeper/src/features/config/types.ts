@@ -173,8 +173,8 @@ export interface PublishOptions {
   /** This undo takes back a change in waves that has failed. It counts as the revert of a rollout does. */
   readonly isTakeBack?: boolean
   readonly onlyBack?: OnlyBack
-  /** Set if a parked change set is planned again: when it was parked. It ends no other change. */
-  readonly parkedMs?: number
+  /** Set if a parked change set is planned again. It ends no other change. */
+  readonly wasParked?: true
 }
 
 /** Publishes only what ends one change that is on its way. See `plan/way-back.ts`. */

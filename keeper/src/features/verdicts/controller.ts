@@ -189,11 +189,12 @@ export class Watches implements Reconciler {
     }
   }
 
-  /** Nothing moves by itself during a pause. After a restore, the keepers do not know what has happened since. */
-  #goesBack({ record: { subject, storeEpoch, result } }: Watched): boolean {
-    const { member } = this.#options
+  /** Nothing moves by itself during a pause. An old snapshot may lack the verdict that proved the change long ago. */
+  #goesBack({ record: { subject, storeEpoch, result, wallMs } }: Watched): boolean {
+    const { member, clock } = this.#options
     const isRestored = storeEpoch !== member.status().identity.storeEpoch
-    return subject.goesBack && !result && !isRestored && !isControlPaused(member.store)
+    const isStale = isRestored && clock.wall() - wallMs > limits.takeBackRestoredMs
+    return subject.goesBack && !result && !isStale && !isControlPaused(member.store)
   }
 
   /** A refusal names its change. Any other failure may come from each change of the role whose watch still runs. */

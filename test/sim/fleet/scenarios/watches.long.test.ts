@@ -106,6 +106,22 @@ test('the victims of a take-back speak against the next change, if it still has 
   expect([live(), verdictAt(next)]).toEqual([1, 'bad failed went-back'])
 })
 
+test('files that keep all of a mistake stay held until its victims have recovered', async () => {
+  let isStuck = false
+  const { fleet, live } = await open(3, (room) => {
+    isStuck ||= room.value.own === 2
+    return isStuck
+  })
+  await fleet.apply(version(2, ''))
+  await fleet.until('the take-back', () => live() === 1, 30_000)
+  const retry = () => fleet.apply(version(2, '', { password: 'other' }))
+  await fleet.pass(AFTER_WATCH_MS)
+  expect((await retry()).changed).toBeFalsy()
+  isStuck = false
+  await fleet.pass(2 * AFTER_WATCH_MS)
+  expect((await retry()).changed).toBe(true)
+})
+
 test('a correction stays though its processes still die of the mistake before', async () => {
   const onStart = (room) => {
     room.onValue = (n) => n === 2 && room.service.clock.setTimer(3_000, () => room.service.exit(1))
@@ -334,14 +350,18 @@ test('a new leader goes on with the watch', async () => {
   await fleet.until('the take-back', () => live() === 1, 120_000)
 })
 
-test('restored keepers take nothing back that their snapshot was watching', async () => {
+test.each([
+  ['take back what their snapshot was watching', 0, 1],
+  ['leave an old change, which may have been proven since', limits.takeBackRestoredMs, 2],
+])('restored keepers %s', async (_, ageMs, n) => {
   let isBroken = false
-  const { fleet, rooms, live, verdictAt } = await open(3, () => isBroken)
+  const { fleet, rooms, live, verdictAt } = await open(3, (room) => isBroken && room.value.own === 2)
   const change = await fleet.apply(version(2, ''))
-  await (await backUp(fleet))()
-  await fleet.ask('operations', 'SetPaused', { paused: false })
+  const restore = await backUp(fleet)
+  await fleet.pass(ageMs)
+  await restore()
   isBroken = true
   await fleet.pass(3 * AFTER_WATCH_MS)
-  expect([live(), rooms[0].value.own]).toEqual([2, 2])
-  expect(verdictAt(change)).not.toMatch(/^pending/)
+  expect([live(), rooms[0].value.own]).toEqual([n, n])
+  expect(verdictAt(change)).toMatch(/^bad/)
 })

@@ -2,6 +2,7 @@
 
 import { limits } from '../../../base/limits.js'
 import { KEEPER_AUTHOR } from '../../../model/records/config.js'
+import { isOpen } from '../../../model/verdict/stored.js'
 import { valuesOf } from '../records/digest.js'
 import type { PublishView } from '../types.js'
 import { withDependents } from './dependents.js'
@@ -16,10 +17,9 @@ type Verdict = 'corrected' | 'uncorrected' | 'unaffected'
  * - A config that was undone or rolled back, if its files bring back nothing of the mistake.
  * - An edited config, if its files have the edit.
  * - All configs of a change that went back, once one of them is corrected. If the keepers or waves took it back, any
- *   other value counts as a correction, because they would take the same mistake back again. That ends when two
- *   take-backs follow each other closely, or files that change all the time would bring the mistake back for ever.
+ *   other value counts as a correction, unless that is `isRelapse` or `isBlindRetry`.
  */
-export function correctedOf(view: PublishView, folder: Folder, held: readonly string[], writtenMs: number): string[] {
+export function correctedOf(view: PublishView, folder: Folder, held: readonly string[]): string[] {
   /** By the revision of a change set, because all its configs would ask. */
   const earlierCorrections = new Map<number, boolean>()
   const wasCorrectedAt = (revision: number): boolean => {
@@ -29,12 +29,11 @@ export function correctedOf(view: PublishView, folder: Folder, held: readonly st
   }
   const judged = held.map((name) => {
     const past = sinceFiles(folder.pastOf(name))
-    const { rollout, author, isTakeBack = false, wallMs = 0 } = view.hold(name)?.record ?? {}
+    const { rollout, author, isTakeBack = false } = view.hold(name)?.record ?? {}
     const hasOtherValues = valuesOf(folder.configs.get(name)) !== valuesOf(past[0]?.entry.config)
-    // Files that were parked before the take-back cannot answer it.
-    const isTakenBack = wallMs <= writtenMs && (isTakeBack || (rollout !== undefined && author === KEEPER_AUTHOR))
-    const isRetried =
-      isTakenBack && !isRelapse(view, name) && (hasOtherValues || wasCorrectedAt(past[0]?.revision ?? 0))
+    const isTakenBack = isTakeBack || (rollout !== undefined && author === KEEPER_AUTHOR)
+    const isNew = (hasOtherValues && !isBlindRetry(view, folder, name, past)) || wasCorrectedAt(past[0]?.revision ?? 0)
+    const isRetried = isTakenBack && isNew && !isRelapse(view, name)
     if (isRetried) return { name, rollout, verdict: 'corrected' }
     // A comment or another layout changes the line of a mistake, but not its value.
     const isSameMistake = !hasOtherValues && valuesOf(folder.configs.get(name)) !== valuesOf(view.config(name)?.record)
@@ -52,7 +51,15 @@ export function correctedOf(view: PublishView, folder: Folder, held: readonly st
   return held.filter((name) => going.has(name) && !staying.has(name))
 }
 
-/** True if the keepers' last two take-backs of the config followed each other closely. */
+/** True if the files keep every value that went back, and the processes have not recovered. They could not fail again. */
+function isBlindRetry(view: PublishView, folder: Folder, name: string, past: readonly Past[]): boolean {
+  const [mistake, back] = [past[0]?.entry.config, past.at(-1)]
+  const watched = back && view.watched(back.revision)
+  if (!watched || !isOpen(watched.record)) return false
+  return folder.judgeValues(name, back.entry.config, mistake, mistake).every(({ fate }) => fate === 'kept')
+}
+
+/** True if two take-backs came close together. Files that change all the time would bring the mistake back for ever. */
 function isRelapse(view: PublishView, name: string): boolean {
   const heldMs = view.hold(name)?.record.wallMs ?? 0
   // The newest revision is the take-back that holds it.

@@ -36,13 +36,13 @@ export interface HeldSource {
 export function holdsOf(
   view: PublishView,
   { folder, names, losses, isIntervened }: HeldSource,
-  { release, parkedMs = Number.POSITIVE_INFINITY, mayPublish = () => true, mayRead = () => false }: PublishOptions,
+  { release, mayPublish = () => true, mayRead = () => false }: PublishOptions,
 ): Holds {
   const all = new Set(view.heldNames())
   const held = names.filter((name) => all.has(name) && !release.includes(name))
   const endable = held.filter(mayPublish)
   const agreeing = endable.filter((name) => valuesOf(folder.configs.get(name)) === valuesOf(view.config(name)?.record))
-  const corrected = correctedOf(view, folder, endable, parkedMs)
+  const corrected = correctedOf(view, folder, endable)
   const isAgreeing = new Set(agreeing)
   // A checkout from before a pushed mistake corrects nothing, whatever else it changes.
   const isFromBefore = ({ tree, edits }: Loss): boolean =>

@@ -272,7 +272,7 @@ const optionsOf = (record: PendingRecord): PublishOptions => {
     changeSet: id,
     wallMs,
     spreadMs,
-    parkedMs: wallMs,
+    wasParked: true,
     skipsSteps,
     neverGoesBack,
     watchMs,

@@ -37,9 +37,9 @@ export interface WayBack {
 type Files = Pick<Proposal, 'drafts' | 'heldDrafts'>
 
 export function waysBack(view: PublishView, files: Files, options: PublishOptions): WayBack[] {
-  const { parkedMs, onlyBack, source } = options
+  const { wasParked, onlyBack, source } = options
   const drafts = [...files.drafts, ...files.heldDrafts]
-  if (parkedMs !== undefined || drafts.length === 0) return []
+  if (wasParked || drafts.length === 0) return []
   const staged = files.drafts.filter(({ operating }) => !operating)
   const running = view.rollouts().filter(({ record }) => !record.ended)
   const blocking = running.filter((rollout) => isBlocking(rollout, drafts)).map(({ record }) => record.id)
