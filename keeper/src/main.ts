@@ -80,6 +80,7 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
   // The HTTP port opens first, so that monitoring works while new keepers wait for the other members.
   // The listener reads `web` at each request, so the real sources are assigned below, once they exist.
   const web: { -readonly [Key in keyof HttpSources]: HttpSources[Key] } = {
+    logger,
     hosts: options.httpHosts,
     notReady: () => waiting.reason,
     metrics: async () => ({ contentType: 'text/plain', text: '' }),

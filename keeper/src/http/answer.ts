@@ -1,5 +1,6 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import { GrpcStatus, KeeperError } from '../base/errors.js'
+import { limits } from '../base/limits.js'
 import { wireStatus } from '../session/grpc/wire-status.js'
 
 /** A response. Several requests may share its body. */
@@ -68,15 +69,14 @@ export const knownTags = ({ headers }: IncomingMessage): string[] =>
     .map((tag) => tag.trim().replace(/^W\//, ''))
     .filter((tag) => tag !== '')
 
-/** Sends a response. A client that reads nothing for `stallMs` is disconnected, because the body stays in memory. */
+/** Sends a response. A client that reads nothing for long is disconnected, because the body stays in memory. */
 export function sendAnswer(
   request: IncomingMessage,
   response: ServerResponse,
   { status, headers, body }: Answer,
-  stallMs: number,
 ): void {
   if (response.destroyed || response.headersSent) return
-  response.setTimeout(stallMs, () => response.destroy())
+  response.setTimeout(limits.httpStallMs, () => response.destroy())
   // The rest of a refused request is not read.
   if (!request.complete) response.shouldKeepAlive = false
   response.writeHead(status, { ...headers, ...(body && { 'content-length': body.length }) })

@@ -4,11 +4,13 @@ import type { AddressInfo, Socket } from 'node:net'
 import { ownShares } from '../base/descriptors.js'
 import { asKeeperError, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
+import { type Logger, silentLogger } from '../base/logger.js'
 import { hasRoom, Shares } from '../base/shares.js'
 import { type Certificates, serverTls } from '../base/tls.js'
-import { ANONYMOUS, askWhileOpen, bearerToken, type Gate, openGate, type Rights } from '../session/rights.js'
+import { ANONYMOUS, askWhileOpen, bearerToken, type Gate, openGate } from '../session/rights.js'
 import { challenge, errorAnswer, sendAnswer } from './answer.js'
 import { foreignRequest } from './browsers.js'
+import { isRead, type Route, serveRoute } from './route.js'
 
 /** The providers of the HTTP port's responses. */
 export interface HttpSources {
@@ -18,6 +20,7 @@ export interface HttpSources {
   metrics(): Promise<{ contentType: string; text: string }>
   /** Undefined while the keeper starts. Requests for routes then get 503 with the reason from `notReady`. */
   readonly routes?: readonly Route[]
+  readonly logger?: Logger
   /** Default: open to all. */
   readonly access?: Gate
   /** Further host names that the `Host` header may have. */
@@ -28,19 +31,6 @@ export interface HttpSources {
 
 /** `/healthz` names the keeper cluster in this header, so that a client can ask before it sends its token. */
 export const CLUSTER_HEADER = 'keeper-cluster-id'
-
-export interface Route {
-  /** The paths as the permission table lists them. A last segment in capitals is a wildcard: `/v1/configs/NAME`. */
-  readonly paths: readonly string[]
-  /** Set if the token may also come as the password of basic authentication. The route must change nothing. */
-  readonly takesBasic?: boolean
-  /** Answers the request, with `refusal` if that is set. Returns false for another route's request. Never throws. */
-  handle(request: IncomingMessage, response: ServerResponse, refusal: KeeperError | undefined, rights: Rights): boolean
-  /** Answers the long polls that wait with this error, because their change may never come here. */
-  abandon?(error: KeeperError): void
-  /** Answers pending requests, because the port is closing. */
-  close(): void
-}
 
 export interface HttpListener {
   readonly port: number
@@ -80,7 +70,7 @@ export async function listenHttp(
   let closed: Promise<void> | undefined
   const close = () =>
     new Promise<void>((resolve) => {
-      for (const route of sources.routes ?? []) route.close()
+      for (const route of sources.routes ?? []) route.abandon?.(new KeeperError('E_STOPPED', 'this keeper stops'))
       server.close(() => resolve())
       // Lets the responses that were just written go out first.
       setImmediate(() => server.closeAllConnections())
@@ -115,7 +105,7 @@ interface Exchange {
 
 /** Checks the permission for the path, then passes the request to its route. */
 async function serve({ request, response, path, mutual, limiter }: Exchange, sources: HttpSources): Promise<void> {
-  const { routes = [], access = openGate, metrics } = sources
+  const { routes = [], access = openGate, logger = silentLogger, metrics } = sources
   // A keeper that starts knows no token yet, and a client may take a 401 for final.
   if (!sources.routes && path !== '/metrics') return sendText(request, response, noRoute([], sources))
   const known = ['/metrics', ...routes.flatMap(({ paths }) => paths)].find((one) => matchesPath(one, path))
@@ -129,7 +119,7 @@ async function serve({ request, response, path, mutual, limiter }: Exchange, sou
     const end = (refusal: KeeperError): void => refuse(request, response, refusal)
     // Check the path's permission now and while the response is open. Closing the response ends the checks.
     response.once('close', askWhileOpen(rights, `http ${known}`, path, end))
-    if (route?.handle(request, response, tooMany, rights)) return
+    if (route) return serveRoute(route, { request, response, rights, refusal: tooMany }, logger)
   }
   if (tooMany) return sendText(request, response, { status: 503, body: `${tooMany.message} (${tooMany.code})\n` })
   if (path !== '/metrics') return sendText(request, response, noRoute([...openPaths, '/metrics'], sources))
@@ -152,15 +142,15 @@ function health(path: string, sources: HttpSources): Answer {
   return reason === undefined ? { status: 200, body: 'ok\n' } : { status: 503, body: `${reason}\n` }
 }
 
-const refuseUnlessGet = ({ method }: IncomingMessage): Answer | undefined =>
-  method === 'GET' || method === 'HEAD' ? undefined : { status: 405, body: 'GET only\n' }
+const refuseUnlessGet = (request: IncomingMessage): Answer | undefined =>
+  isRead(request) ? undefined : { status: 405, body: 'GET only\n' }
 
 function refuse(request: IncomingMessage, response: ServerResponse, error: KeeperError): void {
   if (response.headersSent) response.destroy()
   else if (error.code === 'E_TLS')
     sendText(request, response, { status: 401, body: 'present a certificate that this keeper accepts (E_TLS)\n' })
   else if (error.code === 'E_INTERNAL') sendText(request, response, { status: 500, body: 'failed\n' })
-  else sendAnswer(request, response, errorAnswer(error), limits.httpStallMs)
+  else sendAnswer(request, response, errorAnswer(error))
 }
 
 function sendText(request: IncomingMessage, response: ServerResponse, { status, contentType, body }: Answer): void {

@@ -5,12 +5,14 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { silentLogger } from '../../base/logger.js'
 import { SITE_PATH } from '../../client/sites/overview-types.js'
 import { pageRoute } from '../../features/console/page.js'
 import { type Answer, emptyAnswer, errorAnswer, sendAnswer, valueAnswer } from '../../http/answer.js'
 import { foreignRequest } from '../../http/browsers.js'
 import { startListening } from '../../http/listener.js'
 import { decodePath, readJson } from '../../http/query.js'
+import { serveRoute } from '../../http/route.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { allRights, bearerToken } from '../../session/rights.js'
 import type { Context } from '../types.js'
@@ -50,7 +52,7 @@ export async function serveConsole(
     routes
       .answer(request, response)
       .catch((thrown) => errorAnswer(asKeeperError(thrown)))
-      .then((answer) => answer && sendAnswer(request, response, answer, limits.httpStallMs))
+      .then((answer) => answer && sendAnswer(request, response, answer))
   })
   server.headersTimeout = limits.httpHeadersTimeoutMs
   server.maxConnections = limits.consoleRequestsMax
@@ -90,7 +92,7 @@ class Routes {
     if (!route.startsWith('v1/')) {
       // The page is that of this command, and the same for every site.
       request.url = `/${route}`
-      this.#page.handle(request, response, undefined, allRights)
+      await serveRoute(this.#page, { request, response, rights: allRights }, silentLogger)
       return undefined
     }
     if (route === 'v1/key') return this.#redeem(request)

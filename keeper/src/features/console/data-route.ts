@@ -1,25 +1,16 @@
 /** Serves the console's JSON at `/v1/console/…`: live views (long polls), details (plain GETs) and actions (POSTs). */
 
 import { createHash } from 'node:crypto'
-import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { IncomingMessage } from 'node:http'
 import { delay } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { Shares } from '../../base/shares.js'
-import {
-  type Answer,
-  emptyAnswer,
-  errorAnswer,
-  knownTags,
-  methodNotAllowed,
-  sendAnswer,
-  valueAnswer,
-} from '../../http/answer.js'
-import type { Route } from '../../http/listener.js'
+import { type Answer, emptyAnswer, knownTags, methodNotAllowed, valueAnswer } from '../../http/answer.js'
 import { checkParameters, readJson, readWait } from '../../http/query.js'
+import type { Asked, Route } from '../../http/route.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { LocalCaller, LocalCalls } from '../../session/grpc/local-calls.js'
-import { publicError } from '../../session/grpc/wire-status.js'
 import { ANONYMOUS, type Rights } from '../../session/rights.js'
 import type { Editing } from '../config/types.js'
 import type { Platform } from '../feature.js'
@@ -57,12 +48,12 @@ const tooMany = (): KeeperError =>
 
 export class DataRoute implements Route {
   readonly paths = [`${prefix}VIEW`]
+  readonly takesPost = true
   readonly #platform: Platform
   readonly #calls: LocalCalls
   readonly #editing: Editing
   readonly #readings: Readonly<Record<Depth, Readings<Overview>>>
   readonly #shares = new Shares()
-  readonly #open = new Set<AbortController>()
 
   constructor(platform: Platform, calls: LocalCalls, editing: Editing) {
     this.#editing = editing
@@ -82,34 +73,12 @@ export class DataRoute implements Route {
     this.#readings = { brief: readings(), whole: readings() }
   }
 
-  handle(
-    request: IncomingMessage,
-    response: ServerResponse,
-    refusal: KeeperError | undefined,
-    rights: Rights,
-  ): boolean {
-    const open = new AbortController()
-    this.#open.add(open)
-    response.once('close', () => open.abort(new KeeperError('E_UNAVAILABLE', 'the client is gone')))
-    const answer = (): Promise<Answer> => this.#answer(request, { rights, signal: open.signal })
-    void (
-      refusal ? Promise.reject(refusal) : this.#shares.run(rights.principal, limits.consoleRequestsMax, tooMany, answer)
-    )
-      .catch((thrown) => errorAnswer(publicError(open.signal.reason ?? thrown, this.#platform.logger)))
-      .then((answer) => {
-        this.#open.delete(open)
-        sendAnswer(request, response, answer, limits.httpStallMs)
-      })
-    return true
+  answer(asked: Asked): Promise<Answer> {
+    return this.#shares.run(asked.rights.principal, limits.consoleRequestsMax, tooMany, () => this.#answer(asked))
   }
 
-  close(): void {
-    for (const open of this.#open) open.abort(new KeeperError('E_UNAVAILABLE', 'this keeper stops'))
-  }
-
-  async #answer(request: IncomingMessage, caller: LocalCaller): Promise<Answer> {
-    const { pathname, searchParams } = new URL(request.url ?? '', 'http://keeper')
-    const name = pathname.slice(prefix.length)
+  async #answer({ request, path, query: searchParams, rights, signal }: Asked): Promise<Answer> {
+    const name = path.slice(prefix.length)
     const endpoint = endpoints.get(name)
     if (!endpoint)
       throw new KeeperError(
@@ -121,7 +90,7 @@ export class DataRoute implements Route {
     if (!methods.includes(request.method ?? '')) return methodNotAllowed(methods.join(', '))
     checkParameters(searchParams, ['namespace', ...(parameters.get(name) ?? []), ...('of' in endpoint ? ['wait'] : [])])
     const query = Object.fromEntries([...searchParams].filter(([, value]) => value !== ''))
-    const exchange = { ...caller, request, query, namespace: query.namespace ?? DEFAULT_NAMESPACE }
+    const exchange = { rights, signal, request, query, namespace: query.namespace ?? DEFAULT_NAMESPACE }
     if ('run' in endpoint) return this.#act(endpoint, exchange)
     return 'of' in endpoint ? this.#poll(endpoint, exchange) : this.#detail(endpoint, exchange)
   }

@@ -1,13 +1,11 @@
 /** Serves the three files that scripts/build-web.mjs builds from keeper/src/web. */
 
 import { readdir, readFile } from 'node:fs/promises'
-import type { IncomingMessage } from 'node:http'
 import { extname } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { asKeeperError, KeeperError } from '../../base/errors.js'
-import { limits } from '../../base/limits.js'
-import { type Answer, errorAnswer, methodNotAllowed, sendAnswer } from '../../http/answer.js'
-import type { Route } from '../../http/listener.js'
+import { KeeperError } from '../../base/errors.js'
+import type { Answer } from '../../http/answer.js'
+import type { Asked, Route } from '../../http/route.js'
 
 const safetyHeaders = {
   'content-security-policy':
@@ -45,9 +43,7 @@ async function readFiles(): Promise<Files> {
 
 export function pageRoute(): Route {
   let files: Promise<Files> | undefined
-  const answer = async ({ method, url = '', headers }: IncomingMessage, refusal?: KeeperError): Promise<Answer> => {
-    if (refusal) throw refusal
-    if (method !== 'GET' && method !== 'HEAD') return methodNotAllowed('GET, HEAD')
+  const answer = async ({ path, request: { headers } }: Asked): Promise<Answer> => {
     files ??= readFiles().catch((cause: unknown) => {
       files = undefined
       throw new KeeperError(
@@ -57,19 +53,10 @@ export function pageRoute(): Route {
         { cause },
       )
     })
-    const file = (await files).get(url.split('?', 1)[0] ?? '')
+    const file = (await files).get(path)
     if (!file) throw new KeeperError('E_NOT_FOUND', 'this version of the console has no such file: reload the page')
     // The client accepts gzip if it lists `gzip` without `q=0`.
     return /\bgzip\b(?!;\s*q=0(?:\.0*)?(?:,|$))/.test(String(headers['accept-encoding'])) ? file.gzipped : file.plain
   }
-  return {
-    paths: ['/', '/assets/FILE'],
-    handle(request, response, refusal) {
-      void answer(request, refusal)
-        .catch((thrown) => errorAnswer(asKeeperError(thrown)))
-        .then((answer) => sendAnswer(request, response, answer, limits.httpStallMs))
-      return true
-    },
-    close() {},
-  }
+  return { paths: ['/', '/assets/FILE'], answer }
 }

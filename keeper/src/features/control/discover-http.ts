@@ -1,20 +1,11 @@
 import { createHash } from 'node:crypto'
-import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Instance } from '@keeper/sdk'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import {
-  type Answer,
-  emptyAnswer,
-  errorAnswer,
-  knownTags,
-  methodNotAllowed,
-  sendAnswer,
-  valueAnswer,
-} from '../../http/answer.js'
-import type { Route } from '../../http/listener.js'
+import { type Answer, emptyAnswer, knownTags, valueAnswer } from '../../http/answer.js'
 import { LongPolls } from '../../http/long-polls.js'
 import { checkParameters, decodePath, invalid, readWait } from '../../http/query.js'
+import type { Asked, Route } from '../../http/route.js'
 import type { Registry } from '../../model/presence.js'
 import { roleOf } from '../../model/process.js'
 import { hasRecord, readRecords } from '../../model/read.js'
@@ -24,8 +15,6 @@ import { roleFileName } from '../../model/role.js'
 import { parseLabels } from '../../model/selector.js'
 import { listKinds } from '../../model/silent.js'
 import { watchRecords } from '../../runtime/record-watch.js'
-import { publicError } from '../../session/grpc/wire-status.js'
-import { allRights, type Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
 import type { PolledMembers } from './polled-members.js'
 import type { DiscoverQuery } from './service.js'
@@ -62,40 +51,12 @@ export class DiscoverHttp implements Route {
     this.#polls = new LongPolls(platform.clock, limits.httpWaitersMax)
   }
 
-  handle(
-    request: IncomingMessage,
-    response: ServerResponse,
-    refusal?: KeeperError,
-    { principal }: Rights = allRights,
-  ): boolean {
-    const [path = '', search = ''] = (request.url ?? '').split(/\?(.*)/s, 2)
-    if (!path.startsWith(prefix)) return false
-    const answer = refusal
-      ? Promise.resolve(errorAnswer(refusal))
-      : this.#read(request, response, path.slice(prefix.length), search, principal).catch((thrown) =>
-          errorAnswer(publicError(thrown, this.#platform.logger)),
-        )
-    void answer.then((one) => sendAnswer(request, response, one, limits.httpStallMs))
-    return true
-  }
-
-  close(): void {
-    this.abandon(new KeeperError('E_STOPPED', `keeper ${this.#platform.memberName} stops`))
-  }
-
   abandon(error: KeeperError): void {
     this.#polls.close(error)
   }
 
-  async #read(
-    request: IncomingMessage,
-    response: ServerResponse,
-    path: string,
-    search: string,
-    principal: string,
-  ): Promise<Answer> {
-    if (request.method !== 'GET' && request.method !== 'HEAD') return methodNotAllowed('GET, HEAD')
-    const question = readQuery(path, new URLSearchParams(search))
+  async answer({ request, response, path, query, rights: { principal } }: Asked): Promise<Answer> {
+    const question = readQuery(path.slice(prefix.length), query)
     const { member, clock } = this.#platform
     const signal = AbortSignal.timeout(limits.httpReadTimeoutMs)
     await member.linearizableRead({ signal }).catch((error) => {

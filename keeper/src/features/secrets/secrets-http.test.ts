@@ -27,7 +27,7 @@ let fixture: ApiFixture
 let put: (text: string) => Promise<unknown>
 let base: string
 let revision: number
-const server = createServer((request, response) => void fixture.http.handle(request, response))
+const server = createServer((request, response) => fixture.serveHttp(request, response))
 
 beforeAll(async () => {
   fixture = await openApi({ keys })

@@ -1,13 +1,10 @@
-import type { IncomingMessage, ServerResponse } from 'node:http'
 import { pprofOf } from '@keeper/proto/wire'
-import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { asKeeperError, type KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { parseTimeRange } from '../../base/times.js'
-import { type Answer, errorAnswer, methodNotAllowed, sendAnswer } from '../../http/answer.js'
-import type { Route } from '../../http/listener.js'
+import { type Answer, errorAnswer } from '../../http/answer.js'
 import { checkParameters, decodePath, invalid } from '../../http/query.js'
-import { publicError } from '../../session/grpc/wire-status.js'
-import type { Rights } from '../../session/rights.js'
+import type { Asked, Route } from '../../http/route.js'
 import type { Platform } from '../feature.js'
 import type { LookingBack, MergeRequest } from './looking-back.js'
 import { type ProfileKind, profileKinds } from './types.js'
@@ -19,41 +16,23 @@ export class PprofRoute implements Route {
   readonly paths = [`${PREFIX}TARGET`]
   /** `go tool pprof` sends no header, but it sends the password of its URL. */
   readonly takesBasic = true
-  readonly #platform: Pick<Platform, 'clock' | 'logger'>
+  readonly errorAnswer = textOf
+  readonly #platform: Pick<Platform, 'clock'>
   readonly #past: LookingBack
 
-  constructor(platform: Pick<Platform, 'clock' | 'logger'>, past: LookingBack) {
+  constructor(platform: Pick<Platform, 'clock'>, past: LookingBack) {
     this.#platform = platform
     this.#past = past
   }
 
-  handle(
-    request: IncomingMessage,
-    response: ServerResponse,
-    refusal: KeeperError | undefined,
-    rights: Rights,
-  ): boolean {
-    if (!request.url?.startsWith(PREFIX)) return false
-    const gone = new AbortController()
-    response.once('close', () => gone.abort(new KeeperError('E_UNAVAILABLE', 'the client is gone')))
-    void (refusal ? Promise.reject(refusal) : this.#answer(request, rights, gone.signal))
-      .catch((thrown) => textOf(publicError(gone.signal.reason ?? thrown, this.#platform.logger)))
-      .then((answer) => sendAnswer(request, response, answer, limits.httpStallMs))
-    return true
-  }
-
-  close(): void {}
-
-  async #answer({ method, url = '' }: IncomingMessage, rights: Rights, signal: AbortSignal): Promise<Answer> {
-    if (method !== 'GET' && method !== 'HEAD') return methodNotAllowed('GET, HEAD')
-    const parsed = new URL(url, 'http://keeper')
-    const request = readRequest(parsed, this.#platform.clock.wall())
+  async answer({ path, query, rights, signal }: Asked): Promise<Answer> {
+    const request = readRequest(path, query, this.#platform.clock.wall())
     rights.require('read', request.target)
     const { pprof } = await this.#past
       .merged({ ...request, withProfile: false, withPprof: true }, rights, signal)
       .catch((thrown) => {
         // For a scraper, an interval without a profile is no failure, provided that the role gives this kind.
-        if (!parsed.searchParams.has('seconds') || !asKeeperError(thrown).details?.nearestId) throw thrown
+        if (!query.has('seconds') || !asKeeperError(thrown).details?.nearestId) throw thrown
         return { pprof: emptyPprof(request.kind) }
       })
     return {
@@ -74,14 +53,18 @@ function emptyPprof(kind: ProfileKind): Buffer {
   return pprofOf({ frames: [], stacks: [], samples: 0, durationMs: 0, pauseMs: 0, ...mark })
 }
 
-function readRequest({ pathname, searchParams }: URL, nowMs: number): Pick<MergeRequest, 'target' | 'kind' | 'range'> {
+function readRequest(
+  path: string,
+  query: URLSearchParams,
+  nowMs: number,
+): Pick<MergeRequest, 'target' | 'kind' | 'range'> {
   const form = `a path such as ${PREFIX}push/room/cpu, which ends with one of ${profileKinds.join(', ')}`
   const [, target, last] =
-    /^([^/=]+\/[^/=]+(?:\/[^/=]+)?)\/(\w+)$/.exec(decodePath(pathname.slice(PREFIX.length), form)) ?? []
+    /^([^/=]+\/[^/=]+(?:\/[^/=]+)?)\/(\w+)$/.exec(decodePath(path.slice(PREFIX.length), form)) ?? []
   const kind = profileKinds.find((one) => one === last)
   if (!target || !kind) throw invalid(`expected ${form}`)
-  checkParameters(searchParams, ['since', 'until', 'seconds'])
-  const { since, until, seconds } = Object.fromEntries(searchParams)
+  checkParameters(query, ['since', 'until', 'seconds'])
+  const { since, until, seconds } = Object.fromEntries(query)
   // Scrapers and `go tool pprof -seconds` add `seconds`.
   if (seconds !== undefined && (since !== undefined || !/^\d{1,9}$/.test(seconds)))
     throw invalid('seconds: expected a whole number, in place of `since`')

@@ -1,11 +1,10 @@
-import type { IncomingMessage, ServerResponse } from 'node:http'
-import type { KeeperError } from '../../base/errors.js'
+import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import type { Route } from '../../http/listener.js'
+import { type Answer, valueAnswer } from '../../http/answer.js'
+import type { Asked, Route } from '../../http/route.js'
 import { readNamespaces, readRecords } from '../../model/read.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
 import { isJustRestored, listsWithheld } from '../../model/restored.js'
-import { allRights, type Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 
@@ -26,47 +25,16 @@ export class ServiceDiscovery implements Route {
     this.#processes = new KnownProcesses(platform.member.store)
   }
 
-  handle(
-    request: IncomingMessage,
-    response: ServerResponse,
-    refusal?: KeeperError,
-    rights: Rights = allRights,
-  ): boolean {
-    if ((request.url ?? '').split('?', 1)[0] !== '/sd') return false
-    const { status, body } = this.#answer(request, refusal, rights)
-    response.writeHead(status, {
-      'content-type': status === 200 ? 'application/json' : 'text/plain; charset=utf-8',
-      'cache-control': 'no-store',
-      'x-content-type-options': 'nosniff',
-      ...(status === 405 && { allow: 'GET, HEAD' }),
-      ...(status === 503 && { 'retry-after': '1' }),
-    })
-    response.end(request.method === 'HEAD' ? undefined : body)
-    return true
-  }
-
-  close(): void {}
-
-  #answer(
-    { method }: IncomingMessage,
-    given: KeeperError | undefined,
-    rights: Rights,
-  ): { status: number; body: string } {
-    const { clock, logger, member } = this.#platform
-    const refusal = given ?? (isJustRestored(member.store) ? listsWithheld() : undefined)
-    if (refusal) return { status: 503, body: `${refusal.message} (${refusal.code})\n` }
-    if (method !== 'GET' && method !== 'HEAD') return { status: 405, body: 'GET only\n' }
-    try {
-      const known = this.#processes.read(clock.wall())
-      // Prometheus keeps its last list after an error, and drops every process after an empty one.
-      if (known.length === 0 && !this.#processes.hasKnown)
-        return { status: 503, body: 'this keeper knows no process yet\n' }
-      const shown = known.filter(({ cluster, role }) => rights.may('read', `${cluster}/${role}`))
-      return { status: 200, body: JSON.stringify(shown.flatMap((identity) => targetOf(identity) ?? [])) }
-    } catch (thrown) {
-      logger.error({ err: thrown }, '/sd failed')
-      return { status: 500, body: 'failed; see the log\n' }
-    }
+  async answer({ rights }: Asked): Promise<Answer> {
+    const { clock, member } = this.#platform
+    if (isJustRestored(member.store)) throw listsWithheld()
+    const known = this.#processes.read(clock.wall())
+    // Prometheus keeps its last list after an error, and drops every process after an empty one.
+    if (known.length === 0 && !this.#processes.hasKnown)
+      throw new KeeperError('E_UNAVAILABLE', 'this keeper knows no process yet')
+    const shown = known.filter(({ cluster, role }) => rights.may('read', `${cluster}/${role}`))
+    const body = Buffer.from(JSON.stringify(shown.flatMap((identity) => targetOf(identity) ?? [])))
+    return valueAnswer(body, { 'content-type': 'application/json', 'cache-control': 'no-store' })
   }
 }
 

@@ -7,16 +7,19 @@ import { type ApiFixture, openApi } from '../../../session/grpc/testing/api-fixt
 import { effective } from '../service/effective.js'
 import { Bodies } from './configs-http.js'
 
-const bounds = { waitersMax: 500, stallMs: 300 }
+const bounds = { waitersMax: 500 }
 
 let fixture: ApiFixture
 let base: string
 const server = createServer((request, response) => {
-  if (!fixture.http.handle(request, response)) response.writeHead(418).end()
+  // The real limit for a stalled response is too long for a test.
+  const setTimeout = response.setTimeout.bind(response)
+  response.setTimeout = (_, onStall) => setTimeout(300, onStall)
+  fixture.serveHttp(request, response)
 })
 
 beforeAll(async () => {
-  fixture = await openApi({ bounds })
+  fixture = await openApi(bounds)
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
   base = `http://127.0.0.1:${(server.address() as AddressInfo).port}`

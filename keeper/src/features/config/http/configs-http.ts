@@ -1,4 +1,3 @@
-import type { IncomingMessage, ServerResponse } from 'node:http'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import {
@@ -10,13 +9,13 @@ import {
   sendAnswer,
   valueAnswer,
 } from '../../../http/answer.js'
-import type { Route } from '../../../http/listener.js'
 import { LongPolls } from '../../../http/long-polls.js'
 import { readJson } from '../../../http/query.js'
+import { type Asked, isRead, type Route } from '../../../http/route.js'
 import { recordKey } from '../../../model/records.js'
 import { isOwnFile } from '../../../model/sources.js'
 import { publicError } from '../../../session/grpc/wire-status.js'
-import { allRights, askWhileOpen, type Rights } from '../../../session/rights.js'
+import { askWhileOpen, type Rights } from '../../../session/rights.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
@@ -42,27 +41,18 @@ const configs = '/v1/configs/'
 const newest = { revision: 0, stepsBack: 0 } as const
 const acks = '/v1/acks'
 
-/** Overrides of the defaults in base/limits.ts. */
-export interface HttpBounds {
-  /** The maximum of concurrent long polls. */
-  readonly waitersMax?: number
-  /** A client that reads nothing of its response for this time is cut off. */
-  readonly stallMs?: number
-}
-
 /** Configs for programs without the SDK: `GET /v1/configs/NAME`, with a long poll, and `POST /v1/acks`. */
 export class ConfigsHttp implements Route {
-  readonly paths = ['/v1/configs/NAME', '/v1/acks']
+  readonly paths = ['/v1/configs/NAME', acks]
+  readonly takesPost = true
   readonly #context: ConfigContext
   readonly #polls: LongPolls<Lookup>
   readonly #bodies: Bodies
-  readonly #stallMs: number
 
-  constructor(context: ConfigContext, { waitersMax, stallMs }: HttpBounds = {}) {
-    this.#stallMs = stallMs ?? limits.httpStallMs
+  constructor(context: ConfigContext, waitersMax: number = limits.httpWaitersMax) {
     this.#context = context
     this.#bodies = new Bodies(context.member.store)
-    this.#polls = new LongPolls(context.clock, waitersMax ?? limits.httpWaitersMax)
+    this.#polls = new LongPolls(context.clock, waitersMax)
   }
 
   /** Long polls that wait now. */
@@ -70,60 +60,27 @@ export class ConfigsHttp implements Route {
     return this.#polls.waiting
   }
 
-  /**
-   * Handles requests of its own paths, and returns false for others. Answers with `refusal` if there is one. Never
-   * throws.
-   */
-  handle(
-    request: IncomingMessage,
-    response: ServerResponse,
-    refusal?: KeeperError,
-    rights: Rights = allRights,
-  ): boolean {
-    const [path = '', search = ''] = (request.url ?? '').split(/\?(.*)/s, 2)
-    if (path !== acks && !path.startsWith(configs)) return false
-    if (refusal) {
-      this.#send(request, response, errorAnswer(refusal))
-      return true
-    }
-    const run =
-      path === acks
-        ? this.#ack(request, rights)
-        : this.#read(request, response, path.slice(configs.length), search, rights)
-    run
-      .catch((thrown) => errorAnswer(publicError(thrown, this.#context.logger)))
-      .then((answer) => this.#send(request, response, answer))
-    return true
-  }
-
-  /** Answers all requests that wait, because the keeper stops. */
-  close(): void {
-    this.abandon(new KeeperError('E_STOPPED', `keeper ${this.#context.memberName} stops`))
+  answer(asked: Asked): Promise<Answer> {
+    return asked.path === acks ? this.#ack(asked) : this.#read(asked)
   }
 
   abandon(error: KeeperError): void {
     this.#polls.close({ error, answer: errorAnswer(error) })
   }
 
-  async #ack(request: IncomingMessage, rights: Rights): Promise<Answer> {
+  async #ack({ request, rights }: Asked): Promise<Answer> {
     if (request.method !== 'POST') return methodNotAllowed('POST')
     takeAcks(this.#context, rights, await readJson(request))
     return emptyAnswer(204)
   }
 
-  async #read(
-    request: IncomingMessage,
-    response: ServerResponse,
-    path: string,
-    search: string,
-    rights: Rights,
-  ): Promise<Answer> {
-    if (request.method !== 'GET' && request.method !== 'HEAD') return methodNotAllowed('GET, HEAD')
-    const question = readConfigQuery(path, new URLSearchParams(search))
+  async #read({ request, response, path, query, rights }: Asked): Promise<Answer> {
+    if (!isRead(request)) return methodNotAllowed('GET, HEAD')
+    const question = readConfigQuery(path.slice(configs.length), query)
     const { member, push } = this.#context
     response.once(
       'close',
-      askWhileOpen(rights, 'http config', question, (refusal) => this.#send(request, response, errorAnswer(refusal))),
+      askWhileOpen(rights, 'http config', question, (refusal) => sendAnswer(request, response, errorAnswer(refusal))),
     )
     const signal = AbortSignal.timeout(limits.httpReadTimeoutMs)
     await member.linearizableRead({ signal }).catch((error) => {
@@ -150,10 +107,6 @@ export class ConfigsHttp implements Route {
     if (isOwnFile(question.name)) rights.ask('http config', question)
     if (reader && !('error' in seen)) push.readers.sent(reader, seen)
     return this.#answer(question.name, seen)
-  }
-
-  #send(request: IncomingMessage, response: ServerResponse, answer: Answer): void {
-    sendAnswer(request, response, answer, this.#stallMs)
   }
 
   #answer(name: string, lookup: Lookup): Answer {

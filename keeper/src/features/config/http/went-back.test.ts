@@ -6,7 +6,7 @@ import { TestClient } from '../../../session/testing/test-client.js'
 
 test('a long poll that holds a revision of a lost history gets the live value', async () => {
   const fixture = await openApi({})
-  const server = createServer((request, response) => fixture.http.handle(request, response)).listen(0, '127.0.0.1')
+  const server = createServer(fixture.serveHttp).listen(0, '127.0.0.1')
   onTestFinished(async () => {
     await fixture.close()
     server.close().closeAllConnections()

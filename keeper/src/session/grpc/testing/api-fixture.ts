@@ -1,15 +1,17 @@
 /** The whole client port over the real store and the real hub, on a free port of loopback. */
 
+import type { RequestListener } from 'node:http'
 import * as grpc from '@grpc/grpc-js'
 import { type ClientFrame, clientFrame, type ServerFrame__Output, serverFrame, services, status } from '@keeper/proto'
 import { systemClock } from '../../../base/clock.js'
+import { KeeperError } from '../../../base/errors.js'
 import { silentLogger } from '../../../base/logger.js'
 import { systemRandom } from '../../../base/random.js'
 import type { SealingKeys } from '../../../base/sealing.js'
 import { compileTree } from '../../../compiler/config/compiler.js'
 import { tree } from '../../../compiler/testing/tree.js'
 import type { ConfigContext } from '../../../features/config/context.js'
-import { ConfigsHttp, type HttpBounds } from '../../../features/config/http/configs-http.js'
+import { ConfigsHttp } from '../../../features/config/http/configs-http.js'
 import { keyWarnings } from '../../../features/config/keys/key-warnings.js'
 import { Publisher } from '../../../features/config/publish/publisher.js'
 import { changesService } from '../../../features/config/service/changes-service.js'
@@ -29,11 +31,12 @@ import { processesFeature } from '../../../features/processes/feature.js'
 import { ProcessRows, type RowsOptions } from '../../../features/processes/rows.js'
 import { secretsFeature } from '../../../features/secrets/feature.js'
 import { timelineFeature } from '../../../features/timeline/feature.js'
+import { serveRoute } from '../../../http/route.js'
 import { QuorumWatch } from '../../../node/events/quorum-watch.js'
 import { SystemKeys } from '../../../node/events/system-keys.js'
 import { UserEvents } from '../../../node/events/user-events.js'
 import { Controllers } from '../../../runtime/controller.js'
-import { openGate } from '../../rights.js'
+import { allRights, openGate } from '../../rights.js'
 import { type LogMember, SharedLog } from '../../testing/shared-log.js'
 import { TestHub } from '../../testing/test-hub.js'
 import type { Calls } from '../calls.js'
@@ -42,6 +45,8 @@ import { type Api, type ApiOptions, startApi } from '../start-api.js'
 export interface ApiFixture {
   readonly api: Api
   readonly http: ConfigsHttp
+  /** Serves `http` to a client that may do everything. */
+  readonly serveHttp: RequestListener
   readonly member: LogMember
   readonly log: SharedLog
   readonly hub: TestHub
@@ -58,14 +63,14 @@ export interface ApiFixture {
 }
 
 export interface ApiFixtureOptions extends Partial<ApiOptions> {
-  readonly bounds?: HttpBounds
+  readonly waitersMax?: number
   readonly keys?: SealingKeys
   /** Stand-ins that the services get in place of the real hub and config push. */
   readonly seen?: { readonly hub: object; readonly push: object }
 }
 
 export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixture> {
-  const { logger = silentLogger, access = openGate, bounds, keys, seen, ...rest } = options
+  const { logger = silentLogger, access = openGate, waitersMax, keys, seen, ...rest } = options
   const log = new SharedLog(systemClock, ['n1'])
   const [member] = log.members
   if (!member) throw new Error('a fixture needs a member')
@@ -101,7 +106,7 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
     compiler,
     sources: () => [],
   }
-  const http = new ConfigsHttp(configs, bounds)
+  const http = new ConfigsHttp(configs, waitersMax)
   const agreement = { disagreements: () => [] }
   const cluster: ClusterContext = {
     ...platform,
@@ -178,9 +183,10 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
     call: (service, method, request) => unary(client, service, method, request),
     stream: (service, method, request) => new Stream(serverStream(client, service, method, request)),
     attach: () => new SessionCall(client),
+    serveHttp: (request, response) => serveRoute(http, { request, response, rights: allRights }, silentLogger),
     async close() {
       client.close()
-      http.close()
+      http.abandon(new KeeperError('E_STOPPED', 'this keeper stops'))
       await api.close({ drainMs: 200 })
       hub.close()
     },
