@@ -48,8 +48,6 @@ export interface ProgramLink {
   follow(role: string): Promise<ProgramRole>
   /** Absent if the process keeps no last good values. */
   readonly memory?: ProgramMemory | undefined
-  /** As `Config.status.secret`, for any config that the process follows. */
-  holdsSecrets(name: string): boolean
   /** The JSON of a config that the process follows, as the keeper wrote it. */
   bytesOf?(name: string): Uint8Array | undefined
   /** A config that the process follows, as a feed would deliver it. */
@@ -90,7 +88,6 @@ export function programLink(use: ClientUse, memory: ProgramMemory | undefined): 
         omit: (omissions) => control.discovery.omit(role, omissions),
       }
     },
-    holdsSecrets: (name) => configs.entry(name)?.held?.secret === true,
     bytesOf: (name) => configs.entry(name)?.held?.bytes,
     fedOf(name) {
       const held = configs.entry(name)?.held

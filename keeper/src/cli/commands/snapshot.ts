@@ -1,4 +1,5 @@
-import { access, open, rename, rm } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { open, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { SnapshotPiece__Output } from '@keeper/proto'
 import { Command } from 'commander'
@@ -113,7 +114,7 @@ function restoreCommand(): Command {
 
 async function save(context: Context, file: string): Promise<number> {
   const { output } = context
-  if (await exists(file)) throw new KeeperError('E_DATA_EXISTS', `${file} is there already`)
+  if (existsSync(file)) throw new KeeperError('E_DATA_EXISTS', `${file} is there already`)
   const partial = `${file}.tmp`
   try {
     const { bytes, records } = await writePieces(partial, download(context), output)
@@ -145,8 +146,7 @@ async function confirm({ client, output }: Context, header: SnapshotHeader): Pro
   const failure = await client
     .call('snapshots', 'Confirm', { clusterId, storeEpoch, wallMs: Math.floor(wallMs) })
     .then((answer) => answer.failure, asKeeperError)
-  // A cluster with a keeper of 0.12.0 or older records no backups, and misses none.
-  if (failure && failure.code !== 'E_UNSUPPORTED')
+  if (failure)
     output.error(`the file is whole, but the cluster may not have recorded it as a backup: ${failure.message}`)
   return !failure
 }
@@ -168,9 +168,3 @@ async function writePieces(partial: string, pieces: AsyncIterable<SnapshotPiece_
   }
   return { bytes, records }
 }
-
-const exists = (path: string): Promise<boolean> =>
-  access(path).then(
-    () => true,
-    () => false,
-  )

@@ -1,4 +1,5 @@
-import { access, readFile, rm } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { readFile, rm } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { plainJson } from '@keeper/proto/wire'
@@ -29,7 +30,7 @@ export interface EditorFiles {
  * and E_INVALID_CONFIG if the existing settings cannot be parsed.
  */
 export async function exportSchemas(tree: SourceTree, dir: string, workspace?: string): Promise<EditorFiles> {
-  const home = resolve(workspace ?? (await nearestWorkspace(resolve(dir))))
+  const home = resolve(workspace ?? nearestWorkspace(resolve(dir)))
   // `home` is the workspace. `inside` is the config directory and `base` the schemas' folder, both relative to it.
   const inside = withSlashes(relative(home, resolve(dir)))
   if (inside.startsWith('..'))
@@ -98,20 +99,14 @@ async function mergedSettings(file: string, base: string, associations: readonly
  * `dir`. It avoids `dir` itself, because editor files are not configs. The `.vscode` in the home folder belongs to the
  * editor and does not count.
  */
-async function nearestWorkspace(dir: string): Promise<string> {
+function nearestWorkspace(dir: string): string {
   for (let folder = dir; ; folder = dirname(folder)) {
-    if (await exists(join(folder, '.git'))) return folder
-    if (folder !== homedir() && (await exists(join(folder, '.vscode')))) return folder
+    if (existsSync(join(folder, '.git'))) return folder
+    if (folder !== homedir() && existsSync(join(folder, '.vscode'))) return folder
     if (folder === dirname(folder)) break
   }
   return dir.startsWith(`${process.cwd()}${sep}`) ? process.cwd() : dirname(dir)
 }
-
-const exists = (path: string): Promise<boolean> =>
-  access(path).then(
-    () => true,
-    () => false,
-  )
 
 /** A schema file and the config files that it applies to. Both paths are relative to the workspace. */
 interface Association {

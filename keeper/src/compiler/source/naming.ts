@@ -133,10 +133,6 @@ function nameOfAccess(path: string): Naming {
 const nameOfRole = (path: string): Naming | undefined =>
   path.split('/').length === 4 ? baseOrOverlay(path) : undefined
 
-/** True for an overlay of a role file. */
-export const isRoleOverlay = (path: string): boolean =>
-  likeRoleFiles.test(path) && (nameOfRole(path)?.kind ?? 'base') !== 'base'
-
 /** For a file with a built-in schema. */
 function baseOrOverlay(path: string): Extract<Naming, { name: string }> | undefined {
   const format = formatOf(path)

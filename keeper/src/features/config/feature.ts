@@ -66,8 +66,6 @@ export interface ConfigFeature extends Feature {
   /** Which value of each config the processes run, as far as this member knows. */
   readonly ledger: ConfigPush['ledger']
   readonly onLedgerChange: ConfigPush['onLedgerChange']
-  /** The ledger of all members. */
-  clusterLedger(): ReturnType<ConfigPush['cluster']['query']>
   readonly readerRows: ConfigPush['readerRows']
   readonly forRollouts: RolloutConfigs
   readonly rollOutSecret: RollOutSecret
@@ -158,7 +156,6 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     maskOfProcess: (path) =>
       push.masks.of(DEFAULT_NAMESPACE, labelsOfPath(path), ...readJoinedLabels(platform.member.store, path)),
     ledger: (query) => push.ledger(query),
-    clusterLedger: () => push.cluster.query(),
     readerRows: (names) => push.readerRows(names),
     onLedgerChange: (listener) => push.onLedgerChange(listener),
     onPublished: (listener) => published.add(listener),

@@ -36,7 +36,6 @@ export interface CrashLoop {
   readonly exits: number
   /** The time of the first exit. The line itself has the revision, time and reason of the last one. */
   readonly firstWallMs: number
-  readonly firstRevision: number
 }
 
 /** A line after folding. `bad` marks a fault. `loop` is set if the line replaces a crash loop. */
@@ -171,7 +170,7 @@ export const unfolded = <One extends Line>(line: One): Folded<One> => ({ ...line
 
 /** Builds the summary line of a crash loop from the line of its last exit. */
 function loopLine<One extends Line>(last: One, { process, exits, first, reason }: ExitStreak): Folded<One> {
-  const loop = { process, exits, firstWallMs: first.wallMs, firstRevision: first.revision }
+  const loop = { process, exits, firstWallMs: first.wallMs }
   const verb = endingOf(last) === 'silent' ? 'hung or exited' : 'exited'
   const text = `${instanceOf(process)} of ${roleOf(process)} ${verb} ${exits} times`
   return { ...last, text, reason, names: [instanceOf(process)], bad: true, loop }
