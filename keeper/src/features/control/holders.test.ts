@@ -17,7 +17,7 @@ async function stage() {
   const [member] = log.members
   const actor = { member, clock, logger: silentLogger }
   const ends = new SessionEnds(actor)
-  new Controllers(actor).run(ends)
+  const stop = new Controllers(actor).run(ends)
   const join = (id) =>
     transact(actor, bySystem, (tx) => {
       tx.grants.push({ kind: 'leaseGrant', id, ttlSeconds: 15 })
@@ -28,7 +28,7 @@ async function stage() {
     })
   await join(1n)
   clock.advance(60_000)
-  return { actor, clock, log, member, ends, join }
+  return { actor, clock, log, member, ends, join, stop }
 }
 
 test('a holder has ended when its lease has', async () => {
@@ -52,6 +52,13 @@ test('the leader waits only for what was left of a replaced lease', async () => 
   member.leaseRemainingMs = () => 4_000
   await join(2n)
   expect(ends.waitMs(holder)).toBe(4_000)
+})
+
+test('a keeper that stops sees no end, so it takes no replaced holder for ended', async () => {
+  const { ends, join, stop } = await stage()
+  await stop()
+  await join(2n)
+  expect(ends.waitMs(holder)).toBe(Number.POSITIVE_INFINITY)
 })
 
 test('an end inside a snapshot proves nothing', async () => {

@@ -3,7 +3,7 @@
 import { limits } from '../../base/limits.js'
 import { hasRecord } from '../../model/read.js'
 import type { LockRecord, SlotRecord } from '../../model/records/control.js'
-import type { Controller, Reconciler } from '../../runtime/controller.js'
+import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import type { Actor } from '../../runtime/transact.js'
 
 /** The fields of a slot or lock record that identify its holder. */
@@ -31,9 +31,13 @@ export class SessionEnds implements Controller {
     this.#actor = actor
   }
 
-  open(): Reconciler {
+  open({ signal }: Scope): Reconciler {
     const { member, clock } = this.#actor
     this.#sinceMs = clock.monotonic()
+    // A keeper that stops still serves the requests for locks that it has.
+    signal.addEventListener('abort', () => {
+      this.#sinceMs = Number.POSITIVE_INFINITY
+    })
     return {
       changed: ({ kv, prevKv }) => {
         // A session ends when its `instance` record is deleted, or is rewritten under another lease. A lease's id is
