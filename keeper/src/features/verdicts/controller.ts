@@ -55,6 +55,11 @@ function watchOf(store: StoreReader, watched: Watched): Watch | undefined {
   return set && new ChangeWatch(store, watched, set)
 }
 
+/** A new leader excuses failures at first, so the watch that it goes on with ends later. */
+function isOver({ wallMs, watchMs }: VerdictRecord, { moment: { nowMs, ledSinceMs } }: Round, ageMs: number): boolean {
+  return ageMs >= watchMs && (ledSinceMs <= wallMs || nowMs - ledSinceMs >= limits.rolloutRecoveryMs + watchMs)
+}
+
 /** Judges the open verdicts during one leader term, stores their results, and takes bad changes back. */
 export class Watches implements Reconciler {
   readonly #options: WatchesOptions
@@ -177,7 +182,7 @@ export class Watches implements Reconciler {
   /** A doubt is stored only when the watch is over, because it may still turn out to be a failure. */
   async #firstNews(watched: Watched, judged: Judged, round: Round, ageMs: number): Promise<News | undefined> {
     const { is } = judged
-    if (is === 'pending' || (is === 'inconclusive' && ageMs < watched.record.watchMs)) return undefined
+    if (is === 'pending' || (is === 'inconclusive' && !isOver(watched.record, round, ageMs))) return undefined
     const result = resultOf(judged, is, this.#options.clock.wall())
     if (is !== 'bad' || !this.#goesBack(watched)) return { result }
     try {

@@ -146,10 +146,12 @@ export class Trial {
       moment.ledSinceMs > this.#old.changeMs &&
       ledMs < limits.rolloutRecoveryMs &&
       witnesses.some(({ process }) => process.placement)
+    // A start that an agent's backoff has delayed finds the keepers, so its exit is the program's own.
+    const mayExitOfOutage = isAfterOutage && ledMs < limits.sessionTtlMs + limits.hungAfterMs
     for (const memory of this.#memories.values()) {
       if (isAfterCommon) memory.forgetSickness()
       if (now - this.#unwellAt < limits.rolloutAlikeMs) memory.forgive(this.#commonAt)
-      if (isAfterOutage) memory.forgive(now - ledMs + limits.sessionTtlMs)
+      if (mayExitOfOutage) memory.forgive(now - ledMs + limits.sessionTtlMs)
     }
     return isAfterCommon || isAfterOutage
   }

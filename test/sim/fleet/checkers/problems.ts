@@ -5,8 +5,8 @@ import type { Fleet } from '../fleet.js'
 
 /** A problem is listed so soon after it begins. */
 const OPENS_MS = 30_000
-/** A room counts as crashing until it has clearly outlived its last run, and a new leader closes nothing at first. */
-const CLOSES_MS = 60_000
+/** A bad change that stays is a problem until its rooms have outlived their last runs, and been well for long enough to outweigh their exits. */
+const CLOSES_MS = limits.crashLoopRecoveredMs + limits.rolloutRecoveryMs
 
 type Named = Pick<ProblemView__Output, 'kind' | 'subject'>
 

@@ -74,3 +74,10 @@ export async function backUp(fleet: Scene, goBack = restore): Promise<() => Prom
     await fleet.pass(40_000)
   }
 }
+
+/** Kills all keepers, starts them again, and lets the processes recover. */
+export async function restartKeepers(fleet: Scene): Promise<void> {
+  for (const keeper of fleet.keepers.processes) keeper.crash('kill')
+  for (const keeper of fleet.keepers.processes) keeper.start()
+  await fleet.pass(90_000)
+}

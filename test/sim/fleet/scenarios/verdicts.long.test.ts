@@ -3,7 +3,7 @@ import { limits } from '../../../../keeper/src/base/limits.js'
 import { SessionLog } from '../../../../keeper/src/session/stream/session-records.js'
 import { version } from '../room.js'
 import { open as openDeployed } from './deployed.js'
-import { openScene } from './scene.js'
+import { openScene, restartKeepers } from './scene.js'
 
 const IN_STEPS = 'rollout: { steps: [1, 80%], watch: 10s }'
 
@@ -180,12 +180,6 @@ test('a process whose host is lost was not sick, so its failure on the next host
   await fleet.pass(60_000)
   expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-2/)
 })
-
-async function restartKeepers(fleet) {
-  for (const keeper of fleet.keepers.processes) keeper.crash('kill')
-  for (const keeper of fleet.keepers.processes) keeper.start()
-  await fleet.pass(90_000)
-}
 
 test.each([
   [

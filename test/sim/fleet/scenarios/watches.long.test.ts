@@ -6,7 +6,7 @@ import { tree } from '../../../../keeper/src/compiler/testing/tree.js'
 import { readWatched } from '../../../../keeper/src/model/verdict/stored.js'
 import { ROLE_FILE, version } from '../room.js'
 import { open as openDeployed } from './deployed.js'
-import { backUp, openScene } from './scene.js'
+import { backUp, openScene, restartKeepers } from './scene.js'
 
 const AFTER_WATCH_MS = limits.changeWatchMs + 15_000
 
@@ -348,6 +348,33 @@ test('a new leader goes on with the watch', async () => {
   fleet.leader.crash('kill')
   await fleet.pass(10_000)
   await fleet.until('the take-back', () => live() === 1, 120_000)
+})
+
+test.each([
+  ['an outage', restartKeepers],
+  ['a restore', async (fleet) => (await backUp(fleet))()],
+])('after %s of the keepers, a config that makes its deployed role sick goes back', async (_, interrupt) => {
+  const onStart = (room) => {
+    room.onActive.add(() => room.service.keeper.health(() => (room.value.own === 2 ? new Error('ill') : true)))
+  }
+  const file = 'deploy: { count: 3, command: [room, v1] }'
+  const { fleet } = await openDeployed(file, { onStart })
+  await fleet.pass(AFTER_WATCH_MS)
+  await fleet.apply(version(2, file))
+  await interrupt(fleet)
+  await fleet.until('the take-back', () => fleet.config('push/room').n === 1, limits.rolloutRecoveryMs)
+})
+
+test('after an outage of the keepers, the exits since their return count when the excuse ends', async () => {
+  let isBroken = true
+  const { fleet, apply, live } = await openCrashing((n) => n === 2 && isBroken, 12_000)
+  await apply(2)
+  const restarted = restartKeepers(fleet)
+  fleet.keepers.time.after(limits.rolloutRecoveryMs - 10_000, () => {
+    isBroken = false
+  })
+  await restarted
+  expect(live()).toBe(1)
 })
 
 test.each([
