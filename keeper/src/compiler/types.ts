@@ -1,7 +1,7 @@
 /** The compiler's input and output types. */
 
 import type { ErrorCode } from '../base/errors.js'
-import type { ConfigFile, ConfigOverlay, SecretUse, Selector } from '../model/records/config.js'
+import type { ConfigRecord, ConfigVariant } from '../model/records/config.js'
 
 /** The contents of a directory. The compiler needs nothing else from the file system. */
 export interface SourceTree {
@@ -33,39 +33,16 @@ export interface Diagnostic {
   readonly missingRef?: { readonly name: string; readonly pointer: string }
 }
 
-export type CompiledOverlay = ConfigOverlay
+export type CompiledVariant = Omit<ConfigVariant, 'revision'>
 
-/** One effective value: for processes that match exactly these overlays (indices into `overlays`, ascending). */
-export interface CompiledVariant {
-  readonly overlays: readonly number[]
-  /** SHA-256 of the canonical JSON, lower-case hex. */
-  readonly hash: string
-}
-
-export interface CompiledConfig {
-  /** Path without extension: `push/room`. */
-  readonly name: string
-  readonly audience: Selector
-  /**
-   * In the order they are laid over the base: later wins. Overlays of other configs (`of`) come last. They change only
-   * the referenced values.
-   */
-  readonly overlays: readonly CompiledOverlay[]
+/** What a `ConfigRecord` takes from the files. */
+export interface CompiledConfig
+  extends Pick<
+    ConfigRecord,
+    'name' | 'audience' | 'overlays' | 'files' | 'refs' | 'secrets' | 'schemaHash' | 'startOnly'
+  > {
   /** One for each combination of overlays that a process can match, the base first. */
   readonly variants: readonly CompiledVariant[]
-  /** Every file the config was made of, base first, with the SHA-256 of its bytes. */
-  readonly files: readonly ConfigFile[]
-  /** Names of the configs that it references by `${ref:…}`, sorted; absent when there are none. */
-  readonly refs?: readonly string[]
-  /**
-   * Secrets that it references by `${secret:…}`. The values contain that text, never the secret. Absent when there are
-   * none.
-   */
-  readonly secrets?: readonly SecretUse[]
-  /** SHA-256 of the schema file's bytes, if there is one. */
-  readonly schemaHash?: string
-  /** The schema's rules for start-only keys; absent when it marks none. */
-  readonly startOnly?: readonly string[]
 }
 
 /**

@@ -5,6 +5,7 @@
 
 import type { ChangeVerdict__Output } from '@keeper/proto'
 import type { Difference } from '../../model/difference.js'
+import type { Authored } from '../../model/records/config.js'
 import type { Change, Problem as Listed } from '../../model/records/problem.js'
 import type { CanaryProfiles } from '../../model/records/rollout.js'
 import type { VersionGroup } from '../../model/versions.js'
@@ -95,13 +96,6 @@ export interface KeyReport {
   readonly unset: KeyList | null
   readonly nanoseconds: KeyList | null
   readonly doubts: readonly string[]
-}
-
-/** Who did something, when and why. */
-export interface Authored {
-  readonly author: string
-  readonly reason: string
-  readonly wallMs: number
 }
 
 /** As in `keeper events --output json`. */

@@ -51,14 +51,15 @@ export interface ConfigVariant {
 /** `/<ns>/config/<name>`: what is live. */
 export interface ConfigRecord {
   readonly v: 1
+  /** The path without extension: `push/room`. */
   readonly name: string
   readonly audience: Selector
+  /** A later one wins. Those of other configs (`of`) come last, and change only the referenced values. */
   readonly overlays: readonly ConfigOverlay[]
   readonly variants: readonly ConfigVariant[]
+  /** The base comes first. */
   readonly files: readonly ConfigFile[]
-  /**
-   * The configs of the same source that this config references by `${ref:…}`, sorted. Absent if there are none.
-   */
+  /** The configs of the same source that this config references by `${ref:…}`, sorted. Absent if there are none. */
   readonly refs?: readonly string[]
   /** The secrets that the config references. Absent if there are none. */
   readonly secrets?: readonly SecretUse[]
@@ -83,14 +84,18 @@ export interface ConfigRecord {
 export const namesSecret = ({ secrets }: ConfigRecord, name: string): boolean =>
   secrets?.some((use) => use.name === name) === true
 
-/** `/<ns>/history/<name>/<revision>`: a ConfigRecord as published at that revision, with who and why. */
-export interface HistoryRecord {
-  readonly v: 1
-  readonly config: ConfigRecord
+/** Who did something, why and when. */
+export interface Authored {
   readonly author: string
   readonly reason: string
-  readonly source: string
   readonly wallMs: number
+}
+
+/** `/<ns>/history/<name>/<revision>`: a ConfigRecord as published at that revision, with who and why. */
+export interface HistoryRecord extends Authored {
+  readonly v: 1
+  readonly config: ConfigRecord
+  readonly source: string
   /** `apply`, `watch`, `rollback`, … */
   readonly action: string
   /** The approval, if a guard had parked the change set. */
@@ -101,10 +106,7 @@ export interface HistoryRecord {
 export const KEEPER_AUTHOR = 'keeper'
 
 /** The decision on a parked change set. */
-export interface Verdict {
-  readonly author: string
-  readonly reason: string
-  readonly wallMs: number
+export interface Verdict extends Authored {
   /** Set for an approval that also stops the roles which lose their `deploy`. */
   readonly stops?: true
 }
@@ -120,15 +122,12 @@ export interface ApprovalRecord {
 }
 
 /** `/<ns>/changeset/<revision>`: one publish. */
-export interface ChangeSetRecord {
+export interface ChangeSetRecord extends Authored {
   readonly v: 1
   readonly id: string
   readonly names: readonly string[]
   readonly removed: readonly string[]
-  readonly author: string
-  readonly reason: string
   readonly source: string
-  readonly wallMs: number
   readonly action: string
   /** The id of the change set that this one undid. */
   readonly undoes?: string
@@ -222,11 +221,8 @@ export interface PublisherLeaseRecord {
 }
 
 /** `/<ns>/hold/<name>`: set by a rollback, undo or edit. It keeps sources from changing the config. */
-export interface HoldRecord {
+export interface HoldRecord extends Authored {
   readonly v: 1
-  readonly author: string
-  readonly reason: string
-  readonly wallMs: number
   /** `rollback`, `undo`, `edit`. */
   readonly action?: string
   /** The id of the rollout, or of the change in waves, that went back, if that set the hold. */
@@ -256,7 +252,7 @@ export interface ParkedIntervention {
 }
 
 /** `/<ns>/pending/<id>`: a change set that a guard parked, until somebody approves or rejects it, or it is too old. */
-export interface PendingRecord {
+export interface PendingRecord extends Authored {
   readonly v: 1
   readonly id: string
   readonly source: string
@@ -265,8 +261,6 @@ export interface PendingRecord {
   /** The configs that the change set changes, each with the revision that was live. */
   readonly changes: readonly { readonly name: string; readonly kind: string; readonly fromRevision: number }[]
   readonly guards: readonly Guard[]
-  readonly author: string
-  readonly reason: string
   readonly action: string
   readonly gitCommit: string
   /** The location of the source directory, `host:/path`. */
@@ -282,7 +276,6 @@ export interface PendingRecord {
   /** As `Wave.leftOut`. */
   readonly leftOut?: readonly string[]
   readonly checkout?: Checkout
-  readonly wallMs: number
   readonly spreadMs?: number
   /** The secrets that its configs name; absent if there are none, and in records of older versions. */
   readonly secrets?: readonly string[]

@@ -1,6 +1,7 @@
 /** Records of control: the lifecycle of processes, slots, locks, commands and event handlers. */
 
 import type { FiredSpan } from '../firings.js'
+import type { Authored } from './config.js'
 import type { Problem } from './problem.js'
 
 export type LifeStateName = 'joined' | 'standby' | 'starting' | 'active' | 'draining' | 'stopping'
@@ -63,11 +64,8 @@ export interface DemotedRecord {
 }
 
 /** `/<ns>/stopped/<cluster>/<role>` or `…/<instance>`: an operator stopped it, until it is started again. */
-export interface StoppedRecord {
+export interface StoppedRecord extends Authored {
   readonly v: 1
-  readonly author: string
-  readonly reason: string
-  readonly wallMs: number
   /** Set if the process stops without draining. */
   readonly atOnce?: true
   /** Set if an agent, not an operator, drains the process before ending it. The record then has the process's lease. */
@@ -75,11 +73,8 @@ export interface StoppedRecord {
 }
 
 /** `/<ns>/profiling/off` turns all profiling off. `off/<name>` does so for the processes below the name. */
-export interface ProfilingRecord {
+export interface ProfilingRecord extends Authored {
   readonly v: 1
-  readonly author: string
-  readonly reason: string
-  readonly wallMs: number
 }
 
 /** `/<ns>/lock/<name>`: the holder of a lock. After a release it stays until `epoch.ts` has recorded its epoch. */
@@ -216,9 +211,6 @@ export const taskTitle = ({ event }: TaskRecord): string =>
  * - `/<ns>/paused/brake`: too many hosts are silent at once, so Keeper replaces no processes.
  * - `/<ns>/paused/restore`: after a restore, processes keep the programs that they were running.
  */
-export interface PausedRecord {
+export interface PausedRecord extends Authored {
   readonly v: 1
-  readonly author: string
-  readonly reason: string
-  readonly wallMs: number
 }

@@ -1,6 +1,6 @@
 /** Records of rollouts. */
 
-import type { Verdict } from './config.js'
+import type { Authored, Verdict } from './config.js'
 import type { HealthCause } from './process.js'
 import type { Tally } from './verdict.js'
 
@@ -71,14 +71,11 @@ export interface CanaryProfiles {
 }
 
 /** `/<ns>/rollout/<change set>`: written with its change set. The newest few stay after their end. */
-export interface RolloutRecord {
+export interface RolloutRecord extends Authored {
   readonly v: 1
   /** The id of the change set. */
   readonly id: string
   readonly source: string
-  readonly author: string
-  readonly reason: string
-  readonly wallMs: number
   /** The configs that a revert of the rollout restores: all in the change set, except the access file. */
   readonly names: readonly string[]
   readonly roles: readonly RoleRollout[]

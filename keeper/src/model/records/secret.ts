@@ -2,16 +2,14 @@
 
 import { limits } from '../../base/limits.js'
 import type { Sealed } from '../../base/sealing.js'
+import type { Authored } from './config.js'
 
 /** `/<ns>/secret/<name>`: an encrypted secret. Its plaintext is never stored. */
-export interface SecretRecord {
+export interface SecretRecord extends Authored {
   readonly v: 1
   readonly sealed: Sealed
   /** How many values the secret has had. */
   readonly version: number
-  readonly author: string
-  readonly reason: string
-  readonly wallMs: number
   /** The id of the change set that wrote this record. Absent up to 0.12.0. */
   readonly changeSet?: string
   /** The id of the change set that first stored this value. An undo brings it back with the value. */

@@ -9,23 +9,18 @@ import { Forwarding } from './forwarding.js'
 import { GroupCommit } from './group-commit.js'
 import { groupOf, ProposalQueue, placeGroup, stampBatch } from './proposal-queue.js'
 import { Waiters } from './waiters.js'
-import { Writes } from './writes.js'
+import { Writes, type WritesParts } from './writes.js'
 
-export interface WritePathParts {
+export interface WritePathParts extends Pick<WritesParts, 'quotaRefusal' | 'useReserve' | 'closed' | 'wake'> {
   readonly raw: RawNode
   readonly clock: Clock
   readonly random: Random
-  /** The error for writes that grow the store; undefined if they are allowed. */
-  readonly quotaRefusal: () => KeeperError | undefined
-  readonly useReserve: (command: Command) => boolean
   readonly timeoutTicks: number
   readonly incarnation: string
   readonly applied: number
   readonly send: (to: MemberId, messages: readonly PeerMessage[]) => void
   /** The in-memory log is at its limit. Appends wait until a flush truncates it. */
   readonly logFull: () => boolean
-  readonly closed: () => KeeperError | undefined
-  readonly wake: () => void
 }
 
 /**
