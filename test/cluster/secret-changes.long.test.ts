@@ -76,6 +76,7 @@ test('a rotation shows in the history, and each bare undo takes back the newest 
     )
   const [newest] = (await counter.run('history', 'plain/room', '--output', 'json')).stdout.split('\n')
   expect(JSON.parse(newest)).toMatchObject({ action: 'apply', secretChanges: [{ version: 3 }, { version: 2 }] })
+  expect(await keeper('history', 'plain/room')).toMatch(/version 2 +\S+ +(pending|good).*every quarter/)
   expect(await keeper('undo', '--dry-run')).toMatch(/^0 would change secret plain\/password/)
   expect(await keeper('undo', '--wait')).toMatch(/^0 r\d+ secret plain\/password.*4\/4 applied/s)
   expect(values()).toBe('second second second second')

@@ -5244,6 +5244,10 @@ export const descriptor: object = {
         "wallMs": {
          "type": "uint64",
          "id": 8
+        },
+        "verdict": {
+         "type": "ChangeVerdict",
+         "id": 9
         }
        }
       },

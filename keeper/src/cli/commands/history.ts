@@ -94,16 +94,13 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
   const rows = entries.flatMap((entry) => {
     const { revision, secretChanges } = entry
     const ofSecrets = secretChanges.map((change) => ({
-      cells: [
-        ...cellsOf(change, secretText(change), change.reason, change.revision === revision ? entry.verdict : null),
-        ...used.cells(change.revision),
-      ],
+      cells: [...cellsOf(change, secretText(change), change.reason), ...used.cells(change.revision)],
       below: [],
     }))
     // The rollout of a secret writes a revision of its own, which has no other change.
     if (secretChanges.some((change) => change.revision === revision)) return ofSecrets
     const action = entry.removed ? 'removed' : entry.action
-    const cells = cellsOf({ ...entry, action }, entry.source, reasonText(entry.reason, entry.approvedBy), entry.verdict)
+    const cells = cellsOf({ ...entry, action }, entry.source, reasonText(entry.reason, entry.approvedBy))
     const rest = wholeDiffCommand(request.name, entry.fromRevision, revision)
     const below = request.diff ? plainLines(changeLines(output, entry, rest), 4) : []
     return [...ofSecrets, { cells: [...cells, ...used.cells(revision)], below }]
@@ -118,10 +115,9 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
 const verdictCell = (verdict: ChangeVerdict__Output | null): string => (verdict ? verdictWord(verdict) : '-')
 
 const cellsOf = (
-  { revision, wallMs, action, author, changeSet }: Omit<SecretChange__Output, 'name' | 'version'>,
+  { revision, wallMs, action, author, changeSet, verdict }: Omit<SecretChange__Output, 'name' | 'version'>,
   source: string,
   reason: string,
-  verdict: ChangeVerdict__Output | null,
 ): string[] => [
   `r${revision}`,
   new Date(Number(wallMs)).toISOString(),

@@ -1,4 +1,5 @@
 import type {
+  ChangeVerdict,
   ConfigSummary,
   ConfigsHandlers,
   ConfigView,
@@ -151,13 +152,15 @@ async function history(
   }
   const found = (await mapYielding(wanted, read, signal)).flat()
   const diffs = await differFor(rights, { signal }).ofDeltas(found.flatMap(({ delta }) => delta ?? []))
-  const secretChangesOf = secretHistory(store, namespace)
   const reverted = revertedRevisions(viewOf(store, namespace), request.name)
+  const verdictAt = (revision: number): ChangeVerdict | null =>
+    namespace === DEFAULT_NAMESPACE ? shownVerdict(rights, store, revision) : null
+  const secretChangesOf = secretHistory(store, namespace, verdictAt)
   return {
     entries: found.map(({ revision, record, delta }, at) => ({
       ...historyEntry(revision, record, delta),
       diff: diffs[at] ?? null,
-      verdict: namespace === DEFAULT_NAMESPACE ? shownVerdict(rights, store, revision) : null,
+      verdict: verdictAt(revision),
       reverted: reverted.has(revision),
       secretChanges: secretChangesOf(record.config, revision, found[at - 1]?.revision),
     })),

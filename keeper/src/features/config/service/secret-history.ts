@@ -1,6 +1,6 @@
 /** The changes of secrets in the history. They are change sets, and write no revision of the configs that name them. */
 
-import type { SecretChange } from '@keeper/proto'
+import type { ChangeVerdict, SecretChange } from '@keeper/proto'
 import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
 import { newestChangeSets } from '../../../model/history.js'
@@ -22,6 +22,7 @@ export function wireSecretChange(
 export function secretHistory(
   store: StoreReader,
   namespace: string,
+  verdictAt: (revision: number) => ChangeVerdict | null,
 ): (config: ConfigRecord, revision: number, next: number | undefined) => SecretChange[] {
   let sets: readonly Stored<ChangeSetRecord>[] | undefined
   return ({ secrets }, revision, next) => {
@@ -31,7 +32,7 @@ export function secretHistory(
       const { secret } = set.record
       const isMeanwhile = set.modRevision >= revision && (next === undefined || set.modRevision < next)
       return isMeanwhile && secret && secrets.some(({ name }) => name === secret.name)
-        ? wireSecretChange(set, secret)
+        ? { ...wireSecretChange(set, secret), verdict: verdictAt(set.modRevision) }
         : []
     })
   }

@@ -1,5 +1,6 @@
 // Original file: proto/keeper/v1/admin.proto
 
+import type { ChangeVerdict as _keeper_v1_ChangeVerdict, ChangeVerdict__Output as _keeper_v1_ChangeVerdict__Output } from '../../keeper/v1/ChangeVerdict.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface SecretChange {
@@ -11,6 +12,7 @@ export interface SecretChange {
   'reason'?: (string);
   'action'?: (string);
   'wallMs'?: (number | string | Long);
+  'verdict'?: (_keeper_v1_ChangeVerdict | null);
 }
 
 export interface SecretChange__Output {
@@ -22,4 +24,5 @@ export interface SecretChange__Output {
   'reason': (string);
   'action': (string);
   'wallMs': (string);
+  'verdict': (_keeper_v1_ChangeVerdict__Output | null);
 }
