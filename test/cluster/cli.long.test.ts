@@ -138,8 +138,8 @@ test('a refused change goes back, and neither its rerun nor a bare undo moves an
   const plan = `${dir}.plan`
   expect((await run('plan', dir, '--now', '--out', plan)).stdout).toContain('and stay even if processes fail')
   const revision = /^r\d+/.exec((await run('apply', plan)).stdout)?.[0] ?? ''
-  await expect.poll(async () => (await run('status')).stdout).toContain(`Processes fail with ${revision}`)
-  expect((await run('rollout')).stdout).toContain(`accept it: keeper rollout resume ${revision}`)
+  await expect.poll(async () => (await run('status')).stdout).toContain(`keeper undo ${revision}`)
+  await expect.poll(async () => (await run('rollout')).stdout).toContain(`accept it: keeper rollout resume ${revision}`)
   expect((await run('rollout', 'resume', revision)).stdout).toContain(`${revision}  cleared`)
   await room.leave()
 })
