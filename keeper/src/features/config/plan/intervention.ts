@@ -4,11 +4,10 @@
  */
 
 import type { ConfigRecord, ParkedIntervention, PendingRecord, Verdict } from '../../../model/records/config.js'
-import { KEEPER_AUTHOR } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
 import { markOperating } from '../../../model/rollout/operating.js'
 import type { Draft } from '../../../model/rollout/staging.js'
-import { deployGuards, isRestored, rolloutConflicts } from '../../../model/rollout/staging.js'
+import { deployGuards, rolloutConflicts } from '../../../model/rollout/staging.js'
 import { writeGoingBack, writeLastStep } from '../../../model/rollout/writes.js'
 import { prefixOf } from '../../../model/sources.js'
 import { noTouches, touchesOf } from '../../../model/touches.js'
@@ -43,12 +42,9 @@ export function planIntervention(
   const drafts = undone ? wanted : markOperating(view, { drafts: wanted, blobs })
   const writes = new Writes()
   const wentBack = options.isTakeBack ? undoes : undone?.record.id
-  // A hold would keep out the files that the operator publishes after the restore.
-  const isUnheld = undone !== undefined && options.author === KEEPER_AUTHOR && isRestored(view, undone)
-  const effects = isUnheld ? { ...intervention, holds: [] } : intervention
   const touches = touchesOf(view, { drafts, blobs })
   if (drafts.length > 0) {
-    writeIntervention(writes, view, drafts, effects, options, wentBack)
+    writeIntervention(writes, view, drafts, intervention, options, wentBack)
     writeChangeWatch(writes, view, { drafts, blobs, touches }, options)
   }
   if (undone) writeGoingBack(writes, undone, isPart ? holds : undone.record.names, options)
