@@ -20,12 +20,12 @@ function seedOf(fits: (scene: Scene) => boolean): number {
 }
 
 /** The line of each seed. */
-const linesOf = (seeds: number[], ...flags: string[]): Promise<string[]> =>
+const linesOf = (seeds: number[], ...flags: string[]): Promise<string[]> => twistedLinesOf(seeds, '--basic', ...flags)
+
+const twistedLinesOf = (seeds: number[], ...flags: string[]): Promise<string[]> =>
   new Promise((resolve) => {
-    execFile(
-      process.execPath,
-      [...thriftyFlags, bundle, '--seed', seeds.join(), '--basic', ...flags],
-      (_error, stdout, stderr) => resolve(`${stdout}${stderr}`.split('\n').slice(0, seeds.length)),
+    execFile(process.execPath, [...thriftyFlags, bundle, '--seed', seeds.join(), ...flags], (_error, stdout, stderr) =>
+      resolve(`${stdout}${stderr}`.split('\n').slice(0, seeds.length)),
     )
   })
 
@@ -64,8 +64,15 @@ test.each([
   expect(await linesOf([seed])).toEqual([expect.stringMatching(/ right \((bad for|(good|cure)\) done)/)])
 })
 
-test.each([200_080, 310_344])('a common failure does not clear a holder that stands by since (%i)', async (seed) => {
-  expect(await linesOf([seed])).toEqual([expect.stringMatching(/ halted .* it stands by after a failure/)])
+test.each([
+  ['a holder that has failed still counts between its two sessions', 3_400_687],
+  ['a restored rollout that goes back holds its files', 3_400_701],
+])('%s', async (_, seed) => {
+  expect(await twistedLinesOf([seed])).toEqual([expect.stringContaining(' right (bad for some) ')])
+})
+
+test('a common failure does not clear a holder that stands by since', async () => {
+  expect(await linesOf([310_344])).toEqual([expect.stringMatching(/ halted .* it stands by after a failure/)])
 })
 
 test.each([

@@ -127,7 +127,8 @@ export class Memory {
       isNewcomer: this.#isNewcomer && this.#exits + this.#lapses === 0,
       wasSent: this.#wasSent,
       isApplying: this.#isApplying,
-      benchedBy: runsNothing(look) ? this.#failureWithChange(look) : undefined,
+      // After a handover, it is without a session for a moment.
+      benchedBy: runsNothing(look) || (look.demoted && !look.process.live) ? this.#failureWithChange(look) : undefined,
       exits: this.#exits,
       lapses: this.#lapses,
       lastTrouble: this.#lastTrouble,

@@ -32,12 +32,12 @@ export function witnessOf(facts: Facts, times: Times): Witness {
   const failure = wasSick ? undefined : failureOf(facts, times)
   if (failure !== undefined) return against('failed', failure)
   if (presence === 'crashed' && facts.wasSent) return as(wasSick ? 'sick' : 'due')
-  if (presence !== 'here') return as('nothing')
+  const isBenched = !!facts.benchedBy && facts.provenMs < times.watchMs
+  if (presence !== 'here' && !(isBenched && presence === 'silent')) return as('nothing')
   if (wait?.fault && !hasChange(facts)) return against('cannot-run', wait.fault)
   if (wasSick && isUncured(facts, times)) return as('sick')
   // It has lost its slot by its failure, so no restart tries the change again.
-  if (facts.benchedBy && facts.provenMs < times.watchMs)
-    return as('due', { cause: 'lone-failure', reason: `it stands by after a failure: ${facts.benchedBy}` })
+  if (isBenched) return as('due', { cause: 'lone-failure', reason: `it stands by after a failure: ${facts.benchedBy}` })
   // Its recovery on another host says nothing about the change on the first, which may be in another zone.
   const { hosts = [], wallMs: movedMs = 0 } = facts.process.placement?.failedOn ?? {}
   if (!wasSick && movedMs > facts.reachedMs && times.watchMs > 0)
