@@ -286,7 +286,7 @@ export class WaveSite {
     this.said = said
     const sick = typeof said === 'object' ? said.view.settling?.skipped.filter(({ wasSick }) => wasSick) : undefined
     if (!this.failed || !sick?.length || terms.wait.share < 1) return
-    const victims = briefList(sick.map(({ instance }) => instance))
+    const victims = briefList(sick.map(({ instance }) => instance).sort())
     const message = `it has not cured ${victims} after the earlier r${this.failed.revision} · a share such as --wait 90% allows for that`
     throw new Stop(this, 'halt', 'inconclusive', message)
   }
