@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks every Go module of the repository: gofmt, generated code, go vet, staticcheck, and the tests with the race detector.
-# It needs Go 1.26, protoc and a C compiler, and ends with `N passed, N failed`.
+# It needs Go 1.27, protoc and a C compiler, and ends with `N passed, N failed`.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

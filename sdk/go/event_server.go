@@ -178,7 +178,7 @@ func (h *handlers) answer(ask *pb.StrategyAsk) {
 	answer := &pb.StrategyAnswer{Id: ask.Id}
 	names, err := h.choose(ctx, cmp.Or(ask.Question, new(pb.StrategyQuestion)))
 	if answer.Names = names; err != nil {
-		answer.Reason = proto.String(fault.ReasonOf(err))
+		answer.Reason = new(fault.ReasonOf(err))
 		if _, panicked := err.(*work.Panic); panicked {
 			logFailure(h.k.log, "a strategy failed", err, "strategy", ask.Question.GetStrategy())
 		}
@@ -285,7 +285,7 @@ func (h *handlers) begin(sent *pb.HandlerTask) {
 		}
 	}
 	if !slices.ContainsFunc(h.all, func(one *eventHandler) bool { return one.matches(sent.Event) }) {
-		outcome.Reason = proto.String("its handler was removed")
+		outcome.Reason = new("its handler was removed")
 	}
 	for _, handler := range h.all {
 		if !handler.matches(sent.Event) || t.succeeded[handler] {
@@ -298,7 +298,7 @@ func (h *handlers) begin(sent *pb.HandlerTask) {
 			if err == nil {
 				t.succeeded[handler] = true
 			} else if outcome.Reason == nil {
-				outcome.Reason = proto.String(fault.ReasonOf(err))
+				outcome.Reason = new(fault.ReasonOf(err))
 			}
 			done()
 		})

@@ -167,11 +167,9 @@ func TestKeys(t *testing.T) {
 		var all sync.WaitGroup
 		epochs := make(chan uint64, 8)
 		for range cap(epochs) {
-			all.Add(1)
-			go func() {
-				defer all.Done()
+			all.Go(func() {
 				_ = k.WithLock(ctx, "job", func(_ context.Context, hold keeper.Hold) error { epochs <- hold.Epoch; panic("boom") })
-			}()
+			})
 		}
 		last := uint64(0)
 		for range cap(epochs) {

@@ -293,11 +293,9 @@ func (t *telemetry) readAll() []*pb.MetricReading {
 	readings := make([]*pb.MetricReading, len(metrics))
 	var readers sync.WaitGroup
 	for at, m := range metrics {
-		readers.Add(1)
-		go func() {
-			defer readers.Done()
+		readers.Go(func() {
 			readings[at] = t.read(m)
-		}()
+		})
 	}
 	readers.Wait()
 	return without(append(readings, shares[:]...), nil)

@@ -28,7 +28,7 @@ test.skipIf(!hasGo)('viper, go-zero and an INI library read from Keeper what the
     const checks = await readFile(join(import.meta.dirname, 'go-loaders.go.txt'), 'utf8')
     await writeTree(join(folder, 'config'), config)
     await writeTree(folder, {
-      'go.mod': `module example.com/loaders\ngo 1.24\nreplace example.com/keeper => ${JSON.stringify(join(root, 'sdk/go'))}\n`,
+      'go.mod': `module example.com/loaders\ngo 1.27.0\nreplace example.com/keeper => ${JSON.stringify(join(root, 'sdk/go'))}\n`,
       'loaders_test.go': [checks, ...loaders].join('\n'),
     })
     await go(['get', ...libraries], folder)

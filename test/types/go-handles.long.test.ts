@@ -83,7 +83,7 @@ test.skipIf(!hasGo)(
     onTestFinished(() => rm(folder, { recursive: true, force: true }))
     const compiled = compileTree(source)
     const files = {
-      'go.mod': `module example.com/push\n\ngo 1.24.0\n\nrequire ${goSdkModule} v0.0.0\n\nreplace ${goSdkModule} => ${sdk}\n`,
+      'go.mod': `module example.com/push\n\ngo 1.27.0\n\nrequire ${goSdkModule} v0.0.0\n\nreplace ${goSdkModule} => ${sdk}\n`,
       'go.sum': await readFile(join(sdk, 'go.sum'), 'utf8'),
       'configs/configs.go': goOf(compiled, source, 'configs', goSdkModule).text,
       'main.go': main.replace('example.com/keeper', goSdkModule),

@@ -133,7 +133,7 @@ test.skipIf(!hasGo)(
     })
     const files = {
       // The path lets the program import the SDK's internal packages.
-      'go.mod': `module example.com/keeper/x\ngo 1.24.0\nrequire example.com/keeper v0.0.0\nreplace example.com/keeper => ${sdk}\n`,
+      'go.mod': `module example.com/keeper/x\ngo 1.27.0\nrequire example.com/keeper v0.0.0\nreplace example.com/keeper => ${sdk}\n`,
       'configs.go': goOf(compileTree(source), source, 'main').text,
       'main.go': throughSdk,
     }

@@ -68,10 +68,9 @@ func (twin) Collect(chan<- prometheus.Metric)         {}
 
 // vectorKind returns the kind of a vector of Prometheus's client, or nil for a summary or a custom collector.
 func vectorKind(registry describer, desc *prometheus.Desc) *dto.MetricType {
-	var refusal prometheus.AlreadyRegisteredError
 	if err := registry.Register(twin{desc}); err == nil {
 		registry.Unregister(twin{desc}) // The program has just removed the metric.
-	} else if errors.As(err, &refusal) {
+	} else if refusal, ok := errors.AsType[prometheus.AlreadyRegisteredError](err); ok {
 		switch refusal.ExistingCollector.(type) {
 		case *prometheus.CounterVec:
 			return dto.MetricType_COUNTER.Enum()

@@ -1,5 +1,5 @@
 module keeper/interop
 
-go 1.21
+go 1.27.0
 
 require github.com/go-zookeeper/zk v1.0.4

@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"reflect"
 	"slices"
@@ -60,8 +61,8 @@ func (c *testCase) defaults() reflect.Value {
 }
 
 func (c *testCase) setDefaults(value reflect.Value) {
-	for at := range value.NumField() {
-		one := value.Field(at)
+	for _, one := range value.Fields() {
+		one := one
 		switch field := one.Addr().Interface().(type) {
 		case *int:
 			*field = 42
@@ -169,9 +170,7 @@ func (c *testCase) field(depth int, properties map[string]any) (reflect.StructFi
 		field.Type, field.Anonymous = inner.typ, c.library == "toml" || !isFlat || c.IntN(2) == 0
 		if isFlat {
 			field.Tag = c.tag(map[string]string{"yaml": ",inline", "mapstructure": ",squash"}[c.library])
-			for key, schema := range inner.schema["properties"].(map[string]any) {
-				properties[key] = schema
-			}
+			maps.Copy(properties, inner.schema["properties"].(map[string]any))
 			return field, func() []member { return inner.value().members }
 		}
 	} else {

@@ -67,9 +67,10 @@ func (n node) yamlBlock(indent string) string {
 	if !n.isTable() || len(n.members) == 0 {
 		return " " + n.inline(": ") + "\n"
 	}
-	text := "\n"
+	var text strings.Builder
+	text.WriteString("\n")
 	for _, one := range n.members {
-		text += indent + one.key + ":" + one.value.yamlBlock(indent+"  ")
+		text.WriteString(indent + one.key + ":" + one.value.yamlBlock(indent+"  "))
 	}
-	return text
+	return text.String()
 }

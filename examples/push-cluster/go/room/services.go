@@ -168,11 +168,9 @@ func (r *room) repair(some []*phone) {
 	}
 	var registering sync.WaitGroup
 	for holder, list := range missing {
-		registering.Add(1)
-		go func() {
-			defer registering.Done()
+		registering.Go(func() {
 			warn(r.register(context.Background(), list, holder))
-		}()
+		})
 	}
 	warn(r.sendUnread(some))
 	registering.Wait()

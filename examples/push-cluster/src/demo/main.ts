@@ -18,7 +18,7 @@ Starts a push cluster on this machine. With scenes, it plays them and ends. With
 
   --phones N      simulated phones, 100 to 5000
   --rate N        unicasts a second, 1 to 5000
-  --go            two of the four rooms are Go programs; needs Go 1.24 or newer
+  --go            two of the four rooms are Go programs; needs Go 1.27 or newer
   --keep          leaves the folder with the logs behind
 
 Scenes:

@@ -106,6 +106,17 @@ func TestAKeyThatFitsTwoFields(t *testing.T) {
 	}
 }
 
+func TestAKeyOnWhichVersionsOfGoDiffer(t *testing.T) {
+	type Inner struct{ ID int }
+	var value struct {
+		Inner
+		Id int
+	}
+	if _, err := Into([]byte(`{"id":1}`), &value, nil); err == nil || !strings.Contains(err.Error(), "the key fits the fields") {
+		t.Errorf("%+v, %v", value, err)
+	}
+}
+
 type Server struct {
 	Port int `yaml:"http_port"`
 }

@@ -52,7 +52,7 @@ func TestPaths(t *testing.T) {
 		`{"byId":{"1":true,"x":true}}`:              "/byId/x: the number does not fit int",
 		`{"zones":{"a/b~":[{},{"idle":"1s"}]}}`:     "/zones/a~1b~0/1/idle: expected int64, got string",
 		`{"zones":{"北京":[{"ports":[80,-1]}]}}`:      "/zones/北京/0/ports/1: the number does not fit uint16",
-		`{"hosts":[1],"zones":{"a":[{"idle":[]}]}}`: "/zones/a/0/idle: expected int64, got array",
+		`{"hosts":[1],"zones":{"a":[{"idle":[]}]}}`: "/hosts/0: expected string, got number",
 		`{"listen":"nowhere"}`:                      `/listen: ParseAddr("nowhere"): unable to parse IP`,
 	} {
 		if _, err := JSON[room]([]byte(document)); err == nil || err.Error() != want {

@@ -58,7 +58,8 @@ func againstTags(standard match, tagged []*claim, key string) match {
 }
 
 // standardMatch follows encoding/json: of the fields with one name the outermost counts, and among these the one with a tag.
-// The exact name wins, or else the first field. Where encoding/json would drop the key, the match is ambiguous.
+// The exact name wins, or else the first field. The match is ambiguous where encoding/json would drop the key, or where
+// its versions differ: before Go 1.27 it took the first field, and now it takes the outermost.
 func standardMatch(claims []*claim, key string) match {
 	var winners []*claim
 	var tie match
@@ -76,6 +77,9 @@ func standardMatch(claims []*claim, key string) match {
 	}
 	if len(winners) == 0 {
 		return tie
+	}
+	if outermost := shallowest(winners)[0]; outermost != winners[0] {
+		return match{winners[0], outermost.field, true}
 	}
 	return match{claim: winners[0], rival: otherField(winners, winners[0].field)}
 }

@@ -111,8 +111,8 @@ func isJSONName(name string) bool {
 
 // librariesOf returns the libraries that the fields of a struct have tags of.
 func librariesOf(t reflect.Type) (found libraries) {
-	for at := range t.NumField() {
-		found |= tagsOf(t.Field(at)).libraries
+	for field := range t.Fields() {
+		found |= tagsOf(field).libraries
 	}
 	return found
 }

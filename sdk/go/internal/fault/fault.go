@@ -97,8 +97,7 @@ func isTransient(code string) bool {
 
 // Code returns the code of err, or "".
 func Code(err error) string {
-	var coded *Error
-	if errors.As(err, &coded) {
+	if coded, ok := errors.AsType[*Error](err); ok {
 		return coded.Code
 	}
 	return ""

@@ -18,15 +18,13 @@ func TestEveryContentionOfAQueueThatBeganEarlierIsRecorded(t *testing.T) {
 	lock.Lock()
 	for range 10 {
 		queued.Add(1)
-		workers.Add(1)
-		go func() {
-			defer workers.Done()
+		workers.Go(func() {
 			for queued.Done(); ctx.Err() == nil; {
 				lock.Lock()
 				time.Sleep(time.Millisecond)
 				lock.Unlock()
 			}
-		}()
+		})
 	}
 	queued.Wait()
 	lock.Unlock()

@@ -13,8 +13,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/limits"
 	"example.com/keeper/internal/pb"
@@ -89,7 +87,7 @@ func (p *Profiler) answer(ctx context.Context, command *pb.Command) {
 	}
 	taken, err := p.share(ctx, command.Profile)
 	if err != nil {
-		send(&pb.ProfilePart{Error: proto.String(fault.ReasonOf(err))})
+		send(&pb.ProfilePart{Error: new(fault.ReasonOf(err))})
 		return
 	}
 	sendParts(taken.data, send, time.Now)
