@@ -1,7 +1,7 @@
 /** The released versions of Keeper, each built once from its commit. */
 
 import { execFileSync, spawnSync } from 'node:child_process'
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { mkdir, mkdtemp, readdir, rename, rm, symlink } from 'node:fs/promises'
 import { createRequire } from 'node:module'
@@ -104,12 +104,8 @@ export async function buildRelease(release: Release): Promise<BuiltRelease> {
   }
 }
 
-/** A build depends on the installed packages, and on the steps in this file. */
-function hashOfInputs(): string {
-  const hash = createHash('sha256')
-  for (const file of [join(root, 'package-lock.json'), import.meta.filename]) hash.update(readFileSync(file))
-  return hash.digest('hex').slice(0, 12)
-}
+/** A build depends on the steps in this file. */
+const hashOfInputs = (): string => hash('sha256', readFileSync(import.meta.filename)).slice(0, 12)
 
 /** The folder appears by one rename, so no process sees half a build. */
 async function addToCache(release: Release, folder: string): Promise<void> {
@@ -133,20 +129,16 @@ async function addToCache(release: Release, folder: string): Promise<void> {
 }
 
 /**
- * Builds the ES modules of a release, without the console's page and the CommonJS copy of the SDK. Node finds the
- * third-party packages of this tree, because the cache lies below them.
+ * Builds the ES modules of a release, without the console's page and the CommonJS copy of the SDK. It gets the
+ * libraries of its own lock file, and the bundler of this tree.
  */
 async function compile(release: Release, folder: string): Promise<void> {
   unpack(release, folder)
-  const modules = join(folder, 'node_modules')
-  await mkdir(join(modules, '@keeper'), { recursive: true })
+  const quiet = ['--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error']
+  execFileSync('npm', ['ci', '--omit=dev', ...quiet], { cwd: folder })
   for (const workspace of ['proto', 'sdk', 'agent', 'keeper']) {
     const home = join(folder, workspace)
-    if (!existsSync(join(home, 'src'))) continue
-    const { name } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8'))
-    // A relative link survives the rename.
-    await symlink(join('../..', workspace), join(modules, name))
-    await transpile(home)
+    if (existsSync(join(home, 'src'))) await transpile(home)
   }
   // From 0.13.0 on, the command is a bundle that knows the hash of its sources.
   for (const script of ['scripts/build-id.mjs', 'scripts/build-bundles.mjs'])

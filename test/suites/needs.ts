@@ -18,6 +18,8 @@ const goTools = (...names: string[]): Provision => ({
   ),
 })
 
+const unshallow = 'if [ "$(git rev-parse --is-shallow-repository)" = true ]; then git fetch --unshallow; fi'
+
 const interop = 'node --import tsx test/interop/main.ts'
 
 /** The commands of the two suites that share the programs of `npm run interop`. */
@@ -49,7 +51,7 @@ const table = {
   protoc: { packages: ['protobuf-compiler'] },
   python: { packages: ['python3-venv', 'python3-yaml'] },
   redis: { packages: ['redis-server'] },
-  releases: { prepare: 'if [ "$(git rev-parse --is-shallow-repository)" = true ]; then git fetch --unshallow; fi' },
+  releases: { prepare: `${unshallow} && node --import tsx test/harness/build-releases.ts` },
   shellcheck: { packages: ['shellcheck'] },
   shells: { packages: ['fish', 'zsh'] },
   solrAndHbase: { packages: ['maven'], prepare: `${interopCommands.solrAndHbase} --set-up` },
