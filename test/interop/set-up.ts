@@ -78,7 +78,7 @@ export async function confined(java: Argv, folder: string): Promise<Argv> {
 /** Gives the program that is built from `go/`. */
 export async function goClient(): Promise<string> {
   const folder = await cached('go-zookeeper', ['go/go.mod', 'go/main.go'].map(source), (to) =>
-    tool('Go 1.21 or later', ['go', '-C', source('go'), 'build', '-buildvcs=false', '-o', join(to, 'client')]),
+    tool('Go 1.27 or later', ['go', '-C', source('go'), 'build', '-buildvcs=false', '-o', join(to, 'client')]),
   )
   return join(folder, 'client')
 }
