@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 import type { ProjectConfig } from 'vitest/node'
 import { builtFiles, builtModules } from './test/built-modules.js'
-import { largeYoungGeneration, thriftyFlags } from './test/harness/node-flags.js'
+import { largeYoungGeneration } from './test/harness/node-flags.js'
 import { aloneFiles, filesOf, longFiles, testFiles } from './test/suites/files.js'
 import { linuxOnly, suites } from './test/suites/table.js'
 
@@ -61,7 +61,7 @@ export default defineConfig({
     hookTimeout: hangsAfterMs,
     maxWorkers: 2,
     // The two workers of the quick tests live long, and end sooner with the usual optimizer.
-    execArgv: [...(isLong ? thriftyFlags : largeYoungGeneration)],
+    execArgv: [...largeYoungGeneration],
     // Quick tests share their modules, which halves their time. So they must undo what they stub.
     isolate: isLong || namesFiles,
     // A poll ends as soon as it holds, so its timeout only bounds a failure. It must not take the CPU from what it waits for.

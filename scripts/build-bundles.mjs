@@ -62,7 +62,7 @@ async function bundle(entry) {
     entryPoints: [entry],
     bundle: true,
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     format: 'cjs',
     // It has native code.
     external: ['level'],

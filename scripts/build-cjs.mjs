@@ -30,7 +30,7 @@ for (const dist of ['proto/dist', 'sdk/dist']) {
     entryPoints: filesOf(dist, '.js').map((file) => `./${file}`),
     bundle: true,
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     format: 'cjs',
     packages: 'external',
     outbase: dist,

@@ -17,7 +17,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       # Tests mount small disks and make network namespaces. An init reaps their orphans.
       # The hosts with systemd keep their overlays in /tmp, which must not be an overlay itself.
       options: --privileged --init --volume /tmp
@@ -31,7 +31,7 @@ jobs:
         run: chown -R root:root . "$HOME"
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache-dependency-path: "**/go.sum"
       - run: .ci/run ${SUITE:+--full "$SUITE"}
         env:

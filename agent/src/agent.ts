@@ -164,7 +164,7 @@ export class Agent {
     const { machine, tell } = this.#host
     const ask = (): Promise<unknown> => this.#link.ask('agent.drain', request, signal, limits.outageMs)
     if (!this.#link.isReachable || (await ask())) return
-    for (const untilMs = machine.monotonicMs() + limits.outageMs; !signal.aborted; ) {
+    for (const untilMs = machine.monotonicMs() + limits.outageMs; !signal.aborted;) {
       if (machine.monotonicMs() >= untilMs) return tell(`no keeper confirmed the drain of ${request.path}: stopping it`)
       await sleep(machine, limits.retryMs)
       if (await ask()) return

@@ -38,7 +38,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - run: npm ci
       - name: The files compile, and the tests in config/_keeper/tests pass
         run: npx keeper check config

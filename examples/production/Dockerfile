@@ -1,12 +1,12 @@
 # From the root of the repository: docker build -f examples/production/Dockerfile -t keeper:0.15.0 .
-FROM node:24-slim AS build
+FROM node:26-slim AS build
 WORKDIR /src
 COPY . .
 RUN npm ci --ignore-scripts && npm run package -- --no-archive
 WORKDIR /opt/keeper
 RUN npm install --prefix . --ignore-scripts /src/keeper-[0-9]*.tgz
 
-FROM node:24-slim
+FROM node:26-slim
 RUN apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/* \
     && install -d -o node -g node -m 700 /var/lib/keeper
 COPY --from=build /opt/keeper /opt/keeper

@@ -21,7 +21,7 @@ export function hasExactIntegers(bytes: Uint8Array): boolean {
 // biome-ignore lint/suspicious/noExplicitAny: it stands in for JSON.parse
 export function parseExact(text: string, reviver?: Convert): any {
   if (!text.includes('\t') || text.search(marked) < 0) return JSON.parse(text, reviver)
-  // Node 20 does not show a reviver the digits of a number, so they pass as a string that no value can guess.
+  // A reviver does not see the tab before a number, so the digits pass as a string that no value can guess.
   const nonce = randomUUID()
   return JSON.parse(text.replace(marked, `"${nonce}$1"`), (key, value) => {
     if (typeof value === 'string' && value.startsWith(nonce)) return BigInt(value.slice(nonce.length))

@@ -17,7 +17,7 @@ export async function* rangePages(
   const limit = request.limit || Number.POSITIVE_INFINITY
   let next = request
   let { revision = 0 } = request
-  for (let given = 0; ; ) {
+  for (let given = 0; ;) {
     const page = await ask(next)
     yield page
     // Revision 0 means the latest. Later pages use the revision of the first page.

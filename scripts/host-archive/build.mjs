@@ -15,7 +15,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { Command, Option } from 'commander'
-import spawn from 'cross-spawn'
+import { spawnSync } from 'cross-spawn'
 import * as tar from 'tar'
 import { launcherScript } from '../../keeper/dist/cli/install/layout.js'
 
@@ -41,7 +41,7 @@ function npm(cwd, ...args) {
     '--loglevel=error',
     '--fetch-retries=1',
   ]
-  const { status, stdout, error } = spawn.sync('npm', [...args, ...quiet], {
+  const { status, stdout, error } = spawnSync('npm', [...args, ...quiet], {
     cwd,
     stdio: ['ignore', 'pipe', 'inherit'],
   })
@@ -56,7 +56,7 @@ const hashOf = (algorithm, file) => createHash(algorithm).update(readFileSync(fi
 /** @type {(file: string, cwd: string, paths?: string[]) => void} */
 function unpack(file, cwd, paths = []) {
   mkdirSync(cwd, { recursive: true })
-  tar.extract({ file, cwd, strip: 1, sync: true, strict: true }, paths)
+  tar.extractSync({ file, cwd, strip: 1, strict: true }, paths)
 }
 
 /** @type {(folder: string, arch: string, work: string) => void} */
@@ -118,8 +118,8 @@ function writeArchive(arch, folder) {
     addPackage(join(work, top, 'lib'), arch, join(folder, `keeper-${version}.tgz`))
     mkdirSync(join(work, top, 'bin'))
     writeFileSync(join(work, top, 'bin/keeper'), launcherScript, { mode: 0o755 })
-    const options = { cwd: work, gzip: true, portable: true, mtime, noDirRecurse: true, sync: true, strict: true }
-    tar.create(
+    const options = { cwd: work, gzip: true, portable: true, mtime, noDirRecurse: true, strict: true }
+    tar.createSync(
       { ...options, file: draft },
       pathsOf(work, top).filter((path) => !neverLoaded.test(path)),
     )

@@ -56,7 +56,7 @@ async function underLoad(cluster: Cluster, seconds: number): Promise<CalmReport>
     await crew.run('put', loops / processes)
     const windows: Window[] = []
     let compactions = 0
-    for (const end = performance.now() + seconds * 1_000; performance.now() < end; ) {
+    for (const end = performance.now() + seconds * 1_000; performance.now() < end;) {
       windows.push(await oneWindow(cluster, crew, Math.min(windowMs, end - performance.now())))
       progress(`${title}: ${windows.length * (windowMs / 1_000)} s, ${JSON.stringify(windows.at(-1))}`)
       if (!compact || windows.length % compactEveryWindows !== 0) continue

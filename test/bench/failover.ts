@@ -180,7 +180,7 @@ async function withFault(cluster: Cluster, fault: Fault, round: number, options:
     const faultAt = machineMs()
     cluster.signal(leader, signals[fault])
     const deadline = faultAt + (fault === 'hang' ? options.watchMs * 2 : options.watchMs)
-    for (let goneAt = faultAt; ; ) {
+    for (let goneAt = faultAt; ;) {
       await pause(pollMs)
       const now = machineMs()
       // A leader that stops as planned may serve for a while, so its gap can lie ahead.

@@ -135,7 +135,7 @@ const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms))
 
 /** Resident memory once it no longer changes much, megabytes. */
 async function settled(cluster: Cluster): Promise<number> {
-  for (let before = 0; ; ) {
+  for (let before = 0; ;) {
     const now = await cluster.residentBytes()
     if (Math.abs(now - before) < now / 50) return Math.round(now / 2 ** 20)
     before = now

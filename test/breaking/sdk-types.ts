@@ -19,8 +19,8 @@ const workspaces: Readonly<Record<string, string>> = {
 
 const options: ts.CompilerOptions = {
   strict: true,
-  target: ts.ScriptTarget.ES2023,
-  lib: ['lib.es2023.d.ts'],
+  target: ts.ScriptTarget.ES2025,
+  lib: ['lib.es2025.d.ts'],
   module: ts.ModuleKind.NodeNext,
   types: ['node'],
   typeRoots: [join(root, 'node_modules/@types')],

@@ -81,7 +81,7 @@ export async function write(
 
 export async function missing(client: KeeperClient, acknowledged: ReadonlyMap<string, Written>): Promise<string[]> {
   const found = new Map<string, Written>()
-  for (let key = Buffer.from([0]), more = true; more; ) {
+  for (let key = Buffer.from([0]), more = true; more;) {
     const page = await client.call('kv', 'Range', {
       key,
       rangeEnd: Buffer.from([0]),

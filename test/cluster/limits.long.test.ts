@@ -87,7 +87,7 @@ test('of too many watches on one connection, those above the limit are refused',
       })
       call.on('data', () => resolve('open')).on('error', ({ message }) => resolve(message))
     })
-  // The HTTP/2 client of Node 24 closes its own connection when it has queued 5,000 frames.
+  // The HTTP/2 client of Node closes its own connection when it has queued 5,000 frames.
   const atOnce = 1_000
   const answers = []
   while (answers.length <= limits.watchersMax)

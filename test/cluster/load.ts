@@ -214,7 +214,7 @@ export class MixedLoad {
   async #lookForLost(): Promise<void> {
     const found = new Map<string, KvEntry>()
     const to = `${this.#prefix}/kept0`
-    for (let from = `${this.#prefix}/kept/`, more = true; more; ) {
+    for (let from = `${this.#prefix}/kept/`, more = true; more;) {
       const page = await (this.#keepers[0] as Keeper).kv.range({ from, to }, { limit: 2_000 })
       for (const entry of page.entries) found.set(entry.keyText, entry)
       more = page.more

@@ -9,7 +9,6 @@ import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { Deployment } from '../harness/deployment.js'
 import { go } from '../harness/go.js'
 import { until } from '../harness/keeper-process.js'
-import { flagsUnderTest } from '../harness/node-flags.js'
 import { writeTree } from '../harness/tree.js'
 import { nginx, nginxConf } from './files-scene.js'
 
@@ -33,11 +32,10 @@ const program = `import { Keeper } from '@keeper/sdk'
 const script = `read() { grep -q dies "$KEEPER_INSTANCE.json" && exit 1; }
   read; trap read HUP; echo has; while sleep 0.2; do :; done`
 
-const node = (kind) => [process.execPath, ...flagsUnderTest, 'program.mjs', kind]
+const node = (kind) => [process.execPath, 'program.mjs', kind]
 const golang = (kind) => ['./fragile', kind]
 const exec = [
   process.execPath,
-  ...flagsUnderTest,
   join(import.meta.dirname, '../../keeper/bin/keeper.js'),
   ...['exec', '--render', '{cluster}/web={instance}.json', '--signal', 'HUP', '--', 'sh', 'script.sh'],
 ]

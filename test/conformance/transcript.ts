@@ -37,7 +37,7 @@ function parseArgument(word: string): Argument {
 export function parseTranscript(text: string): Directive[] {
   const lines = text.split(/\r?\n/)
   const directives: Directive[] = []
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     if (/^\s*(#|$)/.test(lines[at] ?? '')) at++
     else at = parseDirective(lines, at, directives)
   }

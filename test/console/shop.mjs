@@ -12,7 +12,7 @@ const sessions = []
 const idle = new Int32Array(new SharedArrayBuffer(4))
 
 function hashPasswords(ms) {
-  for (const end = Date.now() + ms; Date.now() < end; ) pbkdf2Sync('secret', 'salt', 500, 32, 'sha256')
+  for (const end = Date.now() + ms; Date.now() < end;) pbkdf2Sync('secret', 'salt', 500, 32, 'sha256')
 }
 
 function rememberSessions(count) {

@@ -11,7 +11,6 @@ import { KeeperClient } from '../../keeper/src/client/client.js'
 import { type Ended, keeperCommand } from './command-line.js'
 import { KeeperCluster } from './keeper-cluster.js'
 import { PATIENCE_MS, until } from './keeper-process.js'
-import { flagsUnderTest } from './node-flags.js'
 import { writeTree } from './tree.js'
 
 const root = join(import.meta.dirname, '../..')
@@ -73,7 +72,7 @@ export class Deployment {
   ): Promise<void> {
     const allowed = ['--allow-user', this.#user, '--allow-dir', join(this.folder, 'srv')]
     const args = ['agent', '--name', name, '--data-dir', join(this.folder, name), ...allowed, ...extra]
-    const agent = spawn(process.execPath, [...flagsUnderTest, program, ...args], {
+    const agent = spawn(process.execPath, [program, ...args], {
       env: { ...process.env, ...this.env, ...env },
     })
     this.agents.set(name, agent)

@@ -7,7 +7,7 @@ const file = `${process.env.KEEPER_INSTANCE}.hang`
 const ways = {
   spin() {
     const password = 'the value of a variable'
-    for (let n = 1; n % 1e7 !== 0 || existsSync(file); ) n++
+    for (let n = 1; n % 1e7 !== 0 || existsSync(file);) n++
     return password
   },
   allocate() {

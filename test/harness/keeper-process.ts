@@ -6,7 +6,6 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { asShipped } from './as-shipped.js'
 import { readCpu } from './cpu-time.js'
-import { flagsUnderTest } from './node-flags.js'
 
 export interface ReadyLine {
   readonly client: string
@@ -38,7 +37,7 @@ export class KeeperProcess {
     /** Another keeper than that of this tree. */
     program?: string | undefined
   }): Promise<KeeperProcess> {
-    const nodeFlags = [...flagsUnderTest, ...(options.nodeFlags ?? [])]
+    const nodeFlags = options.nodeFlags ?? []
     const shipped = asShipped(nodeFlags)
     const other = options.program && [process.execPath, ...nodeFlags, options.program]
     const argv = [

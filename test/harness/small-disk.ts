@@ -31,7 +31,7 @@ export class SmallDisk {
     const file = await open(this.#foreign, 'a')
     const zeros = Buffer.alloc(MEGABYTE)
     // larger again once there is room: a keeper that gives its ballast up meanwhile is not followed byte by byte
-    for (let size = MEGABYTE; size > 0; ) {
+    for (let size = MEGABYTE; size > 0;) {
       const { bytesWritten } = await file.write(zeros, 0, size).catch(() => ({ bytesWritten: 0 }))
       size = bytesWritten === 0 ? size >>> 1 : Math.min(2 * size, MEGABYTE)
     }

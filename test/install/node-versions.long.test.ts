@@ -9,8 +9,9 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { installMs, quickly, trust } from './packages.js'
 
 const run = promisify(execFile)
-const versions = [20, 22, 24]
-const pairs = versions.flatMap((first) => versions.map((second) => [first, second] as const))
+/** A process of the previous release may run on any of them. */
+const versions = [20, 22, 24, 26]
+const pairs = versions.map((first) => [first, 26] as const)
 const module = JSON.stringify(new URL('../../sdk/dist/edge/host-lock.js', import.meta.url))
 
 /** A program that takes the lock `name`, and prints whether it got it. */

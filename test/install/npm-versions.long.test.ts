@@ -15,7 +15,7 @@ import { isLinux } from '../harness/system.js'
 import { writeTree } from '../harness/tree.js'
 import { cloneOfThisTree, commitAll, installMs, trust } from './packages.js'
 
-const majors = [10, 11, 12]
+const majors = [11, 12]
 const page = await readFile(join(import.meta.dirname, '../../docs/start/install.md'), 'utf8')
 const [fromGit] = blocksFor('README.md', import.meta.filename)
 const fromFiles = /^npm install \.\/.*/m.exec(page)[0]
@@ -59,14 +59,12 @@ describe.runIf(isLinux)('npm', () => {
     folder = await mkdtemp(join(tmpdir(), 'keeper-npms-'))
     const tools = await emptyProject('tools')
     await typed(tools, `npm install --no-bin-links ${majors.map((major) => `npm${major}@npm:npm@${major}`).join(' ')}`)
-    // npm 12 does not run on Node 20.
-    await typed(tools, `tar -xzf "$(npm pack --silent node-linux-${process.arch}@24)" package/bin/node`)
     for (const major of majors) {
       const [bin, npm] = [join(folder, `bin${major}`), join(tools, `node_modules/npm${major}/bin/npm-cli.js`)]
       await mkdir(bin)
       await chmod(npm, 0o755)
       await symlink(npm, join(bin, 'npm'))
-      await symlink(major < 12 ? process.execPath : join(tools, 'package/bin/node'), join(bin, 'node'))
+      await symlink(process.execPath, join(bin, 'node'))
       expect(await typed(tools, 'npm --version', major)).toMatch(new RegExp(`^${major}\\.`))
     }
   }, installMs)

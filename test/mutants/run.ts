@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { readCpu } from '../harness/cpu-time.js'
-import { thriftyFlags } from '../harness/node-flags.js'
+import { largeYoungGeneration } from '../harness/node-flags.js'
 import type { SeedLine } from './child-line.js'
 
 export interface Outcome {
@@ -18,7 +18,7 @@ const watchEveryMs = 10_000
 
 /** Runs a bundle over `count` seeds from `from` on, until one fails, in a process of its own that yields to others. */
 export function run(path: string, from: number, count: number): Promise<Outcome> {
-  const command = ['-n', '10', process.execPath, ...thriftyFlags, path, String(from), String(count)]
+  const command = ['-n', '10', process.execPath, ...largeYoungGeneration, path, String(from), String(count)]
   const child = spawn('nice', command, { stdio: ['ignore', 'pipe', 'inherit'] })
   let seeds = 0
   let failed: SeedLine | undefined

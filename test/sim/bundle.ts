@@ -29,7 +29,7 @@ export async function bundleProgram(name: string, entry: string, more: BuildOpti
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     packages: 'external',
     logLevel: 'error',
     ...more,

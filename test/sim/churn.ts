@@ -308,7 +308,7 @@ export class Churn {
   /** On and on until no configuration is joint any more; the leader of that moment knows. */
   async #leaveJoint(): Promise<void> {
     const { time } = this.#parts
-    for (let left = false; !left; ) {
+    for (let left = false; !left;) {
       await time.sleep(100)
       const leader = this.#leader()
       if (!leader) continue

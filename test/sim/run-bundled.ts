@@ -2,14 +2,14 @@
 
 import { spawnSync } from 'node:child_process'
 import { basename, dirname } from 'node:path'
-import { thriftyFlags } from '../harness/node-flags.js'
+import { largeYoungGeneration } from '../harness/node-flags.js'
 import { bundleProgram } from './bundle.js'
 import { standIns } from './changes/stand-ins/plugin.js'
 
 const [entry = '', ...options] = process.argv.slice(2)
 const name = basename(dirname(entry))
 const path = await bundleProgram(name, entry, { sourcemap: 'inline', plugins: name === 'changes' ? [standIns()] : [] })
-const { status } = spawnSync(process.execPath, [...thriftyFlags, '--enable-source-maps', path, ...options], {
+const { status } = spawnSync(process.execPath, [...largeYoungGeneration, '--enable-source-maps', path, ...options], {
   stdio: 'inherit',
 })
 process.exitCode = status ?? 1

@@ -9,7 +9,7 @@ const readProc = (file: string): Promise<string> => readFile(`/proc/${file}`, 'u
 /** Ends the processes whose environment names the step's temporary folder, and removes it with its mounts. */
 export async function removeLeftovers(folder: string): Promise<void> {
   // A process may start another one before it is killed.
-  for (let isAnyLeft = true; isAnyLeft; ) {
+  for (let isAnyLeft = true; isAnyLeft;) {
     isAnyLeft = false
     for (const pid of otherPids())
       if ((await readProc(`${pid}/environ`)).includes(`=${folder}`) && signal(pid, 'SIGKILL')) isAnyLeft = true

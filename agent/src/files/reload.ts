@@ -13,8 +13,7 @@ import { Listeners } from '../system/sockets.js'
  * such a program is gone.
  */
 export type ReloadOutcome =
-  | { readonly state: 'seen' | 'unseen' }
-  | { readonly state: 'refused' | 'ended'; readonly why: string }
+  { readonly state: 'seen' | 'unseen' } | { readonly state: 'refused' | 'ended'; readonly why: string }
 
 export interface ReloadWatch {
   /** True if the program starts new workers for each reload, so that their absence is a refusal. */
@@ -75,7 +74,7 @@ export class Workers {
     // The child that serves one request ends soon. So does a worker that fails after its master has ended the old ones.
     const steadyMs = isExpected ? 0 : limits.steadyWorkerMs
     const firstSeenAt = new Map<number, number>()
-    for (const beganAt = performance.now(); ; ) {
+    for (const beganAt = performance.now(); ;) {
       await sleep(limits.workersPollMs, undefined, { ref: false })
       const now = performance.now()
       const workers = tree.workers()

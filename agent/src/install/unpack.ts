@@ -6,14 +6,14 @@ import { once } from 'node:events'
 import { closeSync, createReadStream, openSync } from 'node:fs'
 import { text } from 'node:stream/consumers'
 import { crc32, createGunzip } from 'node:zlib'
-import { Parser, type ReadEntry } from 'tar'
+import { type EntryData, type ParseEvent, Parser } from 'tar'
 import { type Entry, getFileNameLowLevel, openPromise, type ZipFile } from 'yauzl'
 import { codeOf, reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { User } from '../permissions/allow-list.js'
 import { idsOf } from '../permissions/as-user.js'
 import { type Format, isTarHeader, TAR_BLOCK_BYTES } from './formats.js'
-import { specialFile, type Tree } from './tree.js'
+import { type FileWriter, specialFile, type Tree } from './tree.js'
 
 export interface Archive {
   readonly file: string
@@ -34,6 +34,7 @@ export async function unpack(archive: Archive, tree: Tree): Promise<boolean> {
   await readTar(archive, ({ size }) => {
     total.bytes += size
     tree.budget.expect(total.bytes, ++total.files)
+    return undefined
   })
   await readTar(archive, (entry) => addEntry(entry, tree))
   return true
@@ -55,7 +56,7 @@ async function* decompressed({ file, format, user }: Archive): AsyncGenerator<Bu
       bytes.destroy()
     }
   }
-  // Node 20 cannot read these formats, so the host's program of that name decompresses, as it does for tar.
+  // The host's program of that name decompresses, as it does for tar.
   const input = openSync(file, 'r')
   const child = spawn(format, ['-dc'], {
     stdio: [input, 'pipe', 'pipe'],
@@ -87,45 +88,53 @@ async function holdsTar(archive: Archive): Promise<boolean> {
   return isTarHeader(head)
 }
 
-/** Calls `take` for each entry, which may listen for its data. Parsing is synchronous, so a throw ends the read. */
-async function readTar(archive: Archive, take: (entry: ReadEntry) => void): Promise<void> {
-  const parser = new Parser({
-    onwarn(_code, message) {
-      throw damaged(message)
-    },
-    onReadEntry(entry) {
-      take(entry)
-      entry.resume()
-    },
-  })
-  parser.on('ignoredEntry', ({ path, type }: ReadEntry) => {
-    const hint = type === 'SparseFile' ? ': pack it without --sparse' : ''
-    if (type !== 'TapeVolumeHeader') throw new Error(`${path} is a tar entry of the type ${type}${hint}`)
-  })
+/** Calls `take` for each entry, and gives the entry's body to the writer that it returns. */
+async function readTar(archive: Archive, take: (entry: EntryData) => FileWriter | undefined): Promise<void> {
+  const parser = new Parser({ strict: true })
+  let file: FileWriter | undefined
   let [bytes, isOver] = [0, false]
-  parser.on('eof', () => {
-    isOver = true
-  })
+  const parse = (): void => {
+    for (let event = nextOf(parser); event; event = nextOf(parser)) {
+      if (event.type === 'body') file?.write(event.data)
+      else if (event.type === 'entryEnd') file?.end()
+      else if (event.type === 'end') isOver = true
+      else if (event.entry.type !== 'TapeVolumeHeader') file = take(supported(event.entry))
+    }
+  }
   // Reads past the last entry, because the compression's checksum is at the end.
   for await (const chunk of decompressed(archive)) {
     bytes += chunk.length
     if (bytes > limits.artefactBytesMax) throw new Error(`it takes more than ${limits.artefactBytesMax} bytes`)
-    if (!isOver) parser.write(chunk)
+    parser.push(chunk)
+    parse()
   }
   if (!isOver && bytes % TAR_BLOCK_BYTES !== 0) throw damaged('it ends within a block')
   parser.end()
+  parse()
 }
 
-function addEntry(entry: ReadEntry, tree: Tree): void {
-  const { path, type, linkpath = '', mode = 0, mtime } = entry
-  if (/(?:^|\/)GNUSparseFile\.\d+\//.test(path)) throw new Error(`${path} is a sparse file: pack it without --sparse`)
+function nextOf(parser: Parser): ParseEvent | undefined {
+  try {
+    return parser.next()
+  } catch (cause) {
+    throw damaged(cause)
+  }
+}
+
+function supported(entry: EntryData): EntryData {
+  const { path, type, ignore } = entry
+  if (type === 'SparseFile') throw new Error(`${path} is a sparse file: pack it without --sparse`)
+  if (ignore) throw new Error(`${path} is a tar entry of the type ${type}`)
+  return entry
+}
+
+function addEntry({ path, type, linkpath = '', mode = 0, mtime }: EntryData, tree: Tree): FileWriter | undefined {
+  if (type === 'File' || type === 'OldFile' || type === 'ContiguousFile') return tree.file(path, { mode, mtime })
   if (type === 'Directory' || type === 'GNUDumpDir') tree.folder(path)
   else if (type === 'SymbolicLink') tree.link(path, linkpath)
   else if (type === 'Link') tree.hardLink(path, linkpath)
-  else if (type === 'File' || type === 'OldFile' || type === 'ContiguousFile') {
-    const file = tree.file(path, { mode, mtime })
-    entry.on('end', file.end).on('data', file.write)
-  } else throw specialFile(path)
+  else throw specialFile(path)
+  return undefined
 }
 
 const UTF8_FLAG = 0x800

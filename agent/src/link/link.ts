@@ -140,7 +140,7 @@ export class Link {
       if (this.#keeper || !('tooOld' in fields)) tell(line.replace(/^keeper: /, ''))
     }
     const identity = { cluster: '_keeper', role: 'agent', instance: name, labels, version }
-    for (let lastPrinted = ''; ; ) {
+    for (let lastPrinted = ''; ;) {
       try {
         return await this.#machine.join({
           ...connection,

@@ -142,7 +142,7 @@ function textStartOf(descriptor: number): number {
   // It searches for the hole's end, because compression makes the block count unreliable.
   const byte = Buffer.alloc(1)
   let start = 0
-  for (let text = size; start < text; ) {
+  for (let text = size; start < text;) {
     const middle = Math.floor((start + text) / 2)
     readSync(descriptor, byte, 0, 1, middle)
     if (byte[0] === 0) start = middle + 1

@@ -333,7 +333,7 @@ export class ProxySession {
     })
     if (this.#isUp) this.files.up()
     const feed = this.#feed(keeper, this.files)
-    for (let failingMs = 0; !isReady; ) {
+    for (let failingMs = 0; !isReady;) {
       await new Promise<void>((resolve) => {
         wake = resolve
         setTimeout(resolve, limits.pollMs)

@@ -38,7 +38,7 @@ test.skipIf(spawnSync('python3', ['--version']).error).each(cases)(
     const child = spawn('python3', ['-c', program, kind, join(folder, 'pages'), String(forks)], { detached: true })
     const tree = new Tree(identify(child.pid))
     onTestFinished(() => tree.end().then(() => rmSync(folder, { recursive: true })))
-    for (let ready = 0; ready <= forks; ) ready += (await once(child.stdout, 'data'))[0].length
+    for (let ready = 0; ready <= forks;) ready += (await once(child.stdout, 'data'))[0].length
     expect(await tree.find()).toHaveLength(forks + 1)
     const { rssBytes, peakBytes } = await tree.spent()
     // Python itself needs a few MB.

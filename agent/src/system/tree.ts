@@ -186,7 +186,7 @@ export class Tree {
       }
       return one.marker === this.#marker
     }
-    for (let isGrowing = true; isGrowing; ) {
+    for (let isGrowing = true; isGrowing;) {
       isGrowing = false
       for (const [pid, one] of all)
         if (this.#mayJoin(pid, one) && belongs(pid, one)) {

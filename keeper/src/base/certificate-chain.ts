@@ -45,7 +45,7 @@ export function chainOf(
 ): X509Certificate[] {
   const chain: X509Certificate[] = []
   const unused = (pool: readonly X509Certificate[]): X509Certificate[] => pool.filter((one) => !chain.includes(one))
-  for (let one: X509Certificate | undefined = leaf; one; ) {
+  for (let one: X509Certificate | undefined = leaf; one;) {
     chain.push(one)
     one = issuerIn(unused(trusted), one) ?? issuerIn(unused(shown), one)
   }

@@ -16,8 +16,6 @@ export interface DownloadOptions extends Pick<RequestInit, 'method' | 'headers' 
 /** Makes one HTTP request and reads its body. Rejects as `fetch` does, and also on a redirect or a timeout. */
 export async function download(url: string | URL, options: DownloadOptions): Promise<Download> {
   const { timeoutMs, bytesMax, signal: given, ...request } = options
-  // `late` aborts at the timeout. `AbortSignal.timeout` is unsafe here: inside `AbortSignal.any`, Node 20 may
-  // garbage-collect it before it fires.
   const late = new AbortController()
   const timer = setTimeout(() => late.abort(new Error('no answer in time')), timeoutMs)
   const signal = AbortSignal.any(given ? [late.signal, given] : [late.signal])

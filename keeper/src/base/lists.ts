@@ -1,14 +1,6 @@
-/** As `Map.groupBy`, which Node 20 lacks. */
-export function groupBy<T, Key = string>(items: readonly T[], keyOf: (item: T) => Key): Map<Key, [T, ...T[]]> {
-  const groups = new Map<Key, [T, ...T[]]>()
-  for (const item of items) {
-    const key = keyOf(item)
-    const group = groups.get(key)
-    if (group) group.push(item)
-    else groups.set(key, [item])
-  }
-  return groups
-}
+/** As `Map.groupBy`, with a type that says that no group is empty. */
+export const groupBy = <T, Key = string>(items: readonly T[], keyOf: (item: T) => Key): Map<Key, [T, ...T[]]> =>
+  Map.groupBy(items, (item) => keyOf(item)) as Map<Key, [T, ...T[]]>
 
 /** The items in their order, at most `size` in each batch. */
 export const batchesOf = <T>(items: readonly T[], size: number): T[][] =>

@@ -150,7 +150,7 @@ async function readPages<T>(ask: (after: string) => Promise<unknown>): Promise<A
   const all: T[] = []
   let revision = Number.MAX_SAFE_INTEGER
   let joining = 0
-  for (let after: string | undefined = ''; after !== undefined; ) {
+  for (let after: string | undefined = ''; after !== undefined;) {
     const page: Page<T> = checkPage(await ask(after))
     all.push(...page.items)
     revision = Math.min(revision, page.revision)

@@ -174,7 +174,7 @@ export class Controllers {
     }
     let reconciler: Reconciler | undefined
     // After a failure, the linearizable read also settles a write whose outcome is unknown.
-    for (let failures = 0; !signal.aborted; ) {
+    for (let failures = 0; !signal.aborted;) {
       try {
         if (term !== undefined && (!reconciler || failures > 0)) await member.linearizableRead({ signal })
         if (term !== undefined && !reconciler) await this.#turnToOpen(signal)

@@ -155,7 +155,7 @@ export function readEntries(bytes: Uint8Array, count: number, chainBefore: numbe
     const entries: Entry[] = []
     const chains: number[] = []
     let chain = chainBefore
-    for (let from = 0; entries.length < count; ) {
+    for (let from = 0; entries.length < count;) {
       entries.push(readEntry(reader))
       const to = copy.length - reader.remaining
       chain = crc32(copy.subarray(from, to), chain)

@@ -18,7 +18,7 @@ const stream = Buffer.concat(some.map(({ kind, body }) => frame(kind, body)))
 function readIn(sizes: () => number) {
   const reader = new FrameReader()
   const frames: Frame[] = []
-  for (let at = 0; at < stream.length; ) {
+  for (let at = 0; at < stream.length;) {
     const to = at + sizes()
     frames.push(...reader.push(stream.subarray(at, to)))
     at = to

@@ -294,7 +294,6 @@ export class Control {
 
   /** The process left or was fenced: open and later calls reject with `error`. */
   close(error: KeeperClientError): void {
-    this.#deps.scope.disable()
     this.hiding.close()
     this.shares.stop()
     this.advert.disconnected()

@@ -7,8 +7,7 @@ import { policyOf, type RolePolicy, slotEndsAtMs } from './role-policy.js'
 
 /** Whether this process should run, and in which slot. If it should not, `drain` says whether it drains first. */
 export type Goal =
-  | { readonly runs: false; readonly drain: boolean }
-  | { readonly runs: true; readonly slot?: SlotAssignment }
+  { readonly runs: false; readonly drain: boolean } | { readonly runs: true; readonly slot?: SlotAssignment }
 
 /** What the keepers want of this process. */
 type Orders =

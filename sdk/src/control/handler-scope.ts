@@ -15,7 +15,6 @@ interface Running {
 /** Tracks which event handler the calling code runs in, so that its commands carry the handler's fence. */
 export class HandlerScope {
   readonly #storage = new AsyncLocalStorage<Running | undefined>()
-  readonly #running = new Set<Running>()
 
   get current(): Readonly<Running> | undefined {
     return this.#storage.getStore()
@@ -23,19 +22,11 @@ export class HandlerScope {
 
   async run(fence: Fence, handler: () => unknown): Promise<void> {
     const running: Running = { fence }
-    this.#running.add(running)
     try {
       await this.#storage.run(running, handler)
     } finally {
       running.fence = undefined
-      this.#running.delete(running)
-      if (this.#running.size === 0) this.disable()
     }
-  }
-
-  /** Disables tracking until the next `run`. Before Node 24, an enabled storage slows every promise of the process. */
-  disable(): void {
-    this.#storage.disable()
   }
 
   /** Runs a function outside any handler's scope, even when a handler called it. */

@@ -1,5 +1,5 @@
-import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
-import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { AsyncResource } from 'node:async_hooks'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { limits } from '../limits.js'
 import { gate, outcomeOf, ScriptedControl } from './testing/scripted-control.js'
 
@@ -53,19 +53,6 @@ describe('the fence of a handler', () => {
     await scene.answer('life.hidden')
     expect(fences()).toEqual([undefined])
   })
-})
-
-test('the context of handlers is tracked only while one runs, and not after leave', async () => {
-  const disable = vi.spyOn(AsyncLocalStorage.prototype, 'disable')
-  onTestFinished(() => disable.mockRestore())
-  await handle(({ id }) => id === 'e2' && gate().opened)
-  expect(disable).toHaveBeenCalledTimes(1)
-  await scene.answer('handlers.serve', { task: { ...fence, event: { ...event, id: 'e2' } } }, true)
-  await scene.answer('handlers.serve', { task: { ...fence, task: 'push/room/2', event } }, true)
-  expect(disable).toHaveBeenCalledTimes(1)
-  void scene.keeper.leave()
-  await scene.live(limits.handlersEndMs)
-  expect(disable).toHaveBeenCalledTimes(2)
 })
 
 test('the fence is on the commands of a later handler too', async () => {

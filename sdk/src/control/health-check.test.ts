@@ -33,7 +33,7 @@ test.each([
   checkBy(() => answers.shift()?.())
   const faults = []
   while (answers.length > 0) {
-    for (const before = signals.length; signals.length === before; ) await scene.live(100)
+    for (const before = signals.length; signals.length === before;) await scene.live(100)
     faults.push(report().probeFault)
   }
   expect(faults).toEqual(['', '', '', '', '', fault, fault, ''])

@@ -51,7 +51,7 @@ const withValue = (change: ConfigChange__Output, value: Buffer, hash: string): C
 export function applyDelta(base: Buffer, delta: Buffer): Buffer {
   const parts: Buffer[] = []
   let length = 0
-  for (let at = 0; at < delta.length; ) {
+  for (let at = 0; at < delta.length;) {
     const instruction = readVarint(delta, at)
     at = instruction.end
     const count = Math.floor(instruction.value / 2)

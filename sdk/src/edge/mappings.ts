@@ -31,7 +31,7 @@ export function mappingsAt(
   }
   const endSegment = (): void => {
     const first = next
-    for (let place = sorted[next]; place && (place.lineNumber - line || place.columnNumber - (fields[0] ?? 0)) < 0; )
+    for (let place = sorted[next]; place && (place.lineNumber - line || place.columnNumber - (fields[0] ?? 0)) < 0;)
       place = sorted[++next]
     if (next > first && last.count > 0) write(last.line, last.fields, last.count)
     last.fields.set(fields)

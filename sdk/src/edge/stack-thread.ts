@@ -197,7 +197,7 @@ async function watch(load: Load, take: typeof capture, encode: typeof encodeOffe
     if (Atomics.load(beats, 0) === beat) misses++
     else [beat, beatAtMs, misses] = [Atomics.load(beats, 0), performance.now(), 0]
   }, limits.beatMs)
-  for (let answer: Omit<Offer, 'blockedMs'> | undefined; ; ) {
+  for (let answer: Omit<Offer, 'blockedMs'> | undefined; ;) {
     const route = routes[failures % routes.length]
     let pauseMs: number = limits.beatMs
     // Polls a keeper while the main thread is blocked. A response with an id requests a stack, which the next call

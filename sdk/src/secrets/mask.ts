@@ -217,7 +217,7 @@ export class Mask {
   #spansIn(text: string): Span[] {
     const spans: Span[] = []
     for (const form of this.#forms)
-      for (let at = text.indexOf(form); at >= 0; ) {
+      for (let at = text.indexOf(form); at >= 0;) {
         const span: Span = [at, at + form.length]
         const isSecret = form.length >= limits.secretPieceChars || !isInWord(text, span)
         if (isSecret) spans.push(span)
@@ -253,7 +253,7 @@ export function withFormer(before: readonly string[], given: readonly string[]):
 const stringsIn = (value: unknown): string[] => {
   const strings: string[] = []
   // A loop, because a value may be nested deeper than the stack.
-  for (const left = [value]; left.length > 0; ) {
+  for (const left = [value]; left.length > 0;) {
     const one = left.pop()
     if (typeof one === 'string') strings.push(one)
     else if (typeof one === 'object' && one !== null) for (const inner of Object.values(one)) left.push(inner)

@@ -67,7 +67,7 @@ export class Profiler {
       const bytes = pprof ?? pprofOf(profile)
       // Parts go one at a time, so that heartbeats never queue behind a whole profile.
       const pace = new Pace({ bytesMin: limits.profilePartBytesMin, bytesMax: limits.profilePartBytesMax })
-      for (let at = 0; at < bytes.length; ) {
+      for (let at = 0; at < bytes.length;) {
         const data = bytes.subarray(at, at + pace.bytes)
         at += data.length
         const sentMs = runtime.monotonicMs()

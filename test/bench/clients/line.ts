@@ -82,7 +82,7 @@ export class Line {
       this.#socket = socket
       this.#events.connected()
     })
-    socket.on('data', (chunk) => this.#events.data(chunk))
+    socket.on('data', (chunk: Buffer) => this.#events.data(chunk))
     socket.on('error', () => {})
     socket.once('close', () => {
       clearTimeout(late)

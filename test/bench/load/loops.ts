@@ -88,7 +88,7 @@ const prepareMs = 60_000
 
 /** A cluster that has just lost a leader may refuse a key; it is asked again. */
 async function make(client: BenchClient, key: string): Promise<void> {
-  for (const end = performance.now() + prepareMs; ; ) {
+  for (const end = performance.now() + prepareMs; ;) {
     try {
       return await client.create(key, value)
     } catch (error) {

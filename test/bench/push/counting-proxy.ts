@@ -75,7 +75,7 @@ class PushMeter {
   /** A frame with messages, or with the middle of one. */
   #data(payload: Buffer): number {
     let pushes = 0
-    for (let at = 0; at < payload.length; ) {
+    for (let at = 0; at < payload.length;) {
       if (this.#messageLeft === 0) {
         this.#messageLeft = MESSAGE_HEAD_BYTES + payload.readUInt32BE(at + 1)
         this.#isPush = this.#fields.includes((payload[at + MESSAGE_HEAD_BYTES] ?? 0) >> 3)

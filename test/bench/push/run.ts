@@ -174,7 +174,7 @@ async function publishAll(subject: Subject, fleet: Fleet, options: PushOptions, 
 /** Resident memory once it no longer grows. */
 async function settledMemory(pid: number): Promise<number> {
   let last = 0
-  for (let same = 0; same < 3; ) {
+  for (let same = 0; same < 3;) {
     await pause(400)
     const now = await residentBytes(pid)
     same = Math.abs(now - last) < 512 * 1024 ? same + 1 : 0

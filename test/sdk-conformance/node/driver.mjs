@@ -48,7 +48,7 @@ async function followKeys(changes) {
 }
 
 function burnSlice() {
-  for (const end = Date.now() + 20; Date.now() < end; );
+  for (const end = Date.now() + 20; Date.now() < end;);
 }
 
 const operations = {

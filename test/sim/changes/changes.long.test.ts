@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
-import { thriftyFlags } from '../../harness/node-flags.js'
+import { largeYoungGeneration } from '../../harness/node-flags.js'
 import { bundleProgram } from '../bundle.js'
 import { incidentKinds, type Scene, sceneOf, ways } from './scene.js'
 import { standIns } from './stand-ins/plugin.js'
@@ -24,8 +24,10 @@ const linesOf = (seeds: number[], ...flags: string[]): Promise<string[]> => twis
 
 const twistedLinesOf = (seeds: number[], ...flags: string[]): Promise<string[]> =>
   new Promise((resolve) => {
-    execFile(process.execPath, [...thriftyFlags, bundle, '--seed', seeds.join(), ...flags], (_error, stdout, stderr) =>
-      resolve(`${stdout}${stderr}`.split('\n').slice(0, seeds.length)),
+    execFile(
+      process.execPath,
+      [...largeYoungGeneration, bundle, '--seed', seeds.join(), ...flags],
+      (_error, stdout, stderr) => resolve(`${stdout}${stderr}`.split('\n').slice(0, seeds.length)),
     )
   })
 

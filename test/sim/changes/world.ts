@@ -158,7 +158,7 @@ export class ChangeWorld {
   async #outlast(judgement: Judgement): Promise<Judgement> {
     const site = this.#first
     await lateOutage(site, (ms) => this.#pass(ms))
-    for (const end = this.#time.now + FOLLOW_MS; !hasArrived(site) && this.#time.now < end; ) await this.#pass(LOOK_MS)
+    for (const end = this.#time.now + FOLLOW_MS; !hasArrived(site) && this.#time.now < end;) await this.#pass(LOOK_MS)
     const isLost = !site.isLive || site.running.some(({ hasChange }) => !hasChange)
     return isLost && !judgement.miss
       ? { ...judgement, miss: 'done, and an outage brought the old values back' }
@@ -206,7 +206,7 @@ export class ChangeWorld {
   /** Lets time pass until `isDone`, or the change is over, or it has halted. */
   async #follow(isDone: () => boolean): Promise<void> {
     const seen = new Set<string>()
-    for (let end = Number.POSITIVE_INFINITY; this.#time.now < end && !isDone() && !this.#isOver; ) {
+    for (let end = Number.POSITIVE_INFINITY; this.#time.now < end && !isDone() && !this.#isOver;) {
       await this.#pass(LOOK_MS)
       const rollouts = this.#sites.flatMap((site) => site.rollouts)
       const stage = `${this.#sites.map(({ tried }) => tried.size)} ${rollouts.map(({ state, step }) => state + step)} ${this.#sites.map(({ verdicts }) => verdicts.length)}`
@@ -223,12 +223,12 @@ export class ChangeWorld {
       isBad(scene)
         ? sites.some(({ harmed }) => harmed.size > 0)
         : sites.every(hasArrived) || outcomeOf(scene, sites, this.#command) === 'back'
-    for (const end = this.#time.now + FOLLOW_MS; this.#isOver && !isKnown() && this.#time.now < end; )
+    for (const end = this.#time.now + FOLLOW_MS; this.#isOver && !isKnown() && this.#time.now < end;)
       await this.#pass(LOOK_MS)
   }
 
   async #pass(ms: number): Promise<void> {
-    for (const end = this.#time.now + ms; this.#time.now < end; ) {
+    for (const end = this.#time.now + ms; this.#time.now < end;) {
       await this.#first.fleet.pass(Math.min(LOOK_MS, end - this.#time.now))
       for (const site of this.#sites) await site.fleet.awaited(site.look())
     }

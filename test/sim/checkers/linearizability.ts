@@ -73,7 +73,7 @@ export function checkPart<State, Op>(model: Model<State, Op>, calls: readonly Ca
   let steps = 0
   const opOf = ({ id }: Node): Op => (calls[id] as Call<Op>).op
   const isKnown = ({ id }: Node): boolean => (calls[id] as Call<Op>).returnedAt !== Number.POSITIVE_INFINITY
-  for (let node = head.after; missing > 0; ) {
+  for (let node = head.after; missing > 0;) {
     if (node?.match) {
       steps++
       const next = model.step(state, opOf(node))

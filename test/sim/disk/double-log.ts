@@ -77,7 +77,7 @@ export class DoubleLog {
     const fate = write ? this.#random.below(3) : 0
     if (!write || fate === 0) return
     const content = this.#bytes(write.number)
-    for (let from = 0; from < write.bytes.length; ) {
+    for (let from = 0; from < write.bytes.length;) {
       const to = Math.min(write.bytes.length, from + SECTOR - ((write.at + from) % SECTOR))
       if (fate === 1 || this.#random.below(2) === 0) content.set(write.bytes.subarray(from, to), write.at + from)
       from = to

@@ -97,7 +97,7 @@ class Fields {
   /** Adds the numbers of a repeated field, which may be packed. */
   addTo(numbers: number[]): void {
     if (!this.#isBytes) numbers.push(this.value)
-    else for (this.#at = this.begin; this.#at < this.end; ) numbers.push(this.#varint())
+    else for (this.#at = this.begin; this.#at < this.end;) numbers.push(this.#varint())
   }
 
   /** A message of single numbers, by their field numbers. */
@@ -140,7 +140,7 @@ export function decodePprof(zipped: Uint8Array): PprofFile {
   for (const number of [field.sampleType, field.sample, field.location, field.function, field.periodType])
     parts[number] = []
   // A message may refer to those after it, so they are read in a second pass.
-  for (const top = new Fields(bytes, 0, bytes.length); top.next(); )
+  for (const top = new Fields(bytes, 0, bytes.length); top.next();)
     if (top.number === field.string) strings.push(bytes.toString('utf8', top.begin, top.end))
     else if (top.number === field.comment) top.addTo(comments)
     else if (parts[top.number]) parts[top.number]?.push(top.inner())

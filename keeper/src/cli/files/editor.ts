@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, extname, join } from 'node:path'
-import spawn from 'cross-spawn'
+import { spawn } from 'cross-spawn'
 import { KeeperError } from '../../base/errors.js'
 import { platform } from '../../base/platform.js'
 

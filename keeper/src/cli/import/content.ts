@@ -18,9 +18,7 @@ export interface FileContent {
 
 /** How a value is imported: as a config file, as a scalar (`plain`) in its folder's file, or not at all (`unfit`). */
 export type Content =
-  | FileContent
-  | { readonly kind: 'plain'; readonly value: Json }
-  | { readonly kind: 'unfit'; readonly reason: string }
+  FileContent | { readonly kind: 'plain'; readonly value: Json } | { readonly kind: 'unfit'; readonly reason: string }
 
 /** Classifies a value. `extension` is the format that the source or the name declares; '' if unknown. */
 export function contentOf(bytes: Uint8Array, extension: string): Content {

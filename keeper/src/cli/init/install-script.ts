@@ -75,7 +75,7 @@ add_version() {
   mkdir "$draft"
   if [ $kind = archive ]; then unpack_archive; else unpack_package; fi
   "$draft/$top/bin/keeper" --version >/dev/null ||
-    fail "the command in $package does not run here: an archive needs glibc 2.28 and libstdc++, a package Node 20.19"
+    fail "the command in $package does not run here: an archive needs glibc 2.28, libstdc++ and libatomic, a package Node 26"
   sync -f "$draft" 2>/dev/null || sync
   mv "$draft/$top" "$folder"
 }`

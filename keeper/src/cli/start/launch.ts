@@ -6,9 +6,6 @@ import { loadProgram } from './bundle.js'
 import { commandNameOf } from './command-name.js'
 import { tuneHeap } from './heap.js'
 
-/** Node has `execve` from version 22.15. */
-const { execve } = process as { execve?: (file: string, argv: readonly string[], env: NodeJS.ProcessEnv) => never }
-
 /** A command that goes on, such as `serve`, has run its start-up code after this time. */
 const STARTED_AFTER_MS = 5_000
 
@@ -44,7 +41,7 @@ async function runBundle(args: readonly string[]): Promise<number> {
 async function relaunch(flags: readonly string[]): Promise<number> {
   const argv = [process.execPath, ...process.execArgv, ...flags, ...process.argv.slice(1)]
   const env = { ...process.env, KEEPER_LAUNCHER_PID: String(process.pid) }
-  if (platform.hasExec) execve?.(process.execPath, argv, env)
+  if (platform.hasExec) process.execve?.(process.execPath, argv, env)
   const { Child } = await import('../exec/child.js')
   const child = await Child.start(argv, { env, log: console.error })
   followShell(() => child.signal('SIGTERM'))

@@ -74,7 +74,7 @@ export class Source {
     const copy: Copy = { nodes: [], ephemerals: [], hidden: [], bytes: 0, ...(await this.#settings()) }
     const progress = (): string => `${copy.nodes.length} nodes read`
     for (const path of ancestorsOf(root).slice(1)) await this.#addNode(copy, path)
-    for (let level = [root]; level.length > 0; )
+    for (let level = [root]; level.length > 0;)
       level = await this.#each(level, progress, async (path) => {
         const children = (await this.#addNode(copy, path))?.children ? await this.#children(path) : []
         return children.filter((child) => isInSubtree(child, this.#subtree) && !this.#prefix.isReserved(child))
@@ -99,7 +99,7 @@ export class Source {
   async writtenAfter(root: string, zxid: number): Promise<string[]> {
     const written: string[] = []
     const progress = (): string => `looking for late writes below ${root}`
-    for (let level = [root]; level.length > 0; )
+    for (let level = [root]; level.length > 0;)
       level = await this.#each(level, progress, async (path) => {
         const stat = await this.stat(path)
         if (stat && stat.mzxid > zxid) written.push(path)

@@ -50,8 +50,7 @@ export function runConfigTests(files: readonly SourceFile[], tree: SourceTree, o
 
 /** The value that a process gets, or the errors that `expectError` can name. */
 type Outcome =
-  | { readonly value: Json }
-  | { readonly errors: readonly { readonly rule: string; readonly pointer: string }[] }
+  { readonly value: Json } | { readonly errors: readonly { readonly rule: string; readonly pointer: string }[] }
 
 class TestRunner {
   readonly #schemas = new SchemaCompiler()

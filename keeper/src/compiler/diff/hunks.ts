@@ -36,7 +36,7 @@ export function hunksOf(blocks: readonly Block[], afterLength: number, context: 
 export function linesOf(text: string): string[] {
   const lineBreak = text.includes('\n') ? '\n' : '\r'
   const lines: string[] = []
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     const end = text.indexOf(lineBreak, start) + 1 || text.length
     lines.push(text.slice(start, end))
     start = end

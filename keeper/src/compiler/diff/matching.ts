@@ -200,7 +200,7 @@ function anchors(old: readonly number[], fresh: readonly number[], idCount: numb
     // Both sides have every line, so two occurrences are one on each side.
     if (counts[id] !== 2) continue
     let low = 0
-    for (let high = ends.length; low < high; ) {
+    for (let high = ends.length; low < high;) {
       const middle = (low + high) >> 1
       if (placeOf(ends[middle] as number) < placeOf(at)) low = middle + 1
       else high = middle

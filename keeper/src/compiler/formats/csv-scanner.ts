@@ -44,7 +44,7 @@ export class CsvScanner {
   #quoted(): string {
     const start = this.#at
     const parts: string[] = []
-    for (let from = start + 1; ; ) {
+    for (let from = start + 1; ;) {
       const end = this.#text.indexOf('"', from)
       if (end < 0) {
         this.#error(start, 'unfinished cell: the closing quote is missing')

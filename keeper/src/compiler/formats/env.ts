@@ -17,7 +17,7 @@ const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
  */
 export function parseEnv(text: string, onPlace?: OnPlace): Parsed {
   const tree = new TextTree(onPlace)
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const blank = matchAt(restOfLine, text, at)
     at = blank ? at + Math.max(1, blank.length) : readLine(text, at, tree)
   }

@@ -15,14 +15,20 @@ class FolderEvents extends FSWatcher {
     // Only a persistent watcher handles the error that Windows raises for a deleted folder.
     super({ persistent: true, atomic: false, followSymlinks: false, ignored: (path) => resolve(path) !== folder })
     // CHOKIDAR_USEPOLLING overrides the constructor's options, and a polled folder does not report writes to its files.
-    this.options = { ...this.options, usePolling: false }
+    const backendCapabilities = {
+      kind: 'native-per-directory',
+      polling: false,
+      recursive: false,
+      perDirectory: true,
+    } as const
+    this.options = { ...this.options, usePolling: false, backendCapabilities }
   }
 
   /**
    * Disables chokidar's directory listing, because it stats every entry after each event, even the ignored ones.
    * No option turns it off.
    */
-  override _readdirp(): undefined {
+  override createScanStream(): undefined {
     return undefined
   }
 }

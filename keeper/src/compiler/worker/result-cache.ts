@@ -87,7 +87,7 @@ export class ResultCache {
     if (!stats.isFile() || stats.size > limits.compileCacheBytes) return
     const bytes = await readFile(this.#file)
     if (!bytes.subarray(0, firstLine.length).equals(firstLine)) return
-    for (let at = firstLine.length; at + headBytes <= bytes.length; ) {
+    for (let at = firstLine.length; at + headBytes <= bytes.length;) {
       const end = at + headBytes + bytes.readUInt32LE(at + slotBytes)
       if (end > bytes.length) return
       // A copy, because a view would keep the whole file in memory.

@@ -74,7 +74,7 @@ export class CompileThread {
       })
     })
     // Without a listener an error between two compiles would end the process; `exit` follows it.
-    this.#worker.on('error', (error) => {
+    this.#worker.on('error', (error: Error) => {
       this.#failure = error
     })
   }

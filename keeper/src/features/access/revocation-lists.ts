@@ -71,7 +71,7 @@ function revokedBy(list: Buffer): string[] {
   while (TIMES.includes(fields.peek())) take(fields, fields.peek() ?? 0)
   if (fields.peek() !== SEQUENCE) return []
   const ids: string[] = []
-  for (const entries = enter(fields); entries.remain > 0; ) ids.push(idOf(issuer, take(enter(entries), INTEGER)))
+  for (const entries = enter(fields); entries.remain > 0;) ids.push(idOf(issuer, take(enter(entries), INTEGER)))
   return ids
 }
 

@@ -100,7 +100,7 @@ export class DataRoute implements Route {
     const { clock, access } = this.#platform
     const { request, query, rights, signal } = exchange
     const end = clock.monotonic() + readWait(query.wait ?? null)
-    for (let overview = await this.#overview(exchange, view.depth); ; ) {
+    for (let overview = await this.#overview(exchange, view.depth); ;) {
       const body = jsonOf({
         summary: summaryOf(overview, this.#loginOf(rights), access.isEnforced),
         ...view.of(overview, query),

@@ -142,7 +142,7 @@ export class Hiding implements Controller {
     const isExported = (address: string): boolean => registry.isExported(role, address)
     const isShared = (address: string): boolean =>
       presence.list(role).some((one) => one.state === 'active' && plainAddresses(one).includes(address))
-    for (let left = plainAddresses(identity).filter(isExported); left.length > 0; ) {
+    for (let left = plainAddresses(identity).filter(isExported); left.length > 0;) {
       await delay(clock, limits.hiddenAskPauseMs, signal)
       left = left.filter((address) => isExported(address) && !isShared(address))
     }

@@ -27,8 +27,7 @@ import type { Choice, Spread } from './spread.js'
  * undefined if there is no reason to show. `failedOn` records the hosts on which it has kept failing.
  */
 export type Relocation =
-  | ({ readonly why: string } & Pick<PlacementRecord, 'movesTo' | 'failedOn'>)
-  | { readonly wait: string | undefined }
+  ({ readonly why: string } & Pick<PlacementRecord, 'movesTo' | 'failedOn'>) | { readonly wait: string | undefined }
 
 /** Returns the settings of a program that a host may be unable to satisfy. */
 const needsOf = ({ user, artefact, ports, data }: Program): unknown[] => [user, artefact, ports, data]

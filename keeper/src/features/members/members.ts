@@ -134,7 +134,7 @@ export class Members {
       () => true,
       () => true,
     )
-    for (let hasLeaderChanged = false; ; ) {
+    for (let hasLeaderChanged = false; ;) {
       if (await Promise.race([settled, this.#retryPause()])) return
       // Throw only one pause after the change, so that a response in flight can still arrive.
       if (hasLeaderChanged) throw new KeeperError('E_NOT_LEADER', 'another member leads')

@@ -220,7 +220,7 @@ interface JoinOptions {
 async function askToJoin(options: JoinOptions, request: JoinRequest): Promise<JoinAnswer> {
   const { address, clock, logger, signal } = options
   const until = clock.monotonic() + limits.memberJoinTimeoutMs
-  for (let loggedCode = ''; ; ) {
+  for (let loggedCode = ''; ;) {
     if (signal?.aborted) throw new KeeperError('E_STOPPED', 'stopped while it was discovering its cluster')
     try {
       return (await askAddress(options, topic, request)) as unknown as JoinAnswer

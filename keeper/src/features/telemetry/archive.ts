@@ -167,7 +167,7 @@ export class Archive {
         bytesMax: limits.profileBatchBytesMax,
         nearMs: limits.nearKeepersMs,
       })
-      for (let at = 0; at < profiles.length; ) {
+      for (let at = 0; at < profiles.length;) {
         const batch = batchOf(profiles, at, pace.bytes)
         at += batch.length
         const askedMs = clock.monotonic()

@@ -84,7 +84,7 @@ async function streamEvents(
         : await startOfLastShown(store, namespace, request.last, (one) => shown(one).length > 0)
   let oldest = oldestEvent(store, namespace)
   for (;;) {
-    for (let records = eventsAfter(store, namespace, after); records.length > 0; ) {
+    for (let records = eventsAfter(store, namespace, after); records.length > 0;) {
       after = records.at(-1)?.revision ?? after
       sink.send({
         events: records.flatMap(shown),

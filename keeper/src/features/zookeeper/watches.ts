@@ -111,7 +111,7 @@ export class Watches {
       if (fired & ONE_SHOT) this.remove(watcher, path, fired & ONE_SHOT)
       if (fired & ONE_SHOT || (fired !== 0 && watcher.maySee(event))) notified.add(watcher)
     }
-    for (let above = path; checksAncestors && above !== '/'; ) {
+    for (let above = path; checksAncestors && above !== '/';) {
       above = parentOf(above)
       for (const watcher of this.#recursive.get(above) ?? []) if (watcher.maySee(event)) notified.add(watcher)
     }

@@ -54,7 +54,7 @@ export async function putBlobs(
 ): Promise<void> {
   const small = blobs.filter(isSmall)
   const smallPace = newPace()
-  for (let at = 0; at < small.length; ) {
+  for (let at = 0; at < small.length;) {
     const batch = smallBatch(small, at, smallPace)
     at += batch.length
     const tookMs = await putTogether(proposer, principal, batch)

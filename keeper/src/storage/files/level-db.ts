@@ -207,7 +207,7 @@ async function* records(iterator: Fetching, folder: string): AsyncGenerator<{ ke
     return fetching
   }
   try {
-    for (let next = ahead(); ; ) {
+    for (let next = ahead(); ;) {
       const fetched = await next
       if (fetched.length === 0) return
       next = ahead()

@@ -29,7 +29,7 @@ export function liveTables(manifest: Buffer): Set<number> {
 /** Yields the log's records, ignoring a last one that a crash truncated. */
 function* logRecords(log: Buffer): Generator<Buffer> {
   let parts: Buffer[] = []
-  for (let at = 0; at + LOG_HEAD_BYTES <= log.length; ) {
+  for (let at = 0; at + LOG_HEAD_BYTES <= log.length;) {
     const leftInBlock = LOG_BLOCK_BYTES - (at % LOG_BLOCK_BYTES)
     // A header is a checksum (4 bytes), the length (2) and the type (1). Type 0 marks padding up to the block's end.
     const [length, type] = [log.readUInt16LE(at + 4), log.readUInt8(at + 6)]

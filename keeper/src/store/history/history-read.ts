@@ -168,7 +168,7 @@ async function versionsAt(
 ): Promise<KeyValue[]> {
   const found: KeyValue[] = []
   const versionBefore = versionReader(past, reader)
-  for (let left = changes; left.length > 0; ) {
+  for (let left = changes; left.length > 0;) {
     const further: Change[] = []
     // Sort by revision, so that changes in the same chunk are read together.
     for (const change of left.toSorted((one, other) => one.revision - other.revision)) {
@@ -265,7 +265,7 @@ export async function* eventsSince(
 ): AsyncGenerator<readonly Event[]> {
   const to = past().keyspace.revision
   // Revision 1 is the empty store, so the first events are at revision 2.
-  for (let next = Math.max(from, 2); next <= to; ) {
+  for (let next = Math.max(from, 2); next <= to;) {
     if (next < past().keyspace.compacted) throw missing(past().keyspace, next)
     const here = past().history.record(next)
     for (const record of here ? [here] : await readRecords(past, reader, next, to)) {

@@ -126,7 +126,7 @@ export class History {
       this.#indexed = this.diskRevision
       this.#indexedParts = 0
     }
-    for (let made = 0; made < most && this.#indexed < this.#next - 1; ) {
+    for (let made = 0; made < most && this.#indexed < this.#next - 1;) {
       const revision = this.#indexed + 1
       const records = this.parts(revision) ?? [this.record(revision)]
       const record = records[this.#indexedParts]

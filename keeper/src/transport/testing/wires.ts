@@ -54,7 +54,7 @@ export class Wire {
         socket.on('error', () => {})
         socket.on('close', () => this.#end(near, far))
       }
-      near.on('data', (chunk) => (this.breaks(chunk) ? this.#end(near, far) : far.write(chunk)))
+      near.on('data', (chunk: Buffer) => (this.breaks(chunk) ? this.#end(near, far) : far.write(chunk)))
       far.on('data', (chunk) => near.write(chunk))
       return undefined
     })

@@ -79,7 +79,7 @@ export function Timeline({ name, query, data: { summary } }: ViewProps<'summary'
   }
   const { data, error } = useEvents(filter, summary.lastEvent)
   // New events are held back while the user reads the list, so that it does not move. `shown` keeps the old list.
-  const shown = useRef<{ lines: EventPage | undefined; search: string }>()
+  const shown = useRef<{ lines: EventPage | undefined; search: string } | undefined>(undefined)
   // Forces a render after `showWaiting` has reset `shown`.
   const [, setClicks] = useState(0)
   const search = searchOf(filter)

@@ -17,7 +17,7 @@ export class LockUsers {
     const { random, holds, fleet } = stage
     if (this.#waiting.has(service)) return
     this.#waiting.add(service)
-    for (let isLast = false; !isLast; ) {
+    for (let isLast = false; !isLast;) {
       await service.sleep(stage.isHarmed ? random.below(500) : 10)
       const lock = await keeper.lock('jobs').catch((error: Error) => service.note(`gets no lock: ${error.message}`))
       if (!lock) await service.sleep(500)
