@@ -69,6 +69,6 @@ describeReleases((_release, built) => {
     await site.restartAsNew('n1')
     await expect.poll(heldBack, eventually).toMatchObject(all)
     await publish('two')
-    await expect.poll(check, eventually).toMatchObject({ code: 0 })
+    await expect.poll(() => check(), eventually).toMatchObject({ code: 0 })
   })
 })

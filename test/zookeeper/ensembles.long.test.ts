@@ -149,7 +149,7 @@ test.runIf(zooKeeperVersion())(
     expect(await kazoo(from)).toBe("['database', 'push', 'zookeeper'] b'push' /push/n-0000000001")
 
     const findings = async (endpoint) => JSON.parse(await run([...dryRun, '--output', 'json'], endpoint)).findings
-    await expect.poll(findings).toMatchObject([
+    await expect.poll(() => findings()).toMatchObject([
       { kind: 'no-port', text: expect.stringContaining('n3 would not serve it') },
       {
         kind: 'max-timeout',

@@ -60,7 +60,7 @@ test('a crash loop is one line, and the filters find an ended process with its c
   await expect.poll(() => follower.lines).toHaveLength(1)
   await crash(4)
   await crash(5)
-  await expect.poll(events).toContain('exited 5 times')
+  await expect.poll(() => events()).toContain('exited 5 times')
   await publish('push/room', 3)
   await expect.poll(() => follower.lines.join('\n')).toMatch(/^.*3 times.*\n.*5 times.*\n.*published.*$/)
 })
