@@ -146,7 +146,8 @@ async function confirm({ client, output }: Context, header: SnapshotHeader): Pro
   const failure = await client
     .call('snapshots', 'Confirm', { clusterId, storeEpoch, wallMs: Math.floor(wallMs) })
     .then((answer) => answer.failure, asKeeperError)
-  if (failure)
+  // A cluster with a keeper of 0.12.0 or older records no backups, and misses none.
+  if (failure && failure.code !== 'E_UNSUPPORTED')
     output.error(`the file is whole, but the cluster may not have recorded it as a backup: ${failure.message}`)
   return !failure
 }
