@@ -88,7 +88,7 @@ export const SignalRelay = {
 }
 
 /** `cross-spawn` */
-export default function spawn(command: string, args: readonly string[]): EventEmitter {
+export function spawn(command: string, args: readonly string[]): EventEmitter {
   const { clock } = present.caller()
   const child = new EventEmitter()
   const service = system().spawn([command, ...args])
