@@ -64,6 +64,9 @@ describeReleases((_release, built) => {
     const { cluster } = site.deployment
     const [first, , last] = cluster.endpoints
     await putAt(first, 'before', 'kept')
+    // Only the stored version of a member tells it from one of the previous release.
+    const versions = async () => (await site.run('member list')).match(/ 0\.\d+\.0\b/g)
+    await expect.poll(versions, eventually).toHaveLength(3)
     await Promise.all(['n1', 'n2'].map((name) => site.restartAsNew(name, 'SIGKILL')))
     await putAt(first, 'meanwhile', 'written')
     await expect.poll(() => cluster.process('n1').errorOutput, eventually).toMatch(/upgrade n3 to /)
