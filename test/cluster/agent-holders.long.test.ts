@@ -45,22 +45,28 @@ async function scene(onTestFinished, role = {}, program = undefined) {
 
 describe.concurrent('a holder without the SDK', { timeout }, () => {
   // An agent must be back within the TTL, so no other cluster starts beside it.
-  test.sequential('keeps its slot and gets no signal while its agent restarts, and can then be stopped', async (context) => {
-    const { site, holder, workers, events, outlivesTtl } = await scene(context.onTestFinished)
-    const file = join(site.folder, holder.host, `processes/shop,single,${holder.name}/slot`)
-    const deadlines = () => Math.floor(Number.parseInt(readFileSync(file, 'utf8'), 10) / 100)
-    for (const by of ['SIGTERM', 'SIGKILL'] as const) {
-      await site.killAgent(holder.host, by)
-      const before = deadlines()
-      await site.startAgent(holder.host)
-      await until('a confirmed heartbeat', () => deadlines() > before, 30_000)
-    }
-    await outlivesTtl()
-    await site.keeper('stop', holder.name)
-    await until('the next holder', () => workers().length === 2, 30_000)
-    expect(events()).toBe(`signal ${workers()[0]}\n`)
-    expect(site.scripts('guard', holder.name)).toEqual([])
-  })
+  const alone = { concurrent: false }
+
+  test(
+    'keeps its slot and gets no signal while its agent restarts, and can then be stopped',
+    alone,
+    async (context) => {
+      const { site, holder, workers, events, outlivesTtl } = await scene(context.onTestFinished)
+      const file = join(site.folder, holder.host, `processes/shop,single,${holder.name}/slot`)
+      const deadlines = () => Math.floor(Number.parseInt(readFileSync(file, 'utf8'), 10) / 100)
+      for (const by of ['SIGTERM', 'SIGKILL'] as const) {
+        await site.killAgent(holder.host, by)
+        const before = deadlines()
+        await site.startAgent(holder.host)
+        await until('a confirmed heartbeat', () => deadlines() > before, 30_000)
+      }
+      await outlivesTtl()
+      await site.keeper('stop', holder.name)
+      await until('the next holder', () => workers().length === 2, 30_000)
+      expect(events()).toBe(`signal ${workers()[0]}\n`)
+      expect(site.scripts('guard', holder.name)).toEqual([])
+    },
+  )
 
   test.for(['SIGKILL', 'SIGSTOP'] as const)(
     'ends before the next one starts when its agent gets %s',
@@ -85,8 +91,9 @@ describe.concurrent('a holder without the SDK', { timeout }, () => {
     await until('the end of the first', () => !exists(workers()[0]), 30_000)
   })
 
-  test.sequential.runIf(isInClone(newestRelease))(
+  test.runIf(isInClone(newestRelease))(
     `keeps its slot while its agent is upgraded from ${newestRelease.version}`,
+    alone,
     async ({ onTestFinished }) => {
       const { program } = await buildRelease(newestRelease)
       const { site, holder, outlivesTtl } = await scene(onTestFinished, {}, program)

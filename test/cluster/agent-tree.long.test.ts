@@ -85,7 +85,7 @@ describe.concurrent('a stop', () => {
     const web = await run('wrapped', { command: wrapped }, { stop: '10m' })
     await web.logs('serves')
     const stopped = site.keeper('stop', 'wrapped-0')
-    await web.until(({ reason }) => /waits for pid \d+ \(\w+\) to end/.test(reason))
+    await web.until(({ reason }) => /waits for pid \d+ \([\w-]+\) to end/.test(reason))
     await site.killAgent('wrapped', 'SIGTERM')
     await site.startAgent('wrapped')
     await rm(busy)

@@ -149,15 +149,17 @@ test.runIf(zooKeeperVersion())(
     expect(await kazoo(from)).toBe("['database', 'push', 'zookeeper'] b'push' /push/n-0000000001")
 
     const findings = async (endpoint) => JSON.parse(await run([...dryRun, '--output', 'json'], endpoint)).findings
-    await expect.poll(() => findings()).toMatchObject([
-      { kind: 'no-port', text: expect.stringContaining('n3 would not serve it') },
-      {
-        kind: 'max-timeout',
-        text: expect.stringMatching(/up to 90s, and n2 only 40s; .* --zookeeper-max-timeout 90s/),
-      },
-      { kind: 'min-timeout', text: expect.stringContaining('6s in the source, and 4s on Keeper') },
-      { kind: 'max-request', text: expect.stringContaining('1048575 bytes of n2') },
-    ])
+    await expect
+      .poll(() => findings())
+      .toMatchObject([
+        { kind: 'no-port', text: expect.stringContaining('n3 would not serve it') },
+        {
+          kind: 'max-timeout',
+          text: expect.stringMatching(/up to 90s, and n2 only 40s; .* --zookeeper-max-timeout 90s/),
+        },
+        { kind: 'min-timeout', text: expect.stringContaining('6s in the source, and 4s on Keeper') },
+        { kind: 'max-request', text: expect.stringContaining('1048575 bytes of n2') },
+      ])
     await keepers.kill('n2', 'SIGKILL')
     await keepers.leader()
     expect((await findings()).map(({ kind }) => kind)).toEqual(['no-port', 'limits-unknown', 'min-timeout'])
