@@ -17,7 +17,7 @@ kind, path, forks, size = sys.argv[1], sys.argv[2], int(sys.argv[3]), ${SIZE}
 if kind in ('heap', 'shared'):
     pages = mmap.mmap(-1, size, mmap.MAP_PRIVATE if kind == 'heap' else mmap.MAP_SHARED)
 else:
-    file = os.memfd_create('pages') if kind == 'tmpfs' else os.open(path, os.O_RDWR | os.O_CREAT)
+    file = os.open('/dev/shm', os.O_RDWR | os.O_TMPFILE) if kind == 'tmpfs' else os.open(path, os.O_RDWR | os.O_CREAT)
     os.ftruncate(file, size)
     pages = mmap.mmap(file, size, mmap.MAP_PRIVATE if kind == 'private file' else mmap.MAP_SHARED)
 for at in range(0, size, 4096): pages[at] = 1
