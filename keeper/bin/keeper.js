@@ -1,8 +1,15 @@
 #!/usr/bin/env node
 // This folder is CommonJS, because Node starts it faster than an ES module.
-const { launch } = require('../dist/bundles/launch.cjs')
 
 const LINGER_MS = 500
+/** An older Node lacks functions that the command calls, and would fail only when it reaches one. */
+const OLDEST_NODE = 24
+
+if (Number.parseInt(process.versions.node, 10) < OLDEST_NODE) {
+  process.stderr.write(`keeper: this is Node ${process.versions.node}: install Node 26, or use the archive for hosts\n`)
+  process.exit(1)
+}
+const { launch } = require('../dist/bundles/launch.cjs')
 
 // A command that runs out of work before it returns has failed.
 process.once('beforeExit', () => {

@@ -78,8 +78,8 @@ export class SystemdHosts {
     this.#createDisk(host)
     linkTools(tools, this.pathOn(host, '/local/sbin'))
     // A character device 0:0 hides a file of an overlay.
-    if (!hasNode)
-      for (const name of nodePrograms) run('mknod', join(this.#diskOf(host), 'usr-changes/bin', name), 'c', '0', '0')
+    if (hasNode) fs.copyFileSync(process.execPath, join(this.#diskOf(host), 'usr-changes/bin/node'))
+    else for (const name of nodePrograms) run('mknod', join(this.#diskOf(host), 'usr-changes/bin', name), 'c', '0', '0')
     await this.#boot(host)
   }
 

@@ -17,7 +17,7 @@ const module = JSON.stringify(new URL('../../sdk/dist/edge/host-lock.js', import
 /** A program that takes the lock `name`, and prints whether it got it. */
 const current = `import(${module}).then((sdk) => sdk.takeHostLock(name)).then((lock) => tell(lock !== undefined))`
 
-describe.runIf(process.platform === 'linux')('the lock of an instance name, a port or the folder of an agent', () => {
+describe.runIf(process.platform === 'linux')('other versions of Node', () => {
   let folder: string
 
   beforeAll(async () => {
@@ -43,7 +43,15 @@ describe.runIf(process.platform === 'linux')('the lock of an instance name, a po
     return got
   }
 
-  test.each(pairs)('held on Node %i is refused on Node %i', async (first, second) => {
+  test.each([20, 22])('the command refuses Node %i, and names the way out', async (version) => {
+    const program = join(import.meta.dirname, '../../keeper/bin/keeper.js')
+    await expect(run(join(folder, `node${version}`), [program, '--version'])).rejects.toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('install Node 26'),
+    })
+  })
+
+  test.each(pairs)('a lock of the host that is held on Node %i is refused on Node %i', async (first, second) => {
     expect(await holders([first, current], [second, current])).toEqual([true, false])
   })
 })

@@ -56,7 +56,7 @@ const table = {
   shells: { packages: ['fish', 'zsh'] },
   solrAndHbase: { packages: ['maven'], prepare: `${interopCommands.solrAndHbase} --set-up` },
   ssh: { packages: ['openssh-client'] },
-  systemd: { packages: ['dbus', 'systemd'] },
+  systemd: { packages: ['dbus', 'libatomic1', 'systemd'] },
   toolSets: { packages: ['busybox', 'rust-coreutils'] },
   zookeeper: { packages: ['libcurator-discovery-java', 'libcurator-recipes-java', 'python3-kazoo', 'zookeeper'] },
 } satisfies Record<string, Provision>
