@@ -25,7 +25,7 @@ each('a callback runs once at a time, and then gets the newest value', async ({ 
   const slow = await room.next('update')
   await scene.publish({ room: { n: 3 } })
   const newest = await scene.publish({ room: { n: 4 } })
-  await expect.poll(read, eventually).toMatchObject({ value: { n: 4 } })
+  await expect.poll(() => read(), eventually).toMatchObject({ value: { n: 4 } })
   await slow.cancelled()
   expect(room.callbacks).toEqual(['update'])
   room.blocking.clear()
@@ -151,9 +151,9 @@ each('a large value arrives whole, and so does a small change of it', async ({ s
 each('a removed config keeps its value until it returns', async ({ scene, sdk, expect }) => {
   const { read } = await watching(scene, sdk, { common: { n: 0 }, room: { n: 1 } })
   await scene.publish({ room: undefined })
-  await expect.poll(read, eventually).toMatchObject({ value: { n: 1 }, removed: true })
+  await expect.poll(() => read(), eventually).toMatchObject({ value: { n: 1 }, removed: true })
   await scene.publish({ room: { n: 2 } })
-  await expect.poll(read, eventually).toMatchObject({ value: { n: 2 }, removed: false })
+  await expect.poll(() => read(), eventually).toMatchObject({ value: { n: 2 }, removed: false })
 })
 
 timed.each('a config without a first value fails with the cause', async ({ scene, sdk, expect }) => {
