@@ -63,7 +63,7 @@ export const reads: readonly Mutant[] = [
     patches: [
       {
         file: 'keeper/src/store/history/history-read.ts',
-        find: 'for (let next = Math.max(from, 2); next <= to; ) {',
+        find: 'for (let next = Math.max(from, 2); next <= to;) {',
         replace: 'for (let next = Math.max(from, 2); next < to; ) {',
       },
     ],
