@@ -53,7 +53,7 @@ export function pythonWith(...packages: string[]): Promise<string> {
 
 /** Gives a `java` command with the jars of a profile of pom.xml, and with these classes of `java/`. */
 export async function javaWith(profile: string, ...classes: string[]): Promise<Argv> {
-  const jdk = 'a JDK 11 or later (Debian: default-jdk-headless)'
+  const jdk = 'a JDK (Debian: default-jdk-headless)'
   await tool(jdk, ['java', '-version'])
   const pom = source('java/pom.xml')
   const maven = ['mvn', '-B', '-q', '-f', pom, '-P', profile, 'dependency:copy-dependencies'] as const

@@ -54,6 +54,13 @@
           <groupId>org.apache.solr</groupId>
           <artifactId>solr-core</artifactId>
           <version>9.10.1</version>
+          <!-- With two loggers the order of the jars would choose one. -->
+          <exclusions>
+            <exclusion>
+              <groupId>org.apache.logging.log4j</groupId>
+              <artifactId>log4j-slf4j2-impl</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
         <dependency>
           <groupId>org.eclipse.jetty</groupId>
@@ -71,7 +78,7 @@
         <dependency>
           <groupId>org.apache.hbase</groupId>
           <artifactId>hbase-server</artifactId>
-          <version>2.6.4-hadoop3</version>
+          <version>2.6.5-hadoop3</version>
           <!-- With two loggers the order of the jars would choose one. -->
           <exclusions>
             <exclusion>
