@@ -28,8 +28,7 @@ interface Pair {
 async function timed(command: string, endpoint: string, program?: string): Promise<Times> {
   const beganMs = performance.now()
   const beganCpuSeconds = ownCpuSeconds()
-  // With this variable Node 20 parses all root certificates at its start, which would hide the command.
-  const env = { KEEPER_ENDPOINTS: endpoint, NODE_EXTRA_CA_CERTS: '' }
+  const env = { KEEPER_ENDPOINTS: endpoint }
   const { code, stderr } = await keeperProcess(command.split(' '), env, program)
   if (code !== 0) throw new Error(`keeper ${command} ended with ${code}: ${stderr}`)
   return { wallMs: performance.now() - beganMs, cpuMs: (ownCpuSeconds() - beganCpuSeconds) * 1_000 }

@@ -23,11 +23,7 @@ function serviceAt({ cluster, env, tokens }: TestSite, at: number): ServiceProce
 /** Throws if the command fails. */
 async function timed({ file }: World, site: string): Promise<number> {
   const beganMs = performance.now()
-  // With this variable Node 20 parses all root certificates at its start, which would hide the command.
-  const { code, stdout, stderr } = await keeperProcess(['status', '--site', site], {
-    KEEPER_SITES: file,
-    NODE_EXTRA_CA_CERTS: '',
-  })
+  const { code, stdout, stderr } = await keeperProcess(['status', '--site', site], { KEEPER_SITES: file })
   if (code !== 0) throw new Error(`keeper status ended with ${code}: ${stdout}${stderr}`)
   return performance.now() - beganMs
 }

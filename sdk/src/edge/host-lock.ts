@@ -20,7 +20,7 @@ const addressBytes = 108
 
 /** Takes the lock `name`. Resolves with undefined if it is held, and rejects if the system forbids the socket. */
 export function takeHostLock(name: string, on: Platform = platform): Promise<HostLock | undefined> {
-  // Node 20 pads an abstract address with zeros and later versions do not, so all versions share only a padded one.
+  // Node 20 pads an abstract address with zeros and later versions do not, so only a padded one is shared with an older release.
   if (on.sockets === 'abstract') return listen(`\0${name}`.padEnd(addressBytes, '\0'))
   return on.sockets === 'pipe' ? listen(`\\\\.\\pipe\\${name}`) : takeFile(join(tmpdir(), name))
 }

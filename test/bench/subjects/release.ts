@@ -20,7 +20,7 @@ export function releaseOf(option: string, name: string): Release {
   return release
 }
 
-/** The Node on which a release ran in production. Hosts get their own from 0.13.0 on. */
+/** A release with an archive runs on the Node of this tree's, so that a ratio compares only Keeper. */
 export const nodeOf = ({ lacksArchive }: Release): NodePin => (lacksArchive ? oldestNode : productionNode)
 
 export async function buildOf(release: Release): Promise<Build> {
