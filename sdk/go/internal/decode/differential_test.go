@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"net/netip"
 	"reflect"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -124,8 +125,10 @@ func TestWhatEncodingJSONDecodesKeepsItsValue(t *testing.T) {
 			}
 			switch {
 			case err == nil && reflect.DeepEqual(got.Interface(), want.Interface()):
-			case err != nil && strings.Contains(err.Error(), "the key fits the fields"):
+			case err != nil && strings.Contains(err.Error(), "the key fits the fields") && dropsAKey(document, typ):
 				ambiguous++
+			case err != nil && namesAnInnerFieldFirst(err):
+				ambiguous++ // Versions of encoding/json differ in which of the two wins.
 			case err == nil && strings.Contains(fmt.Sprint(warnings), "both set the field") && bytes.Count(document, []byte("[")) > 1:
 				ambiguous++ // Of two lists for one field, encoding/json mixes the items.
 			default:
@@ -136,4 +139,17 @@ func TestWhatEncodingJSONDecodesKeepsItsValue(t *testing.T) {
 	if filled < 500 || ambiguous > compared/50 {
 		t.Errorf("%d compared, %d of them not zero, %d ambiguous", compared, filled, ambiguous)
 	}
+}
+
+var twoFields = regexp.MustCompile(`the key fits the fields ([\pL.]+) and ([\pL.]+)`)
+
+func namesAnInnerFieldFirst(err error) bool {
+	names := twoFields.FindStringSubmatch(err.Error())
+	return names != nil && strings.Count(names[1], ".") > strings.Count(names[2], ".")
+}
+
+func dropsAKey(document []byte, t reflect.Type) bool {
+	strict := json.NewDecoder(bytes.NewReader(document))
+	strict.DisallowUnknownFields()
+	return strict.Decode(reflect.New(t).Interface()) != nil
 }
