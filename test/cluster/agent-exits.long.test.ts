@@ -7,14 +7,15 @@ import { until } from '../harness/keeper-process.js'
 import { scene } from './files-scene.js'
 
 test.concurrent('a crashing program that served and dies of a change does not clear it', async ({ expect }) => {
-  const { site, srv, base, change, crash, answer, eventually } = await scene(expect)
+  const { site, srv, base, change, crash, state, eventually } = await scene(expect)
   // A start with the change must fail too, or the next process would prove it.
   appendFileSync(srv('app.cjs'), "\nif (text === 'fatal') process.exit(3)")
   expect(await change({ text: 'one' }, { deploy: { ...base, signal: 'HUP' } })).toMatchObject({ code: 0 })
-  await crash()
-  await eventually(answer).toBe('one')
-  await crash()
-  await eventually(answer).toBe('one')
+  for (let crashes = 0; crashes < 2; crashes++) {
+    await crash()
+    // Its port answers before its agent has probed it. It has served once the keepers know that.
+    await site.until('shop/app', (one) => one.state === 'running' && one.pid === state().report.pid)
+  }
   const { code, text } = await change({ text: 'fatal' })
   expect([code, text]).toEqual([5, expect.stringContaining('exit code 3')])
   expect(text).not.toMatch(/not to blame|sick before|before the change: exit code 3/)

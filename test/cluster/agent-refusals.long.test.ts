@@ -57,6 +57,33 @@ const both = `import { Keeper } from '@keeper/sdk'
   if (text === 'deadly') process.exit(1)
   keeper.run({ start() { http.createServer((_, answer) => answer.end(text)).listen(process.env.KEEPER_PORT_HTTP, '127.0.0.1') } })`
 
+/** HAProxy in front of one instance. */
+async function haproxyScene(expect) {
+  const all = await scene(expect)
+  const { site, port, change } = all
+  const api = `require('http').createServer((_, answer) => answer.end('api')).listen(process.env.KEEPER_PORT_HTTP, '127.0.0.1')`
+  await site.apply({
+    api: { deploy: { command: ['node', '-e', api], ports: { http: await freePort() }, up: 'http/' } },
+  })
+  await site.until('shop/api')
+  const conf = (more = '') => ({
+    conf: `global\n maxconn 50\ndefaults\n mode http\n timeout client 5s\n timeout server 5s\n timeout connect 5s
+listen shop\n bind 127.0.0.1:${port}\n monitor-uri /healthz
+ {{#instances shop/api}}\n server {{name}} {{addresses.http}}\n {{/instances}}\n${more}`,
+  })
+  const deploy = {
+    command: ['/usr/sbin/haproxy', '-W', '-db', '-L', 'me', '-f', 'lb.cfg'],
+    env: { SITE: 'east' },
+    check: ['/usr/sbin/haproxy', '-c', '-q', '-L', 'me', '-f', '{file}'],
+    render: { 'shop/app#/conf': 'lb.cfg' },
+    ports: { http: port },
+    up: 'http/healthz',
+    signal: 'USR2',
+  }
+  expect(await change(conf(), { deploy })).toMatchObject({ code: 0 })
+  return { ...all, conf, request: () => ask(port) }
+}
+
 describe.concurrent('after a refusal', () => {
   test('nginx keeps its include and its certificate through a kill and a restore', async ({ expect }) => {
     const { site, srv, port, change, publish, ledger, eventually, state, restore } = await scene(expect)
@@ -118,44 +145,35 @@ describe.concurrent('after a refusal', () => {
     expect(existsSync(`${site.folder}/h1/processes/shop,app,app-0/stage`)).toBe(false)
   })
 
-  test('HAProxy starts with its list while no keeper answers, and keeps it through a restore', async ({ expect }) => {
-    const { site, srv, port, change, ledger, eventually, state, restore } = await scene(expect)
-    const api = `require('http').createServer((_, answer) => answer.end('api')).listen(process.env.KEEPER_PORT_HTTP, '127.0.0.1')`
-    await site.apply({
-      api: { deploy: { command: ['node', '-e', api], ports: { http: await freePort() }, up: 'http/' } },
-    })
-    await site.until('shop/api')
-    const conf = (more = '') => ({
-      conf: `global\n maxconn 50\ndefaults\n mode http\n timeout client 5s\n timeout server 5s\n timeout connect 5s
-listen shop\n bind 127.0.0.1:${port}\n monitor-uri /healthz
- {{#instances shop/api}}\n server {{name}} {{addresses.http}}\n {{/instances}}\n${more}`,
-    })
-    const deploy = {
-      command: ['/usr/sbin/haproxy', '-W', '-db', '-L', 'me', '-f', 'lb.cfg'],
-      env: { SITE: 'east' },
-      check: ['/usr/sbin/haproxy', '-c', '-q', '-L', 'me', '-f', '{file}'],
-      render: { 'shop/app#/conf': 'lb.cfg' },
-      ports: { http: port },
-      up: 'http/healthz',
-      signal: 'USR2',
-    }
-    expect(await change(conf(), { deploy })).toMatchObject({ code: 0 })
-    const request = () => ask(port)
-    const refused = conf(`global\n stats socket ${srv('missing/admin.sock')}\n`)
+  test('HAProxy is refused a taken port, however it is written', async ({ expect }) => {
+    const { change, conf, request } = await haproxyScene(expect)
+    const taken = await takenPort()
     const answers = await answersDuring(request, async () => {
-      const taken = await takenPort()
-      const atSite = (name) => `.if streq("$SITE",${name})\n bind :${taken}\n.endif\n`
-      const peer = (name) => `peers p\n peer ${name} 127.0.0.1:${taken}\n`
+      for (const one of [`:${taken}`, `ipv4@localhost:${taken}`, `tcp@127.0.0.1:${taken}-${taken}`])
+        expect((await change(conf(` bind ${one}\n`))).text).toContain(`${taken}: another program listens there`)
       expect(await change(conf(` bind 127.0.0.2:${taken}\n`))).toMatchObject({ code: 0 })
+    })
+    expect(answers).toEqual(['api'])
+  })
+
+  test('HAProxy is refused a taken port only in the lines that count for it', async ({ expect }) => {
+    const { change, conf, request } = await haproxyScene(expect)
+    const taken = await takenPort()
+    const atSite = (name) => `.if streq("$SITE",${name})\n bind :${taken}\n.endif\n`
+    const peer = (name) => `peers p\n peer ${name} 127.0.0.1:${taken}\n`
+    const byVariable = `global\n setenv MORE ":${taken} name more"\nlisten more\n bind "$\{MORE[*]}"\n`
+    const answers = await answersDuring(request, async () => {
       expect(await change(conf(atSite('west') + peer('other')))).toMatchObject({ code: 0 })
-      for (const lines of [
-        ...[`:${taken}`, `ipv4@localhost:${taken}`, `tcp@127.0.0.1:${taken}-${taken}`].map((one) => ` bind ${one}\n`),
-        atSite('east'),
-        peer('me'),
-        `global\n setenv MORE ":${taken} name more"\nlisten more\n bind "$\{MORE[*]}"\n`,
-      ])
+      for (const lines of [atSite('east'), peer('me'), byVariable])
         expect((await change(conf(lines))).text).toContain(`${taken}: another program listens there`)
-      expect(await change(refused)).toMatchObject({ code: 5 })
+    })
+    expect(answers).toEqual(['api'])
+  })
+
+  test('HAProxy starts with its list while no keeper answers, and keeps it through a restore', async ({ expect }) => {
+    const { site, srv, change, conf, request, ledger, eventually, state, restore } = await haproxyScene(expect)
+    const answers = await answersDuring(request, async () => {
+      expect(await change(conf(`global\n stats socket ${srv('missing/admin.sock')}\n`))).toMatchObject({ code: 5 })
       expect(await site.keeper('snapshot', 'save', srv('backup'))).toMatchObject({ code: 0 })
     })
     expect(answers).toEqual(['api'])

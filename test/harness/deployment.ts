@@ -146,9 +146,14 @@ export class Deployment {
     })
   }
 
-  async end(): Promise<void> {
+  /** Kills the agents, and then all that they have started. */
+  async killAll(): Promise<void> {
     for (const name of [...this.agents.keys()]) await this.killAgent(name)
     await until('the end of all processes', () => this.pids().map((pid) => signal(pid, 'SIGKILL')).length === 0)
+  }
+
+  async end(): Promise<void> {
+    await this.killAll()
     for (const pid of this.scripts()) signal(-pid, 'SIGKILL')
     this.client.close()
     await this.cluster.end()

@@ -34,10 +34,6 @@ describeReleases((_release, built) => {
   test.concurrent('under an agent, and the release reads what this one has stored', async (context) => {
     const { site, srv, starts, ledger, publish } = await siteOf(built(), context.onTestFinished)
     const soon = (read) => context.expect.poll(read, eventually)
-    const killAll = async () => {
-      await site.killAgent('h1')
-      for (const pid of site.pids()) process.kill(pid, 'SIGKILL')
-    }
     await site.startAgent('h1', [], {}, built().program)
     const deploy = { command: ['sh', srv('run.sh')], render: { 'shop/app#/word': 'word' }, onChange: 'restart' }
     await publish('old', { app: { deploy } })
@@ -46,13 +42,13 @@ describeReleases((_release, built) => {
     await soon(starts).toEqual(['old', 'new', 'old'])
     await soon(ledger).toContain('ended before it was up')
 
-    await killAll()
+    await site.killAll()
     await rm(srv('new.down'))
     await site.startAgent('h1', [], {}, newProgram)
     await soon(ledger).toContain('1/1 applied')
     context.expect(starts()).toEqual(['old', 'new', 'old', 'new'])
 
-    await killAll()
+    await site.killAll()
     await site.startAgent('h1', [], {}, built().program)
     await soon(starts).toEqual(['old', 'new', 'old', 'new', 'new'])
   })

@@ -23,6 +23,14 @@ async function check({ deployment }: Site): Promise<string> {
   return `${code} ${stdout}${stderr}`
 }
 
+/** Three keepers of a release. Only its stored version tells a member from one of the previous release. */
+async function threeOf(built): Promise<Site> {
+  const site = await Site.begin(built, 3, 'released')
+  const versions = async () => (await site.run('member list')).match(/ 0\.\d+\.0\b/g)
+  await expect.poll(versions, eventually).toHaveLength(3)
+  return site
+}
+
 /** Starts a keeper of this tree in place of a stopped member, without a wait until it is ready. */
 async function startInPlaceOf({ deployment: { cluster } }: Site, name: string) {
   const keeper = await startKeeper({
@@ -40,7 +48,7 @@ async function startInPlaceOf({ deployment: { cluster } }: Site, name: string) {
 
 describeReleases((_release, built) => {
   test('a new keeper among its keepers serves nothing, disturbs nobody, and can go back', async () => {
-    const site = await Site.begin(built(), 3, 'released')
+    const site = await threeOf(built())
     const { cluster } = site.deployment
     const [first, second] = cluster.endpoints
     await putAt(first, 'before', 'kept')
@@ -60,13 +68,10 @@ describeReleases((_release, built) => {
   })
 
   test('its keeper among new ones is refused with the next step, and catches up once it is upgraded', async () => {
-    const site = await Site.begin(built(), 3, 'released')
+    const site = await threeOf(built())
     const { cluster } = site.deployment
     const [first, , last] = cluster.endpoints
     await putAt(first, 'before', 'kept')
-    // Only the stored version of a member tells it from one of the previous release.
-    const versions = async () => (await site.run('member list')).match(/ 0\.\d+\.0\b/g)
-    await expect.poll(versions, eventually).toHaveLength(3)
     await Promise.all(['n1', 'n2'].map((name) => site.restartAsNew(name, 'SIGKILL')))
     await putAt(first, 'meanwhile', 'written')
     await expect.poll(() => cluster.process('n1').errorOutput, eventually).toMatch(/upgrade n3 to /)
@@ -90,7 +95,7 @@ describeReleases(
   (release, built) => {
     const isPrevious = release === newestRelease
     test(`a new keeper with an empty folder ${isPrevious ? 'joins' : 'does not harm'} its keepers`, async () => {
-      const site = await Site.begin(built(), 3, 'released')
+      const site = await threeOf(built())
       const { cluster } = site.deployment
       const [, second] = cluster.endpoints
       await putAt(second, 'before', 'kept')

@@ -17,10 +17,15 @@ const dear = () => spin(14) + 1
 const cheap = () => spin(6) + 1
 
 test('a profile tells which function takes how much, and leaves nothing behind', async () => {
+  // On a busy machine each takes longer than it spins.
+  let [dearMs, bothMs] = [0, 0]
   const timer = setInterval(async () => {
+    const began = performance.now()
     dear()
+    dearMs += performance.now() - began
     await null
     cheap()
+    bothMs += performance.now() - began
   }, 25)
   const { frames, stacks, samples } = await captureProfile(2, new AbortController().signal)
   clearInterval(timer)
@@ -28,8 +33,7 @@ test('a profile tells which function takes how much, and leaves nothing behind',
     stacks.reduce((sum, [stack, us]) => (stack.some((at) => frames[at][0] === name) ? sum + us : sum), 0)
   const share = spent('dear') / (spent('dear') + spent('cheap'))
   expect(samples).toBeGreaterThan(20)
-  expect(share).toBeGreaterThan(0.55)
-  expect(share).toBeLessThan(0.85)
+  expect(Math.abs(share - dearMs / bothMs)).toBeLessThan(0.15)
   const again = new AbortController()
   again.abort()
   expect((await captureProfile(60, again.signal)).durationMs).toBeLessThan(5_000)

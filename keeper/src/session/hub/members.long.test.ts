@@ -88,11 +88,15 @@ describe('processes at a follower', () => {
     const client = await joined(hubOn(follower), 'room-1', 6_000)
     await publish(leader, { 'push/room': { value: 1 } })
     await soon(() => client.pushes[0])
-    client.say({ heartbeat: { sequence: 1 } })
-    await soon(() => (leader.leaseRemainingMs('system', sessionOf(client)) ?? 0) > 5_900)
-    await soon(() => (leader.leaseRemainingMs('system', sessionOf(client)) ?? 6_000) < 5_800)
-    cluster.cut.add(idOf(follower))
-    await soon(() => (leader.leaseRemainingMs('system', sessionOf(client)) ?? 0) > 5_900)
+    const remainingMs = () => leader.leaseRemainingMs('system', sessionOf(client)) ?? 0
+    const renewsInFull = async (act) => {
+      await soon(() => remainingMs() < 5_800)
+      const actedAt = performance.now()
+      act()
+      await soon(() => performance.now() + remainingMs() > actedAt + 5_900 && remainingMs() > 0)
+    }
+    await renewsInFull(() => client.say({ heartbeat: { sequence: 1 } }))
+    await renewsInFull(() => cluster.cut.add(idOf(follower)))
     const other = [...cluster.members.values()].find((member) => member !== leader && member !== follower)
     if (!other) throw new Error('three members')
     const back = new TestClient(hubOn(other))
