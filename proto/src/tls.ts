@@ -1,8 +1,8 @@
 /** The client side of TLS: connection options, and the diagnosis of a failed connection. */
 
-import { readFileSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { type ConnectionOptions, checkServerIdentity, createSecureContext, type SecureContext } from 'node:tls'
+import { readCredentialFile } from './credential-file.js'
 import { openSocket, parseEndpoint } from './dial.js'
 
 /** Paths of PEM files. */
@@ -86,8 +86,8 @@ function troubleOf(endpoint: string, error: NodeJS.ErrnoException): string | und
 /** Throws if a file cannot be read. */
 function readFiles({ ca, cert, key }: TlsFiles): { ca?: Buffer; cert?: Buffer; key?: Buffer } {
   return {
-    ...(ca === undefined ? {} : { ca: readFileSync(ca) }),
-    ...(cert === undefined ? {} : { cert: readFileSync(cert) }),
-    ...(key === undefined ? {} : { key: readFileSync(key) }),
+    ...(ca === undefined ? {} : { ca: readCredentialFile(ca) }),
+    ...(cert === undefined ? {} : { cert: readCredentialFile(cert) }),
+    ...(key === undefined ? {} : { key: readCredentialFile(key) }),
   }
 }

@@ -1,6 +1,6 @@
 /** Reads a client's token, and builds its `authorization` header. */
 
-import { readFileSync } from 'node:fs'
+import { readCredentialFile } from './credential-file.js'
 import { parseEndpoint } from './dial.js'
 
 /** A token, or the file that holds one. The file is read for each connection. */
@@ -15,7 +15,7 @@ export const TOKEN_PREFIX = 'kpr_'
 /** Returns the token, if one is set. Throws for an unreadable file or a malformed token; no error contains it. */
 export function readToken({ token, tokenFile }: TokenSource): string | undefined {
   if (tokenFile?.trim().startsWith(TOKEN_PREFIX)) throw new Error('expected the name of a file, got a token itself')
-  const text = tokenFile === undefined ? token : textOf(readFileSync(tokenFile))
+  const text = tokenFile === undefined ? token : textOf(readCredentialFile(tokenFile))
   if (text === undefined) return undefined
   if (typeof text === 'string' && /^[\x21-\x7e]{1,512}$/.test(text.trim())) return text.trim()
   throw new Error(`${tokenFile ?? 'it'} holds no token: expected one word, as \`keeper token create\` prints it`)

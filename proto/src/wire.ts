@@ -3,6 +3,7 @@
  */
 
 export { type Method, methodOf, typedCalls } from './calls.js'
+export { readCredentialFile } from './credential-file.js'
 export { openSocket, parseEndpoint as placeOf } from './dial.js'
 export { exactJson, hasExactIntegers, parseExact, plainJson } from './exact-json.js'
 export { fileNameTrouble } from './file-name.js'

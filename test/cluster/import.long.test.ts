@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
+import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -95,6 +95,7 @@ describe.skipIf(!zooKeeperVersion())('a real ZooKeeper (skipped where there is n
     expect(files).toEqual(['_import/skipped.jsonl', 'push/register.yaml', 'push/room.json', 'push/room/timeouts.yaml'])
     expect(await text('zk/push/register.yaml')).toContain('redis: 10.0.0.1:6379\nshards: 16\n')
     expect(await text('zk/push/register.yaml')).toContain('empty: ""\njdbc: jdbc:mysql://db/a?b=c\n')
+    expect((await stat(join(folder, 'zk/push/register.yaml'))).mode & 0o777).toBe(0o600)
     expect(stdout).toContain('push/blob: binary, or not UTF-8')
     expect(stdout).toContain('push/a@b: a name with @')
     expect(stdout).toContain('ok · 3 configs')

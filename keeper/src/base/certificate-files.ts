@@ -1,9 +1,8 @@
 /** Loads and validates TLS certificates before a port opens, and reloads them when the files change. */
 
 import { X509Certificate } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { createSecureContext } from 'node:tls'
-import { fileNameTrouble } from '@keeper/proto/wire'
+import { fileNameTrouble, readCredentialFile } from '@keeper/proto/wire'
 import { authoritiesOf, certificatesIn, endOf, isSameAuthority, nameOf, trustOf } from './certificate-chain.js'
 import type { CancelTimer, Clock } from './clock.js'
 import { asKeeperError, KeeperError } from './errors.js'
@@ -212,7 +211,7 @@ function readPem({ cert, key, ca }: CertificateFiles): Pem {
 function readText(option: string, file: string): string {
   const fault = fileNameTrouble(option, file)
   if (fault) throw new KeeperError('E_INVALID_ARGUMENT', fault)
-  return checked(file, () => readFileSync(file, 'utf8'))
+  return checked(file, () => readCredentialFile(file).toString())
 }
 
 function checked<T>(file: string, read: () => T): T {

@@ -98,6 +98,11 @@ export const errorKinds = {
     'Another source took the prefix over at the same time: `keeper status` names it. Agree with its owner before you take it over again.',
     { exit: 'conflict' },
   ),
+  E_HISTORY_UNKNOWN: kind(
+    'failedPrecondition',
+    'Keeper needs the git history to keep an old branch from taking changes back. `keeper apply --takeover` publishes the files without that check.',
+    { exit: 'conflict' },
+  ),
   E_STALE_SOURCE: kind(
     'failedPrecondition',
     'The folder lacks a change that its source has published: run `git pull`, or copy the newer files. `keeper apply --takeover` takes that change back.',
@@ -205,7 +210,7 @@ export const errorKinds = {
   ),
   E_SECRET_UNKNOWN: kind(
     'failedPrecondition',
-    'Check the name with `keeper secret list`, or create the secret with `keeper secret put NAME`.',
+    'Check the name with `keeper secret list`, or create the secret with `keeper secret put NAME`. `keeper undo NAME` brings a removed one back.',
     { retry: true },
   ),
   E_SECRET_IN_USE: kind(
@@ -332,9 +337,13 @@ export const errorKinds = {
   ),
   E_HALTED: kind('internal', 'The member stopped at a log entry that it cannot apply: upgrade it.'),
   // listen
-  E_INSECURE_LISTEN: kind('failedPrecondition', 'A listen address that is not loopback needs TLS, or --insecure.', {
-    exit: 'usage',
-  }),
+  E_INSECURE_LISTEN: kind(
+    'failedPrecondition',
+    'A listen address that is not loopback needs TLS and access control, or --insecure.',
+    {
+      exit: 'usage',
+    },
+  ),
   E_ADDRESS_IN_USE: kind('failedPrecondition', 'The port is taken: stop the other process or choose another port.'),
   E_TLS: kind(
     'unauthenticated',

@@ -1,7 +1,13 @@
 /** The token and the certificate of each connection. Their files may be renewed while the process runs. */
 
-import { readFileSync } from 'node:fs'
-import { readToken, type SecureContext, secureContext, type TlsFiles, type TokenSource } from '@keeper/proto/wire'
+import {
+  readCredentialFile,
+  readToken,
+  type SecureContext,
+  secureContext,
+  type TlsFiles,
+  type TokenSource,
+} from '@keeper/proto/wire'
 import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 
@@ -80,7 +86,7 @@ export class Credentials {
   }
 
   #readCertificate(): string {
-    return this.#tls?.cert ? readFileSync(this.#tls.cert, 'utf8') : ''
+    return this.#tls?.cert ? readCredentialFile(this.#tls.cert).toString() : ''
   }
 }
 

@@ -190,10 +190,12 @@ export class GrpcCall {
 
   #ping(): void {
     if (this.#session.destroyed) return
-    const giveUp = setTimeout(
-      () => this.#session.destroy(new Error('a ping of the connection is not answered')),
-      limits.keepaliveTimeoutMs,
-    )
+    const { bytesRead } = this.#session.socket
+    // On a slow link the answer waits behind data, which shows as well that the keeper is there.
+    const giveUp = setTimeout(() => {
+      if (!this.#session.destroyed && this.#session.socket.bytesRead === bytesRead)
+        this.#session.destroy(new Error('a ping of the connection is not answered'))
+    }, limits.keepaliveTimeoutMs)
     giveUp.unref()
     this.#session.ping(() => clearTimeout(giveUp))
   }

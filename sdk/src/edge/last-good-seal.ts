@@ -1,5 +1,6 @@
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto'
-import { readFile, stat } from 'node:fs/promises'
+import { stat } from 'node:fs/promises'
+import { readCredentialFile } from '@keeper/proto/wire'
 import { KeeperClientError, messageOf } from '../errors.js'
 import { platform } from './platform.js'
 
@@ -26,7 +27,7 @@ export async function readLastGoodKey(file: string): Promise<LastGoodKey> {
     const { mode } = await stat(file)
     if ((mode & 0o077) !== 0 && platform.hasFileModes)
       throw new KeeperClientError('E_INVALID_ARGUMENT', `others can read it: chmod 600 ${file}`)
-    text = await readFile(file, 'utf8')
+    text = readCredentialFile(file).toString()
   } catch (cause) {
     const why = `cannot take the key of last good values from ${file}: ${messageOf(cause)}`
     throw new KeeperClientError('E_INVALID_ARGUMENT', why, {}, { cause })

@@ -282,6 +282,9 @@ export const clientLimits = {
   windowCountedBytesMin: 4 * 1024,
   tlsHandshakeTimeoutMs: 10_000,
   keepalivePingIntervalMs: 30_000,
+  slowestLinkBytesPerSecond: 10_000, // rate of the slowest link on which a large answer still arrives
+  commandPingMs: 5_000,
+  commandSilenceMs: 25_000, // time without a byte from a keeper after which the command line gives its connection up
   drainMs: 5_000,
   drainReconnectMs: 1_000,
   lingerMs: 5_000,

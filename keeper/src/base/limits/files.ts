@@ -8,6 +8,7 @@ export const fileLimits = {
   // files
   fileBytesMax: 16 * 1024 * 1024, // a config file
   treeBytesMax: 256 * 1024 * 1024, // all files of a config directory
+  planFileBytesMax: 400 * 1024 * 1024, // a saved plan, which has its directory in base64
   treeFilesMax: 50_000, // files of a config directory
   nestingDepthMax: 100, // objects and arrays inside each other
   listIndicesMax: 4, // indices after one name in `.properties` and INI: `grid[1][2]` has two

@@ -17,7 +17,7 @@ import { processIdentity } from '../input/as-process.js'
 import { configPollOption, parseConfigPoll } from '../input/config-poll.js'
 import { keepNewlineOption, readSecret, withoutNewline } from '../input/secret-input.js'
 import { Narrator } from '../output/narrator.js'
-import { createOutput, type Output } from '../output/output.js'
+import { createOutput } from '../output/output.js'
 
 interface Options {
   as?: string
@@ -67,7 +67,7 @@ async function dev(
   const killAfterMs = parseDuration('--kill-after', options.killAfter)
   const configPollMs = parseConfigPoll(options.configPoll, dir)
   const identity = await identityOf(dir, options.as)
-  const secrets = await devSecrets(dir, options, output)
+  const secrets = await devSecrets(dir, options)
   const folder = await mkdtemp(join(tmpdir(), 'keeper-dev-'))
   // Standard output belongs to the command.
   const errorOutput = createOutput(output.json, process.stderr, process.stderr)
@@ -184,9 +184,9 @@ const isData = (name: string): boolean => !/^[._]/.test(name)
  * Reads the secrets of `--secret NAME=FILE`. Throws E_SECRET_UNKNOWN if a config in `dir` refers to any other secret,
  * because the command would wait for it forever. The keeper reports errors in the config files.
  */
-async function devSecrets(dir: string, options: Options, output: Output): Promise<ReadonlyMap<string, Uint8Array>> {
+async function devSecrets(dir: string, options: Options): Promise<ReadonlyMap<string, Uint8Array>> {
   const secrets = new Map(await Promise.all(options.secret.map(readSecretOption)))
-  if (!options.keepNewline) for (const [name, bytes] of secrets) secrets.set(name, withoutNewline(name, bytes, output))
+  if (!options.keepNewline) for (const [name, bytes] of secrets) secrets.set(name, withoutNewline(bytes))
   const { files } = await readDirectory(dir)
   if (!files.some(({ bytes }) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes('${secret:')))
     return secrets

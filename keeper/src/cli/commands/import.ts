@@ -50,7 +50,7 @@ function loginOf(options: Options, variables: Login = {}): Login {
 
 /** Returns `user:password` for ZooKeeper's digest authentication, if a user was given. */
 function digestOf(options: Options): string | undefined {
-  const { user, password = '' } = loginOf(options)
+  const { user, password = '' } = loginOf(options, { user: process.env.ZOOKEEPER_AUTH })
   return user && `${user}:${password}`
 }
 
@@ -77,7 +77,11 @@ const kinds: readonly SourceKind[] = [
       openEtcd(
         parseSourceAddress(from, 2379),
         schemeOf(from),
-        loginOf(options, { user: process.env.ETCDCTL_USER, password: process.env.ETCDCTL_PASSWORD }),
+        loginOf(options, {
+          user: process.env.ETCDCTL_USER,
+          password: process.env.ETCDCTL_PASSWORD,
+          token: process.env.ETCDCTL_TOKEN,
+        }),
       ),
   },
   {
@@ -160,12 +164,14 @@ function kindCommand({ name, from, what, example, open }: SourceKind): Command {
     )
     .option('--cluster <name>', 'the folder for top-level values', 'imported')
   if (name === 'zookeeper')
-    addTreeOptions(command.option('--auth <user:password>', 'credentials for znodes with a digest ACL'))
+    addTreeOptions(
+      command.option('--auth <user:password>', 'credentials for znodes with a digest ACL (env ZOOKEEPER_AUTH)'),
+    )
   if (name === 'zookeeper' || name === 'etcd' || name === 'consul')
     command
       .option('--user <name[:password]>', `the user to log in as${name === 'etcd' ? ' (env ETCDCTL_USER)' : ''}`)
       .option('--password <password>', `the password of that user${name === 'etcd' ? ' (env ETCDCTL_PASSWORD)' : ''}`)
-  if (name === 'etcd') command.option('--token <token>', 'an etcd token, instead of a user')
+  if (name === 'etcd') command.option('--token <token>', 'an etcd token, instead of a user (env ETCDCTL_TOKEN)')
   if (name === 'consul') command.option('--token <token>', 'an ACL token (env CONSUL_HTTP_TOKEN)')
   if (name === 'apollo') command.option('--env <name>', 'the environment to import, if the archive has several')
   return command.addHelpText('after', `\nExamples:\n  keeper import ${name} ${example}\n${rules}`).action(

@@ -4,6 +4,7 @@ import { type KeyValue__Output, type RangeRequest, rangePages } from '@keeper/pr
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { readInput } from '../../base/read-input.js'
 import { exact } from '../../client/exact.js'
 import { followStream } from '../../client/repeating.js'
 import { withContext } from '../context.js'
@@ -63,24 +64,16 @@ async function valueToPut(given: string | undefined, file: string | undefined, s
   return piped?.length ? piped : Buffer.from(given)
 }
 
-async function readValue(file: string, signal: AbortSignal): Promise<Buffer> {
-  const chunks: Buffer[] = []
-  let bytes = 0
-  try {
-    for await (const chunk of addAbortSignal(signal, file === '-' ? process.stdin : createReadStream(file))) {
-      chunks.push(chunk)
-      bytes += chunk.length
-      if (bytes > limits.valueBytesMax) break
-    }
-  } catch (cause) {
-    throw new KeeperError('E_INVALID_ARGUMENT', `cannot read ${file}: ${(cause as Error).message}`, {}, { cause })
-  }
-  if (bytes <= limits.valueBytesMax) return Buffer.concat(chunks)
-  throw new KeeperError(
-    'E_TOO_LARGE',
-    `a value has at most ${limits.valueBytesMax} bytes: split it over several keys, or publish it as a config`,
-  )
-}
+const readValue = (file: string, signal: AbortSignal): Promise<Buffer> =>
+  readInput(
+    addAbortSignal(signal, file === '-' ? process.stdin : createReadStream(file)),
+    limits.valueBytesMax,
+    file,
+  ).catch((error: KeeperError) => {
+    if (error.code !== 'E_TOO_LARGE') throw error
+    const advice = 'split it over several keys, or publish it as a config'
+    throw new KeeperError(error.code, `a value has at most ${limits.valueBytesMax} bytes: ${advice}`)
+  })
 
 function getCommand(): Command {
   return new Command('get')

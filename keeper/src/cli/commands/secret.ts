@@ -6,7 +6,7 @@ import { addSealingKey } from '../input/sealing-keys.js'
 import { keepNewlineOption, readSecret, withoutNewline } from '../input/secret-input.js'
 import { parseWait, type WaitOptions, waitingOptions } from '../input/waiting.js'
 import { refuseWaveOptions, type WaveOptions, waveOptions } from '../input/waves.js'
-import { ago, type Output, table } from '../output/output.js'
+import { ago, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { printPublished } from '../output/published.js'
 import { atOnceNotes } from '../output/secret-change.js'
@@ -63,7 +63,7 @@ function putCommand(): Command {
 Examples:
   keeper secret put redis/password                       # prompts for the value
   keeper secret put redis/password --from-file pw.txt
-  keeper secret put deploy/key --from-file id_ed25519 --keep-newline
+  keeper secret put deploy/key --from-file id_ed25519
   vault kv get -field=pw redis | keeper secret put redis/password --from-file -`,
     )
     .action(
@@ -102,7 +102,7 @@ async function put(context: Context, name: string, options: PutOptions, mustExis
   const { client, output, namespace } = context
   refuseWaveOptions(options)
   const wait = parseWait(options, output)
-  const value = await readValue(name, options, output)
+  const value = await readValue(name, options)
   const request = { namespace, name, value, author: await authorOf(), reason: options.reason, mustExist }
   if (options.rollout) {
     const result = await client.call('secrets', 'RollOut', request)
@@ -114,7 +114,7 @@ async function put(context: Context, name: string, options: PutOptions, mustExis
   // `plain` converts a protobuf message to the form of `--output json`.
   if (output.json) output.value({ name, ...(plain(done) as object) })
   else {
-    const uses = done.usedBy.length > 0 ? `used by ${done.usedBy.join(', ')}` : 'no config uses it yet'
+    const uses = done.usedBy.length > 0 ? `used by ${done.usedBy.join(', ')}` : 'no config that you may read uses it'
     output.line(`r${done.revision} ${name}  version ${done.version}  ${uses}`)
     for (const note of atOnceNotes(name, done, output.siteOption)) output.error(note)
   }
@@ -122,10 +122,10 @@ async function put(context: Context, name: string, options: PutOptions, mustExis
   return wait ? waitForSecret(context, { names: done.usedBy, revision: done.revision }, wait) : 0
 }
 
-async function readValue(name: string, { fromFile, keepNewline }: PutOptions, output: Output): Promise<Buffer> {
+async function readValue(name: string, { fromFile, keepNewline }: PutOptions): Promise<Buffer> {
   // The second argument is the prompt, for a value that is typed in.
   const bytes = await readSecret(fromFile, `${name}: `)
-  return keepNewline ? bytes : withoutNewline(name, bytes, output)
+  return keepNewline ? bytes : withoutNewline(bytes)
 }
 
 async function putInWaves(
@@ -136,7 +136,7 @@ async function putInWaves(
 ): Promise<number> {
   if (name === undefined) throw oneSiteError('`keeper secret rotate` without a name')
   const { secretInWaves } = await import('../waves/commands.js')
-  const value = await readValue(name, options, several.output)
+  const value = await readValue(name, options)
   return secretInWaves(several, { name, mustExist, value, now: options.now ?? false }, options)
 }
 
@@ -201,8 +201,8 @@ Example:
   keeper serve --secret-key-file /etc/keeper/secret.key
 
 The first key in the file encrypts, and all of them decrypt. To replace a key: run keygen again, restart every keeper
-with the file, run \`keeper secret rotate\`, then delete the last line. Keep a copy in a safe place: the secrets in a
-snapshot cannot be decrypted without the key.`,
+with the file, and run \`keeper secret rotate\`. Leave the old keys in the file, because earlier snapshots need them.
+Keep a copy of the file in a safe place.`,
     )
     .action(
       withContext<object, [string]>(async ({ output }, [file]) => {

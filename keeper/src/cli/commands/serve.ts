@@ -1,10 +1,11 @@
-import { readFile } from 'node:fs/promises'
 import { fileNameTrouble } from '@keeper/proto/wire'
 import { Command } from 'commander'
 import { parse as parseYaml } from 'yaml'
 import { hostPortOf, isAnyAddress, parseHostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import { silentLogger } from '../../base/logger.js'
+import { readInput } from '../../base/read-input.js'
 import type { KeeperOptions, RunningKeeper } from '../../main.js'
 import { type Context, withContext } from '../context.js'
 import { parseCluster, parseDuration, parseLabelOption, parseShare } from '../input/arguments.js'
@@ -185,7 +186,7 @@ export function serveCommand(): Command {
     .option('--peer-cert-file <file>', 'TLS between keepers: this keeper’s certificate, PEM')
     .option('--peer-key-file <file>', 'TLS between keepers: its key, PEM')
     .option('--peer-trusted-ca-file <file>', 'TLS between keepers: the CA that signs their certificates, PEM')
-    .option('--insecure', 'allow a listen address that is not loopback without TLS')
+    .option('--insecure', 'allow a listen address that is not loopback without TLS, and without access control')
     .option(
       '--secret-key-file <file>',
       'the keys that encrypt secrets, mode 600 (`keeper secret keygen`); or env KEEPER_SECRET_KEY',
@@ -355,8 +356,9 @@ async function withFile(given: Options, command: Command): Promise<Options> {
 export const checkOptionsFile = (file: string): Promise<unknown> => withFile({ file } as Options, new Command())
 
 async function readYaml(file: string): Promise<unknown> {
+  const bytes = await readInput(file, limits.fileBytesMax)
   try {
-    return parseYaml(await readFile(file, 'utf8'))
+    return parseYaml(bytes.toString())
   } catch (cause) {
     const [reason] = (cause instanceof Error ? cause.message : String(cause)).split(':\n')
     throw usage(`cannot read ${file}: ${reason}`)

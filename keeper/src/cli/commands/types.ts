@@ -1,7 +1,9 @@
-import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { mkdir, writeFile } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { Command, Option } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { readIfThere } from '../../base/read-input.js'
 import { goOf } from '../../compiler/typegen/go.js'
 import { goSdkModule } from '../../compiler/typegen/go-handles.js'
 import { type GeneratedTypes, staleIn } from '../../compiler/typegen/typed-configs.js'
@@ -70,7 +72,7 @@ Missing folders of --out are created.`,
           return ExitCode.invalidConfig
         }
         const { out } = options
-        const existing = await readFile(out, 'utf8').catch(() => undefined)
+        const existing = (await readIfThere(out, limits.treeBytesMax))?.toString()
         const types = languages[options.lang](compiled, tree, options, existing)
         if (options.check) refuseStale(out, existing, types)
         else {

@@ -1,11 +1,13 @@
 import { existsSync } from 'node:fs'
-import { readFile, rm } from 'node:fs/promises'
+import { rm } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { plainJson } from '@keeper/proto/wire'
 import { applyEdits, modify, type ParseError, parse } from 'jsonc-parser'
 import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import { withSlashes } from '../../base/platform.js'
+import { readIfThere } from '../../base/read-input.js'
 import { testsSchema } from '../../compiler/config/expectations-schema.js'
 import { parseJson } from '../../compiler/formats/json.js'
 import { isObject } from '../../compiler/text/json.js'
@@ -85,10 +87,7 @@ function addSchemas(
 const schemaText = (schema: Schema): string => `${plainJson(schema, 2)}\n`
 
 async function mergedSettings(file: string, base: string, associations: readonly Association[]): Promise<string> {
-  const existing = await readFile(file, 'utf8').catch((thrown: NodeJS.ErrnoException) => {
-    if (thrown.code === 'ENOENT') return '{}\n'
-    throw new KeeperError('E_INVALID_ARGUMENT', `cannot read ${file}: ${thrown.message}`, {}, { cause: thrown })
-  })
+  const existing = (await readIfThere(file, limits.fileBytesMax))?.toString() ?? '{}\n'
   const merged = mergeSettings(existing, base, associations)
   if (merged !== undefined) return merged
   throw new KeeperError('E_INVALID_CONFIG', `${file} is not a JSON object: correct it first; it was left as it is`)

@@ -1,12 +1,14 @@
 /** Opens a text in the user's editor, below a note that is not part of the text. */
 
 import { once } from 'node:events'
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, extname, join } from 'node:path'
 import { spawn } from 'cross-spawn'
 import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import { platform } from '../../base/platform.js'
+import { readInput } from '../../base/read-input.js'
 
 const slashCommentExtensions = new Set(['.json', '.jsonc', '.json5'])
 
@@ -34,7 +36,7 @@ export class Draft {
   async edit(noteLines: readonly string[], text: string): Promise<string> {
     await writeFile(this.path, `${noteLines.map((line) => `${this.#mark} ${line}\n`).join('')}${text}`, { mode: 0o600 })
     await runEditor(this.path)
-    return this.#withoutNote(this.#text(await readFile(this.path)))
+    return this.#withoutNote(this.#text(await readInput(this.path, limits.fileBytesMax)))
   }
 
   /** Keeps the file, without the note, so that the user can recover the text. Returns its path. */

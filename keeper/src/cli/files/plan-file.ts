@@ -4,9 +4,11 @@
  */
 
 import { createHash } from 'node:crypto'
-import { open, readFile, rename, rm, stat } from 'node:fs/promises'
+import { open, rename, rm, stat } from 'node:fs/promises'
 import type { ApplyHeader } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { readInput } from '../../base/read-input.js'
 import type { SourceTree } from '../../compiler/types.js'
 
 const FORMAT = 1
@@ -55,7 +57,7 @@ export const isPlanFile = (path: string): Promise<boolean> =>
 
 /** Rejects with E_INVALID_ARGUMENT if the file is not a plan, is truncated or was modified. */
 export async function readPlanFile(path: string): Promise<PlanFile> {
-  const text = await readFile(path, 'utf8')
+  const text = (await readInput(path, limits.planFileBytesMax)).toString()
   // `end` is the line break before the last line, which holds the checksum.
   const end = text.lastIndexOf('\n', text.length - 2)
   const body = text.slice(0, end + 1)

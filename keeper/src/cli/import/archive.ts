@@ -1,8 +1,9 @@
-import { readdir, readFile, stat } from 'node:fs/promises'
+import { readdir, stat } from 'node:fs/promises'
 import { basename, join, relative } from 'node:path'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { withSlashes } from '../../base/platform.js'
+import { readInput } from '../../base/read-input.js'
 import type { ImportEntry } from './item.js'
 import { type ArchivedFile, readZip } from './zip.js'
 
@@ -21,7 +22,7 @@ export async function openArchive(from: string): Promise<ArchivedFile[]> {
       `${from} has more than ${limits.importFileBytesMax} bytes: unpack it, and name the folder`,
       { from },
     )
-  const bytes = await readFile(from)
+  const bytes = await readInput(from, limits.importFileBytesMax)
   if (bytes.subarray(0, 2).toString('latin1') !== 'PK') return [{ path: basename(from), read: async () => bytes }]
   return (await readZip(bytes, limits.fileBytesMax)).sort(byPath)
 }
@@ -31,7 +32,12 @@ async function folderFiles(folder: string): Promise<ArchivedFile[]> {
   return all
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name))
-    .map((file): ArchivedFile => ({ path: withSlashes(relative(folder, file)), read: () => readFile(file) }))
+    .map(
+      (file): ArchivedFile => ({
+        path: withSlashes(relative(folder, file)),
+        read: () => readInput(file, limits.fileBytesMax),
+      }),
+    )
     .sort(byPath)
 }
 

@@ -194,7 +194,7 @@ export class ConfigWriter {
     const bad = badPath(path)
     if (bad !== undefined) return bad
     await makeFolder(dirname(join(this.#out, path)))
-    await writeFile(join(this.#out, path), bytes, { flag: 'wx' })
+    await writeFile(join(this.#out, path), bytes, { flag: 'wx', mode: PRIVATE })
     for (const prefix of prefixes) this.#spellings.set(foldedName(prefix), prefix)
     for (const folder of fresh) this.#folders.add(folder)
     this.#configs.add(name)
@@ -205,6 +205,8 @@ export class ConfigWriter {
   }
 }
 
+/** Any imported value may be a password. */
+const PRIVATE = 0o600
 const examplesMax = 10
 const reservedName = 'a name that is reserved here'
 

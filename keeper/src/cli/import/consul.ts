@@ -1,6 +1,7 @@
-import { readFile, stat } from 'node:fs/promises'
+import { stat } from 'node:fs/promises'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { readInput } from '../../base/read-input.js'
 import { type HttpAnswer, HttpServers, jsonOf, type Login } from './http.js'
 import { type ImportEntry, type ImportSource, segmentsOf } from './item.js'
 import { Notes } from './notes.js'
@@ -54,7 +55,7 @@ export async function openConsul(from: string, { user, password = '', token }: L
 async function* exported(file: string, size: number): AsyncIterable<ImportEntry> {
   if (size > limits.importFileBytesMax)
     throw new KeeperError('E_TOO_LARGE', `${file} has more than ${limits.importFileBytesMax} bytes: export it in parts`)
-  const bytes = await readFile(file)
+  const bytes = await readInput(file, limits.importFileBytesMax)
   // PowerShell writes redirected output as UTF-16.
   const all = parseExport(file, new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8').decode(bytes))
   // A process reads one namespace, so the keys of several must not end up in one config.

@@ -102,6 +102,6 @@ const absolute = (path: readonly string[]): string => `/${path.join('/')}`
 /** The reason for skipping one node. Rethrows errors that must end the import. */
 function reasonOf(error: unknown): string {
   if (!(error instanceof NodeError)) throw error
-  if (error.code === Code.noAuth) return 'no permission to read it: give --auth user:password'
+  if (error.code === Code.noAuth) return 'no permission to read it: set ZOOKEEPER_AUTH to USER:PASSWORD'
   return error.code === Code.noNode ? 'there is no such node' : error.message
 }

@@ -1,8 +1,9 @@
 /** The folder of `keeper init` on disk. */
 
 import { randomBytes } from 'node:crypto'
-import { lstatSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { lstatSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { readCredentialFile } from '@keeper/proto/wire'
 import { KeeperError } from '../../base/errors.js'
 import { usageError } from './hosts.js'
 
@@ -16,7 +17,7 @@ export const exists = (folder: string, path: string): boolean =>
 
 /** Throws E_INVALID_ARGUMENT. */
 export const readFile = (folder: string, path: string): string =>
-  attempt(`read ${join(folder, path)}`, () => readFileSync(join(folder, path), 'utf8'))
+  attempt(`read ${join(folder, path)}`, () => readCredentialFile(join(folder, path)).toString())
 
 /**
  * Writes all files under temporary names, then renames them, so that a full disk changes nothing. Only the owner can

@@ -1,6 +1,6 @@
 /** Reads the users of ZooKeeper's JAAS file. No message quotes the file, because any part may be a password. */
 
-import { readFile } from 'node:fs/promises'
+import { readCredentialFile } from '@keeper/proto/wire'
 import { KeeperError } from '../../base/errors.js'
 import { decodeSource, withLineFeeds } from '../../compiler/text/text.js'
 
@@ -72,7 +72,7 @@ export function parseJaasUsers(source: string): Map<string, string> {
 /** Reads the passwords from a JAAS file, by user name. Rejects with E_INVALID_ARGUMENT. */
 export async function readJaasUsers(file: string): Promise<Map<string, string>> {
   try {
-    const decoded = decodeSource(await readFile(file))
+    const decoded = decodeSource(readCredentialFile(file))
     if ('issue' in decoded) throw new Error(decoded.issue.message)
     return parseJaasUsers(decoded.text)
   } catch (thrown) {

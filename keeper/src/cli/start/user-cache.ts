@@ -2,13 +2,18 @@
 
 import { mkdirSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { join } from 'node:path'
+import { isAbsolute, join } from 'node:path'
 
 /** An older file is removed when another is written, so that those of earlier versions do not pile up. */
 const KEEP_MS = 30 * 24 * 3_600_000
 
 /** The folder may not exist yet. Undefined if another user could put files there, as when `sudo` keeps the caller's HOME. */
-export function userCacheFolder({ XDG_CACHE_HOME, HOME }: NodeJS.ProcessEnv, name: string): string | undefined {
+export function userCacheFolder(
+  { XDG_CACHE_HOME: given = '', HOME }: NodeJS.ProcessEnv,
+  name: string,
+): string | undefined {
+  // The XDG specification says to ignore a relative path.
+  const XDG_CACHE_HOME = isAbsolute(given) ? given : ''
   // A pipeline names its cache folder before the first run has made it.
   if (XDG_CACHE_HOME) attempt(() => mkdirSync(XDG_CACHE_HOME, { recursive: true, mode: 0o700 }))
   const base = XDG_CACHE_HOME || HOME || attempt(homedir)

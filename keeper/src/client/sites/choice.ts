@@ -1,10 +1,11 @@
 /** Finds the file of sites, and those that `--site` names. */
 
-import { readFile, stat } from 'node:fs/promises'
+import { stat } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
+import { readInput } from '../../base/read-input.js'
 import { SITES_FILE } from '../../compiler/source/naming.js'
 import type { Notify } from '../types.js'
 import { parseSitesFile, type Site, type SitesFile, unknownSite } from './file.js'
@@ -37,7 +38,7 @@ export async function chooseSites(
   env: NodeJS.ProcessEnv,
   notify: Notify,
 ): Promise<Choice> {
-  const file = parseSitesFile(path, await readSitesFile(path))
+  const file = parseSitesFile(path, await readInput(path, limits.sitesFileBytesMax))
   const memory = new TokenMemory(env, notify)
   if (text === undefined || text === ALL_SITES) {
     const leftOut = file.sites.filter((site) => !isInService(site))
@@ -80,14 +81,4 @@ async function findFile(folder: string): Promise<string | undefined> {
       `${path} belongs to another user, in a folder that all may write to: to trust it, name it in KEEPER_SITES`,
     )
   return path
-}
-
-async function readSitesFile(path: string): Promise<Buffer> {
-  try {
-    if ((await stat(path)).size > limits.sitesFileBytesMax)
-      throw new Error(`it has more than ${limits.sitesFileBytesMax} bytes`)
-    return await readFile(path)
-  } catch (cause) {
-    throw usageError(`cannot read ${path}: ${(cause as Error).message}`)
-  }
 }

@@ -4,8 +4,8 @@
  */
 
 import { createHash, X509Certificate } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import type { TlsFiles } from '@keeper/proto'
+import { readCredentialFile } from '@keeper/proto/wire'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { tokenHash } from '../../model/records/access.js'
@@ -28,7 +28,7 @@ function proofsOf(tls: TlsFiles | undefined): string[] {
   if (!tls) return ['no TLS']
   const name = tls.serverName === undefined ? '' : ` for ${tls.serverName}`
   if (tls.ca === undefined) return [`the system's CAs${name}`]
-  const text = readFileSync(tls.ca, 'latin1')
+  const text = readCredentialFile(tls.ca).toString('latin1')
   const blocks = text.match(/-----BEGIN .*?(?=-----BEGIN |$)/gs) ?? [text]
   return blocks.map((block) => `CA ${createHash('sha256').update(keyOf(block)).digest('hex')}${name}`)
 }

@@ -28,11 +28,13 @@ export class RevocationLists {
   /** Rereads a changed file, and returns whether it had changed. On E_INVALID_ARGUMENT the old lists stay. */
   refresh(): boolean {
     try {
-      const { ctimeMs, size, ino } = statSync(this.#file)
+      const stats = statSync(this.#file)
+      const { ctimeMs, size, ino } = stats
       const stamp = `${ctimeMs} ${size} ${ino}`
       if (stamp === this.#stamp) return false
       this.#stamp = stamp
       if (size > limits.revocationListBytesMax) throw new Error(`more than ${limits.revocationListBytesMax} bytes`)
+      if (!stats.isFile()) throw new Error('it is no regular file')
       const bytes = readFileSync(this.#file)
       const pem = [...bytes.toString('latin1').matchAll(/BEGIN X509 CRL-+([^-]*)/g)]
       const lists = pem.length > 0 ? pem.map(([, text = '']) => Buffer.from(text, 'base64')) : [bytes]
