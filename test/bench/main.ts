@@ -27,6 +27,7 @@ import { rolloutBench } from './rollout.js'
 import { scaleBench } from './scale.js'
 import { sitesBench } from './sites.js'
 import { slowBench } from './slow.js'
+import { soakBench } from './soak.js'
 import { stacksBench } from './stacks.js'
 import { telemetryBench } from './telemetry.js'
 import { watchBench } from './watch.js'
@@ -55,6 +56,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   pauses: pausesBench,
   sites: sitesBench,
   slow: slowBench,
+  soak: soakBench,
   failover: failoverBench,
   control: controlBench,
   telemetry: telemetryBench,
@@ -96,6 +98,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   control    roles, slots, discovery and commands with thousands of instances
   pauses     how long other clients wait while one deletes, reads or compacts many keys
   slow       one subscriber that reads nothing
+  soak       a keeper's heap and buffers during 30 minutes of joins, publishes and rotations
   telemetry  what samples and profiles cost a process
   profiles   what they cost a Go process with 200,000 goroutines, and the merge of a role's day
   stacks     500 stacks of a hung process, and the memory that stacks cost at rest

@@ -16,6 +16,10 @@ export function shared(bytes: Uint8Array): Uint8Array {
   return copy
 }
 
+/** The same bytes for keeping. A small Buffer is a view, which pins Node's whole pool or all of a socket's read. */
+export const unpooled = <Bytes extends Uint8Array>(bytes: Bytes): Bytes | Buffer =>
+  2 * bytes.length >= bytes.buffer.byteLength ? bytes : Buffer.from(new Uint8Array(bytes).buffer)
+
 /** Concatenates the pieces. */
 export function joinShared(pieces: readonly Uint8Array[]): Uint8Array {
   const bytes = allocateShared(pieces.reduce((sum, { length }) => sum + length, 0))

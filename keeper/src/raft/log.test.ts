@@ -152,3 +152,10 @@ describe('the core on a log that contradicts itself', () => {
     expect(() => member.restart()).toThrowError(expect.objectContaining({ code: 'E_LOST_TAIL' }))
   })
 })
+
+test('a small entry keeps no larger buffer in the log', () => {
+  const storage = new MemoryStorage()
+  storage.append([{ ...normalEntry(1, 1), data: Buffer.alloc(65_536, 'a').subarray(10, 13) }])
+  const [{ data }] = storage.entries(1, 2, unlimited)
+  expect([data.toString(), data.buffer.byteLength]).toEqual(['aaa', 3])
+})

@@ -1,4 +1,5 @@
 import { KeeperError } from '../base/errors.js'
+import { unpooled } from '../base/shared-bytes.js'
 import { limitBytes } from './entry-bytes.js'
 import { RaftLogError } from './log-error.js'
 import type { ConfState, Entry, HardState, RaftStorage, Snapshot } from './types.js'
@@ -71,7 +72,7 @@ export class MemoryStorage implements RaftStorage {
     if (from > this.lastIndex() + 1)
       throw new KeeperError('E_INTERNAL', `log would have a hole between ${this.lastIndex()} and ${from}`)
     this.#entries.length = from - this.#first
-    for (const entry of fresh) this.#entries.push(entry)
+    for (const entry of fresh) this.#entries.push({ ...entry, data: unpooled(entry.data) })
   }
 
   /** Drops entries at or below `index`. Throws 'compacted' if they are gone already, 'unavailable' beyond the end. */

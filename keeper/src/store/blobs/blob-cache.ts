@@ -1,16 +1,18 @@
 import { LRUCache } from 'lru-cache'
 import { limits } from '../../base/limits.js'
+import { unpooled } from '../../base/shared-bytes.js'
 import { asBuffer } from '../pages/page.js'
 
 /** The limit on weak references to large blobs. */
 const REMEMBERED_MAX = 64
+/** The key and the objects of one entry. */
+const ENTRY_BYTES = 400
 
 /** An LRU cache of blobs, with weak references to large ones. Keys are content hashes, so no entry goes stale. */
 export class BlobCache {
   readonly #blobs = new LRUCache<string, Buffer>({
     maxSize: limits.blobCacheBytes,
-    // The library refuses a size of 0.
-    sizeCalculation: ({ length }) => Math.max(1, length),
+    sizeCalculation: ({ length }) => length + ENTRY_BYTES,
   })
   readonly #large = new LRUCache<string, WeakRef<Uint8Array>>({ max: REMEMBERED_MAX })
 
@@ -21,8 +23,9 @@ export class BlobCache {
   /** Caches `blob` and returns it. */
   add(hash: string, blob: Buffer): Buffer {
     if (blob.length > limits.blobCachedBytesMax) return this.remember(hash, blob)
-    this.#blobs.set(hash, blob)
-    return blob
+    const kept = unpooled(blob)
+    this.#blobs.set(hash, kept)
+    return kept
   }
 
   /** Caches a large blob by weak reference. */

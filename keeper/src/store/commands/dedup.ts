@@ -10,6 +10,7 @@
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
+import { unpooled } from '../../base/shared-bytes.js'
 import { idBytes, numberBytes, prefixEnd, readId, readNumber, writeNumber } from '../keys/kv-codec.js'
 import { keyView } from '../pages/page.js'
 import type { PagedMap } from '../pages/paged-map.js'
@@ -170,9 +171,7 @@ export class Dedup {
     const session = idBytes(id)
     const bytes = this.#tables.dedupSessions.get(session)
     if (!bytes) return undefined
-    const read = { session, row: decodeRow(bytes), highest: this.#highestSequence(session), changed: false }
-    this.#cache.set(id, read)
-    return read
+    return this.#remember(id, { row: decodeRow(bytes), highest: this.#highestSequence(session), changed: false })
   }
 
   #begin(id: bigint, index: number): CachedSession {
@@ -180,7 +179,11 @@ export class Dedup {
     const row: SessionRow = { lowWater: 0, results: 0, touched: index }
     this.#tables.dedupOrder.put(orderKey(index, session), EMPTY)
     this.#tables.dedupSessions.put(session, encodeRow(row))
-    const cached = { session, row, highest: 0, changed: true }
+    return this.#remember(id, { row, highest: 0, changed: true })
+  }
+
+  #remember(id: bigint, state: Omit<CachedSession, 'session'>): CachedSession {
+    const cached = { session: unpooled(idBytes(id)), ...state }
     this.#cache.set(id, cached)
     return cached
   }
