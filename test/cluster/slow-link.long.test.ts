@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
@@ -13,12 +14,14 @@ const silent = { info() {}, warn() {} }
 let folder: string
 let keeper: KeeperProcess
 let link: Server
+let pace
 const sockets: Socket[] = []
 
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'keeper-slow-link-'))
   keeper = await KeeperProcess.start({ dataDir: join(folder, 'data') })
-  link = slowLink(keeper.endpoint, 128 * 1024)
+  pace = () => 128 * 1024
+  link = slowLink(keeper.endpoint, (bytes) => pace(bytes))
   await once(link.listen(0, '127.0.0.1'), 'listening')
 })
 afterEach(async () => {
@@ -29,7 +32,7 @@ afterEach(async () => {
 })
 
 /** Passes on what comes from `endpoint` at this pace, and what goes there at once. */
-function slowLink(endpoint: string, bytesPerSecond: number): Server {
+function slowLink(endpoint: string, bytesPerSecond: (bytes: number) => number): Server {
   const [host = '', port] = endpoint.split(':')
   return createServer((near) => {
     const far = connect(Number(port), host)
@@ -39,7 +42,7 @@ function slowLink(endpoint: string, bytesPerSecond: number): Server {
     far.on('data', (bytes) => {
       far.pause()
       near.write(bytes)
-      setTimeout(() => far.resume(), (1_000 * bytes.length) / bytesPerSecond)
+      setTimeout(() => far.resume(), (1_000 * bytes.length) / bytesPerSecond(bytes.length))
     })
   })
 }
@@ -63,4 +66,26 @@ test('an idle process whose link takes seconds for a large value stays with its 
   await publish(text('b', 600_000))
   expect([await came, lost]).toEqual([600_000, []])
   await process.leave()
+})
+
+test('a snapshot arrives over a link that becomes slow while megabytes are in flight', async () => {
+  const app = await Keeper.join({
+    cluster: 'push',
+    role: 'app',
+    endpoints: [keeper.endpoint],
+    stateDir: false,
+    logger: silent,
+  })
+  for (let at = 0; at < 16; at++) await app.kv.put(`key-${at}`, randomBytes(1_000_000))
+  await app.leave()
+  let carried = 0
+  let slowUntil
+  pace = (bytes) => {
+    carried += bytes
+    if (carried > 6e6) slowUntil ??= performance.now() + 70_000
+    return performance.now() < slowUntil ? 30_000 : Number.POSITIVE_INFINITY
+  }
+  const save = ['snapshot', 'save', '--out', join(folder, 'saved'), '--endpoints', `127.0.0.1:${link.address().port}`]
+  expect(await keeperCommand(save)).toMatchObject({ code: 0 })
+  expect(slowUntil).toBeLessThan(performance.now())
 })

@@ -371,9 +371,6 @@ export class KeeperClient {
       'grpc.use_local_subchannel_pool': 1,
       'grpc.initial_reconnect_backoff_ms': 100,
       'grpc.max_reconnect_backoff_ms': 1_000,
-      // Keepalives detect a host that lost power, which never closes its connections.
-      'grpc.keepalive_time_ms': 10_000,
-      'grpc.keepalive_timeout_ms': 20_000,
     })
     this.#clients.set(endpoint, client)
     return client

@@ -1,7 +1,7 @@
 /**
- * Gives the command line's connections receive windows that grow. grpc-js offers only a fixed window. A large one would
- * put its pings behind megabytes on a slow link, and their timeout would end the call. It has no public way to reach a
- * connection either, so this file wraps `http2.connect`, and recognises its own connections by a mark in their options.
+ * Gives the command line's connections receive windows that grow, and ends those that fall silent. grpc-js offers only a
+ * fixed window, and its keepalive ends a call whose ping waits behind data on a slow link. It has no public way to reach
+ * a connection either, so this file wraps `http2.connect`, and recognises its own connections by a mark in their options.
  */
 
 import http2, { type ClientHttp2Session, type ClientSessionOptions } from 'node:http2'
@@ -24,8 +24,10 @@ export function growingWindows(): ChannelOptions {
 function wrapConnect(): void {
   const { connect } = http2
   http2.connect = ((authority: string, options?: ClientSessionOptions, listener?: () => void): ClientHttp2Session => {
+    if (options?.maxSessionMemory !== MARK) return connect(authority, options, listener)
     const session = connect(authority, options, listener)
-    if (options?.maxSessionMemory === MARK) countAnswers(session)
+    countAnswers(session)
+    endWhenSilent(session)
     return session
   }) as typeof connect
 }
@@ -35,4 +37,18 @@ function countAnswers(session: ClientHttp2Session): void {
   const request = session.request.bind(session)
   session.request = (...args) =>
     request(...args).on('data', (chunk: Buffer) => window.received(chunk.length, performance.now()))
+}
+
+/** A host that has lost power never closes its connections. Any byte from it counts as the answer to a ping. */
+function endWhenSilent(session: ClientHttp2Session): void {
+  let bytesRead = 0
+  let silentMs = 0
+  const timer = setInterval(() => {
+    if (session.destroyed || session.connecting) return
+    silentMs = session.socket.bytesRead > bytesRead ? 0 : silentMs + limits.commandPingMs
+    bytesRead = session.socket.bytesRead
+    if (silentMs >= limits.commandSilenceMs) session.destroy(new Error('the keeper is silent'))
+    else if (!session.closed) session.ping(() => {})
+  }, limits.commandPingMs).unref()
+  session.once('close', () => clearInterval(timer))
 }

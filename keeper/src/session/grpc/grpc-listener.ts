@@ -47,6 +47,9 @@ export interface GrpcListenerOptions {
 interface ConnectionState {
   /** True while the last ping on this connection is unanswered. */
   isPingPending: boolean
+  bytesWritten: number
+  /** What the slowest link would still have to carry. A ping waits behind it. */
+  backlogBytes: number
   /** The socket's `bytesRead` at the last liveness check. */
   bytesRead: number
   calls: number
@@ -169,7 +172,7 @@ export class GrpcListener implements StreamHost {
   #connected(session: ServerHttp2Session): void {
     // The connection was accepted just before the listener closed.
     if (!this.#server.listening) return void session.destroy()
-    const state: ConnectionState = { isPingPending: false, bytesRead: 0, calls: 0 }
+    const state: ConnectionState = { isPingPending: false, bytesRead: 0, bytesWritten: 0, backlogBytes: 0, calls: 0 }
     this.#connections.set(session, state)
     if (this.#connections.size >= this.#server.maxConnections * limits.connectionsCrowdedShare) this.#closeIdlest()
     const ended = (): void => {
@@ -313,10 +316,16 @@ function refuse(stream: ServerHttp2Stream, error: KeeperError): void {
 
 /** Closes a connection whose last ping is unanswered. Otherwise pings it, unless it sent data since the last check. */
 function ping(session: ServerHttp2Session, state: ConnectionState): void {
-  if (state.isPingPending || session.destroyed) {
+  const carried = (limits.slowestLinkBytesPerSecond * limits.keepalivePingIntervalMs) / 1_000
+  if (session.destroyed || (state.isPingPending && state.backlogBytes <= carried)) {
     session.destroy()
     return
   }
+  const { bytesWritten } = session.socket
+  const backlogBytes = Math.max(0, state.backlogBytes - carried) + bytesWritten - state.bytesWritten
+  state.backlogBytes = Math.min(limits.answerWindowBytesMax, backlogBytes)
+  state.bytesWritten = bytesWritten
+  if (state.isPingPending) return
   const before = state.bytesRead
   state.bytesRead = session.socket.bytesRead
   // `before` is 0 at a connection's first check, where the bytes of the handshake prove nothing.
