@@ -181,7 +181,7 @@ describe('a checkout that has seen the change may take it back', () => {
     expect(await apply(runner())).not.toContain('fetching')
   })
 
-  test('in a shallow clone that cannot fetch, with a warning; an older one is still refused', async () => {
+  test('but not in a shallow clone that cannot fetch', async () => {
     const { ann, runner, apply, live } = await team()
     const old = runner()
     await apply(ann.commit(room(2)).push())
@@ -189,39 +189,8 @@ describe('a checkout that has seen the change may take it back', () => {
     const fresh = runner()
     for (const clone of [old, fresh]) clone.git('remote', 'remove', 'origin')
     expect(await apply(old)).toMatch(REFUSED)
-    expect(await apply(fresh)).toMatch(/^0 .*does not reach back/s)
-    expect(await live()).toMatchObject({ limit: 1 })
-  })
-
-  function pushTopic(ann) {
-    ann.git('remote', 'set-head', 'origin', 'main')
-    ann.git('checkout', '-b', 'topic')
-    ann.commit(room(2)).git('push', 'origin', 'topic')
-    return ann
-  }
-
-  test.each([
-    ['commit', (ann) => ann.commit(room(2))],
-    ['edit', (ann) => ann.write(room(2))],
-    ['branch', pushTopic],
-  ])('but a shallow clone that cannot fetch keeps an unmerged %s, until main has it', async (_what, change) => {
-    const { origin, ann, bob, runner, apply, live } = await team()
-    const offline = () => {
-      const clone = runner()
-      clone.git('checkout', '--detach')
-      clone.git('remote', 'remove', 'origin')
-      return clone
-    }
-    await apply(change(ann))
-    origin.later()
-    bob.commit().commit(gate(2)).push()
-    expect(await apply(offline())).toMatch(/^4 .*not pushed or merged at that time; clone with full.*never seen/s)
+    expect(await apply(fresh)).toMatch(/^4 .*does not reach back.*clone with full history/s)
     expect(await live()).toMatchObject({ limit: 2 })
-    bob.commit({ ...gate(1), ...room(2) }).push()
-    expect(await apply(offline())).toMatch(/^0 .*nothing to change/s)
-    bob.commit().commit(room(1)).push()
-    expect(await apply(offline())).toMatch(/^0 .*counts as newer/s)
-    expect(await live()).toMatchObject({ limit: 1 })
   })
 
   test('after a rebase over a change of the same file, which nobody published', async () => {
@@ -280,6 +249,20 @@ describe('a checkout that has seen the change may take it back', () => {
     ann.git('checkout', '.')
     expect(await apply(ann)).toMatch(/^0 /)
     expect(await live()).toMatchObject({ limit: 1 })
+  })
+
+  test('but not by an old branch or an old job in the checkout that published it', async () => {
+    const { ann, apply, live } = await team()
+    ann.git('branch', 'old')
+    await apply(ann.commit(room(2)))
+    ann.git('checkout', 'old')
+    expect(await apply(ann)).toMatch(/^4 .*E_STALE_SOURCE/s)
+    ann.git('checkout', 'main')
+    await apply(ann.commit(room(3)).push())
+    ann.git('reset', '--hard', 'old')
+    ann.git('update-ref', 'refs/remotes/origin/main', 'old')
+    expect(await apply(ann)).toMatch(/^4 .*E_STALE_SOURCE/s)
+    expect(await live()).toMatchObject({ limit: 3 })
   })
 
   test('in a pipeline that writes a version into the files, or generates them', async () => {

@@ -27,6 +27,7 @@ const OTHER_OWNER: Variables = {
 const LOCAL = ['-c', 'protocol.file.allow=always']
 const DONE = /^0 /
 const UNSEEN = /^4 .*never seen/s
+const UNKNOWN = /^4 .*E_HISTORY_UNKNOWN/s
 const INCOMPLETE = /^4 .*would change .* git has not brought .*git submodule update/s
 
 const room = (limit: number): FileChanges => ({ 'push/room.yaml': `limit: ${limit}\n` })
@@ -59,7 +60,7 @@ function revert(clone: Clone, commit = 'HEAD'): Clone {
 }
 
 describe.each([
-  ['without git, in a shallow clone', NO_GIT, '--depth=1', /git is not on the PATH/],
+  ['without git', NO_GIT, '--depth=20', /git is not on the PATH/],
   ['with git, in a shallow clone', {}, '--depth=1', DONE],
   ['without git, in a partial clone', NO_GIT, '--filter=blob:none', /git is not on the PATH/],
   ['in a checkout of another user', OTHER_OWNER, '--no-tags', /dubious ownership.*--add safe\.directory/s],
@@ -128,7 +129,32 @@ test('a repository that only git can read gets git’s error, and is refused whe
   const old = runner('--reference', join(ann.folder, '../origin.git'))
   ann.commit(room(2)).push()
   await job()
-  expect(await apply(old)).toMatch(/^4 .*history cannot be read.*git is not on the PATH/s)
+  expect(await apply(old)).toMatch(/^4 .*cannot be read.*git is not on the PATH/s)
+})
+
+test.each([
+  ['a shallow clone without git', NO_GIT, '--depth=1'],
+  ['a partial clone without git', NO_GIT, '--filter=blob:none'],
+  ['a partial clone that cannot fetch', {}, '--filter=blob:none'],
+])('%s takes no change back with an old branch', async (_name, env, cloning) => {
+  const { origin, ann, runner, job, apply, live } = team(env, cloning)
+  origin.git(ann.folder, '-C', '../origin.git', 'config', 'uploadpack.allowFilter', 'true')
+  const bob = origin.clone('bob')
+  await job()
+  ann.commit(room(2)).push()
+  await job()
+  bob.commit(room(3)).commit(room(4)).git('push', 'origin', 'HEAD:old')
+  const old = runner('--branch=old')
+  old.git('remote', 'set-url', 'origin', '/nonexistent')
+  expect([await apply(old), await live()]).toEqual([expect.stringMatching(UNKNOWN), 2])
+})
+
+test('an edit that git is told to overlook counts as uncommitted', async () => {
+  const { ann, job, apply } = team()
+  await job()
+  ann.git('update-index', '--skip-worktree', 'config/push/room.yaml')
+  expect(await apply(ann.write(room(2)))).toMatch(DONE)
+  expect(await job()).toMatch(/^4 .*uncommitted in/s)
 })
 
 test.each<[string, (clone: Clone) => Variables]>([

@@ -51,13 +51,11 @@ export interface Unfinished {
 }
 
 type GitEvent =
-  | { readonly kind: 'without-git'; readonly gitError: string; readonly hasHistory: boolean }
+  | { readonly kind: 'without-git'; readonly gitError: string }
   /** The paths that git has not brought into the directory. */
   | { readonly kind: 'lacking'; readonly paths: readonly string[] }
   | { readonly kind: 'fetching'; readonly remote: string }
   | { readonly kind: 'fetch-failed'; readonly error: Error }
-  /** A shallow clone does not reach back to a publish. */
-  | { readonly kind: 'unproven'; readonly gitCommit: string; readonly isSeen: boolean }
 
 type SiteEvent =
   | { readonly kind: 'token-redirected'; readonly site: string; readonly change: string }

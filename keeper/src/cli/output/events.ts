@@ -77,18 +77,12 @@ const notes: { readonly [Kind in NoteKind]: (event: EventOf<Kind>) => string } =
     `note · ${name} is that of the source ${source}; there is also ${briefList(others)}`,
   'configs-hidden': ({ names }) => `note · --wait needs the permission read to see a rollout of ${briefList(names)}`,
   'roles-hidden': ({ error }) => `note · --wait does not see whether programs run: ${error.message}`,
-  'without-git': ({ gitError, hasHistory }) =>
-    hasHistory
-      ? `note · Keeper reads the repository without git, and cannot fetch more of its history: ${gitError}`
-      : `note · the history cannot be read, so only a config that equals an older revision is refused as outdated: ${gitError}`,
+  'without-git': ({ gitError }) =>
+    `note · Keeper reads the repository without git, and cannot fetch more of its history: ${gitError}`,
   lacking: ({ paths }) => `warning · ${lackingText(paths)}`,
   fetching: ({ remote }) =>
     `note · fetching history from ${remote}, to see whether this shallow clone has the published changes`,
   'fetch-failed': ({ error }) => `note · git cannot fetch, so clone with full history: ${error.message}`,
-  unproven({ gitCommit, isSeen }) {
-    const why = isSeen ? 'so it counts as newer' : 'which was not pushed or merged at that time'
-    return `warning · this shallow clone does not reach back to the publish of ${gitCommit || 'a folder without git'}, ${why}; clone with full history to be sure`
-  },
   'token-redirected': ({ site, change }) => `keeper: the token of ${site} goes to ${change}, as confirmed`,
   'tokens-unsaved': ({ error }) =>
     `keeper: this run does not remember where tokens go, so set KEEPER_STATE_DIR: ${error.message}`,

@@ -1,6 +1,8 @@
 /** Tells a keeper what the git history of a directory contains. */
 
+import { existsSync } from 'node:fs'
 import { realpath } from 'node:fs/promises'
+import { join } from 'node:path'
 import type { ApplyHeader, UnseenPublish__Output } from '@keeper/proto'
 import { placeOf } from '../../base/host.js'
 import { limits } from '../../base/limits.js'
@@ -21,8 +23,13 @@ export async function originOf(dir: string, notify: Notify): Promise<Origin> {
   if (!nesting) return { place, gitCommit: '' }
   const { innermost, judge, outermost } = nesting
   const [id] = judge.ancestors
-  if (judge.gitError) notify({ kind: 'without-git', gitError: judge.gitError, hasHistory: id !== undefined })
-  if (id === undefined) return { place, gitCommit: '' }
+  if (judge.gitError) notify({ kind: 'without-git', gitError: judge.gitError })
+  if (id === undefined) {
+    // A repository with reftables has no readable HEAD. Any other without one has no commit yet.
+    const hasHistory = judge.gitError && (judge.head || existsSync(join(judge.commonDir, 'reftable')))
+    const checkout = { commits: judge.head ? [commitIdOf(judge.head)] : [], isUnpushed: true }
+    return { place, gitCommit: judge.head && commitText(judge.head, true), ...(hasHistory && { checkout }) }
+  }
   const real = await realpath(dir)
   const [{ parents, committedMs, author, email }, user, hasEdits, absent, isAhead] = await Promise.all([
     judge.commit(id),

@@ -1,17 +1,18 @@
 /** Opens the repository of a directory, and asks git about it. */
 
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { limits } from '../../base/limits.js'
 import { pathsDownTo } from '../../base/lists.js'
 import { withSlashes } from '../../base/platform.js'
 import { type WorkTree, workTreeOf } from '../../compiler/source/git.js'
 import { parseCommit } from './commit.js'
-import { git, gitBytes, gitLines, runGit } from './run.js'
+import { git, gitBytes, gitLines, requireGit, runGit } from './run.js'
 import type { Commit, Repository } from './types.js'
 
 const SUBMODULE_MODE = '160000'
 const SPARSE_TAG = 'S'
+const PLAIN_TAG = 'H'
 
 /** The innermost repository that contains `dir`, if there is one. Where git fails, it is read from its files. */
 export async function repositoryOf(dir: string): Promise<Repository | undefined> {
@@ -34,8 +35,8 @@ export async function nestingOf(
   if (!innermost) return undefined
   const { root, ancestors } = innermost
   const outer = root === dirname(root) ? undefined : await nestingOf(dirname(root))
-  const recorded =
-    outer && (await outer.innermost.idAt(outer.innermost.ancestors[0] ?? 'HEAD', pathFrom(outer.innermost.root, root)))
+  const [head] = outer?.innermost.ancestors ?? []
+  const recorded = outer && head && (await outer.innermost.idAt(head, pathFrom(outer.innermost.root, root)))
   if (!outer || !recorded) return { innermost, judge: innermost, outermost: innermost }
   return { ...outer, innermost, judge: recorded === ancestors[0] ? outer.judge : innermost }
 }
@@ -51,16 +52,18 @@ const withGit = (tree: WorkTree, ancestors: readonly string[]): Repository => ({
   },
   commit: async (id) => parseCommit(id, await git(tree, 'cat-file', 'commit', id)),
   // With filters, a file of Git LFS is as it was published.
-  fileAt: (commit, path) => gitBytes(tree, 'cat-file', '--filters', `${commit}:${path}`),
-  idAt: (commit, path) => git(tree, 'rev-parse', '--verify', `${commit}:${path}`),
+  fileAt: async (commit, path) =>
+    (await idAt(tree, commit, path)) ? requireGit(tree, 'cat-file', '--filters', `${commit}:${path}`) : undefined,
+  idAt: (commit, path) => idAt(tree, commit, path),
   tracked: async (path) =>
     (await gitLines(tree, 'ls-files', '-z', '-t', '--stage', '--', path)).map((line) => {
       const [tag, mode, id = ''] = line.split(' ')
       return { path: pathOf(line), id, isSubmodule: mode === SUBMODULE_MODE, isSparse: tag === SPARSE_TAG }
     }),
-  isUncommitted: async (path) =>
-    (await git(tree, 'status', '--porcelain', '--untracked-files=normal', '--ignore-submodules=none', '--', path)) !==
-    '',
+  async isUncommitted(path) {
+    const options = ['--porcelain', '--untracked-files=normal', '--ignore-submodules=none']
+    return (await gitLines(tree, 'status', ...options, '--', path)).length > 0 || hasHiddenEdits(tree, path)
+  },
   async isConverted(folder) {
     const isAutomatic = /^(?:true|yes|on|1|input)$/i.test(await git(tree, 'config', 'core.autocrlf'))
     const options = ['-z', '--eol', '--cached', '--others', '--exclude-standard']
@@ -72,11 +75,26 @@ const withGit = (tree: WorkTree, ancestors: readonly string[]): Repository => ({
   },
 })
 
+/** A line is `MODE TYPE ID\tPATH`. Unlike `rev-parse`, `ls-tree` fails only if it cannot read an object. */
+const idAt = async (tree: WorkTree, commit: string, path: string): Promise<string> =>
+  (await gitLines(tree, 'ls-tree', '-z', commit, '--', path))[0]?.split(/\s/)[2] ?? ''
+
+/** `git status` does not look at a file with `--skip-worktree` or `--assume-unchanged`. */
+async function hasHiddenEdits(tree: WorkTree, folder: string): Promise<boolean> {
+  const hidden = (await gitLines(tree, 'ls-files', '-z', '-v', '--stage', '--', folder)).filter(
+    (line) =>
+      !line.startsWith(PLAIN_TAG) && statSync(join(tree.root, pathOf(line)), { throwIfNoEntry: false })?.isFile(),
+  )
+  const ids = hidden.length > 0 ? await gitLines(tree, 'hash-object', '--', ...hidden.map(pathOf)) : []
+  return hidden.some((line, at) => line.split(' ')[2] !== ids[at])
+}
+
 const pathOf = (line: string): string => line.slice(line.indexOf('\t') + 1)
 
 /** `--header` prints each commit as it is stored, so with the parents that a shallow clone hides. */
 const commitsOf = async (tree: WorkTree, ...args: readonly string[]): Promise<Commit[]> =>
-  (await git(tree, 'rev-list', '--header', ...args))
+  (await requireGit(tree, 'rev-list', '--header', ...args))
+    .toString()
     .split('\0')
     .flatMap((text) => (text === '' ? [] : parseCommit(text.slice(0, text.indexOf('\n')), text)))
 

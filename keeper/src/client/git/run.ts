@@ -1,6 +1,8 @@
 import { execFile } from 'node:child_process'
 import { limits } from '../../base/limits.js'
+import { oneLine } from '../../base/one-line.js'
 import type { WorkTree } from '../../compiler/source/git.js'
+import { UnreadableHistory } from './unreadable.js'
 
 /** Git runs no hook and no file monitor, takes no lock to read, and takes no file name for a pattern. */
 const QUIET = [
@@ -23,23 +25,33 @@ export function runGit({ root, variables }: Place, ...args: readonly string[]): 
   const inherited = Object.entries(process.env).filter(([name]) => !OF_HOOKS.test(name))
   const env = { ...Object.fromEntries(inherited), ...variables, GIT_TERMINAL_PROMPT: '0' }
   const options = { cwd: root, env, timeout: limits.gitTimeoutMs, maxBuffer: limits.gitOutputBytesMax }
-  return new Promise((resolve) => {
+  return new Promise<Buffer | Error>((resolve) => {
     execFile('git', [...QUIET, ...args], { ...options, encoding: 'buffer' }, (error, stdout, stderr) => {
       if (error?.code === 'ENOENT') resolve(new Error('git is not on the PATH: install it'))
       else resolve(error ? new Error(stderr.toString().trim() || error.message) : stdout)
     })
-  })
+  }).catch((error: Error) => error)
 }
 
 /** As `runGit`; undefined if git fails. */
 export const gitBytes = (place: Place, ...args: readonly string[]): Promise<Buffer | undefined> =>
   runGit(place, ...args).then((result) => (result instanceof Error ? undefined : result))
 
+/** As `runGit`, for a question whose failure must not pass for an empty answer. Rejects with E_HISTORY_UNKNOWN. */
+export async function requireGit(place: Place, ...args: readonly string[]): Promise<Buffer> {
+  const result = await runGit(place, ...args)
+  if (result instanceof Error) throw new UnreadableHistory(`git ${args[0]} fails (${oneLine(result.message)})`)
+  return result
+}
+
 /** As `gitBytes`, as trimmed text; empty if git fails. */
 export const git = async (place: Place, ...args: readonly string[]): Promise<string> =>
   (await gitBytes(place, ...args))?.toString().trim() ?? ''
 
-/** The lines of git's output, or with `-z` its records. */
+/** The lines of git's output, or with `-z` its records. Rejects as `requireGit`. */
 export async function gitLines(place: Place, ...args: readonly string[]): Promise<string[]> {
-  return (await git(place, ...args)).split(args.includes('-z') ? '\0' : '\n').filter(Boolean)
+  return (await requireGit(place, ...args))
+    .toString()
+    .split(args.includes('-z') ? '\0' : '\n')
+    .filter(Boolean)
 }

@@ -6,19 +6,19 @@ import { join, posix } from 'node:path'
 import type { LostEdit__Output, UnseenPublish__Output } from '@keeper/proto'
 import { placeOf } from '../../base/host.js'
 import { limits } from '../../base/limits.js'
-import { textOf } from '../../compiler/source/git.js'
 import { commitIdOf, isCommitId } from '../../model/commits.js'
 import { type Fate, fateOf, piecesOf } from '../../model/file-edits.js'
 import type { Notify } from '../types.js'
 import { holderOf, isAncestor, nestingOf, pathFrom, repositoryOf } from './repository.js'
 import { git, gitLines, runGit } from './run.js'
 import type { Commit, Repository } from './types.js'
+import { UnreadableHistory } from './unreadable.js'
 
 type Publish = UnseenPublish__Output
 
 const OVERWRITTEN: Fate = 'overwritten'
 
-/** Returns the ids of the publishes that the checkout has seen. A shallow clone first fetches more of its history. */
+/** Returns the ids of the publishes that the checkout has seen. A shallow clone first fetches more of its history. Rejects with E_HISTORY_UNKNOWN. */
 export async function seenOf(dir: string, publishes: readonly Publish[], notify: Notify): Promise<string[]> {
   const first = (await nestingOf(dir))?.judge
   const repository = first && isShallow(first) ? await deepened(first, notify) : first
@@ -28,12 +28,11 @@ export async function seenOf(dir: string, publishes: readonly Publish[], notify:
   for (const publish of publishes) {
     const edits = publish.edits.map((edit) => ({ ...edit, path: posix.join(folder, edit.path) }))
     if (await hasSeen(repository, { ...publish, edits }, publish.place === placeOf(dir))) seen.push(publish.id)
-    else if (await isBeyondHistory(repository, publish)) {
-      // The edits of a pipeline come again in its next run. Those of a person may never have been pushed.
-      const isSeen = !publish.isUnpushed || (await isSameUser(repository, publish))
-      notify({ kind: 'unproven', gitCommit: publish.gitCommit, isSeen })
-      if (isSeen) seen.push(publish.id)
-    }
+    else if (await isBeyondHistory(repository, publish))
+      throw new UnreadableHistory(
+        `its history does not reach back to the publish of ${publish.gitCommit || publish.place}`,
+        repository.gitError,
+      )
   }
   return seen
 }
@@ -42,7 +41,7 @@ const isShallow = ({ commonDir }: Repository): boolean => existsSync(join(common
 
 /** Fetches ancestors of HEAD. It changes no branch and no file. */
 async function deepened(repository: Repository, notify: Notify): Promise<Repository | undefined> {
-  const remotes = await gitLines(repository, 'remote')
+  const remotes = repository.gitError ? [] : await gitLines(repository, 'remote')
   const remote = remotes.includes('origin') ? 'origin' : remotes[0]
   if (remote === undefined) return repository
   notify({ kind: 'fetching', remote })
@@ -54,21 +53,26 @@ async function deepened(repository: Repository, notify: Notify): Promise<Reposit
   return repositoryOf(repository.root)
 }
 
-async function hasSeen(repository: Repository, publish: Publish, isOwn: boolean): Promise<boolean> {
+async function hasSeen(repository: Repository, publish: Publish, isSamePlace: boolean): Promise<boolean> {
   const commit = commitIdOf(publish.gitCommit)
   const hasCommit = isCommitId(commit) && (await isAncestor(repository, commit))
   // The publish is that commit itself, without uncommitted edits.
   if (hasCommit && commit === publish.gitCommit) return true
-  // A checkout may take back its own publish after an amend, a rebase or a reset.
-  if (isOwn && (hasCommit || (await wasCheckedOut(repository, commit)))) return true
+  if (isSamePlace && (hasCommit || (await hasDiscarded(repository, publish)))) return true
+  const isOwn = isSamePlace && !isCommitId(commit)
   for (const edit of publish.edits)
     if (!(await hasSeenEdit(repository, publish, edit, { hasCommit, isOwn }))) return false
   return true
 }
 
-async function wasCheckedOut(repository: Repository, commit: string): Promise<boolean> {
-  const log = await git(repository, 'rev-list', '--walk-reflogs', 'HEAD', '--')
-  return isCommitId(commit) && (log || (await textOf(join(repository.gitDir, 'logs', 'HEAD')))).includes(commit)
+/** True after an amend or a reset of a commit that others never had. An old branch, or a rerun of an old job, has discarded nothing. */
+async function hasDiscarded(repository: Repository, { gitCommit, isUnpushed }: Publish): Promise<boolean> {
+  const commit = commitIdOf(gitCommit)
+  if (!isCommitId(commit) || !(await git(repository, 'rev-list', '--walk-reflogs', 'HEAD', '--')).includes(commit))
+    return false
+  // A runner may move even the remote's branch back to the commit of its job.
+  if (!isUnpushed && (await gitLines(repository, 'remote')).length > 0) return false
+  return (await gitLines(repository, 'branch', '--all', '--contains', commit)).length === 0
 }
 
 async function hasSeenEdit(
@@ -109,7 +113,10 @@ const commitsOf = ({ gitCommit, commits }: Publish): string[] => [commitIdOf(git
 /** The newest commit that HEAD shares with the publisher, if the checkout has one of the publisher's newest. */
 async function mergeBaseOf(repository: Repository, publish: Publish): Promise<string | undefined> {
   const known = commitsOf(publish)
-  const present = await gitLines(repository, 'rev-list', '--no-walk', '--ignore-missing', ...known, '--')
+  if (known.length === 0) return undefined
+  const present = repository.gitError
+    ? []
+    : await gitLines(repository, 'rev-list', '--no-walk', '--ignore-missing', ...known, '--')
   if (present.length > 0) return git(repository, 'merge-base', 'HEAD', ...present)
   return repository.ancestors.find((id) => known.includes(commitIdOf(id)))
 }
@@ -151,16 +158,10 @@ const isGenerated = async (repository: Repository, path: string): Promise<boolea
 const commitsAfter = (repository: Repository, publish: Publish, path: string): Promise<Commit[]> =>
   repository.changing(path, Number(publish.committedMs), commitsOf(publish))
 
-/** True if a shallow clone ends at a commit that is later than the publish, and nothing shows that it lacks the publish. */
+/** True if the readable history ends at a commit that may come after the publish. */
 async function isBeyondHistory(repository: Repository, publish: Publish): Promise<boolean> {
-  const { branch } = repository
-  const isOtherBranch = branch !== '' && publish.branch !== '' && branch !== publish.branch
-  if (!isShallow(repository) || (isOtherBranch && publish.edits.some(({ fate }) => fate !== OVERWRITTEN))) return false
   const known = new Set(commitsOf(publish))
-  // The uncommitted edits of a pipeline come again in its next run. Those of a person do not.
-  if (await isSameUser(repository, publish)) known.delete(commitIdOf(publish.gitCommit))
-  return (await repository.ends()).some(
-    ({ committedMs, parents }) =>
-      committedMs > Number(publish.committedMs) && parents.some((id) => !known.has(commitIdOf(id))),
-  )
+  const isCut = ({ committedMs, parents }: Commit): boolean =>
+    committedMs >= Number(publish.committedMs) && parents.some((id) => !known.has(commitIdOf(id)))
+  return repository.ancestors.length === 0 || (await repository.ends()).some(isCut)
 }

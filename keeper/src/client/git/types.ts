@@ -19,7 +19,7 @@ export interface Tracked {
   readonly isSparse: boolean
 }
 
-/** What Keeper asks of a repository. Paths start at `root`. What cannot be read is empty or undefined. */
+/** What Keeper asks of a repository. Paths start at `root`. A question rejects with E_HISTORY_UNKNOWN if an object cannot be read. */
 export interface Repository extends WorkTree {
   /** Why git itself does not answer. */
   readonly gitError?: string

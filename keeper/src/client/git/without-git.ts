@@ -1,11 +1,12 @@
 /** Reads a repository from its files, where git is missing or refuses it. It runs nothing that the repository names. */
 
 import fs from 'node:fs'
-import { readFile, readlink } from 'node:fs/promises'
+import { readlink } from 'node:fs/promises'
 import { join, posix } from 'node:path'
 import { hashBlob, isIgnored, readBlob, readCommit, readTree as readFolder, type TreeEntry } from 'isomorphic-git'
 import { limits } from '../../base/limits.js'
 import { pathsDownTo } from '../../base/lists.js'
+import { readInput } from '../../base/read-input.js'
 import { gitCommitOf, textOf, type WorkTree } from '../../compiler/source/git.js'
 import { fitsPattern } from '../../compiler/source/named-formats.js'
 import { readTree } from '../../compiler/source/read-tree.js'
@@ -14,6 +15,9 @@ import { parseCommit } from './commit.js'
 import { lfsFileOf, lfsPointerOf } from './lfs.js'
 import { withoutCrlf } from './line-ends.js'
 import type { Commit, Repository, Tracked } from './types.js'
+import { UnreadableHistory } from './unreadable.js'
+
+type Entry = Pick<TreeEntry, 'type' | 'oid'>
 
 const none = (): undefined => undefined
 
@@ -27,15 +31,23 @@ export async function readWithoutGit(tree: WorkTree, gitError: string): Promise<
     if (read) commits.set(oid, parseCommit(oid, read.payload))
     for (const parent of commits.get(oid)?.parents ?? []) queue.add(parent)
   }
-  const entriesAt = async (oid: string, path: string): Promise<TreeEntry[]> =>
-    (await readFolder({ ...store, oid, filepath: path === '.' ? '' : path }).catch(none))?.tree ?? []
-  const entryAt = async (commit: string, path: string): Promise<TreeEntry | undefined> =>
-    (await entriesAt(commit, posix.dirname(path))).find((entry) => entry.path === posix.basename(path))
+  const unreadable = (oid: string) => (): never => {
+    throw new UnreadableHistory(`the object ${oid} cannot be read`, gitError)
+  }
+  const entriesOf = async (oid: string): Promise<TreeEntry[]> =>
+    (await readFolder({ ...store, oid }).catch(unreadable(oid))).tree
+  async function entryAt(commit: string, path: string): Promise<Entry | undefined> {
+    if (path === '.') return { type: 'tree', oid: commit }
+    const folder = await entryAt(commit, posix.dirname(path))
+    const entries = folder?.type === 'tree' ? await entriesOf(folder.oid) : []
+    return entries.find((entry) => entry.path === posix.basename(path))
+  }
   const idAt = async (commit: string, path: string): Promise<string> => (await entryAt(commit, path))?.oid ?? ''
   const isSparse = fs.existsSync(join(tree.gitDir, 'info', 'sparse-checkout'))
-  const trackedOf = async (path: string, entry: TreeEntry | undefined): Promise<Tracked[]> => {
-    if (entry && entry.type !== 'tree') return [{ path, id: entry.oid, isSubmodule: entry.type === 'commit', isSparse }]
-    const below = (await entriesAt(head, path)).map((one) => trackedOf(posix.join(path, one.path), one))
+  const trackedOf = async (path: string, entry: Entry | undefined): Promise<Tracked[]> => {
+    if (!entry) return []
+    if (entry.type !== 'tree') return [{ path, id: entry.oid, isSubmodule: entry.type === 'commit', isSparse }]
+    const below = (await entriesOf(entry.oid)).map((one) => trackedOf(posix.join(path, one.path), one))
     return (await Promise.all(below)).flat()
   }
   const tracked = async (path: string): Promise<Tracked[]> => trackedOf(path, await entryAt(head, path))
@@ -49,16 +61,20 @@ export async function readWithoutGit(tree: WorkTree, gitError: string): Promise<
       const found: Commit[] = []
       for (const commit of commits.values()) {
         const { id, committedMs, parents } = commit
+        const [first = ''] = parents
         if (older.has(commitIdOf(id))) for (const parent of parents) older.add(commitIdOf(parent))
         else if (committedMs < sinceMs || found.length === limits.searchedVersionsMax) continue
-        else if (path === '.' || (await idAt(id, path)) !== (await idAt(parents[0] ?? '', path))) found.push(commit)
+        else if (path === '.' || !commits.has(first) || (await idAt(id, path)) !== (await idAt(first, path)))
+          found.push(commit)
       }
       return found
     },
     commit: async (id) => commits.get(id) ?? parseCommit(id, ''),
-    async fileAt(oid, filepath) {
-      const read = await readBlob({ ...store, oid, filepath }).catch(none)
-      return read && lfsFileOf(tree.commonDir, read.blob)
+    async fileAt(commit, path) {
+      const entry = await entryAt(commit, path)
+      if (entry?.type !== 'blob') return undefined
+      const { blob } = await readBlob({ ...store, oid: entry.oid }).catch(unreadable(entry.oid))
+      return lfsFileOf(tree.commonDir, blob).catch(unreadable(entry.oid))
     },
     idAt,
     tracked,
@@ -86,7 +102,7 @@ const isBlob = async (id: string | undefined, object: Uint8Array): Promise<boole
 async function isUnchanged(root: string, { path, id, isSubmodule, isSparse }: Tracked): Promise<boolean> {
   const file = join(root, path)
   if (isSubmodule) return !fs.existsSync(join(file, '.git')) || (await gitCommitOf(file)) === id
-  const bytes = await readlink(file, 'buffer').catch(() => readFile(file).catch(none))
+  const bytes = await readlink(file, 'buffer').catch(() => readInput(file, limits.fileBytesMax).catch(none))
   if (!bytes) return isSparse
   return (await isBlob(id, bytes)) || (await isBlob(id, withoutCrlf(bytes))) || isBlob(id, lfsPointerOf(bytes))
 }

@@ -1,5 +1,7 @@
-import { readFile, realpath, stat } from 'node:fs/promises'
+import { realpath, stat } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
+import { limits } from '../../base/limits.js'
+import { readInput } from '../../base/read-input.js'
 
 /** A lock older than this was left behind by a git that died. */
 const staleLockMs = 60_000
@@ -21,8 +23,6 @@ const ageMs = (path: string): Promise<number | undefined> =>
 
 const hash = /^[0-9a-f]{40}(?:[0-9a-f]{24})?$/
 const refName = /^refs\/(?!.*\.\.)\S+$/
-/** Larger files are ignored. Only packed-refs can be that large. */
-const fileCharsMax = 16 * 1024 * 1024
 
 /** A checkout, as git's files describe it. */
 export interface WorkTree {
@@ -85,7 +85,5 @@ async function commitAt(ref: string, folders: readonly string[]): Promise<string
 }
 
 /** Returns the trimmed text, or '' if the file is unreadable or too large. */
-export async function textOf(path: string): Promise<string> {
-  const text = await readFile(path, 'utf8').catch(() => '')
-  return text.length > fileCharsMax ? '' : text.trim()
-}
+export const textOf = async (path: string): Promise<string> =>
+  (await readInput(path, limits.gitOutputBytesMax).then(String, () => '')).trim()
