@@ -739,6 +739,10 @@ function readAgentInventory(reader: WireReader, end: number): AgentInventory__Ou
 }
 
 function writeAgentJobReport(writer: WireWriter, message: AgentJobReport): void {
+  if (message.unstarted != null) {
+    if (!writer.uint64(message.unstarted)) writer.byte(0)
+    writer.byte(72)
+  }
   if (message.cause != null) {
     const before = writer.size
     writeProcessCause(writer, message.cause)
@@ -778,10 +782,12 @@ function readAgentJobReport(reader: WireReader, end: number): AgentJobReport__Ou
   let hasTimedOut: AgentJobReport__Output['hasTimedOut'] | undefined = undefined
   let result: AgentJobReport__Output['result'] | undefined = undefined
   let cause: AgentJobReport__Output['cause'] | undefined = undefined
+  let unstarted: AgentJobReport__Output['unstarted'] | undefined = undefined
   let _endedWallMs: AgentJobReport__Output['_endedWallMs'] | undefined
   let _hasTimedOut: AgentJobReport__Output['_hasTimedOut'] | undefined
   let _result: AgentJobReport__Output['_result'] | undefined
   let _cause: AgentJobReport__Output['_cause'] | undefined
+  let _unstarted: AgentJobReport__Output['_unstarted'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -793,11 +799,12 @@ function readAgentJobReport(reader: WireReader, end: number): AgentJobReport__Ou
       case 48: hasTimedOut = reader.boolean(); _hasTimedOut = 'hasTimedOut'; break
       case 56: result = AgentJobReport_ResultOf(reader.varint()) as AgentJobReport__Output['result']; _result = 'result'; break
       case 66: cause = readProcessCause(reader, reader.inner(end)) as AgentJobReport__Output['cause']; _cause = 'cause'; break
+      case 72: unstarted = reader.uint64(); _unstarted = 'unstarted'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { attempts, failures, startedWallMs, endedWallMs, reason, hasTimedOut, result, cause, _endedWallMs, _hasTimedOut, _result, _cause } as AgentJobReport__Output
+  return { attempts, failures, startedWallMs, endedWallMs, reason, hasTimedOut, result, cause, unstarted, _endedWallMs, _hasTimedOut, _result, _cause, _unstarted } as AgentJobReport__Output
 }
 
 function writeAgentJobRules(writer: WireWriter, message: AgentJobRules): void {
@@ -1020,6 +1027,10 @@ function readAgentMessage(reader: WireReader, end: number): AgentMessage__Output
 }
 
 function writeAgentOrder(writer: WireWriter, message: AgentOrder): void {
+  if (message.startsInSlot != null) {
+    writer.byte(message.startsInSlot ? 1 : 0)
+    writer.varint(144)
+  }
   if (message.takesCompanion != null) {
     writer.byte(message.takesCompanion ? 1 : 0)
     writer.varint(136)
@@ -1110,6 +1121,7 @@ function readAgentOrder(reader: WireReader, end: number): AgentOrder__Output {
   let wantsStack: AgentOrder__Output['wantsStack'] | undefined = undefined
   let cause: AgentOrder__Output['cause'] | undefined = undefined
   let takesCompanion: AgentOrder__Output['takesCompanion'] | undefined = undefined
+  let startsInSlot: AgentOrder__Output['startsInSlot'] | undefined = undefined
   let _job: AgentOrder__Output['_job'] | undefined
   let _holder: AgentOrder__Output['_holder'] | undefined
   let _pin: AgentOrder__Output['_pin'] | undefined
@@ -1117,6 +1129,7 @@ function readAgentOrder(reader: WireReader, end: number): AgentOrder__Output {
   let _wantsStack: AgentOrder__Output['_wantsStack'] | undefined
   let _cause: AgentOrder__Output['_cause'] | undefined
   let _takesCompanion: AgentOrder__Output['_takesCompanion'] | undefined
+  let _startsInSlot: AgentOrder__Output['_startsInSlot'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -1137,11 +1150,12 @@ function readAgentOrder(reader: WireReader, end: number): AgentOrder__Output {
       case 120: wantsStack = reader.boolean(); _wantsStack = 'wantsStack'; break
       case 130: cause = readProcessCause(reader, reader.inner(end)) as AgentOrder__Output['cause']; _cause = 'cause'; break
       case 136: takesCompanion = reader.boolean(); _takesCompanion = 'takesCompanion'; break
+      case 144: startsInSlot = reader.boolean(); _startsInSlot = 'startsInSlot'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { path, want, generation, program, revision, isJob, job, hasSlots, startMs, stopMs, why, holder, pin, storeEpoch, wantsStack, cause, takesCompanion, _job, _holder, _pin, _storeEpoch, _wantsStack, _cause, _takesCompanion } as AgentOrder__Output
+  return { path, want, generation, program, revision, isJob, job, hasSlots, startMs, stopMs, why, holder, pin, storeEpoch, wantsStack, cause, takesCompanion, startsInSlot, _job, _holder, _pin, _storeEpoch, _wantsStack, _cause, _takesCompanion, _startsInSlot } as AgentOrder__Output
 }
 
 function writeAgentPathList(writer: WireWriter, message: AgentPathList): void {

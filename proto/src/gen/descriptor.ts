@@ -1475,6 +1475,11 @@ export const descriptor: object = {
          "oneof": [
           "takesCompanion"
          ]
+        },
+        "_startsInSlot": {
+         "oneof": [
+          "startsInSlot"
+         ]
         }
        },
        "fields": {
@@ -1563,6 +1568,13 @@ export const descriptor: object = {
         "takesCompanion": {
          "type": "bool",
          "id": 17,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "startsInSlot": {
+         "type": "bool",
+         "id": 18,
          "options": {
           "proto3_optional": true
          }
@@ -2816,6 +2828,11 @@ export const descriptor: object = {
          "oneof": [
           "cause"
          ]
+        },
+        "_unstarted": {
+         "oneof": [
+          "unstarted"
+         ]
         }
        },
        "fields": {
@@ -2859,6 +2876,13 @@ export const descriptor: object = {
         "cause": {
          "type": "ProcessCause",
          "id": 8,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "unstarted": {
+         "type": "uint64",
+         "id": 9,
          "options": {
           "proto3_optional": true
          }
@@ -5690,6 +5714,11 @@ export const descriptor: object = {
         "fileHash": {
          "type": "string",
          "id": 21
+        },
+        "fileHashes": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 25
         },
         "approvedBy": {
          "type": "string",
@@ -8731,6 +8760,11 @@ export const descriptor: object = {
         "author": {
          "type": "string",
          "id": 2
+        },
+        "names": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 3
         }
        }
       },

@@ -156,7 +156,7 @@ export interface AgentHolder {
   readonly machine: string
   readonly pid: number
   readonly state: AgentHolderState
-  /** set if it holds a slot, and its program has `up`, `render` or `pprof` */
+  /** set if it holds a slot */
   readonly slot?: AgentHolderSlot | undefined
   /** It is unhealthy, still holds its slot, and its `stop` has begun. The agent kills it after the stop timeout. */
   readonly stopsUnhealthy?: boolean | undefined
@@ -200,6 +200,8 @@ export interface AgentJobReport {
   readonly result?: AgentJobReportResult | undefined
   /** `reason` as data */
   readonly cause?: ProcessCause | undefined
+  /** the failures in which no process began; they use up no retry */
+  readonly unstarted?: number | undefined
 }
 
 export type AgentJobReportResult = 'succeeded' | 'failed' | 'timed-out' | 'unknown'
@@ -289,6 +291,8 @@ export interface AgentOrder {
   readonly cause?: ProcessCause | undefined
   /** every keeper knows `Hello.is_companion`; set if the program has `render` */
   readonly takesCompanion?: boolean | undefined
+  /** The role has slots, and no process of this command asks for one by itself. So the agent holds the slot. */
+  readonly startsInSlot?: boolean | undefined
 }
 
 /** Whether the data folder exists yet, for an instance that is pinned to this host by that folder. */
@@ -839,7 +843,7 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentHolder: [["machine","string","one"],["pid","uint32","one"],["session","string","one"],["slot","AgentHolderSlot","optional"],["state","AgentHolderState","one"],["stopsUnhealthy","bool","optional"]],
   AgentHolderSlot: [["epoch","uint64","one"],["incarnation","string","one"],["number","uint32","one"],["of","uint32","one"]],
   AgentInventory: [["fetch","AgentWantedArtefact","list"],["paths","string","list"],["roles","string","list"],["trials","AgentTrialList","optional"]],
-  AgentJobReport: [["attempts","uint64","one"],["cause","ProcessCause","optional"],["endedWallMs","uint64","optional"],["failures","uint64","one"],["hasTimedOut","bool","optional"],["reason","string","one"],["result","AgentJobReportResult","optional"],["startedWallMs","uint64","one"]],
+  AgentJobReport: [["attempts","uint64","one"],["cause","ProcessCause","optional"],["endedWallMs","uint64","optional"],["failures","uint64","one"],["hasTimedOut","bool","optional"],["reason","string","one"],["result","AgentJobReportResult","optional"],["startedWallMs","uint64","one"],["unstarted","uint64","optional"]],
   AgentJobRules: [["retries","uint64","optional"],["retryForMs","double","optional"],["timeoutMs","uint64","optional"]],
   AgentJobRun: [["generation","uint64","one"],["path","string","one"]],
   AgentLogin: [["from","string","one"],["login","string","optional"]],
@@ -847,7 +851,7 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentLogLimits: [["keep","uint64","optional"],["size","uint64","optional"]],
   AgentLogPage: [["cursor","string","one"],["more","bool","one"],["text","bytes","one"]],
   AgentMessage: [["ask","AgentAsk","optional"],["inventory","AgentInventory","optional"],["order","AgentOrder","optional"],["secrets","AgentSecrets","optional"]],
-  AgentOrder: [["cause","ProcessCause","optional"],["generation","uint64","one"],["hasSlots","bool","one"],["holder","AgentHolder","optional"],["isJob","bool","one"],["job","AgentJobRules","optional"],["path","string","one"],["pin","AgentOrderPin","optional"],["program","AgentProgram","one"],["revision","uint64","one"],["startMs","uint64","one"],["stopMs","uint64","one"],["storeEpoch","uint64","optional"],["takesCompanion","bool","optional"],["want","AgentOrderWant","one"],["wantsStack","bool","optional"],["why","string","one"]],
+  AgentOrder: [["cause","ProcessCause","optional"],["generation","uint64","one"],["hasSlots","bool","one"],["holder","AgentHolder","optional"],["isJob","bool","one"],["job","AgentJobRules","optional"],["path","string","one"],["pin","AgentOrderPin","optional"],["program","AgentProgram","one"],["revision","uint64","one"],["startMs","uint64","one"],["startsInSlot","bool","optional"],["stopMs","uint64","one"],["storeEpoch","uint64","optional"],["takesCompanion","bool","optional"],["want","AgentOrderWant","one"],["wantsStack","bool","optional"],["why","string","one"]],
   AgentPathList: [["items","string","list"]],
   AgentProgram: [["artefact","AgentArtefact","optional"],["check","ScalarList","optional"],["command","string","list"],["data","bool","optional"],["env","ScalarMap","optional"],["init","ScalarList","optional"],["limits","AgentProgramLimits","optional"],["logs","AgentLogLimits","optional"],["onChange","AgentProgramOnChange","optional"],["ports","ScalarMap","optional"],["pprof","string","optional"],["render","TextMap","optional"],["signal","string","optional"],["stopSignal","string","optional"],["up","string","optional"],["user","string","optional"],["verify","ScalarList","optional"],["version","string","optional"]],
   AgentProgramLimits: [["memory","uint64","optional"],["openFiles","uint64","optional"]],

@@ -36,10 +36,12 @@ export interface AgentJobReport {
   'hasTimedOut'?: (boolean);
   'result'?: (_keeper_v1_AgentJobReport_Result);
   'cause'?: (_keeper_v1_ProcessCause | null);
+  'unstarted'?: (number | string | Long);
   '_endedWallMs'?: "endedWallMs";
   '_hasTimedOut'?: "hasTimedOut";
   '_result'?: "result";
   '_cause'?: "cause";
+  '_unstarted'?: "unstarted";
 }
 
 export interface AgentJobReport__Output {
@@ -51,8 +53,10 @@ export interface AgentJobReport__Output {
   'hasTimedOut'?: (boolean);
   'result'?: (_keeper_v1_AgentJobReport_Result__Output);
   'cause'?: (_keeper_v1_ProcessCause__Output | null);
+  'unstarted'?: (string);
   '_endedWallMs'?: "endedWallMs";
   '_hasTimedOut'?: "hasTimedOut";
   '_result'?: "result";
   '_cause'?: "cause";
+  '_unstarted'?: "unstarted";
 }

@@ -66,6 +66,7 @@ export interface AgentOrder {
   'wantsStack'?: (boolean);
   'cause'?: (_keeper_v1_ProcessCause | null);
   'takesCompanion'?: (boolean);
+  'startsInSlot'?: (boolean);
   '_job'?: "job";
   '_holder'?: "holder";
   '_pin'?: "pin";
@@ -73,6 +74,7 @@ export interface AgentOrder {
   '_wantsStack'?: "wantsStack";
   '_cause'?: "cause";
   '_takesCompanion'?: "takesCompanion";
+  '_startsInSlot'?: "startsInSlot";
 }
 
 export interface AgentOrder__Output {
@@ -93,6 +95,7 @@ export interface AgentOrder__Output {
   'wantsStack'?: (boolean);
   'cause'?: (_keeper_v1_ProcessCause__Output | null);
   'takesCompanion'?: (boolean);
+  'startsInSlot'?: (boolean);
   '_job'?: "job";
   '_holder'?: "holder";
   '_pin'?: "pin";
@@ -100,4 +103,5 @@ export interface AgentOrder__Output {
   '_wantsStack'?: "wantsStack";
   '_cause'?: "cause";
   '_takesCompanion'?: "takesCompanion";
+  '_startsInSlot'?: "startsInSlot";
 }

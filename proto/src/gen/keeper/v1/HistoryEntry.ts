@@ -21,6 +21,7 @@ export interface HistoryEntry {
   'approvedBy'?: (string);
   'paths'?: (_keeper_v1_PathChange)[];
   'pathsTotal'?: (number);
+  'fileHashes'?: (string)[];
   'secretChanges'?: (_keeper_v1_SecretChange)[];
   'diff'?: (_keeper_v1_Difference | null);
   'fromRevision'?: (number | string | Long);
@@ -43,6 +44,7 @@ export interface HistoryEntry__Output {
   'approvedBy': (string);
   'paths': (_keeper_v1_PathChange__Output)[];
   'pathsTotal': (number);
+  'fileHashes': (string)[];
   'secretChanges': (_keeper_v1_SecretChange__Output)[];
   'diff': (_keeper_v1_Difference__Output | null);
   'fromRevision': (string);

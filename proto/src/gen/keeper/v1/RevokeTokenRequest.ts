@@ -4,9 +4,11 @@
 export interface RevokeTokenRequest {
   'name'?: (string);
   'author'?: (string);
+  'names'?: (string)[];
 }
 
 export interface RevokeTokenRequest__Output {
   'name': (string);
   'author': (string);
+  'names': (string)[];
 }
