@@ -183,6 +183,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
   const certificates = (): string[] => [tls, peerTls].flatMap((one) => one?.ending() ?? [])
   const warnings = (): string[] => [
     ...access.warnings(),
+    ...secrets.warnings(),
     ...[oldDataReason(member.store) ?? []].flat(),
     ...(hub.stats().crowd > 0 ? [joinBurstWarning] : []),
   ]

@@ -8,7 +8,7 @@ import { recoverQuorum, restoreSnapshot } from '../../keeper/src/main.js'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { asking, putAt, statusAt, valueAt } from '../harness/asking.js'
 import { keeperCommand } from '../harness/command-line.js'
-import { KeeperCluster } from '../harness/keeper-cluster.js'
+import { epochOfNow, KeeperCluster } from '../harness/keeper-cluster.js'
 import { KeeperProcess, longElections } from '../harness/keeper-process.js'
 
 /** Clusters out of what is left of others: several members' snapshots, survivors and joining members. */
@@ -47,19 +47,20 @@ async function start(name: string, dataDir: string, listenPeer: string, ...more:
   return process
 }
 
-test('a snapshot restored to three folders is one cluster of the next epoch, which goes on and comes back', async () => {
+test('a snapshot restored to three folders is one cluster of a later epoch, which goes on and comes back', async () => {
+  const epoch = epochOfNow()
   await putAt(cluster.endpoints[0] as string, 'a', '1')
   await run(cluster.endpoints, 'snapshot', 'save', at('file'))
   const founders = await Promise.all(['n1', 'n2', 'n3'].map(async (name) => ({ name, peer: await freeAddress() })))
   for (const { name } of founders)
-    await restoreSnapshot({ file: at('file'), dataDir: at(`new-${name}`), name, founders })
+    await restoreSnapshot({ file: at('file'), dataDir: at(`new-${name}`), name, founders, epoch })
   const startAll = () => Promise.all(founders.map(({ name, peer }) => start(name, `new-${name}`, peer)))
   const fresh = await startAll()
   for (const { endpoint } of fresh) expect(await valueAt(endpoint, 'a')).toBe('1')
   for (const [index, { endpoint }] of fresh.entries()) await putAt(endpoint, `b${index}`, '2')
   const said = await Promise.all(fresh.map(({ endpoint }) => statusAt(endpoint)))
   expect(new Set(said.map(({ clusterId, storeEpoch }) => `${clusterId} ${storeEpoch}`)).size).toBe(1)
-  expect(Number(said[0]?.storeEpoch)).toBe(2)
+  expect(Number(said[0]?.storeEpoch)).toBe(epoch)
   await Promise.all(fresh.map((keeper) => keeper.kill('SIGKILL')))
   for (const { endpoint } of await startAll()) expect(await valueAt(endpoint, 'b2')).toBe('2')
 })

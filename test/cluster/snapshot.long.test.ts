@@ -5,6 +5,7 @@ import { Keeper, silentLogger } from '@keeper/sdk'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { recoverQuorum, restoreSnapshot } from '../../keeper/src/main.js'
 import { keeperCommand } from '../harness/command-line.js'
+import { epochOfNow } from '../harness/keeper-cluster.js'
 import { KeeperProcess } from '../harness/keeper-process.js'
 
 let folder: string
@@ -44,7 +45,7 @@ async function savedWith(...pairs: [string, string][]): Promise<string> {
 }
 
 describe('a snapshot', () => {
-  test('comes back as a new cluster of the next epoch, where revisions go on', async () => {
+  test('comes back as a new cluster of a later epoch, where revisions go on', async () => {
     const file = await savedWith(['a', '1'], ['b', '2'])
     const before = await json('status')
     await run('kv', 'put', 'a', 'too late')
@@ -54,11 +55,12 @@ describe('a snapshot', () => {
     expect([await valueAt('a'), await valueAt('b')]).toEqual(['1', '2'])
     const after = await json('status')
     expect(after.clusterId).not.toBe(before.clusterId)
-    expect([before.storeEpoch, after.storeEpoch].map(Number)).toEqual([1, 2])
+    const storeEpoch = Number(after.storeEpoch)
+    expect(storeEpoch).toBeGreaterThan(Number(before.storeEpoch))
     await run('kv', 'put', 'c', '3')
     expect(Number((await json('status')).userRevision)).toBe(4)
     await json('snapshot', 'save', at('second.snapshot'))
-    expect(await json('snapshot', 'status', at('second.snapshot'))).toMatchObject({ storeEpoch: 2, userRevision: 4 })
+    expect(await json('snapshot', 'status', at('second.snapshot'))).toMatchObject({ storeEpoch, userRevision: 4 })
   })
 
   test('an older one is taken by a running process that had seen more of the cluster before', async () => {
@@ -101,20 +103,28 @@ describe('a snapshot', () => {
   test('restored on several machines is one cluster; with other members it is another', async () => {
     const file = await savedWith(['a', '1'])
     const founders = ['n1', 'n2'].map((name, i) => ({ name, peer: `127.0.0.1:${7401 + i}` }))
-    const one = await restoreSnapshot({ file, dataDir: at('r1'), name: 'n1', founders })
-    const two = await restoreSnapshot({ file, dataDir: at('r2'), name: 'n2', founders: [...founders].reverse() })
+    await expect(restoreSnapshot({ file, dataDir: at('r1'), name: 'n1', founders })).rejects.toThrow(/--epoch \d{14}/)
+    const epoch = epochOfNow()
+    const one = await restoreSnapshot({ file, dataDir: at('r1'), name: 'n1', founders, epoch })
+    const two = await restoreSnapshot({
+      file,
+      dataDir: at('r2'),
+      name: 'n2',
+      founders: [...founders].reverse(),
+      epoch,
+    })
     const alone = await restoreSnapshot({ file, dataDir: at('r3'), name: 'n1' })
     expect(two.clusterId).toBe(one.clusterId)
     expect(alone.clusterId).not.toBe(one.clusterId)
     // the first cluster of the file has run and is lost, too
-    const again = await restoreSnapshot({ file, dataDir: at('r5'), name: 'n1', founders, epoch: 3 })
-    expect([one.storeEpoch, again.storeEpoch]).toEqual([2, 3])
+    const again = await restoreSnapshot({ file, dataDir: at('r5'), name: 'n1', founders, epoch: epoch + 1 })
+    expect([one.storeEpoch, again.storeEpoch]).toEqual([epoch, epoch + 1])
     expect(again.clusterId).not.toBe(one.clusterId)
     await expect(restoreSnapshot({ file, dataDir: at('r4'), name: 'n9', founders })).rejects.toMatchObject({
       code: 'E_INVALID_ARGUMENT',
     })
-    const { code, stderr } = await run('snapshot', 'restore', file, '--data-dir', at('r6'), '--epoch', '1')
-    expect([code, stderr]).toEqual([2, expect.stringContaining('give a whole number above 1')])
+    const { code, stderr } = await run('snapshot', 'restore', file, '--data-dir', at('r6'), '--epoch', '3')
+    expect([code, stderr]).toEqual([2, expect.stringMatching(/a time of the last day.*--epoch \d{14}/s)])
   })
 
   test('that is damaged, none, or would overwrite something is refused, and nothing is left behind', async () => {
@@ -155,7 +165,6 @@ describe('a lost quorum', () => {
     const after = await json('status')
     expect(after.clusterId).not.toBe(before.clusterId)
     expect(Number(after.storeEpoch)).toBeGreaterThan(2)
-    expect(done.stdout).toContain(`restore FILE --epoch ${Number(after.storeEpoch) + 1}`)
     // a watch knows clusters by their epochs: of two that are made of the same remains each has its own
     expect((await recoverQuorum(at('old'), at('other'))).storeEpoch).not.toBe(Number(after.storeEpoch))
   })

@@ -17,6 +17,9 @@ interface MemberPlace {
   readonly client: string
 }
 
+/** An epoch for the members of one restore, as the manual makes it. */
+export const epochOfNow = (): number => Math.floor(Date.now() / 1_000) * 10_000
+
 /** Where the keepers live. */
 export interface Surroundings {
   /** Each on a host of its own, instead of all on loopback. */

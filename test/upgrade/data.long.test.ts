@@ -133,7 +133,7 @@ describeReleases((release, built) => {
 
     const restore = ['restore', site.path('snapshot'), '--data-dir']
     await site.run('snapshot', ...restore, site.path('restored by the release'))
-    outputOf(await keeperCommand(['snapshot', ...restore, site.path('restored')]))
+    outputOf(await keeperCommand(['snapshot', ...restore, site.path('restored'), '--allow-unreadable-secrets']))
     const restored = await open(data, built().startKeeper, 'restored by the release')
     await expectWhole('restored', restored)
 

@@ -3,6 +3,7 @@
 import { rm } from 'node:fs/promises'
 import { expect, test } from 'vitest'
 import { valueAt } from '../harness/asking.js'
+import { epochOfNow } from '../harness/keeper-cluster.js'
 import { releases } from '../harness/older-keeper.js'
 import { describeReleases, eventually, expectEqualStates, Site } from './site.js'
 
@@ -33,10 +34,11 @@ describeReleases((_release, built) => {
     await site.leave()
 
     await cluster.end()
+    const epoch = String(epochOfNow())
     for (const name of cluster.names) {
       const folder = cluster.dataDirOf(name)
       await rm(folder, { recursive: true })
-      const member = ['--data-dir', folder, '--name', name, '--initial-cluster', cluster.founders]
+      const member = ['--data-dir', folder, '--name', name, '--initial-cluster', cluster.founders, '--epoch', epoch]
       await site.runNew('snapshot restore', site.path('snapshot'), ...member)
     }
     await startNew(...cluster.names)

@@ -110,8 +110,9 @@ test('of two imports at once to one path only the first goes on, and other paths
   await sources[0].must(remove('/lock'))
   expect((await first).code).toBe(0)
   // This command has looked before the first began, and wants to close the path after its end.
-  const late = { root: '/one', run: 'late', purpose: 'move', movesDigest }
-  await expect(api.call('zookeeper', 'CloseSubtree', late)).rejects.toMatchObject({ code: 'E_CONFLICT' })
+  const late = { root: '/one', run: 'late', purpose: 'move' }
+  for (const request of [{ ...late, movesDigest }, late])
+    await expect(api.call('zookeeper', 'CloseSubtree', request)).rejects.toMatchObject({ code: 'E_CONFLICT' })
   expect([await textAt(zk, '/one/database'), await textAt(zk, '/two/database')]).toEqual(['push', 'chat'])
 })
 

@@ -36,7 +36,7 @@ export function decrypt(key: Uint8Array, nonce: Uint8Array, bytes: Uint8Array, c
 
 /**
  * Keys for encryption at rest (AES-256-GCM, a random nonce each time). The first key encrypts; all keys decrypt. To
- * rotate: put a new key first, encrypt everything again, and remove the old key.
+ * rotate: put a new key first, and encrypt everything again. Earlier snapshots still need the old key.
  */
 export class SealingKeys {
   readonly #keys: readonly SealingKey[]

@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import type { ConfigSummary__Output } from '@keeper/proto'
 import { briefList } from '../base/brief-list.js'
 import { asKeeperError, KeeperError } from '../base/errors.js'
-import { isOwnFile, plainName, qualifiedName } from '../model/sources.js'
+import { isOwnFile, plainName, qualifiedName, UNNAMED_SOURCE } from '../model/sources.js'
 import type { SitesFile } from './sites/file.js'
 import type { ClientContext } from './types.js'
 
@@ -41,7 +41,7 @@ const realPath = (dir: string): string => (existsSync(dir) ? realpathSync.native
 
 /** Throws E_INVALID_ARGUMENT for another directory than that of the file's source, whose configs it would remove. */
 export function sourceNameOf(dir: string, { source, sitesFile }: SourceOptions): string {
-  if (source !== undefined || !sitesFile?.source) return source ?? `dir:${resolve(dir)}`
+  if (source !== undefined || !sitesFile?.source) return source ?? `${UNNAMED_SOURCE}${resolve(dir)}`
   const { name, dir: own } = sitesFile.source
   if (realPath(dir) === realPath(own)) return name
   const message = `${sitesFile.path} names the source ${name} for ${own} only: give ${dir} a name of its own with --source NAME, or correct sourceDir`

@@ -41,6 +41,9 @@ export function prefixOf(name: string): string {
   return second === 'roles' && third !== undefined ? third : `${first}/${second}`
 }
 
+/** Begins the name of a source that has none of its own. The path of its folder follows. */
+export const UNNAMED_SOURCE = 'dir:'
+
 export const prefixesOf = (record: Pick<SourceRecord, 'published'>): readonly string[] => [
   ...new Set(Object.keys(record.published).map(prefixOf)),
 ]

@@ -1,14 +1,16 @@
 import { existsSync } from 'node:fs'
-import { readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { makeFolder } from '../../base/make-folder.js'
+import { readInput } from '../../base/read-input.js'
 import { fetchFiles, type LiveText } from '../../client/live-files.js'
 import { storedName } from '../../client/stored-name.js'
 import { readTree } from '../../compiler/source/read-tree.js'
 import { baseOf } from '../../features/config/editing.js'
 import { type Context, withContext } from '../context.js'
+import { type Pulled, requirePublished } from '../files/unpublished.js'
 import { requireOut } from '../input/arguments.js'
 import { typedError } from '../input/as-process.js'
 import { NO_LARGER_DIFF, plainLines } from '../output/diff-view.js'
@@ -20,6 +22,7 @@ interface Options {
   all?: string | true
   source?: string
   site?: string
+  force?: boolean
 }
 
 /** `keeper pull`: writes the source of live configs back to files. */
@@ -35,6 +38,7 @@ export function pullCommand(): Command {
     )
     .option('--all [dir]', 'write every live file into the directory of --out, or into this one')
     .option('--source <name>', 'only the files of this source')
+    .option('--force', 'also overwrite edits that were never published')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper pull push/room\n  keeper pull push/room --out config/push/room.yaml\n  keeper pull --all --out ./config && git diff\n  keeper pull --all --out ./billing --source billing',
@@ -47,19 +51,15 @@ export function pullCommand(): Command {
         const dir = options.all === true ? requireOut(options.out, 'DIR') : options.all
         const name = given && (await storedName(context, given, options.source))
         const files = await fetchFiles(context, name === undefined ? [] : [name], options.source)
-        if (dir !== undefined) return pullAll(context, dir, files)
+        if (dir !== undefined) return pullAll(context, dir, files, options)
         await pullOne(context, name ?? '', files, options)
         return 0
       }),
     )
 }
 
-async function pullOne(
-  context: Context,
-  name: string,
-  files: readonly LiveText[],
-  { out: to, site }: Options,
-): Promise<void> {
+async function pullOne(context: Context, name: string, files: readonly LiveText[], options: Options): Promise<void> {
+  const { out: to, site } = options
   const { output } = context
   const base = baseOf(name, files)
   if (!base) throw new KeeperError('E_NOT_FOUND', `${name} has no text`)
@@ -74,15 +74,17 @@ async function pullOne(
   } else if (await isFolder(to)) {
     // Compare with the live values only if the folder already has the config, because that sends it to a keeper.
     const isSource = existsSync(join(to, base.path))
-    const changed = await writeAll(to, files)
+    const changed = await writeAll(context, to, files, options)
     const warnings = isSource ? await differences(context, name, to, files) : []
     if (output.json || changed.length > 0 || warnings.length === 0) printWritten(context, to, changed, files)
     output.error(warnings)
     return
   } else {
+    const overlays = beside.map((file) => ({ file, place: join(dirname(to), basename(file.path)) }))
+    if (!options.force) await requirePublished(context, [{ file: named, place: to }, ...overlays])
     const changed = await replace(to, named.bytes)
-    for (const { path, bytes } of beside)
-      if (await replace(join(dirname(to), basename(path)), bytes)) output.error(`wrote ${basename(path)} beside it`)
+    for (const { file, place } of overlays)
+      if (await replace(place, file.bytes)) output.error(`wrote ${basename(place)} beside it`)
     if (output.json) output.value({ name, revision: Number(base.revision), file: to, changed })
     else output.line(`${to} ${changed ? 'is' : 'was already'} ${name} r${base.revision}`)
   }
@@ -115,9 +117,9 @@ async function differences(context: Context, name: string, dir: string, files: r
   ]
 }
 
-async function pullAll(context: Context, dir: string, files: readonly LiveText[]): Promise<number> {
+async function pullAll(context: Context, dir: string, files: readonly LiveText[], options: Options): Promise<number> {
   await makeFolder(dir)
-  const changed = await writeAll(dir, files)
+  const changed = await writeAll(context, dir, files, options)
   printWritten(context, dir, changed, files)
   if (files.some(({ path }) => path.startsWith('_sources/')))
     context.output.error(
@@ -142,10 +144,16 @@ function printWritten({ output }: Context, dir: string, changed: readonly string
   if (changed.length === 0) output.line(`${dir} matches live: ${files.length} ${files.length === 1 ? 'file' : 'files'}`)
 }
 
-/** Writes the files and returns the changed paths. Writes nothing when one path is not allowed. */
-async function writeAll(dir: string, files: readonly LiveText[]): Promise<string[]> {
-  const places: { file: LiveText; place: string }[] = []
+/** Writes the files and returns the changed paths. Writes nothing when one path is refused. */
+async function writeAll(
+  context: Context,
+  dir: string,
+  files: readonly LiveText[],
+  { force }: Options,
+): Promise<string[]> {
+  const places: Pulled[] = []
   for (const file of files) places.push({ file, place: await safeDestination(dir, file.path) })
+  if (!force) await requirePublished(context, places)
   const changed: string[] = []
   for (const { file, place } of places) {
     await makeFolder(dirname(place))
@@ -190,7 +198,7 @@ const isFolder = (path: string): Promise<boolean> =>
 
 /** Replaces a file atomically when its text differs, so that a watcher never reads half of it. */
 async function replace(path: string, bytes: Uint8Array): Promise<boolean> {
-  const before = await readFile(path).catch(() => undefined)
+  const before = await readInput(path, bytes.length).catch(() => undefined)
   if (before && Buffer.compare(before, bytes) === 0) return false
   const temporary = join(dirname(path), `.keeper-pull-${process.pid}.tmp`)
   try {

@@ -48,11 +48,9 @@ export function recoverQuorumCommand(): Command {
         const made = await recoverQuorum(dataDir, out)
         if (output.json) output.value({ ...remains, made })
         else
-          for (const line of [
+          output.line(
             `${out} is ${made.memberName}, alone in the new cluster ${made.clusterId}, epoch ${made.storeEpoch} · start it: keeper serve --name ${made.memberName} --data-dir ${out}`,
-            `note the epoch: to restore a snapshot of the old cluster once this one has run, use \`keeper snapshot restore FILE --epoch ${made.storeEpoch + 1}\` or more`,
-          ])
-            output.line(line)
+          )
         return 0
       }),
     )

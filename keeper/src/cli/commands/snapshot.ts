@@ -9,6 +9,7 @@ import { untilStopped } from '../../client/until-stopped.js'
 import type { SnapshotHeader } from '../../node/snapshots/format.js'
 import { type Context, withContext } from '../context.js'
 import { parseCluster, requireOut } from '../input/arguments.js'
+import { loadSealingKeys } from '../input/sealing-keys.js'
 import type { Output } from '../output/output.js'
 
 /** `keeper snapshot`: saves all state to a file, inspects such a file, or restores from it. */
@@ -71,6 +72,8 @@ interface RestoreFlags {
   name: string
   initialCluster?: string
   epoch?: string
+  secretKeyFile?: string
+  allowUnreadableSecrets?: boolean
 }
 
 function restoreCommand(): Command {
@@ -80,36 +83,51 @@ function restoreCommand(): Command {
     .requiredOption('--data-dir <dir>', 'the folder to create; must be empty or not exist')
     .option('--name <name>', 'the name of this member', 'n1')
     .option('--initial-cluster <name=host:port,…>', 'all members of the new cluster; give the same to each restore')
+    .option('--epoch <n>', 'with several members: the time of this restore, the same for each member')
     .option(
-      '--epoch <n>',
-      'the epoch of the new cluster, the same for each member; needed if the file was restored before',
+      '--secret-key-file <file>',
+      'the keepers’ keys, which must open the snapshot’s secrets; or env KEEPER_SECRET_KEY',
+    )
+    .option(
+      '--allow-unreadable-secrets',
+      'restore the rest if the key of some secrets is lost; put those anew afterwards',
     )
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper snapshot restore keeper.snapshot --data-dir ./data --name n1\n  keeper snapshot restore keeper.snapshot --data-dir ./data --epoch 3\n  keeper snapshot restore keeper.snapshot --data-dir ./data --name n2 --initial-cluster n1=10.0.0.1:7401,n2=10.0.0.2:7401,n3=10.0.0.3:7401\n\nThe cluster gets a new id and the next epoch, so clients accept its values whatever revisions they saw before.\nIf a cluster has already run from this file, or from recover-quorum, give an --epoch above that cluster’s epoch.\n`keeper status --verbose` shows the epoch. If keeper-sites.yaml has the old id, put the new one there.\n`keeper sites --site NAME --trust` then lets this machine send its token to the new cluster.',
+      '\nExamples:\n  keeper snapshot restore keeper.snapshot --data-dir ./data --name n1 --secret-key-file secret.key\n  keeper snapshot restore keeper.snapshot --data-dir ./data --name n2 --epoch "$epoch" \\\n    --initial-cluster n1=10.0.0.1:7401,n2=10.0.0.2:7401,n3=10.0.0.3:7401\n\nThe cluster gets a new id and a later epoch, so clients accept its values whatever revisions they saw before.\nWithout --epoch, the restore of the first member prints one. A script can take epoch=$(date +%s)0000.\nIf keeper-sites.yaml has the old id, put the new one there.\n`keeper sites --site NAME --trust` then lets this machine send its token to the new cluster.',
     )
-    .action(
-      withContext<RestoreFlags, [string]>(async ({ output }, [file], { dataDir, name, initialCluster, epoch }) => {
-        const { restoreSnapshot } = await import('../../main.js')
-        const founders = initialCluster === undefined ? [] : parseCluster(initialCluster)
-        const onProgress = (count: number, of: number) => output.progress(`${count} of ${of} records`)
-        const options = {
-          file,
-          dataDir,
-          name,
-          founders,
-          onProgress,
-          ...(epoch !== undefined && { epoch: Number(epoch) }),
-        }
-        const { clusterId, storeEpoch, header } = await restoreSnapshot(options)
-        if (output.json) output.value({ dataDir, name, clusterId, storeEpoch, userRevision: header.userRevision })
-        else
-          output.line(
-            `${dataDir} is ${name} of the new cluster ${clusterId}, epoch ${storeEpoch} · start it: keeper serve --name ${name} --data-dir ${dataDir}`,
-          )
-        return 0
-      }),
+    .action(withContext<RestoreFlags, [string]>(({ output }, [file], flags) => restore(output, file, flags)))
+}
+
+async function restore(output: Output, file: string, flags: RestoreFlags): Promise<number> {
+  const { dataDir, name, initialCluster, epoch } = flags
+  const { restoreSnapshot } = await import('../../main.js')
+  const { header, ...restored } = await restoreSnapshot({
+    file,
+    dataDir,
+    name,
+    founders: initialCluster === undefined ? [] : parseCluster(initialCluster),
+    sealingKeys: await loadSealingKeys(flags.secretKeyFile, process.env),
+    allowsUnreadableSecrets: flags.allowUnreadableSecrets,
+    onProgress: (count, of) => output.progress(`${count} of ${of} records`),
+    ...(epoch !== undefined && { epoch: Number(epoch) }),
+  })
+  const { clusterId, storeEpoch, tokens, unreadableSecrets } = restored
+  const keyFlag = flags.secretKeyFile === undefined ? '' : ` --secret-key-file ${flags.secretKeyFile}`
+  const savedAt = new Date(header.wallMs).toISOString()
+  const lines = [
+    `${dataDir} is ${name} of the new cluster ${clusterId}, epoch ${storeEpoch} · start it: keeper serve --name ${name} --data-dir ${dataDir}${keyFlag}`,
+    ...unreadableSecrets.map(
+      (one) => `the secret ${one.name} cannot be opened without the key ${one.key}: put it anew`,
+    ),
+  ]
+  if (tokens.length > 0)
+    lines.push(
+      `these tokens are valid, even if they were revoked after ${savedAt}. Leave out those that you need: keeper token revoke ${tokens.join(' ')}`,
     )
+  if (output.json) output.value({ dataDir, name, ...restored, userRevision: header.userRevision })
+  else output.line(lines)
+  return 0
 }
 
 async function save(context: Context, file: string): Promise<number> {

@@ -34,9 +34,9 @@ export function tokenCommand(): Command {
     )
     .addCommand(
       new Command('revoke')
-        .description('Revoke a token at once, and close its open streams')
-        .argument('<name>', 'the name that `keeper token list` shows')
-        .addHelpText('after', examples('revoke oncall-li', 'revoke oncall-li --site all'))
+        .description('Revoke tokens at once, and close their open streams')
+        .argument('<names...>', 'the names that `keeper token list` shows')
+        .addHelpText('after', examples('revoke oncall-li ci', 'revoke oncall-li --site all'))
         .action(withContext(revoke, { atSites: revokeAtSites })),
     )
 }
@@ -66,18 +66,27 @@ async function list({ client, output }: Context): Promise<number> {
   return 0
 }
 
-async function revokeAtSites(several: Several, [name]: [string]): Promise<number> {
+async function revokeAtSites(several: Several, [names]: [string[]]): Promise<number> {
   const { actEverywhere } = await import('../sites/acting.js')
-  const run = (context: Context): Promise<number> => revoke(context, [name])
+  // Each site may lack another of them.
+  if (names.length > 1) throw new KeeperError('E_INVALID_ARGUMENT', 'at several sites, revoke one token at a time')
+  const [name = ''] = names
+  const run = (context: Context): Promise<number> => revoke(context, [names])
   return actEverywhere(several, { command: `token revoke ${shellWord(name)}`, target: `valid token ${name}`, run })
 }
 
-async function revoke({ client, output }: Context, [name]: [string]): Promise<number> {
-  const view = await client.call('access', 'RevokeToken', {
-    name: bare(name),
-    author: await authorOf(),
-  })
+async function revoke({ client, output }: Context, [given]: [string[]]): Promise<number> {
+  const all = given.map(bare)
+  // A name in a list that is not valid any more must not keep the others from being revoked.
+  const { tokens } = all.length > 1 ? await client.call('access', 'ListTokens', {}) : { tokens: [] }
+  const valid = all.filter((name) => tokens.some((token) => token.name === name && token.state === 'valid'))
+  const names = valid.length > 0 ? valid : all
+  // A keeper of 0.14.0 knows only `name`, and must refuse a list instead of revoking a part of it.
+  const view = await client.call('access', 'RevokeToken', { name: names.join(' '), names, author: await authorOf() })
   if (output.json) output.value(plain(view))
-  else output.line(`token ${view.name} is revoked`)
+  else output.line(names.map((name) => `token ${name} is revoked`))
+  const others = all.filter((name) => !names.includes(name))
+  if (others.length > 0)
+    throw new KeeperError('E_NOT_FOUND', `no valid token ${others.join(', ')}; the others are revoked`)
   return 0
 }

@@ -30,8 +30,8 @@ export function accessService(member: Member, gate: AccessGate, tokens: Tokens, 
       const records = tokens.all().map(({ record }) => record)
       return { tokens: records.sort((a, b) => a.name.localeCompare(b.name) || a.wallMs - b.wallMs).map(viewOf) }
     }),
-    RevokeToken: calls.unary(async ({ name, author }, { request }) =>
-      viewOf(await tokens.revoke(name, author, request)),
+    RevokeToken: calls.unary(async ({ name, names: [first = name, ...others], author }, { request }) =>
+      viewOf(await tokens.revoke([first, ...others], author, request)),
     ),
     Check: calls.unary(async (request, { signal }) => {
       await member.linearizableRead({ signal })

@@ -67,15 +67,25 @@ export class Tokens {
     })
   }
 
-  /** Revokes the valid token with this name. Rejects with E_NOT_FOUND if there is none. */
-  revoke(name: string, author: string, request: ClientRequest | undefined): Promise<TokenRecord> {
+  /** Revokes the valid tokens with these names at once, so that the client's own may be among them. Rejects with E_NOT_FOUND. */
+  revoke(
+    [first, ...others]: readonly [string, ...string[]],
+    author: string,
+    request: ClientRequest | undefined,
+  ): Promise<TokenRecord> {
     return transact(this.#platform, { ...bySystem, request }, (tx) => {
-      const found = this.all().find(({ record }) => record.name === name && this.stateOf(record) === 'valid')
-      if (!found) throw new KeeperError('E_NOT_FOUND', `no valid token ${name}: \`keeper token list\` shows them`)
-      const record = { ...found.record, revokedMs: tx.wallMs }
-      tx.set('token', found.path, record)
-      tx.note({ kind: 'token', text: `token ${name} is revoked by ${author}`, author, names: [name] })
-      return record
+      const valid = this.all().filter(({ record }) => this.stateOf(record) === 'valid')
+      const revoke = (name: string): TokenRecord => {
+        const found = valid.find(({ record }) => record.name === name)
+        if (!found) throw new KeeperError('E_NOT_FOUND', `no valid token ${name}: \`keeper token list\` shows them`)
+        const record = { ...found.record, revokedMs: tx.wallMs }
+        tx.set('token', found.path, record)
+        tx.note({ kind: 'token', text: `token ${name} is revoked by ${author}`, author, names: [name] })
+        return record
+      }
+      const answer = revoke(first)
+      for (const name of new Set(others)) if (name !== first) revoke(name)
+      return answer
     })
   }
 

@@ -5,7 +5,7 @@ import type { ConfState, Entry } from '../../raft/types.js'
 import type { MemberDisk } from '../../storage/types.js'
 import { encodeBatch } from '../../store/commands/command-codec.js'
 import { createStore } from '../../store/store.js'
-import type { AppliedEntry, StoreReader } from '../../store/types.js'
+import type { AppliedEntry, StateMachine, StoreReader } from '../../store/types.js'
 import type { SnapshotHeader } from './format.js'
 
 /** The state from another data folder or a snapshot file, and the log entries after it. */
@@ -17,25 +17,21 @@ export interface OldState {
   readonly entries: readonly Entry[]
 }
 
-/**
- * Returns the store epoch for a keeper cluster that is restored from a snapshot. It must exceed every store epoch that
- * a client has seen, or the client would ignore new data as stale. Throws E_INVALID_ARGUMENT.
- */
-export function epochAfter({ storeEpoch }: Pick<SnapshotHeader, 'storeEpoch'>, wanted = storeEpoch + 1): number {
-  if (Number.isSafeInteger(wanted) && wanted > storeEpoch) return wanted
-  throw new KeeperError(
-    'E_INVALID_ARGUMENT',
-    `epoch ${wanted}: give a whole number above ${storeEpoch}, which is the snapshot’s own`,
-  )
-}
+/** Each second has this many store epochs, so a script can write one as `$(date +%s)0000`. */
+const EPOCHS_PER_SECOND = 10_000
 
-/** Each second of wall time has this many possible store epochs. `mintEpoch` picks one at random. */
-const EPOCHS_PER_SECOND = 4096
+const EPOCHS_PER_DAY = 86_400 * EPOCHS_PER_SECOND
+
+/** Whether an operator's epoch is near a `minted` one. Any other may lie behind that of an earlier restore, or ahead of the next. */
+export const isFreshEpoch = (
+  given: number,
+  minted: number,
+  { storeEpoch }: Pick<SnapshotHeader, 'storeEpoch'>,
+): boolean => Number.isSafeInteger(given) && given > storeEpoch && Math.abs(given - minted) < EPOCHS_PER_DAY
 
 /**
- * Returns the store epoch for a keeper cluster that is recovered from a surviving member's folder. It is the time plus
- * a random part from `unit` (0 ≤ unit < 1). Two survivors must not get the same store epoch, or a watcher could resume
- * on the wrong history.
+ * Returns the store epoch for a restored or recovered cluster: the time plus a random part from `unit` (0 ≤ unit < 1).
+ * Two clusters from one state must not get the same store epoch, or a client would keep values of the other's history.
  */
 export const mintEpoch = ({ storeEpoch }: { readonly storeEpoch: number }, wallMs: number, unit: number): number =>
   Math.max(storeEpoch + 1, Math.floor(wallMs / 1000) * EPOCHS_PER_SECOND + Math.floor(unit * EPOCHS_PER_SECOND))
@@ -45,25 +41,36 @@ export const mintEpoch = ({ storeEpoch }: { readonly storeEpoch: number }, wallM
  * rebuilt members, deletes the old member records and notes the restore. Sessions, leases and revisions stay. Rejects
  * with E_CORRUPT, E_HALTED (an unknown command) or the disk's error.
  */
-export async function rebuild(disk: MemberDisk, old: OldState, voters: readonly number[]): Promise<void> {
+export async function rebuild(disk: MemberDisk, old: OldState, voters: readonly number[]): Promise<StoreReader> {
   const confState: ConfState = { voters: [...voters].sort((a, b) => a - b), ...noOthers }
   const { index, term } = old
   const staged = await disk.stageSnapshot(old.records)
   // Index 0 means that the old member never flushed, so all its state is in the entries.
   if (index > 0) await disk.installSnapshot({ index, term, confState, staged })
   else await staged.discard()
-  const store = createStore({ reader: disk.reader })
-  if (index > 0) await store.load(index, term, disk.stateRecords())
+  const store = await storeOf(disk, old)
   const last = old.entries.at(-1) ?? { index, term }
-  const apply = ({ index: at, term: of, type, data }: Entry): AppliedEntry =>
-    store.apply({ index: at, term: of, data: type === 'normal' ? data : new Uint8Array() })
-  // Old entries may contain refused commands. Only the added entry must succeed.
-  for (const entry of old.entries) apply(entry)
   const added = restoreEntry(store, last.index + 1, Math.max(last.term, 1))
-  if (apply(added).results.some((result) => !result.ok))
+  // Old entries may contain refused commands. Only the added entry must succeed.
+  if (apply(store, added).results.some((result) => !result.ok))
     throw new KeeperError('E_INTERNAL', 'the members of the old cluster could not be removed')
   await disk.append({ entries: [...old.entries, added], hardState: { term: added.term, vote: 0, commit: added.index } })
   await disk.flush(store.takeFlush(), confState)
+  return store
+}
+
+const apply = (store: StateMachine, { index, term, type, data }: Entry): AppliedEntry =>
+  store.apply({ index, term, data: type === 'normal' ? data : new Uint8Array() })
+
+/** Loads the state of a disk, and applies the entries after it in memory. */
+export async function storeOf(
+  disk: MemberDisk,
+  { index, term, entries }: Omit<OldState, 'records'>,
+): Promise<StateMachine> {
+  const store = createStore({ reader: disk.reader })
+  if (index > 0) await store.load(index, term, disk.stateRecords())
+  for (const entry of entries) apply(store, entry)
+  return store
 }
 
 const noOthers = { learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false }

@@ -157,3 +157,28 @@ describe('a folder of the same source at another place', () => {
     expect(errors.map((error) => error?.code ?? 'won').sort()).toEqual(['E_TAKEN_OVER', 'won'])
   })
 })
+
+describe('a source without a name', () => {
+  const theirs = { ...room(1), ...common('a') }
+
+  test.each([
+    ['another cluster', { 'billing/api.yaml': 'a: 1' }, 'ci:/config'],
+    ['other configs of the cluster', { 'push/gate.yaml': 'a: 1' }, 'ci:/config'],
+    ['a part of its configs on another host', { ...room(2), 'push/gate.yaml': 'a: 1' }, 'laptop:/config'],
+  ])('is not replaced by a folder with %s', async (_, files, place) => {
+    const shop = makeShop()
+    await shop.publish(theirs, { place: 'ci:/config', author: 'ann' })
+    const error = await errorOf(shop.publish(files, { place }))
+    expect([error?.code, error?.message]).toEqual([
+      'E_NOT_OWNER',
+      expect.stringMatching(/push\/common.* ann .*--source NAME/),
+    ])
+    expect(await errorOf(shop.publish(files, { place, takeover: true }))).toBeUndefined()
+  })
+
+  test('removes and renames its own configs', async () => {
+    const shop = makeShop()
+    await shop.publish(theirs)
+    expect(await errorOf(shop.publish({ ...room(1), 'push/shared.yaml': 'addr: a' }))).toBeUndefined()
+  })
+})

@@ -182,6 +182,7 @@ function historyEntry(revision: number, record: HistoryRecord, delta: ConfigDelt
     hash: variants[0]?.hash ?? '',
     file: files[0]?.path ?? '',
     fileHash: files[0]?.hash ?? '',
+    fileHashes: files.map(({ hash }) => hash),
     approvedBy: approved?.author ?? '',
     paths: (delta?.paths ?? []).map(wirePath),
     pathsTotal: delta?.paths.length ?? 0,

@@ -8,13 +8,19 @@ import { systemClock } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
 import { syncFolder } from '../../../base/platform.js'
 import { systemRandom } from '../../../base/random.js'
+import type { SealingKeys } from '../../../base/sealing.js'
+import { readRecord } from '../../../model/read.js'
+import { ACCESS_CONFIG } from '../../../model/records/access.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { decodeSnapshot, type SnapshotHeader } from '../../../node/snapshots/format.js'
-import { epochAfter, mintEpoch, type OldState, rebuild } from '../../../node/snapshots/rebuild.js'
+import { isFreshEpoch, mintEpoch, type OldState, rebuild, storeOf } from '../../../node/snapshots/rebuild.js'
 import { LevelDisk } from '../../../storage/files/level-disk.js'
 import { claimFolder, openMemberDisk } from '../../../storage/member-disk.js'
-import type { Identity } from '../../../storage/types.js'
+import type { Identity, MemberDisk } from '../../../storage/types.js'
 import { decodeBatch } from '../../../store/commands/command-codec.js'
+import type { StoreReader } from '../../../store/types.js'
 import { idOfName } from '../setup.js'
+import { type Revived, revivedIn, unreadableError } from './revived.js'
 
 export interface Founder {
   readonly name: string
@@ -28,12 +34,14 @@ export interface RestoreOptions {
   readonly name: string
   /** All members of the new cluster; the same on each. Default: this one alone. */
   readonly founders?: readonly Founder[]
-  /** The new store epoch, equal on all members. The default (the snapshot's plus one) suits a file's first restore. */
+  /** The new store epoch, equal on all members. A cluster of one gets a new one by itself. */
   readonly epoch?: number
+  readonly sealingKeys?: SealingKeys | undefined
+  readonly allowsUnreadableSecrets?: boolean | undefined
   readonly onProgress?: (records: number, total: number) => void
 }
 
-export interface Restored {
+export interface Restored extends Revived {
   readonly clusterId: string
   readonly storeEpoch: number
   readonly header: SnapshotHeader
@@ -53,8 +61,8 @@ export async function examineSnapshot(
 }
 
 /**
- * Creates a member's data folder from a snapshot. Folders restored from the same file with the same founders form one
- * cluster. Rejects with E_DATA_EXISTS, E_INVALID_ARGUMENT, or as `examineSnapshot` does.
+ * Creates a member's data folder from a snapshot. Folders restored from the same file with the same founders and epoch
+ * form one cluster. Rejects with E_DATA_EXISTS, E_SECRET_KEY, E_INVALID_ARGUMENT, or as `examineSnapshot` does.
  */
 export async function restoreSnapshot({
   file,
@@ -62,14 +70,22 @@ export async function restoreSnapshot({
   name,
   founders = [],
   epoch,
+  sealingKeys,
+  allowsUnreadableSecrets,
   onProgress,
 }: RestoreOptions): Promise<Restored> {
   if (founders.length > 0 && !founders.some((founder) => founder.name === name))
     throw new KeeperError('E_INVALID_ARGUMENT', `--initial-cluster does not name ${name}, this member`)
   await expectEmpty(dataDir)
-  const { hash } = await examineSnapshot(file)
+  const { hash, ...examined } = await examineSnapshot(file)
+  const minted = mintEpoch(examined, systemClock.wall(), systemRandom.unit())
+  if (epoch === undefined ? founders.length > 1 : !isFreshEpoch(epoch, minted, examined))
+    throw new KeeperError(
+      'E_INVALID_ARGUMENT',
+      `give each member of this restore the same new epoch, a time of the last day, which tells it from earlier restores: --epoch ${minted}`,
+    )
+  const storeEpoch = epoch ?? minted
   const { header, records } = await decodeSnapshot(createReadStream(file))
-  const storeEpoch = epochAfter(header, epoch)
   const idParts = [hash, String(storeEpoch), ...founders.map((founder) => `${founder.name}=${founder.peer}`).sort()]
   const clusterId = clusterIdOf(idParts)
   const old = {
@@ -78,8 +94,13 @@ export async function restoreSnapshot({
     records: counted(records, header.records, onProgress),
     entries: [],
   }
-  await build(dataDir, { clusterId, storeEpoch, memberId: idOfName(name), memberName: name }, founders, old)
-  return { clusterId, storeEpoch, header }
+  const identity = { clusterId, storeEpoch, memberId: idOfName(name), memberName: name }
+  const revived = await build(dataDir, identity, founders, old, (store) => {
+    const found = revivedIn(store, sealingKeys, systemClock.wall())
+    if (found.unreadableSecrets.length > 0 && !allowsUnreadableSecrets) throw unreadableError(found)
+    return found
+  })
+  return { clusterId, storeEpoch, header, ...revived }
 }
 
 /** The state of a surviving member's data folder. */
@@ -118,12 +139,23 @@ export async function recoverQuorum(from: string, dataDir: string): Promise<Iden
       randomBytes(16).toString('hex'),
     ])
     const own = { ...identity, clusterId, storeEpoch }
-    await build(dataDir, own, [], old)
+    await build(dataDir, own, [], old, () => {})
     return own
   })
 }
 
-async function withRemains<T>(dataDir: string, use: (remains: Remains, old: OldState) => Promise<T>): Promise<T> {
+/** True if the data folder of a stopped keeper has an access file. False if it has no data that can be trusted. */
+export function hasAccessFile(dataDir: string): Promise<boolean> {
+  return withRemains(dataDir, async (_, old, disk) => {
+    const file = readRecord(await storeOf(disk, old), DEFAULT_NAMESPACE, 'config', ACCESS_CONFIG)
+    return file !== undefined && !file.record.removed
+  }).catch((error: KeeperError) => (['E_NOT_FOUND', 'E_CORRUPT'].includes(error.code) ? false : Promise.reject(error)))
+}
+
+async function withRemains<T>(
+  dataDir: string,
+  use: (remains: Remains, old: OldState, disk: MemberDisk) => Promise<T>,
+): Promise<T> {
   // Every data folder has the file `marks`. Its modification time serves as the time of the last write.
   const marks = await stat(join(dataDir, 'marks')).catch(() => {
     throw new KeeperError('E_NOT_FOUND', `${dataDir} is not a keeper’s data folder`)
@@ -150,7 +182,7 @@ async function withRemains<T>(dataDir: string, use: (remains: Remains, old: OldS
         'E_CORRUPT',
         `nothing in ${dataDir} can be trusted: use another survivor, or restore a snapshot`,
       )
-    return await use(remains, { index: flush.index, term: flush.term, records: disk.stateRecords(), entries })
+    return await use(remains, { index: flush.index, term: flush.term, records: disk.stateRecords(), entries }, disk)
   } finally {
     await disk.close()
   }
@@ -161,8 +193,14 @@ function newestWallMs(entries: OldState['entries']): number {
   return newest ? decodeBatch(newest.data).wallMs : 0
 }
 
-/** Builds the data folder under a temporary name and renames it, so that it is never seen incomplete. */
-async function build(dataDir: string, identity: Identity, members: readonly Founder[], old: OldState): Promise<void> {
+/** Builds the data folder under a temporary name and renames it, so that it is never seen incomplete. `check` may refuse its state. */
+async function build<Found>(
+  dataDir: string,
+  identity: Identity,
+  members: readonly Founder[],
+  old: OldState,
+  check: (store: StoreReader) => Found,
+): Promise<Found> {
   const folder = randomBytes(16).toString('hex')
   const founders = members.map((founder) => ({
     ...founder,
@@ -175,10 +213,13 @@ async function build(dataDir: string, identity: Identity, members: readonly Foun
   await rm(tempDir, { recursive: true, force: true })
   try {
     const disk = await openMemberDisk(new LevelDisk(tempDir), { identity, home: { folder, founders } })
-    await rebuild(disk, old, voters).finally(() => disk.close())
+    const found = await rebuild(disk, old, voters)
+      .then(check)
+      .finally(() => disk.close())
     await rm(dataDir, { recursive: true, force: true })
     await rename(tempDir, dataDir)
     await syncFolder(dirname(dataDir))
+    return found
   } catch (thrown) {
     await rm(tempDir, { recursive: true, force: true })
     throw thrown

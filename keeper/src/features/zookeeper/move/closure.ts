@@ -75,6 +75,12 @@ export function closeSubtree(tx: Tx, root: string, closing: Closing, inspected =
       `another import or export at ${root} has begun or ended meanwhile, so this one has changed nothing: see keeper events --kind zookeeper`,
     )
   const before = tx.get('tree-move', key)
+  const finished = records.find((one) => one.moved && (isWithin(one.root, root) || isWithin(root, one.root)))
+  if (finished && inspected === '' && closing.purpose !== 'export' && !before?.closure)
+    throw new KeeperError(
+      'E_CONFLICT',
+      `${finished.root} has moved to Keeper, and this import has not seen that: run \`keeper import zookeeper --tree\` of this release`,
+    )
   if (!before && moves.length >= limits.zkMovesMax)
     throw new KeeperError('E_TOO_MANY', `${limits.zkMovesMax} subtrees have moved or are closed, which is the limit`)
   for (const { path, record } of moves) {
