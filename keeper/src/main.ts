@@ -15,7 +15,9 @@ import { Timings } from './base/durations.js'
 import { KeeperError } from './base/errors.js'
 import { type Logger, silentLogger } from './base/logger.js'
 import { systemRandom } from './base/random.js'
+import { requireGuarded } from './features/access/exposure.js'
 import { setUpMember } from './features/members/setup.js'
+import { hasAccessFile } from './features/members/snapshots/restore.js'
 import { WaitingFor } from './features/members/waiting.js'
 import { checkPortTls } from './features/zookeeper/listener.js'
 import { certificateReadings, controllerReading, readings, timingReadings } from './http/keeper-metrics.js'
@@ -76,6 +78,7 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
   for (const address of [listenClient, listenWeb]) requireSecure(address, { tls: tls !== undefined, insecure })
   if (options.zookeeper) checkPortTls(options.zookeeper, tls, insecure)
   requireSecure(listenPeer, { tls: peerTls !== undefined, insecure })
+  await requireGuarded({ ...options, tls, peerTls }, () => hasAccessFile(options.dataDir))
   const waiting = new WaitingFor(logger, options.onWaiting)
   // The HTTP port opens first, so that monitoring works while new keepers wait for the other members.
   // The listener reads `web` at each request, so the real sources are assigned below, once they exist.

@@ -40,7 +40,7 @@ const objects: Record<string, string[]> = {
 beforeAll(async () => {
   teams = await openTeams([
     ...team('push', ['secret:push/']),
-    ...team('hidden', ['secret:hidden/']),
+    ...team('hidden', ['secret:hidden/', 'hidden-old']),
     ...team('push').map((line) => ({ ...line, who: 'token:nosy' })),
     { who: 'token:nosy', may: ['read'] },
   ])
@@ -67,11 +67,22 @@ beforeAll(async () => {
 })
 afterAll(() => teams?.close())
 
-/** All that the other team has in the store. The leader changes sessions, problems and placements by itself. */
+/** All that the other team has in the store. The leader changes sessions, problems, placements and verdicts by itself. */
 function theirs(): string[] {
   const { store } = teams.keeper.member
   const all = { ...everything, key: Buffer.from([0]), rangeEnd: Buffer.from([0]) }
-  const moving = ['event', 'request', 'session', 'instance', 'life', 'problem', 'placement', 'changeset', 'token']
+  const moving = [
+    'event',
+    'request',
+    'session',
+    'instance',
+    'life',
+    'problem',
+    'placement',
+    'verdict',
+    'changeset',
+    'token',
+  ]
   const records = store.range('system', all).kvs.filter(({ key }) => !moving.includes(recordPath(key).kind))
   const lines = [...records, ...store.range('user', all).kvs].map(
     ({ key, value, modRevision }) => `${Buffer.from(key)} r${modRevision} ${Buffer.from(value)}`,

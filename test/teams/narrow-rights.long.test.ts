@@ -27,17 +27,29 @@ test('a team stores, lists and removes its own secrets; a line without `on` give
   await expect(secret('push', `push/${'a'.repeat(124)}`, 'x')).rejects.toThrow('129 characters, at most 128')
 })
 
+const givenTo = (name: string) => ['push', 'billing'].flatMap((one) => team(one, one === name ? ['secret:db'] : []))
+
+test('a team names the secrets below its own names, and no other without a line', async () => {
+  teams = await openTeams(both)
+  const { secret, apply } = teams
+  for (const name of ['db', 'push/db', 'billing/db']) await secret('admin', name, 'one')
+  for (const name of ['db', 'billing/db'])
+    await expect(apply('push', { 'push/main.yaml': naming(name) })).rejects.toThrow(`on: ['secret:${name}'] }`)
+  await apply('push', { 'push/main.yaml': naming('push/db') })
+})
+
 test.each([
   ['is in use', both],
-  ['a line names', [...team('push'), ...team('billing', ['secret:db'])]],
+  ['a line names', givenTo('billing')],
 ])('no way back hands out a secret that has moved and %s', async (_what, lines) => {
-  teams = await openTeams(both)
+  teams = await openTeams(givenTo('push'))
   const { secret, call, apply } = teams
   await secret('admin', 'db', 'one')
   await apply('push', { 'push/main.yaml': naming('db') })
   const { changeSet } = await apply('push', { 'push/main.yaml': 'size: 2' })
-  await teams.access(lines)
+  await teams.access(givenTo('billing'))
   await apply('billing', { 'billing/main.yaml': naming('db') })
+  await teams.access(lines)
   const back = { name: 'push/main', stepsBack: 1 }
   await expect(call('push', 'configs', 'Rollback', back)).rejects.toMatchObject(denied)
   await expect(call('push', 'changes', 'PlanRollback', back)).rejects.toMatchObject(denied)
@@ -45,20 +57,19 @@ test.each([
     await expect(call('push', 'changes', method, { changeSet })).rejects.toMatchObject(denied)
 })
 
-test('a parked change set keeps its secret from other teams, and loses it by a line', async () => {
-  teams = await openTeams(both)
+test('a parked change set loses its secret by a line', async () => {
+  teams = await openTeams(givenTo('push'))
   const { secret, call, apply } = teams
   await secret('admin', 'db', 'one')
   await apply('push', { 'push/main.yaml': 'size: 1', 'push/main/spare.yaml': 'a: 1' })
   await teams.joined('push', 'push/main/main-1')
   const { parked } = await apply('push', { 'push/main.yaml': naming('db') })
-  await expect(apply('billing', { 'billing/main.yaml': naming('db') })).rejects.toMatchObject(denied)
-  await teams.access([...team('push'), ...team('billing', ['secret:db'])])
+  await teams.access(givenTo('billing'))
   await expect(call('push', 'control', 'Approve', { id: parked.id })).rejects.toThrow('approve on secret:db')
 })
 
 test('on-call undoes a value beside a secret, a reviewer plans it, and the access file warns of a taken secret', async () => {
-  teams = await openTeams(both)
+  teams = await openTeams([...team('push', ['secret:billing/']), ...team('billing')])
   const { secret, call, apply, send } = teams
   await secret('admin', 'billing/next', 'one')
   for (const size of [1, 2]) await apply('push', { 'push/main.yaml': naming('billing/next', size) })
@@ -159,10 +170,10 @@ test('a team switches off its own profiles only, and cannot lift the administrat
 
 test('a part of a line without effect is a warning, and a problem for the administrator while it is live', async () => {
   teams = await openTeams(both)
-  const { diagnostics } = await teams.access([...both, { who: 'token:room', may: ['all'], as: 'push/room' }])
+  const { diagnostics } = await teams.access([...both, { who: 'token:room', may: ['publish'], on: ['kv:jobs/'] }])
   expect(diagnostics).toMatchObject([{ severity: 'warning', rule: 'access/no-effect' }])
   const problems = async (token: string) => (await teams.call(token, 'problems', 'List')).problems
-  const reason = expect.stringContaining('line 6 of the list: `as` does not limit `all`')
+  const reason = expect.stringContaining('line 6 of the list: ')
   await expect.poll(() => problems('admin')).toMatchObject([{ kind: 'warning', reason }])
   expect(JSON.stringify([await problems('push'), await teams.events('push')])).not.toContain('access')
 })

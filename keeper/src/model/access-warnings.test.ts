@@ -4,11 +4,9 @@ import { accessWarningsOf } from './access-warnings.js'
 const who = 'token:ci'
 
 test.each([
-  [{ who, may: ['all'], as: 'push/room' }, '/as', 'makes an administrator'],
-  [{ who, may: ['read'], as: 'push/room' }, '/as', 'without `join`'],
+  [{ who, may: ['read'], as: 'push/room', on: ['push/'] }, '/as', 'without `join`'],
   [{ who, may: ['join'], as: 'push/room', on: ['push/'] }, '/on', 'no effect on `join`'],
   [{ who, may: [], on: ['push/'] }, '/on', 'out of everything'],
-  [{ who: 'cert:h7\u00a0', may: [] }, '/who', '"cert:h7·" has the invisible character U+00A0'],
   [{ who, may: ['read'], on: ['pu\u200bsh/'] }, '/on/0', 'U+200B'],
   [{ who, may: ['join'], as: 'push/room ' }, '/as', 'U+0020'],
   [{ who: 'token:a, token:b', may: ['read'] }, '/who', 'its own line'],
@@ -21,7 +19,16 @@ test.each([
   [{ who, may: ['publish'], on: ['push/', 'kv:jobs/'] }, '/on/1', 'it takes read, write'],
   [{ who, may: ['read', 'write'], on: ['push/'] }, '/may/1', '`write` has no effect'],
 ])('%j is doubted', (line, at, words) => {
-  expect(accessWarningsOf([line])).toEqual([{ line: 0, at, message: expect.stringContaining(words) }])
+  expect(accessWarningsOf([line])).toEqual([{ line: 0, at, message: expect.stringContaining(words), givesMore: false }])
+})
+
+test.each([
+  [{ who, may: ['all'], as: 'push/room' }, 'makes an administrator'],
+  [{ who, may: ['join', 'read'], as: 'push/room' }, 'gives read on all names: add `on: [push/room]`'],
+  [{ who: 'cert:h7\u00a0', may: [] }, '"cert:h7·" has the invisible character U+00A0'],
+  [{ who: 'token:a, token:b', may: [] }, 'its own line'],
+])('%j gives more than it seems to', (line, words) => {
+  expect(accessWarningsOf([line])).toMatchObject([{ message: expect.stringContaining(words), givesMore: true }])
 })
 
 test('sound lines, and those that the schema refuses, are not doubted', () => {
@@ -51,5 +58,7 @@ test('a wider line for the same host voids `on`', () => {
     { who: 'cert:h7.hosts', may: ['agent'], on: ['push/'] },
     { who: 'cert:h8', may: ['agent'], on: ['push/'] },
   ]
-  expect(accessWarningsOf(lines)).toMatchObject([{ line: 1, message: expect.stringContaining('cert:*.hosts') }])
+  expect(accessWarningsOf(lines)).toMatchObject([
+    { line: 1, message: expect.stringContaining('cert:*.hosts'), givesMore: true },
+  ])
 })

@@ -9,6 +9,8 @@ export interface AccessWarning {
   /** JSON pointer of the part, within its line. */
   readonly at: string
   readonly message: string
+  /** True if the line allows more than it seems to. A new file is refused for that. */
+  readonly givesMore: boolean
 }
 
 type LineWarning = readonly [at: string, message: string]
@@ -26,15 +28,17 @@ const permissionsOn: Readonly<Record<NameKind | 'plain', readonly Permission[]>>
 /** Returns the warnings for an access file. It skips lines that do not fit the schema. */
 export function accessWarningsOf(lines: readonly unknown[]): AccessWarning[] {
   const wide = lines.filter(isLine).filter(({ may, on }) => !on && may.includes('agent'))
-  const warningsOf = (one: AccessLine): LineWarning[] =>
-    [checkInvisible, checkWho, checkAs, checkOn].flatMap((check) => check(one))
-  return lines.flatMap((one, line) =>
-    (isLine(one) ? [...warningsOf(one), ...checkHostScope(one, wide)] : []).map(([at, message]) => ({
-      line,
-      at,
-      message,
-    })),
-  )
+  return lines.flatMap((one, line) => {
+    if (!isLine(one)) return []
+    const found = (givesMore: boolean, ...all: LineWarning[][]): AccessWarning[] =>
+      all.flat().map(([at, message]) => ({ line, at, message, givesMore }))
+    return [
+      // A ban that matches nobody leaves its principal in.
+      ...found(one.may.length === 0, checkInvisible(one), checkWho(one)),
+      ...found(true, checkUnlimited(one), checkHostScope(one, wide)),
+      ...found(false, checkAs(one), checkOn(one)),
+    ]
+  })
 }
 
 /** True if the value has the shape of an access line. */
@@ -74,17 +78,19 @@ function checkWho({ who }: AccessLine): LineWarning[] {
   return []
 }
 
+function checkUnlimited({ may, on, as }: AccessLine): LineWarning[] {
+  const others = may.filter((one) => one !== 'join').join(', ')
+  if (as === undefined || on || others === '') return []
+  const effect = may.includes('all') ? 'makes an administrator' : `gives ${others} on all names`
+  return [['/as', `\`as\` limits only \`join\`, so this line ${effect}: add \`on: [${as}]\`, or write \`may: [join]\``]]
+}
+
 function checkAs({ may, on, as }: AccessLine): LineWarning[] {
   if (as === undefined) return []
   if (may.length === 0) return [['/as', '`as` has no effect: an empty `may` shuts the principal out of everything']]
-  if (may.includes('all') && !on)
-    return [
-      [
-        '/as',
-        `\`as\` does not limit \`all\`, so this line makes an administrator: write \`may: [join]\`, or \`on: [${as}]\``,
-      ],
-    ]
-  return may.includes('join') ? [] : [['/as', '`as` has no effect without `join`: `on` limits the other permissions']]
+  return may.includes('join') || !on
+    ? []
+    : [['/as', '`as` has no effect without `join`: `on` limits the other permissions']]
 }
 
 function checkOn({ may, on }: AccessLine): LineWarning[] {
@@ -113,10 +119,17 @@ function checkOn({ may, on }: AccessLine): LineWarning[] {
   return names.length > 0 ? names : unused
 }
 
-/** Warns if a host's `on` has no effect. `wide` are the lines that grant `agent` without `on`, so forevery role. */
+/** Warns if a host's `on` has no effect. `wide` are the lines that grant `agent` without `on`, so for every role. */
 function checkHostScope({ who, may, on }: AccessLine, wide: readonly AccessLine[]): LineWarning[] {
   const wider = on && may.includes('agent') ? wide.find((one) => fits(one.who, who)) : undefined
-  return wider ? [['/on', `\`on\` does not limit this host: the line of ${wider.who} lets it run every role`]] : []
+  return wider
+    ? [
+        [
+          '/on',
+          `\`on\` does not limit this host: the line of ${wider.who} lets it run every role. Give that line \`on\` too`,
+        ],
+      ]
+    : []
 }
 
 /** Why this name can never match anything; undefined if it can. */

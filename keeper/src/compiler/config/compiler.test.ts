@@ -260,11 +260,9 @@ test('what is no config is noted, once per file, and stops nothing', () => {
       'push/4913': '',
       'push/README.md': '',
       'push/_old/room.yaml': '',
-      '_keeper/setings.yaml': '',
       '_keeper/tests/room.yaml': '',
     }),
   ).toEqual([
-    'note _keeper/setings.yaml: no config: _keeper has settings.yaml, access.yaml, zookeeper.yaml, roles, tests',
     'note push/.room.yaml.swp: no config: its name begins with a dot',
     'note push/4913: no config: an editor left it',
     "note push/README.md: no config: its extension is none of .yaml, .yml, .json, .jsonc, .toml, .properties, .env, .ini, .csv; to take it in, name its format (text, conf, ini, …) in _keeper/settings.yaml: formats: { 'push/README.md': text }",

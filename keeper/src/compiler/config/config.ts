@@ -1,7 +1,6 @@
 import { encodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
 import { within } from '../../model/audience.js'
-import { BRIDGE_CONFIG } from '../../model/bridge.js'
 import type { ConfigOverlay, Selector } from '../../model/records/config.js'
 import { locate } from '../formats/locate.js'
 import { formatOf } from '../formats/parse.js'
@@ -15,12 +14,10 @@ import { int64Faults } from '../schema/int64.js'
 import type { SchemaFault } from '../schema/messages.js'
 import type { ConfigSchema } from '../schema/schema.js'
 import { startOnlyRules } from '../schema/start-only.js'
-import { isForeignToBridge } from '../source/bridge-file.js'
 import { deployFaults } from '../source/deploy-schema.js'
 import { expectFaults, withExpectHint } from '../source/expect-schema.js'
-import { filesOf, groupProblems, ignoredNote } from '../source/group.js'
-import { bridgePath, keeperFolder, likeRoleFiles } from '../source/naming.js'
-import { isForeignToRoles } from '../source/role-files.js'
+import { filesOf } from '../source/group.js'
+import { keeperFolder } from '../source/naming.js'
 import { canonicalText, hashOf, sha256 } from '../text/canonical.js'
 import { type Finding, inFile } from '../text/finding.js'
 import { at, copy, type Json } from '../text/json.js'
@@ -36,19 +33,6 @@ import type { ConfigResult, ConfigWithBlobs } from './result.js'
  * result has all errors, not only the first.
  */
 export function compileConfig(reader: ConfigReader, context: ConfigContext, referenced: Referenced): ConfigResult {
-  if (reader.base && isForeignToRoles(reader.group.name, reader.base.value)) {
-    const why = 'ignored: it has no key of a role file, such as slots, deploy or rollout'
-    return { isIgnored: true, blobs: new Map(), diagnostics: [ignoredNote(reader.base.file.path, why)] }
-  }
-  if (
-    reader.group.name === BRIDGE_CONFIG &&
-    isForeignToBridge(reader.textOf(bridgePath)?.text ?? '', reader.base?.value)
-  ) {
-    const why = 'ignored: it is no list of lines such as `- { config: push/room, to: /push/room, format: json }`'
-    return { isIgnored: true, blobs: new Map(), diagnostics: [ignoredNote(bridgePath, why)] }
-  }
-  if (reader.group.bases.length === 0 && likeRoleFiles.test(reader.group.name))
-    return { isIgnored: true, blobs: new Map(), diagnostics: groupProblems(reader.group) }
   const findings: Finding[] = [...reader.findings]
   const { refs, isBlocked } = bindRefs(reader, context, referenced, findings)
   const variants =

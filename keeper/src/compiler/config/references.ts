@@ -23,7 +23,7 @@ export interface Referenced {
 
 export function targetOf({ name, pointer }: Ref, results: ConfigResults): Target {
   const known = results.get(name)
-  if (!known || known.result?.isIgnored) return undefined
+  if (!known) return undefined
   return known.result?.config ? refTarget(known.result.config, known.result.blobs, pointer) : 'broken'
 }
 

@@ -24,17 +24,23 @@ test.each([
   expect(diagnosticsOf({ 'push/a.ini': text })).toEqual([expect.stringMatching(message)])
 })
 
-test.each([
-  'roles/README.md',
-  'roles/all.yaml',
-  'roles/push/room.yaml',
-  'roles/push/room/x.yaml',
-  'access.md',
-  'access.example.yaml',
-])('an own file _keeper/%s is ignored, and reported', (path) => {
+test.each(['roles/README.md', 'access.md', 'access.example.yaml'])('_keeper/%s is ignored, and noted', (path) => {
   const { configs, diagnostics } = compiled({ [`_keeper/${path}`]: 'owner: ops', 'push/a.yaml': '{}' })
   expect(configs.map(({ name }) => name)).toEqual(['push/a'])
-  expect(diagnostics).toMatchObject([{ rule: 'name/ignored', severity: path.startsWith('roles') ? 'warning' : 'note' }])
+  expect(diagnostics).toMatchObject([{ rule: 'name/ignored', severity: 'note' }])
+})
+
+test.each([
+  '_keeper/roles/all.yaml',
+  '_keeper/roles/push/room.yaml',
+  '_keeper/roles/push/room/x.yaml',
+  '_keeper/roles/push/gate@site=bj.yaml',
+  '_keeper/role/push/room.yaml',
+  '_keeper/settings.yml',
+  '_keeper/acess.yaml',
+  '_Keeper/access.yaml',
+])('the unknown file %s is an error', (path) => {
+  expect(diagnosticsOf({ [path]: 'owner: ops', 'push/a.yaml': '{}' })[0]).toMatch(`error ${path}`)
 })
 
 test.each(['slot: 2', 'Slots: 2', 'delpoy: {}', 'command: [run]', 'slots: 2\nowner: ops'])(
@@ -43,11 +49,3 @@ test.each(['slot: 2', 'Slots: 2', 'delpoy: {}', 'command: [run]', 'slots: 2\nown
     expect(diagnosticsOf({ '_keeper/roles/push/room.yaml': text })[0]).toMatch(/^error .*unknown property/)
   },
 )
-
-test('a reference to an ignored file is an error', () => {
-  const files = {
-    '_keeper/roles/push/room.yaml': 'owner: ops',
-    'push/room.yaml': 'a: ${ref:_keeper/roles/push/room#/owner}',
-  }
-  expect(diagnosticsOf(files)[0]).toMatch(/^error .*there is no config/)
-})

@@ -7,8 +7,6 @@ import type { CompiledConfig, CompileOutput, Diagnostic, SourceFile } from '../t
 export interface ConfigResult {
   /** Absent when there is an error in the config, or in one that it references. */
   readonly config?: CompiledConfig
-  /** The file has the path of a role file or of the bridge file, but unrelated content. */
-  readonly isIgnored?: true
   readonly spring?: SpringFacts
   readonly blobs: ReadonlyMap<string, Uint8Array>
   readonly diagnostics: readonly Diagnostic[]

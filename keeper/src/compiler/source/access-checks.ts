@@ -27,8 +27,10 @@ export function accessProblems(lines: Json): Issue[] {
   for (const [index, line] of (isArray(lines) ? lines : []).entries())
     for (const [at, message] of isLine(line) && isPortPrincipal(line.who) ? portProblems(line) : [])
       issues.push({ rule: 'access/zookeeper', pointer: `/${index}${at}`, message })
-  for (const { line, at, message } of isArray(lines) ? accessWarningsOf(lines) : [])
-    issues.push({ severity: 'warning', rule: 'access/no-effect', pointer: `/${line}${at}`, message })
+  for (const { line, at, message, givesMore } of isArray(lines) ? accessWarningsOf(lines) : []) {
+    const kind = givesMore ? { rule: 'access/too-wide' } : ({ severity: 'warning', rule: 'access/no-effect' } as const)
+    issues.push({ ...kind, pointer: `/${line}${at}`, message })
+  }
   return issues
 }
 

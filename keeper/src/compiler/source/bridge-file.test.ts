@@ -46,9 +46,9 @@ test('a syntax error among lines is an error', () => {
 })
 
 test.each(['', 'servers: [zk1]', '- { host: zk1, role: leader }', '- zk1', 'a: 1\n---\nb: 2', 'a: ${ref:no/such}'])(
-  'an own file with %j is ignored, and reported',
+  'a file with %j is an error',
   (text) => {
-    expect(compiled({ [file]: text })).toMatchObject({ configs: [], diagnostics: [{ severity: 'warning' }] })
+    expect(diagnosticsOf({ [file]: text })[0]).toMatch(/^error/)
   },
 )
 

@@ -66,19 +66,6 @@ const kinds: readonly LineKind[] = [
   { needs: ['from', 'role'], takes: ['address'], formats: instanceFormats },
 ]
 
-/**
- * True if the file is an unrelated one that only has the bridge file's path. `value` is undefined if the text does not
- * parse.
- */
-export function isForeignToBridge(source: string, value: Json | undefined): boolean {
-  if (value !== undefined && !isArray(value)) return true
-  if (value?.length === 0) return false
-  const written = value ? JSON.stringify(value) : source
-  const hasKey = (names: string): boolean => new RegExp(`\\b(?:${names})["']? ?:`, 'i').test(written)
-  // A bridge file has at least two of these three kinds of keys.
-  return ['config|role', 'to|from', 'format'].filter(hasKey).length < 2
-}
-
 /** Checks the rules that the schema cannot express. */
 export function bridgeProblems(value: Json): Issue[] {
   if (!isArray(value) || value.length > limits.bridgeLinesMax) return []

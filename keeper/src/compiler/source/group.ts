@@ -3,7 +3,7 @@ import { compareText } from '../overlays/overlays.js'
 import type { Finding } from '../text/finding.js'
 import { inFile } from '../text/finding.js'
 import type { SourceFile } from '../types.js'
-import { likeBridgeFile, likeRoleFiles, type Naming } from './naming.js'
+import type { Naming } from './naming.js'
 
 export interface GroupFile {
   readonly file: SourceFile
@@ -76,7 +76,7 @@ function add(
 export const ignoredRule = 'name/ignored'
 
 export const ignoredNote = (file: string, why: string): Finding => ({
-  severity: likeRoleFiles.test(file) || likeBridgeFile.test(file) ? 'warning' : 'note',
+  severity: 'note',
   rule: ignoredRule,
   file,
   message: `no config: ${why}`,
@@ -137,9 +137,6 @@ function newPrefixes(name: string, seen: Set<string>): string[] {
 /** Reports a missing base and duplicate files, before any file is parsed. */
 export function groupProblems(group: ConfigGroup): Finding[] {
   const findings: Finding[] = []
-  // An overlay without its role file is reported and ignored, like any other stray file among the roles.
-  if (group.bases.length === 0 && likeRoleFiles.test(group.name))
-    return filesOf(group).map(({ file }) => ignoredNote(file.path, `ignored: ${group.name}.yaml is missing`))
   if (group.bases.length === 0) {
     const orphanError = (rule: string, what: string) => (one: GroupFile) =>
       inFile(one.file.path, [{ rule, message: `${what} without its config: ${group.name}.yaml is missing` }])

@@ -34,7 +34,7 @@ const editorTempFiles = /~$|\.sw[a-z]$|^#.*#$|\.(?:bak|orig|rej|tmp|old|dpkg-\w+
 export function whyIgnored(segment: string, isTop: boolean): string | undefined {
   if (segment.startsWith('.')) return 'its name begins with a dot'
   if (isTop && segment === SITES_FILE) return 'it lists the sites'
-  if (segment.startsWith('_') && !(isTop && (segment === '_shared' || segment === keeperFolder)))
+  if (segment.startsWith('_') && !(isTop && (segment === '_shared' || likeKeeperFolder.test(segment))))
     return 'its name begins with an underscore'
   return editorTempFiles.test(segment) ? 'an editor left it' : undefined
 }
@@ -43,12 +43,9 @@ export function whyIgnored(segment: string, isTop: boolean): string | undefined 
 export const SITES_FILE = 'keeper-sites.yaml'
 /** The folder of Keeper's own files. */
 export const keeperFolder = '_keeper'
+const likeKeeperFolder = /^_+keepers?$/i
 export const settingsPath = `${keeperFolder}/settings.yaml`
 export const bridgePath = `${BRIDGE_CONFIG}.yaml`
-/** An ignored file that matches gets a warning, because it looks like the file of the ZooKeeper bridge. */
-export const likeBridgeFile = /^_keeper\/zookeeper(?:@.*|\.overlays)?\.(?:ya?ml|json)$/i
-/** An ignored file that matches gets a warning, because its author probably expects it to configure roles. */
-export const likeRoleFiles = /^_keeper\/(?:roles|rules|deployments|roles\.yaml|profiling\.yaml)(?:\/|$)/
 
 /** Would a file of this name be a config, so that a directory of this name is a mistake? */
 export const looksLikeConfig = (segment: string): boolean => formatOf(segment) !== undefined
@@ -63,6 +60,8 @@ export function nameOf(path: string, named: NamedFormats): Naming {
   const bad = badPath(path, segments)
   if (bad) return refused('name/path', bad)
   if (segments[0] === keeperFolder) return nameOfKeeper(path, segments[1] ?? '')
+  if (likeKeeperFolder.test(segments[0] ?? ''))
+    return refused('name/keeper', `rename ${segments[0]} to ${keeperFolder}`)
   const folder = segments.slice(0, -1).find(looksLikeConfig)
   if (folder !== undefined) return refused('name/directory', `${folder} is a directory, not a file: rename it`)
   const file = segments.at(-1) ?? ''
@@ -96,26 +95,23 @@ function unknownExtension(path: string, depth: number): string {
 
 const extensions = [...formats.keys()].map((extension) => `.${extension}`).join(', ')
 
+/** A file that Keeper does not know here is an error, because its author expects it to protect or configure something. */
 function nameOfKeeper(path: string, segment: string): Naming {
   if (path === settingsPath) return { kind: 'settings' }
   if (path === bridgePath) return { kind: 'base', name: BRIDGE_CONFIG, format: 'yaml' }
   if (segment === 'tests') return { kind: 'other' }
   const role = segment === 'roles' ? nameOfRole(path) : undefined
   if (role) return role
-  if (likeRoleFiles.test(path))
-    return {
-      kind: 'ignored',
-      why: `ignored: role files are ${keeperFolder}/roles/CLUSTER/ROLE.yaml, and overlays ROLE@site=bj.yaml`,
-    }
-  if (/^access[.@]/i.test(segment) && !aboutAccess.test(segment)) return nameOfAccess(path)
-  return {
-    kind: 'ignored',
-    why: `${keeperFolder} has settings.yaml, access.yaml, zookeeper.yaml, roles, tests`,
-  }
+  if (forPeople.test(path)) return { kind: 'ignored', why: 'it is a document or an example' }
+  if (/^access[.@]/i.test(segment)) return nameOfAccess(path)
+  return refused(
+    'name/keeper',
+    `${keeperFolder} has only settings.yaml, access.yaml, zookeeper.yaml, roles/CLUSTER/ROLE.yaml and tests/: rename this file, or move it out`,
+  )
 }
 
-/** Files that document the access file or give an example of it. They are ignored rather than refused. */
-const aboutAccess = /\.(?:md|rst|adoc|html|pdf|log|sh)$|\.(?:example|sample|template)(?:\.|$)/i
+const forPeople =
+  /\.(?:md|rst|adoc|html|pdf|log|sh)$|\.(?:example|sample|template)(?:\.|$)|\/(?:README|CODEOWNERS|OWNERS)(?:\.txt)?$/i
 
 /**
  * Classifies a file named like the access file. A misspelled name is an error, because keepers without an access file

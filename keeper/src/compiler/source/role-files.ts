@@ -5,7 +5,6 @@ import { limits } from '../../base/limits.js'
 import { BRIDGE_CONFIG } from '../../model/bridge.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import { rolloutSchema } from '../../model/rollout/schema.js'
-import type { Json } from '../text/json.js'
 import { accessSchema } from './access-file.js'
 import { bridgeSchema } from './bridge-file.js'
 import { deployProperties } from './deploy-schema.js'
@@ -83,20 +82,3 @@ const schemaFilesByName: ReadonlyMap<string, GroupFile> = new Map([
 /** The built-in schema of a role file, the access file or the bridge file. Undefined for any other config. */
 export const builtInSchema = (name: string): GroupFile | undefined =>
   name.startsWith(rolesFolder) ? roleSchemaFile : schemaFilesByName.get(name)
-
-/** The word, and each variant with one letter deleted. Two words that differ by one typo share one of these forms. */
-const formsOf = (word: string): string[] => [word, ...[...word].map((_, at) => word.slice(0, at) + word.slice(at + 1))]
-const roleKeys = [...Object.keys(roleSchema.properties), 'command'].map((key) => key.toLowerCase())
-
-const isLikeRoleKey = (key: string): boolean =>
-  roleKeys.some((known) => key.length <= known.length + 1 && formsOf(key).some((form) => formsOf(known).includes(form)))
-
-/**
- * True if the file is an unrelated one that only has a role file's path: it has keys, and none resembles a key of a
- * role file.
- */
-export function isForeignToRoles(name: string, value: Json): boolean {
-  if (!name.startsWith(rolesFolder)) return false
-  const keys = Object.keys(value ?? {})
-  return keys.length > 0 && !keys.some((key) => isLikeRoleKey(key.trim().toLowerCase()))
-}

@@ -1,6 +1,6 @@
 import { services } from '@keeper/proto'
 import { isLoopback } from '@keeper/proto/wire'
-import type { HostPort } from '../../base/address.js'
+import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Certificates } from '../../base/tls.js'
 import { linesOf } from '../../model/grants.js'
@@ -12,6 +12,7 @@ import type { Gate } from '../../session/rights.js'
 import type { Feature, Platform } from '../feature.js'
 import type { UndoRights } from '../problems/types.js'
 import { checkChange } from './changes.js'
+import { type Exposure, sharedAuthorityText, unguardedAddress } from './exposure.js'
 import { AccessGate } from './gate.js'
 import { hostRule } from './hosts.js'
 import { newToken, takeInitFile } from './init-file.js'
@@ -23,15 +24,11 @@ import { shutOutWarnings } from './shut-out-warnings.js'
 import { Tokens } from './tokens.js'
 import type { Change, CheckChange, HostRule, TokenUse } from './types.js'
 
-export interface AccessOptions {
+export interface AccessOptions extends Exposure {
   readonly name: string
   readonly dataDir: string
-  readonly listenClient: HostPort
-  readonly listenHttp: HostPort
-  readonly closed?: boolean | undefined
   readonly clientCrlFile?: string | undefined
   readonly tls: Certificates | undefined
-  readonly peerTls: { readonly sharedAuthority: string | undefined } | undefined
 }
 
 export interface AccessFeature extends Feature, UndoRights {
@@ -56,7 +53,9 @@ export function accessFeature(
   options: AccessOptions,
 ): AccessFeature {
   const { member, clock, logger } = platform
-  const { closed = false, clientCrlFile, dataDir } = options
+  const { clientCrlFile, dataDir } = options
+  // The removal of the access file must not open such an address.
+  const closed = options.closed === true || unguardedAddress(options) !== undefined
   const revocations = clientCrlFile === undefined ? undefined : new RevocationLists(clientCrlFile)
   const refusals = new Refusals(platform)
   const gate = new AccessGate({
@@ -69,7 +68,8 @@ export function accessFeature(
   })
   const tokens = new Tokens(platform)
   const author = `\`keeper access init\` at ${options.name}`
-  const warnings = (): string[] => [...warningsOf(gate, tokens, options, clock.wall()), ...peerWarnings(options)]
+  const warnings = (): string[] =>
+    [...warningsOf(gate, tokens, options, clock.wall()), sharedAuthorityText(options) ?? []].flat()
   const logged = new Set<string>()
   const warn = ({ message }: { message: string }): void => {
     if (!logged.has(message)) logger.warn({}, message)
@@ -137,9 +137,9 @@ export function accessFeature(
       const found = checkChange({ store: member.store, gate, tokens, mutual: options.tls?.mutual ?? false }, change)
       const lines = linesAfter(change)
       const shutOut = lines ? shutOutWarnings(member.store, lines) : []
-      return change.records.some(({ name }) => name === ACCESS_CONFIG)
-        ? [...shutOut, ...found, ...peerWarnings(options)]
-        : []
+      const shared = lines && !gate.lines && change.permission === 'publish' && sharedAuthorityText(options)
+      if (shared) throw new KeeperError('E_ACCESS_FILE', `${ACCESS_CONFIG} is refused: ${shared}`)
+      return change.records.some(({ name }) => name === ACCESS_CONFIG) ? [...shutOut, ...found] : []
     },
     linesAfter,
     warnings,
@@ -166,13 +166,6 @@ function warningsOf(gate: AccessGate, tokens: Tokens, options: AccessOptions, no
   if (gate.isEnforced) return [`this keeper is closed and refuses every client: ${step}`]
   const isLocal = [options.listenClient, options.listenHttp].every(({ host }) => isLoopback(host))
   return isLocal ? [] : [`every client that reaches this keeper may do everything: ${step}`]
-}
-
-function peerWarnings({ peerTls }: AccessOptions): string[] {
-  if (peerTls?.sharedAuthority === undefined) return []
-  return [
-    `one CA signs clients and keepers, so each client can pose as a keeper: give --peer-trusted-ca-file a CA of its own, without "${peerTls.sharedAuthority}" and the CAs above it`,
-  ]
 }
 
 /** Returns warnings for agent certificates near their expiry. Long-expired ones are skipped: their host is gone. */

@@ -51,7 +51,16 @@ test('a member without state and quorum does not take its cluster for open', asy
 test('a repeated create and a repeated revoke give their first answers', async () => {
   const { tokens, create } = await open(true)
   expect(await create('ci')).toEqual(await create('ci'))
-  const revoke = () => tokens.revoke('ci', 'ops', { id: 'request-1', method: 'revoke' })
+  const revoke = () => tokens.revoke(['ci'], 'ops', { id: 'request-1', method: 'revoke' })
   expect(await revoke()).toEqual(await revoke())
   expect(tokens.valid().map(({ name }) => name)).toEqual(['good'])
+})
+
+test('several tokens are revoked together, or none is', async () => {
+  const { tokens, create } = await open(true)
+  await create('ci')
+  await expect(tokens.revoke(['ci', 'absent'], 'ops', undefined)).rejects.toThrow('no valid token absent')
+  expect(tokens.valid()).toHaveLength(2)
+  await tokens.revoke(['ci', 'good'], 'ops', undefined)
+  expect(tokens.valid()).toEqual([])
 })

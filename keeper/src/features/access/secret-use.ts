@@ -1,10 +1,8 @@
-/**
- * Decides which clients may put a secret into a config. A secret that an access line names requires a permission on
- * `secret:NAME`. Any other secret belongs to the configs that reference it.
- */
+/** Decides which clients may put a secret into a config: those with a grant on `secret:NAME`, or on its prefix. */
 
+import { KeeperError } from '../../base/errors.js'
 import { Grants, reservedBy } from '../../model/grants.js'
-import { readRecord, readRecords } from '../../model/read.js'
+import { readRecord } from '../../model/read.js'
 import type { AccessLine, Permission } from '../../model/records/access.js'
 import type { ConfigRecord } from '../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -23,22 +21,26 @@ export function requireSecrets(
 ): void {
   // A client with the permission on all names may use every secret.
   if (rights.may(permission, ALL_NAMES)) return
+  const mayOn = (name: string): boolean => [permission, ...publishing].some((one) => rights.may(one, name))
   let users: ReadonlyMap<string, readonly string[]> | undefined
-  const mayOn = (name: string): boolean => rights.may(permission, name) || rights.may('publish', name)
+  const mayName = (config: string, name: string): boolean => {
+    const isReserved = rights.isReserved(`secret:${name}`)
+    if (mayOn(isReserved ? `secret:${name}` : name)) return true
+    if (permission === 'publish') return false
+    // An undo or an approval brings in what a publisher has named. It must not take a secret that others have got since.
+    users ??= secretUses(store, namespace)
+    return isReserved ? referencesSecret(store, namespace, config, name) : users.get(name)?.some(mayOn) !== false
+  }
   for (const { name: config, secrets = [] } of records)
-    for (const { name } of secrets) {
-      if (rights.isReserved(`secret:${name}`)) {
-        // A rollback needs no permission on a secret that the live config already references.
-        if (mayOn(`secret:${name}`) || (permission !== 'publish' && referencesSecret(store, namespace, config, name)))
-          continue
-        throw lacks(rights, permission, `secret:${name}`)
+    for (const { name } of secrets)
+      if (!mayName(config, name)) {
+        const line = `{ who: '${rights.principal}', may: [${permission}], on: ['secret:${name}'] }`
+        const message = `${lacks(rights, permission, `secret:${name}`).message}, which ${config} names. Name a secret below your own names. To share this one, each team that names it needs a line such as ${line}, and may then also change it`
+        throw new KeeperError('E_PERMISSION', message, { permission })
       }
-      users ??= usersOf(store, namespace)
-      // A secret that no config references yet is free. Otherwise the client needs a permission on one such config.
-      if (users.get(name)?.some(mayOn) === false)
-        throw lacks(rights, permission, `the configs that have the secret ${name}`)
-    }
 }
+
+const publishing = ['publish', 'deploy'] as const
 
 /** Throws E_PERMISSION unless the client may take back the change of a secret. That may bring back a leaked value. */
 export function requireSecretUndo(store: StoreReader, rights: Rights, namespace: string, name: string): void {
@@ -54,18 +56,6 @@ export function mayUndoSecret(store: StoreReader, rights: Rights, namespace: str
 
 const referencesSecret = (store: StoreReader, namespace: string, config: string, secret: string): boolean =>
   readRecord(store, namespace, 'config', config)?.record.secrets?.some(({ name }) => name === secret) === true
-
-/**
- * Maps each secret to the configs that reference it. If no live config does, the configs of parked change sets count,
- * because those may be published automatically.
- */
-function usersOf(store: StoreReader, namespace: string): ReadonlyMap<string, readonly string[]> {
-  const parked = new Map<string, string[]>()
-  for (const { record } of readRecords(store, namespace, 'pending'))
-    for (const secret of record.rejected ? [] : (record.secrets ?? []))
-      parked.set(secret, [...(parked.get(secret) ?? []), ...record.changes.map(({ name }) => name)])
-  return new Map([...parked, ...secretUses(store, namespace)])
-}
 
 /** Returns a warning for each live config that references a secret which these lines grant only to other teams. */
 export function foreignSecrets(store: StoreReader, lines: readonly AccessLine[]): string[] {

@@ -26,11 +26,6 @@ test.each([
   expect(digestOf(reverted)).toBe(digestOf(compiled({ ...base(1), ...overlay(40) }).configs[0]))
 })
 
-test('a stray or misnamed overlay of a role stops no directory, as in 0.13.0', () => {
-  const { ok, configs, diagnostics } = compiled({ ...overlay(3), '_keeper/roles/push/gate@old.yaml': 'x: [' })
-  expect([ok, configs, diagnostics.map(({ severity }) => severity)]).toEqual([true, [], ['warning', 'warning']])
-})
-
 test('the overlay of a role is checked for each site, and keeps a version as it is written', () => {
   const versioned = compiled({
     ...base(1),
