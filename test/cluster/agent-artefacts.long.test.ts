@@ -121,11 +121,10 @@ describe.runIf(process.getuid?.() === 0)('an agent that is root', () => {
     expect(all.filter((path) => spawnSync('test', ['-r', path], asNobody).status === 0)).toEqual([])
   })
 
-  test('the plan of a URL with a login warns, and does not show the password', async () => {
+  test('a URL with a login is refused, and the password is not shown', async () => {
     const artefact = { from: 'https://ci:hunter2@127.0.0.1/app.tgz', sha256: remote.sha256 }
-    const { stdout, stderr } = await site.apply({ later: role({ artefact }) }, '--dry-run')
-    expect(stdout).toContain('https://***@127.0.0.1/app.tgz')
-    expect(stderr).toContain('see the login in this URL')
+    const { code, stdout, stderr } = await site.apply({ later: role({ artefact }) }, '--dry-run')
+    expect([code, stderr]).toEqual([3, expect.stringContaining('see the login in this URL')])
     expect(stdout + stderr).not.toContain('hunter2')
   })
 

@@ -51,50 +51,29 @@ describe.concurrent('a rendered file with a secret', () => {
     await eventually(() => existsSync(srv('app.json'))).toBe(false)
   })
 
-  /** Its role loses `deploy`, and then its program ends. */
-  async function letGo(expect, end = ({ state }) => process.kill(state().report.pid, 'SIGTERM')) {
+  test('leaves when its process ends after its role has lost `deploy`', async ({ expect }) => {
     const all = await withSecret(expect)
-    const { site, srv, change, publish, deploy, eventually, state } = all
-    const onHost = (...args) => site.keeper('agent', ...args, '--data-dir', srv('../h1'))
-    const listed = async () => (await onHost('ps')).stdout
+    const { srv, change, deploy, eventually, state } = all
     expect(await change(secret, { deploy })).toMatchObject({ code: 0 })
-    const { text } = await publish(secret, {})
-    const { stdout, stderr } = await site.keeper('plan', srv('../config'))
-    for (const said of [text, stdout + stderr]) expect(said).toContain('files with secrets stay on h1: app.json. ')
-    await approve(site, text, expect)
+    await undeploy(all, expect)
     await eventually(() => state().order.want).toBe('leave')
-    await end({ ...all, onHost })
-    await eventually(() => site.placements('')).toEqual([])
-    await site.killAgent('h1', 'SIGTERM')
-    await site.startAgent('h1')
-    await eventually(listed).toMatch(/app-0 +stopped .*files with secrets stay.*app.json/)
     expect(readFileSync(srv('app.json'), 'utf8')).toContain('horse')
-    return { ...all, onHost, listed }
-  }
-
-  test('stays for the next supervisor, until keeper agent stop', async ({ expect }) => {
-    const { srv, eventually, onHost, listed } = await letGo(expect)
-    expect(await onHost('stop', 'app-0')).toMatchObject({
-      code: 0,
-      stdout: expect.stringContaining('leaves this host'),
-    })
-    await eventually(listed).toContain('no processes')
-    expect([existsSync(srv('app.json')), existsSync(srv('plain.json'))]).toEqual([false, true])
-  })
-
-  test('stays for the next supervisor through a shutdown, and is given up once rewritten', async ({ expect }) => {
-    const { site, srv, eventually, listed } = await letGo(expect, ({ onHost }) => onHost('shutdown'))
-    await writeTree(site.folder, { 'srv/app.json': 'theirs' })
-    await eventually(listed).toContain('no processes')
-    expect(readFileSync(srv('app.json'), 'utf8')).toBe('theirs')
-  })
-
-  test('stays for the next supervisor, which may be the agent again', async ({ expect }) => {
-    const { site, srv, change, deploy, eventually } = await letGo(expect)
-    expect(await change(secret, { deploy })).toMatchObject({ code: 0 })
-    const { stdout, stderr } = await site.keeper('scale', 'shop/app', '0')
-    await approve(site, stdout + stderr, expect)
+    process.kill(state().report.pid, 'SIGTERM')
     await eventually(() => existsSync(srv('app.json'))).toBe(false)
+  })
+
+  test.for([
+    ['its entry', { render: { 'shop/app/plain': 'plain.json' } }],
+    ['all of `render`', {}],
+  ])('leaves with %s, while its process runs on', async ([, rest], { expect }) => {
+    const { srv, change, eventually, state } = await withSecret(expect)
+    const deploy = { command: ['sleep', '600'] }
+    const render = { 'shop/app': 'app.json', 'shop/app/plain': 'plain.json' }
+    expect(await change(secret, { deploy: { ...deploy, render } })).toMatchObject({ code: 0 })
+    const { pid } = state().report
+    expect(await change(secret, { deploy: { ...deploy, ...rest } })).toMatchObject({ code: 0 })
+    await eventually(() => existsSync(srv('app.json'))).toBe(false)
+    expect([existsSync(srv('plain.json')), state().report.pid]).toEqual([true, pid])
   })
 
   test('leaves no draft behind when its agent is killed in a check', async ({ expect }) => {

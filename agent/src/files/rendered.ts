@@ -31,10 +31,10 @@ export const checkMarkerOf = (marker: string): string => join(marker, 'check')
 export const verifyMarkerOf = (marker: string): string => join(marker, 'verify')
 
 /** Parses `deploy.render`. Each key is a config name with an optional `#` and JSON pointer; its value is the file. */
-export const targetsOf = (launch: Launch): { name: string; pointer: string; file: string }[] =>
+export const targetsOf = (launch: Launch): { name: string; pointer: string; file: string; written: string }[] =>
   Object.entries(launch.order.program.render ?? {}).map(([what, file]) => {
     const [name = '', pointer = ''] = what.split(/#(.*)/s)
-    return { name, pointer, file: resolve(launch.cwd, expand(file, launch)) }
+    return { name, pointer, file: resolve(launch.cwd, expand(file, launch)), written: file }
   })
 
 const valuesOf = ({ order, data, address, ports }: Launch): ProcessValues => ({
@@ -173,20 +173,30 @@ async function readOnDisk(
   }
 }
 
+/**
+ * Throws unless the role may write into the folder `path`, which leads to `real`. Returns the folder from which its user
+ * must reach it.
+ */
+export function requireInReach(host: Host, launch: Launch, path: string, real: string): string {
+  const { data, stateDir, marker, order } = launch
+  const own = [workFolderOf(marker), stateDir, data].find((one) => one && isBelow(one, real))
+  if (own) return own
+  const allowed = allowedFor(host.allowed, roleOfName(order.path))
+  const refusal = whyOutOfReach(allowed, host.dataDir, real)
+  if (refusal) throw new Error(`${path} ${refusal}`)
+  return allowed.folders[0]
+}
+
 /** Opens a target's folder. It checks the opened descriptor, because a program may swap the folder for a link. */
 async function openFolder(host: Host, launch: Launch, file: string): Promise<FileHandle> {
-  const { user, data, stateDir, marker } = launch
-  const allowed = allowedFor(host.allowed, roleOfName(launch.order.path))
+  const { user } = launch
   const path = dirname(file)
   const handle = await open(path, constants.O_RDONLY | constants.O_DIRECTORY).catch((error: unknown) => {
     throw codeOf(error) === 'ENOENT' ? new Error(`${path} does not exist`) : error
   })
   try {
     const real = await readlink(pathOf(handle))
-    const own = [workFolderOf(marker), stateDir, data].find((one) => one && isBelow(one, real))
-    const refusal = own ? undefined : whyOutOfReach(allowed, host.dataDir, real)
-    if (refusal) throw new Error(`${path} ${refusal}`)
-    const cwd = own ?? allowed.folders[0]
+    const cwd = requireInReach(host, launch, path, real)
     if (idsOf(user) && !(await mayEnter(user, cwd, pathFrom(cwd, real), handle.fd)))
       throw new Error(`user ${user.name} may not enter ${path}`)
     return handle

@@ -40,13 +40,18 @@ describe.runIf(isLinux)('an instance that leaves', () => {
     expect(existsSync(file)).toBe(true)
   })
 
-  test.each([0, 1])('leaves a shared file to the last instance, if writer %i goes first', (first) => {
-    const both = [instance(), instance()]
-    const [file = ''] = both.map((saved) => write(saved, 'key'))
-    const [left = instance(), last = instance()] = first === 0 ? both : both.reverse()
-    expect(removeSecretFiles(left, [last])).toEqual([])
-    expect(existsSync(file)).toBe(true)
-    removeSecretFiles(last, [])
-    expect(existsSync(file)).toBe(false)
-  })
+  test.each([0, 1])(
+    'leaves a file that it has shared under 0.14.0 to the last instance, if writer %i goes first',
+    (first) => {
+      const both = [instance(), instance()]
+      const [file = ''] = both.map((saved) => write(saved, 'key'))
+      const [left = instance(), last = instance()] = first === 0 ? both : both.reverse()
+      last.ownFiles = { [file]: 'key' }
+      expect(removeSecretFiles(left, [last])).toEqual([])
+      expect(existsSync(file)).toBe(true)
+      last.ownFiles = {}
+      removeSecretFiles(last, [])
+      expect(existsSync(file)).toBe(false)
+    },
+  )
 })

@@ -1,4 +1,4 @@
-/** Tracks the files with secrets that the agent has written for an instance, and removes them when it has left. */
+/** Tracks the files with secrets that the agent has written for an instance, and removes them with their `render`. */
 
 import { closeSync, constants, lstatSync, openSync, type Stats, unlinkSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
@@ -20,35 +20,24 @@ export function noteWritten(saved: Saved, { file, isSecret }: Rendering, stats: 
   return true
 }
 
-/**
- * Removes the files of an instance that has left. One that an instance of `staying` renders too becomes that one's.
- * Returns a line for each file that is removed or left behind.
- */
-export function removeSecretFiles(left: Saved, staying: readonly Saved[]): string[] {
-  return Object.entries(left.secretFiles ?? {}).flatMap(([file, stamp]) => {
-    const heirs = staying.filter(({ secretFiles }) => secretFiles?.[file] !== undefined)
+/** Removes the files with secrets that the instance owns no more. Returns a line for each. */
+export function removeSecretFiles(saved: Saved, all: readonly Saved[]): string[] {
+  const gone = Object.entries(saved.secretFiles ?? {}).filter(([file]) => !saved.ownFiles?.[file])
+  return gone.flatMap(([file, stamp]) => {
+    const { [file]: _, ...others } = saved.secretFiles ?? {}
+    saved.secretFiles = others
+    const heir = all.find(({ ownFiles }) => ownFiles?.[file])
     try {
       return inFolder(file, (path) => {
         const isOwn = stampOf(lstatSync(path)) === stamp
-        if (isOwn) for (const heir of heirs) heir.secretFiles = { ...heir.secretFiles, [file]: stamp }
-        if (heirs.length > 0) return []
+        if (heir && isOwn) heir.secretFiles = { ...heir.secretFiles, [file]: stamp }
+        if (heir) return []
         if (!isOwn) return `${file} stays, because it was changed by others. It may hold secrets`
         unlinkSync(path)
         return `removed ${file}, because it holds secrets`
       })
     } catch (error) {
       return codeOf(error) === 'ENOENT' ? [] : `${file} holds secrets, and cannot be removed: ${reasonOf(error)}`
-    }
-  })
-}
-
-/** The files that are still as the agent has written them. One that cannot be examined counts too. */
-export function unchangedSecretFiles({ secretFiles = {} }: Saved): string[] {
-  return Object.keys(secretFiles).filter((file) => {
-    try {
-      return stampOf(lstatSync(file)) === secretFiles[file]
-    } catch (error) {
-      return codeOf(error) !== 'ENOENT'
     }
   })
 }

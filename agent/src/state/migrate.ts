@@ -12,6 +12,7 @@ import { join } from 'node:path'
 import { giveTo, nameOf, ownNameOf, possibleUsers, reachOfRole } from '../artefacts/artefacts.js'
 import { wantedBy } from '../artefacts/wanted.js'
 import { reasonOf } from '../errors.js'
+import { filesOf } from '../files/owners.js'
 import type { Machine } from '../machine.js'
 import type { AgentOptions } from '../options.js'
 import type { AllowList, User } from '../permissions/allow-list.js'
@@ -72,6 +73,7 @@ function migrateState(migration: Migration, stored: Stored): Migrated {
       restartFor: report.restartFor ?? started?.restartFor,
     },
     started,
+    ownFiles: stored.ownFiles ?? (started && filesOf(started.launch)),
   }
 }
 

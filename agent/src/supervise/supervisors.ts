@@ -1,8 +1,6 @@
-import { removeSecretFiles } from '../files/secret-files.js'
 import type { Host } from '../host.js'
 import { limits } from '../limits.js'
 import { pathNamed } from '../link/local.js'
-import type { ProgramLog } from '../logs/log.js'
 import { sleep } from '../machine.js'
 import type { Following, Inventory, Order, Report, Used } from '../protocol.js'
 import { removeFolders } from '../state/last-good.js'
@@ -124,22 +122,10 @@ export class Supervisors {
     const mask = secrets.maskOf(saved.order.path)
     secrets.forget(saved.order.path)
     this.#byPath.delete(saved.order.path)
-    this.#removeFiles(saved, log)
     // The key of the last good values has gone with the state, so an instance that returns could not open them.
     void removeFolders(machine, folderOf(this.#host.dataDir, saved.order.path), () =>
       this.#byPath.has(saved.order.path),
     )
     while (mask && log.scrub(mask)) await sleep(machine, limits.pollMs)
-  }
-
-  #removeFiles(left: Saved, log: ProgramLog): void {
-    if (!left.secretFiles) return
-    const staying = this.all.filter(({ saved }) => saved.secretFiles)
-    const states = staying.map(({ saved }) => saved)
-    for (const line of removeSecretFiles(left, states)) {
-      log.note(line)
-      this.#host.tell(`${left.order.path}: ${line}`)
-    }
-    for (const { file } of staying) void file.save()
   }
 }

@@ -13,7 +13,7 @@ import { runLifecycle } from '../exec/lifecycle.js'
 import { parseCommand, parseOnChange } from '../exec/on-change.js'
 import { ProgramUsage } from '../exec/program-usage.js'
 import { Supervisor } from '../exec/supervisor.js'
-import { checkTargets, parseTargets, type Target } from '../exec/targets.js'
+import { claimTargets, parseTargets, type Target } from '../exec/targets.js'
 import { parseUp } from '../exec/up.js'
 import { parseDuration } from '../input/arguments.js'
 import { processIdentity, typedError } from '../input/as-process.js'
@@ -123,7 +123,7 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
     verify: options.verify === undefined ? undefined : parseCommand('--verify', options.verify),
     child: { killAfterMs: parseDuration('--kill-after', options.killAfter), log },
   })
-  await checkTargets(targets)
+  await claimTargets(targets)
   const pprof = options.pprof === undefined ? undefined : parsePprof(options.pprof)
   const join: JoinOptions = {
     ...joinOptions(options, parseDuration('--timeout', options.timeout), signal, log),

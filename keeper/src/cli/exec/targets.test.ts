@@ -16,7 +16,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { isPosix } from '../../../../test/harness/system.js'
-import { checkTargets, parseTargets, writeAll } from './targets.js'
+import { claimTargets, parseTargets, writeAll } from './targets.js'
 
 let folder: string
 beforeEach(async () => {
@@ -49,14 +49,22 @@ test.runIf(isPosix).each([
 ])('%s is refused before anything starts: %s', async (file, why) => {
   await writeFile(join(folder, 'file'), '')
   await symlink('circle', join(folder, 'circle'))
-  await expect(checkTargets(parseTargets([`a=${folder}/${file}`]))).rejects.toMatchObject({
+  await expect(claimTargets(parseTargets([`a=${folder}/${file}`]))).rejects.toMatchObject({
     code: 'E_RENDER_TARGET',
     message: expect.stringContaining(why),
   })
 })
 
+test('a file has one `keeper exec` at a time', async () => {
+  const claim = () => claimTargets([target(`a=${folder}/one-owner.json`)])
+  const [lock] = await claim()
+  await expect(claim()).rejects.toThrow('another `keeper exec` renders it')
+  lock.close()
+  expect(await claim()).toHaveLength(1)
+})
+
 test('a folder that can be written to is left as it was', async () => {
-  await checkTargets([target(`a=${folder}/room.json`)])
+  await claimTargets([target(`a=${folder}/room.json`)])
   expect(await readdir(folder)).toEqual([])
 })
 
@@ -64,14 +72,16 @@ test.runIf(isPosix)(
   'a file that holds secrets is its user’s alone, or what was asked for, and never everybody’s',
   async () => {
     const [fresh, asked, old] = ['fresh', 'asked', 'old'].map((name) => join(folder, name)) as [string, string, string]
+    const ofGroup = join(folder, 'of-group')
     await writeFile(old, 'before', { mode: 0o644 })
+    await writeFile(ofGroup, 'before', { mode: 0o640 })
     await writeAll(
-      [fresh, old].map((file) => ({ file, text: 'x', isSecret: true })),
+      [fresh, old, ofGroup].map((file) => ({ file, text: 'x', isSecret: true })),
       0o644,
     )
     await writeAll([{ file: asked, text: 'x', isSecret: true }], 0o664)
-    const modes = await Promise.all([fresh, asked, old].map(async (file) => (await stat(file)).mode & 0o777))
-    expect(modes).toEqual([0o600, 0o660, 0o640])
+    const modes = await Promise.all([fresh, asked, old, ofGroup].map(async (file) => (await stat(file)).mode & 0o777))
+    expect(modes).toEqual([0o600, 0o660, 0o600, 0o640])
   },
 )
 
@@ -125,6 +135,6 @@ test.runIf(process.geteuid?.() === 0)(
 test('the drafts of a killed keeper exec are removed, and those of a running one stay', async () => {
   const drafts = [2 ** 30, process.pid, process.ppid].map((pid) => `.app.json.keeper-${pid}-0123456789ab.json`)
   for (const name of [...drafts, '.app.json.swp']) await writeFile(join(folder, name), 'secret')
-  await checkTargets([target(`push/room=${join(folder, 'app.json')}`)])
+  await claimTargets([target(`push/room=${join(folder, 'app.json')}`)])
   expect((await readdir(folder)).sort()).toEqual([drafts[2], '.app.json.swp'])
 })

@@ -1,4 +1,4 @@
-import { randomBytes } from 'node:crypto'
+import { hash, randomBytes } from 'node:crypto'
 import { constants, type Stats } from 'node:fs'
 import {
   type FileHandle,
@@ -6,7 +6,6 @@ import {
   mkdir,
   open,
   readdir,
-  readFile,
   readlink,
   realpath,
   rename,
@@ -17,8 +16,11 @@ import {
 } from 'node:fs/promises'
 import { basename, dirname, extname, join, resolve } from 'node:path'
 import type { Rendering } from '@keeper/agent/programs'
+import { type HostLock, takeHostLock } from '@keeper/sdk/host-lock'
 import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import { syncFile } from '../../base/platform.js'
+import { readInput } from '../../base/read-input.js'
 
 /** One `--render` file. */
 export interface Target {
@@ -48,19 +50,30 @@ function parseTarget(text: string): Target {
   return { name, pointer, file: resolve(file) }
 }
 
-/** Tries a write in each target folder, and removes old drafts, before the command starts. Throws E_RENDER_TARGET. */
-export async function checkTargets(targets: readonly Target[]): Promise<void> {
+/**
+ * Before the command starts: locks each file against another `keeper exec`, tries a write in its folder, and removes old
+ * drafts. Returns the locks. Throws E_RENDER_TARGET.
+ */
+export async function claimTargets(targets: readonly Target[]): Promise<HostLock[]> {
+  const locks: HostLock[] = []
   for (const { file } of targets) {
     try {
       const { path } = await resolveLinks(file)
+      // Containers of one network have equal paths in different folders.
+      const { dev, ino } = await stat(dirname(path))
+      const lock = await takeHostLock(`keeper-file-${hash('sha256', `${dev} ${ino} ${basename(path)}`).slice(0, 32)}`)
+      if (!lock) throw new Error('another `keeper exec` renders it: give each a file of its own')
+      locks.push(lock)
       for (const one of new Set([file, path])) await removeOrphansBeside(one)
       const probe = temporaryBeside(path)
       await (await open(probe, 'wx', 0o600)).close()
       await unlink(probe)
     } catch (cause) {
+      for (const lock of locks) lock.close()
       throw writeError(file, reasonOf(cause), cause)
     }
   }
+  return locks
 }
 
 /** New content that has been written to a temporary file next to its destination. */
@@ -122,11 +135,13 @@ export async function withFolder<Result>(
 
 /** Default mode of a new file. */
 export const defaultMode = 0o644
+const FOR_OTHERS = 0o007
 
 async function prepare({ file, text, isSecret = false }: Rendering, newMode: number): Promise<Prepared> {
   const { path, old } = await resolveLinks(file)
-  const wanted = old ? old.mode & 0o7777 : isSecret && newMode === defaultMode ? 0o600 : newMode
-  const mode = isSecret ? wanted & 0o770 : wanted
+  const usual = old ? old.mode & 0o7777 : newMode
+  // The group of a file that all may read was not chosen for a secret.
+  const mode = isSecret && usual & FOR_OTHERS ? usual & (newMode === defaultMode ? 0o700 : newMode & 0o770) : usual
   const temporary = temporaryBeside(path)
   const handle = await open(temporary, 'wx', 0o600)
   try {
@@ -199,7 +214,8 @@ async function resolveLinks(
 }
 
 /** Undefined for a file that is missing or cannot be read. */
-export const readTarget = (file: string): Promise<string | undefined> => readFile(file, 'utf8').catch(() => undefined)
+export const readTarget = (file: string): Promise<string | undefined> =>
+  readInput(file, limits.listedCharsMax).then(String, () => undefined)
 
 const temporaryPrefixOf = (file: string): string => `.${basename(file).slice(0, 100)}.keeper-`
 

@@ -1,13 +1,16 @@
 /**
- * Renders each file of `deploy.render` as an agent would, for `check`, `plan` and `apply`. All findings are warnings, because a
+ * Renders each file of `deploy.render` as an agent would, for `check`, `plan` and `apply`. Its findings are warnings, because a
  * config may come from another directory.
  */
 
+import { posix } from 'node:path'
 import type { Lists, Program } from '@keeper/agent'
+import { ownFileAdvice, sharedPathsOf } from '@keeper/agent/programs'
 import { parseExact } from '@keeper/proto/wire'
 import { decodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
 import { variantFor, within } from '../../model/audience.js'
 import type { ConfigFile } from '../../model/records/config.js'
 import { roleOfFile } from '../../model/role.js'
@@ -25,7 +28,10 @@ import type { CompiledConfig, CompiledVariant, CompileOutput, Diagnostic } from 
 import { type RenderTarget, rendered } from './rendered.js'
 
 type Labels = Readonly<Record<string, string>>
-type Deploy = Partial<Program> & { readonly place?: { readonly hosts?: Readonly<Record<string, unknown>> } }
+type Deploy = Partial<Program> & {
+  readonly count?: number
+  readonly place?: { readonly hosts?: Readonly<Record<string, unknown>> }
+}
 
 /** One entry of `deploy.render`. */
 interface Need {
@@ -46,9 +52,29 @@ const AS_TEXT = 'to keep the file as it is, give it the format text in _keeper/s
 /** The warnings about what the role files of a compiled directory render. */
 export async function roleNeedWarnings({ configs, blobs }: CompileOutput): Promise<Diagnostic[]> {
   const directory = new Directory(configs, blobs, async () => {})
-  const findings: Finding[] = []
-  for (const need of directory.needs()) findings.push(...(await directory.findingsOf(need)))
+  const needs = directory.needs()
+  const findings = sharedFileFindings(needs)
+  for (const need of needs) findings.push(...(await directory.findingsOf(need)))
   return directory.located(findings)
+}
+
+/** Names the files that several instances render. The scheduler keeps those apart, unless the roles name one host. */
+function sharedFileFindings(needs: readonly Need[]): Finding[] {
+  const shared = needs.flatMap((need) =>
+    sharedPathsOf({ ...need.deploy, render: { [need.what]: need.target.file } }).map((path) => ({ ...need, path })),
+  )
+  return [...groupBy(shared, ({ path }) => path).values()].flatMap((some) =>
+    some.flatMap(({ role, deploy, labels: { host }, what, path }): Finding[] => {
+      const others = some.filter((one) => one.role !== role)
+      const beside = others.find(({ labels }) => host !== undefined && labels.host === host && posix.isAbsolute(path))
+      const other = roleOfFile((beside ?? others[0])?.role.name ?? '')
+      if (!other && (deploy.count ?? 1) < 2) return []
+      const who = other ? `${other} renders ${path} too` : `all instances render ${path}`
+      const message = `${who}, and a host runs only one of them: ${ownFileAdvice(path)}`
+      const place = { file: role.files[0]?.path ?? '', pointer: child('/deploy/render', what) }
+      return [{ severity: beside ? 'error' : 'note', rule: 'render/shared', ...place, message }]
+    }),
+  )
 }
 
 /**

@@ -10,11 +10,27 @@ const check = (deploy) =>
 
 const remote = { from: 'https://127.0.0.1/room.tgz', sha256: 'a'.repeat(64) }
 
-test('a login from a secret is taken, and one in the URL gets a warning that does not repeat it', () => {
+test('a login from a secret is taken, and one in the URL is an error that does not repeat it', () => {
   expect(check({ artefact: { ...remote, login: 'ci:${secret:ci}' } })).toEqual([])
   const found = check({ artefact: { ...remote, from: 'https://ci:hunter2@127.0.0.1/room.tgz' } })
-  expect(found).toEqual([expect.stringMatching(/warning.*see the login in this URL/)])
+  expect(found).toEqual([expect.stringMatching(/error.*see the login in this URL/)])
   expect(found.join()).not.toContain('hunter2')
+})
+
+test.each([
+  [
+    { count: 2, place: { hosts: { host: 'h1' } }, render: { 'a/b': 'b.json' } },
+    /would share b.json: .* 'b-\{instance\}.json'/,
+  ],
+  [{ render: { 'a/b': 'b.json', 'a/c': 'b.json' } }, /two configs are rendered to b.json/],
+])('a file with two owners is an error: %j', (deploy, message) => {
+  expect(check(deploy)).toEqual([expect.stringMatching(message)])
+})
+
+test('a job with a standby is an error, because the standby would do the work again', () => {
+  const job = (slots) => JSON.stringify({ slots, deploy: { command: ['bill'], at: '30 4 * * *', count: 2 } })
+  const found = [1, 2].map((slots) => diagnosticsOf({ '_keeper/roles/shop/bill.json': job(slots) }))
+  expect(found).toEqual([[expect.stringMatching(/error.*write count: 1/)], []])
 })
 
 test('a deploy with units, ranges and a schedule is taken', () => {

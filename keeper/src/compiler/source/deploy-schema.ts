@@ -1,5 +1,5 @@
 import type { Artefact, Program } from '@keeper/agent'
-import { commandsOf, rangeOf } from '@keeper/agent/programs'
+import { commandsOf, ownFileAdvice, rangeOf, sharedPathsOf } from '@keeper/agent/programs'
 import { plainJson } from '@keeper/proto/wire'
 import { Cron } from 'croner'
 import { limits } from '../../base/limits.js'
@@ -134,7 +134,8 @@ export const deployProperties = {
         '^[a-z]\\w*(?:/[!-~]*)?$',
       ),
       render: map(
-        'Configs to keep as files, as `{ push/gate: gate.json }`. ' + '`NAME#/pointer` writes a part of a config.',
+        "Configs to keep as files, as `{ push/gate: 'gate-{instance}.json' }`. `NAME#/pointer` writes a part of a config. " +
+          'No two instances on a host share a file.',
         '/',
         text('The file. Its extension chooses the format.'),
         100,
@@ -213,8 +214,7 @@ export const deployProperties = {
         minimum: 0,
         maximum: limits.jobRetriesMax,
         description:
-          'How many attempts may follow a failed one, with a backoff of 0.5 to 60 s. Default: until the ' +
-          'next firing.',
+          'How many attempts may follow a failed one, with a backoff of 0.5 to 60 s, until the next firing. Default: 0.',
       },
     },
     { required: ['command'] },
@@ -266,6 +266,14 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
   ])
     if (port !== undefined && !Object.hasOwn(ports, port)) refuse(`/${key}`, `deploy.ports has no port named ${port}`)
   for (const [pointer, message] of fileFaults(deploy as Partial<Program>)) refuse(pointer, message)
+  const [shared] = sharedPathsOf(deploy as Partial<Program>)
+  if (shared && Number(at(deploy, '/count')) > 1 && at(deploy, '/place/hosts/host') !== undefined)
+    refuse('/render', `all instances are on one host, and would share ${shared}: ${ownFileAdvice(shared)}`)
+  if (cron && Number(at(value, '/slots')) < Number(at(deploy, '/count')))
+    refuse(
+      '/count',
+      `a job has no standby, so each instance would do the work: write count: ${at(value, '/slots')}. It moves if its host is lost`,
+    )
   for (const key of ['timeout', 'retries'])
     if (!cron && at(deploy, `/${key}`) !== undefined) refuse(`/${key}`, `${key} is about a job: add deploy.at`)
   try {
@@ -292,12 +300,8 @@ function* loginFaults({ from = '', login }: Partial<Artefact> = {}): Iterable<Sc
       'login',
       `all readers of the role would see this login: store it by keeper secret put, and write ${example}`,
     )
-  // Only a warning, because the download works with such a URL.
   if (/^https:\/\/[^/]*@/.test(from))
-    yield {
-      ...fault('from', `all readers of the role see the login in this URL: write ${example}`),
-      severity: 'warning',
-    }
+    yield fault('from', `all readers of the role would see the login in this URL: remove it, and write ${example}`)
 }
 
 /** The keys in which a port that the role lacks is only a warning, because the text may be meant for the program. */
@@ -334,6 +338,8 @@ function* fileFaults({
   const files = Object.values(render)
   for (const [key, given] of Object.entries({ onChange: onChange !== 'restart' && onChange, check, verify }))
     if (given && files.length === 0) yield [`/${key}`, `${key} is about rendered files: add deploy.render`]
+  const twice = files.find((file, index) => files.indexOf(file) !== index)
+  if (twice) yield ['/render', `two configs are rendered to ${twice}: give each a file of its own`]
   if (verify && onChange === 'restart') yield ['/verify', 'a restart needs no verify: remove one of the two']
   if (init && !data) yield ['/init', 'init runs once for each data folder: add deploy.data: true']
   if (onChange === 'signal' && !signal) yield ['/onChange', 'name the signal: add deploy.signal, such as HUP']

@@ -9,6 +9,7 @@ import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
 import { type AbilityRecord, preflightPath } from '../../model/records/placing.js'
 import { agentTooOld, outdatedOf } from '../../model/versions.js'
+import { FileOwners } from './file-owners.js'
 import type { DeployedInstance, Fleet } from './fleet.js'
 import { PortAllocator, portsOf } from './port-allocator.js'
 import type { Release } from './roles.js'
@@ -34,11 +35,19 @@ export class HostChecks {
   /** The preflights that this plan needs, by their record path. */
   readonly neededPreflights: Map<string, Program> = new Map()
   readonly ports: PortAllocator
+  readonly #files: FileOwners
   readonly #fleet: Fleet
 
   constructor(fleet: Fleet) {
     this.#fleet = fleet
     this.ports = new PortAllocator(fleet)
+    this.#files = new FileOwners(fleet)
+  }
+
+  /** Reserves the ports and files of an instance, so that no other is planned with them. */
+  take(host: string, path: string, program: Program): void {
+    this.ports.take(host, path, program)
+    this.#files.take(host, path, program)
   }
 
   /** Returns why the host's agent would refuse a program. */
@@ -53,7 +62,11 @@ export class HostChecks {
 
   /** Returns why the host cannot run the program, as far as that is known without a preflight. */
   knownFault(host: string, { path }: DeployedInstance, program: Program): string | undefined {
-    return this.refusal(host, roleOf(path), program) ?? this.ports.whyNoPorts(host, path, program)
+    return this.faultBesidePorts(host, path, program) ?? this.ports.whyNoPorts(host, path, program)
+  }
+
+  faultBesidePorts(host: string, path: string, program: Program): string | undefined {
+    return this.refusal(host, roleOf(path), program) ?? this.#files.whyTaken(host, path, program)
   }
 
   /** Decides whether the host can run the release. It requests a preflight, unless a fault is known already. */

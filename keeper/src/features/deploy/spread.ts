@@ -129,7 +129,7 @@ export class Spread {
     this.#lastWhy = host === '' ? (rest.why ?? '') : ''
     if (host === '') return { host, why: this.#lastWhy }
     addLoad(this.#loads, host, search.release)
-    this.#checks.ports.take(host, instance.path, search.release.program)
+    this.#checks.take(host, instance.path, search.release.program)
     // The load and ports are reserved even while the host's preflight is pending.
     return rest.why === undefined ? { host } : { host: '', why: rest.why, isPending: true }
   }

@@ -1,10 +1,10 @@
-/** Warnings of `plan` and `apply` for a change after which a role has no host, must leave one, or leaves secrets there. */
+/** Warnings of `plan` and `apply` for a change after which a role has no host, or must leave one. */
 
 import { bindingFault } from '@keeper/agent/programs'
 import { briefList } from '../../base/brief-list.js'
 import { groupBy } from '../../base/lists.js'
-import { readStop, roleOf } from '../../model/process.js'
-import { readRecord, readRecords } from '../../model/read.js'
+import { roleOf } from '../../model/process.js'
+import { readRecord } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { ConfigRecord } from '../../model/records/config.js'
 import { NOT_ADMITTED } from '../../model/records/deploy.js'
@@ -41,7 +41,6 @@ export function hostWarnings(store: StoreReader, rule: HostRule, { namespace, re
   return [
     ...withoutHost,
     ...files.flatMap((file) => stillStopped(store, file, blob)),
-    ...files.flatMap((file) => leftSecrets(store, file, blob)),
     ...(access ? evictions(store, rights) : []),
   ]
 }
@@ -52,23 +51,6 @@ function stillStopped(store: StoreReader, file: ConfigRecord, blob: Change['blob
   const isNew = decodeRole(file, blob).deploy && !readRole(store, role).deploy
   const isStopped = isNew && readRecord(store, DEFAULT_NAMESPACE, 'stopped', role)
   return isStopped ? [`${role} is stopped, so nothing runs until \`keeper start ${role}\``] : []
-}
-
-/** Warns of the rendered files with secrets of a role that loses `deploy` while its processes run. */
-function leftSecrets(store: StoreReader, file: ConfigRecord, blob: Change['blob']): string[] {
-  const role = roleOfFile(file.name) ?? ''
-  const before = readRole(store, role).deploy
-  if (!before || before.schedule || file.stopsRole || decodeRole(file, blob).deploy) return []
-  const paths = Object.entries(before.program.render ?? {}).flatMap(([what, path]) =>
-    readRecord(store, DEFAULT_NAMESPACE, 'config', what.split('#')[0] ?? '')?.record.secrets ? path : [],
-  )
-  const hosts = readRecords(store, DEFAULT_NAMESPACE, 'placement', role).flatMap(({ path, record }) =>
-    record.host === '' || readStop(store, path) ? [] : record.host,
-  )
-  if (paths.length === 0 || hosts.length === 0) return []
-  return [
-    `${role} loses \`deploy\`, and its files with secrets stay on ${briefList([...new Set(hosts)])}: ${briefList(paths)}. To remove them, approve it with \`--stop\`, or run \`keeper agent stop\` on each host later`,
-  ]
 }
 
 function evictions(store: StoreReader, rights: ReadonlyMap<string, HostRights>): string[] {
