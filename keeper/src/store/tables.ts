@@ -8,7 +8,7 @@ import type { ValueSource } from './pages/overflow-values.js'
 import { asBuffer, type Page, readPage } from './pages/page.js'
 import { PagedMap } from './pages/paged-map.js'
 import { StateHash } from './pages/state-hash.js'
-import type { StatePut, StateReader } from './types.js'
+import type { KeyValue, StatePut, StateReader } from './types.js'
 
 const numbers = {
   userKv: 1,
@@ -181,17 +181,17 @@ export class TableLoader {
   }
 }
 
-/** The values of a range of system keys, from the records of a snapshot. It keeps no other table in memory. */
-export async function systemValuesIn(
+/** Reads the system keys from the records of a snapshot, and returns a function for their ranges. It keeps no other table in memory. */
+export async function systemKeysIn(
   records: AsyncIterable<{ readonly key: Uint8Array; readonly value: Uint8Array }>,
-  { key: low, rangeEnd }: { readonly key: Uint8Array; readonly rangeEnd: Uint8Array },
-): Promise<Uint8Array[]> {
+): Promise<(range: { readonly key: Uint8Array; readonly rangeEnd: Uint8Array }) => KeyValue[]> {
   const tables = createTables(new StateHash(), [])
   const loader = new TableLoader(tables)
   for await (const { key, value } of records) if (key[1] === numbers.systemKv) loader.add(key, value)
   loader.finish()
   const { systemKv } = tables
-  return systemKv.keys(low, rangeEnd).map((key) => decodeKv(key, systemKv.get(key) as Buffer).value)
+  return ({ key: low, rangeEnd }) =>
+    systemKv.keys(low, rangeEnd).map((key) => decodeKv(key, systemKv.get(key) as Buffer))
 }
 
 function nameOf(table: number): TableName {

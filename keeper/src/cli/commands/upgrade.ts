@@ -4,7 +4,7 @@ import { ExitCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { versionNumber } from '../../base/version.js'
 import { findHeldBack, type HeldBack } from '../../client/held-back.js'
-import { findOutdated } from '../../client/outdated.js'
+import { findForUpgrade } from '../../client/upgrade-findings.js'
 import { outdatedText } from '../../model/versions.js'
 import { type Context, withContext } from '../context.js'
 
@@ -17,6 +17,7 @@ const notes = `
 It changes nothing, and needs the permissions read and backup.
 It exits with 1 if a keeper is absent or too old, or if a connected SDK or agent is too old.
 So it does if a process runs an older value than the live one, because its next start may take the live one.
+So it does if the new release would stop a deployed program, or not start it again.
 It sees only what the ledger shows: no process without a session, and no pushed value that would break a start.`
 
 /** `keeper upgrade check`. */
@@ -45,16 +46,19 @@ function heldBackText({ role, instances, config, runs, live, standing, reason }:
 async function checkCluster({ client, output, signal, namespace }: Context): Promise<number> {
   const { members } = await client.call('members', 'List', {})
   const absent = members.filter(({ active }) => !active).map(({ name }) => name)
-  const outdated = await findOutdated(client, signal, (records) => output.progress(`${records} records`))
+  const { outdated, programs } = await findForUpgrade(client, signal, (records) =>
+    output.progress(`${records} records`),
+  )
   const heldBack = await findHeldBack(client, namespace)
   const findings = [
     ...(absent.length > 0
       ? [`absent · ${briefList(absent)} · bring each keeper back, or remove it, before you stop another`]
       : []),
     ...(outdated.length > 0 ? [outdatedText(outdated)] : []),
+    ...programs.map((text) => `program · ${text}`),
     ...(heldBack.length > 0 ? [...heldBack.map(heldBackText), heldBackAdvice] : []),
   ]
-  if (output.json) output.value({ absent, outdated, heldBack })
+  if (output.json) output.value({ absent, outdated, programs, heldBack })
   else
     output.line(
       findings.length > 0

@@ -8,10 +8,11 @@ import { connect } from 'node:net'
 import { isAbsolute, join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { parse as parseYaml } from 'yaml'
-import { hostPortOf, isAnyAddress, parseHostPort } from '../../base/address.js'
+import { type HostPort, hostPortOf, isAnyAddress, parseHostPort } from '../../base/address.js'
 import { briefList } from '../../base/brief-list.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { type Exposure, requireGuarded } from '../../features/access/exposure.js'
 import { outdatedText } from '../../model/versions.js'
 import { decodeSide } from '../../storage/side-file.js'
 import { checkOptionsFile } from '../commands/serve.js'
@@ -58,7 +59,14 @@ export async function keeperService(operator: Operator): Promise<Service> {
     observe,
     async requireUpgradable(isForced) {
       if ((await conditionOf(service, operator, isForced)) !== 'ready') return
-      const outdated = await turn.outdated()
+      const { outdated, programs, hasAccessFile } = await turn.findings()
+      await requireGuarded(exposureOf(option), async () => hasAccessFile).catch((error: Error) =>
+        fail(`nothing is restarted, because the new keeper would refuse to start: ${error.message}`),
+      )
+      if (programs.length > 0 && !isForced)
+        fail(
+          `nothing is restarted: ${programs.join('. ')}. Mend the role files first. \`install.sh --force\` restarts it anyway`,
+        )
       if (outdated.length > 0) operator.tell(outdatedText(outdated))
       const refused = outdated.filter(({ isRefused }) => isRefused).map((one) => one.name)
       if (refused.length > 0 && !isForced)
@@ -77,6 +85,23 @@ export async function keeperService(operator: Operator): Promise<Service> {
     close: () => turn.close(),
   }
   return service
+}
+
+/** The ports as the options describe them. The keeper itself compares its CAs at its start. */
+function exposureOf(option: (flag: string) => string | undefined): Exposure {
+  const isOn = (flag: string): boolean => ![undefined, 'false'].includes(option(flag))
+  const addressOf = (flag: string): HostPort => parseHostPort(option(flag) ?? '127.0.0.1:7400')
+  const tlsMode = (['off', 'on', 'mutual'] as const).find((mode) => mode === option('zookeeper-tls'))
+  return {
+    listenClient: addressOf('listen-client'),
+    listenHttp: addressOf('listen-http'),
+    listenPeer: addressOf('listen-peer'),
+    zookeeper: { listen: addressOf('listen-zookeeper'), ...(tlsMode && { tlsMode }) },
+    insecure: isOn('insecure'),
+    closed: isOn('closed'),
+    tls: { mutual: isOn('client-cert-auth') },
+    peerTls: undefined,
+  }
 }
 
 function fail(message: string): never {

@@ -5,11 +5,10 @@ import type { TlsFiles } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { KeeperClient } from '../../client/client.js'
-import { findOutdated } from '../../client/outdated.js'
 import { isKeeperFailure } from '../../client/retry.js'
+import { findForUpgrade, type UpgradeFindings } from '../../client/upgrade-findings.js'
 import { initFile, newToken, writeInitFile } from '../../features/access/init-file.js'
 import { tokenHash } from '../../model/records/access.js'
-import type { Outdated } from '../../model/versions.js'
 import { judgeRestart } from './quorum.js'
 import { type Look, type Operator, refusalOfOldKeepers, waitFor } from './service.js'
 
@@ -42,13 +41,15 @@ export class Turn {
     this.#client = new KeeperClient([keeper.endpoint], { tls: keeper.tls, token: this.#token, takesAnyRelease: true })
   }
 
-  /** The SDKs and agents in the cluster that are too old. Rejects with E_INSTALL if the keepers are. */
-  async outdated(): Promise<Outdated[]> {
+  /** Rejects with E_INSTALL if the keepers are too old. */
+  async findings(): Promise<UpgradeFindings> {
     if (!this.#hasToken) await this.#getToken()
     const { endpoint, tls } = this.#keeper
     const client = new KeeperClient([endpoint], { tls, token: this.#token })
     this.#operator.tell('reading the releases of the connected SDKs and agents')
-    const look = async (): Promise<Look<Outdated[]>> => ({ result: await findOutdated(client, this.#operator.signal) })
+    const look = async (): Promise<Look<UpgradeFindings>> => ({
+      result: await findForUpgrade(client, this.#operator.signal),
+    })
     return await this.#waitFor(limits.installCheckMs, look).finally(() => client.close())
   }
 
