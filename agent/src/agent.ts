@@ -51,6 +51,7 @@ export class Agent {
       firstOrders: new Promise((resolve) => {
         this.#resolveFirstOrders = resolve
       }),
+      states: () => this.#supervisors.all.map(({ saved }) => saved),
       drain: (request, signal) => this.#drain(request, signal),
       report: () => this.#reporter.report(),
     }

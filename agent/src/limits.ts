@@ -86,8 +86,6 @@ export const limits = {
   standbyMs: 1_000,
   /** How many files with secrets are remembered for one instance, with those of an earlier `deploy.render`. */
   secretFilesMax: 1_000,
-  /** The interval of checks whether the files that stay for another supervisor are gone or rewritten. */
-  leftFilesMs: 5_000,
   /** Of a folder with more entries, a check of several files sees only those that the files or its command name. */
   stageEntriesMax: 2_000,
   /** How many descriptors of a worker are searched for its listening sockets. */

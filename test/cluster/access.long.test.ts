@@ -178,10 +178,10 @@ describe.skipIf(noCertificates())('a cluster with an access file', () => {
       (await cli('ci', ...applying(source, { 'push/room.yaml': 'size: 2', ...files }))).stderr
     expect(await refusal('push', { 'other/api.yaml': 'a: 1' })).toContain('lacks the permission publish on other/api')
     expect(await refusal('push', { '_keeper/roles/push/room.yaml': 'slots: 1' })).toContain('deploy on push/room')
-    expect(await refusal('push', { 'push/job.yaml': `a: \${secret:hidden-db}` })).toContain('the secret hidden-db')
+    expect(await refusal('push', { 'push/job.yaml': `a: \${secret:hidden-db}` })).toContain('on secret:hidden-db')
     const artefact = { from: 'https://127.0.0.1/gate', sha256: 'a'.repeat(64), login: `\${secret:hidden-db}` }
     const gate = JSON.stringify({ deploy: { command: ['./gate'], artefact } })
-    expect(await refusal('push', { '_keeper/roles/push/gate.json': gate })).toContain('the secret hidden-db')
+    expect(await refusal('push', { '_keeper/roles/push/gate.json': gate })).toContain('on secret:hidden-db')
     expect(await refusal('access', {})).toMatch(/E_PERMISSION|E_NOT_OWNER/)
     const { revision } = await as('ci').call<{ revision: string }>('configs', 'Get', { name: 'push/room' })
     const edit = await as('ci').stream('changes', 'Edit')

@@ -19,14 +19,10 @@ test('a polled config gets a key with its newline, and plan notes reordered keys
     const run = (...args: string[]): Promise<Ended> => keeperCommand(args, { KEEPER_ENDPOINTS: keeper.endpoint })
     let service: Keeper | undefined
     try {
-      expect(await run('secret', 'put', 'cut', '--from-file', keyFile)).toMatchObject({
-        code: 0,
-        stderr: expect.stringContaining('add --keep-newline'),
-      })
-      expect(await run('secret', 'put', 'whole', '--from-file', keyFile, '--keep-newline')).toMatchObject({
-        code: 0,
-        stderr: '',
-      })
+      expect(await run('secret', 'put', 'key', '--from-file', keyFile)).toMatchObject({ code: 0, stderr: '' })
+      await writeFile(keyFile, 'word\n')
+      await run('secret', 'put', 'cut', '--from-file', keyFile)
+      await run('secret', 'put', 'whole', '--from-file', keyFile, '--keep-newline')
       service = await Keeper.join({
         cluster: 'push',
         role: 'room',
@@ -35,13 +31,13 @@ test('a polled config gets a key with its newline, and plan notes reordered keys
         stateDir: false,
       })
       const room = await service.config<object>('push/room')
-      const [cut, whole] = ['${secret:cut}', '${secret:whole}']
-      await writeFile(join(configDir, 'push/room.json'), JSON.stringify({ cut, whole }))
+      const [key, cut, whole] = ['${secret:key}', '${secret:cut}', '${secret:whole}']
+      await writeFile(join(configDir, 'push/room.json'), JSON.stringify({ key, cut, whole }))
       await until('the edit to arrive', async () => 'whole' in room.value)
-      expect(room.value).toEqual({ cut: pem.trimEnd(), whole: pem })
+      expect(room.value).toEqual({ key: pem, cut: 'word', whole: 'word\n' })
 
       await mkdir(join(folder, 'copy/push'), { recursive: true })
-      await writeFile(join(folder, 'copy/push/room.json'), JSON.stringify({ whole, cut }))
+      await writeFile(join(folder, 'copy/push/room.json'), JSON.stringify({ whole, cut, key }))
       expect(await run('plan', join(folder, 'copy'), '--source', 'git')).toMatchObject({
         code: 0,
         stderr: expect.stringContaining('only the order of keys changed'),

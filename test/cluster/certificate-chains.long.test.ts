@@ -36,7 +36,7 @@ test('an issuing CA is the CA file, a server name finds the keeper, and a revoke
   await expect(unnamed.call('cluster', 'Status', {})).rejects.toThrow('--tls-server-name')
   const flags = ['--endpoints', keeper.endpoint, '--cacert', tls.ca, '--cert', tls.cert, '--key', tls.key]
   const status = await keeperCommand(['status', ...flags], { KEEPER_TLS_SERVER_NAME: 'keeper.example' })
-  expect(status.stdout + status.stderr).toContain('one CA signs clients and keepers')
+  expect(status.stdout).toContain('leader of term 1')
   const who = { cluster: 'push', role: 'room', instance: 'room-7', logger: silentLogger, stateDir: false } as const
   const joined = await Keeper.join({
     ...who,

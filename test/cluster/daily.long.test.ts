@@ -176,7 +176,8 @@ test('edit opens the live text, shows what is wrong above it, publishes and hold
   expect((await run('history', 'e/room', '--limit', '1')).stdout).toMatch(/edit +ann .*two at night/)
   await writeFile(join(dir, 'e/room.yaml'), 'max: 3\n')
   expect(await run('apply', dir)).toMatchObject({ code: 4, stderr: expect.stringContaining('E_HELD') })
-  expect((await run('pull', 'e/room', '-o', join(dir, 'e/room.yaml'))).code).toBe(0)
+  const pull = ['pull', 'e/room', '-o', join(dir, 'e/room.yaml')]
+  expect([(await run(...pull)).code, (await run(...pull, '--force')).code]).toEqual([4, 0])
   expect(await readFile(join(dir, 'e/room.yaml'), 'utf8')).toBe('# why: 1 is enough\nmax: 2\n')
 })
 

@@ -117,7 +117,7 @@ test('a secret reaches the processes whose config names it, again when it change
     stderr: expect.stringContaining('push/room names the secret redis/password, which is not there (E_SECRET_UNKNOWN)'),
   })
   expect((await run('secret', 'put', 'redis/password', '--from-file', join(folder, 'one.txt'))).stdout).toMatch(
-    /^r\d+ redis\/password {2}version 1 {2}no config uses it yet\n$/,
+    /^r\d+ redis\/password {2}version 1 {2}no config that you may read uses it\n$/,
   )
   expect(await run('apply', config(), '--reason', 'with a secret')).toMatchObject({ code: 0 })
 

@@ -88,7 +88,7 @@ const table = {
   agents: {
     about: 'agents and `keeper exec` with real programs',
     needs: ['archivers', 'balancers', 'go', 'python', 'redis', 'releases', 'toolSets'],
-    files: long('agent/src/**/*', 'test/cluster/{agent*,exec*,jobs,programs,rendered-syntax}'),
+    files: long('agent/src/**/*', 'test/cluster/{agent*,exec*,jobs,programs,rendered-syntax,safe-defaults}'),
   },
   rollouts: {
     about: 'health, `--wait`, rollouts, scaling',

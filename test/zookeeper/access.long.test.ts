@@ -80,8 +80,13 @@ test.skipIf(noCertificates())('the port is plain, or asks for no certificate, be
   const authority = new TestAuthority(folder, 'ca')
   const { cert, key } = authority.sign('n1')
   const flags = ['--cert-file', cert, '--key-file', key, '--trusted-ca-file', authority.ca, '--client-cert-auth']
+  const exposed = [...flags, '--zookeeper-tls', 'off', '--listen-zookeeper', '127.1:0']
+  await expect(newKeeper(join(folder, 'open'), ...exposed)).rejects.toThrow(
+    '--closed (docs/operating/access.md) or --zookeeper-tls mutual',
+  )
+  await newKeeper(join(folder, 'open'), ...exposed, '--closed')
   const [plain, secure] = await Promise.all([
-    newKeeper(join(folder, 'off'), ...flags, '--zookeeper-tls', 'off', '--listen-zookeeper', '127.1:0'),
+    newKeeper(join(folder, 'off'), ...flags, '--zookeeper-tls', 'off'),
     newKeeper(join(folder, 'on'), ...flags, '--zookeeper-tls', 'on'),
   ])
   const tls = { ca: readFileSync(authority.ca) }

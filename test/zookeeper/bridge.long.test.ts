@@ -262,5 +262,6 @@ test('only an administrator changes the file, and its removal waits for approval
   const own = fileOf('config: a/room, to: /team, format: json')
   expect(await apply('team', own, 1, '--takeover')).toContain('lacks the permission all')
   token = admin
-  expect(await apply('bridge', { '_keeper/zookeeper.yaml': '' }, 4)).toContain('the bridge deletes all its nodes')
+  rmSync(join(folder, 'bridge/_keeper/zookeeper.yaml'))
+  expect(await apply('bridge', {}, 4)).toContain('the bridge deletes all its nodes')
 })

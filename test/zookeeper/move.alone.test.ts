@@ -82,7 +82,9 @@ test.runIf(zooKeeperVersion())(
         .trim()
         .replace('zk1:2181,zk2:2181', blueprint.endpoints.join(','))
         .replace(/back$/, join(folder, 'back'))
-      const ended = await keeperCommand([...words.split(' ').slice(1), '--endpoints', keepers.endpoints.join(',')])
+      const ended = await keeperCommand([...words.split(' ').slice(1), '--endpoints', keepers.endpoints.join(',')], {
+        ZOOKEEPER_AUTH: 'super:PASSWORD',
+      })
       expect(ended.code, ended.stderr).toBe(0)
       return ended.stdout + ended.stderr
     }

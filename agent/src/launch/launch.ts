@@ -5,13 +5,14 @@ import { resolve } from 'node:path'
 import { fileNameOf } from '../artefacts/wanted.js'
 import { limits } from '../limits.js'
 import type { AgentOptions } from '../options.js'
-import type { Program } from '../protocol.js'
+import type { Order, Program } from '../protocol.js'
 import { hostListening, type Listener, type ProbeTarget } from '../proxy/probe.js'
 import type { Launch } from '../state/saved-state.js'
 import { type PortNumbers, portNamed } from './ports.js'
 
 /** Whether the agent keeps a session on the program's behalf (proxy.ts). It does until the program joins by itself. */
-export const needsProxy = ({ up, render, pprof }: Program): boolean => (up ?? render ?? pprof) !== undefined
+export const needsProxy = ({ program: { up, render, pprof }, startsInSlot }: Order): boolean =>
+  (up ?? render ?? pprof ?? startsInSlot) !== undefined
 
 export const versionOf = ({ version, artefact }: Program): string => version ?? (artefact ? fileNameOf(artefact) : '')
 

@@ -55,7 +55,7 @@ export class InstanceProxy {
   keepSlot({ started, exit }: Running): void {
     const { saved, host } = this.#instance
     if (this.#session) this.#session.guard()
-    else if (!exit && !started.hasSdk && needsProxy(started.launch.order.program) && slotOfEarlierAgent(saved, host))
+    else if (!exit && !started.hasSdk && needsProxy(started.launch.order) && slotOfEarlierAgent(saved, host))
       this.#open(started.launch)
   }
 
@@ -81,7 +81,7 @@ export class InstanceProxy {
       await this.close(this.#session.reason)
       await instance.wakeups.next(limits.steadyMs)
     }
-    if (!needsProxy(started.launch.order.program)) {
+    if (!needsProxy(started.launch.order)) {
       const next = withNewKeys(started.launch, workingOrder(saved))
       // Take the changed `deploy` settings. Not with slots: a new proxy session would stop a program that has no slot.
       if (next && !saved.session && !next.order.hasSlots && !lacksOwnFolder(started.launch, next)) started.launch = next
@@ -119,7 +119,7 @@ export class InstanceProxy {
 
   /** Opens a session if the program needs one. */
   #open(launch: Launch, isCompanion = false): ProxySession | undefined {
-    if (!isCompanion && !needsProxy(launch.order.program)) return undefined
+    if (!isCompanion && !needsProxy(launch.order)) return undefined
     const instance = this.#instance
     this.#session = new ProxySession({
       isCompanion,
@@ -133,6 +133,7 @@ export class InstanceProxy {
         if (!more) void instance.file.save()
         else if (differsFrom(instance.saved.report, more)) instance.amendReport(more)
       },
+      releaseFiles: (order) => instance.releaseFiles(order),
       changed: () => instance.wakeups.wake(),
     })
     return this.#session

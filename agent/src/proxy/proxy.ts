@@ -4,12 +4,13 @@ import { isDeepStrictEqual } from 'node:util'
 import { Keeper, type Life, silentLogger, type Task } from '@keeper/sdk'
 import { codeOf, reasonOf } from '../errors.js'
 import type { ConfigFiles } from '../files/config-files.js'
+import { claimFiles } from '../files/owners.js'
 import type { ProgramFiles } from '../files/reader.js'
 import { rulesOf, targetsOf } from '../files/rendered.js'
 import { findPprof, identityOf, needsProxy, pprofUrl, upTargetOf } from '../launch/launch.js'
 import { limits } from '../limits.js'
 import { ListUpdates } from '../lists/list-updates.js'
-import type { Program } from '../protocol.js'
+import type { Order, Program } from '../protocol.js'
 import { hasJoinedBefore, lastGoodFolder, noteJoined } from '../state/last-good.js'
 import type { Launch } from '../state/saved-state.js'
 import { mustAnswer } from '../supervise/holder.js'
@@ -24,6 +25,8 @@ export interface ProxyOptions extends ProcessOptions {
   readonly isCompanion: boolean
   /** The files of this process, if an earlier session has delivered them. */
   readonly files: ConfigFiles | undefined
+  /** As `Instance.releaseFiles`. */
+  releaseFiles(order: Order): void
   /** Called when the session's `state` has changed. */
   changed(): void
 }
@@ -145,11 +148,15 @@ export class ProxySession {
     this.#keysCheck = undefined
     const accept = (): void => {
       saved.refused = undefined
+      this.#options.releaseFiles(order)
       save({ keysFault: undefined, revision: saved.order.revision })
     }
     // There is nothing to test. An order of another generation restarts the process, so it is not accepted here.
-    if (!next || !needsProxy(order.program)) {
-      if (order.generation === before.order.generation) accept()
+    if (!next || !needsProxy(order)) {
+      const { order: started } = before
+      const withoutFiles = { ...before, order: { ...started, program: { ...started.program, render: {} } } }
+      if (next && targetsOf(before).length > 0) this.#adoptLaunch(keeper, files, withoutFiles)
+      if (order.generation === started.generation) accept()
       return
     }
     const keysCheck = { program: order.program, over: new AbortController(), hasEnded: false }
@@ -167,7 +174,8 @@ export class ProxySession {
     const rules = rulesOf(this.#options, next, this.#updatesOf(keeper).lists, () => Boolean(this.#prober?.fault))
     const { signal } = keysCheck.over
     const isUp = (): boolean => running() !== undefined && (!this.isCompanion || mustAnswer(saved.order))
-    tryKeys({ keeper, files, rules, before, next, signal, refuse, isUp }, () => {
+    const claim = (): void => claimFiles(host, saved, next)
+    tryKeys({ keeper, files, rules, before, next, signal, refuse, isUp, claim }, () => {
       keysCheck.hasEnded = true
       if (!lacksOwnFolder(before, next)) this.#adoptLaunch(keeper, files, next)
       accept()
@@ -230,6 +238,7 @@ export class ProxySession {
     const { program } = launch.order
     const { isCompanion } = this
     const pprof = pprofUrl(launch)
+    claimFiles(host, saved, launch)
     // True if this session takes over the slot that the previous agent held for the running program.
     let isResumed = false
     const keeper = await Keeper.join({

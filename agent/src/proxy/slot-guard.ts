@@ -69,7 +69,7 @@ function readSlotFile(folder: string): SlotFile | undefined {
 
 /** The slot file, if it was written for this very process. */
 function slotFileOf({ id, launch }: Started): SlotFile | undefined {
-  const slotFile = needsProxy(launch.order.program) ? readSlotFile(launch.marker) : undefined
+  const slotFile = needsProxy(launch.order) ? readSlotFile(launch.marker) : undefined
   return isDeepStrictEqual(slotFile?.program, id) ? slotFile : undefined
 }
 

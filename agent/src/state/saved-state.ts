@@ -108,8 +108,8 @@ export interface Saved {
   checked?: { readonly version: string; readonly files: Hashes }
   /** The rendered files that hold secrets, oldest first, each with the stamp of its last write. */
   secretFiles?: Readonly<Record<string, string>> | undefined
-  /** Set if its last process has outlived its role's `deploy`. Another supervisor may need `secretFiles` then. */
-  isLetGo?: true | undefined
+  /** The files that no other instance may render, each with its path as `deploy.render` has it. */
+  ownFiles?: Readonly<Record<string, string>> | undefined
   /** A program whose changed `deploy` settings failed their test, and the previous one (`kept`) that runs instead. */
   refused?: { readonly generation: number; readonly program: Program; readonly kept: Program } | undefined
 }

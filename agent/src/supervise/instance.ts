@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
+import { removeSecretFiles } from '../files/secret-files.js'
 import type { Host } from '../host.js'
 import { limits } from '../limits.js'
 import type { ProgramLog } from '../logs/log.js'
@@ -35,9 +36,10 @@ export class Instance {
   }
 
   /** Whether an attempt that began with this order should continue. */
-  isCurrent({ generation, hasSlots }: Order): boolean {
+  isCurrent({ generation, hasSlots, startsInSlot }: Order): boolean {
     const { order } = this.saved
-    return order.generation === generation && order.hasSlots === hasSlots && !reasonNotToStart(this.saved, this.host)
+    const hasSameSlots = order.hasSlots === hasSlots && order.startsInSlot === startsInSlot
+    return order.generation === generation && hasSameSlots && !reasonNotToStart(this.saved, this.host)
   }
 
   /** Whether the `deploy` settings have changed since this order. */
@@ -73,6 +75,15 @@ export class Instance {
   /** Saves and sends the report with these fields, in its present state. */
   amendReport(more: Partial<Report>): void {
     this.setState(this.saved.report.state, this.saved.report, more)
+  }
+
+  /** Gives up the files that `order` does not render, or all, and removes those with secrets. */
+  releaseFiles(order?: Order): void {
+    const { saved, host } = this
+    if (order && !saved.ownFiles) return
+    const written = Object.values(order?.program.render ?? {})
+    saved.ownFiles = Object.fromEntries(Object.entries(saved.ownFiles ?? {}).filter(([, one]) => written.includes(one)))
+    for (const line of removeSecretFiles(saved, host.states())) this.tell(line)
   }
 
   /** Writes a line, with secrets masked, to the instance's log and to the agent's output. */

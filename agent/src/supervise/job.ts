@@ -34,10 +34,10 @@ export class Job {
     this.#saved.isAttemptOpen = undefined
     // `done` equals the order's generation once this run has ended.
     if (!job || !this.#rules || done === order.generation) return
-    const { retries = Number.POSITIVE_INFINITY, retryForMs = Number.POSITIVE_INFINITY } = this.#rules
+    const { retries = 0, retryForMs = Number.POSITIVE_INFINITY } = this.#rules
     // An attempt that is still open was left by an earlier agent. It may have run, so it is not repeated.
     if (isAttemptOpen) this.#end('unknown', 'its agent ended while it started the process')
-    else if (job.failures > retries || (job.failures > 0 && this.#ageOf(job) >= retryForMs))
+    else if (job.failures - (job.unstarted ?? 0) > retries || (job.failures > 0 && this.#ageOf(job) >= retryForMs))
       this.#end(job.hasTimedOut ? 'timed-out' : 'failed', job.reason, job.cause)
   }
 
@@ -52,11 +52,15 @@ export class Job {
   /** Counts an attempt whose process could not be started. */
   couldNotStart(reason: string): void {
     if (!this.#saved.order.isJob) return
-    if (!this.#saved.isAttemptOpen) this.#count()
+    // An open attempt has reached the spawn, so its process may have begun.
+    if (!this.#saved.isAttemptOpen) {
+      this.#count()
+      this.#update({ unstarted: (this.#saved.report.job?.unstarted ?? 0) + 1 })
+    }
     this.ended({ reason, cause: OTHER })
   }
 
-  /** Records the end of an attempt. `stop` says why the agent stopped it. A requested stop uses up no retry. */
+  /** Records the end of an attempt. `stop` says why the agent stopped it. */
   ended(end: AttemptEnd, stop?: Stop): void {
     this.#saved.isAttemptOpen = undefined
     const { job } = this.#saved.report
@@ -75,8 +79,8 @@ export class Job {
     if (!stop && end.code === 0) this.#end('succeeded', '', cause)
     // Without its exit code, the job may have succeeded.
     else if (cause.kind === 'exit-lost') this.#end('unknown', reason, cause)
-    // A crash, a fault, a timeout and a host shutdown each use up a retry.
-    else if (!stop || stop.isFault || hasTimedOut || cause.kind === 'host-shutdown')
+    // An operator's stop ends the run. After any other end, the next attempt would repeat work.
+    else if (cause.kind !== 'stopped-by-operator' && cause.kind !== 'stopped-on-host')
       this.#update({ failures: job.failures + 1 })
     this.review()
   }

@@ -171,8 +171,6 @@ export class ProcessWatch {
     if (wasWithHost) instance.tell('it ended with its host, which counts as no crash')
     if (this.forced && !exit.wasKilled) instance.tell(this.forced)
     if (isDone) saved.done = generation
-    const isRetired = stop !== undefined && stop.cause.kind !== 'host-shutdown'
-    if (!isRetired && !isJob && saved.order.want === 'leave') saved.isLetGo = true
 
     const exits = [...report.exits, last].slice(-limits.reportedExitsMax)
     const gone = {

@@ -9,7 +9,7 @@ import type { Running } from './running.js'
 export function defersStop({ host, saved }: Instance, running: Running, stop: Stop): boolean {
   const { holder, want, hasSlots } = saved.order
   const { started, ageMs } = running
-  const isProxied = needsProxy(started.launch.order.program) && !started.hasSdk && !hasSlots
+  const isProxied = needsProxy(started.launch.order) && !started.hasSdk && !hasSlots
   const isUrgent = stop.isFault || want === 'kill' || started.stop !== undefined
   if (!isProxied || isUrgent || saved.report.state !== 'running') return false
   if (!holder || holder.session !== saved.session || host.machine.proc.exists(holder.pid)) return false

@@ -78,7 +78,9 @@ export function reasonToStop(
     return { why: 'another process took its name', cause: { kind: 'name-taken', pid: order.holder.pid } }
   if (program.up && report.state === 'launching' && ageMs - startTimeoutPausedMs > startMs)
     return late(startMs, report.reason)
-  if (order.hasSlots && needsProxy(program)) return reasonToStopHolder(saved, running, proxy)
+  if (order.hasSlots && needsProxy(started.launch.order)) return reasonToStopHolder(saved, running, proxy)
+  if (order.startsInSlot && !started.hasLifecycle)
+    return { why: 'it runs without a slot', cause: { kind: 'slot-lost' } }
   return proxy?.state === 'over' ? { why: INACTIVE, cause: OTHER } : undefined
 }
 

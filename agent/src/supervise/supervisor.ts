@@ -1,13 +1,11 @@
 import { reasonOf } from '../errors.js'
 import { checkMarkerOf, verifyMarkerOf } from '../files/rendered.js'
-import { unchangedSecretFiles } from '../files/secret-files.js'
 import type { Host } from '../host.js'
 import { Init } from '../launch/init.js'
 import { addressesOf, versionOf } from '../launch/launch.js'
 import type { Child } from '../launch/parent.js'
 import { Ports } from '../launch/ports.js'
 import { prepare } from '../launch/prepare.js'
-import { limits } from '../limits.js'
 import type { ProgramLog } from '../logs/log.js'
 import type { SavedFile } from '../machine.js'
 import type { Order } from '../protocol.js'
@@ -104,15 +102,13 @@ export class Supervisor {
     return this.file.save()
   }
 
-  /** Runs the loop. Calls `onEnd` when the instance is dismissed, its process is gone, and no file must stay. */
+  /** Runs the loop. Calls `onEnd` when the instance is dismissed, and its process is gone. */
   async run(onEnd: () => void): Promise<void> {
     await this.#adopt()
     await this.#host.firstOrders
-    do {
-      await this.#followOrders()
-      this.#ports.close()
-      await this.#keepLeftFiles()
-    } while (!this.isDismissed)
+    await this.#followOrders()
+    this.#ports.close()
+    this.#instance.releaseFiles()
     this.file.remove()
     onEnd()
   }
@@ -122,6 +118,7 @@ export class Supervisor {
       const { order, report } = this.saved
       if (order.generation !== report.generation) this.#beginGeneration(order.generation)
       this.#job.review()
+      this.#instance.releaseFiles(workingOrder(this.saved))
       const idle = reasonNotToStart(this.saved, this.#host)
       if (idle) {
         const { state, reason, cause } = idle
@@ -129,23 +126,6 @@ export class Supervisor {
         this.#instance.setState(state, { reason: [reason, this.#watch.forced].filter(Boolean).join(' · '), cause })
         await this.#instance.wakeups.next()
       } else await this.#attempt(workingOrder(this.saved))
-    }
-  }
-
-  /** Keeps a dismissed instance listed while its files with secrets stay for another supervisor, such as systemd. */
-  async #keepLeftFiles(): Promise<void> {
-    const { saved } = this
-    while (this.isDismissed && saved.isLetGo && !saved.isStoppedHere) {
-      const files = unchangedSecretFiles(saved)
-      if (files.length === 0) return
-      const before = saved.report.reason
-      const advice = `until keeper agent stop ${saved.order.path}`
-      this.#instance.setState(
-        'stopped',
-        `files with secrets stay for its next supervisor, ${advice}: ${files.join(', ')}`,
-      )
-      if (saved.report.reason !== before) this.#instance.tell(saved.report.reason)
-      await this.#instance.wakeups.next(limits.leftFilesMs)
     }
   }
 
@@ -234,7 +214,6 @@ export class Supervisor {
     const times = { wallMs: machine.wallMs(), monotonicMs: machine.monotonicMs() }
     const started = { id, parent, relay, launch, files, stopSignal: program.stopSignal, ...times }
     this.saved.started = started
-    this.saved.isLetGo = undefined
     this.#instance.setState('launching', '', {
       pid: id.pid,
       version: versionOf(program),

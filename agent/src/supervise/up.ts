@@ -125,7 +125,8 @@ async function whyNotUp(running: Running, saved: Saved): Promise<string | undefi
   if (target) return probe(target)
   // A job counts as up as soon as it has started.
   if (order.isJob) return undefined
-  if (!needsProxy(order.program)) {
+  const { render, pprof } = order.program
+  if (!needsProxy(order) || (running.started.hasSdk && !render && !pprof)) {
     if (holder && holder.session === saved.session) {
       saved.sdkCommand = command
       running.joinedAtMs ??= running.ageMs

@@ -136,15 +136,15 @@ test.each([
 test('a program with `render` is checked once it has joined by itself', () => {
   const around = { nowMs: NOW, ledSinceMs: 0, role: {}, ...host('up') }
   const rendering = { ...placement, program: { command: ['a'], render: { 'a/b': 'b.json' } } }
-  const healthWith = (pid) =>
+  const healthWith = (sdk) =>
     healthOf(
       {
         placement: rendering,
         run: run('running', 5),
-        live: { ...live, identity: { pid, labels: {} } },
+        live: { ...live, identity: { sdk, labels: { deployed: '1' } } },
         life: { state: 'active' },
       },
       around,
     )
-  expect([healthWith(1).isUnchecked, healthWith(7).isUnchecked]).toEqual([true, undefined])
+  expect([healthWith('node +program').isUnchecked, healthWith('node').isUnchecked]).toEqual([true, undefined])
 })

@@ -206,8 +206,7 @@ function runningHealth(
     if (own.state === 'stopped') return { ...own, state: 'starting' }
     if (own.state !== 'healthy') return own
     // A program that has joined by itself is checked by its own heartbeats.
-    const isOwnSession = live.identity.pid === run.pid
-    if (isProxied(program) && !program.up && life?.state === 'active' && !isOwnSession) return unchecked
+    if (!program.up && life?.state === 'active' && isAgentsSession(live.identity)) return unchecked
     return { ...own, sinceMs: Math.max(own.sinceMs, run.sinceWallMs) }
   }
   // `stray` means that the restored snapshot does not have this role on this host.
@@ -218,7 +217,7 @@ function runningHealth(
   const endedMs = ended?.endedWallMs ?? 0
   const hadOwnSession = ended !== undefined && endedMs >= run.sinceWallMs && !isAgentsSession(ended.identity)
   // The agent keeps the session of a proxied program, unless that has joined with its own SDK.
-  if (isProxied(program) && !run.slotHeir && !hadOwnSession)
+  if ((isProxied(program) || (ended && isAgentsSession(ended.identity))) && !run.slotHeir && !hadOwnSession)
     return health('unknown', run.reason || 'its agent has no session for it', run.sinceWallMs)
   // A program that never joined is not expected to have a session.
   if (!run.hasJoined) return unchecked

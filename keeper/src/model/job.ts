@@ -26,6 +26,7 @@ export function attemptsOf(instance: Job): Attempts {
     ...here,
     attempts: earlier.attempts + here.attempts,
     failures: earlier.failures + here.failures,
+    unstarted: (earlier.unstarted ?? 0) + (here.unstarted ?? 0),
     startedWallMs: earlier.startedWallMs,
   }
 }

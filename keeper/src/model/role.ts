@@ -26,8 +26,7 @@ export interface Schedule {
   readonly timeZone: string
   /** The timeout of each attempt. */
   readonly timeoutMs?: number | undefined
-  /** Undefined: until the next firing. */
-  readonly retries?: number | undefined
+  readonly retries: number
 }
 
 export interface DeploySpec {
@@ -37,13 +36,11 @@ export interface DeploySpec {
   readonly hosts: Readonly<Record<string, string | number | boolean>>
   /** The host labels, such as `zone`, across whose values the instances are spread. */
   readonly apart: readonly string[]
-  /** Set if the role file has `place.apart`. The default only guides new placements. */
-  readonly isApartStated?: true
   readonly hostLostMs: number
   /** An agent restarts a process that has been unhealthy for this long; undefined means never. */
   readonly restartAfterMs: number | undefined
-  /** As written in the file. It takes effect through `program.env`. */
-  readonly stacks?: boolean
+  /** It takes effect through `program.env`. */
+  readonly stacks: boolean
   /** Set for a job. */
   readonly schedule: Schedule | undefined
 }
@@ -59,9 +56,8 @@ export interface RoleSpec {
   /** Undefined: every instance is active. */
   readonly slots: number | undefined
   readonly whenCutOff: 'stop' | 'keep'
-  /** The timeouts as the file states them. 0 means that the process uses its own default. */
-  readonly stated: { readonly startMs: number; readonly drainMs: number; readonly stopMs: number }
   readonly startMs: number
+  readonly drainMs: number
   readonly stopMs: number
   /** The restart budget: how many processes may be missing; at least 1. */
   readonly away: number
@@ -89,8 +85,7 @@ export const roleDefaults = {
 } as const
 
 /** The longest time that the restart of one process may take. */
-export const restartMsOf = ({ stated, stopMs, startMs }: RoleSpec): number =>
-  (stated.drainMs || roleDefaults.drainMs) + stopMs + startMs
+export const restartMsOf = ({ drainMs, stopMs, startMs }: RoleSpec): number => drainMs + stopMs + startMs
 
 /** True if agents should run this instance of the role. */
 export function isDeployed(path: string, { deploy }: Pick<RoleSpec, 'deploy'>): boolean {
@@ -130,15 +125,14 @@ export const amountOf = (amount: number | string, total: number): number =>
 
 function specOf(file: RoleFile): RoleSpec {
   const ms = (value: unknown): number => (typeof value === 'number' && value > 0 ? value : 0)
-  const stated = { startMs: ms(file.start), drainMs: ms(file.drain), stopMs: ms(file.stop) }
   const deploy = deployOf(file)
   const { away = '10%', profile, rollout } = file
   return {
     slots: typeof file.slots === 'number' ? file.slots : undefined,
     whenCutOff: file.whenCutOff === 'keep' ? 'keep' : 'stop',
-    stated,
-    startMs: stated.startMs || roleDefaults.startMs,
-    stopMs: stated.stopMs || roleDefaults.stopMs,
+    startMs: ms(file.start) || roleDefaults.startMs,
+    drainMs: ms(file.drain) || roleDefaults.drainMs,
+    stopMs: ms(file.stop) || roleDefaults.stopMs,
     isAwayStated: file.away !== undefined,
     away: Math.max(1, Math.floor(amountOf(away, deploy?.count ?? 0))),
     profileShare: profile === undefined ? undefined : profile === 'off' ? 0 : amountOf(profile, 1),
@@ -159,7 +153,18 @@ const expectationsOf = ({ expect }: RoleFile): Expectation[] =>
 
 function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
   if (!deploy || !Array.isArray(deploy.command)) return undefined
-  const { count = 1, place, restartAfter, at, timeZone = 'UTC', timeout, retries, data, stacks, ...program } = deploy
+  const {
+    count = 1,
+    place,
+    restartAfter,
+    at,
+    timeZone = 'UTC',
+    timeout,
+    retries = 0,
+    data,
+    stacks,
+    ...program
+  } = deploy
   // The SDK reads `stacks` from its environment.
   const env = stacks === true && { env: { ...program.env, KEEPER_STACKS: 'on' } }
   const version = program.version !== undefined && { version: String(program.version) }
@@ -168,10 +173,9 @@ function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
     count: Math.min(count, limits.deployCountMax),
     hosts: place?.hosts ?? {},
     apart: place?.apart ?? ['zone', 'host'],
-    ...(place?.apart && { isApartStated: true }),
     hostLostMs: place?.hostLost ?? roleDefaults.hostLostMs,
     restartAfterMs: restartAfter,
-    ...(stacks !== undefined && { stacks }),
+    stacks: stacks === true,
     schedule: at === undefined ? undefined : { cron: at, timeZone, timeoutMs: timeout, retries },
   }
 }
@@ -181,10 +185,10 @@ const withoutFile = specOf({})
 /** Cache by the hash of the file's value, because every report of a process reads its role. */
 const decoded = new Map<string, RoleSpec>()
 
-/** What one revision of a role file says; the defaults for a file that is absent or removed. */
+/** What one revision of a role file says; the defaults for a file that is absent or removed, except for its slots. */
 export function decodeRole(config: ConfigRecord | undefined, blob: (hash: string) => Uint8Array | undefined): RoleSpec {
   const hash = config?.variants[0]?.hash
-  if (hash === undefined) return withoutFile
+  if (hash === undefined) return config?.slots ? { ...withoutFile, slots: config.slots } : withoutFile
   const known = decoded.get(hash)
   const bytes = known ? undefined : blob(hash)
   if (!bytes) return known ?? withoutFile

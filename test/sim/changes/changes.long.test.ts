@@ -82,7 +82,7 @@ test.each([
   ['it has crashed under `keeper exec`', 1145],
   ['it has handed its slot over', 372],
   ['it has failed in the last wave', 101],
-  ['its crash loop began with a common failure', 710_183],
+  ['its crash loop began with a common failure', 710_033],
 ])('a halt outlasts a restart of all keepers and a rerun: %s', async (_, seed) => {
   expect(await linesOf([seed], '--again')).toEqual([expect.stringContaining(' right (bad for some) halted')])
 })

@@ -28,6 +28,12 @@ const notSimulated = (): never => {
   throw new Error('the simulator has no programs without the SDK, and no logs')
 }
 
+/** Every program here asks for its slot itself, and this simulator has no sessions on a program's behalf. */
+function withOwnSlot<Part>(part: Part): Part {
+  const { order } = part as Plain.AgentMessage
+  return order ? { ...part, order: { ...order, startsInSlot: undefined } } : part
+}
+
 /** A computer with the real agent. Its processes and its state files outlive the agent. */
 export class AgentHost {
   readonly computer: Computer
@@ -175,7 +181,11 @@ export class AgentHost {
   #rewriting(session: Session): Session {
     const call = session.call.bind(session)
     session.call = (method, request, options) =>
-      call(method, method === 'agent.report' ? (this.rewrite(request as Plain.AgentReport) as never) : request, options)
+      call(
+        method,
+        method === 'agent.report' ? (this.rewrite(request as Plain.AgentReport) as never) : request,
+        method === 'agent.follow' ? { ...options, onPart: (part) => options?.onPart?.(withOwnSlot(part)) } : options,
+      )
     return session
   }
 

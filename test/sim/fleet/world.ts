@@ -75,6 +75,7 @@ export class FleetWorld {
     // Visitors, the guest whose token is revoked and the passing host never come back.
     this.#problems = new ProblemChecker(fleet, ({ kind, subject }) => {
       if (kind === 'refused') return subject === 'web/former' || subject === 'token:former'
+      if (kind === 'crowded') return this.#rooms.areCrowded
       return kind === 'lost' ? subject.startsWith('web/') : kind === 'host-silent' && subject === PASSING_HOST
     })
     this.#access = new Access(stage)

@@ -29,7 +29,7 @@ const meanings = {
   },
   'no-space': { text: 'its new nodes do not fit into the keepers’ store', refusal: 'E_NO_SPACE' },
   hidden: {
-    text: 'the source hides its data or ACL; give --auth USER:PASSWORD of its admin or of the super user, check that password, or --exclude it',
+    text: 'the source hides its data or ACL; set ZOOKEEPER_AUTH to USER:PASSWORD of its admin or of the super user, check that password, or --exclude it',
     refusal: 'E_INVALID_ARGUMENT',
   },
   'too-large': {

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { isLinux, isPosix } from '../../../../test/harness/system.js'
 import { decodeText } from '../../base/codec.js'
+import { diagnosticsOf } from '../testing/effective.js'
 import { formatDiagnostic } from '../testing/tree.js'
 import type { SourceTree } from '../types.js'
 import { readTree, TreeReader } from './read-tree.js'
@@ -183,7 +184,10 @@ test('a large directory says now and then how far the reading is', async () => {
   expect(said).toEqual([200, 400])
 })
 
-test('a file that looks like a role file and has no effect gets a warning', async () => {
+test('a file that looks like a role file and has no effect is an error', async () => {
   write('_keeper/roles.yaml', 'a: 1')
-  expect(await said()).toEqual([expect.stringMatching(/^warning _keeper\/roles.yaml: .*role files are/)])
+  const { files } = await readTree(dir)
+  expect(diagnosticsOf(Object.fromEntries(files.map(({ path }) => [path, 'a: 1'])))).toEqual([
+    expect.stringMatching(/^error _keeper\/roles.yaml: .*roles\/CLUSTER\/ROLE.yaml/),
+  ])
 })

@@ -8,7 +8,7 @@ import { instanceOf, readStop, roleOf } from '../../model/process.js'
 import { hasRecord, isControlPaused, readRecord, readRecords } from '../../model/read.js'
 import type { LifeRecord, LifeStateName, SlotRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey } from '../../model/records.js'
-import { readRole, roleDefaults, roleOfFile } from '../../model/role.js'
+import { readRole, roleOfFile } from '../../model/role.js'
 import type { Member } from '../../node/types.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import { allSettled } from '../../runtime/controller.js'
@@ -207,7 +207,7 @@ export class LifecycleTracker implements Controller {
       epoch: slot?.epoch ?? 0,
       keepWhenCutOff: role.whenCutOff === 'keep',
       startMs: role.startMs,
-      drainMs: role.stated.drainMs || roleDefaults.drainMs,
+      drainMs: role.drainMs,
       stopMs: role.stopMs,
     }
   }

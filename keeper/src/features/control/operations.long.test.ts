@@ -133,7 +133,9 @@ test('`plan` counts the processes that a slot count restarts, and `apply --wait`
   expect(running()).toEqual(['0 of 1'])
   await done('apply', ...slots('slots: 2\n'), '--wait')
   expect(running()).toEqual(['0 of 2', '1 of 2'])
-  await done('apply', ...slots(''), '--wait')
+  const [, id] = /keeper approve (\w+)/.exec((await keeper('apply', ...slots(''), '--wait')).stderr)
+  expect(running()).toEqual(['0 of 2', '1 of 2'])
+  await done('approve', id, '--wait')
   expect(running()).toEqual(['no slot', 'no slot', 'no slot'])
 
   fault = new Error('the disk is full')

@@ -19,7 +19,7 @@ import {
 } from '../../model/records/placing.js'
 import type { FinalStateRecord, InstanceRecord, ProcessIdentity } from '../../model/records/process.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace, type RecordKind, type RecordTypes } from '../../model/records.js'
-import { deployedPaths, isProxied, roleDefaults, roleFileName, roleOfFile } from '../../model/role.js'
+import { deployedPaths, roleDefaults, roleFileName, roleOfFile } from '../../model/role.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
 import type { HostRights, HostRule } from '../access/types.js'
@@ -233,12 +233,9 @@ export function readInstance(store: StoreReader, path: string, role: Role | unde
 const stopsUnhealthy = (process: Process): boolean =>
   process.life?.state === 'stopping' && process.life.slot !== undefined && probeFaultOf(process) !== undefined
 
-/**
- * Returns the slot of a program that the agent probes or joins for. An agent that has lost its own copy of the slot
- * uses this one.
- */
-function slotOf({ live, life, placement }: Process, role: Role | undefined): Pick<Holder, 'slot'> {
-  if (!live || life?.slot === undefined || life.state === 'standby' || !isProxied(placement?.program)) return {}
+/** An agent that has lost its own copy of the slot uses this one. */
+function slotOf({ live, life }: Process, role: Role | undefined): Pick<Holder, 'slot'> {
+  if (!live || life?.slot === undefined || life.state === 'standby') return {}
   const { incarnation } = live.identity
   return { slot: { number: life.slot, epoch: life.epoch ?? 0, of: role?.slots ?? 0, incarnation } }
 }

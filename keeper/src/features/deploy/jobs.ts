@@ -54,11 +54,11 @@ export function planJob(fleet: Fleet, role: Role, instance: Placed, context: Job
 
 /** The timeout, remaining retries and retry deadline of a run, for its agent. */
 export function jobRulesOf({ job, wallMs }: PlacementRecord, role: Role | undefined): JobRules {
-  const { timeoutMs, retries } = role?.schedule ?? {}
+  const { timeoutMs, retries = 0 } = role?.schedule ?? {}
   const { untilWallMs, earlier } = job?.run ?? {}
   return {
     timeoutMs,
-    retries: retries && Math.max(0, retries - (earlier?.failures ?? 0)),
+    retries: Math.max(0, retries - (earlier?.failures ?? 0) + (earlier?.unstarted ?? 0)),
     retryForMs: untilWallMs && untilWallMs - wallMs,
   }
 }

@@ -332,7 +332,7 @@ describe('a role that is not spread', () => {
     const one = world(zones.length)
     for (const [at, host] of [...one.hosts.values()].entries())
       Object.assign(host, { labels: { zone: zones[at] }, drained: at > 0 ? {} : undefined })
-    one.deploy('web', program, { count, apart: ['zone', 'host'], isApartStated: true, ...settings })
+    one.deploy('web', program, { count, apart: ['zone', 'host'], ...settings })
     for (const host of one.hosts.values()) host.drained = undefined
     const restart = () => {
       for (const instance of one.fleet.instances.get('push/web')) instance.placement.restart = 'restart by ops'
@@ -375,7 +375,6 @@ describe('a role that is not spread', () => {
       'another process has failed on',
       ({ named }) => Object.assign(named('web-1').placement, { failedOn: { hosts: ['h1'] } }),
     ],
-    ['is only the default', ({ fleet }) => Object.assign(fleet.roles.get('push/web'), { isApartStated: undefined })],
     ['is not asked for', ({ fleet }) => Object.assign(fleet.roles.get('push/web'), { apart: [] })],
   ])('has no warning and no move for a host that %s', (_, spoil) => {
     const one = crowded('ab', 2, { limits: { memory: 2 * GiB } })

@@ -142,7 +142,6 @@ export class Moves {
 
   /** A host that may run the instance, and on which it would be further apart from the others of its role. */
   lessCrowdedHost(instance: Placed): string | undefined {
-    if (!this.#role.isApartStated) return undefined
     for (const host of this.#spread.lessCrowdedThan(instance.placement.host))
       if (this.#mayMoveTo(instance, host)) return host
     return undefined
@@ -171,12 +170,11 @@ export class Moves {
     const needsChanged = !isDeepStrictEqual(needsOf(next.program), needsOf(program))
     const why = needsChanged
       ? this.#checks.knownFault(host, instance, next.program)
-      : this.#checks.refusal(host, this.#role.name, next.program)
+      : this.#checks.faultBesidePorts(host, instance.path, next.program)
     if (why) return { state: 'unable', why }
     if (!needsChanged || currentRun(instance)?.state !== 'running') return { state: 'able' }
     const verdict = this.#checks.verdict(host, instance, next)
-    // Reserve the ports, so that no other instance is planned with them.
-    if (verdict.state !== 'unable') this.#checks.ports.take(host, instance.path, next.program)
+    if (verdict.state !== 'unable') this.#checks.take(host, instance.path, next.program)
     return verdict
   }
 

@@ -1,14 +1,15 @@
 /** `agent.follow`: streams a host's orders (the desired state of each instance) to its agent, then each change. */
 
+import { isDeepStrictEqual } from 'node:util'
 import type { Following, Inventory, Message, Order, Program } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
-import { roleOf } from '../../model/process.js'
+import { currentRun, isAgentsSession, readProcess, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
 import { hostOfPreflight } from '../../model/records/placing.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
-import { roleDefaults, roleOfFile } from '../../model/role.js'
+import { isProxied, roleDefaults, roleOfFile } from '../../model/role.js'
 import { causeOf } from '../../model/sentences.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import { onEachChange } from '../../runtime/record-watch.js'
@@ -58,8 +59,11 @@ export async function sendOrders(
   const claimsEndMs = actor.clock.monotonic() + limits.claimMs
   /** The instances that are placed on this host; undefined until they are read. */
   let paths: Set<string> | undefined
+  /** The roles whose standbys may start once a process on any host asks for a slot. */
+  let coldRoles = new Set<string>()
   const concerns = (change: RecordChange): boolean => {
     const { kind, path, kv } = change
+    if (kind === 'life' && coldRoles.has(roleOf(path))) return true
     if (path === ACCESS_CONFIG || namesSecrets(change)) return true
     // A `trial` record requests a preflight check of a program from a host's agent.
     if (kind === 'trial') return hostOfPreflight(path) === host
@@ -84,6 +88,7 @@ export async function sendOrders(
     const own = [...paths].filter((path) => claimant.mayRun(roleOf(path)))
     const secrets = own.flatMap((path) => secretsFor(actor, host, path))
     const all = [...secrets, ...messagesFor(store, claimant, own, new Set(unconfirmed))]
+    coldRoles = new Set(all.flatMap(({ order }) => (order?.startsInSlot ? roleOf(order.path) : [])))
     const messages = new Map(all.map((one) => [JSON.stringify(one), one]))
     for (const [text, message] of messages) if (!sent.has(text) && !stream.send(message)) await stream.writable()
     sent = new Set(messages.keys())
@@ -114,7 +119,8 @@ function messagesFor(
     const role = roles.get(roleOf(path))
     const order = unconfirmed.has(path) ? undefined : orderOf(readInstance(store, path, role), role)
     const takesCompanion = order?.program.render !== undefined
-    return order ? { ...order, ...(takesCompanion && { takesCompanion }) } : []
+    const startsInSlot = order?.hasSlots && !isProxied(order.program) && !asksForSlots(store, order)
+    return order ? { ...order, ...(takesCompanion && { takesCompanion }), ...(startsInSlot && { startsInSlot }) } : []
   })
   const here = new Set(paths.map(roleOf))
   const fetch = [...roles.values()]
@@ -122,6 +128,17 @@ function messagesFor(
     .flatMap(({ newArtefact, oldArtefact }) => [newArtefact ?? [], oldArtefact ?? []].flat())
   const inventory: Inventory = { paths, roles: [...roles.keys()], fetch, trials: preflightsOf(store, agent) }
   return [...orders.map((order) => ({ order })), { inventory }]
+}
+
+/** True if a process of the order's role and command has shown that it works only in a slot. */
+function asksForSlots(store: StoreReader, { path, program }: Order): boolean {
+  return readRecords(store, namespace, 'life', roleOf(path)).some(({ path: other, record: life }) => {
+    const process = readProcess(store, other)
+    const isOwnSession = process.live && !isAgentsSession(process.live.identity) && currentRun(process)?.pid
+    return (
+      isOwnSession && life.state !== 'joined' && isDeepStrictEqual(process.placement?.program.command, program.command)
+    )
+  })
 }
 
 function orderOf(

@@ -20,7 +20,7 @@ import type { Moment } from '../../model/health.js'
 import { isUnmanaged, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
-import { selectPlaced } from '../../model/selector.js'
+import { parseSelector, selectPlaced } from '../../model/selector.js'
 import type { Tx } from '../../runtime/transact.js'
 import { commit } from '../../runtime/transact.js'
 import { type Caller, type Calls, uint } from '../../session/grpc/calls.js'
@@ -200,10 +200,12 @@ function restart(
   rights: Rights,
 ): Ordered<string[]> {
   const roles = readDeployedRoles(tx.store)
+  const { role, instance: name } = parseSelector(target).labels
   const blockerOf = (path: string): string | undefined => {
     const instance = readInstance(tx.store, path, undefined)
     if (!roles.has(roleOf(path))) return 'its role has no deploy'
     if (instance.stopped) return `it is stopped: keeper start ${target}`
+    if (instance.placement?.job && !role && !name) return `only its name runs a job: keeper restart ${roleOf(path)}`
     // Keeper cannot restart a process that no agent started, nor a stopped one, unless it is a job between runs.
     return isUnmanaged(instance) || (instance.run?.state === 'stopped' && !instance.placement?.job)
       ? instance.run?.reason

@@ -24,6 +24,8 @@ import type { Round, Watch } from './types.js'
 /** The worst first. */
 const deliveryOrder: readonly Delivery['state'][] = ['refused', 'spread', 'due', 'restart', 'has']
 
+const FAILING_START_SHARE = 1 / 4
+
 const readsNone: Delivery = { state: 'has', isUnchanged: true }
 
 export class ChangeWatch implements Watch {
@@ -174,8 +176,8 @@ export class ChangeWatch implements Watch {
       awaitsHosts: hasRoleFile,
       watchMs: record.watchMs,
       startMs: statuses.roleAt(role).startMs,
-      // All processes have the change, so the default of `start` would be too long an outage.
-      failingStartMs: statuses.roleAt(role).stated.startMs,
+      // All processes have the change, so the whole of `start` would be too long an outage.
+      failingStartMs: statuses.roleAt(role).startMs * FAILING_START_SHARE,
       hasProgram: (process, spec) => !hasRoleFile || runsWantedProgram(process, spec),
     }
   }

@@ -70,6 +70,8 @@ export interface ConfigRecord {
   readonly startOnlyBefore?: readonly string[]
   /** Set on the record of a config that was removed; its variants are empty. */
   readonly removed?: true
+  /** The slots of a removed role file. They still count, because all standbys would start without them. */
+  readonly slots?: number
   /** Staggers the delivery to processes over this time. */
   readonly spreadMs?: number
   /** Set for a rollout: the revision that processes keep until their step; 0 for a new config. */

@@ -31,6 +31,8 @@ export interface JobRunRecord {
 export interface Attempts {
   readonly attempts: number
   readonly failures: number
+  /** The failures in which no process began. They use up no retry. */
+  readonly unstarted?: number | undefined
   readonly startedWallMs?: number | undefined
   readonly endedWallMs?: number | undefined
   /** The reason for the end of the last finished attempt. */

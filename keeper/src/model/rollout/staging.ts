@@ -167,13 +167,14 @@ function rolloutOf(view: StagingView, change: RoleChange, touches: Touches): Rol
   const unhealthy = view.unhealthy(role)
   const processes = pacedProcesses(view, change, touches)
   if (processes.length === 0) return undefined
-  const hasJoined = processes.some((labels) => labels[DEPLOYED_LABEL] !== undefined)
+  const isSupervised = ({ instance }: Labels): boolean =>
+    isSupervisor(view.process(`${role}/${instance}`).live?.identity)
+  const hasJoined = processes.some((labels) => labels[DEPLOYED_LABEL] !== undefined && !isSupervised(labels))
   // A `deployed` label above the current revision can only date from before a restore.
   const restored = [...new Set(processes.map((labels) => Number(labels[DEPLOYED_LABEL])))].filter(
     (one) => one > view.revision,
   )
-  const lacksSdk = ({ instance }: Labels): boolean =>
-    after.deploy ? isProxied(after.deploy.program) : isSupervisor(view.process(`${role}/${instance}`).live?.identity)
+  const lacksSdk = (labels: Labels): boolean => (after.deploy ? isProxied(after.deploy.program) : isSupervised(labels))
   const byStep = after.slots !== undefined && (restarts || processes.some(lacksSdk)) ? holdersByStep : instancesByStep
   const idle = touches.touched.filter(({ subject, byRoleFile }) => byRoleFile === 'next-run' && subject.role === role)
   return {
@@ -194,7 +195,7 @@ function rolloutOf(view: StagingView, change: RoleChange, touches: Touches): Rol
       restarts: {
         count: count - idle.length,
         atOnce: after.away,
-        drainMs: after.stated.drainMs,
+        drainMs: after.drainMs,
         sameAs: revisionsOfProgram(view, change),
         ...(restored.length > 0 && { restored }),
       },

@@ -114,7 +114,7 @@ export class RoleTouches {
     if (!isNewKeys) return undefined
     const isNewProgram = [before?.program, placed.program].every((one) => programOf(one) !== programOf(after.program))
     if (!isNewProgram) return this.#byKeys(subject, before?.program ?? placed.program, after)
-    return isProxied(after.program) && this.#lacksProgram(subject) ? 'next-run' : 'restart'
+    return this.#lacksProgram(subject) ? 'next-run' : 'restart'
   }
 
   /** True for a standby whose program its agent starts only in a slot. */
@@ -157,7 +157,7 @@ export class RoleTouches {
   #byLifecycle({ path, hasSession }: Subject): Touch | undefined {
     const { before, after } = this.#specs
     if (!hasSession) return undefined
-    const isSame = isDeepStrictEqual(before.stated, after.stated) && before.whenCutOff === after.whenCutOff
+    const isSame = (['startMs', 'drainMs', 'stopMs', 'whenCutOff'] as const).every((key) => before[key] === after[key])
     const settings = isSame ? undefined : 'settings'
     if (before.slots === after.slots) return settings
     const { life, stopped } = this.#view.process(path)
@@ -176,7 +176,6 @@ export class RoleTouches {
 
   /** False if the session is the agent's, which reads only the configs that it renders. */
   #readsItself({ path }: Subject): boolean {
-    if (!isProxied(this.#specs.before.deploy?.program)) return true
     const identity = this.#view.process(path).live?.identity
     return !identity || !isAgentsSession(identity)
   }

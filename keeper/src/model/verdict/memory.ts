@@ -113,7 +113,8 @@ export class Memory {
     if (delivery) this.#isApplying = !!delivery.isApplying || (this.#isApplying && delivery.state === 'due')
     else this.#isApplying ||= !!lastAcks?.includes('received')
     const hasExited = this.#countFailures(look, isChanged, now)
-    const harm = isChanged ? look.harms.find(({ kind }) => !this.oldFaults.has(kind)) : undefined
+    const isOld = ({ kind }: Fault): boolean => this.oldFaults.has(kind) || (kind === 'job-failed' && isOldRun(look))
+    const harm = isChanged ? look.harms.find((one) => !isOld(one)) : undefined
     this.#time(look, harm, hasExited, now)
     this.#isUnrecovered &&= this.#troubledAt !== undefined
     this.#last = look
@@ -248,6 +249,12 @@ export class Memory {
     this.#ended = incarnation
     return Number(final.endedWallMs >= reachedMs)
   }
+}
+
+/** True if the failing run of a job began before the change, and so without it. */
+function isOldRun({ process: { placement }, reachedMs }: Look): boolean {
+  const job = placement?.job
+  return ((job?.fault ? job.last : job?.run)?.firingWallMs ?? reachedMs) < reachedMs
 }
 
 /** By the keepers' clock, the oldest first. */

@@ -53,9 +53,8 @@ export async function readDirectory(dir: string): Promise<SourceTree> {
   return tree(Object.fromEntries(below.map(([path, text]) => [path.slice(dir.length + 1), text])))
 }
 
-export const readSecret = async (path: string): Promise<Buffer> => Buffer.from(system().files.get(path) ?? '')
-export const readSitesFile = readSecret
-export const checkTargets = async (): Promise<void> => {}
+export const readInput = async (path: string): Promise<Buffer> => Buffer.from(system().files.get(path) ?? '')
+export const claimTargets = async (): Promise<never[]> => []
 export const isPlanFile = async (): Promise<boolean> => false
 export const workTreeOf = async (): Promise<undefined> => undefined
 export const authorOf = async (): Promise<string> => 'ops'

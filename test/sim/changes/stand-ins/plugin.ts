@@ -18,15 +18,14 @@ const declarations: Readonly<Record<string, readonly string[]>> = {
   'agent/src/proxy/slot-guard.ts': ['SlotGuard', 'readSlotFile'],
   'agent/src/system/tree.ts': ['Tree'],
   'keeper/src/base/host.ts': ['placeOf'],
+  'keeper/src/base/read-input.ts': ['readInput'],
   'keeper/src/client/retry.ts': ['newRequestId'],
   'keeper/src/cli/exec/signal-relay.ts': ['SignalRelay'],
-  'keeper/src/cli/exec/targets.ts': ['checkTargets', 'readTarget', 'writeAll'],
+  'keeper/src/cli/exec/targets.ts': ['claimTargets', 'readTarget', 'writeAll'],
   'keeper/src/cli/files/plan-file.ts': ['isPlanFile'],
   'keeper/src/cli/files/read-directory.ts': ['readDirectory'],
   'keeper/src/cli/follow-parent.ts': ['followShell'],
   'keeper/src/client/git/author.ts': ['authorOf'],
-  'keeper/src/cli/input/secret-input.ts': ['readSecret'],
-  'keeper/src/client/sites/choice.ts': ['readSitesFile'],
   'keeper/src/compiler/source/git.ts': ['workTreeOf'],
 }
 

@@ -49,7 +49,7 @@ async function open(deploy, rewrite) {
 
 describe('an agent that reports scrambled sentences', () => {
   test('gets the true result for each run of a job', async () => {
-    const { fleet, host, program, started, onHost, start } = await open(`at: '${NEVER}'`, scrambled)
+    const { fleet, host, program, started, onHost, start } = await open(`at: '${NEVER}', retries: 1`, scrambled)
     const runs = () => fleet.records('jobrun').map(({ record }) => record)
     const runOnce = () => fleet.ask('deploy', 'Restart', { target: 'push/room', author: 'ann' })
     await runOnce()

@@ -71,8 +71,8 @@ test('each firing has one run, also when leaders die', async () => {
   expect(all[1].endedMs - all[1].startedMs).toBeGreaterThanOrEqual(1_000)
 })
 
-test('a failing run is retried until the next firing, and is a problem until a good run', async () => {
-  const { job, recorded, listed, runs } = await open(EVERY_MINUTE, '', { ms: 7_000, code: 3 })
+test('a failing run with many retries is retried until the next firing, and is a problem until a good run', async () => {
+  const { job, recorded, listed, runs } = await open(EVERY_MINUTE, ', retries: 100', { ms: 7_000, code: 3 })
   await listed('job-failed')
   await recorded(1)
   job.code = 0
@@ -81,6 +81,27 @@ test('a failing run is retried until the next firing, and is a problem until a g
   expect(first).toMatchObject({ result: 'failed', reason: expect.stringContaining('exit code 3') })
   expect(first.attempts).toBeGreaterThan(3)
   expect([second.result, second.firingMs - first.firingMs]).toEqual(['succeeded', MINUTE])
+})
+
+test('a run that began before a change and fails does not take it back', async () => {
+  const { fleet, started, restart, recorded } = await open(SELDOM, '', { ms: 20_000, code: 1 })
+  await restart()
+  await started(1)
+  await fleet.pass(2_000)
+  await fleet.apply(files(SELDOM, ', env: { MENDED: "yes" }'))
+  await recorded(1)
+  await fleet.pass(2 * MINUTE)
+  expect(JSON.stringify(fleet.record('placement', PATH).program)).toContain('MENDED')
+})
+
+test('a job that loses its schedule waits for an approval, and does not start', async () => {
+  const { fleet, starts } = await open(SELDOM)
+  await fleet.apply({ ...files(SELDOM), [ROLE_FILE]: 'deploy: { command: [bill] }' }).catch(() => {})
+  await fleet.pass(10_000)
+  expect([starts, JSON.stringify(fleet.records('pending').map(({ record }) => record))]).toEqual([
+    [],
+    expect.stringContaining('loses `at`'),
+  ])
 })
 
 test('a run that hangs skips firings in one row, and is overdue until a good run', async () => {
@@ -168,7 +189,10 @@ describe('while all keepers are down', () => {
   })
 
   test('retries end at the next firing, and only the last missed firing gets a run', async () => {
-    const { fleet, job, starts, started, recorded, results } = await open(EVERY_MINUTE, '', { ms: 100, code: 1 })
+    const { fleet, job, starts, started, recorded, results } = await open(EVERY_MINUTE, ', retries: 100', {
+      ms: 100,
+      code: 1,
+    })
     await started(1)
     await withoutKeepers(fleet, 2 * MINUTE + 20_000)
     expect(starts).toHaveLength(7)

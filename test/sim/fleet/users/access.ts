@@ -104,7 +104,12 @@ export class Access implements Users {
       operator.call('access', 'CreateToken', { name, hash: tokenHash(tokenOf(name)) })
     await Promise.all(Object.keys(principals).map(create))
     operator.token = tokenOf('ops')
-    const lines = Object.entries(principals).map(([name, line]) => ({ who: `token:${name}`, ...line }))
+    // `as` limits only `join`, so the other permissions need a line of their own.
+    const lines = Object.entries(principals).flatMap(([name, { as, ...line }]) => {
+      const who = `token:${name}`
+      const may = line.may.filter((one) => one !== 'join')
+      return [...(as ? [{ who, may: ['join'], as }] : []), ...(may.length > 0 ? [{ who, ...line, may }] : [])]
+    })
     await operator.apply({ '_keeper/access.yaml': JSON.stringify(lines) }, { source: 'access' })
     // A member that lacks the tokens would let a client in as anonymous, and shut it out when it has the file.
     while (keepers.unwell()) await keepers.time.sleep(10)

@@ -158,6 +158,14 @@ export class Rooms implements Users {
       this.#stage.fleet.fail('command answer', `without harm, the rooms answered [${states}]`)
   }
 
+  /** Rooms stay where the harm has moved them. */
+  get areCrowded(): boolean {
+    const counts = this.#hosts.map(
+      ({ computer }) => this.#living.filter(({ service }) => service.computer === computer).length,
+    )
+    return Math.max(...counts) - Math.min(...counts) > 1
+  }
+
   get #living(): DeployedRoom[] {
     this.#rooms = this.#rooms.filter(({ service }) => service.isAlive)
     return this.#rooms

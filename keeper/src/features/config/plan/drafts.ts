@@ -2,6 +2,7 @@
 
 import type { CompiledConfig } from '../../../compiler/types.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
+import { decodeRole, roleOfFile } from '../../../model/role.js'
 import type { Draft } from '../../../model/rollout/staging.js'
 import { contentOf } from '../records/digest.js'
 import type { PublishOptions, PublishView } from '../types.js'
@@ -32,17 +33,22 @@ export function draftOf(view: PublishView, config: CompiledConfig, digest: strin
 export function removalOf(view: PublishView, name: string, options: PublishOptions): Draft[] {
   const before = view.config(name)
   if (!before || before.record.removed) return []
-  return [{ record: removedRecord(before.record, options.changeSet), before }]
+  return [{ record: removedRecord(view, before.record, options.changeSet), before }]
 }
 
 /** The record of a removed config. It keeps the audience, so that these processes learn of the removal. */
-export const removedRecord = (record: ConfigRecord, changeSet: string): ConfigRecord => ({
-  v: 1,
-  name: record.name,
-  audience: record.audience,
-  overlays: [],
-  variants: [],
-  files: [],
-  removed: true,
-  changeSet,
-})
+export function removedRecord({ blob }: PublishView, record: ConfigRecord, changeSet: string): ConfigRecord {
+  const { name, audience } = record
+  const slots = roleOfFile(name) && decodeRole(record, blob).slots
+  return {
+    v: 1,
+    name,
+    audience,
+    overlays: [],
+    variants: [],
+    files: [],
+    removed: true,
+    ...(slots && { slots }),
+    changeSet,
+  }
+}

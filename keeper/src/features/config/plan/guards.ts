@@ -50,7 +50,7 @@ function removals(drafts: readonly Draft[], { byConfig }: Touches): Guard[] {
 }
 
 const afterRemoval: ReadonlyMap<string, string> = new Map([
-  [ACCESS_CONFIG, 'every client may do everything afterwards'],
+  [ACCESS_CONFIG, 'afterwards a keeper refuses all clients, or lets all do everything'],
   [BRIDGE_CONFIG, 'the bridge deletes all its nodes'],
 ])
 

@@ -20,6 +20,8 @@ import { approvedAhead, withStops } from './approval.js'
 import { deltaOf } from './deltas.js'
 import { clusterFileGuards, guardsOf, listGuards, noAffectedLimit } from './guards.js'
 import { type Proposal, propose } from './proposal.js'
+import { runOnceGuards } from './slot-notes.js'
+import { foreignRemovals } from './unnamed-source.js'
 import { mayGoBack, writeChangeWatch, writeWentBack } from './watch.js'
 import {
   narrowed,
@@ -59,7 +61,12 @@ function planFiles(
   if (options.skipsSteps && view.hasOlderKeepers)
     return refused(new KeeperError('E_UNSUPPORTED', '--now needs all keepers upgraded: see `keeper member list`'))
   const proposal = propose(view, output, source?.record, options)
-  const problems = [...ownerProblems(proposal.otherOwners, source, options), ...proposal.stale]
+  const foreign = foreignRemovals(
+    source?.record,
+    output.configs.map(({ name }) => name),
+    options,
+  )
+  const problems = [...ownerProblems(proposal.otherOwners, source, options), ...proposal.stale, ...foreign]
   if (problems.length > 0) return refused(...problems)
   const drafts = markOperating(view, { drafts: withStops(proposal.drafts, options.approved), blobs: output.blobs })
   const ways = waysBack(view, { ...proposal, drafts }, options)
@@ -135,6 +142,7 @@ function guardsFor(
         ...clusterFileGuards(drafts),
         ...staging.guards,
         ...listGuards(view, { drafts, blobs }),
+        ...runOnceGuards(view, { drafts, blobs }),
         ...guards,
       ]
 }

@@ -24,7 +24,7 @@ export function planRollback(view: PublishView, target: RollbackTarget, options:
   const revision = revisionOf(view, target)
   const old = view.historyAt(target.name, revision)?.config
   if (!old) throw notInHistory(view, target.name, `r${revision}`)
-  const record = restored(old, live, options.changeSet)
+  const record = restored(view, old, live, options.changeSet)
   const holds = [target.name]
   if (contentOf(record) === contentOf(live.record)) return planIntervention(view, [], { holds }, options)
   requireBlobs(view, record, `r${revision}`)
@@ -55,8 +55,9 @@ function notInHistory(view: PublishView, name: string, what: string): KeeperErro
 }
 
 export const restored = (
+  view: PublishView,
   { stopsRole: _, ...old }: ConfigRecord,
   live: Stored<ConfigRecord>,
   changeSet: string,
 ): ConfigRecord =>
-  old.removed ? removedRecord(live.record, changeSet) : { ...old, variants: carryRevisions(old, live), changeSet }
+  old.removed ? removedRecord(view, live.record, changeSet) : { ...old, variants: carryRevisions(old, live), changeSet }

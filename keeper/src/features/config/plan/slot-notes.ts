@@ -1,49 +1,52 @@
-/** Finds the changes of a role's slot count in a change set, and warns about them. */
+/** The guards and warnings for a change of a role's slots, or of its being a job. */
 
 import type { Diagnostic } from '../../../compiler/types.js'
-import type { ConfigRecord } from '../../../model/records/config.js'
+import type { ConfigRecord, Guard } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { decodeRole, roleOfFile } from '../../../model/role.js'
+import type { Change } from '../../../model/rollout/staging.js'
 import type { PublishView } from '../types.js'
 
 /** The live configs of one namespace. */
 type View = Pick<PublishView, 'namespace' | 'config'>
 
-/** A change of a role's slot count. */
-interface Resizing {
-  /** `CLUSTER/ROLE`. */
-  readonly role: string
-  /** A count is undefined for a role without slots. */
-  readonly from: number | undefined
-  readonly to: number | undefined
-}
-
-/**
- * Returns how the new config `record` changes a slot count; undefined if it is no role file or keeps the count. Such a
- * change restarts every active process of the role. `blob` returns a config's value by its hash.
- */
-function resizingBy(view: View, record: ConfigRecord, blob: PublishView['blob']): Resizing | undefined {
+/** What the new `record` does to a role that has slots; undefined if it is no such role's file, or leaves them alone. */
+function effectOf(
+  view: View,
+  record: ConfigRecord,
+  blob: PublishView['blob'],
+): { text: string; isLoss: boolean } | undefined {
   // Role files take effect only in the default namespace.
   const role = view.namespace === DEFAULT_NAMESPACE ? roleOfFile(record.name) : undefined
   if (role === undefined) return undefined
   const [from, to] = [view.config(record.name)?.record, record].map((file) => decodeRole(file, blob).slots)
-  return from === to ? undefined : { role, from, to }
+  if (from === undefined || (from === to && !record.removed)) return undefined
+  const text = record.removed
+    ? `${role} loses its file, and keeps \`slots: ${from}\`: to let all instances work, publish the file without that key`
+    : `the slots of ${role} change from ${from} to ${to ?? 'none'}: ${to === undefined ? ALL_START : KEYS_MOVE}`
+  return { text, isLoss: record.removed === true || to === undefined }
 }
 
-/**
- * Returns a warning for each role that has slots and changes their count. In its text, "keys move" means that services
- * shard their keys by slot, and "control is paused" refers to `keeper control pause`.
- */
-export function slotWarnings(view: View, records: readonly ConfigRecord[], blob: PublishView['blob']): Diagnostic[] {
-  return records.flatMap((record): Diagnostic[] => {
-    const resizing = resizingBy(view, record, blob)
-    if (resizing?.from === undefined) return []
-    const { role, from, to } = resizing
-    const effect =
-      to === undefined
-        ? 'every holder drains and stops, and all instances start without a slot'
-        : 'keys move, so every holder drains, stops and starts anew with a new epoch; this waits while control is paused'
-    const message = `the slots of ${role} change from ${from} to ${to ?? 'none'}: ${effect}`
-    return [{ severity: 'warning', rule: 'plan/slots', file: record.files[0]?.path ?? '', message }]
+const ALL_START = 'every holder drains and stops, and all instances start without a slot'
+/** Services shard their keys by slot. */
+const KEYS_MOVE =
+  'keys move, so every holder drains, stops and starts anew with a new epoch; this waits while control is paused'
+
+export const slotWarnings = (view: View, records: readonly ConfigRecord[], blob: PublishView['blob']): Diagnostic[] =>
+  records.flatMap((record): Diagnostic[] => {
+    const message = effectOf(view, record, blob)?.text
+    return message ? [{ severity: 'warning', rule: 'plan/slots', file: record.files[0]?.path ?? '', message }] : []
+  })
+
+/** Parks files that lack a role's `slots` or a job's `at`, because a lost overlay or a misplaced file looks the same. */
+export function runOnceGuards(view: PublishView, { drafts, blobs }: Pick<Change, 'drafts' | 'blobs'>): Guard[] {
+  const blob: PublishView['blob'] = (hash) => blobs.get(hash) ?? view.blob(hash)
+  return drafts.flatMap(({ record, before }): Guard[] => {
+    const effect = effectOf(view, record, blob)
+    if (effect?.isLoss) return [{ kind: 'removes', message: effect.text }]
+    const role = roleOfFile(record.name)
+    const [from, to] = role ? [before?.record, record].map((file) => decodeRole(file, blob).deploy) : []
+    const message = `${role} loses \`at\`, so it starts at once, and again whenever it ends: to pause a job, run \`keeper stop ${role}\``
+    return from?.schedule && to && !to.schedule ? [{ kind: 'removes', message }] : []
   })
 }

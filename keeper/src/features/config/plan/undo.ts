@@ -144,7 +144,7 @@ export function draftOf(
   if (!live) return []
   if (old && contentOf(old) !== contentOf(live.record)) requireBlobs(view, old, `before r${revision}`)
   const wanted = adapted()
-  const record = wanted ? restored(wanted, live, changeSet) : removedRecord(live.record, changeSet)
+  const record = wanted ? restored(view, wanted, live, changeSet) : removedRecord(view, live.record, changeSet)
   return contentOf(record) === contentOf(live.record) ? [] : [{ record, before: live }]
 }
 
