@@ -32,10 +32,10 @@ export function requireSecrets(
     return isReserved ? referencesSecret(store, namespace, config, name) : users.get(name)?.some(mayOn) !== false
   }
   for (const { name: config, secrets = [] } of records)
-    for (const { name } of secrets)
+    for (const { name, pointers } of secrets)
       if (!mayName(config, name)) {
         const line = `{ who: '${rights.principal}', may: [${permission}], on: ['secret:${name}'] }`
-        const message = `${lacks(rights, permission, `secret:${name}`).message}, which ${config} names. Name a secret below your own names. To share this one, each team that names it needs a line such as ${line}, and may then also change it`
+        const message = `${lacks(rights, permission, `secret:${name}`).message}, which ${config} names at ${pointers[0] || '/'}. Name a secret below your own names. To share this one, each team that names it needs a line such as ${line}, and may then also change it`
         throw new KeeperError('E_PERMISSION', message, { permission })
       }
 }

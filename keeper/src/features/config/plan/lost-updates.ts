@@ -145,7 +145,7 @@ function lostUpdateError(losses: readonly Loss[]): KeeperError {
   const publishes = [...groupBy(newestFirst, ({ tree }) => idOf(tree)).values()]
   const more = publishes.length - PUBLISHES_NAMED
   const which = `${publishes.slice(0, PUBLISHES_NAMED).map(describe).join('; ')}${more > 0 ? `; and ${more} more` : ''}`
-  const message = `this checkout would take back what it has never seen: ${which}. Run \`git pull\`, or ask the author to push`
+  const message = `this checkout would take back what it has never seen: ${which}. Run \`git pull\` or merge that commit, or ask the author to push`
   const { place = '', author = '', wallMs = 0, gitCommit = '' } = newestFirst[0]?.tree ?? {}
   const names = [...new Set(losses.map(({ name }) => name))].slice(0, NAMES_DETAILED)
   const since = new Date(wallMs).toISOString()
