@@ -1,7 +1,7 @@
 import type { Random } from '../../keeper/src/base/random.js'
 import { type SavingContext, savedState } from '../../keeper/src/features/members/snapshots/service.js'
 import { decodeSnapshot, type SnapshotHeader } from '../../keeper/src/node/snapshots/format.js'
-import { rebuild } from '../../keeper/src/node/snapshots/rebuild.js'
+import { mintEpoch, rebuild } from '../../keeper/src/node/snapshots/rebuild.js'
 import { createStore } from '../../keeper/src/store/store.js'
 import type { StateReader } from '../../keeper/src/store/types.js'
 import type { Keepers } from './keepers.js'
@@ -89,7 +89,7 @@ export class Archivist {
 /** All members are lost, and `members` new ones go on from the file, as after `keeper snapshot restore`. */
 export function restore(keepers: Keepers, archive: Archive, members: number): Promise<void> {
   // a file of the cluster before the last is restored a second time, if need be
-  const storeEpoch = keepers.storeEpoch + 1
+  const storeEpoch = mintEpoch(archive.header, keepers.time.now, 0)
   return refound(keepers, archive, members, { clusterId: `sim-${storeEpoch}`, storeEpoch })
 }
 

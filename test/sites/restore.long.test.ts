@@ -41,6 +41,8 @@ describe.skipIf(noCertificates())('a restored site', () => {
       dataDir,
       '--initial-cluster',
       b.cluster.founders,
+      '--secret-key-file',
+      file('secret.key'),
     )
     await b.cluster.start('n1')
     await until('b has a leader', () => b.leader())

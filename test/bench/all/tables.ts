@@ -96,12 +96,12 @@ const control: Table = {
       ['a config that 2 of 30 processes refuse is back everywhere', 'medianBackMs', 'ms'],
       ['the leader during ten steps through 3,000 processes', 'rolloutCores', '% of a core', percent],
     ),
-    ...rowsOf('watch', 'slow', [
-      'what the watch of a change in 3,000 processes adds to the leader',
-      'addedCores',
-      '% of a core',
-      percent,
-    ]),
+    ...rowsOf(
+      'watch',
+      'slow',
+      ['the leader of 3,000 processes during a watch', 'watchCores', '% of a core', percent],
+      ['at rest', 'restCores', '% of a core', percent],
+    ),
     ...rowsOf(
       'console --seconds 3',
       'slow',

@@ -111,8 +111,8 @@ export const state: readonly Mutant[] = [
     patches: [
       {
         file: 'keeper/src/node/snapshots/rebuild.ts',
-        find: 'wanted > storeEpoch) return wanted',
-        replace: 'wanted > storeEpoch) return storeEpoch + 1',
+        find: 'Math.max(storeEpoch + 1, Math.floor(wallMs',
+        replace: 'Math.max(storeEpoch + 1, 0 * Math.floor(wallMs',
       },
     ],
     noticed: ['sessions'],
