@@ -68,7 +68,11 @@ export async function soakBench(argv: readonly string[]): Promise<void> {
     }
   })
   const rows = parts.map((part) => Object.values(part).map((figure) => figure.toFixed(1)))
-  await give(values, table(['UNTIL MINUTE', 'HEAP MB', 'BUFFERS MB'], rows), { parts })
+  await give(values, table(['UNTIL MINUTE', 'HEAP MB', 'BUFFERS MB'], rows), {
+    parts,
+    halfway: parts[PARTS / 2 - 1],
+    last: parts.at(-1),
+  })
 }
 
 async function soak(cluster: KeeperCluster, folder: string, ms: number): Promise<Memory[]> {

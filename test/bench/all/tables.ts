@@ -112,6 +112,21 @@ const control: Table = {
   ],
 }
 
+const soak: Table = {
+  title: 'Memory over time',
+  intro:
+    'Three keepers with full histories, and 100 processes. Twice a second a process is replaced and a config is published.',
+  subjects: ['keeper'],
+  rows: rowsOf(
+    'soak',
+    'own',
+    ['the largest heap in minutes 10 to 15', 'halfway heapMb', 'MB'],
+    ['in minutes 25 to 30', 'last heapMb', 'MB'],
+    ['the most buffers in minutes 10 to 15', 'halfway buffersMb', 'MB'],
+    ['in minutes 25 to 30', 'last buffersMb', 'MB'],
+  ),
+}
+
 const sites: Table = {
   title: 'Sites',
   intro: 'Nine single keepers with TLS, access files and two services each. A round trip to each takes 100 ms.',
@@ -160,4 +175,4 @@ const sdks: Table = {
   ],
 }
 
-export const tables: readonly Table[] = [...besidePeers, configs, repository, distance, control, sites, sdks]
+export const tables: readonly Table[] = [...besidePeers, configs, repository, distance, control, soak, sites, sdks]
