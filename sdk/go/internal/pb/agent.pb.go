@@ -815,8 +815,10 @@ type AgentOrder struct {
 	WantsStack     *bool           `protobuf:"varint,15,opt,name=wants_stack,json=wantsStack,proto3,oneof" json:"wants_stack,omitempty"`             // the old process is unhealthy: call `AgentStack` before stopping it
 	Cause          *ProcessCause   `protobuf:"bytes,16,opt,name=cause,proto3,oneof" json:"cause,omitempty"`                                          // `why` as data
 	TakesCompanion *bool           `protobuf:"varint,17,opt,name=takes_companion,json=takesCompanion,proto3,oneof" json:"takes_companion,omitempty"` // every keeper knows `Hello.is_companion`; set if the program has `render`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// The role has slots, and no process of this command asks for one by itself. So the agent holds the slot.
+	StartsInSlot  *bool `protobuf:"varint,18,opt,name=starts_in_slot,json=startsInSlot,proto3,oneof" json:"starts_in_slot,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *AgentOrder) Reset() {
@@ -964,6 +966,13 @@ func (x *AgentOrder) GetCause() *ProcessCause {
 func (x *AgentOrder) GetTakesCompanion() bool {
 	if x != nil && x.TakesCompanion != nil {
 		return *x.TakesCompanion
+	}
+	return false
+}
+
+func (x *AgentOrder) GetStartsInSlot() bool {
+	if x != nil && x.StartsInSlot != nil {
+		return *x.StartsInSlot
 	}
 	return false
 }
@@ -1822,7 +1831,7 @@ type AgentHolder struct {
 	Machine string                 `protobuf:"bytes,2,opt,name=machine,proto3" json:"machine,omitempty"` // the host name of its machine, as the kernel has it
 	Pid     uint32                 `protobuf:"varint,3,opt,name=pid,proto3" json:"pid,omitempty"`
 	State   AgentHolder_State      `protobuf:"varint,4,opt,name=state,proto3,enum=keeper.v1.AgentHolder_State" json:"state,omitempty"`
-	Slot    *AgentHolderSlot       `protobuf:"bytes,5,opt,name=slot,proto3,oneof" json:"slot,omitempty"` // set if it holds a slot, and its program has `up`, `render` or `pprof`
+	Slot    *AgentHolderSlot       `protobuf:"bytes,5,opt,name=slot,proto3,oneof" json:"slot,omitempty"` // set if it holds a slot
 	// It is unhealthy, still holds its slot, and its `stop` has begun. The agent kills it after the stop timeout.
 	StopsUnhealthy *bool `protobuf:"varint,6,opt,name=stops_unhealthy,json=stopsUnhealthy,proto3,oneof" json:"stops_unhealthy,omitempty"`
 	unknownFields  protoimpl.UnknownFields
@@ -3089,6 +3098,7 @@ type AgentJobReport struct {
 	HasTimedOut   *bool                  `protobuf:"varint,6,opt,name=has_timed_out,json=hasTimedOut,proto3,oneof" json:"has_timed_out,omitempty"`
 	Result        *AgentJobReport_Result `protobuf:"varint,7,opt,name=result,proto3,enum=keeper.v1.AgentJobReport_Result,oneof" json:"result,omitempty"` // set with the state DONE
 	Cause         *ProcessCause          `protobuf:"bytes,8,opt,name=cause,proto3,oneof" json:"cause,omitempty"`                                         // `reason` as data
+	Unstarted     *uint64                `protobuf:"varint,9,opt,name=unstarted,proto3,oneof" json:"unstarted,omitempty"`                                // the failures in which no process began; they use up no retry
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3177,6 +3187,13 @@ func (x *AgentJobReport) GetCause() *ProcessCause {
 		return x.Cause
 	}
 	return nil
+}
+
+func (x *AgentJobReport) GetUnstarted() uint64 {
+	if x != nil && x.Unstarted != nil {
+		return *x.Unstarted
+	}
+	return 0
 }
 
 // The session of a process that has exited. The keepers end it, which frees its slot and locks.
@@ -4285,7 +4302,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\tinventory\x18\x02 \x01(\v2\x19.keeper.v1.AgentInventoryH\x00R\tinventory\x123\n" +
 	"\asecrets\x18\x03 \x01(\v2\x17.keeper.v1.AgentSecretsH\x00R\asecrets\x12'\n" +
 	"\x03ask\x18\x04 \x01(\v2\x13.keeper.v1.AgentAskH\x00R\x03askB\x06\n" +
-	"\x04kind\"\xe9\x06\n" +
+	"\x04kind\"\xa7\a\n" +
 	"\n" +
 	"AgentOrder\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x12.\n" +
@@ -4309,7 +4326,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\vwants_stack\x18\x0f \x01(\bH\x04R\n" +
 	"wantsStack\x88\x01\x01\x122\n" +
 	"\x05cause\x18\x10 \x01(\v2\x17.keeper.v1.ProcessCauseH\x05R\x05cause\x88\x01\x01\x12,\n" +
-	"\x0ftakes_companion\x18\x11 \x01(\bH\x06R\x0etakesCompanion\x88\x01\x01\"X\n" +
+	"\x0ftakes_companion\x18\x11 \x01(\bH\x06R\x0etakesCompanion\x88\x01\x01\x12)\n" +
+	"\x0estarts_in_slot\x18\x12 \x01(\bH\aR\fstartsInSlot\x88\x01\x01\"X\n" +
 	"\x04Want\x12\x14\n" +
 	"\x10WANT_UNSPECIFIED\x10\x00\x12\f\n" +
 	"\bWANT_RUN\x10\x01\x12\x0e\n" +
@@ -4327,7 +4345,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\f_store_epochB\x0e\n" +
 	"\f_wants_stackB\b\n" +
 	"\x06_causeB\x12\n" +
-	"\x10_takes_companion\"\x8a\x06\n" +
+	"\x10_takes_companionB\x11\n" +
+	"\x0f_starts_in_slot\"\x8a\x06\n" +
 	"\fProcessCause\x120\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1c.keeper.v1.ProcessCause.KindR\x04kind\x12 \n" +
 	"\texit_code\x18\x02 \x01(\rH\x00R\bexitCode\x88\x01\x01\x12\x1b\n" +
@@ -4640,7 +4659,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x06age_ms\x18\x03 \x01(\x04H\x00R\x05ageMs\x88\x01\x01\x122\n" +
 	"\x05cause\x18\x04 \x01(\v2\x17.keeper.v1.ProcessCauseH\x01R\x05cause\x88\x01\x01B\t\n" +
 	"\a_age_msB\b\n" +
-	"\x06_cause\"\xfb\x03\n" +
+	"\x06_cause\"\xac\x04\n" +
 	"\x0eAgentJobReport\x12\x1a\n" +
 	"\battempts\x18\x01 \x01(\x04R\battempts\x12\x1a\n" +
 	"\bfailures\x18\x02 \x01(\x04R\bfailures\x12&\n" +
@@ -4649,7 +4668,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x06reason\x18\x05 \x01(\tR\x06reason\x12'\n" +
 	"\rhas_timed_out\x18\x06 \x01(\bH\x01R\vhasTimedOut\x88\x01\x01\x12=\n" +
 	"\x06result\x18\a \x01(\x0e2 .keeper.v1.AgentJobReport.ResultH\x02R\x06result\x88\x01\x01\x122\n" +
-	"\x05cause\x18\b \x01(\v2\x17.keeper.v1.ProcessCauseH\x03R\x05cause\x88\x01\x01\"s\n" +
+	"\x05cause\x18\b \x01(\v2\x17.keeper.v1.ProcessCauseH\x03R\x05cause\x88\x01\x01\x12!\n" +
+	"\tunstarted\x18\t \x01(\x04H\x04R\tunstarted\x88\x01\x01\"s\n" +
 	"\x06Result\x12\x16\n" +
 	"\x12RESULT_UNSPECIFIED\x10\x00\x12\x14\n" +
 	"\x10RESULT_SUCCEEDED\x10\x01\x12\x11\n" +
@@ -4659,7 +4679,9 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x0e_ended_wall_msB\x10\n" +
 	"\x0e_has_timed_outB\t\n" +
 	"\a_resultB\b\n" +
-	"\x06_cause\"\xa0\x01\n" +
+	"\x06_causeB\f\n" +
+	"\n" +
+	"_unstarted\"\xa0\x01\n" +
 	"\x11AgentEndedSession\x12\x18\n" +
 	"\asession\x18\x01 \x01(\tR\asession\x12\x1b\n" +
 	"\twas_asked\x18\x02 \x01(\bR\bwasAsked\x12\x16\n" +
