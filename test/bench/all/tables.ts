@@ -115,14 +115,14 @@ const control: Table = {
 const soak: Table = {
   title: 'Memory over time',
   intro:
-    'Three keepers with full histories, and 100 processes. Twice a second a process is replaced and a config is published.',
+    'Three keepers with full histories, and 100 processes. Twice a second a process is replaced and a config is published. Each open watch remembers the processes that have left during it, so the heap grows with the square of this rate.',
   subjects: ['keeper'],
   rows: rowsOf(
     'soak',
     'own',
-    ['the largest heap in minutes 10 to 15', 'halfway heapMb', 'MB'],
+    ['the largest keeper’s heap in minutes 10 to 15', 'halfway heapMb', 'MB'],
     ['in minutes 25 to 30', 'last heapMb', 'MB'],
-    ['the most buffers in minutes 10 to 15', 'halfway buffersMb', 'MB'],
+    ['its buffers in minutes 10 to 15', 'halfway buffersMb', 'MB'],
     ['in minutes 25 to 30', 'last buffersMb', 'MB'],
   ),
 }
