@@ -3,6 +3,7 @@
 export { ConfigFiles } from './files/config-files.js'
 export type { FileRules } from './files/file-rules.js'
 export type { Rendering } from './files/file-set.js'
+export { lockFile, RENDERED_BY_OTHERS } from './files/locks.js'
 export { ownFileAdvice, sharedPathsOf } from './files/shared-paths.js'
 export { commandKeys, commandsOf } from './launch/command-keys.js'
 export { rangeOf } from './launch/port-range.js'

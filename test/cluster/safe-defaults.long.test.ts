@@ -71,6 +71,27 @@ describe.concurrent('a rendered file', () => {
     expect(JSON.parse(readFileSync(at('srv/app.json'), 'utf8'))).toEqual({ of: 'a' })
   })
 
+  test('belongs to the first of an agent and `keeper exec`', async (context) => {
+    const { expect } = context
+    const { site, at, run } = await scene(context, 'h1')
+    await writeTree(site.folder, configs)
+    const owner = () => JSON.parse(readFileSync(at('srv/app.json'), 'utf8')).of
+    await site.apply({ a: rendering('a', 'app.json') })
+    await site.until('a-0')
+    const exec = ['exec', '--as', 'cluster=shop,role=b,instance=b-0', '--render', `shop/b=${at('srv/app.json')}`, '--']
+    expect([await run(...exec, 'true'), owner()]).toEqual([expect.stringContaining('E_RENDER_TARGET'), 'a'])
+    await run('stop', 'a-0')
+    await site.until('a-0', ({ state }) => state === 'stopped')
+    const second = run(...exec, 'sh', '-c', `while [ -d ${at('config')} -a ! -e ${at('done')} ]; do sleep 0.1; done`)
+    await expect.poll(owner).toBe('b')
+    expect(await run('start', 'a-0')).toMatch(/^0 /)
+    await site.until('a-0', ({ reason }) => reason.includes('`keeper exec` renders it'))
+    expect(owner()).toBe('b')
+    await writeTree(site.folder, { done: '' })
+    await second
+    await expect.poll(owner).toBe('a')
+  })
+
   test('is not taken through a link, also after a restart of the agent', async (context) => {
     const { expect } = context
     const { site, at, run, running } = await scene(context, 'h1')

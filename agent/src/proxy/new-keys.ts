@@ -43,8 +43,8 @@ export interface KeysCheck {
   readonly next: Launch
   readonly signal: AbortSignal
   isUp(): boolean
-  /** Makes the instance the owner of the new files, or throws. */
-  claim(): void
+  /** Makes the instance the owner of the new files, or rejects. */
+  claim(): Promise<void>
   refuse(reason: string): void
 }
 
@@ -82,7 +82,7 @@ async function checkOnce(attempt: KeysCheck, values: Readonly<Record<string, unk
   const configs: FedConfigs = Object.fromEntries(
     Object.entries(values).map(([name, value]) => [name, keeper.program.fedOf?.(name) ?? { value, isSecret: false }]),
   )
-  if (!lacksOwnFolder(before, next)) attempt.claim()
+  if (!lacksOwnFolder(before, next)) await attempt.claim()
   await (lacksOwnFolder(before, next) ? rules.render(configs, 'dry-run') : files.tryOut(rules, configs, signal))
   // Called only to throw if `deploy.pprof` is invalid.
   pprofUrl(next)

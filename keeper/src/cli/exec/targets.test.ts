@@ -58,7 +58,7 @@ test.runIf(isPosix).each([
 test('a file has one `keeper exec` at a time', async () => {
   const claim = () => claimTargets([target(`a=${folder}/one-owner.json`)])
   const [lock] = await claim()
-  await expect(claim()).rejects.toThrow('another `keeper exec` renders it')
+  await expect(claim()).rejects.toThrow('another agent or `keeper exec` renders it')
   lock.close()
   expect(await claim()).toHaveLength(1)
 })

@@ -1,4 +1,4 @@
-import { hash, randomBytes } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
 import { constants, type Stats } from 'node:fs'
 import {
   type FileHandle,
@@ -15,8 +15,8 @@ import {
   writeFile,
 } from 'node:fs/promises'
 import { basename, dirname, extname, join, resolve } from 'node:path'
-import type { Rendering } from '@keeper/agent/programs'
-import { type HostLock, takeHostLock } from '@keeper/sdk/host-lock'
+import { lockFile, RENDERED_BY_OTHERS, type Rendering } from '@keeper/agent/programs'
+import type { HostLock } from '@keeper/sdk/host-lock'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { syncFile } from '../../base/platform.js'
@@ -51,7 +51,7 @@ function parseTarget(text: string): Target {
 }
 
 /**
- * Before the command starts: locks each file against another `keeper exec`, tries a write in its folder, and removes old
+ * Before the command starts: locks each file, tries a write in its folder, and removes old
  * drafts. Returns the locks. Throws E_RENDER_TARGET.
  */
 export async function claimTargets(targets: readonly Target[]): Promise<HostLock[]> {
@@ -59,10 +59,8 @@ export async function claimTargets(targets: readonly Target[]): Promise<HostLock
   for (const { file } of targets) {
     try {
       const { path } = await resolveLinks(file)
-      // Containers of one network have equal paths in different folders.
-      const { dev, ino } = await stat(dirname(path))
-      const lock = await takeHostLock(`keeper-file-${hash('sha256', `${dev} ${ino} ${basename(path)}`).slice(0, 32)}`)
-      if (!lock) throw new Error('another `keeper exec` renders it: give each a file of its own')
+      const lock = await lockFile(path)
+      if (!lock) throw new Error(RENDERED_BY_OTHERS)
       locks.push(lock)
       for (const one of new Set([file, path])) await removeOrphansBeside(one)
       const probe = temporaryBeside(path)

@@ -54,6 +54,7 @@ export async function readDirectory(dir: string): Promise<SourceTree> {
 }
 
 export const readInput = async (path: string): Promise<Buffer> => Buffer.from(system().files.get(path) ?? '')
+export const lockFile = async (): Promise<{ close(): void }> => ({ close() {} })
 export const claimTargets = async (): Promise<never[]> => []
 export const isPlanFile = async (): Promise<boolean> => false
 export const workTreeOf = async (): Promise<undefined> => undefined

@@ -14,6 +14,7 @@ const declarations: Readonly<Record<string, readonly string[]>> = {
   'agent/src/launch/ports.ts': ['isFree'],
   'agent/src/proxy/probe.ts': ['probe'],
   'agent/src/system/proc.ts': ['otherPids', 'statOf'],
+  'agent/src/files/locks.ts': ['lockFile'],
   'agent/src/files/rendered.ts': ['withDrafts', 'readOnDisk'],
   'agent/src/proxy/slot-guard.ts': ['SlotGuard', 'readSlotFile'],
   'agent/src/system/tree.ts': ['Tree'],
