@@ -168,12 +168,19 @@ describe('a source without a name', () => {
   ])('is not replaced by a folder with %s', async (_, files, place) => {
     const shop = makeShop()
     await shop.publish(theirs, { place: 'ci:/config', author: 'ann' })
-    const error = await errorOf(shop.publish(files, { place }))
+    const error = await errorOf(shop.publish(files, { place, author: 'ann' }))
     expect([error?.code, error?.message]).toEqual([
       'E_NOT_OWNER',
       expect.stringMatching(/push\/common.* ann .*--source NAME/),
     ])
     expect(await errorOf(shop.publish(files, { place, takeover: true }))).toBeUndefined()
+  })
+
+  test('is emptied only by the author of its last publish', async () => {
+    const shop = makeShop()
+    await shop.publish(theirs, { place: 'ci:/config', author: 'ann' })
+    const emptiedBy = (author) => errorOf(shop.publish({}, { place: 'ci:/config', author }))
+    expect([(await emptiedBy('bob'))?.code, await emptiedBy('ann')]).toEqual(['E_NOT_OWNER', undefined])
   })
 
   test('removes and renames its own configs', async () => {
