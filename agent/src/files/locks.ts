@@ -4,6 +4,7 @@ import { hash } from 'node:crypto'
 import { stat } from 'node:fs/promises'
 import { basename, dirname } from 'node:path'
 import { type HostLock, takeHostLock } from '@keeper/sdk/host-lock'
+import type { Saved } from '../state/saved-state.js'
 
 export const RENDERED_BY_OTHERS = 'another agent or `keeper exec` renders it: give each a file of its own'
 
@@ -19,9 +20,11 @@ const noLock = (): HostLock => ({ close() {} })
 
 export class FileLocks {
   readonly #held = new Map<string, Promise<HostLock | undefined>>()
+  #isClosed = false
 
   /** Holds these files and no others. Resolves with those that another holds. */
-  async hold(files: readonly string[]): Promise<string[]> {
+  async hold(own: Saved['ownFiles'] = {}): Promise<string[]> {
+    const files = this.#isClosed ? [] : Object.keys(own)
     const dropped = [...this.#held].filter(([file]) => !files.includes(file))
     for (const [file] of dropped) this.#held.delete(file)
     for (const file of files) if (!this.#held.has(file)) this.#held.set(file, lockFile(file).catch(noLock))
@@ -30,5 +33,10 @@ export class FileLocks {
     const taken = files.filter((_, at) => !locks[at])
     for (const file of taken) this.#held.delete(file)
     return taken
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    await this.hold()
   }
 }

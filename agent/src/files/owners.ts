@@ -4,6 +4,7 @@ import { realpathSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { Host } from '../host.js'
 import type { Launch, Saved } from '../state/saved-state.js'
+import { type FileLocks, RENDERED_BY_OTHERS } from './locks.js'
 import { requireInReach, targetsOf } from './rendered.js'
 import { ownFileAdvice } from './shared-paths.js'
 
@@ -20,8 +21,8 @@ function realOf(file: string): string {
   }
 }
 
-/** Makes the instance the owner of the files of `launch`. Throws if another one has one of them. */
-export function claimFiles(host: Host, saved: Saved, launch: Launch): void {
+/** Makes the instance the owner of the files of `launch`. Rejects if one of them has another owner. */
+export async function claimFiles(host: Host, saved: Saved, launch: Launch, locks: FileLocks): Promise<void> {
   const wanted = filesOf(launch)
   // A process keeps the files that it runs with.
   const kept = saved.started ? saved.ownFiles : undefined
@@ -37,4 +38,8 @@ export function claimFiles(host: Host, saved: Saved, launch: Launch): void {
     throw new Error(`${file} is a file of ${other.order.path}: ${ownFileAdvice(wanted[file] ?? file)}`)
   }
   saved.ownFiles = { ...kept, ...wanted }
+  const taken = (await locks.hold(saved.ownFiles)).find((file) => !kept?.[file])
+  if (taken === undefined) return
+  saved.ownFiles = kept
+  throw new Error(`${taken}: ${RENDERED_BY_OTHERS}`)
 }

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { Keeper, type Life, silentLogger, type Task } from '@keeper/sdk'
 import { codeOf, reasonOf } from '../errors.js'
 import type { ConfigFiles } from '../files/config-files.js'
-import { FileLocks, RENDERED_BY_OTHERS } from '../files/locks.js'
+import { FileLocks } from '../files/locks.js'
 import { claimFiles } from '../files/owners.js'
 import type { ProgramFiles } from '../files/reader.js'
 import { rulesOf, targetsOf } from '../files/rendered.js'
@@ -151,7 +151,7 @@ export class ProxySession {
     const accept = (): void => {
       saved.refused = undefined
       this.#options.releaseFiles(order)
-      void this.#lockOwnFiles()
+      void this.#locks.hold(saved.ownFiles)
       save({ keysFault: undefined, revision: saved.order.revision })
     }
     // There is nothing to test. An order of another generation restarts the process, so it is not accepted here.
@@ -177,7 +177,7 @@ export class ProxySession {
     const rules = rulesOf(this.#options, next, this.#updatesOf(keeper).lists, () => Boolean(this.#prober?.fault))
     const { signal } = keysCheck.over
     const isUp = (): boolean => running() !== undefined && (!this.isCompanion || mustAnswer(saved.order))
-    const claim = (): Promise<void> => this.#claim(next)
+    const claim = (): Promise<void> => claimFiles(host, saved, next, this.#locks)
     tryKeys({ keeper, files, rules, before, next, signal, refuse, isUp, claim }, () => {
       keysCheck.hasEnded = true
       if (!lacksOwnFolder(before, next)) this.#adoptLaunch(keeper, files, next)
@@ -207,22 +207,7 @@ export class ProxySession {
     await Promise.all([this.#opened, this.#guard.close()])
     await this.#keeper?.leave(reason)
     await this.files?.idle()
-    await this.#locks.hold([])
-  }
-
-  /** Rejects if a file has another owner. A running process keeps the files that it has. */
-  async #claim(launch: Launch): Promise<void> {
-    const { host, saved } = this.#options
-    const kept = saved.started ? saved.ownFiles : undefined
-    claimFiles(host, saved, launch)
-    const taken = (await this.#lockOwnFiles()).find((file) => !kept?.[file])
-    if (taken === undefined) return
-    saved.ownFiles = kept
-    throw new Error(`${taken}: ${RENDERED_BY_OTHERS}`)
-  }
-
-  async #lockOwnFiles(): Promise<string[]> {
-    return this.#closed.signal.aborted ? [] : this.#locks.hold(Object.keys(this.#options.saved.ownFiles ?? {}))
+    await this.#locks.close()
   }
 
   #adoptLaunch(keeper: Keeper, files: ConfigFiles, next: Launch): void {
@@ -257,7 +242,7 @@ export class ProxySession {
     const { program } = launch.order
     const { isCompanion } = this
     const pprof = pprofUrl(launch)
-    await this.#claim(launch)
+    await claimFiles(host, saved, launch, this.#locks)
     // True if this session takes over the slot that the previous agent held for the running program.
     let isResumed = false
     const keeper = await Keeper.join({

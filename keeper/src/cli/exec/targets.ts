@@ -51,8 +51,8 @@ function parseTarget(text: string): Target {
 }
 
 /**
- * Before the command starts: locks each file, tries a write in its folder, and removes old
- * drafts. Returns the locks. Throws E_RENDER_TARGET.
+ * Before the command starts: locks each file, tries a write in its folder, and removes old drafts.
+ * Returns the locks. Throws E_RENDER_TARGET.
  */
 export async function claimTargets(targets: readonly Target[]): Promise<HostLock[]> {
   const locks: HostLock[] = []
