@@ -24,8 +24,8 @@ export function foreignRemovals(
   const prefixes = new Set(Array.from(own, prefixOf))
   const isReplaced = removed.length === before.length || removed.some((name) => !prefixes.has(prefixOf(name)))
   const adds = own.size > before.length - removed.length
-  const isSamePublisher = place === last.place && options.author === last.author
-  if (removed.length === 0 || (isSamePublisher && !(adds && isReplaced))) return []
+  const mayBeOthers = adds || options.author !== last.author
+  if (removed.length === 0 || (place === last.place && !(mayBeOthers && isReplaced))) return []
   const message = `this folder would remove ${briefList(removed)}, which ${last.author} has published from ${last.place}. If that is another folder, give yours a name: --source NAME. If it is yours, add --takeover`
   return [
     new KeeperError('E_NOT_OWNER', message, {
