@@ -27,7 +27,10 @@ import type { ConfigContext } from './context.js'
 import { type FileKind, type ParsedFile, readFile } from './read-file.js'
 
 /** A file that parsed, with its value. */
-export interface ReadFile extends GroupFile, Anchored {}
+export interface ReadFile extends GroupFile, Anchored {
+  /** For a base file with several documents, and for its profiles: the indices of those that count, the weakest first. */
+  readonly documents?: readonly number[]
+}
 
 /** An overlay, from its own file or from a list. `when` omits the labels that every process of this keeper has. */
 export interface ReadOverlay extends ReadFile {
@@ -122,6 +125,7 @@ export class ConfigReader {
     const {
       value,
       documents,
+      counting,
       profiles = [],
       anchorOf = (pointer: string) => pointer,
     } = this.#read({ file, format }, kind)
@@ -131,7 +135,7 @@ export class ConfigReader {
       if (isEnvironment || this.#isKnownEnvironment(profile.when))
         this.#profiles.push({ file, format, ...profile, anchorOf: (pointer) => anchorIn(tree, pointer) })
       else this.#leftOut.push(profile.when)
-    return { file, format, value, anchorOf }
+    return { file, format, value, anchorOf, ...(counting && kind === 'base' && { documents: counting }) }
   }
 
   #isKnownEnvironment(when: When): boolean {

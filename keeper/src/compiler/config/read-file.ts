@@ -20,7 +20,10 @@ import { type Issue, isError } from '../text/finding.js'
 import type { Json } from '../text/json.js'
 
 /** A parsed file. If it has several documents, `value` is merged of them. */
-export type ParsedFile = Parsed & Partial<Pick<MergedFile, 'profiles' | 'anchorOf'>>
+export interface ParsedFile extends Parsed, Partial<Pick<MergedFile, 'profiles' | 'anchorOf'>> {
+  /** The indices of the `documents` that count for `value`, the weakest first. */
+  readonly counting?: readonly number[]
+}
 
 export type FileKind = 'base' | 'overlay' | 'overlays'
 
@@ -39,7 +42,7 @@ export function readFile({ file, format }: GroupFile, kind: FileKind, schema?: J
   const merged = mergeDocuments(documents, { format, kind, schema })
   if (merged.issues.some(isError)) return { issues: merged.issues.filter(isError) }
   const issues = [...parsed.issues, ...merged.issues.slice(0, limits.warningsPerFileMax)]
-  return { ...merged, value: inOrder(merged.value), documents, issues }
+  return { ...merged, value: inOrder(merged.value), documents, counting: merged.documents, issues }
 }
 
 function parseBytes({ file, format }: GroupFile, kind: FileKind): Parsed {

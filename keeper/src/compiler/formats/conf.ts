@@ -2,14 +2,13 @@ import type { OnPlace } from '../text/finding.js'
 import { conflictAt } from './causes.js'
 import { header, type Line, linesOf, quotedValue } from './ini.js'
 import type { Parsed } from './json.js'
-import { TextTree } from './text-tree.js'
+import { type Span, TextTree } from './text-tree.js'
 
 /** A `key value` line. */
 interface Setting {
   readonly path: readonly string[]
   readonly value: string
-  readonly keyAt: number
-  readonly valueAt: number
+  readonly span: Span
 }
 
 /** As in sshd_config, an `=` may stand between a key and its value. */
@@ -29,9 +28,9 @@ export function parseConf(text: string, onPlace?: OnPlace): Parsed {
   const settings = settingsOf(text, tree)
   const counts = new Map<string, number>()
   for (const { path } of settings) counts.set(path.join('\n'), (counts.get(path.join('\n')) ?? 0) + 1)
-  for (const { path, value, keyAt, valueAt } of settings) {
-    if (counts.get(path.join('\n')) === 1) tree.put(path, value, keyAt, valueAt)
-    else tree.push(path, value, keyAt, valueAt)
+  for (const { path, value, span } of settings) {
+    if (counts.get(path.join('\n')) === 1) tree.put(path, value, span)
+    else tree.push(path, value, span)
   }
   return tree.parsed
 }
@@ -82,11 +81,12 @@ function settingOf(line: Line, section: readonly string[], tree: TextTree): Sett
   else {
     const [written, valueAt] = [content.slice(start.length), offset + start.length]
     const quoted = quotedValue(written)
-    const value = quoted ?? uncommented(written)
+    const value = quoted?.value ?? uncommented(written)
     const beforeComment = content.slice(0, start.length + value.length).trimEnd()
     const doubt = quoted === undefined ? doubtOf(key, value, content.slice(beforeComment.length)) : undefined
     if (doubt) tree.warn('conf/value', offset, doubt)
-    return { path: [...section, key], value, keyAt: offset, valueAt }
+    const end = valueAt + (quoted?.length ?? value.length)
+    return { path: [...section, key], value, span: { key: offset, value: valueAt, end } }
   }
   return undefined
 }

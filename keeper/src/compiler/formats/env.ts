@@ -47,7 +47,8 @@ function readBare(text: string, key: string, keyAt: number, valueAt: number, tre
   const end = line.startsWith('#') ? 0 : line.search(comment)
   if (text[valueAt - 1] === '=' && /^#\S/.test(line))
     tree.warn('env/comment', valueAt, 'the value is empty, because # begins a comment: quote a text that begins with #')
-  tree.put([key], (end < 0 ? line : line.slice(0, end)).trim(), keyAt, valueAt)
+  const written = (end < 0 ? line : line.slice(0, end)).trimEnd()
+  tree.put([key], written.trimStart(), { key: keyAt, value: valueAt, end: valueAt + written.length })
   return next
 }
 
@@ -70,7 +71,7 @@ function readQuoted(text: string, key: string, keyAt: number, open: number, tree
     )
   if (matchAt(restOfLine, text, close + 1) === undefined)
     tree.error('env/syntax', close + 1, 'expected the end of the line after the closing quote')
-  else tree.put([key], value, keyAt, open)
+  else tree.put([key], value, { key: keyAt, value: open, end: close + 1 })
   return nextLine(text, close)
 }
 

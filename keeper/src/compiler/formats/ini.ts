@@ -118,13 +118,25 @@ function member({ content, offset }: Line, more: readonly Line[], section: reado
   }
   const rest = content.slice(separator + 1)
   const valueAt = offset + separator + 1 + (rest.length - rest.trimStart().length)
-  const value = continued(rest.trim(), more, tree) ?? quotedValue(rest.trim()) ?? uncommented(rest.trim())
-  if (name.endsWith('[]')) tree.push([...section, name.slice(0, -2).trim()], value, offset, valueAt)
-  else tree.put([...section, name], value, offset, valueAt)
+  const { value, length } = continued(rest.trim(), valueAt, more, tree) ?? quotedValue(rest.trim()) ?? bare(rest.trim())
+  const span = { key: offset, value: valueAt, end: valueAt + length }
+  if (name.endsWith('[]')) tree.push([...section, name.slice(0, -2).trim()], value, span)
+  else tree.put([...section, name], value, span)
+}
+
+/** A value, and the number of characters that it takes in the file. */
+interface WrittenValue {
+  readonly value: string
+  readonly length: number
+}
+
+function bare(text: string): WrittenValue {
+  const value = uncommented(text)
+  return { value, length: value.length }
 }
 
 /** Joins the lines of a multi-line value. Returns undefined if the value has only one line. */
-function continued(start: string, more: readonly Line[], tree: TextTree): string | undefined {
+function continued(start: string, valueAt: number, more: readonly Line[], tree: TextTree): WrittenValue | undefined {
   const next = more.find(hasContent)
   if (!next) return undefined
   const first = uncommented(start)
@@ -134,7 +146,9 @@ function continued(start: string, more: readonly Line[], tree: TextTree): string
       'this line is indented more than the key above it: indent a key like the others, or begin a value of several lines below its key'
     tree.error('ini/indent', next.offset, message)
   }
-  return [first, ...more.map(({ content }) => uncommented(content))].join('\n').trimEnd()
+  const last = more.findLast(hasContent) ?? next
+  const value = [first, ...more.map(({ content }) => uncommented(content))].join('\n').trimEnd()
+  return { value, length: last.offset + uncommented(last.content).length - valueAt }
 }
 
 /** Strips a comment. A leading `#` without a space, as in `#fff` or `#channel`, is part of the value. */
@@ -142,12 +156,12 @@ const uncommented = (text: string): string =>
   /^(?:;|#+(?:\s|$))/.test(text) ? '' : text.replace(comment, '').trimEnd()
 
 /** The text between the quotes. Undefined if there are none, if the quote is not closed, or if text follows it. */
-export function quotedValue(text: string): string | undefined {
+export function quotedValue(text: string): WrittenValue | undefined {
   const isDouble = text.startsWith('"')
   const close = isDouble || text.startsWith("'") ? closingQuote(text, 0, isDouble) : -1
   if (close > 0 && onlyComment.test(text.slice(close + 1))) {
     const content = text.slice(1, close)
-    return isDouble ? content.replace(/\\(["\\])/g, '$1') : content
+    return { value: isDouble ? content.replace(/\\(["\\])/g, '$1') : content, length: close + 1 }
   }
   return undefined
 }

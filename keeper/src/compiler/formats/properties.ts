@@ -30,10 +30,10 @@ function read(source: string, pathOf: (key: string) => readonly string[], onPlac
     if (index > 0) tree.beginDocument(documentPointer(index), pairs[0]?.range[0] ?? 0)
     for (const pair of pairs) {
       checkPair(text, pair, tree)
-      const [key = 0, , value = 0] = pair.range
+      const [key = 0, , value = 0, end = 0] = pair.range
       const path = pathOf(pair.key)
       if (path.includes('')) tree.error('text/key', key, `no key: ${JSON.stringify(pair.key)} has an empty part`)
-      else tree.put(path, pair.value, key, value)
+      else tree.put(path, pair.value, { key, value, end })
     }
   }
   return hasIdleSeparator ? withHint(tree.parsed, ['text/duplicate-key'], idleHint) : tree.parsed

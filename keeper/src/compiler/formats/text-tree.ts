@@ -1,9 +1,14 @@
 import { limits } from '../../base/limits.js'
-import { type Issue, isError, type OnPlace, tooManyValues, warning } from '../text/finding.js'
+import { type Issue, isError, type OnPlace, type Place, tooManyValues, warning } from '../text/finding.js'
 import { child, type Json, keyProblem } from '../text/json.js'
 import type { Parsed } from './json.js'
 
 type Mutable = Record<string, Json>
+
+/** The offsets of a statement's key and value, and of the character after its value as written. */
+export interface Span extends Place {
+  readonly end: number
+}
 
 /**
  * Builds the value of a format whose values are all text (.properties, .env, INI, conf), path by path. Duplicate keys,
@@ -46,11 +51,11 @@ export class TextTree {
     this.issues.push({ rule, offset, message, ...(pointer !== undefined && { pointer }) })
   }
 
-  /** Sets `text` at `path`. `key` and `value` are offsets in the file. */
-  put(path: readonly string[], text: string, key: number, value: number): void {
+  /** Sets `text` at `path`. A key may stand twice with the same value. */
+  put(path: readonly string[], text: string, { key, value, end }: Span): void {
     const { object, name, pointer } = this.#parentOf(path, key)
     if (!object) return
-    if (Object.hasOwn(object, name)) {
+    if (Object.hasOwn(object, name) && object[name] !== text) {
       const group = typeof object[name] === 'object'
       const message = group ? `${path.join('.')} is a group already` : `duplicate key ${JSON.stringify(path.join('.'))}`
       this.error(group ? 'text/conflict' : 'text/duplicate-key', key, message, pointer)
@@ -60,11 +65,11 @@ export class TextTree {
     if (/^[“„‘].*[”“’]$/.test(text))
       this.warn('text/quotes', value, 'curly quotes are part of the value: delete them if they are not meant')
     object[name] = text
-    this.#onPlace?.(pointer, key, value)
+    this.#onPlace?.(pointer, key, value, end)
   }
 
   /** Appends an item to the list at `path`. */
-  push(path: readonly string[], text: string, key: number, value: number): void {
+  push(path: readonly string[], text: string, { key, value, end }: Span): void {
     const { object, name, pointer } = this.#parentOf(path, key)
     if (!object) return
     const known = Object.hasOwn(object, name) ? object[name] : undefined
@@ -76,7 +81,7 @@ export class TextTree {
     const list = (known as Json[] | undefined) ?? []
     if (!known) this.#onPlace?.(pointer, key, value)
     object[name] = list
-    this.#onPlace?.(child(pointer, list.length), key, value)
+    this.#onPlace?.(child(pointer, list.length), key, value, end)
     list.push(text)
   }
 

@@ -2,7 +2,7 @@
 
 import { limits } from '../../base/limits.js'
 import { documentsRule, type Format } from '../formats/parse.js'
-import { documentPointer } from '../formats/yaml.js'
+import { documentPointer, inDocument } from '../formats/yaml.js'
 import type { ListedOverlay } from '../overlays/overlay-list.js'
 import { checkBase, checkOverlay, mergePatch } from '../overlays/overlays.js'
 import { listsIn } from '../schema/indexed-lists.js'
@@ -28,11 +28,15 @@ export interface ProfileOverlay extends ListedOverlay {
   readonly tree: Table
   /** The document is for this very profile, and no group has the profile. So its author means an environment. */
   readonly isEnvironment: boolean
+  /** The indices of all documents that count for the profile, the weakest first. */
+  readonly documents: readonly number[]
 }
 
 /** The documents of a file as one value and its overlays. They hold only if no issue is an error. */
 export interface MergedFile extends Anchored {
   readonly profiles: readonly ProfileOverlay[]
+  /** The indices of the documents that count for `value`, the weakest first. */
+  readonly documents: readonly number[]
   readonly issues: readonly Issue[]
 }
 
@@ -61,7 +65,8 @@ export function mergeDocuments(values: readonly Json[], options: MergeOptions): 
   const size = activation.names.size + activation.members.length
   if (size > limits.profilesPerFileMax)
     return refused(tooMany('limit/profiles', `${size} profiles and members of groups`, limits.profilesPerFileMax))
-  const tree = merged(activation.documentsFor([]), report)
+  const plain = activation.documentsFor([])
+  const tree = merged(plain, report)
   const profiles: ProfileOverlay[] = []
   for (const profile of profilesOf(activation, tree, report))
     if (profiles.push(profile) > limits.overlayCombinationsMax)
@@ -69,10 +74,24 @@ export function mergeDocuments(values: readonly Json[], options: MergeOptions): 
         tooMany('limit/overlay-combinations', 'too many overlays for profiles', limits.overlayCombinationsMax),
       )
   const value = options.kind === 'base' ? mergePatch({}, patchOf(tree)) : patchOf(tree)
-  return { value, anchorOf: (pointer) => anchorIn(tree, pointer), profiles, issues: [...issues.values()] }
+  return {
+    value,
+    anchorOf: (pointer) => anchorIn(tree, pointer),
+    profiles,
+    documents: indicesOf(plain),
+    issues: [...issues.values()],
+  }
 }
 
-const refused = (issue: Issue): MergedFile => ({ value: {}, anchorOf: (same) => same, profiles: [], issues: [issue] })
+const indicesOf = (documents: readonly SpringDocument[]): number[] => documents.map(({ at }) => inDocument(at).index)
+
+const refused = (issue: Issue): MergedFile => ({
+  value: {},
+  anchorOf: (same) => same,
+  profiles: [],
+  documents: [],
+  issues: [issue],
+})
 
 const tooMany = (rule: string, what: string, max: number): Issue => ({
   rule,
@@ -144,7 +163,7 @@ function* profilesOf(activation: Activation, base: Table, report: (issue: Issue)
     )
     for (const [at, patch] of patches) {
       const isEnvironment = named.has(at) && !members.has(env)
-      yield { when: { env }, at, value: patchOf(patch), tree: patch, isEnvironment }
+      yield { when: { env }, at, value: patchOf(patch), tree: patch, isEnvironment, documents: indicesOf(documents) }
     }
   }
 }

@@ -48,5 +48,8 @@ export interface Place {
 }
 export type Places = Map<string, Place>
 
-/** A parser calls it for every value, for containers before their members. */
-export type OnPlace = (pointer: string, key: number, value: number) => void
+/**
+ * A parser calls it for every value, for containers before their members. For a statement of .properties, .env, INI or
+ * conf, `end` is the offset after the value as written, before any comment. A key that stands twice gets two calls.
+ */
+export type OnPlace = (pointer: string, key: number, value: number, end?: number) => void
