@@ -2712,6 +2712,10 @@ function readCompare(reader: WireReader, end: number): Compare__Output {
 }
 
 function writeConfigChange(writer: WireWriter, message: ConfigChange): void {
+  if (message.units?.length) {
+    writer.string(message.units)
+    writer.varint(146)
+  }
   if (message.wantsReceipt) {
     writer.byte(message.wantsReceipt ? 1 : 0)
     writer.varint(136)
@@ -2781,6 +2785,7 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
   let syntax = ''
   const shortSecrets: Mutable<ConfigChange__Output['shortSecrets']> = []
   let wantsReceipt = false
+  let units = ''
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2798,11 +2803,12 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
       case 98: syntax = reader.string(); break
       case 114: shortSecrets.push(reader.string()); break
       case 136: wantsReceipt = reader.boolean(); break
+      case 146: units = reader.string(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly, syntax, shortSecrets, wantsReceipt } as ConfigChange__Output
+  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly, syntax, shortSecrets, wantsReceipt, units } as ConfigChange__Output
 }
 
 function writeConfigSelectors(writer: WireWriter, message: ConfigSelectors): void {
@@ -3473,6 +3479,10 @@ function readHeartbeatReply(reader: WireReader, end: number): HeartbeatReply__Ou
 }
 
 function writeHeldConfig(writer: WireWriter, message: HeldConfig): void {
+  if (message.unitsHash?.length) {
+    writer.string(message.unitsHash)
+    writer.byte(98)
+  }
   if (message.runningHash?.length) {
     writer.string(message.runningHash)
     writer.byte(90)
@@ -3523,6 +3533,7 @@ function readHeldConfig(reader: WireReader, end: number): HeldConfig__Output {
   const restartFor: Mutable<HeldConfig__Output['restartFor']> = []
   let runningRevision = '0'
   let runningHash = ''
+  let unitsHash = ''
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -3537,11 +3548,12 @@ function readHeldConfig(reader: WireReader, end: number): HeldConfig__Output {
       case 74: restartFor.push(reader.string()); break
       case 80: runningRevision = reader.uint64(); break
       case 90: runningHash = reader.string(); break
+      case 98: unitsHash = reader.string(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, storeEpoch, revision, hash, state, reason, atUnixMs, taken, restartFor, runningRevision, runningHash } as HeldConfig__Output
+  return { name, storeEpoch, revision, hash, state, reason, atUnixMs, taken, restartFor, runningRevision, runningHash, unitsHash } as HeldConfig__Output
 }
 
 function writeHeldSlot(writer: WireWriter, message: HeldSlot): void {

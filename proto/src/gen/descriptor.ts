@@ -3640,6 +3640,10 @@ export const descriptor: object = {
         "runningHash": {
          "type": "string",
          "id": 11
+        },
+        "unitsHash": {
+         "type": "string",
+         "id": 12
         }
        }
       },
@@ -3985,6 +3989,10 @@ export const descriptor: object = {
         "wantsReceipt": {
          "type": "bool",
          "id": 17
+        },
+        "units": {
+         "type": "string",
+         "id": 18
         }
        },
        "reserved": [

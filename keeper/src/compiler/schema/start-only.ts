@@ -23,12 +23,12 @@ const childrenOf = (root: Json, schema: JsonObject): (readonly JsonObject[])[] =
   partsOf(schema).map(([, part]) => withBranches(root, [part]))
 
 /** The schemas that have a mark, or lead to one. */
-function schemasWithMarks(root: Json): Set<JsonObject> {
+export function schemasLeadingTo(root: Json, hasMark: (schema: JsonObject) => boolean): Set<JsonObject> {
   const parents = new Map<JsonObject, JsonObject[]>(withBranches(root, [root]).map((schema) => [schema, []]))
   // Both loops also visit what they add.
   for (const schema of parents.keys())
     for (const one of childrenOf(root, schema).flat()) parents.set(one, [...(parents.get(one) ?? []), schema])
-  const marked = new Set([...parents.keys()].filter(({ onChange }) => onChange === 'restart' || onChange === 'reload'))
+  const marked = new Set([...parents.keys()].filter(hasMark))
   for (const schema of marked) for (const parent of parents.get(schema) ?? []) marked.add(parent)
   return marked
 }
@@ -63,7 +63,7 @@ interface Place {
  * start-only as a whole: one that contains itself, or one beyond the limit of rules.
  */
 export function startOnlyRules(root: Json): string[] {
-  const marked = schemasWithMarks(root)
+  const marked = schemasLeadingTo(root, ({ onChange }) => onChange === 'restart' || onChange === 'reload')
   const markedOf = (parts: Parts): JsonObject[] => withBranches(root, parts).filter((one) => marked.has(one))
   const rules: string[] = []
   const visit = (parts: Parts, { pointer, above, isStartOnly, isShadowed, isInexact }: Place): void => {

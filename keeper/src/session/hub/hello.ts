@@ -32,7 +32,10 @@ export const KNOWS_START_ONLY = 32n
 export const TAKES_SELECTORS = 64n
 /** The client writes values to files, and so takes their spelling in `ConfigChange.syntax`. */
 export const TAKES_SPELLINGS = 128n
-export const FEATURES = TAKES_DELTAS | TAKES_BRIEF | TAKES_QUEUED | KNOWS_START_ONLY | TAKES_SELECTORS | TAKES_SPELLINGS
+/** The process decodes durations, and so takes `ConfigChange.units`. */
+export const TAKES_UNITS = 512n
+export const FEATURES =
+  TAKES_DELTAS | TAKES_BRIEF | TAKES_QUEUED | KNOWS_START_ONLY | TAKES_SELECTORS | TAKES_SPELLINGS | TAKES_UNITS
 const SECRET_BYTES = 16
 
 /** The version of one config that a process already has, and the state that it last reported for it. */
@@ -41,6 +44,8 @@ export interface ReportedVersion {
   readonly revision: number
   /** SHA-256 of the canonical JSON, in hex; '' if the process has no value. */
   readonly hash: string
+  /** As `HeldConfig.units_hash`. */
+  readonly unitsHash?: string
   readonly state: StateNumber
   readonly reason: string
   readonly atUnixMs: number
@@ -139,6 +144,7 @@ export function readHeld(list: readonly HeldConfig__Output[], limits: SessionLim
         storeEpoch: toSafe(held.storeEpoch),
         revision: toSafe(held.revision),
         hash: hashOrNone(held.hash),
+        unitsHash: hashOrNone(held.unitsHash),
         state: stateOfAck(held.state),
         reason: cutReason(held.reason, limits.reasonBytesMax),
         atUnixMs: toSafe(held.atUnixMs),

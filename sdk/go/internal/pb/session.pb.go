@@ -610,7 +610,7 @@ type Hello struct {
 	// unused. 8: it accepts `queued`. 16: it is the Node SDK, and keeps integers beyond 2^53 exact. 32: it answers
 	// `ConfigChange.start_only` with `HeldConfig.restart_for`. 64: it accepts `selectors`.
 	// 128: it writes values to files, and takes their spelling in `ConfigChange.syntax`.
-	// 256 is unused: clients of 0.14.0 set it.
+	// 256 is unused: clients of 0.14.0 set it. 512: it takes `ConfigChange.units`.
 	Features uint64           `protobuf:"varint,2,opt,name=features,proto3" json:"features,omitempty"`
 	Sdk      string           `protobuf:"bytes,3,opt,name=sdk,proto3" json:"sdk,omitempty"` // e.g. "@keeper/sdk 0.1.0 node 20.20.2"
 	Identity *ProcessIdentity `protobuf:"bytes,4,opt,name=identity,proto3" json:"identity,omitempty"`
@@ -915,6 +915,7 @@ type HeldConfig struct {
 	// The value that the program runs in place of this one: after a failure, or, beside APPLIED and `restart_for` or `unread`, until its restart.
 	RunningRevision uint64 `protobuf:"varint,10,opt,name=running_revision,json=runningRevision,proto3" json:"running_revision,omitempty"`
 	RunningHash     string `protobuf:"bytes,11,opt,name=running_hash,json=runningHash,proto3" json:"running_hash,omitempty"`
+	UnitsHash       string `protobuf:"bytes,12,opt,name=units_hash,json=unitsHash,proto3" json:"units_hash,omitempty"` // SHA-256 of the value's `ConfigChange.units`, hex; empty if it came without
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -1022,6 +1023,13 @@ func (x *HeldConfig) GetRunningRevision() uint64 {
 func (x *HeldConfig) GetRunningHash() string {
 	if x != nil {
 		return x.RunningHash
+	}
+	return ""
+}
+
+func (x *HeldConfig) GetUnitsHash() string {
+	if x != nil {
+		return x.UnitsHash
 	}
 	return ""
 }
@@ -1886,7 +1894,9 @@ type ConfigChange struct {
 	// by their pieces, and masks them as words.
 	ShortSecrets []string `protobuf:"bytes,14,rep,name=short_secrets,json=shortSecrets,proto3" json:"short_secrets,omitempty"`
 	// The process is in a step of a rollout before the last, so it sends RECEIVED before its callbacks.
-	WantsReceipt  bool `protobuf:"varint,17,opt,name=wants_receipt,json=wantsReceipt,proto3" json:"wants_receipt,omitempty"`
+	WantsReceipt bool `protobuf:"varint,17,opt,name=wants_receipt,json=wantsReceipt,proto3" json:"wants_receipt,omitempty"`
+	// With feature bit 512: the units that the config's schema gives its numbers. PROTOCOL.md has the form.
+	Units         string `protobuf:"bytes,18,opt,name=units,proto3" json:"units,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2017,6 +2027,13 @@ func (x *ConfigChange) GetWantsReceipt() bool {
 		return x.WantsReceipt
 	}
 	return false
+}
+
+func (x *ConfigChange) GetUnits() string {
+	if x != nil {
+		return x.Units
+	}
+	return ""
 }
 
 // A push larger than one chunk: the serialized Push in pieces, in order, not interleaved with another push.
@@ -4320,7 +4337,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +
 	"\x0eAddressesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xd7\x02\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xf6\x02\n" +
 	"\n" +
 	"HeldConfig\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1f\n" +
@@ -4337,7 +4354,9 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"restartFor\x12)\n" +
 	"\x10running_revision\x18\n" +
 	" \x01(\x04R\x0frunningRevision\x12!\n" +
-	"\frunning_hash\x18\v \x01(\tR\vrunningHash\"N\n" +
+	"\frunning_hash\x18\v \x01(\tR\vrunningHash\x12\x1d\n" +
+	"\n" +
+	"units_hash\x18\f \x01(\tR\tunitsHash\"N\n" +
 	"\vConfigTypes\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12+\n" +
 	"\x05types\x18\x02 \x03(\v2\x15.keeper.v1.ConfigTypeR\x05types\"O\n" +
@@ -4409,7 +4428,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\vstore_epoch\x18\x01 \x01(\x04R\n" +
 	"storeEpoch\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x121\n" +
-	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\xc8\x03\n" +
+	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\xde\x03\n" +
 	"\fConfigChange\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x12\x12\n" +
@@ -4426,7 +4445,8 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"start_only\x18\v \x03(\tR\tstartOnly\x12\x16\n" +
 	"\x06syntax\x18\f \x01(\tR\x06syntax\x12#\n" +
 	"\rshort_secrets\x18\x0e \x03(\tR\fshortSecrets\x12#\n" +
-	"\rwants_receipt\x18\x11 \x01(\bR\fwantsReceiptJ\x04\b\r\x10\x0eJ\x04\b\x0f\x10\x10J\x04\b\x10\x10\x11R\vis_way_backR\blast_runR\ris_last_start\"Z\n" +
+	"\rwants_receipt\x18\x11 \x01(\bR\fwantsReceipt\x12\x14\n" +
+	"\x05units\x18\x12 \x01(\tR\x05unitsJ\x04\b\r\x10\x0eJ\x04\b\x0f\x10\x10J\x04\b\x10\x10\x11R\vis_way_backR\blast_runR\ris_last_start\"Z\n" +
 	"\tPushChunk\x12\x1f\n" +
 	"\vtotal_bytes\x18\x01 \x01(\x04R\n" +
 	"totalBytes\x12\x16\n" +

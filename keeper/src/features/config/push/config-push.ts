@@ -14,6 +14,7 @@ import {
   TAKES_DELTAS,
   TAKES_SELECTORS,
   TAKES_SPELLINGS,
+  TAKES_UNITS,
 } from '../../../session/hub/hello.js'
 import type { Session } from '../../../session/stream/session.js'
 import {
@@ -181,6 +182,7 @@ export class ConfigPush implements SessionFeature {
       findStartOnly: takes(KNOWS_START_ONLY) ? undefined : this.#findStartOnly,
       takesSelectors: takes(TAKES_SELECTORS),
       takesSpellings: takes(TAKES_SPELLINGS),
+      takesUnits: takes(TAKES_UNITS),
     }
     const outbox = new Outbox(session, support, this.#parts.storeEpoch)
     session.configs = outbox

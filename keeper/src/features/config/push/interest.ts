@@ -222,7 +222,14 @@ export class Interest<S extends Subscriber> {
       ? this.#staged?.before
       : { record: this.#record, modRevision: this.#modRevision }
     const committedMs = (revision: number) => this.#committedMs(revision)
-    const bare = targetOf(this.name, key.replace(BEFORE, ''), desired?.record, desired?.modRevision ?? 0, committedMs)
+    const bare = targetOf(
+      this.name,
+      key.replace(BEFORE, ''),
+      desired?.record,
+      desired?.modRevision ?? 0,
+      committedMs,
+      this.#source.store,
+    )
     const next = this.#withSecrets(bare, key.startsWith(BEFORE) ? BEFORE : '')
     if (next.refusal) {
       const { code, message } = next.refusal
@@ -233,7 +240,7 @@ export class Interest<S extends Subscriber> {
       this.#source.logger.error({ config: this.name, hash: next.hash }, 'a live value is missing from the store')
       return before ?? { ...next, kind: 'absent', hash: '' }
     }
-    const id = `${next.kind} ${next.revision} ${next.hash}`
+    const id = `${next.kind} ${next.revision} ${next.hash} ${next.units?.hash}`
     const same = before && isSame(before, next)
     const shared = this.#targets.get(id) ?? (same ? before : next)
     this.#targets.set(id, shared)
@@ -311,6 +318,7 @@ const isSame = (a: Target, b: Target): boolean =>
   a.hash === b.hash &&
   a.kind === b.kind &&
   a.syntax === b.syntax &&
+  a.units?.hash === b.units?.hash &&
   a.revision === b.revision &&
   a.late?.revision === b.late?.revision &&
   isDeepStrictEqual(a.startOnly, b.startOnly)

@@ -17,7 +17,7 @@ import type { Frames } from './chunk-frames.js'
 import type { Group, Interest, Subscriber } from './interest.js'
 import type { PushCache, PushNode } from './push-cache.js'
 import { shareOf } from './staggering.js'
-import { dueTarget, lacks, type Target, withAllStartOnly, withReceipt } from './target.js'
+import { dueTarget, lacks, type Target, withAllStartOnly, withoutUnits, withReceipt } from './target.js'
 
 /** Which values and delta encodings a process supports. */
 export interface PushSupport {
@@ -31,6 +31,8 @@ export interface PushSupport {
   readonly takesSelectors?: boolean
   /** It writes values to files, and so takes their spelling. */
   readonly takesSpellings?: boolean
+  /** It decodes durations, and so takes the units of the schema. */
+  readonly takesUnits?: boolean
   /** For an SDK that does not know start-only keys: finds those that differ between a value and a target. */
   readonly findStartOnly?: ((hash: string, target: Target) => readonly string[]) | undefined
 }
@@ -106,7 +108,7 @@ export class Outbox implements RowConfigs {
     let progress: 'applied' | 'sent' = 'applied'
     for (const row of this.rows) {
       if (row.current || !row.listed || row.isWithheld) continue
-      if (row.state !== State.sent || lacks(row.hash, row.group.target) || this.wouldRound(row)) return 'other'
+      if (row.state !== State.sent || row.lacksTarget || this.wouldRound(row)) return 'other'
       progress = 'sent'
     }
     return progress
@@ -119,9 +121,8 @@ export class Outbox implements RowConfigs {
 
   /** True if the process lacks the value that it should get, unless it keeps its own after a restore or a rollback. */
   isDue(subscription: Subscription): boolean {
-    const { hash, group } = subscription
-    if (!(lacks(hash, group.target) || subscription.hasOutdatedRefusal) || subscription.isWithheld) return false
-    return !(this.keepsConfigs && hash !== '') && !this.wouldRound(subscription)
+    if (!(subscription.lacksTarget || subscription.hasOutdatedRefusal) || subscription.isWithheld) return false
+    return !(this.keepsConfigs && subscription.hash !== '') && !this.wouldRound(subscription)
   }
 
   /** True if the process would round an integer of the value that it should get. */
@@ -207,6 +208,7 @@ export class Outbox implements RowConfigs {
       const target = this.#dueTarget(subscription)
       this.#findStartOnly(subscription, target)
       subscription.hash = target.hash
+      if (this.support.takesUnits) subscription.unitsHash = target.units?.hash ?? ''
       subscription.revision = (target.raised ?? target).revision
       subscription.pushEpoch = this.pushEpoch
       subscription.push = push
@@ -219,7 +221,8 @@ export class Outbox implements RowConfigs {
   }
 
   #dueTarget({ interest, group, revision, runRevision, isAhead }: Subscription): Target {
-    const plain = dueTarget(group.target, revision)
+    const whole = dueTarget(group.target, revision)
+    const plain = whole.units && !this.support.takesUnits ? withoutUnits(whole) : whole
     const due = this.support.takesSpellings ? interest.spelled(group, plain) : plain
     const marked = this.isAllStartOnly ? withAllStartOnly(due) : due
     // Without an agent, only a receipt tells a canary that a push has hung from one that is cut off.
@@ -276,6 +279,8 @@ export class Subscription implements Subscriber {
   /** Hash and revision of the value last sent, or held at hello; '' for none. */
   hash = ''
   revision = 0
+  /** The hash of that value's units, '' for none; undefined if the process takes no units. */
+  unitsHash: string | undefined
   /** Hash and revision of the value that the process reported to run with. */
   runHash = ''
   runRevision = 0
@@ -343,8 +348,18 @@ export class Subscription implements Subscriber {
     return { reason: unreadReasons[isDeployed ? 'agent' : 'exec'], restartBy: 'operator', taken: 'unread' }
   }
 
+  /** True if the process has not been sent the target. The same bytes in other units are another value. */
+  get lacksTarget(): boolean {
+    return lacks(this.hash, this.group.target) || this.#lacksUnits
+  }
+
+  get #lacksUnits(): boolean {
+    const { kind, units } = this.group.target
+    return kind === 'value' && this.unitsHash !== undefined && this.unitsHash !== (units?.hash ?? '')
+  }
+
   get #hasLiveValue(): boolean {
-    return this.state === State.applied && this.runHash === this.group.target.hash
+    return this.state === State.applied && this.runHash === this.group.target.hash && !this.#lacksUnits
   }
 
   /** True if its hello said `rejected` beside a value that is live again. Only a push lets it answer for that value. */
@@ -395,7 +410,7 @@ export class Subscription implements Subscriber {
       ...(restart && { state: 'received', ...this.untilRestart, ...restart }),
       connected,
       member,
-      ...(lacks(this.hash, target) && !wouldRound && { lacking: true, dueUnixMs: this.outbox.dueUnixMs }),
+      ...(this.lacksTarget && !wouldRound && { lacking: true, dueUnixMs: this.outbox.dueUnixMs }),
       // The keeper refuses the value for the process, which keeps the one that it has.
       ...(wouldRound && { state: 'rejected', reason: wouldRoundReason }),
     }

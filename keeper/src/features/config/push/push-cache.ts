@@ -184,6 +184,7 @@ export class PushCache {
       check,
       startOnly,
       syntax,
+      units: target.units?.text ?? '',
       wantsReceipt,
       ...(revision !== pushRevision && { revision }),
     })
@@ -192,7 +193,7 @@ export class PushCache {
   #encode(target: Target): Parts {
     this.made.changes++
     const { name, revision, hash, committedUnixMs, syntax = '', wantsReceipt = false } = target
-    const common = { name, revision, committedUnixMs, wantsReceipt }
+    const common = { name, revision, committedUnixMs, wantsReceipt, units: target.units?.text ?? '' }
     if (target.kind !== 'value') return [configChange.encode({ ...common, removed: true })]
     const startOnly = [...(target.startOnly ?? [])]
     if (target.delta) {

@@ -86,6 +86,7 @@ function add(
   const subscription = new Subscription(outbox, interest)
   interest.add(subscription, group)
   outbox.insert(subscription)
+  if (outbox.support.takesUnits) subscription.unitsHash = held?.unitsHash ?? ''
   if (held) recordHeld(subscription, held, storeEpoch)
   // The process's clock may be ahead.
   subscription.atUnixMs = Math.min(subscription.atUnixMs, options.clock.wall())

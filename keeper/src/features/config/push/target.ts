@@ -1,10 +1,16 @@
 /** What a group of processes should run with: the effective value of one config for one variant. */
 
 import { ALL_KEYS } from '@keeper/proto/wire'
+import { encodeText } from '../../../base/codec.js'
 import type { KeeperError } from '../../../base/errors.js'
+import { parseJson } from '../../../compiler/formats/json.js'
 import { syntaxOf } from '../../../compiler/formats/syntax.js'
+import { unitGraph } from '../../../compiler/schema/unit-graph.js'
+import { sha256 } from '../../../compiler/text/canonical.js'
+import { sourceText } from '../../../compiler/text/text.js'
 import type { ConfigRecord, ConfigVariant } from '../../../model/records/config.js'
 import { startOnlyOf } from '../../../model/start-only.js'
+import type { StoreReader } from '../../../store/types.js'
 import type { Filled } from './secret-values.js'
 
 export interface Target {
@@ -33,6 +39,8 @@ export interface Target {
   readonly storedHash?: string
   /** The rules for start-only keys; absent if there are none. */
   readonly startOnly?: readonly string[]
+  /** As `ConfigChange.units`, with its SHA-256. */
+  readonly units?: { readonly text: string; readonly hash: string } | undefined
   /** As `ConfigChange.syntax`. */
   readonly syntax?: string
   /** As `ConfigChange.wants_receipt`. */
@@ -81,6 +89,19 @@ export const withAllStartOnly = twinsWith({ startOnly: ALL_KEYS })
 
 export const withReceipt = twinsWith({ wantsReceipt: true })
 
+export const withoutUnits = twinsWith({ units: undefined })
+
+const unitsByRecord = new WeakMap<ConfigRecord, Target['units']>()
+
+/** Reads the units from the stored schema, which the records of all releases have. */
+function unitsOf(record: ConfigRecord, store: Pick<StoreReader, 'blob'>): Target['units'] {
+  if (record.schemaHash === undefined || unitsByRecord.has(record)) return unitsByRecord.get(record)
+  const schema = store.blob(record.schemaHash)
+  const text = schema ? unitGraph(parseJson(sourceText(schema)).value ?? null) : ''
+  unitsByRecord.set(record, text === '' ? undefined : { text, hash: sha256(encodeText(text)) })
+  return unitsByRecord.get(record)
+}
+
 const bySyntax = new WeakMap<Target, Map<string, Target>>()
 
 /** The target with another syntax. Processes that get the same one share a target, and so its encoded bytes. */
@@ -97,13 +118,17 @@ export function variantOf(record: ConfigRecord, groupKey: string): ConfigVariant
   return record.variants.find((variant) => variant.overlays.join(',') === groupKey) ?? record.variants[0]
 }
 
-/** Derives a group's target from the config record. `groupKey` is `EXCLUDED` or the group's overlay indexes. */
+/**
+ * Derives a group's target from the config record. `groupKey` is `EXCLUDED` or the group's overlay indexes. The target
+ * has units only if `store` is given.
+ */
 export function targetOf(
   name: string,
   groupKey: string,
   record: ConfigRecord | undefined,
   modRevision: number,
   committedMs: (revision: number) => number,
+  store?: Pick<StoreReader, 'blob'>,
 ): Target {
   const bare = (kind: 'removed' | 'excluded' | 'absent'): Target => ({
     name,
@@ -121,12 +146,14 @@ export function targetOf(
   const revision = variant.revision || modRevision
   const startOnly = startOnlyOf(record)
   const syntax = syntaxOf(record.files[0])
+  const units = store && unitsOf(record, store)
   const value = {
     name,
     kind: 'value',
     hash: variant.hash,
     ...(startOnly && { startOnly }),
     ...(syntax && { syntax }),
+    ...(units && { units }),
   } as const
   const at = (revision: number): Target => ({ ...value, revision, committedUnixMs: committedMs(revision) })
   return revision < modRevision ? { ...at(revision), late: at(modRevision) } : at(revision)

@@ -12,7 +12,6 @@ import type { Interest } from './interest.js'
 import type { Outbox, Subscription } from './outbox.js'
 import type { PushParts } from './parts.js'
 import { StaggeredDeliveries } from './staggering.js'
-import { lacks } from './target.js'
 
 /**
  * For each interest (a config with its subscribers on this member): whether the log entry changed the config record,
@@ -175,8 +174,8 @@ export class ValueChanges {
     for (const [interest, what] of changed) {
       this.#safely(() => (what === 'record' ? this.#refresh(interest, wallMs, now) : interest.refresh()))
       interest.ledgerDirty = true
-      for (const { target, members } of interest.groups.values())
-        for (const { hash, outbox } of members) if (outbox.session.connected && lacks(hash, target)) touched.add(outbox)
+      for (const { members } of interest.groups.values())
+        for (const { lacksTarget, outbox } of members) if (outbox.session.connected && lacksTarget) touched.add(outbox)
     }
     for (const outbox of touched) this.pump(outbox)
     this.#parts.ledger.changed()

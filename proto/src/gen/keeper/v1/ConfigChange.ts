@@ -17,6 +17,7 @@ export interface ConfigChange {
   'syntax'?: (string);
   'shortSecrets'?: (string)[];
   'wantsReceipt'?: (boolean);
+  'units'?: (string);
 }
 
 export interface ConfigChange__Output {
@@ -34,4 +35,5 @@ export interface ConfigChange__Output {
   'syntax': (string);
   'shortSecrets': (string)[];
   'wantsReceipt': (boolean);
+  'units': (string);
 }

@@ -15,6 +15,7 @@ export interface HeldConfig {
   'restartFor'?: (string)[];
   'runningRevision'?: (number | string | Long);
   'runningHash'?: (string);
+  'unitsHash'?: (string);
 }
 
 export interface HeldConfig__Output {
@@ -29,4 +30,5 @@ export interface HeldConfig__Output {
   'restartFor': (string)[];
   'runningRevision': (string);
   'runningHash': (string);
+  'unitsHash': (string);
 }
