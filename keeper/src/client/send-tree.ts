@@ -58,8 +58,8 @@ async function write(
 ): Promise<void> {
   const pace = windowed()
   await pace(stream.write({ header }), 0)
-  // Only the compiler sets `missingRef`, so a read error never has it.
-  for (const { missingRef: _, ...problem } of tree.problems) await pace(stream.write({ problem }), 0)
+  // Only the compiler sets `missingRef` and `doubt`, so a read error has neither.
+  for (const { missingRef: _, doubt: _doubt, ...problem } of tree.problems) await pace(stream.write({ problem }), 0)
   for (const file of tree.files) {
     for (const piece of pieces(file)) await pace(stream.write({ file: piece }), piece.bytes.length)
     sent.files++

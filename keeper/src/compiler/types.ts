@@ -9,7 +9,24 @@ export interface SourceTree {
   readonly files: readonly SourceFile[]
   /** Read errors: a symlink that loops or leaves the tree, no permission, a file too large or not regular. */
   readonly problems: readonly Diagnostic[]
+  /** For an edit or a rollback: the paths of the files that come from the store. */
+  readonly stored?: readonly string[] | undefined
+  /** For an edit: what the live role files render. */
+  readonly rendered?: readonly RenderTarget[] | undefined
 }
+
+/** A file, and the part of a config that it holds. */
+export interface RenderTarget {
+  readonly name: string
+  readonly pointer: string
+  readonly file: string
+}
+
+/**
+ * A fault that leaves the file a value, and that an earlier release may have stored. With a `reading`, usual readers of
+ * the format differ about the value. A `slip` is any other.
+ */
+export type Doubt = 'slip' | 'reading'
 
 export interface SourceFile {
   readonly path: string
@@ -31,6 +48,8 @@ export interface Diagnostic {
   readonly message: string
   /** The target of the reference, for the rule `ref/missing`. */
   readonly missingRef?: { readonly name: string; readonly pointer: string }
+  /** Set on a warning that `config/doubts.ts` may turn into an error. */
+  readonly doubt?: Doubt
 }
 
 export type CompiledVariant = Omit<ConfigVariant, 'revision'>

@@ -84,7 +84,7 @@ function progressText({ files }: SourceTree, worksOn: string): string {
 export const printCompilerDiagnostics = (output: Output, diagnostics: readonly Diagnostic[], dir: string): void =>
   printDiagnostics(output, diagnostics.map(asWire), dir)
 
-const asWire = ({ missingRef: _, ...diagnostic }: Diagnostic) => ({
+const asWire = ({ missingRef: _, doubt: _doubt, ...diagnostic }: Diagnostic) => ({
   ...diagnostic,
   line: diagnostic.line ?? 0,
   column: diagnostic.column ?? 0,

@@ -12,6 +12,7 @@ import { siblingWarnings } from '../spring/siblings.js'
 import { canonicalJson, hashOf, sha256 } from '../text/canonical.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../types.js'
 import type { ConfigContext } from './context.js'
+import { withDoubtsSettled } from './doubts.js'
 import { type ConfigResult, outputOf, type TreeResult, treeResult } from './result.js'
 import { ConfigUnit, type SavedUnit } from './unit.js'
 
@@ -64,13 +65,14 @@ export class IncrementalCompiler {
   }
 
   /** Compiles a tree. A config that did not change is the same object as in the previous result. */
-  compile({ files, problems }: SourceTree, saved?: SavedUnits): TreeResult {
+  compile(tree: SourceTree, saved?: SavedUnits): TreeResult {
+    const { files, problems } = tree
     const { context, diagnostics, config } = this.#settingsIn(files)
     const { groups, names, findings } = this.#groups.update(files, context.settings)
     this.#compileAll(groups, context, saved)
     const results = names.map((name) => this.#units.get(name)?.result as ConfigResult)
     const allHaveEnv = context.settings.environments.length > 0 || Object.hasOwn(context.labels, 'env')
-    return treeResult(config ? [config, ...results] : results, [
+    const found = [
       ...problems.map((problem) => withLeftOutError(problem, context.settings)),
       ...locate(findings, () => undefined),
       ...diagnostics,
@@ -79,7 +81,8 @@ export class IncrementalCompiler {
       ...bridgedSecrets(this.#units),
       ...siblingWarnings(this.#units, context.settings.environments),
       ...results.flatMap((result) => result.diagnostics).filter(({ rule }) => rule !== withoutEnvRule || !allHaveEnv),
-    ])
+    ]
+    return treeResult(config ? [config, ...results] : results, withDoubtsSettled(found, this.#units, tree))
   }
 
   #unknown(groups: readonly ConfigGroup[], context: ConfigContext): ConfigGroup[] {

@@ -25,7 +25,7 @@ export class ConfigUnit {
   readonly group: ConfigGroup
   /** Names of the configs that it references, each once. */
   readonly refNames: readonly string[]
-  readonly #refs: readonly WrittenRef[]
+  readonly refs: readonly WrittenRef[]
   /** Labels in the conditions of its own overlays. */
   readonly #labels: ReadonlySet<string>
   #context: ConfigContext
@@ -39,9 +39,9 @@ export class ConfigUnit {
     this.group = group
     this.#context = context
     this.#reader = read instanceof ConfigReader ? read : undefined
-    this.#refs = read.refs
+    this.refs = read.refs
     this.#labels = read.labels
-    this.refNames = [...new Set(this.#refs.map(({ ref }) => ref.name))]
+    this.refNames = [...new Set(this.refs.map(({ ref }) => ref.name))]
   }
 
   /** Parses the files of a config. */
@@ -66,7 +66,7 @@ export class ConfigUnit {
     return {
       settings: this.#settingsKey(this.#context),
       targets: this.#targets,
-      refs: this.#refs,
+      refs: this.refs,
       labels: this.#labels,
       result: { ...this.#result, config, blobs: withoutFiles({ config, blobs }) },
     }
@@ -95,7 +95,7 @@ export class ConfigUnit {
    * those in `cycle`, its reference cycle. Returns whether it has compiled.
    */
   compile(results: ConfigResults, cycle: readonly string[] = []): boolean {
-    const targets = this.#refs.map(({ ref }) => targetOf(ref, results))
+    const targets = this.refs.map(({ ref }) => targetOf(ref, results))
     const names = [...cycle, ...targets.map((target) => (typeof target === 'object' ? target.key : target))].join()
     // A result with errors is never reused, because an error names the line of a referenced value, which may move.
     if (this.#targets === names && this.#result?.diagnostics.every(({ severity }) => severity !== 'error')) return false
@@ -110,7 +110,7 @@ export class ConfigUnit {
 
   /** Cache key of the settings and keeper labels that affect this config. */
   #settingsKey({ settings, labels }: ConfigContext): string {
-    const hasEnv = this.#labels.has('env') || this.#refs.length > 0
+    const hasEnv = this.#labels.has('env') || this.refs.length > 0
     return JSON.stringify([
       labels,
       rankOf(this.#labels, settings.overlayOrder),

@@ -60,7 +60,7 @@ function upwards(pointer: string): string[] {
 }
 
 function diagnostic(finding: Finding, position?: { line: number; column: number }): Diagnostic {
-  const { severity, rule, file, message, pointer, missingRef } = finding
+  const { severity, rule, file, message, pointer, missingRef, doubt } = finding
   const line = finding.line ?? position?.line
   const column = finding.column ?? position?.column
   return {
@@ -72,6 +72,7 @@ function diagnostic(finding: Finding, position?: { line: number; column: number 
     ...(pointer !== undefined && { pointer: short(pointer) }),
     message: short(message),
     ...(missingRef && { missingRef }),
+    ...(doubt && { doubt }),
   }
 }
 

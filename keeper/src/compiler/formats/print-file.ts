@@ -2,11 +2,11 @@
 
 import { isArray, isObject, type Json } from '../text/json.js'
 import type { Format } from './parse.js'
-import { printFormatOf, printValue, printVariablesAsNamed } from './print.js'
+import { printValue, printVariablesAsNamed } from './print.js'
 import { printCsv } from './print-csv.js'
 import { conf, type Dialect, ini, printSections } from './print-sections.js'
 import { printSpelled } from './print-spelled.js'
-import { formatInSyntax, spellingIn } from './syntax.js'
+import { formatInSyntax, printFormatOf, spellingIn } from './syntax.js'
 
 interface SourcePrinter {
   /** Can the value be the top of a file? Another value is a part that a pointer has picked, and stays text or JSON. */

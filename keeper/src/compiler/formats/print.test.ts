@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import { KeeperError } from '../../base/errors.js'
 import { parseConfig } from './parse.js'
-import { printFormatOf, printValue } from './print.js'
+import { printValue } from './print.js'
+import { printFormatOf } from './syntax.js'
 
 const value = { name: 'room 7', redis: { addrs: ['a:1', 'b:2'], timeoutMs: 300 }, on: true, none: null }
 

@@ -8,21 +8,7 @@ import { limits } from '../../base/limits.js'
 import type { PrintPart } from '../../model/bridge.js'
 import { child, isArray, isObject, type Json, at as valueAt } from '../text/json.js'
 import { toml, yaml } from '../text/libraries.js'
-import { extensionOf } from './syntax.js'
-
-export type PrintFormat = 'json' | 'yaml' | 'toml' | 'properties' | 'env' | 'text'
-
-const extensions: ReadonlyMap<string, PrintFormat> = new Map([
-  ['json', 'json'],
-  ['yaml', 'yaml'],
-  ['yml', 'yaml'],
-  ['toml', 'toml'],
-  ['properties', 'properties'],
-  ['env', 'env'],
-])
-
-/** The format by a file's extension. Any other file is `text`: a string as it is, other values as JSON. */
-export const printFormatOf = (file: string): PrintFormat => extensions.get(extensionOf(file)) ?? 'text'
+import type { PrintFormat } from './syntax.js'
 
 /**
  * Prints a value in `format`. The result ends with a line feed, except for a string printed as `text`. Throws

@@ -25,3 +25,25 @@ export function formatInSyntax(syntax: string | undefined, file: string): Format
 export const withSpelling = (syntax: string, spelling: string): string => `${syntax}\n${spelling}`
 
 export const spellingIn = (syntax: string | undefined): string | undefined => /\n(.*)/s.exec(syntax ?? '')?.[1]
+
+/** The formats that the extension of a rendered file chooses. */
+export type PrintFormat = 'json' | 'yaml' | 'toml' | 'properties' | 'env' | 'text'
+
+const extensions: ReadonlyMap<string, PrintFormat> = new Map([
+  ['json', 'json'],
+  ['yaml', 'yaml'],
+  ['yml', 'yaml'],
+  ['toml', 'toml'],
+  ['properties', 'properties'],
+  ['env', 'env'],
+])
+
+/** The format by a file's extension. Any other file is `text`: a string as it is, other values as JSON. */
+export const printFormatOf = (file: string): PrintFormat => extensions.get(extensionOf(file)) ?? 'text'
+
+/** Is `file` rendered in the format of its source? An extension that names a format wins over the settings. */
+export function isOwnFormat(file: string, format: Format, sourcePath: string): boolean {
+  const named = printFormatOf(file)
+  if (named === (format === 'properties-flat' ? 'properties' : format)) return true
+  return extensionOf(file) === extensionOf(sourcePath) && (named === 'text' || (named === 'json' && format === 'jsonc'))
+}

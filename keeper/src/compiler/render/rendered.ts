@@ -10,13 +10,7 @@ import { fillLists } from '../lists/fill.js'
 import { listsIn } from '../lists/parse.js'
 import { type Lacks, mapTexts, withProcessValues } from '../refs/process.js'
 import type { Json } from '../text/json.js'
-
-/** A file, and the part of a config that it holds. */
-export interface RenderTarget {
-  readonly name: string
-  readonly pointer: string
-  readonly file: string
-}
+import type { RenderTarget } from '../types.js'
 
 export type RenderedConfig = Pick<FedConfigs[string], 'value' | 'bytes' | 'syntax'>
 

@@ -16,16 +16,17 @@ import type { ConfigFile } from '../../model/records/config.js'
 import { roleOfFile } from '../../model/role.js'
 import { type LocatableText, locate } from '../formats/locate.js'
 import { decodeFile, formatOf, isTextFormat, storedFormatOf } from '../formats/parse.js'
-import { printFormatOf } from '../formats/print.js'
+
 import { printFile, sourceFormatFor } from '../formats/print-file.js'
 import { rewritesOf } from '../formats/rewrites.js'
 import { Spellings } from '../formats/spelling.js'
-import { extensionOf, syntaxOf } from '../formats/syntax.js'
+import { extensionOf, printFormatOf, syntaxOf } from '../formats/syntax.js'
 import { audienceText } from '../overlays/audience.js'
 import type { Finding } from '../text/finding.js'
 import { at, child, type Json } from '../text/json.js'
-import type { CompiledConfig, CompiledVariant, CompileOutput, Diagnostic } from '../types.js'
-import { type RenderTarget, rendered } from './rendered.js'
+import type { CompiledConfig, CompiledVariant, CompileOutput, Diagnostic, RenderTarget } from '../types.js'
+import { rendered } from './rendered.js'
+import { renderTargetOf } from './targets.js'
 
 type Labels = Readonly<Record<string, string>>
 type Deploy = Partial<Program> & {
@@ -171,8 +172,7 @@ class Directory {
     const hosts = Object.entries(deploy.place?.hosts ?? {}).map(([label, value]) => [label, String(value)])
     const labels = { ...Object.fromEntries(hosts), cluster, role: name }
     return Object.entries(deploy.render ?? {}).map(([what, file]) => {
-      const [config = '', pointer = ''] = what.split(/#(.*)/s)
-      return { role, deploy, labels, what, target: { name: config, pointer, file } }
+      return { role, deploy, labels, what, target: renderTargetOf(what, file) }
     })
   }
 

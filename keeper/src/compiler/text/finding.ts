@@ -1,8 +1,8 @@
 import { limits } from '../../base/limits.js'
-import type { Diagnostic } from '../types.js'
+import type { Diagnostic, Doubt } from '../types.js'
 
 /** A diagnostic whose line and column are not looked up yet. Its place is an offset, a pointer, or the file alone. */
-export interface Finding extends Pick<Diagnostic, 'missingRef'> {
+export interface Finding extends Pick<Diagnostic, 'missingRef' | 'doubt'> {
   readonly severity: Diagnostic['severity']
   readonly rule: string
   readonly file: string
@@ -30,6 +30,9 @@ export const warning = (rule: string, offset: number, message: string): Issue =>
   offset,
   message,
 })
+
+/** An issue that refuses a new file, and not a stored one. The file must keep the value that earlier releases gave it. */
+export const doubt = (kind: Doubt, issue: Issue): Issue => ({ ...issue, severity: 'warning', doubt: kind })
 
 export const tooManyValues = (offset: number): Issue => ({
   rule: 'limit/values',

@@ -47,7 +47,7 @@ async function exchange<Next>(message: 'started' | CacheQuestion | CompileRespon
 async function compile(request: CompileRequest): Promise<CompileResponse> {
   files = withChanges(files, request.files)
   indexOf = new Map(Array.from(files.keys(), (path, index) => [path, index]))
-  const tree = { files: [...files.values()], problems: request.problems }
+  const tree = { ...request, files: [...files.values()] }
   const units = new SealedUnits(salt)
   const slots = units.slotsOf(compiler.unknownIn(tree))
   if (slots.length > 0) units.found = await exchange({ slots })

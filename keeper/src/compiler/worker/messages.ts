@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { bundleFolder } from '../../base/bundle-folder.js'
 import type { ConfigWithBlobs } from '../config/result.js'
-import type { Diagnostic, SourceFile } from '../types.js'
+import type { Diagnostic, SourceFile, SourceTree } from '../types.js'
 import type { Entries } from './result-cache.js'
 
 /** The bundle of `entry.ts`. */
@@ -41,10 +41,9 @@ export const withChanges = <T>(
     : new Map([...before, ...changed])
 
 /** To the compiler's thread: the next tree. */
-export interface CompileRequest {
+export interface CompileRequest extends Omit<SourceTree, 'files'> {
   /** By path. */
   readonly files: Changes<SourceFile>
-  readonly problems: readonly Diagnostic[]
 }
 
 /** From the compiler's thread: the slots of the configs that it does not know. The answer is their Entries. */

@@ -135,7 +135,7 @@ export class CompileThread {
     }
   }
 
-  #request({ files, problems }: SourceTree): CompileRequest {
+  #request({ files, problems, stored, rendered }: SourceTree): CompileRequest {
     const before = this.#files
     this.#files = new Map(
       files.map((file) => {
@@ -149,7 +149,7 @@ export class CompileThread {
         ]
       }),
     )
-    return { files: changesBetween(before, this.#files), problems }
+    return { files: changesBetween(before, this.#files), problems, stored, rendered }
   }
 
   #answer(request: CompileRequest, tree: SourceTree): Promise<CompileResponse> {

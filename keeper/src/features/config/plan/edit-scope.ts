@@ -5,6 +5,7 @@
 
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { renderTargetsOf } from '../../../compiler/render/targets.js'
 import { formatsIn } from '../../../compiler/source/named-formats.js'
 import { nameOf } from '../../../compiler/source/naming.js'
 import { isError } from '../../../compiler/text/finding.js'
@@ -24,8 +25,8 @@ type Scope = ReadonlyMap<string, ConfigRecord>
 
 interface Edit extends Pick<EditRequest, 'name' | 'files' | 'compile'> {
   readonly rights?: Rights | undefined
-  /** `files` are all files of the config, so a live file that is not among them is deleted. */
-  readonly isWhole?: boolean
+  /** `files` are all files of a stored revision, so a live file that is not among them is deleted. */
+  readonly isStored?: boolean
 }
 
 /**
@@ -41,13 +42,16 @@ export async function compileEdit(view: PublishView, request: Edit): Promise<Com
   const mayRead = (name: string): boolean =>
     scope.has(name) && (rights?.may('read', scope.get(name)?.name ?? '') ?? true)
   const mayReadFile = (path: string): boolean => mayRead(configOf(path) ?? '')
+  const rendered = [...scope.values()].flatMap((record) => renderTargetsOf(record, (hash) => view.blob(hash)))
   const treeOf = (names: Iterable<string>, replacing: readonly SourceFile[]): SourceTree => {
     const live = [...names, SETTINGS_CONFIG]
       .flatMap((name) => scope.get(name) ?? [])
-      .filter(({ name }) => !(request.isWhole && replacing.length > 0 && name === request.name))
+      .filter(({ name }) => !(request.isStored && replacing.length > 0 && name === request.name))
       .flatMap((one) => filesOf(view, one))
     const all = new Map([...live, ...replacing].map((file) => [file.path, file]))
-    return { files: [...all.values()].sort(byPath), problems: [] }
+    const edits = new Set(request.isStored ? [] : replacing.map(({ path }) => path))
+    const stored = [...all.keys()].filter((path) => !edits.has(path))
+    return { files: [...all.values()].sort(byPath), problems: [], stored, rendered }
   }
   // Compiled without their targets, the files report their references as missing and reveal no value.
   const alone = await compile(treeOf(edited, files))

@@ -182,7 +182,7 @@ export const wirePath = ({ pointer, before = '', after = '' }: PathDelta): PathC
 })
 
 export const wireDiagnostics = (diagnostics: readonly Diagnostic[]): WireDiagnostic[] =>
-  diagnostics.slice(0, limits.diagnosticsMax).map(({ missingRef: _, ...diagnostic }) => diagnostic)
+  diagnostics.slice(0, limits.diagnosticsMax).map(({ missingRef: _, doubt: _doubt, ...diagnostic }) => diagnostic)
 
 /** Whether a rollout is still running and restarts the processes of some role. */
 const bringsProgram = (rollout: Rollout | undefined): boolean =>
