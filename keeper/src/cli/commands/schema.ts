@@ -41,8 +41,8 @@ Examples:
   keeper schema init ./config push/room
   keeper schema init ./config
 
-A draft changes no value. It checks types, durations such as "5s", and the spelling of keys.
-It takes new keys and requires none: list under "required" those that a service cannot do without.`,
+A draft changes no value. It checks types and durations such as "5s". It refuses unknown keys, except in
+tables of data such as regions, and requires the keys that all values have. Edit it with the config.`,
     )
     .action(
       withContext<object, [string, string | undefined]>(async (context, [dir, name]) => {

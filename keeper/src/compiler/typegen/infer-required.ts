@@ -2,8 +2,9 @@ import { walkSchema } from '../schema/walk.js'
 import { copy, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
 
 /**
- * Applies the keyword `drafted` for generated types: a key that all current values have counts as required, although
- * the compiler lets a file drop it. A struct has no further keys, although a file may add some. Other schemas come back as they are.
+ * Applies the keyword `drafted`, which the drafts of releases up to 0.14.0 have, for generated types: a key
+ * that all current values have counts as required, although the compiler lets a file drop it. A struct has no further
+ * keys, although a file may add some. Other schemas come back as they are.
  */
 export function withInferredRequired(schema: JsonObject, values: readonly Json[]): JsonObject {
   if (schema.drafted !== true) return schema

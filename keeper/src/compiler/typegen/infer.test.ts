@@ -91,11 +91,12 @@ test.each([
   ['south: [s1]', 'south: [s1], west: [w1]', true],
   ['north: [n1], ', '', true],
   ['labels: {}', 'labels: {team: push}', true],
-  ['weight: 1}', 'weight: 1}, {path: /b, timeout: 1s}', true],
+  ['weight: 1}', 'weight: 1}, {path: /b, timeout: 1s}', false],
+  ['weight: 1}', 'weight: 1}, {path: /b, weight: 2}', true],
   ['none: []', 'none: [a]', true],
-  ['debug: true\n', '', true],
-  ['debug: true\n', 'debug: true\ntrace: true\n', true],
-  ['db: 0', 'db: 0, password: b', true],
+  ['debug: true\n', '', false],
+  ['debug: true\n', 'debug: true\ntrace: true\n', false],
+  ['db: 0', 'db: 0, password: b', false],
   ['idle: 5s', 'idle: 1m30s', true],
   ['idle: 5s', 'idle: 5 seconds', false],
   ['idle: 5s', 'idle: 5', false],
@@ -106,6 +107,17 @@ test.each([
 ])('after a draft, %j to %j passes: %s', (before, after, passes) => {
   const schemas = schemasFor({ 'push/room.yaml': room })
   expect(compileTree(tree({ ...schemas, 'push/room.yaml': room.replace(before, after) })).ok).toBe(passes)
+})
+
+test('a draft takes the overlays that it was made from, and refuses a misspelled key in a new one', () => {
+  const files = {
+    'push/room.yaml': 'max: 1\ndebug: true\nroutes: [{path: /a, weight: 1}, {path: /b}]',
+    'push/room@zone=bj.yaml': 'debug: {$delete: true}\ntrace: true',
+  }
+  const drafted = { ...files, ...schemasFor(files) }
+  expect(diagnosticsOf(drafted)).toEqual([])
+  expect(diagnosticsOf({ ...drafted, 'push/room@zone=sh.yaml': 'max: 2' })).toEqual([])
+  expect(diagnosticsOf({ ...drafted, 'push/room@zone=sh.yaml': 'maximum: 2' }).join()).toContain('maximum')
 })
 
 test('a float is one by how it is written: in each format, behind an alias or a reference, and in an overlay', () => {
@@ -147,9 +159,9 @@ test.each([
   expect(goFor({ ...files, ...schemasFor(files) }).text).toBe(generated)
 })
 
-test('a drafted key is optional in the types once a value lacks it', () => {
-  const schemas = schemasFor({ 'push/room.yaml': 'max: 1\ndebug: true' })
-  const files = { ...schemas, 'push/room.yaml': 'max: 1' }
+test('under a draft of 0.14.0, a key is optional in the types once a value lacks it', () => {
+  const schema = { drafted: true, properties: { debug: { type: 'boolean' }, max: { type: 'integer' } } }
+  const files = { 'push/room.schema.json': JSON.stringify(schema), 'push/room.yaml': 'max: 1' }
   expect(fieldsOf(goFor(files).text)).toEqual({ max: 'int64', debug: '*bool' })
   expect(typesOf(compiled(files), tree(files)).text).toMatch(/debug\?: boolean\s+readonly max: number/)
 })

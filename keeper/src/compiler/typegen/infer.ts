@@ -31,8 +31,7 @@ export function draftOf({ name, values, isText, written }: TypedConfig, earlier?
     pointer: '',
     position: 'top',
   } as const
-  // No sample shows that a key is required. Types still need to know which keys are there.
-  return { schema: { drafted: true, ...drafter.schemaOf(top) }, kept: drafter.kept }
+  return { schema: drafter.schemaOf(top), kept: drafter.kept }
 }
 
 /** All values at one place of a config. */
@@ -118,8 +117,13 @@ class Drafter {
         position: 'member',
       }),
     ])
-    // A table takes further keys. One without any stays a struct only for types that were generated before.
-    return { properties: Object.fromEntries(properties), ...(members.size === 0 && { additionalProperties: false }) }
+    const tables = sample.values.filter(isObject).length
+    const required = [...members].filter(([, values]) => values.length === tables).map(([key]) => key)
+    return {
+      properties: Object.fromEntries(properties),
+      ...(required.length > 0 && { required }),
+      additionalProperties: false,
+    }
   }
 
   #isMap({ values, name, position, earlier, pointer }: Sample, members: ReadonlyMap<string, Json[]>): boolean {
