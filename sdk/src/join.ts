@@ -3,7 +3,7 @@ import { Client } from './core/client.js'
 import type { Memory } from './core/client-deps.js'
 import type { Connection } from './core/connection.js'
 import { forLabels, isDeployed, isOfEndpoints } from './core/origin.js'
-import { type Fill, processValues, withoutProcessValues } from './core/process-values.js'
+import { processValues } from './core/process-values.js'
 import { Saver } from './core/saver.js'
 import { waitWhileResponsive } from './core/timeouts.js'
 import { captureProfile } from './edge/capture-profile.js'
@@ -105,7 +105,8 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     write: async (next) => (client.fencedOut ? undefined : store.save(next)),
   })
   const goodChanged = store === noStore ? () => {} : () => saver.changed()
-  const fill = fillOf(options)
+  // A supervisor fills in the values of its program itself, when it renders the files.
+  const fill = options.program ? undefined : processValues(options.instance, process.env)
   const client: Client = new Client({
     takeUsage,
     captureProfile,
@@ -138,12 +139,6 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     await client.leave('could not join')
     throw error
   }
-}
-
-/** A supervisor fills in the values of its program itself, when it renders the files. */
-function fillOf(options: ResolvedOptions): Fill | undefined {
-  if (options.program) return undefined
-  return options.processValues ? processValues(options.instance, process.env) : withoutProcessValues(options.logger)
 }
 
 const emptyMemory: Memory = { clusterId: '', endpoint: undefined, good: new Map() }

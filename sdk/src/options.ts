@@ -46,10 +46,7 @@ export interface JoinOptions {
   readonly profiling?: boolean
   /** Lets `keeper profile --stack` show where this process hangs. Costs a thread. Default: false. KEEPER_STACKS=on. */
   readonly stacks?: boolean
-  /**
-   * Fills in `${ref:process#/…}` from the instance name, KEEPER_ADDRESS, KEEPER_DATA_DIR and KEEPER_PORT_NAME.
-   * Default: false, and they stay text. KEEPER_PROCESS_VALUES=on.
-   */
+  /** @deprecated It has no effect: the SDK always fills in `${ref:process#/…}`. */
   readonly processValues?: boolean
   /** For a supervisor: the program that the keepers measure and profile in place of this process. */
   readonly program?: RunProgram
@@ -104,7 +101,6 @@ export interface ResolvedOptions {
   readonly version: string
   readonly profiling: boolean
   readonly stacks: boolean
-  readonly processValues: boolean
   readonly program: RunProgram | undefined
   readonly endpoints: readonly string[]
   readonly tls: TlsFiles | undefined
@@ -136,7 +132,6 @@ export function resolveOptions(options: JoinOptions, env: NodeJS.ProcessEnv): Re
     addresses: mapOf('addresses', options, env),
     profiling: options.profiling ?? env.KEEPER_PROFILING !== 'off',
     stacks: options.stacks ?? isOn(env.KEEPER_STACKS),
-    processValues: options.processValues ?? isOn(env.KEEPER_PROCESS_VALUES),
     program: options.program,
     version: String(options.version ?? env.KEEPER_VERSION ?? ''),
     endpoints: endpointsOf(options.endpoints ?? env.KEEPER_ENDPOINTS, logger),

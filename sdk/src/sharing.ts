@@ -65,7 +65,7 @@ function keyOf(options: ResolvedOptions): string {
   const { labels, addresses, endpoints, tls, stateDir, lastGoodKey, lastGoodKeyFile, joinTimeoutMs, ttlMs } = options
   const sorted = [Object.entries(labels).sort(), Object.entries(addresses).sort(), [...endpoints].sort()]
   const seal = lastGoodKey ? Buffer.from(lastGoodKey).toString('base64') : lastGoodKeyFile
-  const rest = [tls, options.token, stateDir, seal, `${joinTimeoutMs}`, ttlMs, options.processValues]
+  const rest = [tls, options.token, stateDir, seal, `${joinTimeoutMs}`, ttlMs]
   return JSON.stringify([nameOf(options), ...sorted, ...rest])
 }
 

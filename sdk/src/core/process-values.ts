@@ -1,7 +1,6 @@
 /** Fills in `${ref:process#/…}`: the values that only the host knows, such as a port that the agent has picked. */
 
 import { KeeperClientError } from '../errors.js'
-import type { Logger } from '../logger.js'
 import type { ConfigVersion } from './config-version.js'
 import { parseChecked } from './values.js'
 
@@ -37,17 +36,5 @@ export function processValues(instance: string, env: NodeJS.ProcessEnv): Fill {
     const fillString = (all: string, json: string, colon: string): string =>
       colon === '' && json.includes(OPENING) ? filled(version.name, json) : all
     return { ...version, value: parseChecked(Buffer.from(version.bytes.toString().replace(jsonString, fillString))) }
-  }
-}
-
-/** Leaves the placeholders as text, and warns once for each config that has one. */
-export function withoutProcessValues(log: Logger): Fill {
-  const warned = new Set<string>()
-  return (version) => {
-    const { name, bytes } = version
-    if (warned.has(name) || !bytes.includes(OPENING_BYTES)) return version
-    warned.add(name)
-    log.warn({ config: name }, `keeper: ${name} has ${OPENING}/…}, which stays text: join with processValues: true`)
-    return version
   }
 }

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { createTestKeeper, type TestKeeper } from './index.js'
 
 let testKeeper: TestKeeper
@@ -138,4 +138,14 @@ test('set waits for the callbacks of its own configs, whatever changes beside th
   const [failed] = await Promise.all([keepers.set('push/pool', 99), keepers.set('push/flags', 4)])
   expect(failed).toMatchObject([{ config: 'push/pool', state: 'failed', reason: 'no room' }])
   await keepers.close()
+})
+
+test('a process gets its own values without an option, and rejects a config that names one it lacks', async () => {
+  vi.stubEnv('KEEPER_DATA_DIR', '/srv/room')
+  onTestFinished(() => vi.unstubAllEnvs())
+  await testKeeper.set('push/room', { dir: '${ref:process#/data}/${ref:process#/instance}' })
+  const room = await (await testKeeper.join()).config('push/room')
+  const acks = await testKeeper.set('push/room', { dir: '${ref:process#/ports/admin}' })
+  expect(acks).toMatchObject([{ state: 'rejected', reason: expect.stringContaining('KEEPER_PORT_ADMIN') }])
+  expect(room.value).toEqual({ dir: '/srv/room/test-1' })
 })
