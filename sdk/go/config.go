@@ -2,7 +2,6 @@ package keeper
 
 import (
 	"context"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -166,23 +165,15 @@ type watcher struct {
 	name  string
 	nodes []decode.Node // the keys that its type takes
 	// decode runs user code: the service's decoder, or the defaults and the unmarshal methods of the type.
-	decode       func([]byte) (decodedValue, error)
+	decode       decodeFunc
 	decodeWithin func(size int) time.Duration
 	validate     func(any) error // runs the validators on a decoded value; nil if there are none
 	ready        chan error
-	warned       sync.Once              // of placeholders that stay text
 	last         atomic.Pointer[loaded] // the newest value, for snapshots that lack this watcher
 
 	// Under configs.mu:
-	decoded decodedValue // from entry.held, or from entry.stored while the config has no current value
-	doubts  []string     // those that the keepers get with its type
+	decoded any // from entry.held, or from entry.stored while the config has no current value
 	closed  bool
-}
-
-type decodedValue struct {
-	value any
-	// doubts are the signs that the built-in decoder is the wrong one.
-	doubts []string
 }
 
 type loaded struct {

@@ -6,6 +6,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"example.com/keeper/internal/delta"
 	"example.com/keeper/internal/lastgood"
 	"example.com/keeper/internal/limits"
 	"example.com/keeper/internal/pb"
@@ -77,6 +78,9 @@ func (e *entry) describe(value *lastgood.Value) *pb.HeldConfig {
 	}
 	if value != nil {
 		held.StoreEpoch, held.Revision, held.Hash = value.StoreEpoch, value.Revision, value.Hash
+		if value.Units != "" {
+			held.UnitsHash = delta.Hash([]byte(value.Units))
+		}
 	}
 	return held
 }

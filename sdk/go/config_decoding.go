@@ -10,9 +10,11 @@ import (
 	"time"
 
 	"example.com/keeper/internal/decode"
-	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/limits"
 )
+
+// decodeFunc decodes a value with its ConfigChange.units.
+type decodeFunc func(data []byte, schemaUnits string) (any, error)
 
 // decoding holds the options of a handle.
 type decoding[T any] struct {
@@ -53,8 +55,8 @@ func (h ConfigHandle[T]) WithDefaults(defaults func() *T) ConfigHandle[T] {
 	return ConfigHandle[T]{h.name, &how}
 }
 
-// WithUnit returns a handle that reads a bare number in a time.Duration as a count of unit. Without it, such a number
-// counts as nanoseconds and gets a warning. Text such as "1m30s" has its own unit.
+// WithUnit returns a handle that reads a bare number in a time.Duration as a count of unit. A number whose schema
+// has a unit needs none, and text such as "1m30s" has its own. The process rejects a number that has no unit, or two that differ.
 //
 // Without paths it applies to the whole config. A path such as /routes/*/timeout limits it to what is at or below that key,
 // where * stands for the items of a list or the keys of a map. The longest path wins. Watch fails for a path that leads to
@@ -81,9 +83,7 @@ func (how decoding[T]) watcher(name string, log *slog.Logger) (*watcher, error) 
 			return nil, err
 		}
 		warnings := &warningLog{log: log, logged: map[decode.Warning]bool{}}
-		// The tags may be the cause if no value passes, so their doubts do not wait for one.
-		w.nodes, w.doubts = decode.Describe[T](how.units), warnings.note(decode.Doubts[T]())
-		w.decode = how.builtIn(warnings, w.doubts)
+		w.nodes, w.decode = decode.Describe[T](), how.builtIn(warnings)
 		w.decodeWithin = func(int) time.Duration { return limits.Decoding }
 		return w, nil
 	}
@@ -94,38 +94,39 @@ func (how decoding[T]) watcher(name string, log *slog.Logger) (*watcher, error) 
 		return nil, errors.New("WithDefaults and WithUnit are for the built-in decoder: set defaults and units in the function of WithDecoder")
 	}
 	// Only the function knows which keys it reads, so the process counts as taking all.
-	w.nodes, w.decode = decode.Describe[any](nil), ownDecoder(*how.own, log)
+	w.nodes, w.decode = decode.Describe[any](), ownDecoder(*how.own, log)
 	w.decodeWithin = func(size int) time.Duration { return limits.Validation + time.Duration(size>>20)*limits.DecodingPerMiB }
 	return w, nil
 }
 
-func ownDecoder[T any](decoder func([]byte) (*T, error), log *slog.Logger) func([]byte) (decodedValue, error) {
+func ownDecoder[T any](decoder func([]byte) (*T, error), log *slog.Logger) decodeFunc {
 	var last atomic.Pointer[T]
 	warnOfReuse := sync.OnceFunc(func() {
 		log.Warn("the decoder has returned one pointer twice, so a rejected value would replace the old one: decode into a new struct each time")
 	})
-	return func(data []byte) (decodedValue, error) {
+	return func(data []byte, _ string) (any, error) {
 		value, err := decoder(decode.Unquoted(data))
 		switch {
 		case err != nil:
-			return decodedValue{}, err
+			return nil, err
 		case value == nil:
-			return decodedValue{}, errors.New("the decoder returned neither a value nor an error")
+			return nil, errors.New("the decoder returned neither a value nor an error")
 		case last.Swap(value) == value && reflect.TypeFor[T]().Size() > 0:
 			warnOfReuse()
 		}
-		return decodedValue{value: value}, nil
+		return value, nil
 	}
 }
 
-func (how decoding[T]) builtIn(log *warningLog, tagDoubts []string) func([]byte) (decodedValue, error) {
-	return func(data []byte) (decodedValue, error) {
+func (how decoding[T]) builtIn(log *warningLog) decodeFunc {
+	return func(data []byte, schemaUnits string) (any, error) {
 		var defaults *T
 		if how.defaults != nil {
 			defaults = how.defaults()
 		}
-		value, warnings, err := decode.Config(data, defaults, how.units)
-		return decodedValue{value, slices.Concat(tagDoubts, log.note(warnings))}, err
+		value, warnings, err := decode.Config(data, defaults, how.units, schemaUnits)
+		log.note(warnings)
+		return value, err
 	}
 }
 
@@ -136,21 +137,14 @@ type warningLog struct {
 	logged map[decode.Warning]bool
 }
 
-// note logs the new warnings, and returns the first doubts among all of them as text for the ledger.
-func (l *warningLog) note(warnings []decode.Warning) (doubts []string) {
+// note logs the new warnings.
+func (l *warningLog) note(warnings []decode.Warning) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, warning := range warnings {
-		message := "a value may not be what its file means"
-		if warning.IsDoubt {
-			message = "the built-in decoder may be the wrong one: pass the service's own loader to WithDecoder"
-			doubts = append(doubts, fault.Reason(warning.Path+": "+warning.Problem))
-		}
 		if !l.logged[warning] && len(l.logged) < limits.WarningsLogged {
 			l.logged[warning] = true
-			l.log.Warn(message, "path", warning.Path, "problem", warning.Problem)
+			l.log.Warn("a value may not be what its file means", "path", warning.Path, "problem", warning.Problem)
 		}
 	}
-	slices.Sort(doubts)
-	return doubts[:min(len(doubts), limits.DoubtsReported)]
 }

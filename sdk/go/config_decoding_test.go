@@ -32,15 +32,14 @@ func TestAServiceKeepsItsStructAndItsDefaults(t *testing.T) {
 		t.Fatal(err)
 	}
 	keepers := keepertest.Start(t, dir)
-	logger, log := logged(t)
-	k := keepers.Join("push/room", logger)
+	k := keepers.Join("push/room")
 	handle := keeper.Config[tomlRoom]("push/room").WithDefaults(func() *tomlRoom {
 		return &tomlRoom{MaxConns: 1000, Zones: map[string]bool{"sh": true}}
 	})
 	if _, err := handle.WithUnit(time.Second, "/timeuot").Watch(t.Context(), k); err == nil || !strings.Contains(err.Error(), "/timeuot") {
 		t.Errorf("a misspelled path: %v", err)
 	}
-	room, err := handle.WithUnit(time.Millisecond, "/timeout").Watch(t.Context(), k)
+	room, err := handle.WithUnit(time.Nanosecond).WithUnit(time.Millisecond, "/timeout").Watch(t.Context(), k)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,8 +54,5 @@ func TestAServiceKeepsItsStructAndItsDefaults(t *testing.T) {
 	err = keepers.Apply(map[string]string{"push/room.toml": "max_conns = 1\nlimit = 2"})
 	if err == nil || !strings.Contains(err.Error(), "both fit the field MaxConns") || fmt.Sprint(*room.Load()) != reduced {
 		t.Errorf("after an ambiguous value it is %v: %v", *room.Load(), err)
-	}
-	if strings.Count(log(), "path=/retry") != 1 || strings.Contains(log(), "path=/timeout") {
-		t.Errorf("expected one warning for /retry and none for /timeout:\n%s", log())
 	}
 }

@@ -140,25 +140,19 @@ func TestMisuseOfAnOwnDecoderIsNamed(t *testing.T) {
 	}
 }
 
-func TestTheLogAndTheLedgerNameTheWrongDecoder(t *testing.T) {
+func TestAValueThatNeedsAnotherDecoderIsRejectedAndTheOldOneStays(t *testing.T) {
 	t.Parallel()
 	type viperRoom struct {
 		Quota map[string]int `mapstructure:"quota"`
 		Port  int            `mapstructure:"port" default:"80"`
 	}
 	keepers := keepertest.Start(t, "")
-	must(0, keepers.Apply(map[string]string{"push/room.yaml": "quota: { web: 1 }"}))
-	logger, log := logged(t)
-	room := must(keeper.Config[viperRoom]("push/room").Watch(t.Context(), keepers.Join("push/room", logger)))
-	for _, key := range []string{"iOS", "ios"} {
-		must(0, keepers.Apply(map[string]string{"push/room.yaml": "quota: { " + key + ": 5 }"}))
-		ledger := must(keepers.Run("ledger", "push/room"))
-		if !strings.Contains(ledger, "WithDecoder") || !strings.Contains(ledger, "/port: the tag default is not read") ||
-			strings.Contains(ledger, "/quota: a map keeps the capitals") != (key == "iOS") || room.Load().Quota[key] != 5 {
-			t.Errorf("with the key %s the value is %v:\n%s", key, room.Load(), ledger)
+	must(0, keepers.Apply(map[string]string{"push/room.yaml": "{ quota: { web: 1 }, port: 81 }"}))
+	room := must(keeper.Config[viperRoom]("push/room").Watch(t.Context(), keepers.Join("push/room")))
+	for _, value := range []string{"{ quota: { iOS: 5 }, port: 82 }", "quota: { web: 2 }"} {
+		err := keepers.Apply(map[string]string{"push/room.yaml": value})
+		if err == nil || !strings.Contains(err.Error(), "WithDecoder") || room.Load().Port != 81 {
+			t.Errorf("after %s the value is %v: %v", value, room.Load(), err)
 		}
-	}
-	if strings.Count(log(), "WithDecoder") != 2 {
-		t.Errorf("expected each doubt once:\n%s", log())
 	}
 }

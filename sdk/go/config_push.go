@@ -119,10 +119,11 @@ func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err
 			return nil, nil, err
 		}
 		value := &lastgood.Value{
-			Bytes: whole.Value, Hash: whole.Hash, Secret: whole.Secret, ShortSecrets: sent.ShortSecrets,
+			Bytes: whole.Value, Hash: whole.Hash, Secret: whole.Secret, ShortSecrets: sent.ShortSecrets, Units: sent.Units,
 			ClusterID: c.clusterID, StoreEpoch: push.StoreEpoch, Revision: whole.Revision,
 		}
-		if value.IsLater(e.held) {
+		// A value that came from a keeper of 0.14.0 comes again under the same revision, with its units.
+		if value.IsLater(e.held) || value.Units != e.held.Units && !e.held.IsLater(value) && value.Hash == e.held.Hash {
 			changes = append(changes, &change{entry: e, value: value, removed: whole.Removed, startOnly: sent.StartOnly})
 		} else {
 			stale = append(stale, e)
@@ -132,8 +133,8 @@ func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err
 }
 
 // checkAll returns what each watcher has decoded, or the config for which the process refuses the changes, and why.
-func (c *configs) checkAll(changes []*change) (decoded map[*watcher]decodedValue, culprit string, err error) {
-	decoded = map[*watcher]decodedValue{}
+func (c *configs) checkAll(changes []*change) (decoded map[*watcher]any, culprit string, err error) {
+	decoded = map[*watcher]any{}
 	for _, one := range changes {
 		if err := c.check(one, decoded); err != nil {
 			return nil, one.entry.name, err
@@ -146,7 +147,7 @@ func (c *configs) checkAll(changes []*change) (decoded map[*watcher]decodedValue
 }
 
 // check runs the validators of a change, and notes what each watcher decoded.
-func (c *configs) check(one *change, decoded map[*watcher]decodedValue) (err error) {
+func (c *configs) check(one *change, decoded map[*watcher]any) (err error) {
 	e := one.entry
 	if one.removed {
 		return nil
@@ -154,8 +155,8 @@ func (c *configs) check(one *change, decoded map[*watcher]decodedValue) (err err
 	if delta.Hash(one.value.Bytes) != one.value.Hash {
 		return errors.New("the value does not have its hash")
 	}
-	// The watchers have already decoded a value with the same hash.
-	if known := cmp.Or(e.held, e.stored); known != nil && known.Hash == one.value.Hash {
+	// The watchers have already decoded an equal value.
+	if one.value.Equals(cmp.Or(e.held, e.stored)) {
 		return nil
 	}
 	for _, w := range e.watchers {
@@ -195,7 +196,7 @@ func (c *configs) reject(push *pb.Push, changes []*change, culprit string, cause
 	}
 }
 
-func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]decodedValue) {
+func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]any) {
 	set.values = map[*entry]uint64{}
 	for _, one := range changes {
 		e := one.entry

@@ -133,25 +133,25 @@ func (c *configs) setTimer(timer **time.Timer, delay time.Duration, fire func())
 }
 
 // validate decodes and validates a value for a watcher. It releases the mutex meanwhile.
-func (c *configs) validate(w *watcher, value *lastgood.Value) (decodedValue, error) {
+func (c *configs) validate(w *watcher, value *lastgood.Value) (any, error) {
 	c.mu.Unlock()
 	defer c.mu.Lock()
 	if value.Secret {
 		c.k.secrets.Learn(w.name, value.Bytes, value.ShortSecrets...)
 	}
-	var decoded decodedValue
+	var decoded any
 	err := work.Within(c.k.ctx, w.decodeWithin(len(value.Bytes)), func() error {
-		data, err := c.withProcessValues(w, value.Bytes)
+		data, err := c.k.settings.ProcessValues.Fill(value.Bytes)
 		if err == nil {
-			decoded, err = w.decode(data)
+			decoded, err = w.decode(data, value.Units)
 		}
 		return err
 	})
 	if err == nil && w.validate != nil {
-		err = work.Within(c.k.ctx, limits.Validation, func() error { return w.validate(decoded.value) })
+		err = work.Within(c.k.ctx, limits.Validation, func() error { return w.validate(decoded) })
 	}
 	if err != nil {
-		return decodedValue{}, err
+		return nil, err
 	}
 	return decoded, nil
 }
@@ -310,9 +310,8 @@ func (c *configs) publish(entries ...*entry) {
 		}
 		status := ConfigStatus{Revision: e.held.Revision, LastGood: e.fromDisk, Removed: e.removed, Secret: e.held.Secret}
 		for _, w := range e.watchers {
-			values[w] = &loaded{w.decoded.value, e.version, status}
+			values[w] = &loaded{w.decoded, e.version, status}
 		}
-		c.sendNewDoubts(e)
 		watchers = append(watchers, e.watchers...)
 	}
 	c.current.Store(&Snapshot{values})

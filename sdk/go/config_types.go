@@ -1,8 +1,6 @@
 package keeper
 
 import (
-	"slices"
-
 	"google.golang.org/protobuf/proto"
 
 	"example.com/keeper/internal/decode"
@@ -11,14 +9,13 @@ import (
 )
 
 var wireKinds = map[decode.Kind]pb.TypeKind{
-	decode.Struct:      pb.TypeKind_TYPE_KIND_STRUCT,
-	decode.Map:         pb.TypeKind_TYPE_KIND_MAP,
-	decode.List:        pb.TypeKind_TYPE_KIND_LIST,
-	decode.Nanoseconds: pb.TypeKind_TYPE_KIND_NANOSECONDS,
+	decode.Struct: pb.TypeKind_TYPE_KIND_STRUCT,
+	decode.Map:    pb.TypeKind_TYPE_KIND_MAP,
+	decode.List:   pb.TypeKind_TYPE_KIND_LIST,
 }
 
 func wireType(w *watcher) *pb.ConfigType {
-	sent := &pb.ConfigType{Doubts: w.doubts}
+	sent := &pb.ConfigType{}
 	for _, node := range w.nodes {
 		one := &pb.TypeNode{Kind: wireKinds[node.Kind], Element: uint32(node.Element), Inferred: node.Inferred}
 		for _, field := range node.Fields {
@@ -30,7 +27,7 @@ func wireType(w *watcher) *pb.ConfigType {
 }
 
 // types describes the types of the config's watchers, so that the keepers know which keys the process takes.
-// Of types that are too large for a frame it keeps only the doubts. The process then counts as taking every key.
+// It leaves out types that are too large for a frame. The process then counts as taking every key.
 func (e *entry) types() *pb.ConfigTypes {
 	report := &pb.ConfigTypes{Name: e.name}
 	known := map[*decode.Node]bool{} // Watchers of one type share their nodes.
@@ -40,10 +37,7 @@ func (e *entry) types() *pb.ConfigTypes {
 		}
 	}
 	if proto.Size(report) > limits.TypesBytes {
-		report.Types = slices.DeleteFunc(report.Types, func(one *pb.ConfigType) bool { return len(one.Doubts) == 0 })
-		for _, one := range report.Types {
-			one.Nodes = nil
-		}
+		report.Types = nil
 	}
 	return report
 }
@@ -69,16 +63,4 @@ func (c *configs) sendTypes(e *entry) {
 	c.lastSubscribeID++
 	frame := &pb.Subscribe{Id: c.lastSubscribeID, Types: []*pb.ConfigTypes{e.types()}}
 	c.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Subscribe{Subscribe: frame}})
-}
-
-// sendNewDoubts reports the types of a config again if its current value raises other doubts than the one before.
-func (c *configs) sendNewDoubts(e *entry) {
-	isNew := false
-	for _, w := range e.watchers {
-		isNew = isNew || !slices.Equal(w.doubts, w.decoded.doubts)
-		w.doubts = w.decoded.doubts
-	}
-	if isNew {
-		c.sendTypes(e)
-	}
 }

@@ -98,8 +98,13 @@ func WithLastGoodKey(key []byte) Option {
 // WithoutProfiles refuses the keepers' orders for profiles, as KEEPER_PROFILING=off does.
 func WithoutProfiles() Option { return func(o *options) { o.NoProfiles = true } }
 
-// WithoutEnvironment ignores all KEEPER_* variables, as a test should.
+// WithoutEnvironment ignores the KEEPER_* variables, as a test should. Only ${ref:process#/…} still reads its own.
 func WithoutEnvironment() Option { return func(o *options) { o.NoEnvironment = true } }
 
 // WithLogger sets the logger. The default is [slog.Default]. Its handler must neither block nor call the client.
 func WithLogger(logger *slog.Logger) Option { return func(o *options) { o.Log = logger } }
+
+// WithProcessValues has no effect.
+//
+// Deprecated: The SDK always fills in ${ref:process#/…}.
+func WithProcessValues() Option { return func(*options) {} }

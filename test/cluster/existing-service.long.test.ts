@@ -60,20 +60,16 @@ describe.runIf(isLinux && hasGo)('a Go service with its own TOML file, under an 
     expect(await served()).toEqual(before.map((one) => ({ ...one, maxConns: 5 })))
   })
 
-  test.runIf(chromiumPath)(
-    'has its ignored keys, unset fields and unread tags on the page of the config, as text',
-    async () => {
-      await apply('buckets = 32\n"<img src=x>" = 1')
-      const browser = await launchBrowser()
-      onTestFinished(() => browser.close())
-      const tab = await visit(browser, site.cluster.process('n1').ready.http)
-      await tab.go('config/shop/room')
-      await tab.shows(/Ignored keys.*Fields without a key.*shop\/room.*2.*\/<img src=x>.*\/max_conns/s)
-      await tab.shows(/own loader to WithDecoder.*\/buckets: the tag validate is not read/s)
-      await tab.fitsPhone('keys')
-      expect(tab.faults).toEqual([])
-    },
-  )
+  test.runIf(chromiumPath)('has its ignored keys and unset fields on the page of the config, as text', async () => {
+    await apply('buckets = 32\n"<img src=x>" = 1')
+    const browser = await launchBrowser()
+    onTestFinished(() => browser.close())
+    const tab = await visit(browser, site.cluster.process('n1').ready.http)
+    await tab.go('config/shop/room')
+    await tab.shows(/Ignored keys.*Fields without a key.*shop\/room.*2.*\/<img src=x>.*\/max_conns/s)
+    await tab.fitsPhone('keys')
+    expect(tab.faults).toEqual([])
+  })
 
   test('restarts each process once for a start-only key, and `plan` names the key', async () => {
     const starts = () => site.said.match(/started pid/g).length

@@ -39,6 +39,7 @@ test.skipIf(!hasGo)(
     expect(having('wrong').slice(0, 3)).toEqual([])
     // One value in four has a rare spelling, such as .inf. Most warnings are for an integer in an `any`.
     expect(having('refused').length).toBeLessThan(count * 0.06)
+    expect(having('changed by viper').length).toBeLessThan(count * 0.05)
     expect(having('warned').length).toBeLessThan(count * 0.15)
     for (const library of ['toml', 'yaml', 'mapstructure'])
       expect(having('equal').filter((verdict) => verdict.library === library).length).toBeGreaterThan(count * 0.12)

@@ -111,9 +111,9 @@ func main() {
 	err := json.Unmarshal(data, &standard)
 	text, _ := json.Marshal(standard)
 	fmt.Println(string(text), err)
-	room, warnings, err := decode.Config[PushRoom](data, nil, nil)
+	room, warnings, err := decode.Config[PushRoom](data, nil, nil, "")
 	fmt.Println(*room, warnings, err)
-	fmt.Println(decode.Describe[PushRoom](nil), decode.Describe[PushList](nil))
+	fmt.Println(decode.Describe[PushRoom](), decode.Describe[PushList]())
 }
 `
 

@@ -64,8 +64,8 @@ const ProfileKindNumbers: Record<string, number> = { PROFILE_KIND_UNSPECIFIED: 0
 const ProfileKindNames: Record<number, string> = { 0: 'PROFILE_KIND_UNSPECIFIED', 1: 'PROFILE_KIND_CPU', 2: 'PROFILE_KIND_HEAP', 3: 'PROFILE_KIND_GOROUTINE', 4: 'PROFILE_KIND_MUTEX' }
 const ProfileKindOf = (number: number): string | number => ProfileKindNames[number] ?? number
 
-const TypeKindNumbers: Record<string, number> = { TYPE_KIND_WHOLE: 0, TYPE_KIND_STRUCT: 1, TYPE_KIND_MAP: 2, TYPE_KIND_LIST: 3, TYPE_KIND_NANOSECONDS: 4 }
-const TypeKindNames: Record<number, string> = { 0: 'TYPE_KIND_WHOLE', 1: 'TYPE_KIND_STRUCT', 2: 'TYPE_KIND_MAP', 3: 'TYPE_KIND_LIST', 4: 'TYPE_KIND_NANOSECONDS' }
+const TypeKindNumbers: Record<string, number> = { TYPE_KIND_WHOLE: 0, TYPE_KIND_STRUCT: 1, TYPE_KIND_MAP: 2, TYPE_KIND_LIST: 3 }
+const TypeKindNames: Record<number, string> = { 0: 'TYPE_KIND_WHOLE', 1: 'TYPE_KIND_STRUCT', 2: 'TYPE_KIND_MAP', 3: 'TYPE_KIND_LIST' }
 const TypeKindOf = (number: number): string | number => TypeKindNames[number] ?? number
 
 function writeAck(writer: WireWriter, message: Ack): void {
@@ -2839,11 +2839,6 @@ function readConfigSelectors(reader: WireReader, end: number): ConfigSelectors__
 }
 
 function writeConfigType(writer: WireWriter, message: ConfigType): void {
-  if (message.doubts) for (let at = message.doubts.length - 1; at >= 0; at--) {
-    const item = message.doubts[at] as NonNullable<(typeof message.doubts)[number]>
-    writer.string(item)
-    writer.byte(18)
-  }
   if (message.nodes) for (let at = message.nodes.length - 1; at >= 0; at--) {
     const item = message.nodes[at] as NonNullable<(typeof message.nodes)[number]>
     const before = writer.size
@@ -2855,17 +2850,15 @@ function writeConfigType(writer: WireWriter, message: ConfigType): void {
 
 function readConfigType(reader: WireReader, end: number): ConfigType__Output {
   const nodes: Mutable<ConfigType__Output['nodes']> = []
-  const doubts: Mutable<ConfigType__Output['doubts']> = []
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
       case 10: nodes.push(readTypeNode(reader, reader.inner(end))); break
-      case 18: doubts.push(reader.string()); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { nodes, doubts } as ConfigType__Output
+  return { nodes } as ConfigType__Output
 }
 
 function writeConfigTypes(writer: WireWriter, message: ConfigTypes): void {

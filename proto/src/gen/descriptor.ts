@@ -3666,13 +3666,15 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "TypeNode",
          "id": 1
-        },
-        "doubts": {
-         "rule": "repeated",
-         "type": "string",
-         "id": 2
         }
-       }
+       },
+       "reserved": [
+        [
+         2,
+         2
+        ],
+        "doubts"
+       ]
       },
       "TypeNode": {
        "fields": {
@@ -3700,9 +3702,14 @@ export const descriptor: object = {
         "TYPE_KIND_WHOLE": 0,
         "TYPE_KIND_STRUCT": 1,
         "TYPE_KIND_MAP": 2,
-        "TYPE_KIND_LIST": 3,
-        "TYPE_KIND_NANOSECONDS": 4
-       }
+        "TYPE_KIND_LIST": 3
+       },
+       "reserved": [
+        [
+         4,
+         4
+        ]
+       ]
       },
       "TypeField": {
        "fields": {
@@ -5923,17 +5930,20 @@ export const descriptor: object = {
         "unset": {
          "type": "KeyList",
          "id": 6
-        },
-        "nanoseconds": {
-         "type": "KeyList",
-         "id": 7
-        },
-        "doubts": {
-         "rule": "repeated",
-         "type": "string",
-         "id": 8
         }
-       }
+       },
+       "reserved": [
+        [
+         7,
+         7
+        ],
+        [
+         8,
+         8
+        ],
+        "nanoseconds",
+        "doubts"
+       ]
       },
       "KeyList": {
        "fields": {

@@ -40,5 +40,5 @@ func main() {
 			<-run.Ready()
 			return nil
 		})
-	}, keeper.WithProcessValues())
+	})
 }

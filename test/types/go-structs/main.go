@@ -87,12 +87,14 @@ func (c *testCase) judge(result compiled) (outcome, detail string) {
 	if result.JSON == "" {
 		return "refused", result.Error
 	}
-	warnings, err := decode.Into([]byte(result.JSON), got.Interface(), nil)
-	if err != nil {
+	warnings, err := decode.Into([]byte(result.JSON), got.Interface(), decode.Units{{Path: "/", Unit: time.Nanosecond}}, "") // As the libraries read a number.
+	if err != nil && strings.Contains(err.Error(), "viper would") {
+		return "changed by viper", err.Error()
+	} else if err != nil {
 		return "refused", err.Error()
 	}
 	paths := result.Warnings
-	for _, warning := range slices.DeleteFunc(warnings, func(one decode.Warning) bool { return one.IsDoubt }) {
+	for _, warning := range warnings {
 		paths = append(paths, warning.Path)
 	}
 	outcome = "equal"

@@ -97,14 +97,10 @@ function keyLines({ name, role, processes, instances, ...report }: KeyReport__Ou
     `${name} in ${role} (${someNames(instances, processes, INSTANCES_SHOWN)})`,
     ...line('ignored, because no field takes them', report.ignored),
     ...line('fields without a key', report.unset),
-    ...line('bare numbers that are read as nanoseconds', report.nanoseconds),
-    ...(report.doubts.length > 0 ? [`  warning: ${WRONG_DECODER}`] : []),
-    ...report.doubts.map((doubt) => `    ${oneLine(doubt)}`),
   ]
 }
 
 const INSTANCES_SHOWN = 3
-const WRONG_DECODER = "the built-in decoder may be the wrong one: pass the service's own loader to WithDecoder"
 
 function printLedger(output: Output, view: LedgerView__Output): void {
   if (output.json) {

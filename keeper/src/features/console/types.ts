@@ -94,8 +94,6 @@ export interface KeyReport {
   readonly processes: number
   readonly ignored: KeyList | null
   readonly unset: KeyList | null
-  readonly nanoseconds: KeyList | null
-  readonly doubts: readonly string[]
 }
 
 /** As in `keeper events --output json`. */

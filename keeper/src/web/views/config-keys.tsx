@@ -10,26 +10,9 @@ function keyList(keys: KeyList | null): ComponentChildren {
   return [mono(keys.first.join(', ')), more > 0 && <span class="dim"> {t('{0} more are not shown.', more)}</span>]
 }
 
-function doubtList(report: KeyReport): VNode {
-  return (
-    <div key={JSON.stringify(report)}>
-      <p>
-        {mono(report.role)}:{' '}
-        {t('The built-in decoder may be the wrong one. Pass the service’s own loader to WithDecoder.')}
-      </p>
-      <ul>
-        {report.doubts.map((doubt) => (
-          <li key={doubt}>{doubt}</li>
-        ))}
-      </ul>
-    </div>
-  )
-}
-
 /** Shows where the live value and the types of its processes differ. */
 export function keysTable(reports: readonly KeyReport[]): VNode {
-  const hasNanoseconds = reports.some(({ nanoseconds }) => nanoseconds?.count)
-  const column = (title: string, list: 'ignored' | 'unset' | 'nanoseconds') => ({
+  const column = (title: string, list: 'ignored' | 'unset') => ({
     title,
     class: 'wrap',
     cell: (report: KeyReport): ComponentChildren => keyList(report[list]),
@@ -45,10 +28,8 @@ export function keysTable(reports: readonly KeyReport[]): VNode {
           { title: t('Processes'), class: 'num narrow-off', cell: ({ processes }) => processes },
           column(t('Ignored keys'), 'ignored'),
           column(t('Fields without a key'), 'unset'),
-          ...(hasNanoseconds ? [column(t('Read as nanoseconds'), 'nanoseconds')] : []),
         ]}
       />
-      {reports.filter(({ doubts }) => doubts.length > 0).map(doubtList)}
     </>
   )
 }

@@ -17,18 +17,16 @@ type Warning struct {
 	// Path is a JSON Pointer with * for each index and each key of a map.
 	Path    string
 	Problem string
-	// IsDoubt says that the struct seems to be written for another library, and not that the value should change.
-	IsDoubt bool
 }
 
 // Config decodes the value of a config over defaults, which may be nil. docs/reference/go-structs.md has the rules.
-// Its error is a *Misfit. It runs the unmarshal methods of T, which are user code.
-func Config[T any](data []byte, defaults *T, units Units) (*T, []Warning, error) {
+// schema is the value's ConfigChange.units. Its error is a *Misfit. It runs the unmarshal methods of T, which are user code.
+func Config[T any](data []byte, defaults *T, units Units, schema string) (*T, []Warning, error) {
 	value := new(T)
 	if defaults != nil {
 		*value = *defaults
 	}
-	warnings, err := Into(data, value, units)
+	warnings, err := Into(data, value, units, schema)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -36,7 +34,7 @@ func Config[T any](data []byte, defaults *T, units Units) (*T, []Warning, error)
 }
 
 // Into is Config for a type that is known only at run time. target is a pointer.
-func Into(data []byte, target any, units Units) ([]Warning, error) {
+func Into(data []byte, target any, units Units, schema string) ([]Warning, error) {
 	if !json.Valid(data) {
 		return nil, &Misfit{Path: "/", Problem: "it is not valid JSON"}
 	}
@@ -44,14 +42,19 @@ func Into(data []byte, target any, units Units) ([]Warning, error) {
 	if raw(bytes.TrimSpace(data)).isString() && root.Kind() == reflect.Struct && methodsAt(root.Type(), place{isPointee: true}) == nil {
 		return nil, &Misfit{Path: "/", Problem: "expected object, got string: a config of the format text needs WithDecoder"}
 	}
-	d := decoder{document: data, isOwnType: root.Kind() == reflect.Map && root.Type().PkgPath() != ""}
-	err := d.value(bytes.TrimSpace(data), root, place{isPointee: true}.under(units.tree()))
+	parsed, err := parseSchemaUnits(schema)
+	if err != nil {
+		return nil, &Misfit{Path: "/", Problem: "its units are not valid JSON"}
+	}
+	d := decoder{document: data, schema: parsed, isOwnType: root.Kind() == reflect.Map && root.Type().PkgPath() != ""}
+	err = d.value(bytes.TrimSpace(data), root, place{isPointee: true}.under(units.tree()))
 	return d.warnings, err
 }
 
 // decoder is the state of one decoding.
 type decoder struct {
 	document []byte
+	schema   schemaUnits
 	path     []step
 	// isOwnType is set if the whole value goes into a map type that the program has declared, unlike map[string]any.
 	isOwnType bool
@@ -169,11 +172,8 @@ func (d *decoder) placed(err error) error {
 	return misfit
 }
 
-func (d *decoder) warn(format string, args ...any)  { d.note(false, format, args...) }
-func (d *decoder) doubt(format string, args ...any) { d.note(true, format, args...) }
-
-// note records a warning once for each path. Each kind has its own limit, so that a frequent one hides no other.
-func (d *decoder) note(isDoubt bool, format string, args ...any) {
+// warn records a warning once for each path. Each kind has its own limit, so that a frequent one hides no other.
+func (d *decoder) warn(format string, args ...any) {
 	paths := d.warned[format]
 	if len(paths) >= limits.WarningsOfAKind {
 		return
@@ -189,5 +189,5 @@ func (d *decoder) note(isDoubt bool, format string, args ...any) {
 		d.warned[format] = map[string]bool{}
 	}
 	d.warned[format][path] = true
-	d.warnings = append(d.warnings, Warning{path, fmt.Sprintf(format, args...), isDoubt})
+	d.warnings = append(d.warnings, Warning{path, fmt.Sprintf(format, args...)})
 }

@@ -13,15 +13,13 @@ import (
 
 // outcome is the value as %v prints it or the error, then the warnings.
 func outcome[T any](document string, units ...Unit) string {
-	value, warnings, err := Config[T]([]byte(document), nil, units)
+	value, warnings, err := Config[T]([]byte(document), nil, units, "")
 	if err != nil {
 		return err.Error()
 	}
 	text := fmt.Sprint(*value)
 	for _, warning := range warnings {
-		if !warning.IsDoubt {
-			text += fmt.Sprintf(" ! %s: %s", warning.Path, warning.Problem)
-		}
+		text += fmt.Sprintf(" ! %s: %s", warning.Path, warning.Problem)
 	}
 	return text
 }
@@ -92,7 +90,7 @@ func TestAKeyThatFitsTwoFields(t *testing.T) {
 		{`json:"b"`, ``, "&{1 0} 0"},
 	} {
 		value := tagged(one.first, one.second).Interface()
-		warnings, err := Into([]byte(`{"b":1}`), value, nil)
+		warnings, err := Into([]byte(`{"b":1}`), value, nil, "")
 		got := fmt.Sprint(value, len(warnings))
 		if err != nil {
 			got = err.Error()
@@ -100,7 +98,7 @@ func TestAKeyThatFitsTwoFields(t *testing.T) {
 		if !strings.HasPrefix(got, one.want) {
 			t.Errorf("%v: %s", one, got)
 		}
-		if _, err := Into([]byte(`{"other":1}`), value, nil); err != nil {
+		if _, err := Into([]byte(`{"other":1}`), value, nil, ""); err != nil {
 			t.Errorf("%v without the key: %v", one, err)
 		}
 	}
@@ -112,7 +110,7 @@ func TestAKeyOnWhichVersionsOfGoDiffer(t *testing.T) {
 		Inner
 		Id int
 	}
-	if _, err := Into([]byte(`{"id":1}`), &value, nil); err == nil || !strings.Contains(err.Error(), "the key fits the fields") {
+	if _, err := Into([]byte(`{"id":1}`), &value, nil, ""); err == nil || !strings.Contains(err.Error(), "the key fits the fields") {
 		t.Errorf("%+v, %v", value, err)
 	}
 }
@@ -155,7 +153,7 @@ func TestDurations(t *testing.T) {
 	expect[timeouts](t, map[string]string{
 		`{"idle":"1m30s","drain":1.5}`:                 "{1m30s 1m30s []}",
 		`{"idle":0}`:                                   "{0s 0s []}",
-		`{"routes":[{"timeout":30000},{"timeout":1}]}`: "{0s 0s [{30µs} {1ns}]} ! /routes/*/timeout: a bare number in a time.Duration counts as nanoseconds: " + nameTheUnit,
+		`{"routes":[{"timeout":30000},{"timeout":1}]}`: "/routes/0/timeout: the number has no unit…",
 		`{"idle":"30"}`:                                "/idle: the number has no unit…",
 		`{"idle":1.5}`:                                 "/idle: the number has no unit…",
 		`{"idle":"2d"}`:                                "/idle: expected a duration such as…",
@@ -278,7 +276,7 @@ func TestNoMessageQuotesAValue(t *testing.T) {
 	}
 	for _, key := range []string{"n", "on", "idle", "text", "own"} {
 		for _, value := range []string{`424242`, `4242.42`, `"424242"`, `"042424"`, `"x4242"`, `[424242]`} {
-			_, warnings, err := Config[all]([]byte(`{"`+key+`":`+value+`}`), nil, nil)
+			_, warnings, err := Config[all]([]byte(`{"`+key+`":`+value+`}`), nil, nil, "")
 			said := fmt.Sprint(warnings)
 			if err != nil {
 				said = err.(*Misfit).Problem
@@ -298,7 +296,7 @@ func TestUnknownKeysCostTheSameEach(t *testing.T) {
 		}
 		document, _ := json.Marshal(object)
 		return testing.AllocsPerRun(1, func() {
-			if value, warnings, err := Config[Server](document, nil, nil); err != nil || value.Port != 1 || len(warnings) > 0 {
+			if value, warnings, err := Config[Server](document, nil, nil, ""); err != nil || value.Port != 1 || len(warnings) > 0 {
 				t.Fatal(value, warnings, err)
 			}
 		})

@@ -19,7 +19,7 @@ func TestDefaultsAreNeverWritten(t *testing.T) {
 	}
 	fresh := func() *config { return &config{"a", &limits{1, 2}, map[string]int{"x": 1}, []limits{{3, 4}}} }
 	shared := fresh()
-	got, _, err := Config([]byte(`{"limits":{"max":9},"zones":{"y":2},"routes":[{"min":5}]}`), shared, nil)
+	got, _, err := Config([]byte(`{"limits":{"max":9},"zones":{"y":2},"routes":[{"min":5}]}`), shared, nil, "")
 	if want := (&config{"a", &limits{1, 9}, map[string]int{"x": 1, "y": 2}, []limits{{5, 0}}}); !reflect.DeepEqual(got, want) {
 		t.Errorf("%+v, %v", got, err)
 	}
@@ -58,7 +58,7 @@ func (l *labelled) UnmarshalYAML(unmarshal func(any) error) error {
 func expectUnwritten[T any](t *testing.T, fresh func() *T, document, want string) {
 	t.Helper()
 	shared := fresh()
-	value, _, err := Config([]byte(document), shared, nil)
+	value, _, err := Config([]byte(document), shared, nil, "")
 	if got, _ := json.Marshal(value); err != nil || string(got) != want {
 		t.Errorf("%s\n got %s, %v\nwant %s", document, got, err, want)
 	}
@@ -91,7 +91,7 @@ func TestNoUnmarshalMethodWritesToTheDefaults(t *testing.T) {
 
 func TestADefaultWithoutAKeyIsNotCopied(t *testing.T) {
 	defaults := &zoned{Other: &Server{1}}
-	if value, _, err := Config([]byte(`{"zones":{}}`), defaults, nil); err != nil || value.Other != defaults.Other {
+	if value, _, err := Config([]byte(`{"zones":{}}`), defaults, nil, ""); err != nil || value.Other != defaults.Other {
 		t.Error(value, err)
 	}
 }
@@ -107,7 +107,7 @@ func TestTheItemsOfATOMLListTakeTheDefaultsAtTheirIndex(t *testing.T) {
 		`{"toml":[{"size":1}],"yaml":[{"size":1}]}`: "{[{5 1}] [{0 1}]} []",
 		`{"toml":[{"size":1},{}]}`:                  "{[{0 1} {0 0}] [{5 5}]} []",
 	} {
-		value, warnings, err := Config([]byte(document), defaults, nil)
+		value, warnings, err := Config([]byte(document), defaults, nil, "")
 		if got := fmt.Sprint(*value, warnings); err != nil || got != want || defaults.TOML[0].Size != 5 {
 			t.Errorf("%s: expected %s, got %s, %v and the defaults %v", document, want, got, err, defaults)
 		}
@@ -116,10 +116,10 @@ func TestTheItemsOfATOMLListTakeTheDefaultsAtTheirIndex(t *testing.T) {
 
 func TestAProgramsOwnMapTypeIsWarnedOfItsNumbers(t *testing.T) {
 	type options map[string]any
-	_, own, _ := Config[options]([]byte(`{"size":1}`), nil, nil)
-	_, plain, _ := Config[map[string]any]([]byte(`{"size":1}`), nil, nil)
+	_, own, _ := Config[options]([]byte(`{"size":1}`), nil, nil, "")
+	_, plain, _ := Config[map[string]any]([]byte(`{"size":1}`), nil, nil, "")
 	for _, key := range []string{"0x10", "18446744073709551615"} {
-		if _, ofKey, _ := Config[options]([]byte(`{"zones":{"`+key+`":"a"}}`), nil, nil); len(ofKey) != 1 {
+		if _, ofKey, _ := Config[options]([]byte(`{"zones":{"`+key+`":"a"}}`), nil, nil, ""); len(ofKey) != 1 {
 			t.Errorf("expected a warning of %s, which YAML reads as a number, got %v", key, ofKey)
 		}
 	}

@@ -21,8 +21,8 @@ const (
 	Map
 	// List takes each item into Element.
 	List
-	// Nanoseconds is a time.Duration for which no unit was named.
-	Nanoseconds
+	// Duration is a time.Duration for which no tag names a unit.
+	Duration
 )
 
 // Node describes one type. Nodes refer to each other by index, so that a type can contain itself.
@@ -45,7 +45,7 @@ type Field struct {
 }
 
 // Describe returns the keys that Config takes for T, with the root at index 0. Callers share the result and must not change it.
-func Describe[T any](units Units) []Node { return describe[T](units).nodes }
+func Describe[T any]() []Node { return describe[T]().nodes }
 
 type description struct {
 	nodes  []Node
@@ -56,21 +56,16 @@ type description struct {
 // described is all that a node depends on.
 type described struct {
 	typ       reflect.Type
-	units     *unitTree
 	hasUnit   bool
 	isPointee bool
 }
 
 var descriptions sync.Map
 
-func describe[T any](units Units) *description {
-	type key struct {
-		typ   reflect.Type
-		units string
-	}
-	return cached(&descriptions, key{reflect.TypeFor[T](), fmt.Sprintf("%q", units)}, func() *description {
+func describe[T any]() *description {
+	return cached(&descriptions, reflect.TypeFor[T](), func() *description {
 		d := &description{known: map[described]int{}}
-		d.node(reflect.TypeFor[T](), place{isPointee: true}.under(units.tree()))
+		d.node(reflect.TypeFor[T](), place{isPointee: true})
 		d.known = nil
 		return d
 	})
@@ -81,7 +76,7 @@ func (d *description) node(t reflect.Type, at place) int {
 		seen[t], at.isPointee = true, true
 	}
 	own := methodsAt(t, at)
-	key := described{t, at.units, at.unit != 0, at.isPointee && t.Name() == ""}
+	key := described{t, at.unit != 0, at.isPointee && t.Name() == ""}
 	isContainer := slices.Contains([]reflect.Kind{reflect.Struct, reflect.Map, reflect.Slice, reflect.Array}, t.Kind())
 	isInferred := own != nil && own.generated == nil && hasTaggedFields(t)
 	switch {
@@ -96,13 +91,13 @@ func (d *description) node(t reflect.Type, at place) int {
 	index := len(d.nodes)
 	d.known[key], d.nodes = index, append(d.nodes, Node{})
 	if own != nil && own.json {
-		at.unit, at.units = time.Nanosecond, nil // Any unit will do: its UnmarshalJSON decides on the durations.
+		at.unit = time.Nanosecond // Any unit will do: its UnmarshalJSON decides on the durations.
 	}
 	var node Node
 	switch {
 	case key.typ == nil:
 	case t == durationType:
-		node.Kind = Nanoseconds
+		node.Kind = Duration
 	case t.Kind() == reflect.Struct:
 		node = d.object(tableOf(t), at)
 		node.Inferred = node.Inferred || isInferred

@@ -21,7 +21,7 @@ func drawn(nodes []Node, at int, open map[int]bool) string {
 	switch node := nodes[at]; node.Kind {
 	case Whole:
 		return "_"
-	case Nanoseconds:
+	case Duration:
 		return "ns"
 	case List:
 		return "[" + drawn(nodes, node.Element, open) + "]"
@@ -63,19 +63,10 @@ func TestDescribe(t *testing.T) {
 	}
 	const want = "{Server?:{http_port|Port:_} http_port|Port:_ max_conns|MaxConns:_ idle:ns children:[^] Raw:_ ByHand:~{idle:_ ports:[_]} " +
 		"Released:{idle:_ inner:{http_port|Port:_}} *:ns}"
-	if got := drawn(Describe[tree](nil), 0, map[int]bool{}); got != want {
+	if got := drawn(Describe[tree](), 0, map[int]bool{}); got != want {
 		t.Errorf("\n got %s\nwant %s", got, want)
 	}
-	type chain struct {
-		Idle time.Duration
-		Next *chain
-	}
-	for want, path := range map[string]string{"{Idle:_ Next:{Idle:_ Next:^}}": "/", "{Idle:_ Next:{Idle:ns Next:^}}": "/idle"} {
-		if got := drawn(Describe[chain](Units{{path, time.Second}}), 0, map[int]bool{}); got != want {
-			t.Errorf("%s\n got %s\nwant %s", path, got, want)
-		}
-	}
-	if first, second := Describe[tree](nil), Describe[tree](nil); &first[0] != &second[0] {
+	if first, second := Describe[tree](), Describe[tree](); &first[0] != &second[0] {
 		t.Error("the description is not cached")
 	}
 	expect[released](t, map[string]string{`{"idle":1.5,"inner":{"port":"80"}}`: "{1.5s {80}} ! …", `{}`: "/idle: it is missing"})

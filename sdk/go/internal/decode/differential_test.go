@@ -116,7 +116,7 @@ func TestWhatEncodingJSONDecodesKeepsItsValue(t *testing.T) {
 		for range 8 {
 			document := []byte(d.document(typ))
 			want, got := reflect.New(typ), reflect.New(typ)
-			warnings, err := Into(document, got.Interface(), nil)
+			warnings, err := Into(document, got.Interface(), Units{{"/", time.Nanosecond}}, "")
 			if json.Unmarshal(document, want.Interface()) != nil {
 				continue
 			}

@@ -1,6 +1,7 @@
 package decode
 
 import (
+	"cmp"
 	"math"
 	"reflect"
 	"strconv"
@@ -10,12 +11,10 @@ import (
 
 var durationType = reflect.TypeFor[time.Duration]()
 
-// tagUnits are the values of keeper:"unit=…".
+// tagUnits are the values of keeper:"unit=…", and the durations among those of a schema's unit.
 var tagUnits = map[string]time.Duration{
 	"ns": time.Nanosecond, "us": time.Microsecond, "ms": time.Millisecond, "s": time.Second, "min": time.Minute, "h": time.Hour,
 }
-
-const nameTheUnit = `write a duration such as "30s", or name the unit with WithUnit on the config's handle`
 
 func (d *decoder) duration(data raw, v reflect.Value, at place) error {
 	number := string(data)
@@ -37,23 +36,38 @@ func (d *decoder) duration(data raw, v reflect.Value, at place) error {
 	case !data.isNumber():
 		return d.misfit("expected a duration, got %s", data.kind())
 	}
-	if at.unit != 0 {
-		scaled, ok := inUnit(number, at.unit)
-		if !ok {
-			return d.misfit("the number does not fit a time.Duration in units of %v", at.unit)
-		}
-		v.SetInt(int64(scaled))
+	if size, _ := strconv.ParseFloat(number, 64); size == 0 {
+		v.SetInt(0) // Zero needs no unit.
 		return nil
 	}
-	nanoseconds, err := strconv.ParseInt(number, 10, 64)
-	if err != nil || data.isString() && !at.quoted {
-		return d.misfit("the number has no unit: " + nameTheUnit)
+	unit, err := d.unitOf(at.unit)
+	if err != nil {
+		return err
 	}
-	if nanoseconds != 0 {
-		d.warn("a bare number in a time.Duration counts as nanoseconds: " + nameTheUnit)
+	scaled, ok := inUnit(number, unit)
+	if !ok {
+		return d.misfit("the number does not fit a time.Duration in units of %v", unit)
 	}
-	v.SetInt(nanoseconds)
+	v.SetInt(int64(scaled))
 	return nil
+}
+
+// unitOf returns the unit of the current number: the schema's, or else the one that the program has named.
+func (d *decoder) unitOf(named time.Duration) (time.Duration, error) {
+	units, err := d.schema.at(d.path)
+	switch {
+	case err != nil:
+		return 0, d.misfit("the unit of the number is unknown, because Go cannot read a pattern of the schema: %v", err)
+	case len(units) == 0 && named == 0 && d.trial == 0:
+		return 0, d.misfit(`the number has no unit: write a duration such as "30s", give it a unit in the schema, or name the unit with WithUnit on the config's handle`)
+	case len(units) == 0:
+		return cmp.Or(named, time.Nanosecond), nil // A trial only asks which keys fit.
+	case len(units) > 1 || tagUnits[units[0]] == 0:
+		return 0, d.misfit("the schema gives the number the unit %s: a time.Duration needs one of ms, s, min and h", strings.Join(units, " and "))
+	case named != 0 && named != tagUnits[units[0]]:
+		return 0, d.misfit("the schema's unit is %s, but the program names %v: correct its tag or WithUnit, or run `keeper types` again", units[0], named)
+	}
+	return tagUnits[units[0]], nil
 }
 
 // inUnit rounds as the structs of `keeper types` do.

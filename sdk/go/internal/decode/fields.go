@@ -18,7 +18,7 @@ type field struct {
 	typ       reflect.Type
 	style     libraries // those of its tags, or else those of its neighbours
 	disagrees bool      // its tags give it different keys
-	unknown   []string  // the tags and options that this package does not know
+	unread    []unread  // the tags and options that this package does not follow
 	hasParts  bool      // its own fields take keys of the outer struct, too
 	claims    []*claim  // those that can win, the strongest first
 }
@@ -26,6 +26,14 @@ type field struct {
 // contains reports whether other is f or lies within it.
 func (f *field) contains(other *field) bool {
 	return len(f.index) <= len(other.index) && slices.Equal(f.index, other.index[:len(f.index)])
+}
+
+// key is the field's usual key.
+func (f *field) key() string {
+	if len(f.claims) == 0 {
+		return f.goName
+	}
+	return f.claims[0].key
 }
 
 // rank says why a field takes a key. If a value has two keys for a field, the lower rank wins.
@@ -142,7 +150,7 @@ func (c *collector) walk(t reflect.Type, in scope) {
 		f := &field{
 			tags: tags, id: len(c.fields), name: in.prefix + one.Name, goName: one.Name, typ: one.Type,
 			index: append(slices.Clip(in.index), at), style: cmp.Or(tags.libraries, in.style), disagrees: tags.disagree(one.Name),
-			unknown: unknownParts(one),
+			unread: unreadOf(one, tags),
 		}
 		c.fields = append(c.fields, f)
 		c.add(f, isEmbedded, in)

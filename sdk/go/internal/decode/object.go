@@ -21,12 +21,9 @@ type taken struct {
 func (d *decoder) object(data raw, v reflect.Value, at place, units map[string]time.Duration) error {
 	t := tableOf(v.Type())
 	start := len(d.members)
-	others := d.sort(t, data, cmp.Or(t.style, at.style))
+	others := d.sort(t, data)
 	defer func() { d.members = d.members[:start] }()
 	members := d.members[start:]
-	if len(members) == 0 {
-		d.doubtUnfilled(data, v, t)
-	}
 	if err := d.settleAll(t, members); err != nil {
 		return err
 	}
@@ -59,21 +56,32 @@ func (d *decoder) object(data raw, v reflect.Value, at place, units map[string]t
 			return d.misfitAt(f.claims[0].key, "it is missing")
 		}
 	}
-	return nil
+	if d.trial != 0 {
+		return nil
+	}
+	ignored := make([]string, len(others))
+	for index, one := range others {
+		ignored[index] = one[0].text()
+		if first, _, hasDot := strings.Cut(ignored[index], "."); hasDot && t.folded[fold(first)].claim != nil {
+			if err := d.checkViperKey(strings.ToLower(ignored[index]), cmp.Or(t.style, at.style)); err != nil {
+				return err
+			}
+		}
+	}
+	return d.checkUnread(v, members, ignored)
 }
 
 func (f *field) isGivenBy(one taken) bool {
 	return one.field.contains(f) && !(one.data.isEmptyString() && isNumberOrBool(pointee(f.typ)))
 }
 
-// sort pushes the members that fit a field. It returns the keys and values of those that go into the map for all others.
-func (d *decoder) sort(t *table, data raw, style libraries) (others [][2]raw) {
+// sort pushes the members that fit a field. It returns the keys and values of the others.
+func (d *decoder) sort(t *table, data raw) (others [][2]raw) {
 	for key, value := range data.members() {
 		found, name := t.find(key)
-		d.doubtDots(name, style)
 		if found.claim != nil && (found.rank != byTypeName || value.isObject()) {
 			d.members = append(d.members, taken{match: found, name: name, data: value})
-		} else if t.rest != nil {
+		} else {
 			others = append(others, [2]raw{key, value})
 		}
 	}
@@ -171,7 +179,7 @@ func (d *decoder) reader(object raw, v reflect.Value, f *field, at place) error 
 
 // others gives an inlined map the members that no field took.
 func (d *decoder) others(members [][2]raw, v reflect.Value, t *table, at place) error {
-	if len(members) == 0 {
+	if len(members) == 0 || t.rest == nil {
 		return nil
 	}
 	target, err := d.reach(v, t.rest)

@@ -124,9 +124,10 @@ func (d *decoder) mapKey(key raw, name string, v reflect.Value, at place) error 
 		v.SetString(name)
 	case v.Kind() == reflect.Interface && v.NumMethod() == 0:
 		v.Set(reflect.ValueOf(name))
-	case (v.CanInt() || v.CanUint()) && setNumber(v, name, 10) == nil:
 	case v.Type() == durationType && name != "":
-		return d.duration(key, v, place{})
+		// The schema's unit is that of the key's value.
+		return (&decoder{path: d.path}).duration(key, v, place{unit: at.unit})
+	case (v.CanInt() || v.CanUint()) && setNumber(v, name, 10) == nil:
 	case v.Kind() < reflect.Bool || v.Kind() > reflect.Float64:
 		return d.misfit("a map with keys of type %s cannot be decoded", v.Type())
 	case v.Kind() == reflect.Bool:

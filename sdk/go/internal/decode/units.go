@@ -68,9 +68,9 @@ func stepsOf(path string) []string {
 }
 
 // Check returns an error for a unit that T has no use for, be it in the list or in a tag. A misspelled path would
-// otherwise leave a timeout in nanoseconds.
+// otherwise leave a timeout in the unit of a shorter path.
 func Check[T any](units Units) error {
-	plain := describe[T](nil)
+	plain := describe[T]()
 	if plain.badTag != nil {
 		return plain.badTag
 	}
@@ -110,6 +110,6 @@ func hasDuration(nodes []Node, at int, seen map[int]bool) bool {
 	}
 	seen[at] = true
 	node := nodes[at]
-	return node.Kind == Nanoseconds || (node.Kind == List || node.Kind == Map) && hasDuration(nodes, node.Element, seen) ||
+	return node.Kind == Duration || (node.Kind == List || node.Kind == Map) && hasDuration(nodes, node.Element, seen) ||
 		slices.ContainsFunc(node.Fields, func(f Field) bool { return hasDuration(nodes, f.Node, seen) })
 }

@@ -72,7 +72,9 @@ func (d *decoder) pointee(data raw, v reflect.Value, at place) error {
 func (d *decoder) entry(key, data raw, into reflect.Value, at place) error {
 	name := key.text()
 	if into.Type().Key().Kind() == reflect.String {
-		d.doubtMapKey(name, at)
+		if err := d.checkViperKey(name, at.style); err != nil {
+			return err
+		}
 	}
 	d.enter(step{key: name})
 	defer d.leave()
@@ -143,7 +145,9 @@ func (d *decoder) anything(data raw, v reflect.Value, at place) error {
 		return d.misfit("the number does not fit float64")
 	}
 	if at.style.has(libMapstructure) {
-		d.doubtKeysIn(value, at)
+		if err := d.checkViperKeysIn(data, at.style); err != nil {
+			return err
+		}
 	}
 	v.Set(reflect.ValueOf(value))
 	return nil

@@ -75,6 +75,8 @@ type Value struct {
 	Secret     bool   `json:"secret"`
 	// ShortSecrets is as in pb.ConfigChange.
 	ShortSecrets []string `json:"shortSecrets,omitempty"`
+	// Units is as in pb.ConfigChange.
+	Units string `json:"units,omitempty"`
 	// IsUntried says that no process has been up with all its keys.
 	IsUntried   bool         `json:"isUntried,omitempty"`
 	RefusedWith *RefusedWith `json:"refusedWith,omitempty"`
@@ -86,9 +88,9 @@ type RefusedWith struct {
 	Culprit  string `json:"culprit"`
 }
 
-// Equals reports whether both values have the same content, or both are nil.
+// Equals reports whether both values have the same content in the same units, or both are nil.
 func (v *Value) Equals(other *Value) bool {
-	return v == other || v != nil && other != nil && v.Hash == other.Hash
+	return v == other || v != nil && other != nil && v.Hash == other.Hash && v.Units == other.Units
 }
 
 // IsLater reports whether v comes after held, which may be nil.

@@ -81,7 +81,6 @@ const (
 	Validation        = 10 * time.Second       // for the validators of one value
 	Decoding          = time.Minute            // to decode one value, which runs the unmarshal methods of its type
 	DecodingPerMiB    = 5 * time.Second        // what a service's own decoder gets beyond the time of the validators
-	DoubtsReported    = 10                     // about the tags of one type, and as many about its value
 	RestartKeys       = 100                    // changed start-only keys that are reported for one config
 	TypesBytes        = FrameOut / 4           // of the types in one frame
 	ReceivedAfter     = 100 * time.Millisecond // callbacks that take longer cause an interim ack

@@ -24,11 +24,10 @@ const (
 type TypeKind int32
 
 const (
-	TypeKind_TYPE_KIND_WHOLE       TypeKind = 0 // a scalar, or a value with all that lies below it
-	TypeKind_TYPE_KIND_STRUCT      TypeKind = 1 // the keys of `fields`, and no others
-	TypeKind_TYPE_KIND_MAP         TypeKind = 2 // the keys of `fields`, and every other key as `element`
-	TypeKind_TYPE_KIND_LIST        TypeKind = 3
-	TypeKind_TYPE_KIND_NANOSECONDS TypeKind = 4 // a duration that reads a bare number as nanoseconds
+	TypeKind_TYPE_KIND_WHOLE  TypeKind = 0 // a scalar, or a value with all that lies below it
+	TypeKind_TYPE_KIND_STRUCT TypeKind = 1 // the keys of `fields`, and no others
+	TypeKind_TYPE_KIND_MAP    TypeKind = 2 // the keys of `fields`, and every other key as `element`
+	TypeKind_TYPE_KIND_LIST   TypeKind = 3
 )
 
 // Enum value maps for TypeKind.
@@ -38,14 +37,12 @@ var (
 		1: "TYPE_KIND_STRUCT",
 		2: "TYPE_KIND_MAP",
 		3: "TYPE_KIND_LIST",
-		4: "TYPE_KIND_NANOSECONDS",
 	}
 	TypeKind_value = map[string]int32{
-		"TYPE_KIND_WHOLE":       0,
-		"TYPE_KIND_STRUCT":      1,
-		"TYPE_KIND_MAP":         2,
-		"TYPE_KIND_LIST":        3,
-		"TYPE_KIND_NANOSECONDS": 4,
+		"TYPE_KIND_WHOLE":  0,
+		"TYPE_KIND_STRUCT": 1,
+		"TYPE_KIND_MAP":    2,
+		"TYPE_KIND_LIST":   3,
 	}
 )
 
@@ -1091,8 +1088,7 @@ func (x *ConfigTypes) GetTypes() []*ConfigType {
 // The keys that one type takes. Nodes name each other by index, so that a type may contain itself.
 type ConfigType struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Nodes         []*TypeNode            `protobuf:"bytes,1,rep,name=nodes,proto3" json:"nodes,omitempty"`   // the first is the type of the whole value
-	Doubts        []string               `protobuf:"bytes,2,rep,name=doubts,proto3" json:"doubts,omitempty"` // signs that the type was written for another decoder; they name keys, never values
+	Nodes         []*TypeNode            `protobuf:"bytes,1,rep,name=nodes,proto3" json:"nodes,omitempty"` // the first is the type of the whole value
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1130,13 +1126,6 @@ func (*ConfigType) Descriptor() ([]byte, []int) {
 func (x *ConfigType) GetNodes() []*TypeNode {
 	if x != nil {
 		return x.Nodes
-	}
-	return nil
-}
-
-func (x *ConfigType) GetDoubts() []string {
-	if x != nil {
-		return x.Doubts
 	}
 	return nil
 }
@@ -4359,11 +4348,10 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"units_hash\x18\f \x01(\tR\tunitsHash\"N\n" +
 	"\vConfigTypes\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12+\n" +
-	"\x05types\x18\x02 \x03(\v2\x15.keeper.v1.ConfigTypeR\x05types\"O\n" +
+	"\x05types\x18\x02 \x03(\v2\x15.keeper.v1.ConfigTypeR\x05types\"E\n" +
 	"\n" +
 	"ConfigType\x12)\n" +
-	"\x05nodes\x18\x01 \x03(\v2\x13.keeper.v1.TypeNodeR\x05nodes\x12\x16\n" +
-	"\x06doubts\x18\x02 \x03(\tR\x06doubts\"\x97\x01\n" +
+	"\x05nodes\x18\x01 \x03(\v2\x13.keeper.v1.TypeNodeR\x05nodesJ\x04\b\x02\x10\x03R\x06doubts\"\x97\x01\n" +
 	"\bTypeNode\x12'\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x13.keeper.v1.TypeKindR\x04kind\x12,\n" +
 	"\x06fields\x18\x02 \x03(\v2\x14.keeper.v1.TypeFieldR\x06fields\x12\x18\n" +
@@ -4619,13 +4607,12 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\vagent_stack\x18\x19 \x01(\v2\x17.keeper.v1.ProcessStackH\x00R\n" +
 	"agentStackB\n" +
 	"\n" +
-	"\bresponse*w\n" +
+	"\bresponse*b\n" +
 	"\bTypeKind\x12\x13\n" +
 	"\x0fTYPE_KIND_WHOLE\x10\x00\x12\x14\n" +
 	"\x10TYPE_KIND_STRUCT\x10\x01\x12\x11\n" +
 	"\rTYPE_KIND_MAP\x10\x02\x12\x12\n" +
-	"\x0eTYPE_KIND_LIST\x10\x03\x12\x19\n" +
-	"\x15TYPE_KIND_NANOSECONDS\x10\x04*\x82\x01\n" +
+	"\x0eTYPE_KIND_LIST\x10\x03\"\x04\b\x04\x10\x04*\x82\x01\n" +
 	"\bAckState\x12\x19\n" +
 	"\x15ACK_STATE_UNSPECIFIED\x10\x00\x12\x16\n" +
 	"\x12ACK_STATE_RECEIVED\x10\x01\x12\x15\n" +

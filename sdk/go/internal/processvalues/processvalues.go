@@ -18,9 +18,6 @@ var (
 	jsonString = regexp.MustCompile(`"(?:[^"\\]|\\.)*":?`)
 )
 
-// Has reports whether canonical JSON has a placeholder.
-func Has(data []byte) bool { return bytes.Contains(data, opening) }
-
 // Values are those of one process. Env returns a variable that an agent sets.
 type Values struct {
 	Instance string
@@ -29,6 +26,9 @@ type Values struct {
 
 // Fill returns canonical JSON with the values in place. A port that is a whole string becomes a number. Keys stay as they are.
 func (v *Values) Fill(data []byte) (filled []byte, err error) {
+	if !bytes.Contains(data, opening) {
+		return data, nil
+	}
 	asJSON := func(text []byte) []byte {
 		value, lack := v.lookUp(string(placeholder.FindSubmatch(text)[1]))
 		if lack != "" && err == nil {
@@ -38,7 +38,7 @@ func (v *Values) Fill(data []byte) (filled []byte, err error) {
 		return encoded
 	}
 	filled = jsonString.ReplaceAllFunc(data, func(literal []byte) []byte {
-		if bytes.HasSuffix(literal, []byte(":")) || !Has(literal) {
+		if bytes.HasSuffix(literal, []byte(":")) || !bytes.Contains(literal, opening) {
 			return literal
 		}
 		if first := placeholder.Find(literal); len(first) == len(literal)-len(`""`) {

@@ -18,7 +18,7 @@ func (s *Session) handshake(st *Stream, limit time.Duration) error {
 	known, _ := s.Status()
 	hello := &pb.Hello{
 		Protocol:       protocol,
-		Features:       briefDeltas | takesQueued | knowsStartOnly | takesSelectors,
+		Features:       briefDeltas | takesQueued | knowsStartOnly | takesSelectors | takesUnits,
 		Sdk:            s.options.SDK,
 		Identity:       s.options.Identity,
 		SessionId:      s.id,

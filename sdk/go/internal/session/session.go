@@ -30,6 +30,7 @@ const (
 	takesQueued     = 8     // a bit of Hello.features
 	knowsStartOnly  = 32    // a bit of Hello.features
 	takesSelectors  = 64    // a bit of Hello.features
+	takesUnits      = 512   // a bit of Hello.features
 	supportedKeeper = 32    // the bit of Welcome.serves that keepers set in every welcome from 0.14.0 on
 )
 

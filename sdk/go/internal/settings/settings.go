@@ -38,7 +38,6 @@ type Given struct {
 	Token, TokenFile, StateDir                  string
 	LastGoodKey                                 []byte
 	NoState, NoProfiles, NoEnvironment          bool
-	ProcessValues                               bool
 	Log                                         *slog.Logger
 }
 
@@ -54,7 +53,7 @@ type Settings struct {
 	StateDir    string // empty: keep nothing
 	LastGoodKey []byte
 	Profiles    bool
-	// ProcessValues is nil if ${ref:process#/…} stays text.
+	// ProcessValues fills in ${ref:process#/…}.
 	ProcessValues *processvalues.Values
 	Log           *slog.Logger
 	// Release frees the instance name for another process, if Resolve picked that name. Otherwise it does nothing.
@@ -92,17 +91,12 @@ func Resolve(given Given) (*Settings, error) {
 	if err != nil {
 		return nil, err
 	}
-	fills, err := env.flag("KEEPER_PROCESS_VALUES", false)
-	if err != nil {
-		return nil, err
-	}
 	s.Profiles = profiles && !given.NoProfiles
 	if s.Identity.Instance == "" {
 		s.Identity.Instance, s.Release = defaultName(s.Namespace, s.Identity)
 	}
-	if fills || given.ProcessValues {
-		s.ProcessValues = &processvalues.Values{Instance: s.Identity.Instance, Env: env}
-	}
+	// These variables describe the process and not the client, so they count without the environment, too.
+	s.ProcessValues = &processvalues.Values{Instance: s.Identity.Instance, Env: os.Getenv}
 	return s, nil
 }
 

@@ -1,7 +1,6 @@
 /** The types into which a process decodes a config, and how a value fits them. Pure. */
 
 import type { ConfigType__Output, TypeNode__Output } from '@keeper/proto'
-import { limits } from '../../../base/limits.js'
 import { steps } from '../../../compiler/text/json.js'
 
 /** One node of a type, with the nodes below it. */
@@ -56,16 +55,13 @@ export class ConfigTypes {
   /** As the process sent them. */
   readonly types: readonly ConfigType__Output[]
   readonly roots: readonly Shape[]
-  /** The process's signs that its decoder is the wrong one. */
-  readonly doubts: readonly string[]
-  /** The number of its nodes, keys and doubts. */
+  /** The number of its nodes and keys. */
   readonly size: number
 
   constructor(id: string, types: readonly ConfigType__Output[]) {
     this.id = id
     this.types = types
     this.roots = types.map(linked)
-    this.doubts = [...new Set(types.flatMap(({ doubts }) => doubts))].slice(0, limits.reportedKeysMax)
     this.size = sizeOf(types)
   }
 
@@ -80,12 +76,10 @@ export class ConfigTypes {
   }
 }
 
-/** The number of nodes, keys and doubts, which the limit `typeFieldsMax` counts. */
+/** The number of nodes and keys, which the limit `typeFieldsMax` counts. */
 export function sizeOf(types: readonly ConfigType__Output[]): number {
   let size = 0
-  for (const type of types) {
-    size += type.doubts.length
+  for (const type of types)
     for (const { fields } of type.nodes) size += fields.reduce((sum, { keys }) => sum + Math.max(1, keys.length), 1)
-  }
   return size
 }

@@ -69,13 +69,11 @@ function warningsOf(
   const found = new Map<string, () => Diagnostic>()
   for (const { variant, from } of steps.slice(0, limits.comparedValuesMax)) {
     const file = record.overlays[variant.overlays.at(-1) ?? -1]?.file ?? record.files[0]?.path ?? ''
-    const warn = (rule: string, key: string, message: () => string): void => {
-      const pointer = shortKey(key)
-      if (!found.has(key)) found.set(key, () => ({ severity: 'warning', rule, file, pointer, message: message() }))
+    const { ignored } = misfitsOf(roots, read(variant.hash) ?? null, read(from))
+    for (const [key, nearest] of ignored) {
+      const place = { severity: 'warning', rule: 'keys/not-taken', file, pointer: shortKey(key) } as const
+      if (!found.has(key)) found.set(key, () => ({ ...place, message: notTaken(nearest()) }))
     }
-    const { ignored, nanoseconds } = misfitsOf(roots, read(variant.hash) ?? null, read(from))
-    for (const [key, nearest] of ignored) warn('keys/not-taken', key, () => notTaken(nearest()))
-    for (const key of nanoseconds) warn('keys/nanoseconds', key, () => NANOSECONDS)
   }
   const shown = [...found.values()].slice(0, limits.reportedKeysMax).map((make) => make())
   if (found.size === shown.length) return shown
@@ -85,6 +83,3 @@ function warningsOf(
 
 const notTaken = (nearest: string | undefined): string =>
   `no running process takes this key${nearest === undefined ? '' : `; the nearest field is ${shortKey(nearest)}`}`
-
-const NANOSECONDS =
-  'a running process reads this bare number as nanoseconds: write a text such as "30s", or name its unit in the program'

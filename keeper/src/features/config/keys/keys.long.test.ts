@@ -17,7 +17,7 @@ const roomType = {
   nodes: [
     struct({ max_conns: 1, timeout: 2, servers: 3, regions: 4 }),
     {},
-    { kind: 'TYPE_KIND_NANOSECONDS' },
+    { kind: 4 }, // The Go SDK of 0.14.0 sends this kind for a duration.
     { kind: 'TYPE_KIND_LIST', element: 5 },
     { kind: 'TYPE_KIND_MAP', element: 5 },
     struct({ addr: 1, weight: 1 }),
@@ -76,7 +76,6 @@ describe('keys that no process takes', () => {
     const warnings = [
       `push/room.json /maxCons: ${notTaken} /max_conns`,
       `push/room.json /servers/*/adr: ${notTaken} /servers/*/addr`,
-      expect.stringMatching(/^push\/room.json \/timeout: .* bare number as nanoseconds/),
       `push/room@zone=bj.json /regions/west/wieght: ${notTaken} /regions/west/weight`,
     ]
     expect(said(await plan(files))).toEqual(warnings)
@@ -111,19 +110,8 @@ describe('keys that no process takes', () => {
         instances: ['room-1', 'room-2'],
         ignored: { first: ['/old'], count: 1 },
         unset: { first: ['/regions', '/servers/*/weight'], count: 2 },
-        nanoseconds: { first: [], count: 0 },
-        doubts: [],
       },
     ])
-  })
-
-  test('the ledger has the doubts of a type that takes every key, within the limits', async () => {
-    await apply(room({ a: 1 }))
-    const doubts = Array.from({ length: 1_000 }, (_, at) => `${at}: ${'long '.repeat(100)}`)
-    await process('room-1', [{ nodes: [{}], doubts }])
-    await process('room-2', [{ nodes: [{}] }])
-    const first = doubts.slice(0, limits.reportedKeysMax).map((one) => one.slice(0, limits.reportedKeyBytesMax))
-    expect((await ledger()).keys).toMatchObject([{ instances: ['room-1'], doubts: first }])
   })
 
   test('of 100,000 unknown keys the first are named, and the others counted', async () => {

@@ -11,16 +11,12 @@ export interface Misfits {
   readonly ignored: Map<string, () => string | undefined>
   /** The fields that got no key. */
   readonly unset: Set<string>
-  /** The bare numbers that a duration reads as nanoseconds. */
-  readonly nanoseconds: Set<string>
 }
 
 /** Compares a value with types. With `before`, it leaves out the keys that have the same value there. */
 export function misfitsOf(roots: readonly Shape[], value: Json, before?: Json): Misfits {
-  const found: Misfits = { ignored: new Map(), unset: new Set(), nanoseconds: new Set() }
+  const found: Misfits = { ignored: new Map(), unset: new Set() }
   const visit = (shapes: readonly Shape[], here: Json, earlier: Json | undefined, pointer: string): void => {
-    const isBareNumber = typeof here === 'number' && here !== 0 && here !== earlier
-    if (isBareNumber && shapes.some(({ kind }) => kind === 'TYPE_KIND_NANOSECONDS')) found.nanoseconds.add(pointer)
     if (takesAll(shapes)) return
     // A struct that decodes itself may read a list.
     const items = isArray(here) ? shapesBelow(shapes, '*') : []

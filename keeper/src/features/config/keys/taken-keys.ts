@@ -39,7 +39,7 @@ interface Answer {
   readonly whole: string[]
 }
 
-type Fit = Required<Pick<KeyReport, 'ignored' | 'unset' | 'nanoseconds'>>
+type Fit = Required<Pick<KeyReport, 'ignored' | 'unset'>>
 
 const keyList = (keys: readonly string[]): KeyList => ({
   first: keys.slice(0, limits.reportedKeysMax).map(shortKey),
@@ -75,9 +75,7 @@ export class TakenKeys {
   record(outbox: Outbox, reports: readonly ConfigTypes__Output[]): void {
     if (reports.length === 0) return
     let size = outbox.subscriptions.reduce((sum, { types }) => sum + (types?.size ?? 0), 0)
-    for (const report of reports) {
-      const { name } = report
-      const types = report.types.map(withShortDoubts)
+    for (const { name, types } of reports) {
       const subscription = outbox.find(name)
       if (!subscription) continue
       size -= subscription.types?.size ?? 0
@@ -105,16 +103,15 @@ export class TakenKeys {
   async reports(question: Question): Promise<KeyReport[]> {
     const readers = this.#withTypes((await this.#call.all(question)).answers)
     const fitting = readers.map((one) => ({ ...one, fit: this.#fitOf(one.types, one.hash) }))
-    const groups = groupBy(fitting, ({ name, role, fit, types }) => JSON.stringify([name, role, fit, types.doubts]))
+    const groups = groupBy(fitting, ({ name, role, fit }) => JSON.stringify([name, role, fit]))
     return [...groups]
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .flatMap(([, group]) => {
-        const [{ name, role, fit, types }] = group
-        const doubts = [...types.doubts]
-        if (doubts.length === 0 && !Object.values(fit ?? {}).some((keys) => keys?.count)) return []
+        const [{ name, role, fit }] = group
+        if (!Object.values(fit ?? {}).some((keys) => keys?.count)) return []
         const instances = group.flatMap((one) => one.instances).sort()
         const processes = group.reduce((sum, { count }) => sum + count, 0)
-        return { name, role, processes, instances: instances.slice(0, limits.touchedNamesMax), ...fit, doubts }
+        return { name, role, processes, instances: instances.slice(0, limits.touchedNamesMax), ...fit }
       })
   }
 
@@ -133,12 +130,8 @@ export class TakenKeys {
     const { store } = this.#parts.member
     if (hash === '' || !store.hasBlob(hash)) return undefined
     return cached(this.#fits, id + hash, () => {
-      const { ignored, unset, nanoseconds } = misfitsOf(roots, parseExact(decodeText(store.blob(hash) as Uint8Array)))
-      return {
-        ignored: keyList([...ignored.keys()]),
-        unset: keyList([...unset]),
-        nanoseconds: keyList([...nanoseconds]),
-      }
+      const { ignored, unset } = misfitsOf(roots, parseExact(decodeText(store.blob(hash) as Uint8Array)))
+      return { ignored: keyList([...ignored.keys()]), unset: keyList([...unset]) }
     })
   }
 
@@ -150,11 +143,6 @@ export class TakenKeys {
     return answer
   }
 }
-
-const withShortDoubts = ({ nodes, doubts }: ConfigType__Output): ConfigType__Output => ({
-  nodes,
-  doubts: doubts.slice(0, limits.reportedKeysMax).map(shortKey),
-})
 
 const hasShortKeys = (types: readonly ConfigType__Output[]): boolean =>
   types.every(({ nodes }) =>

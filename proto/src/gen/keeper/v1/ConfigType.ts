@@ -4,10 +4,8 @@ import type { TypeNode as _keeper_v1_TypeNode, TypeNode__Output as _keeper_v1_Ty
 
 export interface ConfigType {
   'nodes'?: (_keeper_v1_TypeNode)[];
-  'doubts'?: (string)[];
 }
 
 export interface ConfigType__Output {
   'nodes': (_keeper_v1_TypeNode__Output)[];
-  'doubts': (string)[];
 }

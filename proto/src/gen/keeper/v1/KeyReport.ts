@@ -9,8 +9,6 @@ export interface KeyReport {
   'instances'?: (string)[];
   'ignored'?: (_keeper_v1_KeyList | null);
   'unset'?: (_keeper_v1_KeyList | null);
-  'nanoseconds'?: (_keeper_v1_KeyList | null);
-  'doubts'?: (string)[];
 }
 
 export interface KeyReport__Output {
@@ -20,6 +18,4 @@ export interface KeyReport__Output {
   'instances': (string)[];
   'ignored': (_keeper_v1_KeyList__Output | null);
   'unset': (_keeper_v1_KeyList__Output | null);
-  'nanoseconds': (_keeper_v1_KeyList__Output | null);
-  'doubts': (string)[];
 }

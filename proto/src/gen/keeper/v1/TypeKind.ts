@@ -5,7 +5,6 @@ export const TypeKind = {
   TYPE_KIND_STRUCT: 'TYPE_KIND_STRUCT',
   TYPE_KIND_MAP: 'TYPE_KIND_MAP',
   TYPE_KIND_LIST: 'TYPE_KIND_LIST',
-  TYPE_KIND_NANOSECONDS: 'TYPE_KIND_NANOSECONDS',
 } as const;
 
 export type TypeKind =
@@ -17,7 +16,5 @@ export type TypeKind =
   | 2
   | 'TYPE_KIND_LIST'
   | 3
-  | 'TYPE_KIND_NANOSECONDS'
-  | 4
 
 export type TypeKind__Output = typeof TypeKind[keyof typeof TypeKind]
