@@ -4,7 +4,7 @@ import type { Parsed } from '../../compiler/formats/json.js'
 import { documentsRule, type Format, formats, parseConfig, parseUserConfig } from '../../compiler/formats/parse.js'
 import { mergeDocuments } from '../../compiler/spring/documents.js'
 import { isError } from '../../compiler/text/finding.js'
-import { hasBigInt, type Json } from '../../compiler/text/json.js'
+import { hasBigInt, isObject, type Json } from '../../compiler/text/json.js'
 import { decodeSource } from '../../compiler/text/text.js'
 
 export interface FileContent {
@@ -81,12 +81,16 @@ function isProperties(text: string): boolean {
 function asFile(extension: string, text: string): Content {
   const format = formats.get(extension) ?? 'json'
   const nested = parseBase(format, text)
-  if (nested.value !== undefined) return { kind: 'file', extension }
+  if (nested.value !== undefined && !(format === 'properties' && hasDottedKey(nested.value)))
+    return { kind: 'file', extension }
   // Properties whose keys cannot be nested by their dots, such as `a` beside `a.b`, are read with flat keys.
   const { value, issues } = format === 'properties' ? parseBase('properties-flat', text) : nested
   if (value !== undefined) return { kind: 'file', extension, isFlat: true }
   return { kind: 'unfit', reason: `no valid ${extension}: ${issues[0]?.message ?? 'it cannot be read'}` }
 }
+
+const hasDottedKey = (value: Json): boolean =>
+  isObject(value) && Object.entries(value).some(([key, part]) => key.includes('.') || hasDottedKey(part))
 
 /** As `parseConfig`, for a base file, which may have several documents. */
 function parseBase(format: Format, text: string): Parsed {

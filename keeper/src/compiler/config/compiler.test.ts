@@ -340,9 +340,9 @@ test('an overlay that no reader can match is warned of, and does not count', () 
 })
 
 test('a keyword that the schema language does not have is warned of', () => {
-  const output = compileTree(tree({ 'push/a.yaml': 'a: 1', 'push/a.schema.json': '{"requried": ["a"]}' }))
+  const output = compileTree(tree({ 'push/a.yaml': 'a: 1', 'push/a.schema.json': '{"owner": "ops"}' }))
   expect(output.ok).toBe(true)
   expect(output.diagnostics.map(formatDiagnostic)).toEqual([
-    'warning push/a.schema.json: strict mode: unknown keyword: "requried"',
+    'warning push/a.schema.json: strict mode: unknown keyword: "owner"',
   ])
 })

@@ -2,26 +2,24 @@ import { BRIDGE_CONFIG } from '../../model/bridge.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { LocatableText } from '../formats/locate.js'
 import { decodeFile, isTextFormat } from '../formats/parse.js'
-import { inDocument } from '../formats/yaml.js'
-import { ambiguousTextRule } from '../formats/yaml-ambiguities.js'
+import { displacedKeys } from '../formats/properties.js'
 import type { When } from '../overlays/combinations.js'
 import { listedOverlays } from '../overlays/overlay-list.js'
 import { byPrecedence, whenKey } from '../overlays/overlays.js'
 import { eachTemplate, placeholdersIn, type Ref } from '../refs/placeholders.js'
-import { typesOf, typeText } from '../schema/convert.js'
+import { typeText } from '../schema/convert.js'
 import { letterCaseIssues } from '../schema/letter-case.js'
 import type { ConfigSchema, SchemaResult } from '../schema/schema.js'
-import { schemasAt } from '../schema/walk.js'
 import { accessProblems } from '../source/access-checks.js'
 import { bridgeProblems } from '../source/bridge-file.js'
 import { type ConfigGroup, filesOf, type GroupFile, groupProblems } from '../source/group.js'
 import { keeperFolder } from '../source/naming.js'
 import { builtInSchema } from '../source/role-files.js'
-import { type Anchored, severityIn } from '../spring/documents.js'
+import { type Anchored, refusalIn } from '../spring/documents.js'
 import { type SpringFacts, springFindings, type WrittenFile } from '../spring/unread.js'
 import { anchorIn } from '../spring/value-tree.js'
-import { type Finding, inFile } from '../text/finding.js'
-import { isArray, isObject, type Json, at as valueAt } from '../text/json.js'
+import { type Finding, type Issue, inFile } from '../text/finding.js'
+import { isArray, isObject, type Json } from '../text/json.js'
 import { decodeSource } from '../text/text.js'
 import type { ConfigContext } from './context.js'
 import { type FileKind, type ParsedFile, readFile } from './read-file.js'
@@ -147,7 +145,8 @@ export class ConfigReader {
   #checkSpring(): SpringFacts | undefined {
     const [base, ...overlays] = this.#written
     if (!base || !this.base || this.group.name.startsWith(keeperFolder)) return undefined
-    const { spring, findings } = springFindings(base, overlays)
+    const envs = new Set(this.overlays.flatMap(({ when }) => when.env ?? []))
+    const { spring, findings } = springFindings(base, overlays, envs)
     this.findings.push(...findings)
     return spring
   }
@@ -160,7 +159,11 @@ export class ConfigReader {
     if (this.group.overlayLists.length > 0) this.#reportDuplicates(all.filter(({ file }) => file !== this.base?.file))
     return all.flatMap((overlay): ReadOverlay[] => {
       const when = within(overlay.when, this.#context.labels)
-      return when ? [{ ...overlay, value: this.#typed(overlay, overlay.at), when }] : []
+      if (!when) return []
+      const value = this.#typed(overlay, overlay.at)
+      if (overlay.format === 'properties' && this.base?.format === 'properties' && overlay.file !== this.base.file)
+        this.#reportIn(overlay, overlay.at, displacedKeys(this.base.value, value))
+      return [{ ...overlay, value, when }]
     })
   }
 
@@ -168,42 +171,32 @@ export class ConfigReader {
   #read({ file, format }: GroupFile, kind: FileKind): ParsedFile {
     this.#context.onProgress(file.path)
     const parsed = readFile({ file, format }, kind, this.schema?.source)
-    const { value = null, documents, issues } = parsed
-    // Drop the parser's warnings about whether a value is meant as text where the schema expects a string.
-    const open = issues.filter(({ rule, pointer = '' }) => {
-      if (rule !== ambiguousTextRule) return true
-      const place = documents && inDocument(pointer)
-      return !this.#isText(kind, documents?.[place?.index ?? 0] ?? value, place?.pointer ?? pointer)
-    })
-    this.findings.push(...inFile(file.path, open))
+    this.findings.push(...inFile(file.path, parsed.issues))
     return parsed
-  }
-
-  /** Whether the schema expects a string at `pointer` in a file. */
-  #isText(kind: FileKind, value: Json, pointer: string): boolean {
-    const patch = kind === 'overlays' ? /^\/\d+\/set/.exec(pointer)?.[0] : ''
-    // Outside `set`, a list of overlays has only labels, which are strings.
-    if (patch === undefined) return true
-    const schemas = schemasAt(this.schema?.source ?? {}, valueAt(value, patch) ?? null, pointer.slice(patch.length))
-    return schemas.flatMap(typesOf).includes('string')
   }
 
   /** Returns a file's value. For a format that has only strings, it converts them to the schema's types. */
   #typed({ file, value, format, anchorOf }: ReadFile, at: string): Json {
     if (!this.schema) return value
-    const issues = letterCaseIssues(this.schema.source, value, at).map(({ pointer = at, ...issue }) => {
-      return { ...issue, pointer, anchor: anchorOf(pointer.slice(at.length)) }
+    const typed = isTextFormat(format) ? typeText(this.schema.source, value, format) : { value, issues: [] }
+    this.#reportIn({ file, anchorOf }, at, [...letterCaseIssues(this.schema.source, value), ...typed.issues])
+    return typed.value
+  }
+
+  /** Records issues whose pointers begin at a file's value. `at` is the pointer of that value in the file. */
+  #reportIn({ file, anchorOf }: Pick<ReadFile, 'file' | 'anchorOf'>, at: string, issues: readonly Issue[]): void {
+    const placed = issues.map(({ pointer = '', ...issue }) => {
+      return { ...issue, pointer: at + pointer, anchor: anchorOf(pointer) }
     })
-    this.findings.push(...inFile(file.path, issues))
-    return isTextFormat(format) ? typeText(this.schema.source, value) : value
+    this.findings.push(...inFile(file.path, placed))
   }
 
   /** Checks an overlay's environment and top-level type. Reports an error and returns false if one is wrong. */
   #fits(overlay: ReadOverlay): boolean {
     const { file, at, when, value } = overlay
     const { environments } = this.#context.settings
-    const report = (rule: string, message: string, pointer?: string, severity: Finding['severity'] = 'error') => {
-      this.findings.push({ severity, rule, file: file.path, message, ...(pointer !== undefined && { pointer }) })
+    const report = (rule: string, message: string, pointer?: string, asIssue = (issue: Issue): Issue => issue) => {
+      this.findings.push(...inFile(file.path, [asIssue({ rule, message, ...(pointer !== undefined && { pointer }) })]))
       return false
     }
     if (!this.#isKnownEnvironment(when))
@@ -211,7 +204,7 @@ export class ConfigReader {
         'overlay/environment',
         `env=${when.env} is not one of the environments in the settings: ${environments.join(', ')}`,
         at === '' ? undefined : at,
-        file === this.base?.file ? severityIn(overlay.format) : 'error',
+        (issue) => (file === this.base?.file ? refusalIn(overlay.format, issue) : issue),
       )
     if (this.base && (this.base.format === 'text') !== (overlay.format === 'text'))
       return report('overlay/type', 'the overlay and its base must both have the format text, or neither', at)

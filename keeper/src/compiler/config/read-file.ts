@@ -2,14 +2,14 @@
 
 import { exactJson, parseExact } from '@keeper/proto/wire'
 import { decodeText, encodeText } from '../../base/codec.js'
-import { limits } from '../../base/limits.js'
 import type { Parsed } from '../formats/json.js'
-import { decodeFile, oneDocument } from '../formats/parse.js'
+import { decodeFile, firstOfEachKind, oneDocument } from '../formats/parse.js'
 import { documentPointer } from '../formats/yaml.js'
 import { checkOverlayList } from '../overlays/overlay-list.js'
 import { checkBase, checkOverlay } from '../overlays/overlays.js'
 import { eachTemplate, placeholderProblems } from '../refs/placeholders.js'
 import { withIndexedLists } from '../schema/indexed-lists.js'
+import { withLiteralsDecided } from '../schema/literals.js'
 import type { GroupFile } from '../source/group.js'
 import { keeperFolder } from '../source/naming.js'
 import { rolesFolder } from '../source/role-files.js'
@@ -33,15 +33,16 @@ const checks: Readonly<Record<FileKind, (value: Json) => Issue[]>> = {
   overlays: checkOverlayList,
 }
 
-/** `schema` says which keys such as `hosts[0]` make a list. */
+/** `schema` says which keys such as `hosts[0]` make a list, and what YAML's `off` or `0640` is. */
 export function readFile({ file, format }: GroupFile, kind: FileKind, schema?: Json): ParsedFile {
   const folder = [rolesFolder, keeperFolder].find((one) => file.path.startsWith(one))
-  const parsed = parseOnce(file.bytes, `${kind} ${format} ${folder}`, () => parseBytes({ file, format }, kind))
+  const written = parseOnce(file.bytes, `${kind} ${format} ${folder}`, () => parseBytes({ file, format }, kind))
+  const parsed = withLiteralsDecided(written, schema, kind === 'overlays')
   const { documents } = parsed
   if (!documents || kind === 'overlays') return withIndexedLists(parsed, format, schema)
   const merged = mergeDocuments(documents, { format, kind, schema })
   if (merged.issues.some(isError)) return { issues: merged.issues.filter(isError) }
-  const issues = [...parsed.issues, ...merged.issues.slice(0, limits.warningsPerFileMax)]
+  const issues = [...parsed.issues, ...firstOfEachKind(merged.issues)]
   return { ...merged, value: inOrder(merged.value), documents, counting: merged.documents, issues }
 }
 
@@ -71,17 +72,18 @@ const cachedBytesMax = 256 * 1024
  */
 const parsedFiles = new WeakMap<
   Uint8Array,
-  { readonly kind: string; readonly json: Uint8Array; readonly issues: readonly Issue[] }
+  { readonly kind: string; readonly json: Uint8Array; readonly rest: Omit<Parsed, 'value'> }
 >()
 
 /** Calls `parse`, or returns the cached result. Calls with the same `bytes` and `kind` must parse alike. */
 function parseOnce(bytes: Uint8Array, kind: string, parse: () => Parsed): Parsed {
   const known = parsedFiles.get(bytes)
-  if (known?.kind === kind) return { value: parseExact(decodeText(known.json)), issues: known.issues }
+  if (known?.kind === kind) return { ...known.rest, value: parseExact(decodeText(known.json)) }
   const parsed = parse()
-  if (parsed.value === undefined || parsed.documents || bytes.length > cachedBytesMax) return parsed
-  const json = encodeText(exactJson(parsed.value))
+  const { value, ...rest } = parsed
+  if (value === undefined || parsed.documents || bytes.length > cachedBytesMax) return parsed
+  const json = encodeText(exactJson(value))
   // YAML aliases can make a value much larger than its file.
-  if (json.length <= bytes.length * 2) parsedFiles.set(bytes, { kind, json, issues: parsed.issues })
+  if (json.length <= bytes.length * 2) parsedFiles.set(bytes, { kind, json, rest })
   return parsed
 }

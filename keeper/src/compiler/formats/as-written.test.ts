@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { diagnosticsOf, valueOfFiles } from '../testing/effective.js'
+import { baseValueOf, compiledAsStored, diagnosticsOf, valueOfFiles } from '../testing/effective.js'
 
 test.each([
   ['07:32:00.123456', '07:32:00.123456'],
@@ -13,11 +13,11 @@ test.each([
 })
 
 test.each([
-  ['<<: {a: [1]}\n<<: {a: [2]}', [expect.stringMatching(/^warning .*:2:1 \/a: two <</)]],
+  ['<<: {a: [1]}\n<<: {a: [2]}', [expect.stringMatching(/^error .*:2:1 \/a: two <</)]],
   ['<<: {a: [1]}\n<<: {a: [1]}', []],
   ['<<: [{a: [1]}, {a: [2]}]\n<<: {}', []],
   ['<<: {a: 2}\n<<: {a: 3}\na: [1]', []],
-])('%j gets a warning only if the winner is in doubt', (text, warnings) => {
-  expect(diagnosticsOf({ 'push/a.yaml': text })).toEqual(warnings)
-  expect(valueOfFiles({ 'push/a.yaml': text })).toEqual({ a: [1] })
+])('%j is refused only if the winner is in doubt', (text, errors) => {
+  expect(diagnosticsOf({ 'push/a.yaml': text })).toEqual(errors)
+  expect(baseValueOf(compiledAsStored({ 'push/a.yaml': text }))).toEqual({ a: [1] })
 })

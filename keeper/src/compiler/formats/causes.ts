@@ -16,6 +16,9 @@ export function conflictAt(text: string, offset: number): Issue | undefined {
   return outerMarker.test(text) ? { rule: 'text/merge-conflict', offset, message: conflictMessage } : undefined
 }
 
+/** True for an item of a list that is probably several. The end of a sentence shows that it is prose. */
+export const hasWideComma = (item: string): boolean => /[，、]/.test(item) && !/[。！？]/.test(item)
+
 /** Each row has the formats, a pattern for the failing line, and the likely cause. The first match is reported. */
 const causes: readonly (readonly [formats: RegExp, line: RegExp, cause: string])[] = [
   [/./, /^[^"']*[\u00a0\u2007\u202f\u3000]|":\u00a0/, 'the line has a no-break or wide space: write a plain space'],

@@ -59,9 +59,19 @@ function settingsOf(text: string, tree: TextTree): Setting[] {
     settings.push(setting)
     if (!next) continue
     if (isAboveIndented(line, next))
-      tree.warn('conf/indent', next.offset, `indentation makes no block here: indent all keys alike, or ${asText}`)
+      tree.doubt(
+        'reading',
+        'conf/indent',
+        next.offset,
+        `indentation makes no block here: indent all keys alike, or ${asText}`,
+      )
     else if (section.length === 0 && isHost(line) && !isHost(next) && index < lastHost)
-      tree.warn('conf/indent', offset, `Host begins a block only if keys are indented: indent them, or ${asText}`)
+      tree.doubt(
+        'reading',
+        'conf/indent',
+        offset,
+        `Host begins a block only if keys are indented: indent them, or ${asText}`,
+      )
   }
   return settings
 }
@@ -82,9 +92,8 @@ function settingOf(line: Line, section: readonly string[], tree: TextTree): Sett
     const [written, valueAt] = [content.slice(start.length), offset + start.length]
     const quoted = quotedValue(written)
     const value = quoted?.value ?? uncommented(written)
-    const beforeComment = content.slice(0, start.length + value.length).trimEnd()
-    const doubt = quoted === undefined ? doubtOf(key, value, content.slice(beforeComment.length)) : undefined
-    if (doubt) tree.warn('conf/value', offset, doubt)
+    const doubt = quoted === undefined ? doubtOf(key, value) : undefined
+    if (doubt) tree.doubt('reading', 'conf/value', offset, doubt)
     const end = valueAt + (quoted?.length ?? value.length)
     return { path: [...section, key], value, span: { key: offset, value: valueAt, end } }
   }
@@ -99,14 +108,11 @@ function uncommented(value: string): string {
   return start < 0 ? value : value.slice(0, start).trimEnd()
 }
 
-/** Warns of what some programs read otherwise. `comment` has the white space before it. */
-function doubtOf(key: string, value: string, comment: string): string | undefined {
-  // After a tab or several spaces, it can only be meant as a comment.
-  if (/^ ?#/.test(comment))
-    return 'the # begins a comment here, but not in every program: put two spaces before it, or quote the value'
+/** Says what some programs read otherwise. */
+function doubtOf(key: string, value: string): string | undefined {
   const [, mark] = /\s([#;])/.exec(masked(value)) ?? []
   if (mark)
-    return `the ${mark} is part of the value here, but not in every program: begin a comment with two spaces, # and a space, or quote the value`
+    return `the ${mark} is part of the value here, but not in every program: begin a comment with # and a space, or quote the value`
   if (/\s\\$/.test(value)) return `the \\ is part of the value, and continues no line: join the lines, or ${asText}`
   return key.endsWith(':')
     ? 'the colon is part of the key: write key value, or give the file the format ini'

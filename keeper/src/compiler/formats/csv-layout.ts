@@ -1,6 +1,6 @@
 /** Finds the separator of a CSV file, and a title above its header, from the first rows. */
 
-import { type Issue, warning } from '../text/finding.js'
+import { doubt, type Issue } from '../text/finding.js'
 import { type Cell, CsvScanner, isEmpty } from './csv-scanner.js'
 
 export interface CsvLayout {
@@ -33,13 +33,13 @@ export function layoutOf(text: string): CsvLayout {
   const [best, next] = samples.toSorted((a, b) => splits(b) - splits(a) || b.width - a.width) as [Sample, Sample?]
   if (named === undefined && isOneColumn(best, samples[0] as Sample)) {
     const message = `read as one column, because only the header has ${JSON.stringify(best.separator)}: if that is meant, write a first line sep=,`
-    return { separator: ',', start: 0, issues: [warning('csv/separator', 0, message)] }
+    return { separator: ',', start: 0, issues: [doubt('reading', { rule: 'csv/separator', offset: 0, message })] }
   }
   const issues = titleIssues(text, best, splits(best) ? [best] : samples)
   if (next && splits(next)) {
     const [taken, other] = [best, next].map(({ separator }) => JSON.stringify(separator))
     const message = `read as separated by ${taken}, but ${other} fits too: name the separator in a first line, as sep=;`
-    issues.push(warning('csv/separator', 0, message))
+    issues.push(doubt('reading', { rule: 'csv/separator', offset: 0, message }))
   }
   return { separator: best.separator, start: line.length, issues }
 }
@@ -71,14 +71,20 @@ function titleIssues(text: string, best: Sample, samples: readonly Sample[]): Is
   const table = samples.map(tableBelowTitle).find((rows) => rows !== undefined)
   if (!table) {
     const message = 'this row names the columns, but stands apart like a title: delete the title or the empty row'
-    return isSeparated ? [warning('csv/title', first.offset, message)] : []
+    return isSeparated ? [doubt('slip', { rule: 'csv/title', offset: first.offset, message })] : []
   }
   const [header = []] = table
   const names = header.map((cell) => cell.text).join(', ')
   const message = `a title above the header (${names})? The first row must name every column: delete the rows above it`
   if (!best.isTable || best.width > 1) return [{ rule: 'csv/title', offset: first.offset, message }]
   // The file is also a valid one-column list whose cells contain semicolons.
-  return [warning('csv/title', first.offset, `${message}. For one column, write a first line sep=,`)]
+  return [
+    doubt('slip', {
+      rule: 'csv/title',
+      offset: first.offset,
+      message: `${message}. For one column, write a first line sep=,`,
+    }),
+  ]
 }
 
 /** Returns the rows from the real header on, if a later row looks like the header; otherwise undefined. */

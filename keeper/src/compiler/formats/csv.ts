@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.js'
-import { type Issue, isError, type OnPlace, tooManyValues, warning } from '../text/finding.js'
+import { doubt, type Issue, isError, type OnPlace, tooManyValues } from '../text/finding.js'
 import { child, type Json, keyProblem, shown } from '../text/json.js'
 import { conflictAt } from './causes.js'
 import { layoutOf } from './csv-layout.js'
@@ -52,7 +52,13 @@ function headerProblems(header: readonly Cell[]): Issue[] {
     if (seen.has(text)) return [{ rule: 'csv/header', offset, message: `duplicate column ${shown(text)}` }]
     seen.add(text)
     if (text === text.trim()) return []
-    return [warning('csv/header', offset, `the column is named ${shown(text)}: spaces around a cell are part of it`)]
+    return [
+      doubt('reading', {
+        rule: 'csv/header',
+        offset,
+        message: `the column is named ${shown(text)}: delete the spaces around the cells`,
+      }),
+    ]
   })
 }
 
@@ -68,7 +74,11 @@ function rowProblem(names: readonly string[], width: number, row: readonly Cell[
   if (stray)
     return { rule: 'csv/header', offset: stray.offset, message: `${shown(stray.text)} is in a column without a name` }
   if (names.length > 1 && names.every((name, at) => row[at]?.text === name))
-    return warning('csv/header', offset, 'this row repeats the header, and is read as values')
+    return doubt('slip', {
+      rule: 'csv/header',
+      offset,
+      message: 'this row repeats the header, and is read as values: delete it',
+    })
   return undefined
 }
 

@@ -8,6 +8,8 @@ const restOfLine = /[ \t]*(?:#[^\r\n]*)?(?:[\r\n]|$)/y
 const wholeLine = /[^\r\n]*[\r\n]?/y
 const indent = /[ \t]*/y
 const comment = /[ \t]#/
+const pathAdvice = 'in double quotes \\n, \\r, \\t and \\\\ are escapes: put a Windows path in single quotes'
+const backtickAdvice = 'only some readers take backticks for quotes, and a shell runs the text: write single quotes'
 const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
 
 /**
@@ -45,10 +47,13 @@ function readBare(text: string, key: string, keyAt: number, valueAt: number, tre
   const next = nextLine(text, valueAt)
   const line = text.slice(valueAt, next)
   const end = line.startsWith('#') ? 0 : line.search(comment)
-  if (text[valueAt - 1] === '=' && /^#\S/.test(line))
-    tree.warn('env/comment', valueAt, 'the value is empty, because # begins a comment: quote a text that begins with #')
   const written = (end < 0 ? line : line.slice(0, end)).trimEnd()
-  tree.put([key], written.trimStart(), { key: keyAt, value: valueAt, end: valueAt + written.length })
+  // Node's readers begin a comment at every #, and shells only after a space.
+  const isUnclear = end === 0 && (text[valueAt - 1] === '=' || /^#\S/.test(line))
+  const misread = isUnclear
+    ? `only some readers begin a comment at this #: write ${key}='…' with the value in quotes, or spaces around the #`
+    : undefined
+  tree.put([key], written.trimStart(), { key: keyAt, value: valueAt, end: valueAt + written.length }, misread)
   return next
 }
 
@@ -63,15 +68,11 @@ function readQuoted(text: string, key: string, keyAt: number, open: number, tree
   // If the assignment itself ends with CRLF, the value's CRLFs come from the editor, so they become line feeds.
   const content = text[nextLine(text, close) - 1] === '\n' ? written : written.replaceAll('\r\n', '\n')
   const value = isDouble ? content.replace(/\\([nrt"\\$`])/g, (_, char: string) => escapes[char] ?? char) : content
-  if (isDouble && /^(?:[A-Za-z]:\\|\\\\)\w/.test(content) && value !== content)
-    tree.warn(
-      'env/escape',
-      open,
-      'in double quotes \\n, \\r, \\t and \\\\ are escapes: put a Windows path in single quotes',
-    )
+  const isPath = /^(?:[A-Za-z]:\\|\\\\)\w/.test(content) && value !== content
+  const misread = isPath ? pathAdvice : text[open] === '`' ? backtickAdvice : undefined
   if (matchAt(restOfLine, text, close + 1) === undefined)
     tree.error('env/syntax', close + 1, 'expected the end of the line after the closing quote')
-  else tree.put([key], value, { key: keyAt, value: open, end: close + 1 })
+  else tree.put([key], value, { key: keyAt, value: open, end: close + 1 }, misread)
   return nextLine(text, close)
 }
 

@@ -11,7 +11,6 @@ const value = (path: string, text: string, schema?: object, settings?: string) =
   return effective(compiled(files), name, 'cluster=push role=a')
 }
 
-const flat = '; to keep the dots in the keys, list the config under flatProperties in _keeper/settings.yaml'
 const integer = { type: 'integer' }
 
 describe('JSON with comments', () => {
@@ -57,13 +56,25 @@ describe('.properties', () => {
     expect(diagnosticsOf(files)).toEqual(['error push/a.properties:2:12 /redis/db: expected integer, got "three"'])
   })
 
-  test('tells a key twice, a value that is a group, and a key that reaches too far, all at once', () => {
-    expect(diagnosticsOf({ 'push/a.properties': 'a.b=1\na=2\na.b=3\nc=1\nc.d=2\n__proto__.x=1\n.y=1\n' })).toEqual([
-      `error push/a.properties:2:1 /a: a is a group already${flat}`,
-      'error push/a.properties:3:1 /a/b: duplicate key "a.b"',
-      `error push/a.properties:5:1 /c: c has a value already and cannot be a group, too${flat}`,
-      'error push/a.properties:6:1 /__proto__: the key "__proto__" is not allowed',
-      `error push/a.properties:7:1: no key: ".y" has an empty part${flat}`,
+  test('keeps the dots of a key that cannot nest, in any order of the lines', () => {
+    const lines = ['log.out=A', 'log.out.layout=B', 'log.out.layout.pattern=C', 'log.level=D', '.level=E']
+    const wanted = { log: { out: 'A', 'out.layout': 'B', 'out.layout.pattern': 'C', level: 'D' }, '.level': 'E' }
+    for (const some of [lines, lines.toReversed()]) expect(value('push/a.properties', some.join('\n'))).toEqual(wanted)
+  })
+
+  test.each([
+    ['out=A\nout.layout=B', 'out.layout=C'],
+    ['out.layout=B', 'out=A'],
+  ])('refuses an overlay that would remove a key of %j', (base, overlay) => {
+    expect(diagnosticsOf({ 'push/a.properties': base, 'push/a@zone=bj.properties': overlay })).toEqual([
+      expect.stringMatching(/^error push\/a@zone=bj.properties:1:1 \/out: .*flatProperties/),
+    ])
+  })
+
+  test('tells a key that reaches too far, and a line without a key, all at once', () => {
+    expect(diagnosticsOf({ 'push/a.properties': '__proto__.x=1\n=1\n' })).toEqual([
+      'error push/a.properties:1:1 /__proto__: the key "__proto__" is not allowed',
+      'error push/a.properties:2:1: the line has no key: write key=value',
     ])
   })
 })
@@ -78,7 +89,7 @@ describe('.env', () => {
       'and \\"one\\" more"  # behind',
       'D=plain#text',
       'E=',
-      '  F = `back "tick"`',
+      `  F = 'with "quotes"'`,
       `G=$\{HOME}/x`,
     ].join('\r\n')
     expect(value('push/a.env', text)).toEqual({
@@ -87,7 +98,7 @@ describe('.env', () => {
       C: 'two\nlines\nand "one" more',
       D: 'plain#text',
       E: '',
-      F: 'back "tick"',
+      F: 'with "quotes"',
       G: `$\{HOME}/x`,
     })
   })
@@ -108,7 +119,6 @@ describe('.env', () => {
     expect(diagnosticsOf({ 'push/a.env': 'A=1\n  what is this\nB="x" y\nA=2\nC="open\nD=1' })).toEqual([
       'error push/a.env:2:3: expected KEY=value, with letters, digits, _, - and . in the key',
       'error push/a.env:3:6: expected the end of the line after the closing quote',
-      'error push/a.env:4:1 /A: duplicate key "A"',
       'error push/a.env:5:3: unfinished value: the closing " is missing',
     ])
   })
@@ -136,7 +146,6 @@ describe('INI', () => {
         'error push/a.ini:1:1: expected [section] or [section.part]',
         'error push/a.ini:2:1: expected key = value, or [section]',
         'error push/a.ini:3:1: expected [section] or [section.part]',
-        'error push/a.ini:6:1 /a/k: duplicate key "a.k"',
         'error push/a.ini:7:1: expected key = value, or [section]',
       ].map((message) => `${message}; if that is right for its program, give the file the format text`),
     )

@@ -1,8 +1,8 @@
-import { isError, type OnPlace, warning } from '../text/finding.js'
+import { doubt, isError, type OnPlace } from '../text/finding.js'
 import { withLineFeeds } from '../text/text.js'
 import type { Parsed } from './json.js'
 import { closingQuote } from './quotes.js'
-import { TextTree } from './text-tree.js'
+import { duplicateRule, TextTree } from './text-tree.js'
 
 /** A `;` or `#` after white space begins a comment, unless it is quoted. */
 const comment = /[ \t][;#].*$/s
@@ -10,7 +10,7 @@ const onlyComment = /^[ \t]*(?:[;#].*)?$/
 const keyOrSection = /^(?:[\w.-]+(?:\[\])?[ \t]*(?:=(?!=)|: )|\[[\w. -]+\]$)/
 
 /** The errors for lines that some programs accept, as systemd does a repeated key and MySQL a key alone. */
-const mayBeDialect: ReadonlySet<string> = new Set(['ini/syntax', 'ini/indent', 'text/duplicate-key'])
+const mayBeDialect: ReadonlySet<string> = new Set(['ini/syntax', 'ini/indent', duplicateRule])
 const AS_TEXT = '; if that is right for its program, give the file the format text'
 
 /** A line without the white space around it. */
@@ -34,16 +34,19 @@ export function parseIni(text: string, onPlace?: OnPlace): Parsed {
     .filter(hasContent)
     .map((line): Entry => [line])
   // `entries` is Python's reading, and `lines` is Git's. Git's is used only if it alone has no errors (`areKeys`).
-  if (read(lines).issues.some(isError)) return read(entries, onPlace)
-  const areKeys = read(entries).issues.some(isError)
+  if (isFaulty(read(lines))) return read(entries, onPlace)
+  const areKeys = isFaulty(read(entries))
   const parsed = read(areKeys ? lines : entries, onPlace)
   const indented = (areKeys ? entries : entries.filter(mayBeTwoKeys)).map(secondLine).find(Boolean)
   if (!indented) return parsed
   const message = areKeys
     ? 'indented lines are read as keys and sections here, but Python continues the value above: indent all keys alike'
-    : 'this indented line continues the value above it: if it is a key, indent it like the others'
-  return { ...parsed, issues: [warning('ini/indent', indented.offset, message), ...parsed.issues] }
+    : `this indented line continues the value above it: if it is a key, indent it like the others${AS_TEXT}`
+  const issue = doubt('reading', { rule: 'ini/indent', offset: indented.offset, message })
+  return { ...parsed, issues: [issue, ...parsed.issues] }
 }
+
+const isFaulty = ({ issues }: Parsed): boolean => issues.some((one) => isError(one) || one.rule === duplicateRule)
 
 /** A header, or a key's line, followed by the lines that continue it. */
 type Entry = [Line, ...Line[]]
@@ -52,9 +55,13 @@ const hasContent = ({ content }: Line): boolean => content !== ''
 
 const secondLine = (entry: Entry): Line | undefined => entry.slice(1).find(hasContent)
 
-/** True if an entry's indented second line may be meant as a key. A comma or backslash before it rules that out. */
+/**
+ * True if an entry's indented second line may be meant as a key. A comma or backslash before it rules that out, and so
+ * does a variable in capitals below an empty key in lower case, as in tox's `setenv`.
+ */
 function mayBeTwoKeys(entry: Entry): boolean {
   const next = secondLine(entry)?.content ?? ''
+  if (/^[a-z_]+\s*=$/.test(entry[0].content) && /^[A-Z][A-Z\d_]*\s*=/.test(next)) return false
   return !/[,\\]$/.test(entry[0].content) && (keyOrSection.test(next) || /^[\p{L}\w. -]+=(?!=)/u.test(next))
 }
 
@@ -118,21 +125,34 @@ function member({ content, offset }: Line, more: readonly Line[], section: reado
   }
   const rest = content.slice(separator + 1)
   const valueAt = offset + separator + 1 + (rest.length - rest.trimStart().length)
-  const { value, length } = continued(rest.trim(), valueAt, more, tree) ?? quotedValue(rest.trim()) ?? bare(rest.trim())
+  const { value, length, misread } =
+    continued(rest.trim(), valueAt, more, tree) ?? quotedValue(rest.trim()) ?? bare(rest.trim())
   const span = { key: offset, value: valueAt, end: valueAt + length }
-  if (name.endsWith('[]')) tree.push([...section, name.slice(0, -2).trim()], value, span)
-  else tree.put([...section, name], value, span)
+  if (name.endsWith('[]')) tree.push([...section, name.slice(0, -2).trim()], value, span, misread)
+  else tree.put([...section, name], value, span, misread)
 }
 
 /** A value, and the number of characters that it takes in the file. */
 interface WrittenValue {
   readonly value: string
   readonly length: number
+  /** Why usual readers disagree on the value. */
+  readonly misread?: string | undefined
 }
 
 function bare(text: string): WrittenValue {
   const value = uncommented(text)
-  return { value, length: value.length }
+  return { value, length: value.length, misread: misreadOf(value, text.slice(value.length)) }
+}
+
+/** `after` is the comment that Keeper cuts off, with the white space before it. */
+function misreadOf(value: string, after: string): string | undefined {
+  if (/^(?:`|""")/.test(value)) return 'only some readers take backticks and triple quotes for quotes: write key = "…"'
+  // After several spaces or a tab, or before a space, the sign can only be meant as a comment.
+  const isUnclear = /^ ?[;#][!-~]/.test(after)
+  return isUnclear
+    ? 'only some readers begin a comment at this # or ;: write key = "…" with the value in quotes, or spaces around the sign'
+    : undefined
 }
 
 /** Joins the lines of a multi-line value. Returns undefined if the value has only one line. */
@@ -148,7 +168,7 @@ function continued(start: string, valueAt: number, more: readonly Line[], tree: 
   }
   const last = more.findLast(hasContent) ?? next
   const value = [first, ...more.map(({ content }) => uncommented(content))].join('\n').trimEnd()
-  return { value, length: last.offset + uncommented(last.content).length - valueAt }
+  return { value, length: last.offset + uncommented(last.content).length - valueAt, misread: bare(start).misread }
 }
 
 /** Strips a comment. A leading `#` without a space, as in `#fff` or `#channel`, is part of the value. */

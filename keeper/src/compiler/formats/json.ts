@@ -1,14 +1,18 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { JSONVisitor } from 'jsonc-parser'
 import { limits } from '../../base/limits.js'
 import type { Issue, OnPlace } from '../text/finding.js'
 import { child, int64Of, type Json, keyProblem, numberProblem } from '../text/json.js'
 import { jsonc } from '../text/libraries.js'
+import type { Literal } from './yaml-ambiguities.js'
 
 /** The result of a parser: a value, unless there is an error, and all issues. */
 export interface Parsed {
   readonly value?: Json
   /** All documents of a YAML or .properties file that has several. `value` is the first. */
   readonly documents?: readonly Json[]
+  /** The scalars of a YAML file that a schema may give another type. */
+  readonly literals?: readonly Literal[]
   readonly issues: readonly Issue[]
 }
 
@@ -19,7 +23,7 @@ export interface Parsed {
 export type OnLiteral = (literal: string, value: number | boolean | string) => Json
 
 /**
- * Parses JSON (RFC 8259) strictly. Duplicate keys, prototype keys, nesting beyond limits.nestingDepthMax and numbers
+ * Parses JSON (RFC 8259) strictly. A key with two values, prototype keys, nesting beyond limits.nestingDepthMax and numbers
  * that JavaScript would alter, other than 64-bit integers, are errors. Calls `onPlace` with the offsets of each key and value.
  */
 export const parseJson = (text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed =>
@@ -57,6 +61,8 @@ class JsonBuilder {
   readonly #hasComments: boolean
   readonly #issues: Issue[] = []
   readonly #open: Container[] = []
+  /** Each key that stands twice. Its values are compared at the end, when containers are complete. */
+  readonly #repeats: { readonly values: readonly [Json | undefined, Json]; readonly issue: Issue }[] = []
   #root: Json | undefined
   #next: Next = 'value'
   #key = ''
@@ -94,6 +100,7 @@ class JsonBuilder {
       if (!(thrown instanceof Stop)) throw thrown
       this.#issues.push(thrown.issue)
     }
+    for (const { values, issue } of this.#repeats) if (!isDeepStrictEqual(...values)) this.#issues.push(issue)
     return this.#issues.length === 0 ? { value: this.#root as Json, issues: [] } : { issues: this.#issues }
   }
 
@@ -112,8 +119,18 @@ class JsonBuilder {
     this.#onPlace?.(this.#pointer(), parent && !Array.isArray(parent) ? this.#keyOffset : offset, offset)
     if (!parent) this.#root = value
     else if (Array.isArray(parent)) parent.push(value)
-    else if (!keyProblem(this.#key)) parent[this.#key] = value
+    else if (!keyProblem(this.#key)) this.#set(parent, value)
     this.#next = 'separator'
+  }
+
+  #set(object: Record<string, Json>, value: Json): void {
+    const key = this.#key
+    if (Object.hasOwn(object, key)) {
+      const place = { offset: this.#keyOffset, pointer: this.#pointer() }
+      const issue = { rule: 'json/duplicate-key', ...place, message: `duplicate key ${JSON.stringify(key)}` }
+      this.#repeats.push({ values: [object[key], value], issue })
+    }
+    object[key] = value
   }
 
   #begin(value: Container['value'], offset: number): void {
@@ -138,8 +155,6 @@ class JsonBuilder {
     this.#next = 'colon'
     const refused = keyProblem(key)
     if (refused) this.#report('value/unsafe-key', offset, refused)
-    else if (Object.hasOwn((this.#open.at(-1) as Container).value, key))
-      this.#report('json/duplicate-key', offset, `duplicate key ${JSON.stringify(key)}`)
   }
 
   #number(value: number, offset: number, length: number): Json {

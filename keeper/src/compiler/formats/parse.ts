@@ -102,11 +102,14 @@ export function parseUserConfig(format: Format, text: string, onLiteral?: OnLite
   const parsed = parsers[format](text, undefined, onLiteral)
   if (format === 'text') return parsed
   const { value, issues } = parsed
-  if (isObject(value) || isArray(value))
-    return withCauses(format, text, { ...parsed, issues: issues.slice(0, limits.warningsPerFileMax) })
+  if (isObject(value) || isArray(value)) return withCauses(format, text, { ...parsed, issues: firstOfEachKind(issues) })
   const topLevel = { rule: 'value/top-level', pointer: '', message: 'expected an object or an array at the top' }
   return withCauses(format, text, { issues: value === undefined ? issues.filter(isError) : [topLevel] })
 }
+
+/** Limits the issues of a file. Each kind of doubt has its own limit, because the tree may settle one kind only. */
+export const firstOfEachKind = (issues: readonly Issue[]): Issue[] =>
+  [...Map.groupBy(issues, ({ doubt }) => doubt).values()].flatMap((some) => some.slice(0, limits.warningsPerFileMax))
 
 /** As `parseUserConfig`, for a file without profiles and without 64-bit integers, such as Keeper's own files. */
 export function parseConfig(format: Format, text: string, onLiteral?: OnLiteral): Parsed {

@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest'
-import { compiled, diagnosticsOf, effective, valueOfFiles } from '../testing/effective.js'
+import {
+  baseValueOf,
+  compiled,
+  compiledAsStored,
+  diagnosticsOf,
+  effective,
+  valueOfFiles,
+} from '../testing/effective.js'
 import { parseUserConfig } from './parse.js'
 import { rewritesOf } from './rewrites.js'
 
@@ -44,10 +51,10 @@ test('in a file that is not Spring’s, the separator is a comment', () => {
   expect(diagnosticsOf(files)).toEqual([])
 })
 
-test('a key in two documents makes the line a separator, and gets a warning in a file that is not Spring’s', () => {
+test('a key in two documents makes the line a separator, and is an error in a file that is not Spring’s', () => {
   const files = file('max-size=1', 'maxSize=2')
-  expect(valueOfFiles(files)).toEqual({ 'max-size': '2' })
-  expect(diagnosticsOf(files)).toEqual([expect.stringMatching(/^warning .*:3:1: .*replaces an earlier value/)])
+  expect(baseValueOf(compiledAsStored(files))).toEqual({ 'max-size': '2' })
+  expect(diagnosticsOf(files)).toEqual([expect.stringMatching(/^error .*:3:1: .*replaces an earlier value/)])
 })
 
 test('a profile replaces a whole list, with and without a schema', () => {
@@ -72,17 +79,18 @@ test('the rendered file is compared with the merged documents', () => {
 })
 
 test('a key twice beside a separator that is a comment gets the rule of separators', () => {
-  expect(diagnosticsOf(file('a=1', `# dev\n${on}=dev\na=2`))).toEqual([
-    expect.stringMatching(/^error .*:5:1.*duplicate key "a"; #--- begins a document only/),
-  ])
+  expect(diagnosticsOf(file('a=1', `# dev\n${on}=dev\na=2`))).toContainEqual(
+    expect.stringMatching(/^error .*:5:1.*duplicate key "a".*; #--- begins a document only/),
+  )
 })
 
 test.each([
-  [file('a=1', 'spring.config.activate.on-cloud-platform=kubernetes\nb=2'), /:3:42: no process gets this document/],
-  [file('a=1', `${on}=a & b | c\nb=2`), /:3:35: no process gets this document/],
+  [file('a=1', 'spring.config.activate.on-cloud-platform=kubernetes\nb=2'), /:3:42: .*has no label.*format text/],
+  [file('a=1', `${on}=a & b | c\nb=2`), /:3:35: expected profiles.*format text/],
   [{ ...file('a=1', `${on}=dev\nb=2`), '_keeper/settings.yaml': 'environments: [prod]' }, /env=dev is not one of/],
   [{ ...file('a=1'), 'push/app@env=prod.properties': `a=1\n#---\n${on}=dev\nb=2` }, /only a base file/],
-])('a file that also reads as one document gets a warning, and no error: %#', (files, message) => {
+])('a file that also reads as one document is refused, unless it is stored: %#', (files, message) => {
   expect(diagnosticsOf(files)).toEqual([expect.stringMatching(message)])
-  expect(valueIn(files, 'prod')).toEqual({ a: '1' })
+  expect(diagnosticsOf(files)[0]).toMatch(/^error /)
+  expect(effective(compiledAsStored(files), 'push/app', 'cluster=push role=app env=prod')).toEqual({ a: '1' })
 })

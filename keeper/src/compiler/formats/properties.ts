@@ -1,25 +1,48 @@
 import type { Pair } from 'dot-properties'
-import type { OnPlace } from '../text/finding.js'
+import { limits } from '../../base/limits.js'
+import { doubt, type Issue, type OnPlace } from '../text/finding.js'
+import { below, child, isObject, type Json } from '../text/json.js'
 import { properties } from '../text/libraries.js'
 import { conflictAt } from './causes.js'
 import type { Parsed } from './json.js'
 import { splitAtSeparators } from './properties-documents.js'
-import { TextTree } from './text-tree.js'
+import { duplicateRule, TextTree } from './text-tree.js'
 import { documentPointer } from './yaml.js'
 
+const pathAdvice = 'a backslash begins an escape and is lost: write a Windows path with \\\\ or /'
 const idleHint = '; #--- begins a document only without an indent, and without a comment before or after it'
 
 /** Parses Java's .properties. Each dot in a key nests one level. Values are strings until a schema converts them. */
-export function parseProperties(text: string, onPlace?: OnPlace): Parsed {
-  const parsed = read(text, (key) => key.split('.'), onPlace)
-  const hint = '; to keep the dots in the keys, list the config under flatProperties in _keeper/settings.yaml'
-  return withHint(parsed, ['text/conflict', 'text/key'], hint)
+export const parseProperties = (text: string, onPlace?: OnPlace): Parsed => read(text, nestedPath, onPlace)
+
+/** Beside the key `out`, `out.layout` keeps its dot, because `out` cannot be a group too. So does `.level`. */
+function nestedPath(key: string, keys: ReadonlySet<string>): string[] {
+  const path = key.split('.')
+  if (path.includes('')) return [key]
+  if (path.length > limits.nestingDepthMax) return path
+  let end = -1
+  const depth = path.findIndex((name) => {
+    end += name.length + 1
+    return keys.has(key.slice(0, end))
+  })
+  return [...path.slice(0, depth), path.slice(depth).join('.')]
+}
+
+/** Finds where an overlay's `a.b` would remove the base's `a`, or its `a` the base's `a.b`. */
+export function displacedKeys(base: Json | undefined, patch: Json, pointer = ''): Issue[] {
+  if (isObject(base) && isObject(patch))
+    return Object.entries(patch).flatMap(([key, part]) => displacedKeys(below(base, key), part, child(pointer, key)))
+  const [text, group] = isObject(base) ? [patch, base] : [base, patch]
+  if (typeof text !== 'string' || text.includes('${') || !isObject(group)) return []
+  const message =
+    'this name has a value in one file and longer keys in the other, and the overlay would remove those of the base: list the config under flatProperties in _keeper/settings.yaml'
+  return [doubt('slip', { rule: 'text/conflict', pointer, side: 'key', message })]
 }
 
 /** Like `parseProperties`, but does not split keys at dots. */
 export const parseFlatProperties = (text: string, onPlace?: OnPlace): Parsed => read(text, (key) => [key], onPlace)
 
-function read(source: string, pathOf: (key: string) => readonly string[], onPlace: OnPlace | undefined): Parsed {
+function read(source: string, pathOf: typeof nestedPath, onPlace: OnPlace | undefined): Parsed {
   // The library continues a key only at a line feed. Replacing CRLF with LF and a space keeps the offsets, and the
   // format ignores a space at the start of a line.
   const text = source.replaceAll('\r\n', '\n ').replaceAll('\r', '\n')
@@ -28,25 +51,26 @@ function read(source: string, pathOf: (key: string) => readonly string[], onPlac
   const tree = new TextTree(onPlace)
   for (const [index, pairs] of documents.entries()) {
     if (index > 0) tree.beginDocument(documentPointer(index), pairs[0]?.range[0] ?? 0)
+    const keys = new Set(pairs.map(({ key }) => key))
     for (const pair of pairs) {
       checkPair(text, pair, tree)
       const [key = 0, , value = 0, end = 0] = pair.range
-      const path = pathOf(pair.key)
-      if (path.includes('')) tree.error('text/key', key, `no key: ${JSON.stringify(pair.key)} has an empty part`)
-      else tree.put(path, pair.value, { key, value, end })
+      const misread = /^[A-Za-z]:\\\w/.test(text.slice(value, end)) ? pathAdvice : undefined
+      if (pair.key === '') tree.error('text/key', key, 'the line has no key: write key=value')
+      else tree.put(pathOf(pair.key, keys), pair.value, { key, value, end }, misread)
     }
   }
-  return hasIdleSeparator ? withHint(tree.parsed, ['text/duplicate-key'], idleHint) : tree.parsed
+  return hasIdleSeparator ? withIdleHint(tree.parsed) : tree.parsed
 }
 
-const withHint = (parsed: Parsed, rules: readonly string[], hint: string): Parsed => ({
+const withIdleHint = (parsed: Parsed): Parsed => ({
   ...parsed,
-  issues: parsed.issues.map((one) => (rules.includes(one.rule) ? { ...one, message: one.message + hint } : one)),
+  issues: parsed.issues.map((one) => (one.rule === duplicateRule ? { ...one, message: one.message + idleHint } : one)),
 })
 
 /** Reports likely mistakes. The parser cannot, because nearly any line is a valid property. */
 function checkPair(text: string, { range }: Required<Pair>, tree: TextTree): void {
-  const [start = 0, keyEnd = 0, valueAt = 0, end = 0] = range
+  const [start = 0, keyEnd = 0, , end = 0] = range
   const conflict = conflictAt(text, start)
   if (conflict) tree.issues.push(conflict)
   for (const { 0: found, index } of text.slice(start, end).matchAll(/\\\\|\\u(?![\da-fA-F]{4})/g))
@@ -56,17 +80,17 @@ function checkPair(text: string, { range }: Required<Pair>, tree: TextTree): voi
         start + index,
         'Malformed \\uxxxx encoding: \\u needs four hexadecimal digits; write a backslash as \\\\',
       )
-  if (/^[A-Za-z]:\\\w/.test(text.slice(valueAt, end)))
-    tree.warn(
-      'properties/escape',
-      valueAt,
-      'a backslash begins an escape and is lost: write a Windows path with \\\\ or /',
-    )
   const key = text.slice(start, keyEnd)
   if (/[\u00a0\u200b\u3000：＝]/.test(key))
-    tree.warn('properties/key', start, 'a no-break space or a full-width sign is part of this key: write key=value')
+    tree.doubt(
+      'slip',
+      'properties/key',
+      start,
+      'a no-break space or a full-width sign is part of this key: write key=value',
+    )
   else if (/^(?:;|\/\/|\[\D.*\]$)/.test(key))
-    tree.warn(
+    tree.doubt(
+      'reading',
       'properties/key',
       start,
       'this line is read as a key: .properties has no sections, and comments begin with #',

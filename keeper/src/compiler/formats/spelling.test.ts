@@ -5,7 +5,7 @@ import { seededRandom } from '../../base/testing/seeded-random.js'
 import { variantFor } from '../../model/audience.js'
 import { mergePatch } from '../overlays/overlays.js'
 import { rendered } from '../render/rendered.js'
-import { compiled } from '../testing/effective.js'
+import { compiledAsStored } from '../testing/effective.js'
 import { parseUserConfig } from './parse.js'
 import { Spellings } from './spelling.js'
 
@@ -15,7 +15,10 @@ const noLists = { of: async () => [], leftOut() {} }
 /** What a host in the zone bj is sent of the config `push/a`, and the file that it writes. */
 function through(files: Record<string, string>, { secret = '', pointer = '' } = {}) {
   const inPush = Object.entries(files).map(([name, text]) => [`push/${name}`, text])
-  const output = compiled({ '_keeper/settings.yaml': 'formats: {"*.conf": conf}', ...Object.fromEntries(inPush) })
+  const output = compiledAsStored({
+    '_keeper/settings.yaml': 'formats: {"*.conf": conf}',
+    ...Object.fromEntries(inPush),
+  })
   const config = output.configs.find(({ name }) => name === 'push/a')
   const variant = variantFor(config, { cluster: 'push', role: 'a', zone: 'bj' })
   const syntax = new Spellings(config, (hash) => output.blobs.get(hash)).syntaxOf(variant)

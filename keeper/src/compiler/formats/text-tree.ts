@@ -1,14 +1,20 @@
 import { limits } from '../../base/limits.js'
-import { type Issue, isError, type OnPlace, type Place, tooManyValues, warning } from '../text/finding.js'
+import { doubt, type Issue, isError, type OnPlace, type Place, tooManyValues } from '../text/finding.js'
 import { child, type Json, keyProblem } from '../text/json.js'
+import type { Doubt } from '../types.js'
 import type { Parsed } from './json.js'
 
 type Mutable = Record<string, Json>
+
+export const duplicateRule = 'text/duplicate-key'
 
 /** The offsets of a statement's key and value, and of the character after its value as written. */
 export interface Span extends Place {
   readonly end: number
 }
+
+const curlyQuotes = (text: string): string | undefined =>
+  /^[“„‘].*[”“’]$/.test(text) ? 'curly quotes are part of the value: delete them, or write straight quotes' : undefined
 
 /**
  * Builds the value of a format whose values are all text (.properties, .env, INI, conf), path by path. Duplicate keys,
@@ -21,6 +27,7 @@ export class TextTree {
   #at = ''
   readonly #documents: Mutable[] = [this.#root]
   readonly #onPlace: OnPlace | undefined
+  readonly #conflicts = new Set<string>()
   #values = 0
 
   constructor(onPlace: OnPlace | undefined) {
@@ -43,33 +50,37 @@ export class TextTree {
     this.#onPlace?.(pointer, offset, offset)
   }
 
-  warn(rule: string, offset: number, message: string): void {
-    this.issues.push(warning(rule, offset, message))
+  doubt(kind: Doubt, rule: string, offset: number, message: string, pointer?: string): void {
+    this.issues.push(doubt(kind, { rule, offset, message, ...(pointer !== undefined && { pointer }) }))
   }
 
   error(rule: string, offset: number, message: string, pointer?: string): void {
     this.issues.push({ rule, offset, message, ...(pointer !== undefined && { pointer }) })
   }
 
-  /** Sets `text` at `path`. A key may stand twice with the same value. */
-  put(path: readonly string[], text: string, { key, value, end }: Span): void {
+  /** Sets `text` at `path`. `misread` says why usual readers disagree on the value. */
+  put(path: readonly string[], text: string, { key, value, end }: Span, misread = curlyQuotes(text)): void {
     const { object, name, pointer } = this.#parentOf(path, key)
     if (!object) return
-    if (Object.hasOwn(object, name) && object[name] !== text) {
-      const group = typeof object[name] === 'object'
-      const message = group ? `${path.join('.')} is a group already` : `duplicate key ${JSON.stringify(path.join('.'))}`
-      this.error(group ? 'text/conflict' : 'text/duplicate-key', key, message, pointer)
+    const known = Object.hasOwn(object, name) ? object[name] : text
+    if (typeof known !== 'string') {
+      this.#conflict(path, key, pointer)
       return
     }
     if (!this.#count(key)) return
-    if (/^[“„‘].*[”“’]$/.test(text))
-      this.warn('text/quotes', value, 'curly quotes are part of the value: delete them if they are not meant')
+    if (known !== text) {
+      const message = `duplicate key ${JSON.stringify(path.join('.'))} with another value: delete one of the lines`
+      // A rendered file keeps both lines, and the first one's placeholder would stay unfilled.
+      if (`${known}${text}`.includes('${')) this.error(duplicateRule, key, message, pointer)
+      else this.doubt('reading', duplicateRule, key, message, pointer)
+    }
+    if (misread) this.doubt('reading', 'text/value', value, misread, pointer)
     object[name] = text
     this.#onPlace?.(pointer, key, value, end)
   }
 
   /** Appends an item to the list at `path`. */
-  push(path: readonly string[], text: string, { key, value, end }: Span): void {
+  push(path: readonly string[], text: string, { key, value, end }: Span, misread?: string): void {
     const { object, name, pointer } = this.#parentOf(path, key)
     if (!object) return
     const known = Object.hasOwn(object, name) ? object[name] : undefined
@@ -82,6 +93,7 @@ export class TextTree {
     if (!known) this.#onPlace?.(pointer, key, value)
     object[name] = list
     this.#onPlace?.(child(pointer, list.length), key, value, end)
+    if (misread) this.doubt('reading', 'text/value', value, misread, pointer)
     list.push(text)
   }
 
@@ -89,6 +101,13 @@ export class TextTree {
   group(path: readonly string[], offset: number): void {
     // `#parentOf` creates every group above the last name, so an empty last name is added.
     this.#parentOf([...path, ''], offset)
+  }
+
+  /** Reports a name once, because a section may have hundreds of keys. */
+  #conflict(path: readonly string[], offset: number, pointer: string): void {
+    const message = `${path.join('.')} names a value and a group of keys: rename one, or give the file the format text`
+    if (!this.#conflicts.has(pointer)) this.error('text/conflict', offset, message, pointer)
+    this.#conflicts.add(pointer)
   }
 
   /** Counts a value. Returns false above the limit, and reports only the first such value. */
@@ -119,8 +138,7 @@ export class TextTree {
         object[name] = {}
         this.#onPlace?.(pointer, offset, offset)
       } else if (typeof next !== 'object' || Array.isArray(next)) {
-        const message = `${path.slice(0, depth + 1).join('.')} has a value already and cannot be a group, too`
-        this.error('text/conflict', offset, message, pointer)
+        this.#conflict(path.slice(0, depth + 1), offset, pointer)
         return { name, pointer }
       }
       object = object[name] as Mutable

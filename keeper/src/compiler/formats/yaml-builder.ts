@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Alias, Node, Pair, Scalar, YAMLMap, YAMLSeq } from 'yaml'
 import { limits } from '../../base/limits.js'
-import { type Issue, type OnPlace, warning } from '../text/finding.js'
+import { doubt, type Issue, type OnPlace } from '../text/finding.js'
 import {
   child,
   int64Of,
@@ -13,8 +13,10 @@ import {
   numberProblem,
 } from '../text/json.js'
 import { yaml } from '../text/libraries.js'
+import type { Doubt } from '../types.js'
+import { hasWideComma } from './causes.js'
 import type { OnLiteral } from './json.js'
-import { ambiguousNumberWarning, ambiguousTextRule, ambiguousTextWarning, lacksSpace } from './yaml-ambiguities.js'
+import { hasOlderType, type Literal, lacksSpace, lacksSpaceAdvice } from './yaml-ambiguities.js'
 
 interface Built {
   readonly value: Json
@@ -33,7 +35,9 @@ interface Merge {
 const scalar = (value: Json): Built => ({ value, size: 1, depth: 0 })
 const nothing = scalar(null)
 const mergedTwice =
-  'two << give this key different values; Keeper takes the first, some readers the last: write one <<: [*winner, *other]'
+  'two << give this key different values, and readers differ on which wins: write one <<: [*winner, *other]'
+const wideComma = 'a full-width comma separates no items: write [a, b] with a plain comma, or quote the text'
+const wideIndent = 'the line is indented with a no-break or wide space: write plain spaces'
 const splitHint = 'split the file into several configs'
 
 /**
@@ -42,7 +46,10 @@ const splitHint = 'split the file into several configs'
  */
 export class YamlBuilder {
   readonly issues: Issue[] = []
-  readonly warnings: Issue[] = []
+  readonly doubts: Issue[] = []
+  readonly literals: Literal[] = []
+  /** A literal is built as a list of its value. So its final pointers can be found after aliases and merges. */
+  readonly #marks = new Map<Json, Omit<Literal, 'pointer'>>()
   readonly #text: string
   readonly #onPlace: OnPlace | undefined
   readonly #onLiteral: OnLiteral | undefined
@@ -62,7 +69,26 @@ export class YamlBuilder {
   /** Builds a document, whose values get places below `pointer`. The limits on aliases hold for all documents together. */
   build(root: Node, pointer: string): Json {
     this.#anchors.clear()
-    return this.#node(root, pointer, offsetOf(root)).value
+    this.#marks.clear()
+    const { value } = this.#node(root, pointer, offsetOf(root))
+    return this.#marks.size === 0 || this.issues.length > 0 ? value : this.#unmarked(value, pointer)
+  }
+
+  #marked(node: Scalar, origin: string, value: Json): Built {
+    const mark = [value]
+    this.#marks.set(mark, { text: node.source ?? '', offset: offsetOf(node), origin })
+    return scalar(mark)
+  }
+
+  #unmarked(value: Json, pointer: string): Json {
+    const below = (part: Json, key: string | number): Json =>
+      typeof part === 'object' ? this.#unmarked(part, child(pointer, key)) : part
+    if (isObject(value)) return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, below(part, key)]))
+    if (!isArray(value)) return value
+    const mark = this.#marks.get(value)
+    if (!mark) return value.map(below)
+    this.literals.push({ ...mark, pointer })
+    return value[0] ?? null
   }
 
   /** `key` is the offset of the node's key, or of the node itself if it has no key. */
@@ -114,6 +140,8 @@ export class YamlBuilder {
   }
 
   #seq(node: YAMLSeq, pointer: string): Built {
+    const joined = node.flow && node.items.find((item) => hasWideComma(plainText(item)))
+    if (joined) this.#doubt('slip', joined, 'yaml/comma', pointer, wideComma)
     const items = node.items.map((item, index) => this.#node(item, child(pointer, index), offsetOf(item)))
     return {
       value: items.map((item) => item.value),
@@ -147,14 +175,14 @@ export class YamlBuilder {
     }
   }
 
-  /** Warns if two `<<` keys give one key different values, because YAML does not define which of them wins. */
+  /** Reports two `<<` keys that give one key different values, because YAML does not define which of them wins. */
   #checkMerges(merges: readonly Merge[], own: JsonObject, pointer: string): void {
     const first = new Map<string, Json>()
     for (const { node, sources } of merges)
       for (const [key, value] of Object.entries(withMerged({}, sources))) {
         if (!first.has(key)) first.set(key, value)
         else if (!Object.hasOwn(own, key) && !isDeepStrictEqual(first.get(key), value))
-          this.#warn(node, 'yaml/merge-twice', child(pointer, key), mergedTwice)
+          this.#doubt('reading', node, 'yaml/merge-twice', child(pointer, key), mergedTwice)
       }
   }
 
@@ -163,28 +191,20 @@ export class YamlBuilder {
     const here = child(pointer, key)
     const refused = keyProblem(key)
     if (refused) this.#error(pair.key, 'value/unsafe-key', here, refused)
-    else if (Object.hasOwn(own, key))
+    const built = this.#withSpacesChecked(pair, here, this.#node(pair.value, here, offsetOf(pair.key)))
+    if (Object.hasOwn(own, key) && !isDeepStrictEqual(own[key], built.value))
       this.#error(pair.key, 'yaml/duplicate-key', here, `duplicate key ${JSON.stringify(key)}`)
-    const built = this.#node(pair.value, here, offsetOf(pair.key))
     if (!refused) own[key] = built.value
-    this.#checkSpaces(pair, here)
     return built
   }
 
-  /** Warns of wrong or missing spaces that give valid YAML of another shape. */
-  #checkSpaces({ key, value }: Pair, pointer: string): void {
-    if (/^[\u00a0\u200b\u3000]/.test(plainText(key)))
-      this.#warn(key, 'yaml/indent', pointer, 'the line is indented with a no-break or wide space: write plain spaces')
-    const node = value ?? key
-    if (!lacksSpace(plainText(node))) return
-    // A value such as `host:80` on its key's line is normal. Warn only for a lone key or a value on a later line.
-    if (node === key || this.#text.slice(offsetOf(key), offsetOf(value)).includes('\n'))
-      this.#warn(
-        node,
-        ambiguousTextRule,
-        pointer,
-        'this is one text: quote it, unless a space is missing after the colon',
-      )
+  /** Finds wrong or missing spaces that give valid YAML of another shape. */
+  #withSpacesChecked({ key, value }: Pair, pointer: string, built: Built): Built {
+    if (/^[\u00a0\u200b\u3000]/.test(plainText(key))) this.#doubt('slip', key, 'yaml/indent', pointer, wideIndent)
+    if (!value && lacksSpace(plainText(key))) this.#doubt('slip', key, 'yaml/space', pointer, lacksSpaceAdvice)
+    // A value such as `host:80` on its key's line is normal.
+    const isAlone = lacksSpace(plainText(value)) && this.#text.slice(offsetOf(key), offsetOf(value)).includes('\n')
+    return isAlone ? this.#marked(value as Scalar, pointer, built.value) : built
   }
 
   /** `<<: *a` or `<<: [*a, *b]`: keys that the map itself lacks; earlier sources win (yaml.org/type/merge.html). */
@@ -205,13 +225,11 @@ export class YamlBuilder {
       const exact = this.#onLiteral ? undefined : int64Of(source, value)
       const problem = exact === undefined && numberProblem(source, value)
       if (problem && !this.#onLiteral) this.#error(node, 'value/number', pointer, problem)
-      else if (!node.tag)
-        this.#warn(node, 'yaml/number-like', pointer, ambiguousNumberWarning(source, exact ?? value, pointer))
-      if (exact !== undefined) return scalar(exact)
+      const number = exact ?? this.#onLiteral?.(source, value) ?? value
+      return node.tag || String(exact ?? value) === source ? scalar(number) : this.#marked(node, pointer, number)
     }
-    if (typeof value === 'number' || typeof value === 'boolean')
-      return scalar(this.#onLiteral?.(source, value) ?? value)
-    this.#warn(node, ambiguousTextRule, pointer, ambiguousTextWarning(plainText(node)))
+    if (typeof value === 'boolean') return scalar(this.#onLiteral?.(source, value) ?? value)
+    if (hasOlderType(plainText(node))) return this.#marked(node, pointer, source)
     if (typeof value === 'string' || value === null) return scalar(value)
     return this.#error(node, 'yaml/type', pointer, 'a value that JSON does not have')
   }
@@ -221,9 +239,8 @@ export class YamlBuilder {
     return nothing
   }
 
-  #warn(node: unknown, rule: string, pointer: string, message: string | undefined): void {
-    if (message && this.warnings.length < limits.warningsPerFileMax)
-      this.warnings.push({ ...warning(rule, offsetOf(node), message), pointer })
+  #doubt(kind: Doubt, node: unknown, rule: string, pointer: string, message: string): void {
+    this.doubts.push(doubt(kind, { rule, offset: offsetOf(node), pointer, message }))
   }
 
   #stop(node: unknown, rule: string, message: string): Built {

@@ -17,7 +17,7 @@ export function inDocument(pointer: string): { index: number; pointer: string } 
 
 /**
  * Parses the YAML 1.2 documents (core schema) of a text into JSON values. Keys are strings. These are errors: custom
- * tags, duplicate or prototype keys, numbers that JavaScript would alter, and exceeding the limits on nesting or values.
+ * tags, a key with two values, prototype keys, numbers that JavaScript would alter, and exceeding the limits on nesting or values.
  */
 export function parseYaml(text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed {
   if (hasTooManyScalars(text)) return tooLarge
@@ -32,7 +32,8 @@ export function parseYaml(text: string, onPlace?: OnPlace, onLiteral?: OnLiteral
   const [value] = documents
   if (value === undefined) return emptyFile
   if (builder.issues.length > 0) return { issues: builder.issues }
-  return { value, ...(documents.length > 1 && { documents }), issues: builder.warnings }
+  const { literals, doubts } = builder
+  return { value, ...(documents.length > 1 && { documents }), ...(literals.length > 0 && { literals }), issues: doubts }
 }
 
 const tooLarge: Parsed = {

@@ -9,6 +9,7 @@ import { hasIndexedKeys } from '../formats/indexed-keys.js'
 import { decodeFile, type Format, placesOf, storedFormatOf } from '../formats/parse.js'
 import { touches } from '../overlays/overlays.js'
 import { withIndexedLists } from '../schema/indexed-lists.js'
+import { withLiteralsDecided } from '../schema/literals.js'
 import { builtInSchema } from '../source/role-files.js'
 import { parseFile } from '../source/role-literals.js'
 import { type Anchored, mergeDocuments, type ProfileOverlay } from '../spring/documents.js'
@@ -206,9 +207,11 @@ function readSource({ name, files, schemaHash }: Explainable, path: string, sour
   if (!bytes || !format) throw new KeeperError('E_NOT_FOUND', `the text of ${path} is gone`, { path })
   const decoded = decodeFile(bytes, format)
   const text = 'text' in decoded ? decoded.text : ''
-  const parsed = parseFile(path, format, text)
-  const blob = hasIndexedKeys(format) && (schemaHash ? source.blob(schemaHash) : builtInSchema(name)?.file.bytes)
+  const written = parseFile(path, format, text)
+  const needsSchema = hasIndexedKeys(format) || written.literals
+  const blob = needsSchema && (schemaHash ? source.blob(schemaHash) : builtInSchema(name)?.file.bytes)
   const schema: Json | undefined = blob ? JSON.parse(sourceText(blob)) : undefined
+  const parsed = withLiteralsDecided(written, schema, /\.overlays\.\w+$/i.test(path))
   const kind = file === files[0] ? 'base' : 'overlay'
   if (parsed.documents) return { text, format, ...mergeDocuments(parsed.documents, { format, kind, schema }) }
   const value = withIndexedLists(parsed, format, schema).value ?? parsed.value ?? {}

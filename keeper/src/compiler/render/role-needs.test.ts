@@ -74,7 +74,7 @@ test.each([
   ['csv', 'z;b\n1;2'],
   ['ini', '; note\nz: 1\na=5\n[s]\nkey = ${secret:k}\nport = ${ref:_shared/x#/a}\nq = " x"'],
   ['conf', 'port 1\na 5\nsave 9 1\nsave 3 1\nlogfile ""\nHost a\n  User a\nHost *\n  User b'],
-  ['env', "Z=1\nA='$x y'\nB=${secret:k}\nC=${ref:_shared/x#/a}"],
+  ['env', "Z=1\nD='$x y'\nB=${secret:k}\nC=${ref:_shared/x#/a}"],
   ['properties', 'z.y=1\na : 5'],
   ['toml', 'z = 1.5\na = 5\n[s]\nb = "2024-01-02"'],
   ['yaml', 'z: "yes"\na: 5\nb: |\n  x\nc: [x, {d: e}]\nf: ${secret:k}'],

@@ -1,5 +1,10 @@
+import { limits } from '../../base/limits.js'
+import { hasWideComma } from '../formats/causes.js'
 import { parseJson } from '../formats/json.js'
-import { copy, int64Of, isArray, isObject, type Json, type JsonObject, numberProblem } from '../text/json.js'
+import type { Format } from '../formats/parse.js'
+import { octalOf } from '../formats/yaml-ambiguities.js'
+import { doubt, type Issue } from '../text/finding.js'
+import { child, copy, int64Of, isArray, isObject, type Json, type JsonObject, numberProblem } from '../text/json.js'
 import { toUnit } from '../text/units.js'
 import { walkSchema } from './walk.js'
 
@@ -36,9 +41,30 @@ export function withUnitDefaults(root: Json): Json {
 /**
  * Gives the values of a format without types the types that the schema asks for: `"8080"` becomes 8080 for an integer,
  * `"on"` true for a boolean, `"a, b"` a list for an array. Text stays where the schema allows text, and where it cannot
- * be converted: then the schema refuses it. Returns a copy.
+ * be converted: then the schema refuses it. Returns a copy, and the doubts about converted texts.
  */
-export const typeText = (root: Json, value: Json): Json => walkSchema(root, root, copy(value), typed)
+export function typeText(root: Json, given: Json, format: Format): { value: Json; issues: Issue[] } {
+  const issues: Issue[] = []
+  const value = walkSchema(root, root, copy(given), (schemas, part, path) => {
+    const result = typed(schemas, part)
+    const issue = typeof part === 'string' && result !== part && doubtOf(part.trim(), result, format)
+    if (issue && issues.length < limits.warningsPerFileMax) issues.push({ ...issue, pointer: path.reduce(child, '') })
+    return result
+  })
+  return { value, issues }
+}
+
+function doubtOf(text: string, value: Json, format: Format): Issue | undefined {
+  if (isArray(value) && !/^["[]|\n/.test(text) && text.split(',').some(hasWideComma)) {
+    const message = 'a full-width comma separates no items: write a, b with a plain comma, or a JSON array of the text'
+    return doubt('slip', { rule: 'text/comma', message })
+  }
+  // No reader of CSV takes a zero for the sign of an octal number.
+  const octal = typeof value === 'number' && format !== 'csv' ? octalOf(text) : undefined
+  if (octal === undefined) return undefined
+  const message = `${text} is an octal number for some readers, and a decimal one for others: write ${octal} or ${value}, or give it the type string`
+  return doubt('reading', { rule: 'text/octal', message })
+}
 
 function typed(schemas: readonly JsonObject[], value: Json): Json {
   if (typeof value !== 'string') return value

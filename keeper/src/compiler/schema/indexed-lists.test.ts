@@ -41,7 +41,7 @@ test.each([
   ['x=1\nhosts[99999999999]=c', /^error .*:2:1 .*no item 0/],
   ['a[0].x=1\na[0].grid[0][1]=1', /^error .*:2:1 .*no item 0/],
   ['hosts[0]=a\nhosts[00]=b', /^error .*same item/],
-  ['hosts=a\nhosts[0]=b', /^warning .*:2:1 .*keep one/],
+  ['hosts=a\nhosts[0]=b', /^error .*:2:1 .*keep one/],
   ['x=1\na[0].grid[0][0]=lots', /^error .*:2:17 \/a\/0\/grid\/0\/0: expected integer/],
 ])('%j is reported at its line', (text, message) => {
   expect(diagnosticsOf(files(text))).toEqual([expect.stringMatching(message)])

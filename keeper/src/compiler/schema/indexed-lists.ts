@@ -1,7 +1,7 @@
 import { hasIndexedKeys, splitKey } from '../formats/indexed-keys.js'
 import type { Parsed } from '../formats/json.js'
 import type { Format } from '../formats/parse.js'
-import { type Issue, isError } from '../text/finding.js'
+import { doubt, type Issue, isError } from '../text/finding.js'
 import { below, child, copy, isObject, type Json, type JsonObject } from '../text/json.js'
 import { typesOf } from './convert.js'
 import { schemasBelow, walkSchema } from './walk.js'
@@ -13,7 +13,7 @@ interface Item {
   readonly value: Json
 }
 
-type Report = (item: Item, severity: 'error' | 'warning', message: string) => void
+type Report = (item: Item, kind: 'error' | 'slip', message: string) => void
 
 /** Applies `listsIn` to a file with one document. */
 export function withIndexedLists(parsed: Parsed, format: Format, root: Json | undefined): Parsed {
@@ -35,10 +35,11 @@ export function listsIn(
   const issues: Issue[] = []
   if (root === undefined || !hasIndexedKeys(format)) return { value: document, issues }
   const value = walkSchema(root, root, copy(document), (schemas, part, path) => {
-    const report: Report = ({ key }, severity, message) => {
+    const report: Report = ({ key }, kind, message) => {
       const { name = key, indices = [] } = splitKey(key) ?? {}
       const pointer = [...path, name, ...indices].reduce<string>(child, at)
-      issues.push({ severity, rule: 'text/list', pointer, side: 'key', message: `${key} ${message}` })
+      const issue: Issue = { rule: 'text/list', pointer, side: 'key', message: `${key} ${message}` }
+      issues.push(kind === 'error' ? issue : doubt(kind, issue))
     }
     return isObject(part) ? withLists(root, schemas, part, report) : part
   })
@@ -50,7 +51,7 @@ function withLists(root: Json, schemas: readonly JsonObject[], object: JsonObjec
   for (const [name, items] of itemsByName(schemas, object)) {
     if (!schemasBelow(root, schemas, object, name).some(isListSchema)) continue
     if (Object.hasOwn(object, name))
-      report(items[0], 'warning', `is no item, because ${name} has a value: keep one of them`)
+      report(items[0], 'slip', `is no item, because ${name} has a value: keep one of them`)
     else {
       for (const { key } of items) delete result[key]
       result[name] = valueOfItems(items, 0, report)

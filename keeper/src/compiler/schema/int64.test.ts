@@ -44,7 +44,7 @@ test('overlays, references and defaults keep every digit, and a double stays a d
   const output = compiled({
     '_shared/ids.yaml': `id: ${id}`,
     '_shared/ids.schema.json': schema()['push/a.schema.json'],
-    'push/a.yaml': 'ids: ["${ref:_shared/ids#/id}"]\nurl: /${ref:_shared/ids#/id}\nbig: 1e18',
+    'push/a.yaml': 'ids: ["${ref:_shared/ids#/id}"]\nurl: /${ref:_shared/ids#/id}\nbig: 1.0e+18',
     'push/a@zone=bj.yaml': `ids: [${id + 1n}]`,
     ...schema(`, "default": ${id + 2n}`),
   })

@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.js'
-import type { Issue } from '../text/finding.js'
+import { doubt, type Issue } from '../text/finding.js'
 import { child, isArray, isObject, type Json } from '../text/json.js'
 import { keyDistance, typoHashes } from '../text/key-distance.js'
 import { walkSchema } from './walk.js'
@@ -7,14 +7,14 @@ import { walkSchema } from './walk.js'
 const folded = (key: string): string => key.trim().toLowerCase()
 
 /**
- * Warns of keys that the schema spells in another letter case. The schema does not validate the value of such a key,
+ * Finds keys that the schema spells in another letter case. The schema does not validate the value of such a key,
  * and the correctly spelled key gets its default. A drafted schema takes new keys, so there a key that is one typing
- * error from a missing one is an error. `at` is the pointer of `value` in its file.
+ * error from a missing one is an error.
  */
-export function letterCaseIssues(schema: Json, value: Json, at: string): Issue[] {
+export function letterCaseIssues(schema: Json, value: Json): Issue[] {
   const typos = isObject(schema) && schema.drafted === true ? new Typos() : undefined
   const found = new Map<string, Issue>()
-  walkSchema(schema, schema, firstItems(value), (schemas, part, path) => {
+  walkSchema(schema, schema, sampleOf(value), (schemas, part, path) => {
     if (!isObject(part)) return part
     const names = new Set(schemas.flatMap(({ properties }) => (isObject(properties) ? Object.keys(properties) : [])))
     // The properties of the schema that this object lacks: case-folded name → declared name.
@@ -22,7 +22,7 @@ export function letterCaseIssues(schema: Json, value: Json, at: string): Issue[]
     for (const key of Object.keys(part)) {
       if (names.has(key) || found.has(key) || found.size >= limits.warningsPerFileMax) continue
       const issue = typos?.issueOf(key, absent) ?? inOtherCase(key, absent)
-      if (issue) found.set(key, { ...issue, pointer: [...path, key].reduce<string>(child, at), side: 'key' })
+      if (issue) found.set(key, { ...issue, pointer: [...path, key].reduce<string>(child, ''), side: 'key' })
     }
     return part
   })
@@ -32,8 +32,8 @@ export function letterCaseIssues(schema: Json, value: Json, at: string): Issue[]
 function inOtherCase(key: string, absent: ReadonlyMap<string, string>): Issue | undefined {
   const name = absent.get(folded(key))
   if (name === undefined) return undefined
-  const message = `the schema spells ${JSON.stringify(key)} as ${JSON.stringify(name)}: letter case and spaces count`
-  return { severity: 'warning', rule: 'schema/letter-case', message }
+  const message = `the schema spells ${JSON.stringify(key)} as ${JSON.stringify(name)}: write that, because letter case and spaces count`
+  return doubt('slip', { rule: 'schema/letter-case', message })
 }
 
 /** A shorter key is one typing error from too many others. */
@@ -69,10 +69,22 @@ function hashesOf(key: string): string[] {
   return typoHashes(key).map((hash) => `${digits} ${hash}`)
 }
 
-/** Copies a value with each list cut to 100 items. That shows all keys, because long lists have uniform items. */
-function firstItems(value: Json): Json {
-  if (isArray(value)) return value.slice(0, 100).map(firstItems)
-  return isObject(value)
-    ? Object.fromEntries(Object.entries(value).map(([key, part]) => [key, firstItems(part)]))
-    : value
+/** The first items of a list are all checked, because each may have its own schema. */
+const ITEMS_CHECKED = 100
+
+/** Copies a value. A later item of a list becomes a hole unless it has a new key, because long lists are uniform. */
+function sampleOf(value: Json): Json {
+  if (isObject(value)) return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, sampleOf(part)]))
+  if (!isArray(value)) return value
+  const keys = new Set<string>()
+  const sample: Json[] = []
+  for (const [index, item] of value.entries())
+    if (keys.size < addKeys(keys, item).size || index < ITEMS_CHECKED) sample[index] = sampleOf(item)
+  return sample
+}
+
+function addKeys(keys: Set<string>, value: Json): Set<string> {
+  if (isArray(value)) for (const item of value) addKeys(keys, item)
+  else if (isObject(value)) for (const key in value) addKeys(keys.add(key), value[key] ?? null)
+  return keys
 }

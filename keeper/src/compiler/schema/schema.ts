@@ -3,13 +3,14 @@ import { LRUCache } from 'lru-cache'
 import { limits } from '../../base/limits.js'
 import { parseJson } from '../formats/json.js'
 import type { Issue } from '../text/finding.js'
-import { child, copy, hasBigInt, isObject, type Json, type JsonObject, shown } from '../text/json.js'
+import { child, copy, hasBigInt, isObject, type Json, type JsonObject } from '../text/json.js'
 import { ajvDraft07, ajvDraft2020, ajvFormats } from '../text/libraries.js'
 import { GO_DURATION, isGoDuration, units } from '../text/units.js'
 import { applyUnits, usesUnits, withUnitDefaults } from './convert.js'
 import { divides, exactErrors, useExactNumbers, withStandIns } from './exact-numbers.js'
 import { INT64 } from './int64.js'
 import { faultsOf, type SchemaFault } from './messages.js'
+import { unknownWords } from './unknown-words.js'
 import { quietKeyword, thriftyOptions, type Validators, validatorsOf } from './validators.js'
 import { dataKeywords, namingKeywords } from './walk.js'
 
@@ -79,12 +80,13 @@ export class SchemaCompiler {
       const prepared = (hasUnits ? withUnitDefaults(schema) : schema) as JsonObject
       const unknown = unknownWords(instance.ajv, prepared)
       const validators = validatorsOf(instance.ajv, prepared)
-      const issues = instance.warnings.map(
-        (message): Issue => ({ severity: 'warning', rule: 'schema/strict', message }),
-      )
+      // Ajv names a misspelled keyword too, but without its place.
+      const issues = instance.warnings
+        .filter((message) => !unknown.some(({ word }) => message.endsWith(JSON.stringify(word))))
+        .map((message): Issue => ({ severity: 'warning', rule: 'schema/strict', message }))
       return {
         schema: configSchema(source, hasUnits ? prepared : undefined, validators, isExact),
-        issues: [...unknown, ...issues],
+        issues: [...unknown.flatMap(({ issue }) => issue ?? []), ...issues],
       }
     } catch (thrown) {
       return invalidSchema(
@@ -129,32 +131,6 @@ export class SchemaCompiler {
     this.#instances.set(key, instance)
     return instance
   }
-}
-
-const anyText = (): boolean => true
-
-/** Values of the keyword `onChange`. */
-const onChangeValues: readonly Json[] = ['restart', 'reload']
-
-/**
- * Returns a warning for each unknown value of `format` and `onChange`. It makes Ajv accept such formats, as JSON Schema
- * allows.
- */
-function unknownWords(ajv: Ajv, schema: Json, pointer = ''): Issue[] {
-  if (typeof schema !== 'object' || schema === null) return []
-  // The keys are then the user's names for properties or definitions, and no keywords.
-  const hasNames = namingKeywords.test(pointer)
-  return Object.entries(schema).flatMap(([key, value]): Issue[] => {
-    const here = child(pointer, key)
-    const warn = (message: string): Issue[] => [{ severity: 'warning', rule: 'schema/strict', pointer: here, message }]
-    if (dataKeywords.test(key) && !hasNames) return []
-    if (key === 'onChange' && !hasNames && !onChangeValues.includes(value))
-      return warn(`onChange has no effect: expected ${onChangeValues.map(shown).join(' or ')}, got ${shown(value)}`)
-    if (key !== 'format' || typeof value !== 'string') return unknownWords(ajv, value, here)
-    if (!ajv.formats[value]) ajv.addFormat(value, anyText)
-    if (ajv.formats[value] !== anyText) return []
-    return warn(`unknown format ${JSON.stringify(value)} is not checked: add a pattern to check it`)
-  })
 }
 
 const newAjv = (draft: '07' | '2020', options: Options): Ajv =>

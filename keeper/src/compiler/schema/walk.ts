@@ -45,8 +45,16 @@ export function schemasAt(root: Json, value: Json, pointer: string): Schemas {
 export const schemasBelow = (root: Json, schemas: Schemas, container: Json | undefined, key: string): Schemas =>
   withBranches(
     root,
-    schemas.flatMap((one) => (isArray(container) ? [ofItem(one, Number(key))] : ofMember(one, key))),
+    schemas.flatMap((one) => ownSchemasBelow(one, container, key)),
   )
+
+/** As `schemasBelow`, for one schema and without references and branches. */
+export const ownSchemasBelow = (schema: JsonObject, container: Json | undefined, key: string): (Json | undefined)[] =>
+  isArray(container) ? [ofItem(schema, Number(key))] : ofMember(schema, key)
+
+/** The schema that `$ref` names. */
+export const targetOf = (root: Json, { $ref }: JsonObject): Json | undefined =>
+  typeof $ref === 'string' && $ref.startsWith('#') ? at(root, decode($ref)) : undefined
 
 function ofItem({ items, prefixItems, additionalItems }: JsonObject, index: number): Json | undefined {
   // In draft-07, an array in `items` describes a tuple. In 2020-12, `prefixItems` does.
@@ -70,8 +78,8 @@ export function withBranches(root: Json, schemas: readonly (Json | undefined)[])
   const add = (schema: Json | undefined): void => {
     if (!isObject(schema) || all.includes(schema)) return
     all.push(schema)
-    const { $ref, allOf, anyOf, oneOf } = schema
-    if (typeof $ref === 'string' && $ref.startsWith('#')) add(at(root, decode($ref)))
+    const { allOf, anyOf, oneOf } = schema
+    add(targetOf(root, schema))
     for (const branches of [allOf, anyOf, oneOf]) list(branches).forEach(add)
     for (const branch of [schema.if, schema.then, schema.else]) add(branch)
   }

@@ -39,12 +39,8 @@ class RoleParser {
     const parsed = parseConfig(this.#format, text, this.#indexOf)
     if (parsed.value === undefined) return parsed
     const value = this.#restore(parsed.value, '')
-    // No warning about a number is needed where the text is kept. `<<` merge steps are not part of the final pointer.
-    const issues = parsed.issues.filter(
-      ({ rule, pointer = '' }) =>
-        rule !== 'yaml/number-like' || !textPointer.test(pointer.replace(/\/<<(?:\/\d+)?/g, '')),
-    )
-    return this.#problems.length > 0 ? { issues: this.#problems } : { value, issues }
+    const literals = parsed.literals?.filter(({ pointer }) => !textPointer.test(pointer)) ?? []
+    return this.#problems.length > 0 ? { issues: this.#problems } : { value, literals, issues: parsed.issues }
   }
 
   readonly #indexOf: OnLiteral = (literal, value) => {

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/lists.js'
 import type { Issue } from '../text/finding.js'
-import { type Condition, profileRule } from './conditions.js'
+import { type Condition, profileRule, unlikeSpring } from './conditions.js'
 import { holds, namesIn } from './expression.js'
 import { indexPattern, itemsOf, type Property } from './keys.js'
 
@@ -14,7 +14,7 @@ export interface SpringDocument {
   readonly condition?: Condition
 }
 
-/** The rule id of warnings about processes without the label `env`. They are dropped where every process has it. */
+/** The rule id of doubts about processes without the label `env`. They are dropped where every process has it. */
 export const withoutEnvRule = 'overlay/without-env'
 
 const groupPrefix = 'spring.profiles.group'
@@ -82,8 +82,8 @@ export class Activation {
   }
 
   /**
-   * Warns if the file chooses profiles for a process that names none. An overlay cannot tell that process from one with
-   * another `env`. `inFiles` has the profiles with overlay files.
+   * Has a doubt if the file chooses profiles for a process that names none. An overlay cannot tell that process from one with
+   * another `env`. `inFiles` has the profiles with overlays.
    */
   withoutEnv(inFiles: ReadonlySet<string>): Issue[] {
     const active = this.#setting('spring.profiles.active')
@@ -97,26 +97,27 @@ export class Activation {
       return []
     const changed = chosen.find((one, at) => one !== plain[at] && one.condition) ?? plain.find((one) => one.condition)
     const anchor = setting[0]?.anchor ?? changed?.condition?.anchor ?? ''
-    const message = `Spring activates ${names.join(', ')} for a process that names no profile, and Keeper goes by the label env alone: give each process that label, or list the environments in the settings`
-    return [{ severity: 'warning', rule: withoutEnvRule, anchor, message }]
+    const message = `Spring activates ${names.join(', ')} for a process that names no profile, and Keeper goes by the label env alone: list the environments in the settings, start the keeper with --label env=…, delete that choice`
+    return [unlikeSpring('slip', { rule: withoutEnvRule, anchor, message })]
   }
 
-  /** Warns of members of groups and of `include` that only Spring or Maven could fill in. */
+  /** Finds members of groups and of `include` that only Spring or Maven could fill in. */
   unknownMembers(): Issue[] {
     if (!this.#documents.some(({ condition }) => condition)) return []
     return this.#documents
       .flatMap(({ properties }) => properties)
       .filter(({ field }) => field === 'spring.profiles.include' || field.startsWith(`${groupPrefix}.`))
       .filter((property) => itemsOf(property).some(isPlaceholder))
-      .map(({ name, anchor }) => ({
-        severity: 'warning',
-        rule: profileRule,
-        anchor,
-        message: `Keeper does not fill in the placeholder in ${name}, so it activates no profile: write the profile's name`,
-      }))
+      .map(({ name, anchor }) =>
+        unlikeSpring('slip', {
+          rule: profileRule,
+          anchor,
+          message: `Keeper does not fill in the placeholder in ${name}, so it activates no profile: write the profile's name`,
+        }),
+      )
   }
 
-  /** Warns if a document that counts by an operator competes with another profile's, because Spring Boot 2.3 has no steady order for them. */
+  /** Finds a document that counts by an operator and competes with another profile's, because Spring Boot 2.3 has no steady order for them. */
   unsureOrder(): Issue[] {
     const hasOperator = ({ condition }: SpringDocument): boolean =>
       condition?.alternatives.some(({ kind }) => kind !== 'profile') ?? false
@@ -129,7 +130,7 @@ export class Activation {
         const first = some.find(({ document }) => hasOperator(document))
         if (!first || some.every(({ document }) => document === first.document)) continue
         const message = `two profiles' documents set ${first.property.name}, and Spring Boot before 2.4 may order one with !, & or | otherwise: set the key in one of them, or write spring.config.activate.on-profile`
-        return [{ severity: 'warning', rule: profileRule, anchor: first.property.anchor, message }]
+        return [unlikeSpring('slip', { rule: profileRule, anchor: first.property.anchor, message })]
       }
     }
     return []

@@ -1,7 +1,8 @@
 /** Reads the keys by which a document says when it counts. */
 
-import type { Issue } from '../text/finding.js'
+import { doubt, type Issue } from '../text/finding.js'
 import { isArray, shown } from '../text/json.js'
+import type { Doubt } from '../types.js'
 import { type Expression, parseExpression } from './expression.js'
 import type { Property } from './keys.js'
 
@@ -14,6 +15,15 @@ export interface Condition {
 }
 
 export const profileRule = 'overlay/profile'
+
+/** Adds the remedy that every file has. */
+export const orAsText = (issue: Issue): Issue => ({
+  ...issue,
+  message: `${issue.message}, or give the file the format text`,
+})
+
+/** A doubt because Spring gives other values. It is a `reading` if Spring gets its values from the rendered file. */
+export const unlikeSpring = (kind: Doubt, issue: Issue): Issue => doubt(kind, orAsText(issue))
 
 const profileField = 'spring.config.activate.onprofile'
 const legacyField = 'spring.profiles'

@@ -41,10 +41,11 @@ test('a table without keys in a profile overrides nothing, and $delete finds a k
   expect(valuesOf(files, 'dev')).toEqual([{ server: { port: 1 }, a: {} }])
 })
 
-test('a single document and spring.profiles.active are ordinary values', () => {
-  expect(valuesOf(file('spring: { profiles: a }'), 'b')).toEqual([{ spring: { profiles: 'a' } }])
+test('spring.profiles.active is an ordinary value', () => {
   const base = 'spring: { profiles: { active: a } }'
-  expect(valuesOf(file(base, on('a')), 'b')).toEqual([{ spring: { profiles: { active: 'a' } } }])
+  expect(valuesOf({ ...file(base, on('a')), '_keeper/settings.yaml': 'environments: [a, b]' }, 'b')).toEqual([
+    { spring: { profiles: { active: 'a' } } },
+  ])
 })
 
 test('documents without a profile are merged in order, and a later one wins over a profile', () => {
@@ -56,7 +57,7 @@ test('documents without a profile are merged in order, and a later one wins over
 
 test.each([
   ['max-size: 1', 'maxSize: 2', { 'max-size': 2 }],
-  ['data-source: { url: a }', 'dataSource.URL: b', { 'data-source': { url: 'b' } }],
+  ['data-source: { url: a }', 'dataSource.url: b', { 'data-source': { url: 'b' } }],
   ['m: { "[a.b]": 1, "[/x-y]": 1 }', 'm: { a.b: 2, "[/xy]": 2 }', { m: { '[a.b]': 2, '[/x-y]': 1, '[/xy]': 2 } }],
   ['a: [1, 2]', 'a: [3]', { a: [3] }],
   ['a: [1, 2]', 'a[0]: 3', { a: [3] }],
@@ -163,11 +164,18 @@ test.each([
   [file('a: 1', on('')), /expected the name of a profile/],
   [file('a: 1', 'spring.config.activate.on-cloud-platform: kubernetes'), /on-cloud-platform has no label/],
   [file('a: { b: 1 }', `${on('dev')}\na: 1\na.b: 2`), /^error .*:5:1: a.b and the value above it both count/],
-  [file('a: { b: 1 }', `${on('dev')}\na: 1`), /^warning .*:4:1: a and the keys below it both count/],
-  [file('a: [1]', `${on('dev')}\na[1]: 2`), /^warning .*:4:1: a\[1\] does not replace a /],
-  [file('a: [1]', `${on('dev')}\na[0].__proto__: 2`), /^warning .*:4:1: .* does not replace a /],
+  [file('a: { b: 1 }', `${on('dev')}\na: 1`), /^error .*:4:1: a and the keys below it both count/],
+  [file('a: [1]', `${on('dev')}\na[1]: 2`), /^error .*:4:1: a\[1\] does not replace a /],
+  [file('a: [1]', `${on('dev')}\na[0].__proto__: 2`), /^error .*:4:1: .* does not replace a /],
   [file('a: 1', 'a: { $delete: true }'), /^error .*:3:6.*works in an overlay/],
-  [file('name: a', 'name: b'), /^warning .*:3:1: .*name replaces an earlier value/],
+  [
+    file('spring.m.db1-1: a', `${on('dev')}\nspring.m.db-11: b`),
+    /^error .*:4:1: .*db-11 replaces .*db1-1.*format text/,
+  ],
+  [file('spring.m.a-b: [a]', 'spring.m.a_b: [b]'), /^error .*:3:1: .*a_b replaces/],
+  [file('spring.m.US: a', 'spring.m.us: b'), /^error .*:3:1: .*us replaces/],
+  [file('a: 1', on('dev，test')), /^error .*full-width comma/],
+  [file('name: a', 'name: b'), /^error .*:3:1: .*name replaces an earlier value/],
   [file(manifest('Service'), manifest('Pod')), /^error .*:4:1: .*an object of Kubernetes/],
   [{ ...file('a: 1', on('dev')), '_keeper/settings.yaml': 'environments: [prod]' }, /^error .*env=dev is not one of/],
   [{ ...file('a: 1'), 'push/app@zone=bj.yml': `a: 1\n---\n${on('dev')}` }, /^error .*:3:36: only a base file/],
@@ -175,7 +183,7 @@ test.each([
   expect(diagnosticsOf(files)).toEqual([expect.stringMatching(message)])
 })
 
-test('with the key spring.profiles, an operator gets a warning only where two documents compete', () => {
+test('with the key spring.profiles, an operator is refused only where two documents compete', () => {
   const withSecond = (profile: string) =>
     diagnosticsOf(
       file('spring.application.name: app', 'spring.profiles: "!db"\na: 1', `spring.profiles: ${profile}\na: 2`),
@@ -184,6 +192,8 @@ test('with the key spring.profiles, an operator gets a warning only where two do
   expect(withSecond('db')).toEqual([])
 })
 
-test('a version such as 1.0 gets a warning, because Spring gives a text field its zero', () => {
-  expect(diagnosticsOf(file('version: 1.0\nratio: 1.0'))).toEqual([expect.stringContaining('1.0 is the number 1 here')])
+test('a version such as 1.0 is refused, because Spring gives a text field its zero', () => {
+  expect(diagnosticsOf(file('version: 1.0\nratio: 1.0'))).toEqual([
+    expect.stringContaining('1.0 would become the number 1:'),
+  ])
 })

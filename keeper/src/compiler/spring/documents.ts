@@ -6,10 +6,10 @@ import { documentPointer, inDocument } from '../formats/yaml.js'
 import type { ListedOverlay } from '../overlays/overlay-list.js'
 import { checkBase, checkOverlay, mergePatch } from '../overlays/overlays.js'
 import { listsIn } from '../schema/indexed-lists.js'
-import { type Issue, isError } from '../text/finding.js'
+import { doubt, type Issue, isError } from '../text/finding.js'
 import { below, isObject, type Json } from '../text/json.js'
 import { Activation, isSameOrder, type SpringDocument } from './activation.js'
-import { conditionOf, isCondition, profileRule } from './conditions.js'
+import { conditionOf, isCondition, orAsText, profileRule } from './conditions.js'
 import { holds } from './expression.js'
 import { propertiesOf } from './keys.js'
 import { merged, withFirstPaths } from './merge.js'
@@ -47,8 +47,8 @@ export interface MergeOptions {
   readonly schema?: Json | undefined
 }
 
-/** `#---` is also a valid comment, so a fault in the documents of a .properties file is no error. */
-export const severityIn = (format: Format): 'error' | 'warning' => (format === 'yaml' ? 'error' : 'warning')
+/** `#---` is also a valid comment, so a fault in the documents of a .properties file is only a doubt. */
+export const refusalIn = (format: Format, issue: Issue): Issue => (format === 'yaml' ? issue : doubt('slip', issue))
 
 /** `value` is for a process whose `env` the file does not name. */
 export function mergeDocuments(values: readonly Json[], options: MergeOptions): MergedFile {
@@ -57,8 +57,8 @@ export function mergeDocuments(values: readonly Json[], options: MergeOptions): 
   // Several profiles may share a document, and so its issues.
   const issues = new Map<string, Issue>()
   const report = (issue: Issue): void => {
-    const severity = isError(issue) ? severityIn(options.format) : 'warning'
-    issues.set(`${issue.anchor ?? issue.pointer} ${issue.message}`, { ...issue, severity })
+    const key = `${issue.anchor ?? issue.pointer} ${issue.message}`
+    issues.set(key, isError(issue) ? refusalIn(options.format, issue) : issue)
   }
   const documents = values.flatMap((value, index) => readDocument(value, documentPointer(index), options, report))
   const activation = new Activation(withFirstPaths(documents))
@@ -137,8 +137,7 @@ function readDocument(
   const message = 'only a base file may have documents with a condition: move this document there'
   const condition = kind === 'base' ? conditionOf(conditions) : { rule: profileRule, anchor: first.anchor, message }
   if ('alternatives' in condition) return [{ at, properties, condition }]
-  const isLeftOut = severityIn(format) === 'warning'
-  report(isLeftOut ? { ...condition, message: `no process gets this document; ${condition.message}` } : condition)
+  report(orAsText(condition))
   return []
 }
 

@@ -6,7 +6,7 @@ import { isDelete } from '../overlays/overlays.js'
 import type { Issue } from '../text/finding.js'
 import { isArray, isObject, type Json, keyProblem } from '../text/json.js'
 import type { SpringDocument } from './activation.js'
-import { profileRule } from './conditions.js'
+import { orAsText, profileRule, unlikeSpring } from './conditions.js'
 import { byField, indexPattern, isIndexed, type Property } from './keys.js'
 import { deleted, isTable, newTable, nodeAt, put, type Table, type TreeNode } from './value-tree.js'
 
@@ -47,10 +47,18 @@ class Merger {
   /** `own` are the properties of the document at `at` for one field. */
   set(field: string, own: readonly Property[], at: string): void {
     const earlier = this.#fields.get(field)
-    if (!earlier) for (const property of own) this.#put(property, at)
+    if (earlier) this.#checkSpelling(earlier, own)
+    else for (const property of own) this.#put(property, at)
     const isList = earlier?.some(isIndexed) || own.some(isIndexed)
     if (!earlier) this.#fields.set(field, own)
     else this.#fields.set(field, isList ? this.#setList(earlier, own, at) : this.#setValue(earlier, own, at))
+  }
+
+  /** `db1-1` and `db-11` are one field of a class, and two keys of a map. Only the program knows which it has. */
+  #checkSpelling(earlier: readonly Property[], [first]: readonly Property[]): void {
+    if (!first || earlier.some(({ name }) => name === first.name || wordsOf(name) === wordsOf(first.name))) return
+    const message = `${first.name} replaces ${earlier[0]?.name} in a class, and not in a map: spell both alike, write the keys of a map as "[key]"`
+    this.#report(unlikeSpring('slip', { rule: 'spring/key', anchor: first.anchor, side: 'key', message }))
   }
 
   /** The value takes the earlier spelling. A document that has two spellings of a field means two keys of a map. */
@@ -72,7 +80,7 @@ class Merger {
     if (!first) return earlier
     if (own.some(isIndexed) && !isWholeList(own)) {
       const message = `${first.name} does not replace ${earlier[0]?.name} here, so both stay: write the whole list, numbered from 0 without gaps`
-      this.#report({ severity: 'warning', rule: profileRule, anchor: first.anchor, side: 'key', message })
+      this.#report(unlikeSpring('slip', { rule: profileRule, anchor: first.anchor, side: 'key', message }))
       for (const property of own) this.#put(property, at)
       return [...earlier, ...own]
     }
@@ -93,15 +101,17 @@ class Merger {
     // A leaf at the same path is replaced in Spring, too.
     if (!displaced || isEmpty(displaced) || isDelete(value) || (displaced === known && !isTable(known))) return
     const message = `${name} and ${isTable(displaced) ? 'the keys below it' : 'the value above it'} both count in Spring, and Keeper keeps one: join those keys by dots in each document, or list a .properties file under flatProperties`
-    this.#report({
-      severity: displaced.at === at ? 'error' : 'warning',
-      rule: profileRule,
-      anchor,
-      side: 'key',
-      message,
-    })
+    const issue: Issue = { rule: profileRule, anchor, side: 'key', message }
+    this.#report(displaced.at === at ? orAsText(issue) : unlikeSpring('slip', issue))
   }
 }
+
+/** Equal for `max-size` and `maxSize`, and for `a[b]` and `a.b`. */
+const wordsOf = (name: string): string =>
+  name
+    .replace(indexPattern, '')
+    .replace(/\[([^[\]]*)\]/g, '.$1')
+    .replace(/(?<=[a-z\d])[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
 
 const isEmpty = (node: TreeNode): boolean => (isTable(node) ? node.members.size === 0 : node.value === null)
 

@@ -1,14 +1,18 @@
-/** Warns of files that Spring merges, and that are separate configs in Keeper. */
+/** Finds files that Spring merges, and that are separate configs in Keeper. */
 
 import { posix } from 'node:path'
 import type { ConfigResults } from '../config/result.js'
 import { storedFormatOf } from '../formats/parse.js'
 import { keeperFolder } from '../source/naming.js'
 import type { Diagnostic } from '../types.js'
+import { unlikeSpring } from './conditions.js'
 import { commonName, isSpringFormat, type SpringFacts } from './unread.js'
 
 /** A file that ends with one of these names is meant for an environment, even if no key shows that it is Spring's. */
 const usualProfiles: readonly string[] = ['dev', 'development', 'staging', 'prod', 'production']
+
+/** Spring reads these files itself. They name no application. */
+const ownNames = /^(?:application|bootstrap)/
 
 interface Sibling {
   readonly name: string
@@ -26,8 +30,9 @@ export function siblingWarnings(results: ConfigResults, environments: readonly s
   }
   const profiles = new Set([...usualProfiles, ...environments])
   const warnings = new Map<string, Diagnostic>()
-  const warn = (file: string, message: string): void => {
-    warnings.set(file, { severity: 'warning', rule: 'spring/sibling', file, line: 1, column: 1, message })
+  const warn = (file: string, message: string, isSprings: boolean): void => {
+    const issue = { rule: 'spring/sibling', line: 1, column: 1, message }
+    warnings.set(file, { severity: 'warning', ...(isSprings ? unlikeSpring('reading', issue) : issue), file })
   }
   for (const [name, { result }] of results) {
     const own = result?.spring || name.includes('-') ? siblingOf(name) : undefined
@@ -39,11 +44,13 @@ export function siblingWarnings(results: ConfigResults, environments: readonly s
       warn(
         own.path,
         `this file is a config of its own, but Spring lays it over ${base}: if it is a profile, name it ${overlay}`,
+        (own.spring ?? siblingOf(base)?.spring) !== undefined,
       )
-    } else if (common && !posix.basename(name).startsWith(commonName))
+    } else if (common && !ownNames.test(posix.basename(name)))
       warn(
         common.path,
-        `this file is a config of its own, but Spring Cloud merges it into the others of its folder: take its values with \${ref:${common.name}#/pointer}`,
+        `this file is a config of its own, but Spring Cloud merges it into the others of its folder: move it to _shared/ and take its values with \${ref:_shared/${commonName}#/pointer}`,
+        true,
       )
   }
   return [...warnings.values()]

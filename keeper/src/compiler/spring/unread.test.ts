@@ -8,11 +8,7 @@ const withDev = (first: string) => api(`${first}\n---\n${on}: dev\na: 2`)
 
 test.each([
   [api('spring.config.import: optional:file:db.yml'), /api.yml:1:1: Keeper does not follow spring.config.import/],
-  [api(`${spring}a: \${DB:secret}\nb: ["\${a}"]`), /:2:4: .*"\$\{DB:…\}" as text, here and in 1 more/],
-  [api('a: ${db.host:localhost}'), /:1:4: Keeper leaves a placeholder/],
-  [{ 'shop/application.properties': 'a=1\nb=${a}' }, /:2:3: Keeper leaves a placeholder/],
-  [api(`${spring}a: "@project.version@"`), /:2:4: .*only Maven/],
-  [api(`${spring}a: "{cipher}0f"`), /:2:4: .*only Spring Cloud decrypts/],
+  [api(`${spring}a: "{cipher}0f"`), /:2:1: .*only Spring Cloud decrypts/],
   [{ 'shop/api.properties': 'spring.a[]=1,2' }, /:1:1: Spring makes a list/],
   [api(`${spring}a.b: 1\na: { b: 2 }`), /:2:1: Spring takes this key and \/a\/b for one/],
   [api(`${spring}a: 1,2\na[0]: 3`), /:3:1: Spring takes this key and \/a for one/],
@@ -22,22 +18,36 @@ test.each([
   [withDev('spring.profiles.group.default: dev'), /Spring activates default/],
   [api(`a: 1\n---\n${on}: default\na: 2`), /:3:36: Spring activates default/],
   [{ ...api('spring.profiles.active: dev'), 'shop/api@env=dev.yml': 'a: 1' }, /:1:25: Spring activates dev/],
+  [
+    { ...api('spring.profiles.active: dev'), 'shop/api.overlays.yml': '- {when: {env: dev}, set: {a: 1}}' },
+    /activates dev/,
+  ],
   [{ ...api('spring.profiles.group.prod: db'), 'shop/api@env=db.yml': 'a: 1' }, /db.yml:1:1: a group or include/],
   [{ ...api(`${spring}a: { b: 1 }`), 'shop/api@env=dev.yml': 'a.b: 2' }, /dev.yml:1:1: a.b does not replace \/a\/b/],
   [{ ...api(`${spring}a[0]: 1\na[1]: 1`), 'shop/api@env=dev.yml': 'a[0]: 2' }, /does not replace \/a\[1\]/],
   [{ ...api(spring), 'shop/api-eu-west.properties': 'a=1' }, /eu-west.properties:1:1: .*api@env=eu-west.properties/],
-  [{ ...api('a: 1'), 'shop/api-prod.yml': 'a: 2' }, /api-prod.yml:1:1: .*api@env=prod.yml/],
   [{ ...api('a: 1'), 'shop/application-prod.yml': 'a: 2' }, /application@env=prod.yml/],
   [{ ...api(spring), 'shop/application.yml': 'a: 2' }, /application.yml:1:1: .*Spring Cloud merges it/],
-])('a warning names what Keeper does not read: %#', (files, message) => {
+])('an error names what Keeper does not read, and the format text: %#', (files, message) => {
   const diagnostics = diagnosticsOf(files)
   expect(diagnostics).toEqual([expect.stringMatching(message)])
-  expect(diagnostics[0]).toMatch(/^warning /)
+  expect(diagnostics[0]).toMatch(/^error .*the format text$/)
 })
 
-test('a placeholder in a group gets a warning of its own', () => {
+test.each([
+  [api(`${spring}a: \${DB:secret}\nb: ["\${a}"]`), /:2:4: Keeper leaves the placeholders/],
+  [api('a: ${db.host:localhost}'), /:1:4: Keeper leaves the placeholders/],
+  [{ 'shop/application.properties': 'a=1\nb=${a}' }, /:2:3: Keeper leaves the placeholders/],
+  [api(`${spring}a: "@project.version@"`), /:2:4: .*Maven/],
+  [{ ...api('a: 1'), 'shop/api-prod.yml': 'a: 2' }, /api-prod.yml:1:1: .*api@env=prod.yml/],
+])('what every other reader gets in the same way is only a warning: %#', (files, message) => {
+  expect(diagnosticsOf(files)).toEqual([expect.stringMatching(message)])
+  expect(diagnosticsOf(files)[0]).toMatch(/^warning /)
+})
+
+test('a placeholder in a group is an error', () => {
   expect(diagnosticsOf(withDev('spring.profiles.include: ${EXTRA}'))).toContainEqual(
-    expect.stringMatching(/^warning .*:1:26: .*so it activates no profile/),
+    expect.stringMatching(/^error .*:1:26: .*so it activates no profile/),
   )
 })
 
@@ -50,6 +60,7 @@ test.each([
   api('a: 1\n---\nb: 2'),
   api(`${spring}a: \${secret:db}\nb: ops@example.com, dev@example.com`),
   api('spring.profiles.active: dev'),
+  { ...api(`${spring}a: \${ref:_shared/application#/a}`), '_shared/application.yml': 'a: 2' },
   { 'shop/api.json': '{"spring": {"config": {"import": "db.yml"}}}' },
   { ...withDev('spring.profiles.active: dev'), '_keeper/settings.yaml': 'environments: [dev]' },
   { ...api(`${spring}a: { b: 1 }`), 'shop/api@env=dev.yml': `${on}: dev\na: { b: 2 }` },

@@ -1,17 +1,18 @@
-/** Warns of what Spring does with a config's files, and Keeper does not. Other configs get no such warning. */
+/** Finds what Spring does with a config's files, and Keeper does not. Other configs are not checked for it. */
 
 import { posix } from 'node:path'
-import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
-import { documentsRule, type Format } from '../formats/parse.js'
+import { hasWideComma } from '../formats/causes.js'
+import { documentsRule, type Format, firstOfEachKind } from '../formats/parse.js'
 import { documentPointer } from '../formats/yaml.js'
 import type { When } from '../overlays/combinations.js'
 import { isDelete } from '../overlays/overlays.js'
 import { eachTemplate } from '../refs/placeholders.js'
 import { type Finding, type Issue, inFile } from '../text/finding.js'
-import { isArray, isObject, type Json, shown } from '../text/json.js'
+import { isArray, isObject, type Json } from '../text/json.js'
+import type { Doubt } from '../types.js'
 import { Activation, type SpringDocument } from './activation.js'
-import { conditionOf, isCondition, profileRule } from './conditions.js'
+import { conditionOf, isCondition, profileRule, unlikeSpring } from './conditions.js'
 import { holds } from './expression.js'
 import { byField, indexPattern, isIndexed, isSpringKey, type Property, propertiesOf } from './keys.js'
 
@@ -52,17 +53,17 @@ function isSprings({ path, format, documents }: WrittenFile): boolean {
   return isFound
 }
 
-/** Checks the files of one config. */
+/** Checks the files of one config. `envs` has each `env` that an overlay is for. */
 export function springFindings(
   base: WrittenFile,
   overlays: readonly WrittenFile[],
+  envs: ReadonlySet<string>,
 ): { spring?: SpringFacts; findings: Finding[] } {
   const files = [base, ...overlays].filter(({ format }) => isSpringFormat(format))
   if (!files.some(isSprings)) return { findings: files.flatMap((file) => inFile(file.path, replacedValues(file))) }
   const activation = new Activation(documentsOf(base))
   const members = new Set(activation.members)
   const fields = byField(propertiesOf(base.value, ''))
-  const envs = new Set(overlays.flatMap(({ when }) => when.env ?? []))
   const findings = files.flatMap((file) => {
     const documents = eachDocument(file)
     const all = documents.flat()
@@ -73,9 +74,9 @@ export function springFindings(
       ...(documents.length === 1 ? conditionAlone(all, file) : []),
       ...documents.flatMap(keysTwice),
       ...all.flatMap(unreadKey),
-      ...unfilled.flatMap((kind) => unfilledTexts(kind, all)),
+      ...firstPlaceholder(all),
     ]
-    return inFile(file.path, issues.slice(0, limits.warningsPerFileMax))
+    return inFile(file.path, firstOfEachKind(issues))
   })
   const application = fields.get('spring.application.name')?.[0]?.value
   return { spring: typeof application === 'string' ? { application } : {}, findings }
@@ -93,13 +94,8 @@ const documentsOf = (file: WrittenFile): SpringDocument[] =>
     return 'alternatives' in condition ? [{ at, properties, condition }] : []
   })
 
-const atKey = ({ anchor }: Property, rule: string, message: string): Issue => ({
-  severity: 'warning',
-  rule,
-  anchor,
-  side: 'key',
-  message,
-})
+const atKey = (kind: Doubt, { anchor }: Property, rule: string, message: string): Issue =>
+  unlikeSpring(kind, { rule, anchor, side: 'key', message })
 
 /** In a file that is not Spring's, a key in two documents may belong to two separate records. */
 function replacedValues(file: WrittenFile): Issue[] {
@@ -108,23 +104,25 @@ function replacedValues(file: WrittenFile): Issue[] {
   for (const properties of eachDocument(file)) {
     const again = properties.find(({ field }) => earlier.has(field))
     if (again) {
-      const message = `the documents of a file are merged, so ${again.name} replaces an earlier value: delete that value, or give each document its own file`
-      return [atKey(again, documentsRule, message)]
+      const message = `the documents of a file are merged, so ${again.name} replaces an earlier value: delete that value, give each document its own file`
+      return [atKey('reading', again, documentsRule, message)]
     }
     for (const { field } of properties) earlier.add(field)
   }
   return []
 }
 
+const separatorHint = ' (#--- needs a line without an indent, and without a comment before or after it)'
+
 /** The only document of a file is the config, and every process gets it whatever its condition says. */
-function conditionAlone(properties: readonly Property[], { when }: WrittenFile): Issue[] {
+function conditionAlone(properties: readonly Property[], { when, format }: WrittenFile): Issue[] {
   const conditions = properties.filter(isCondition)
   const condition = conditionOf(conditions)
   const [first] = conditions
   const own = when.env === undefined ? undefined : new Set([when.env])
   if (!first || (own && 'alternatives' in condition && condition.alternatives.some((one) => holds(one, own)))) return []
-  const message = `Keeper does not follow ${first.name} in a file with one document: put a document without it first. In .properties, #--- begins a document only without an indent, and without a comment before or after it`
-  return [atKey(first, profileRule, message)]
+  const message = `Keeper does not follow ${first.name} in a file with one document: delete it, put a document without it first${format === 'yaml' ? '' : separatorHint}`
+  return [atKey('slip', first, profileRule, message)]
 }
 
 /** Finds two spellings of one value in a document. The items of a list differ by their indices. */
@@ -133,8 +131,8 @@ function keysTwice(properties: readonly Property[]): Issue[] {
     const itemOf = ({ name }: Property): string => indexPattern.exec(name)?.[0] ?? ''
     const values = same.every(isIndexed) ? [...groupBy(same, itemOf).values()] : [same]
     return values.flatMap(([first, second]) => {
-      const message = `Spring takes this key and ${first?.anchor} for one, and Keeper keeps both: delete one`
-      return second ? [atKey(second, 'spring/key', message)] : []
+      const message = `Spring takes this key and ${first?.anchor} for one, and Keeper keeps both: delete one, write the keys of a map as "[key]"`
+      return second ? [atKey('reading', second, 'spring/key', message)] : []
     })
   })
 }
@@ -148,57 +146,45 @@ function keysBeside(base: ReadonlyMap<string, readonly Property[]>, overlay: Wri
     const place = written.get(field)?.findLast(({ value }) => !isDelete(value))
     if (!kept || !place) return []
     const message = `${place.name} does not replace ${kept.anchor} of the base, as it would in Spring: write the key as the base does, and a list as a whole`
-    return [atKey(place, 'spring/key', message)]
+    return [atKey('slip', place, 'spring/key', message)]
   })
 }
 
 function memberInFile(members: ReadonlySet<string>, { when: { env } }: WrittenFile): Issue[] {
   if (env === undefined || !members.has(env)) return []
   const message = `a group or include activates ${env}, but only a process with env=${env} gets this file: make it a document of the base file, with spring.config.activate.on-profile`
-  return [{ severity: 'warning', rule: profileRule, anchor: '', message }]
+  return [unlikeSpring('slip', { rule: profileRule, anchor: '', message })]
 }
 
+const profileField = /^spring\.(?:profiles|config\.activate)\b/
 const importField = /^spring\.(?:config\.import|cloud\.nacos\.config\.(?:shared|extension)configs)$/
 
 function unreadKey(property: Property): Issue[] {
   const { name, field, value } = property
   if (importField.test(field) && value !== null && value !== '') {
-    const message = `Keeper does not follow ${name}, so the config lacks those values: copy them here, or take them with \${ref:CONFIG#/pointer}`
-    return [atKey(property, 'spring/import', message)]
+    const message = `Keeper does not follow ${name}, so the config lacks those values: copy them here, take them with \${ref:CONFIG#/pointer}`
+    return [atKey('reading', property, 'spring/import', message)]
   }
+  if (textsIn(value).some((text) => text.startsWith('{cipher}')))
+    return [atKey('reading', property, 'spring/cipher', `only Spring Cloud decrypts ${name}: write \${secret:NAME}`)]
+  if (profileField.test(field) && textsIn(value).some(hasWideComma))
+    return [atKey('slip', property, profileRule, 'a full-width comma separates no profiles: write a plain comma')]
   const message = `Spring makes a list of ${name}, and Keeper keeps one text: write a key with an index for each item`
-  return name.endsWith('[]') ? [atKey(property, 'spring/key', message)] : []
+  return name.endsWith('[]') ? [atKey('reading', property, 'spring/key', message)] : []
 }
-
-interface Unfilled {
-  readonly pattern: RegExp
-  /** Who replaces such a text, and what to write instead. */
-  readonly advice: string
-}
-
-const unfilled: readonly Unfilled[] = [
-  {
-    pattern: /\$\{(?!ref:|secret:)[^{}]+\}/,
-    advice:
-      'Spring fills it in only from a rendered file; for other readers write the value, or ${ref:CONFIG#/pointer}',
-  },
-  { pattern: /(?<![\w@])@[a-z][\w.-]*@(?![\w@])/i, advice: 'only Maven fills it in, so write the value' },
-  { pattern: /^\{cipher\}/, advice: 'only Spring Cloud decrypts it, so write ${secret:NAME}' },
-]
 
 function textsIn(value: Json): string[] {
   if (typeof value === 'string') return [value]
   return isArray(value) || isObject(value) ? Object.values(value).flatMap(textsIn) : []
 }
 
-/** One warning for a file, because some have hundreds of placeholders. */
-function unfilledTexts({ pattern, advice }: Unfilled, properties: readonly Property[]): Issue[] {
-  const found = properties.flatMap(({ value, anchor }) =>
-    textsIn(value).flatMap((text) => pattern.exec(text)?.map((match) => ({ match, anchor })) ?? []),
-  )
-  const [first] = found
-  if (!first) return []
-  const others = found.length > 1 ? `, here and in ${found.length - 1} more` : ''
-  const message = `Keeper leaves a placeholder such as ${shown(first.match.replace(/:.*/s, ':…}'))} as text${others}: ${advice}`
-  return [{ severity: 'warning', rule: 'spring/placeholder', anchor: first.anchor, message }]
+/** Spring's `${key:default}` and Maven's `@key@`. */
+const placeholder = /\$\{(?!ref:|secret:)[^{}]+\}|(?<![\w@])@[a-z][\w.-]*@(?![\w@])/i
+
+/** Such a text is no doubt, because every other reader gets it as text too. Some files have hundreds. */
+function firstPlaceholder(properties: readonly Property[]): Issue[] {
+  const first = properties.find(({ value }) => textsIn(value).some((text) => placeholder.test(text)))
+  const message =
+    'Keeper leaves the placeholders of Spring and Maven as text. Spring fills in its own from a rendered file; for other readers write the value, or ${ref:CONFIG#/pointer}'
+  return first ? [{ severity: 'warning', rule: 'spring/placeholder', anchor: first.anchor, message }] : []
 }

@@ -40,7 +40,11 @@ export function diagnosticsOf(files: Files, options: CompileOptions = {}): strin
 }
 
 /** The base value of the first config. Throws if the files have errors. */
-export function valueOfFiles(files: Files): Json {
-  const { configs, blobs } = compiled(files)
-  return parseExact(decodeText(blobs.get(configs[0]?.variants[0]?.hash ?? '') ?? new Uint8Array()))
-}
+export const valueOfFiles = (files: Files): Json => baseValueOf(compiled(files))
+
+/** Compiles files as an edit or a rollback does, which lets their doubts pass. */
+export const compiledAsStored = (files: Files): CompileOutput =>
+  compileTree({ ...tree(files), stored: Object.keys(files) })
+
+export const baseValueOf = ({ configs, blobs }: CompileOutput): Json =>
+  parseExact(decodeText(blobs.get(configs[0]?.variants[0]?.hash ?? '') ?? new Uint8Array()))

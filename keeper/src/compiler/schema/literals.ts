@@ -1,0 +1,69 @@
+/** Lets the schema decide what YAML's `0640`, `off` or `1.10` is. */
+
+import { limits } from '../../base/limits.js'
+import type { Parsed } from '../formats/json.js'
+import { inDocument } from '../formats/yaml.js'
+import { type Reading, readingOf } from '../formats/yaml-ambiguities.js'
+import type { Issue } from '../text/finding.js'
+import { at, below, copy, isArray, isObject, type Json, parent, steps } from '../text/json.js'
+import { typesOf } from './convert.js'
+import { ownSchemasBelow, schemasAt, targetOf } from './walk.js'
+
+/** Gives each literal the type that the schema asks for, or its doubt. `isList` is true for a list of overlays. */
+export function withLiteralsDecided(parsed: Parsed, root: Json = {}, isList = false): Parsed {
+  const { literals = [], value: first } = parsed
+  if (literals.length === 0 || first === undefined) return parsed
+  const documents = (parsed.documents ?? [first]).map(copy)
+  const uses = literals.flatMap((literal) => {
+    const { index, pointer } = inDocument(literal.pointer)
+    const top = isList ? /^\/\d+\/set/.exec(pointer)?.[0] : ''
+    // Outside `set`, a list of overlays has only labels, which are strings.
+    if (top === undefined) return []
+    const document = documents[index] ?? null
+    const reading = readingOf(literal, at(document, pointer) ?? null)
+    const value = decided(root, at(document, top) ?? null, pointer.slice(top.length), literal.text, reading)
+    return [{ offset: literal.offset, issue: reading.issue, document, pointer, value }]
+  })
+  // An anchor that the schema does not describe follows its aliases.
+  const byOffset = new Map(uses.flatMap(({ offset, value }) => (value === undefined ? [] : [[offset, value]])))
+  const doubts = new Map<number, Issue>()
+  for (const { offset, issue, document, pointer, value = byOffset.get(offset) } of uses) {
+    if (value !== undefined) Reflect.set(at(document, parent(pointer)) as object, steps(pointer).at(-1) ?? '', value)
+    else if (issue && doubts.size < limits.warningsPerFileMax) doubts.set(offset, issue)
+  }
+  const issues = [...parsed.issues, ...doubts.values()]
+  return { value: documents[0] ?? first, ...(parsed.documents && { documents }), issues }
+}
+
+/** The value at `pointer` changes only if the schema refuses it, so a valid file keeps its values. */
+function decided(root: Json, top: Json, pointer: string, text: string, { types, value }: Reading): Json | undefined {
+  const wanted = schemasAt(root, top, pointer).flatMap(typesOf)
+  const isText = wanted.includes('string')
+  if (isText === types.some((type) => wanted.includes(type))) return undefined
+  const meant = isText ? text : value
+  if (meant === at(top, pointer)) return meant
+  return mayHold(root, root, top, steps(pointer), isText ? types : ['string']) ? undefined : meant
+}
+
+/** False if `schema` refuses all of `types` at `path` below `value`, whatever the other values are. */
+function mayHold(
+  root: Json,
+  schema: Json | undefined,
+  value: Json | undefined,
+  path: readonly string[],
+  types: readonly string[],
+  open: readonly Json[] = [],
+): boolean {
+  if (!isObject(schema) || open.includes(schema)) return true
+  const [key, ...rest] = path
+  const own = typesOf(schema)
+  const here = key === undefined ? types : ['object', 'array']
+  const holds = (branch: Json | undefined): boolean => mayHold(root, branch, value, path, types, [...open, schema])
+  return (
+    (own.length === 0 || own.some((type) => here.includes(type))) &&
+    [targetOf(root, schema), schema.allOf].flat().every(holds) &&
+    [schema.anyOf, schema.oneOf].every((branches) => !isArray(branches) || branches.some(holds)) &&
+    (key === undefined ||
+      ownSchemasBelow(schema, value, key).every((one) => mayHold(root, one, below(value, key), rest, types)))
+  )
+}
