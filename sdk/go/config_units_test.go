@@ -57,6 +57,7 @@ func TestADurationHasTheUnitOfItsSchemaOrIsRejected(t *testing.T) {
 		"/idle: the schema gives the number the unit bytes":     {value, timedSchema(`{"unit": "bytes"}`, "{}")},
 		"/idle: the schema gives the number the unit ms and s":  {value, timedSchema(`{"anyOf": [`+millis+`,`+seconds+`]}`, "{}")},
 		"/tagged: the schema's unit is ms, but the program nam": {value, timedSchema(millis, millis)},
+		"Go cannot read a pattern":                              {value, strings.Replace(timedSchema(millis, "{}"), "_ms$", "(?!x)_ms$", 1)},
 		"/waits/plain: the number has no unit":                  {"waits: {plain: 1}", timedSchema(millis, "{}")},
 	} {
 		if err := apply(files[0], files[1]); err == nil || !strings.Contains(err.Error(), reason) || room.Load().Idle != 30*time.Millisecond {

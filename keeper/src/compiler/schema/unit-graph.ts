@@ -15,16 +15,14 @@ export function unitGraph(root: Json): string {
     const { unit, properties, patternProperties, additionalProperties, items, prefixItems, additionalItems } = schema
     const others = edges(additionalProperties)
     // A key or a pattern without units matters only if it keeps `others` from applying.
-    const edgesByName = (parts: Json | undefined): Record<string, number[]> =>
-      Object.fromEntries(
-        Object.entries(isObject(parts) ? parts : {})
-          .map(([name, part]) => [name, edges(part)] as const)
-          .filter(([, targets]) => targets.length + others.length > 0),
-      )
+    const named = (parts: Json | undefined): (readonly [string, number[]])[] =>
+      Object.entries(isObject(parts) ? parts : {})
+        .map(([name, part]) => [name, edges(part)] as const)
+        .filter(([, targets]) => targets.length + others.length > 0)
     const node = {
       unit: unit ?? '',
-      keys: edgesByName(properties),
-      patterns: edgesByName(patternProperties),
+      keys: Object.fromEntries(named(properties)),
+      patterns: named(patternProperties).map(([pattern, nodes]) => ({ pattern, nodes })),
       others,
       tuple: ([items, prefixItems].find(isArray) ?? []).map(edges),
       items: edges(isArray(items) ? additionalItems : items),

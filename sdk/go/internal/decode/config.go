@@ -42,19 +42,16 @@ func Into(data []byte, target any, units Units, schema string) ([]Warning, error
 	if raw(bytes.TrimSpace(data)).isString() && root.Kind() == reflect.Struct && methodsAt(root.Type(), place{isPointee: true}) == nil {
 		return nil, &Misfit{Path: "/", Problem: "expected object, got string: a config of the format text needs WithDecoder"}
 	}
-	parsed, err := parseSchemaUnits(schema)
-	if err != nil {
-		return nil, &Misfit{Path: "/", Problem: "its units are not valid JSON"}
-	}
-	d := decoder{document: data, schema: parsed, isOwnType: root.Kind() == reflect.Map && root.Type().PkgPath() != ""}
-	err = d.value(bytes.TrimSpace(data), root, place{isPointee: true}.under(units.tree()))
+	d := decoder{document: data, schema: schema, isOwnType: root.Kind() == reflect.Map && root.Type().PkgPath() != ""}
+	err := d.value(bytes.TrimSpace(data), root, place{isPointee: true}.under(units.tree()))
 	return d.warnings, err
 }
 
 // decoder is the state of one decoding.
 type decoder struct {
 	document []byte
-	schema   schemaUnits
+	schema   string      // as ConfigChange.units
+	units    schemaUnits // parsed from schema at the first bare duration
 	path     []step
 	// isOwnType is set if the whole value goes into a map type that the program has declared, unlike map[string]any.
 	isOwnType bool

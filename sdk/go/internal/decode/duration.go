@@ -2,6 +2,7 @@ package decode
 
 import (
 	"cmp"
+	"encoding/json"
 	"math"
 	"reflect"
 	"strconv"
@@ -54,10 +55,13 @@ func (d *decoder) duration(data raw, v reflect.Value, at place) error {
 
 // unitOf returns the unit of the current number: the schema's, or else the one that the program has named.
 func (d *decoder) unitOf(named time.Duration) (time.Duration, error) {
-	units, err := d.schema.at(d.path)
-	switch {
-	case err != nil:
-		return 0, d.misfit("the unit of the number is unknown, because Go cannot read a pattern of the schema: %v", err)
+	if d.schema != "" && d.units.Root == nil {
+		if err := json.Unmarshal([]byte(d.schema), &d.units); err != nil {
+			d.units = schemaUnits{}
+			return 0, d.misfit("the unit of the number is unknown, because Go cannot read a pattern of the schema: %v", err)
+		}
+	}
+	switch units := d.units.at(d.path); {
 	case len(units) == 0 && named == 0 && d.trial == 0:
 		return 0, d.misfit(`the number has no unit: write a duration such as "30s", give it a unit in the schema, or name the unit with WithUnit on the config's handle`)
 	case len(units) == 0:
@@ -66,8 +70,9 @@ func (d *decoder) unitOf(named time.Duration) (time.Duration, error) {
 		return 0, d.misfit("the schema gives the number the unit %s: a time.Duration needs one of ms, s, min and h", strings.Join(units, " and "))
 	case named != 0 && named != tagUnits[units[0]]:
 		return 0, d.misfit("the schema's unit is %s, but the program names %v: correct its tag or WithUnit, or run `keeper types` again", units[0], named)
+	default:
+		return tagUnits[units[0]], nil
 	}
-	return tagUnits[units[0]], nil
 }
 
 // inUnit rounds as the structs of `keeper types` do.

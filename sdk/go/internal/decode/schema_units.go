@@ -1,7 +1,6 @@
 package decode
 
 import (
-	"encoding/json"
 	"regexp"
 	"slices"
 )
@@ -9,35 +8,27 @@ import (
 // schemaUnits is ConfigChange.units, whose form proto/PROTOCOL.md has. Each []int names nodes.
 type schemaUnits struct {
 	Root  []int
-	Nodes []struct {
-		Unit           string
-		Keys, Patterns map[string][]int
-		Others, Items  []int
-		Tuple          [][]int
-	}
-	compiled map[string]*regexp.Regexp
+	Nodes []unitNode
 }
 
-// parseSchemaUnits takes "" for a value without units.
-func parseSchemaUnits(text string) (schemaUnits, error) {
-	s := schemaUnits{compiled: map[string]*regexp.Regexp{}}
-	if text == "" {
-		return s, nil
+type unitNode struct {
+	Unit          string
+	Keys          map[string][]int
+	Others, Items []int
+	Tuple         [][]int
+	Patterns      []struct {
+		Pattern *regexp.Regexp
+		Nodes   []int
 	}
-	return s, json.Unmarshal([]byte(text), &s)
 }
 
-// at returns the units that the schema gives the value at a path, each once. It fails for a pattern that Go cannot read.
-func (s *schemaUnits) at(path []step) (units []string, err error) {
+// at returns the units that the schema gives the value at a path, each once.
+func (s *schemaUnits) at(path []step) (units []string) {
 	nodes := s.Root
 	for _, one := range path {
 		var next []int
 		for _, node := range nodes {
-			below, err := s.below(node, one)
-			if err != nil {
-				return nil, err
-			}
-			next = append(next, below...)
+			next = append(next, s.Nodes[node].below(one)...)
 		}
 		slices.Sort(next)
 		nodes = slices.Compact(next)
@@ -47,29 +38,23 @@ func (s *schemaUnits) at(path []step) (units []string, err error) {
 			units = append(units, unit)
 		}
 	}
-	return units, nil
+	return units
 }
 
-func (s *schemaUnits) below(index int, one step) (below []int, err error) {
-	node := &s.Nodes[index]
+func (node *unitNode) below(one step) []int {
 	if one.isIndex && one.index < len(node.Tuple) {
-		return node.Tuple[one.index], nil
+		return node.Tuple[one.index]
 	} else if one.isIndex {
-		return node.Items, nil
+		return node.Items
 	}
 	below, isNamed := node.Keys[one.key]
-	for pattern, targets := range node.Patterns {
-		if s.compiled[pattern] == nil {
-			if s.compiled[pattern], err = regexp.Compile(pattern); err != nil {
-				return nil, err
-			}
-		}
-		if s.compiled[pattern].MatchString(one.key) {
-			below, isNamed = slices.Concat(below, targets), true
+	for _, rule := range node.Patterns {
+		if rule.Pattern.MatchString(one.key) {
+			below, isNamed = slices.Concat(below, rule.Nodes), true
 		}
 	}
 	if !isNamed {
-		return node.Others, nil
+		return node.Others
 	}
-	return below, nil
+	return below
 }

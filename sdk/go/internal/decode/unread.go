@@ -82,13 +82,16 @@ func unreadOf(field reflect.StructField, known tags) (parts []unread) {
 // checkUnread runs after a struct is filled. ignored has the keys of its object that no field has taken.
 func (d *decoder) checkUnread(v reflect.Value, members []taken, ignored []string) error {
 	for _, f := range tableOf(v.Type()).fields {
+		if len(f.unread)+len(ignored) == 0 && f.typ.Kind() != reflect.Struct {
+			continue
+		}
 		value, err := v.FieldByIndexErr(f.index)
 		if err != nil {
 			value = reflect.Zero(f.typ) // It lies behind an embedded pointer that is nil.
 		}
 		isGiven := slices.ContainsFunc(members, func(one taken) bool { return f.isGivenBy(one) && !one.data.isNull() })
 		for _, part := range f.unread {
-			if why := d.change(part, f, value, isGiven, ignored); why != "" {
+			if why := part.change(f, value, isGiven, ignored); why != "" {
 				return d.misfitAt(f.key(), "the built-in decoder cannot follow %s on the field %s, and %s: %s", part.name, f.name, why, useOwnLoader)
 			}
 		}
@@ -113,40 +116,23 @@ func (d *decoder) checkUnread(v reflect.Value, members []taken, ignored []string
 }
 
 // change says how a part would change the value of its field, or returns "".
-func (d *decoder) change(part unread, f *field, value reflect.Value, isGiven bool, ignored []string) string {
-	isUnset := !isGiven && value.IsZero()
-	switch inner := pointee(f.typ); part.effect {
-	case setsDefault:
-		if isUnset && !slices.Contains([]string{"", "-", "[]", "{}"}, part.text) && !holds(value, part.text) {
-			return "its key is missing"
-		}
-	case inherits:
-		if isUnset {
-			return "its key is missing"
-		}
-	case setsFormat:
-		if isGiven {
-			return "the value has its key"
-		}
-	case lifts:
-		if !f.hasParts && slices.ContainsFunc(ignored, func(key string) bool {
-			return inner.Kind() == reflect.Map || inner.Kind() == reflect.Struct && tableOf(inner).mayWant(key)
-		}) {
-			return "the value has keys for it"
-		}
-	case readsPrefix:
-		if part.text != "" && slices.ContainsFunc(os.Environ(), func(one string) bool { return strings.HasPrefix(one, part.text) }) {
-			return "such a variable is set"
-		}
-	case readsVariable:
-		if text := os.Getenv(part.text); text != "" && !holds(value, text) {
-			return "its variable is set"
-		}
-		fallthrough // The keys of a .env file are the names of the variables.
-	case namesKey:
-		if (!isGiven || f.libraries == 0) && slices.ContainsFunc(ignored, part.names) {
-			return "the value has that key"
-		}
+func (part unread) change(f *field, value reflect.Value, isGiven bool, ignored []string) string {
+	isUnset, inner := !isGiven && value.IsZero(), pointee(f.typ)
+	isLifted := func(key string) bool {
+		return inner.Kind() == reflect.Map || inner.Kind() == reflect.Struct && tableOf(inner).mayWant(key)
+	}
+	switch effect, text := part.effect, part.text; {
+	case effect == inherits && isUnset,
+		effect == setsDefault && isUnset && !slices.Contains([]string{"", "-", "[]", "{}"}, text) && !holds(value, text):
+		return "its key is missing"
+	case effect == readsVariable && os.Getenv(text) != "" && !holds(value, os.Getenv(text)),
+		effect == readsPrefix && text != "" && slices.ContainsFunc(os.Environ(), func(one string) bool { return strings.HasPrefix(one, text) }):
+		return "its variable is set"
+	case effect == setsFormat && isGiven,
+		effect == lifts && !f.hasParts && slices.ContainsFunc(ignored, isLifted),
+		// The keys of a .env file are the names of the variables.
+		(effect == namesKey || effect == readsVariable) && (!isGiven || f.libraries == 0) && slices.ContainsFunc(ignored, part.names):
+		return "the value has a key for it"
 	}
 	return ""
 }

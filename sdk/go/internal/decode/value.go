@@ -71,10 +71,8 @@ func (d *decoder) pointee(data raw, v reflect.Value, at place) error {
 
 func (d *decoder) entry(key, data raw, into reflect.Value, at place) error {
 	name := key.text()
-	if into.Type().Key().Kind() == reflect.String {
-		if err := d.checkViperKey(name, at.style); err != nil {
-			return err
-		}
+	if err := d.checkViperKey(name, at.style); err != nil && into.Type().Key().Kind() == reflect.String {
+		return err
 	}
 	d.enter(step{key: name})
 	defer d.leave()
@@ -144,12 +142,10 @@ func (d *decoder) anything(data raw, v reflect.Value, at place) error {
 	if err != nil {
 		return d.misfit("the number does not fit float64")
 	}
-	if at.style.has(libMapstructure) {
-		if err := d.checkViperKeysIn(data, at.style); err != nil {
-			return err
-		}
-	}
 	v.Set(reflect.ValueOf(value))
+	if at.style.has(libMapstructure) {
+		return d.checkViperKeysIn(data, at.style)
+	}
 	return nil
 }
 

@@ -222,14 +222,9 @@ export class Interest<S extends Subscriber> {
       ? this.#staged?.before
       : { record: this.#record, modRevision: this.#modRevision }
     const committedMs = (revision: number) => this.#committedMs(revision)
-    const bare = targetOf(
-      this.name,
-      key.replace(BEFORE, ''),
-      desired?.record,
-      desired?.modRevision ?? 0,
-      committedMs,
-      this.#source.store,
-    )
+    const { store } = this.#source
+    const variant = key.replace(BEFORE, '')
+    const bare = targetOf(this.name, variant, desired?.record, desired?.modRevision ?? 0, committedMs, store)
     const next = this.#withSecrets(bare, key.startsWith(BEFORE) ? BEFORE : '')
     if (next.refusal) {
       const { code, message } = next.refusal

@@ -118,10 +118,7 @@ export function variantOf(record: ConfigRecord, groupKey: string): ConfigVariant
   return record.variants.find((variant) => variant.overlays.join(',') === groupKey) ?? record.variants[0]
 }
 
-/**
- * Derives a group's target from the config record. `groupKey` is `EXCLUDED` or the group's overlay indexes. The target
- * has units only if `store` is given.
- */
+/** Derives a group's target from the record. `groupKey` is `EXCLUDED` or its overlay indexes. Units need `store`. */
 export function targetOf(
   name: string,
   groupKey: string,
