@@ -65,7 +65,7 @@ describe.concurrent('a role with data', () => {
       up: 'http/',
       render: { 'shop/web#/conf': '{data}/nginx.conf', 'shop/web#/facts': '{data}/facts.json' },
     }
-    const plain = { user: users[0], command: ['sh', '-c', 'echo "$0 [$KEEPER_DATA_DIR]"; exec sleep 600', '{data}'] }
+    const plain = { user: users[0], command: ['sh', '-c', 'echo "data [$KEEPER_DATA_DIR]"; exec sleep 600'] }
     await site.apply({ web: { deploy }, plain: { deploy: plain } })
     await site.until('shop/web')
     expect(await (await fetch(`http://127.0.0.1:${port}/`)).text()).toBe('web-0 {data}')
@@ -75,7 +75,7 @@ describe.concurrent('a role with data', () => {
       word: '${ref:process#/instance} web-0',
     })
     expect([statSync(data).uid, statSync(data).mode & 0o777]).toEqual([await uidOf(users[0]), 0o700])
-    await expect.poll(async () => (await site.keeper('logs', 'plain-0')).stdout).toContain('{data} []')
+    await expect.poll(async () => (await site.keeper('logs', 'plain-0')).stdout).toContain('data []')
     expect(readdirSync(join(site.folder, 'h1/data'))).toEqual(['shop,web,web-0'])
 
     const wrong = { conf, facts: { port: '${ref:process#/ports/admin}' } }

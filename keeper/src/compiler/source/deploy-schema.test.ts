@@ -58,7 +58,7 @@ test.each([
   [{ artefact: { ...remote, from: 'https://127.0.0.1/room.tgz?${secret:ci}' } }, 'name it in artefact.login'],
   [{ ports: { tcp: '9099-9000' } }, 'rising range'],
   [{ up: 'admin/healthz' }, 'no port named admin'],
-  [{ command: ['db', '--dir={data}'] }, 'without deploy.data'],
+  [{ command: ['db', '--dir={data}'] }, 'add deploy.data: true'],
   [{ command: ['db', '{ports.htp}'], ports: { http: 80 } }, 'no port named htp'],
   [{ env: { PORT: '{port.http}' }, ports: { http: 80 } }, 'write {ports.http}'],
   [{ at: '61 * * * *' }, '/deploy/at'],
@@ -83,6 +83,29 @@ test.each(commandKeys)('the words of %s stay as they are written, and its placeh
   })
   const found = check({ data: true, render: { 'push/room': 'room.json' }, [key]: ['x', '{port.a}', '{ports.b}'] })
   expect(found).toHaveLength(2)
-  expect(found.join('\n')).toMatch(/^warning .*write \{ports.a\}/m)
-  expect(found.join('\n')).toMatch(key === 'command' ? /^warning .*named b/m : /^error .*named b/m)
+  expect(found.join('\n')).toMatch(/^error .*write \{ports.a\}/m)
+  expect(found.join('\n')).toMatch(/^error .*named b/m)
+})
+
+const ports = { http: 8080 }
+
+test.each([
+  [{ command: ['db', '{data}/dump'] }, 'add deploy.data: true'],
+  [{ env: { DIR: '{data}' } }, 'add deploy.data: true'],
+  [{ env: { OUT: '{data}/{date}.log' } }, 'add deploy.data: true'],
+  [{ render: { 'a/b': '{data}/b.json' } }, 'add deploy.data: true'],
+  [{ env: { PORT: '{ports.admin}' }, ports }, 'no port named admin'],
+])('a slip in deploy is an error with the remedy: %j', (deploy, remedy) => {
+  const found = check(deploy)
+  expect(found).toEqual([expect.stringContaining(remedy)])
+  expect(found[0]).toMatch(/^error/)
+})
+
+test.each([
+  { command: ['sh', '-c', 'echo ${data} ${instance} | awk "{print}"; find . -exec rm {} +'] },
+  { command: ['/opt/my app/run', '--log', '{date}.log'] },
+  { env: { FORMAT: '{time} {file}:{line} {port} {instance}' }, ports },
+  { render: { 'a/b': 'b.json' }, check: ['db', '{file}'], verify: ['db', '{file}', '{ports.http}'], ports },
+])('the braces of a program are accepted: %j', (deploy) => {
+  expect(check(deploy)).toEqual([])
 })

@@ -5,6 +5,7 @@ import { Cron } from 'croner'
 import { limits } from '../../base/limits.js'
 import { eachTemplate, placeholdersIn, secretsOf } from '../refs/placeholders.js'
 import type { SchemaFault } from '../schema/messages.js'
+import { doubt } from '../text/finding.js'
 import { at, type Json } from '../text/json.js'
 
 const object = (description: string, properties: object, more?: object): object => ({
@@ -226,15 +227,10 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
   const deploy = name.startsWith('_keeper/roles/') ? at(value, '/deploy') : undefined
   if (!deploy) return []
   const faults: SchemaFault[] = []
-  const refuse = (pointer: string, message: string): void => {
-    faults.push({
-      rule: 'role/deploy',
-      pointer: `/deploy${pointer}`,
-      message,
-      schemaPointer: '',
-      isContainer: pointer === '',
-    })
+  const faultAt = (pointer: string, message: string): SchemaFault => {
+    return { rule: 'role/deploy', pointer: `/deploy${pointer}`, message, schemaPointer: '', isContainer: !pointer }
   }
+  const refuse = (pointer: string, message: string): void => void faults.push(faultAt(pointer, message))
   const {
     ports = {},
     up,
@@ -250,7 +246,9 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
     if (pointer === '/artefact/from') refuse(pointer, 'a secret is not allowed in the URL: name it in artefact.login')
     else if (pointer !== '/artefact/login')
       refuse(pointer, 'a secret is not allowed in deploy: put it into a config that the process reads')
-  faults.push(...loginFaults((deploy as Partial<Program>).artefact), ...placeholderFaults(deploy as Partial<Program>))
+  for (const [key, message] of loginFaults((deploy as Partial<Program>).artefact)) refuse(`/artefact/${key}`, message)
+  for (const fault of deploySlips(deploy as Partial<Program>).map((slip) => faultAt(...slip)))
+    faults.push({ ...fault, ...doubt('slip', fault) })
   eachTemplate(deploy, (text, pointer) => {
     if (placeholdersIn(text).some(({ kind }) => kind === 'process'))
       refuse(pointer, 'in deploy, write {data}, {instance} or {ports.NAME}')
@@ -285,44 +283,24 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
   return faults
 }
 
-function* loginFaults({ from = '', login }: Partial<Artefact> = {}): Iterable<SchemaFault> {
-  const fault = (key: string, message: string): SchemaFault => ({
-    rule: 'role/deploy',
-    pointer: `/deploy/artefact/${key}`,
-    message,
-    schemaPointer: '',
-    isContainer: false,
-  })
+function* loginFaults({ from = '', login }: Partial<Artefact> = {}): Iterable<[key: string, message: string]> {
   const example = 'login: USER:\u0024{secret:NAME}'
-  if (login !== undefined && !from.startsWith('https://')) yield fault('login', 'a login is for an https URL')
+  if (login !== undefined && !from.startsWith('https://')) yield ['login', 'a login is for an https URL']
   else if (login !== undefined && secretsOf([login]).length === 0)
-    yield fault(
-      'login',
-      `all readers of the role would see this login: store it by keeper secret put, and write ${example}`,
-    )
+    yield ['login', `all readers of the role would see this login: store it by keeper secret put, and write ${example}`]
   if (/^https:\/\/[^/]*@/.test(from))
-    yield fault('from', `all readers of the role would see the login in this URL: remove it, and write ${example}`)
+    yield ['from', `all readers of the role would see the login in this URL: remove it, and write ${example}`]
 }
 
-/** The keys in which a port that the role lacks is only a warning, because the text may be meant for the program. */
-const lenientKeys: readonly string[] = ['command', 'env']
-
-/** Finds placeholders that the agent will not fill in. Those that may be meant as plain text are only warnings. */
-function* placeholderFaults(program: Partial<Program>): Iterable<SchemaFault> {
+/** Finds placeholders that the agent will not fill in. Yields the pointer and the message. */
+function* deploySlips(program: Partial<Program>): Generator<[pointer: string, message: string]> {
   const { env = {}, render = {}, ports = {}, data } = program
-  const maps = Object.entries({ env: Object.values(env), render: Object.values(render) })
-  for (const [key, texts] of [...commandsOf(program), ...maps])
-    for (const [text, plural, port] of texts.join(' ').matchAll(/(?<!\$)\{(?:data|port(s?)\.(\w+))\}/g)) {
-      const where = { rule: 'role/deploy', pointer: `/deploy/${key}`, schemaPointer: '', isContainer: true }
-      const warning = (message: string): SchemaFault => ({ ...where, message, severity: 'warning' })
+  for (const [key, texts] of [...commandsOf(program), ...Object.entries({ env, render })])
+    for (const [text, plural, port] of `${Object.values(texts)}`.matchAll(/(?<!\$)\{(?:data|port(s?)\.(\w+))\}/g))
       if (port === undefined) {
-        if (!data) yield warning('{data} stays plain text without deploy.data: true')
-      } else if (plural === '') yield warning(`${text} stays plain text: write {ports.${port}}`)
-      else if (!Object.hasOwn(ports, port)) {
-        const message = `deploy.ports has no port named ${port}`
-        yield lenientKeys.includes(key) ? warning(message) : { ...where, message }
-      }
-    }
+        if (!data) yield [`/${key}`, '{data} needs a data folder: add deploy.data: true']
+      } else if (plural === '') yield [`/${key}`, `${text} stays plain text: write {ports.${port}}`]
+      else if (!Object.hasOwn(ports, port)) yield [`/${key}`, `deploy.ports has no port named ${port}`]
 }
 
 /** Finds contradictory or incomplete settings for rendered files and data. Yields the pointer and the message. */
