@@ -137,7 +137,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     ...(options.sealingKeys && { keys: options.sealingKeys }),
     rollOut: config.rollOutSecret,
     reach: config.secretReach,
-    requireNoSteps: config.requireNoSteps,
+    checkOf: config.secretCheck,
     requireOpenable: () => agreement.requireOpenable(),
   })
   const deploy = deployFeature(platform, {

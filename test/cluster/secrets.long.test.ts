@@ -109,7 +109,7 @@ test('a secret reaches the processes whose config names it, again when it change
   keeper = await start()
   await files({
     'push/room.yaml':
-      'redis: {url: "redis://:${secret:redis/password}@10.0.0.1", pw: "${secret:redis/password}"}\nmax: 1\n',
+      'redis: {url: "redis://:${secret:redis/password|url}@10.0.0.1", pw: "${secret:redis/password}"}\nmax: 1\n',
     'push/common.yaml': 'a: 1\n',
   })
   expect(await run('apply', config())).toMatchObject({
@@ -123,7 +123,7 @@ test('a secret reaches the processes whose config names it, again when it change
 
   const member = await join_('room', 'room-1')
   const room = await member.config<{ redis: { url: string; pw: string }; max: number }>('push/room')
-  expect(room.value.redis).toEqual({ url: `redis://:${first}@10.0.0.1`, pw: first })
+  expect(room.value.redis).toEqual({ url: `redis://:${encodeURIComponent(first)}@10.0.0.1`, pw: first })
   const outsider = await join_('register', 'register-1')
   await expect(outsider.config('push/room')).rejects.toThrow(expect.objectContaining({ code: 'E_NOT_IN_AUDIENCE' }))
   // What a service says of its own values in its own log is its own.

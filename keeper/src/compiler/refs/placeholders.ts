@@ -15,7 +15,7 @@ export interface Ref {
   readonly pointer: string
 }
 
-/** `${secret:name}`: stays in the value. The keeper fills it in when it sends the value to a process. */
+/** `${secret:name}` or `${secret:name|url}`: stays in the value. The keeper fills it in when it sends the value. */
 export interface Secret {
   readonly kind: 'secret'
   readonly text: string
@@ -41,7 +41,7 @@ export function placeholdersIn(text: string): Placeholder[] {
   if (!text.includes('${')) return []
   return [...text.matchAll(placeholder)].map((match): Placeholder => {
     const [all, kind, body = ''] = match
-    if (kind === 'secret') return { kind: 'secret', text: all, at: match.index, name: body }
+    if (kind === 'secret') return { kind: 'secret', text: all, at: match.index, name: body.replace(/\|url$/, '') }
     const hash = body.indexOf('#')
     const name = hash < 0 ? body : body.slice(0, hash)
     const found = { text: all, at: match.index, pointer: hash < 0 ? '' : body.slice(hash + 1) }
@@ -97,7 +97,9 @@ function refProblem({ text, name, pointer }: Ref): string | undefined {
 }
 
 const secretProblem = ({ text, name }: Secret): string | undefined =>
-  isSecretName(name) ? undefined : `${text}: a secret’s name has letters, digits, and . _ - / between them`
+  isSecretName(name)
+    ? undefined
+    : `${text}: a secret’s name has letters, digits, and . _ - / between them; only |url may follow it`
 
 const processProblem = ({ text, pointer }: ProcessRef): string | undefined =>
   /^\/(?:address|data|instance|ports\/[a-z]\w{0,31})$/.test(pointer)

@@ -34,9 +34,9 @@ import { changeMetrics } from './service/change-metrics.js'
 import { changesService } from './service/changes-service.js'
 import { configsService } from './service/configs-service.js'
 import { controlService } from './service/control-service.js'
-import { secretReach, secretRollout, secretWithoutSteps } from './service/secret-rollout.js'
+import { secretCheck, secretReach, secretRollout } from './service/secret-rollout.js'
 import { configStatus } from './service/status.js'
-import type { ConfigStatus, Published, RequireNoSteps, RollOutSecret, RolloutConfigs, SecretReach } from './types.js'
+import type { ConfigStatus, Published, RollOutSecret, RolloutConfigs, SecretCheck, SecretReach } from './types.js'
 import { DirectorySource } from './watched-directory/directory-source.js'
 import { PublisherLease } from './watched-directory/publisher-lease.js'
 import type { SourceOutcome, SourceState } from './watched-directory/types.js'
@@ -70,7 +70,7 @@ export interface ConfigFeature extends Feature {
   readonly forRollouts: RolloutConfigs
   readonly rollOutSecret: RollOutSecret
   readonly secretReach: SecretReach
-  readonly requireNoSteps: RequireNoSteps
+  readonly secretCheck: SecretCheck
   /** Fills the secrets into a string of a role file. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
   fillSecrets(text: string): string
   readonly masks: ProcessSecrets
@@ -102,6 +102,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
   const push = new ConfigPush({ ...platform, hub, onRefused, ...(sealingKeys && { sealingKeys }) })
   const publisher = new Publisher({
     ...platform,
+    sealingKeys,
     refusedHere,
     neverTakesBack: options.neverTakesBack,
     checkChange,
@@ -169,8 +170,8 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
       undoState: undoCheck(platform.member.store),
     },
     rollOutSecret: secretRollout(publisher),
-    secretReach: secretReach(platform.member),
-    requireNoSteps: secretWithoutSteps(platform.member),
+    secretReach: secretReach(platform.member, push.cluster),
+    secretCheck: secretCheck(platform.member, push.cluster),
     forRollouts: {
       takeBack: (ids, verdict, guardedBy) => publisher.takeBack(ids, verdict, guardedBy),
       resume: (id, guardedBy) => publisher.resume(id, guardedBy),

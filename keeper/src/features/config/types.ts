@@ -279,13 +279,19 @@ export interface SecretRolloutRequest extends ChangeRequest {
   readonly wave?: Wave
   /** The revision of a recent change to the same value, if that is live. */
   readonly repeats?: (wallMs: number) => number | undefined
+  /** Runs with each plan, and throws to refuse the value. */
+  readonly check?: () => void
 }
 
 /** Publishes such a value. Rejects with E_SECRET_UNKNOWN or E_ROLLING_OUT. */
 export type RollOutSecret = (request: SecretRolloutRequest) => Promise<WirePublishResult>
 
-/** Throws E_INVALID_ARGUMENT if a value that goes out at once would skip the steps in a role's file. */
-export type RequireNoSteps = (namespace: string, name: string, rights: Rights) => void
+/** Gives a check that throws E_INVALID_ARGUMENT if a new value would spoil a URL, or skip a role's steps unasked. */
+export type SecretCheck = (
+  namespace: string,
+  request: { readonly name: string; readonly value: Uint8Array; readonly now?: boolean; readonly rollout?: boolean },
+  rights: Rights,
+) => Promise<() => void>
 
 /** Says what a new value does to processes if it goes out at once, as far as the client may know. */
 export type SecretReach = (
@@ -293,7 +299,7 @@ export type SecretReach = (
   name: string,
   rights: Rights,
   revision: number,
-) => Pick<PutSecretResponse, 'touches' | 'skippedSteps' | 'watch'>
+) => Promise<Pick<PutSecretResponse, 'touches' | 'skippedSteps' | 'watch'>>
 
 export interface PublishResult {
   /** Absent if no keeper watches the change. `watchMs` is 0 if it has steps. */

@@ -17,7 +17,7 @@ const forms = [old, now].flatMap((secret) => [
   ...[Buffer.from(secret).toString('base64'), Buffer.from(secret).toString('hex')],
 ])
 const files = (max: number) => ({
-  'push/room.yaml': `redis: "redis://:\${secret:redis/password}@h"\nmax: ${max}\n`,
+  'push/room.yaml': `redis: "AUTH \${secret:redis/password}"\nmax: ${max}\n`,
   'push/plain.yaml': 'a: 1\n',
 })
 const as = 'cluster=push,role=room,instance=room-9'
@@ -60,12 +60,12 @@ async function waiting(): Promise<void> {
 test.each([
   ['', 'of the base'],
   ['?as=cluster=push,role=room', 'of labels'],
-  [`?as=${as}`, 'of a process that names itself'],
+  [`?as=${as}&secrets=names`, 'of a process that asks for the names'],
   ['?after=1', 'that is newer than another'],
 ])('a value has the name of its secret, and a header says that it is not opened: %s (%s)', async (query) => {
   const text = await clean(await get(query))
   expect(text).toMatch(/^200 /)
-  expect(text).toContain('redis://:${secret:redis/password}@h')
+  expect(text).toContain('AUTH ${secret:redis/password}')
   expect(text).toContain('["keeper-secrets","unopened"]')
 })
 
@@ -80,11 +80,11 @@ test('who may not have the config gets neither value nor name', async () => {
 })
 
 test('a long poll sleeps through another value of the secret, and is answered by the next value of the config', async () => {
-  const sleeper = get(`?as=${as}&after=${revision}&wait=300ms`)
+  const sleeper = get(`?as=${as}&secrets=names&after=${revision}&wait=300ms`)
   await waiting()
   await put(now)
   expect(await clean(await sleeper)).toMatch(/^304 /)
-  const poll = get(`?as=${as}&after=${revision}&wait=30s`)
+  const poll = get(`?as=${as}&secrets=names&after=${revision}&wait=30s`)
   await waiting()
   await fixture.publish(files(2))
   expect(await clean(await poll)).toMatch(/^200 .*"max":2.*\$\{secret:redis\/password\}/)
@@ -117,4 +117,9 @@ test('history with differences, diff, explain, files, ledger and the timeline ha
   const text = JSON.stringify([answers, told], (_key, value) => (Buffer.isBuffer(value) ? value.toString() : value))
   expect(forms.filter((form) => text.includes(form))).toEqual([])
   expect(text).toContain('${secret:redis/password}')
+})
+
+test('|url is refused while keepers of the previous release may be members', async () => {
+  const early = fixture.publish({ 'push/room.yaml': 'redis: redis://:${secret:redis/password|url}@h' })
+  await expect(early).rejects.toThrow('needs all keepers upgraded')
 })

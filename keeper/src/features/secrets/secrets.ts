@@ -95,6 +95,8 @@ export class Secrets {
       const before = tx.get('secret', name)
       if (!before && mustExist) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
       if (before) by.check?.()
+      // The check reads the configs, so none may be written meanwhile.
+      if (before && by.check) tx.expectUnwritten(recordRange(by.namespace, 'config'), tx.store.revision('system'))
       if (by.wave) requireAsChecked(tx.store, by.namespace, by.wave, { kind: 'secret', name })
       const own = (): number =>
         readRecords(tx.store, by.namespace, 'secret').filter(({ record }) => isBy(record.author, by.principal)).length

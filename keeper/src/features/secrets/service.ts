@@ -4,20 +4,20 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { isOwnFile } from '../../model/sources.js'
 import { waveField } from '../../model/waves.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
-import type { RequireNoSteps, RollOutSecret, SecretReach } from '../config/types.js'
+import type { RollOutSecret, SecretCheck, SecretReach } from '../config/types.js'
 import type { Secrets, SecretView } from './secrets.js'
 
 /** What the config feature does for a new value. */
 export interface SecretDelivery {
   readonly rollOut: RollOutSecret
   readonly reach: SecretReach
-  readonly requireNoSteps: RequireNoSteps
+  readonly checkOf: SecretCheck
 }
 
 /** keeper.v1.Secrets: accepts secret values, and never returns them. */
 export function secretsService(
   secrets: Secrets,
-  { rollOut, reach, requireNoSteps }: SecretDelivery,
+  { rollOut, reach, checkOf }: SecretDelivery,
   calls: Calls,
 ): SecretsHandlers {
   const namespaceOf = (request: { namespace: string }) => request.namespace || DEFAULT_NAMESPACE
@@ -28,11 +28,11 @@ export function secretsService(
   })
   return {
     Put: calls.unary(async (request, caller) => {
-      const { name, value, author, reason, mustExist, now } = request
+      const { name, value, author, reason, mustExist } = request
       const by = { ...requesterOf(request, caller), author, reason, ...waveField(request.wave) }
-      const check = now ? undefined : () => requireNoSteps(by.namespace, name, caller.rights)
+      const check = await checkOf(by.namespace, request, caller.rights)
       const { revision, version, usedBy } = await secrets.put(name, value, { ...by, check }, mustExist)
-      return { revision, version, usedBy: [...usedBy], ...reach(by.namespace, name, caller.rights, revision) }
+      return { revision, version, usedBy: [...usedBy], ...(await reach(by.namespace, name, caller.rights, revision)) }
     }),
     RollOut: calls.unary(async (request, caller) => {
       const { name, value, author, reason } = request
@@ -42,11 +42,12 @@ export function secretsService(
         name,
         sealed: secrets.sealed(by.namespace, name, value),
         repeats: (wallMs) => secrets.repeated(by.namespace, name, value, wallMs),
+        check: await checkOf(by.namespace, { name, value, rollout: true }, caller.rights),
         ...waveField(request.wave),
       })
     }),
     Plan: calls.unary(async (request, { rights, principal }) => {
-      const { name, value, mustExist, rollout, now } = request
+      const { name, value, mustExist, rollout } = request
       const namespace = namespaceOf(request)
       const sealed = secrets.sealed(namespace, name, value)
       const { revision, exists, isLive, usedBy } = await secrets.plan(namespace, name, value)
@@ -55,7 +56,8 @@ export function secretsService(
         const message = `${principal} lacks the permission read on a config that names the secret, which waves need to watch the change`
         throw rights.refused(new KeeperError('E_PERMISSION', message))
       }
-      if (exists && !isLive && !rollout && !now) requireNoSteps(namespace, name, rights)
+      const check = await checkOf(namespace, request, rights)
+      if (exists && !isLive) check()
       if (rollout && !isLive)
         await rollOut({ namespace, name, sealed, author: principal, reason: '', rights, dryRun: true })
       return { revision, isLive }

@@ -56,11 +56,16 @@ export interface SecretPlain {
   readonly text: string
 }
 
-/** Matches `${secret:NAME}`. It is global, so use it only with `replace` or `matchAll`. */
-export const secretPlaceholder = /\$\{secret:([^{}]*)\}/g
+/** Matches `${secret:NAME}` and `${secret:NAME|url}`. It is global, so use it only with `replace` or `matchAll`. */
+export const secretPlaceholder = /\$\{secret:([^{}]*?)(\|url)?\}/g
 
-/** The text by which a config names a secret. */
-export const placeholderOf = (name: string): string => `\${secret:${name}}`
+/** True if a text, or a config's JSON, has a placeholder of this secret. */
+export const hasPlaceholderOf = (text: string, name: string): boolean =>
+  text.matchAll(secretPlaceholder).some(([, found]) => found === name)
+
+/** A secret as `|url` gives it: all but the unreserved characters of RFC 3986 are percent-encoded. */
+export const urlEncoded = (text: string): string =>
+  encodeURIComponent(text).replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`)
 
 /** True if this is a valid name for a secret. */
 export const isSecretName = (name: string): boolean => /^[a-z0-9](?:[a-z0-9._/-]{0,126}[a-z0-9])?$/i.test(name)

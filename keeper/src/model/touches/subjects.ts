@@ -17,7 +17,7 @@ type Labels = Readonly<Record<string, string>>
 export interface TouchView {
   readonly namespace: string
   /** The programs that read by HTTP, with one entry per config read. Empty unless the members were queried. */
-  readonly readers: readonly { readonly name: string; readonly labels: Labels }[]
+  readonly readers: readonly { readonly name: string; readonly labels: Labels; readonly secrets?: string | undefined }[]
   /** All labels of every process with a session, cluster, role and instance among them. */
   processes(): readonly Labels[]
   /** All labels of the processes and agents that this access file would shut out. */

@@ -28,7 +28,6 @@ export function takeAcks(context: ConfigContext, rights: Rights, body: unknown):
     check(context, ack)
   }
   for (const { reader, report } of acks) {
-    // HTTP responses contain no secrets, but the reason may: the process can get them by a session or a rendered file.
     maskFreeText(report, () => context.push.maskOf(reader.namespace, reader.labels))
     context.push.readers.onReport(reader, { ...report, reason: report.reason.slice(0, limits.reasonBytesMax) })
   }
@@ -64,12 +63,15 @@ function namedLabels(as: string): Readonly<Record<string, string>> {
 export const isNamed = (labels: Readonly<Record<string, string>>): boolean =>
   ['cluster', 'role', 'instance'].every((label) => labels[label])
 
-function check({ member }: ConfigContext, { reader, report }: HttpAck): void {
+function check({ member, push }: ConfigContext, { reader, report }: HttpAck): void {
   const { namespace, name, labels } = reader
   const live = desiredConfig(member.store, namespace, name)(labels)
   if (!live || live.record.removed) throw new KeeperError('E_NOT_FOUND', `no config ${name}`, { name })
   if (!inAudience(live.record.audience, labels))
     throw new KeeperError('E_NOT_IN_AUDIENCE', `${name} is not meant for a process with these labels`)
-  if (report.revision > live.modRevision)
-    throw new KeeperError('E_FUTURE_REVISION', `${name} has no r${report.revision} yet; r${live.modRevision} is live`)
+  // A value with secrets has the revision of the newest one, if that is later.
+  const opened = push.readers.opened(namespace, name).groupFor(labels).target
+  const newest = Math.max(live.modRevision, (opened.late ?? opened).revision)
+  if (report.revision > newest)
+    throw new KeeperError('E_FUTURE_REVISION', `${name} has no r${report.revision} yet; r${newest} is live`)
 }

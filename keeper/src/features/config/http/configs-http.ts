@@ -1,3 +1,4 @@
+import { decodeText } from '../../../base/codec.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import {
@@ -10,18 +11,21 @@ import {
   valueAnswer,
 } from '../../../http/answer.js'
 import { LongPolls } from '../../../http/long-polls.js'
-import { readJson } from '../../../http/query.js'
+import { invalid, readJson } from '../../../http/query.js'
 import { type Asked, isRead, type Route } from '../../../http/route.js'
 import { recordKey } from '../../../model/records.js'
 import { isOwnFile } from '../../../model/sources.js'
 import { publicError } from '../../../session/grpc/wire-status.js'
-import { askWhileOpen, type Rights } from '../../../session/rights.js'
+import { askWhileOpen } from '../../../session/rights.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
 import type { Reader } from '../ledger/http-readers.js'
-import { type Effective, effective, valueBytes, viewerOf, watchEffective } from '../service/effective.js'
+import { secretMark } from '../push/secret-values.js'
+import { dueTarget } from '../push/target.js'
+import { effective, type Viewer, valueBytes, viewerOf, watchEffective } from '../service/effective.js'
 import { isNamed, takeAcks } from './acks.js'
+import { requireSecretReader, secretsUnasked, withInstance } from './process-answers.js'
 import { type ConfigQuery, readConfigQuery } from './question.js'
 
 /** The hash of a config's value, or why there is none. The value itself is read when it is sent. */
@@ -31,6 +35,8 @@ interface Found {
   readonly hash: string
   readonly etag: string
   readonly namesSecrets: boolean
+  /** The JSON with its secrets. `hash` is then salted, so that the ETag confirms no guess. */
+  readonly opened?: Uint8Array | undefined
 }
 interface Refusal {
   readonly error: KeeperError
@@ -87,8 +93,22 @@ export class ConfigsHttp implements Route {
       throw signal.aborted ? new KeeperError('E_UNAVAILABLE', 'no quorum can confirm the newest value') : error
     })
     const tags = knownTags(request)
-    const reader = readerOf(question)
-    const current = this.#lookupFor(question, rights)
+    const { namespace, name, secrets } = question
+    // The viewer is read once, so it stays the same if its instance record changes meanwhile.
+    const viewer = viewerOf(member.store, rights, namespace, question.instance, question.labels)
+    const process = viewer && isNamed(viewer) ? { namespace, name, labels: viewer, secrets } : undefined
+    const reader = question.instance === '' ? process : undefined
+    const requireRights = (): void => {
+      // One of Keeper's own files may move to another source during the wait.
+      if (isOwnFile(name)) rights.ask('http config', question)
+      if (secrets !== 'values') return
+      if (!process) throw invalid('secrets=values is for a process: add as=cluster=…,role=…,instance=…')
+      requireSecretReader(request, rights, process)
+    }
+    requireRights()
+    // An ETag tells two values of one revision apart. Without one, the value with secrets needs a newer revision.
+    const held = secrets === 'values' && tags.length === 0 ? (question.after ?? 0) : 0
+    const current = this.#lookupFor(question, viewer, held)
     const first = current()
     // A client that names its process gets a ledger row. `after` or its ETag tells which revision it has.
     if (reader && !('error' in first)) push.readers.onRequest(reader, question.after ?? revisionOfTag(tags[0]))
@@ -96,41 +116,47 @@ export class ConfigsHttp implements Route {
     const seen = isChanged(first)
       ? first
       : await this.#polls.next(
-          { ...this.#pollTarget(question, current), principal: rights.principal },
+          { ...this.#pollTarget(question, current, held), principal: rights.principal },
           isChanged,
           question.waitMs,
           response,
         )
     // No result means that the long poll ended without a change.
     if (!seen) return notModified(first)
-    // One of Keeper's own files may move to another source during the wait, so access is checked again.
-    if (isOwnFile(question.name)) rights.ask('http config', question)
-    if (reader && !('error' in seen)) push.readers.sent(reader, seen)
-    return this.#answer(question.name, seen)
+    requireRights()
+    if ('error' in seen) return seen.answer
+    const answer = this.#answer(name, seen, process)
+    if (reader) push.readers.sent(reader, { revision: seen.revision, hash: seen.hash })
+    return answer
   }
 
-  #answer(name: string, lookup: Lookup): Answer {
-    if ('error' in lookup) return lookup.answer
-    const { etag, revision, namesSecrets } = lookup
-    // HTTP never delivers secrets. `keeper-secrets: unopened` says that the value still has its `${secret:…}` text.
-    const headers = { etag, 'keeper-revision': String(revision), ...(namesSecrets && { 'keeper-secrets': 'unopened' }) }
-    return valueAnswer(this.#bodies.of(name, lookup), headers)
+  #answer(name: string, found: Found, process: Reader | undefined): Answer {
+    const body = this.#bodies.of(name, found)
+    const hasNames = found.namesSecrets && !found.opened && body.includes(secretMark)
+    if (hasNames && process && process.secrets !== 'names') throw secretsUnasked(name)
+    const headers = { ...headersOf(found), ...(hasNames && { 'keeper-secrets': 'unopened' }) }
+    return valueAnswer(process ? withInstance(body, process.labels.instance ?? '') : body, headers)
   }
 
-  #lookupFor({ namespace, name, instance, labels }: ConfigQuery, rights: Rights): () => Lookup {
-    const { member } = this.#context
-    // The viewer is read once, so it stays the same if its instance record changes meanwhile.
-    const viewer = viewerOf(member.store, rights, namespace, instance, labels)
+  #lookupFor({ namespace, name, secrets }: ConfigQuery, viewer: Viewer, held: number): () => Lookup {
+    const { member, push } = this.#context
     return () => {
       try {
         const { storeEpoch } = member.status().identity
-        const { revision, hash, removed, namesSecrets } = effective(
-          member.store,
-          { namespace, name, ...newest },
-          viewer,
-        )
-        if (removed) throw new KeeperError('E_NOT_FOUND', `${name} was removed at r${revision}`, { name })
-        return { revision, hash, namesSecrets, etag: `"${storeEpoch}.${revision}.${hash.slice(0, 16)}"` }
+        const stored = effective(member.store, { namespace, name, ...newest }, viewer)
+        if (stored.removed) throw new KeeperError('E_NOT_FOUND', `${name} was removed at r${stored.revision}`, { name })
+        const { namesSecrets } = stored
+        const opens = secrets === 'values' && viewer
+        const target = opens ? push.readers.opened(namespace, name).groupFor(viewer).target : undefined
+        if (target?.refusal) throw target.refusal
+        const { revision, hash } = target?.kind === 'value' ? dueTarget(target, held) : stored
+        return {
+          revision,
+          hash,
+          namesSecrets,
+          opened: target?.opened,
+          etag: `"${storeEpoch}.${revision}.${hash.slice(0, 16)}"`,
+        }
       } catch (thrown) {
         const error = asKeeperError(thrown)
         return { error, answer: errorAnswer(publicError(error, this.#context.logger)) }
@@ -138,9 +164,17 @@ export class ConfigsHttp implements Route {
     }
   }
 
-  #pollTarget({ namespace, name, as }: ConfigQuery, current: () => Lookup) {
-    const key = [namespace, name, as].join('\0')
-    return { key, current, listen: (changed: () => void) => watchEffective(this.#context, namespace, name, changed) }
+  #pollTarget({ namespace, name, as, secrets }: ConfigQuery, current: () => Lookup, held: number) {
+    const { push, systemKeys } = this.#context
+    const names = secrets === 'values' ? [...push.readers.opened(namespace, name).secrets] : []
+    const listen = (changed: () => void) => {
+      const stops = names.map((secret) => systemKeys.listen(recordKey(namespace, 'secret', secret), changed))
+      stops.push(watchEffective(this.#context, namespace, name, changed))
+      return () => {
+        for (const stop of stops) stop()
+      }
+    }
+    return { key: [namespace, name, as, secrets, held, ...names].join('\0'), current, listen }
   }
 }
 
@@ -168,16 +202,17 @@ function changeTestFor(
   }
 }
 
-const readerOf = ({ namespace, name, labels }: ConfigQuery): Reader | undefined =>
-  isNamed(labels) ? { namespace, name, labels } : undefined
-
 /** The revision in an ETag, `"STORE_EPOCH.REVISION.HASH"`; 0 for any other tag. */
 const revisionOfTag = (tag = ''): number => Number(/^"\d+\.(\d{1,15})\./.exec(tag)?.[1] ?? 0)
 
+const headersOf = ({ etag, revision, opened }: Found): Answer['headers'] => ({
+  etag,
+  'keeper-revision': String(revision),
+  ...(opened && { 'cache-control': 'no-store' }),
+})
+
 const notModified = (lookup: Lookup): Answer =>
-  'error' in lookup
-    ? lookup.answer
-    : emptyAnswer(304, { etag: lookup.etag, 'keeper-revision': String(lookup.revision) })
+  'error' in lookup ? lookup.answer : emptyAnswer(304, headersOf(lookup))
 
 const entriesMax = 256
 const newline = Buffer.from('\n')
@@ -192,10 +227,13 @@ export class Bodies {
   }
 
   /** Throws E_NOT_FOUND when the value is deleted. */
-  of(name: string, value: Pick<Effective, 'hash' | 'revision'>): Buffer {
+  of(name: string, value: Pick<Found, 'hash' | 'revision' | 'opened'>): Buffer {
     const known = this.#bodies.get(value.hash)?.deref()
     if (known) return known
-    const body = Buffer.concat([valueBytes(this.#store, name, value), newline])
+    const body = Buffer.concat([
+      value.opened ? Buffer.from(decodeText(value.opened).trimEnd()) : valueBytes(this.#store, name, value),
+      newline,
+    ])
     this.#dropCollected()
     this.#bodies.set(value.hash, new WeakRef(body))
     return body

@@ -3,8 +3,9 @@ import { checkParameters, decodePath, invalid, readWait } from '../../../http/qu
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { parseLabels } from '../../../model/selector.js'
 import { checkNamespace } from '../../../session/wire/names.js'
+import type { Reader } from '../ledger/http-readers.js'
 
-/** The parameters of `GET /v1/configs/NAME?as=…&after=…&wait=…&namespace=…`. */
+/** The parameters of `GET /v1/configs/NAME?as=…&after=…&wait=…&namespace=…&secrets=…`. */
 export interface ConfigQuery {
   readonly namespace: string
   readonly name: string
@@ -15,15 +16,20 @@ export interface ConfigQuery {
   /** The revision that the client has, if it sent one. */
   readonly after: number | undefined
   readonly waitMs: number
+  readonly secrets: Reader['secrets']
 }
 
-const parameters = ['as', 'after', 'wait', 'namespace']
+const parameters = ['as', 'after', 'wait', 'namespace', 'secrets']
 
 /** Throws E_INVALID_ARGUMENT. */
 export function readConfigQuery(path: string, query: URLSearchParams): ConfigQuery {
   checkParameters(query, parameters)
   const as = query.get('as') ?? ''
+  const secrets = query.get('secrets') ?? undefined
+  if (secrets !== undefined && secrets !== 'values' && secrets !== 'names')
+    throw invalid('secrets: expected values or names')
   return {
+    secrets,
     namespace: readNamespace(query.get('namespace')),
     name: decodePath(path, 'a config: /v1/configs/NAME'),
     as,

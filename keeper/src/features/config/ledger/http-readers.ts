@@ -8,8 +8,7 @@ import { KeeperError } from '../../../base/errors.js'
 import { Shares } from '../../../base/shares.js'
 import { desiredConfig } from '../../../model/rollout/record.js'
 import type { LedgerEntry } from '../../../session/types.js'
-import type { StoreReader } from '../../../store/types.js'
-import { groupKey } from '../push/interest.js'
+import { groupKey, Interest, type InterestSource, type Subscriber } from '../push/interest.js'
 import { type Target, targetOf } from '../push/target.js'
 
 /** A process and the config that it reads. `labels` hold its cluster, role and instance, too. */
@@ -17,6 +16,8 @@ export interface Reader {
   readonly namespace: string
   readonly name: string
   readonly labels: Readonly<Record<string, string>>
+  /** What it asks for in place of a secret's placeholder. An ack does not say. */
+  readonly secrets?: 'values' | 'names' | undefined
 }
 
 /** The value that a process has, and its state. `hash` is '' if only the revision is known. */
@@ -27,16 +28,15 @@ export interface ReaderReport {
   readonly reason: string
 }
 
-interface Row extends ReaderReport {
-  readonly labels: Readonly<Record<string, string>>
+interface Row extends ReaderReport, Pick<Reader, 'labels'> {
+  secrets: Reader['secrets']
   readonly atUnixMs: number
   lastSeenAt: MonotonicMs
   /** Releases the row's share of the reader limit. */
   readonly free: () => void
 }
 
-export interface ReadersOptions {
-  readonly store: StoreReader
+export interface ReadersOptions extends InterestSource {
   readonly clock: Clock
   readonly member: number
   readonly limits: {
@@ -54,6 +54,8 @@ export class Readers {
   readonly #rows = new Map<string, Map<string, Row>>()
   /** Counts the rows by cluster, because a reader must be authorized for its cluster. */
   readonly #shares = new Shares()
+  /** By config, at one revision of the store, so that the readers of a config share the decryption. */
+  #opened = { revision: 0, configs: new Map<string, Interest<Subscriber>>() }
 
   constructor(options: ReadersOptions) {
     this.#options = options
@@ -63,13 +65,22 @@ export class Readers {
     return this.#shares.total
   }
 
+  /** The values that sessions get of a config now, with the secrets filled in. */
+  opened(namespace: string, name: string): Pick<Interest<Subscriber>, 'groupFor' | 'secrets'> {
+    const revision = this.#options.store.revision('system')
+    if (revision !== this.#opened.revision) this.#opened = { revision, configs: new Map() }
+    const values = this.#opened.configs.get(configKey(namespace, name)) ?? new Interest(this.#options, namespace, name)
+    this.#opened.configs.set(configKey(namespace, name), values)
+    return values
+  }
+
   /**
    * Records a read. `holding` is the revision that the process has, 0 for none. A new reader above the limit is
    * ignored.
    */
   onRequest(reader: Reader, holding: number): void {
     const row = this.#find(reader)
-    if (row) row.lastSeenAt = this.#options.clock.monotonic()
+    if (row) Object.assign(row, { lastSeenAt: this.#options.clock.monotonic(), secrets: reader.secrets })
     else if (this.#hasCapacity(reader))
       this.#set(reader, { revision: holding, hash: '', state: holding > 0 ? 'received' : 'unknown', reason: '' })
   }
@@ -90,10 +101,12 @@ export class Readers {
     // Ignore a stale report: the process already has a newer revision.
     // A row in the state `sent` is exempt, because the process has not confirmed that revision.
     if (row && row.revision > report.revision && row.state !== 'sent') return
-    const wanted = this.#target(reader)
-    // An ack has no hash. It is taken from the live value or from the row, if that has the reported revision.
-    const hash = wanted.revision === report.revision ? wanted.hash : row?.revision === report.revision ? row.hash : ''
-    this.#set(reader, { ...report, hash })
+    const asked = { ...reader, secrets: row?.secrets }
+    const wanted = this.#target(asked)
+    // An ack has no hash. It is taken from the row or from the live value, if that has the reported revision.
+    const isWanted = [wanted, wanted.late].some((one) => one?.revision === report.revision)
+    const hash = (row?.revision === report.revision && row.hash) || (isWanted ? wanted.hash : '')
+    this.#set(asked, { ...report, hash })
   }
 
   /** Returns a config's ledger rows. It skips the `processKey`s in `known`: processes that a session already lists. */
@@ -105,7 +118,7 @@ export class Readers {
     for (const [key, row] of rows) {
       const silentMs = clock.monotonic() - row.lastSeenAt
       if (silentMs > limits.httpReaderForgottenMs) this.#forget(namespace, name, key)
-      else if (!known.has(key)) entries.push(...this.#entry({ namespace, name, labels: row.labels }, row, silentMs))
+      else if (!known.has(key)) entries.push(...this.#entry({ ...row, namespace, name }, row, silentMs))
     }
     return entries
   }
@@ -126,13 +139,13 @@ export class Readers {
       .flatMap(([config, rows]) =>
         [...rows.values()]
           .filter(({ lastSeenAt }) => lastSeenAt >= since)
-          .map(({ labels }) => ({ namespace, name: config.slice(prefix.length), labels })),
+          .map(({ labels, secrets }) => ({ namespace, name: config.slice(prefix.length), labels, secrets })),
       )
   }
 
   #entry(reader: Reader, row: Row, silentMs: number): LedgerEntry[] {
     const target = this.#target(reader)
-    if (target.kind !== 'value') return []
+    if (target.kind !== 'value' && !target.refusal) return []
     const { cluster = '', role = '', instance = '' } = row.labels
     const { revision, hash, state, reason, atUnixMs } = row
     return [
@@ -148,7 +161,7 @@ export class Readers {
         atUnixMs,
         wantedRevision: target.revision,
         wantedHash: target.hash,
-        current: state === 'applied' && revision === target.revision,
+        current: state === 'applied' && hash === target.hash && revision >= target.revision,
         connected: silentMs <= this.#options.limits.httpReaderSilentMs,
         member: this.#options.member,
         reader: true,
@@ -156,13 +169,11 @@ export class Readers {
     ]
   }
 
-  #config({ namespace, name, labels }: Reader) {
-    return desiredConfig(this.#options.store, namespace, name)(labels)
-  }
-
   #target(reader: Reader): Target {
-    const { name, labels } = reader
-    const { record, modRevision = 0 } = this.#config(reader) ?? {}
+    const { namespace, name, labels, secrets } = reader
+    const { record, modRevision = 0 } = desiredConfig(this.#options.store, namespace, name)(labels) ?? {}
+    if (secrets === 'values' || (record?.secrets && !secrets))
+      return this.opened(namespace, name).groupFor(labels).target
     return targetOf(name, groupKey(record, labels), record, modRevision, () => 0)
   }
 
@@ -177,7 +188,8 @@ export class Readers {
     this.#rows.set(key, rows)
     const process = processKey(reader.labels)
     const free = rows.get(process)?.free ?? this.#shares.add(reader.labels.cluster ?? '')
-    rows.set(process, { ...report, labels: reader.labels, atUnixMs: clock.wall(), lastSeenAt: clock.monotonic(), free })
+    const { labels, secrets } = reader
+    rows.set(process, { ...report, labels, secrets, atUnixMs: clock.wall(), lastSeenAt: clock.monotonic(), free })
     changed(reader.name)
   }
 

@@ -15,7 +15,7 @@ import {
   type ConfigRecord,
   namesSecret,
 } from '../../../model/records/config.js'
-import { placeholderOf } from '../../../model/records/secret.js'
+import { secretPlaceholder } from '../../../model/records/secret.js'
 import { recordRange } from '../../../model/records.js'
 import type { Rollout } from '../../../model/rollout/record.js'
 import { type Change, type Draft, planStaging } from '../../../model/rollout/staging.js'
@@ -34,10 +34,11 @@ import { mayGoBack, writeChangeWatch, writeWentBack } from './watch.js'
 /** Plans a new value that reaches each role by its steps. Throws E_SECRET_UNKNOWN, E_ROLLING_OUT. */
 export function planSecretRollout(
   view: PublishView,
-  { name, sealed, repeats }: Pick<SecretRolloutRequest, 'name' | 'sealed' | 'repeats'>,
+  { name, sealed, repeats, check }: Pick<SecretRolloutRequest, 'name' | 'sealed' | 'repeats' | 'check'>,
   options: PublishOptions,
 ): ChangeSetPlan {
   if (!view.secret(name)) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
+  check?.()
   const change = changeOf(view, name)
   const staging = planStaging(view, change, options)
   const [blocking] = staging.guards
@@ -134,14 +135,14 @@ export const deliveredUsersOf = (view: Pick<PublishView, 'configs'>, name: strin
   usersOf(view, name).filter(({ record }) => !record.audience.nobody)
 
 /**
- * The change as processes see it. Stored values have only the secret's name, so these drafts have values with another
- * name in its place. They are never written.
+ * The change as processes see it. Stored values have only the secret's name, so these drafts have values with a mark
+ * behind it. They are never written.
  */
 function changeOf(view: PublishView, name: string): Change {
   const blobs = new Map<string, Uint8Array>()
   const changedHash = (hash: string): string => {
     const text = decodeText(view.blob(hash) ?? new Uint8Array())
-    const bytes = encodeText(text.replaceAll(placeholderOf(name), () => placeholderOf(`${name} changed`)))
+    const bytes = encodeText(text.replace(secretPlaceholder, (all, found) => (found === name ? `${all} changed` : all)))
     blobs.set(sha256(bytes), bytes)
     return sha256(bytes)
   }
@@ -149,8 +150,8 @@ function changeOf(view: PublishView, name: string): Change {
     const variants = before.record.variants.map((variant) => ({ ...variant, hash: changedHash(variant.hash) }))
     return { record: { ...before.record, variants }, before }
   })
-  // A reader by HTTP gets the secret's name, and not its value.
-  const touches: Touches = touchesOf({ ...view, readers: [] }, { drafts, blobs })
+  const readers = view.readers.filter(({ secrets }) => secrets === 'values')
+  const touches: Touches = touchesOf({ ...view, readers }, { drafts, blobs })
   return { drafts, heldDrafts: [], blobs, touches }
 }
 

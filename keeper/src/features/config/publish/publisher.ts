@@ -1,6 +1,7 @@
 import type { Clock } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
 import type { Random } from '../../../base/random.js'
+import type { SealingKeys } from '../../../base/sealing.js'
 import type { Diagnostic } from '../../../compiler/types.js'
 import { answerOf } from '../../../model/answers.js'
 import { newChangeSetId } from '../../../model/history.js'
@@ -35,6 +36,7 @@ import { withRolledBackDependents } from '../plan/rollback-dependents.js'
 import { planSecretRollout } from '../plan/secret-change.js'
 import { planTakeBack } from '../plan/take-back.js'
 import { planUndo } from '../plan/undo.js'
+import { SecretValues } from '../push/secret-values.js'
 import { ownersOf } from '../records/owners.js'
 import { viewOf } from '../records/view.js'
 import { holdEntries } from '../records/writes.js'
@@ -61,6 +63,7 @@ export interface PublisherOptions {
   readonly member: Member
   readonly clock: Clock
   readonly random: Random
+  readonly sealingKeys?: SealingKeys | undefined
   /** Called for each plan, before anything is written or shown. */
   readonly checkChange?: CheckChange | undefined
   readonly collectChangeWarnings?: CollectChangeWarnings | undefined
@@ -88,6 +91,7 @@ export class Publisher {
   readonly #clock: Clock
   readonly #random: Random
   readonly #writer: ChangeSetWriter
+  readonly secrets: SecretValues
   readonly neverTakesBack: boolean
   readonly #keyWarnings: PublisherOptions['keyWarnings']
   /** Why this member must not publish (E_SETTINGS_DIFFER); undefined when it may. */
@@ -104,15 +108,9 @@ export class Publisher {
     this.#keyWarnings = options.keyWarnings
     this.neverTakesBack = options.neverTakesBack === true
     this.refusedHere = refusedHere
-    this.#writer = new ChangeSetWriter({
-      member,
-      clock,
-      random,
-      onPublished,
-      checkChange,
-      collectChangeWarnings,
-      readers,
-    })
+    this.secrets = new SecretValues(member.store, options.sealingKeys)
+    const hooks = { onPublished, checkChange, collectChangeWarnings, readers }
+    this.#writer = new ChangeSetWriter({ member, clock, random, secrets: this.secrets, ...hooks })
   }
 
   /**

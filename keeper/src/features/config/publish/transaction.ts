@@ -18,10 +18,12 @@ import { deltasOf } from '../plan/past.js'
 import { accessWarnings } from '../plan/plan.js'
 import { slotWarnings } from '../plan/slot-notes.js'
 import { plannedWatch } from '../plan/watch.js'
+import type { SecretValues } from '../push/secret-values.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { viewOf } from '../records/view.js'
 import type { ChangeSetPlan, Published, PublishOptions, PublishResult, PublishView } from '../types.js'
 import { publishAnswerOf, stepsOf, storedResultOf } from './answers.js'
+import { urlRefusal } from './secret-urls.js'
 import { hidingSecrets } from './unknown-secrets.js'
 import { pauseWarnings } from './warnings.js'
 import { requireWaveRights } from './wave-checks.js'
@@ -36,6 +38,7 @@ export interface ChangeSetWriterOptions {
   readonly collectChangeWarnings: CollectChangeWarnings | undefined
   readonly onPublished: (published: Published) => void
   readonly readers: () => Promise<Readers>
+  readonly secrets: SecretValues
 }
 
 /** One change set to write. */
@@ -148,7 +151,7 @@ export class ChangeSetWriter {
     const [problem] = plan.problems
     const blob = (hash: string): Uint8Array | undefined =>
       write.blobs().get(hash) ?? plan.blobs?.get(hash) ?? view.blob(hash)
-    const resized = slotWarnings(
+    const ofPlan = slotWarnings(
       view,
       plan.drafts.map(({ record }) => record),
       blob,
@@ -168,11 +171,16 @@ export class ChangeSetWriter {
     // Permissions are checked first, because a problem's message may name configs that the client may not read.
     if (write.wave && write.rights && !plan.secret) requireWaveRights(write.rights, write.wave, plan)
     if (problem) throw problem
+    // The change of a secret has its own check. The way back stays open, and gets a warning.
+    const drafted = plan.secret ? [] : plan.drafts.map(({ record }) => record)
+    const spoiled = urlRefusal(this.#options.secrets, view, drafted, blob)
+    if (spoiled && write.by.action !== 'undo' && write.by.action !== 'rollback') throw spoiled
+    if (spoiled) ofPlan.push({ severity: 'warning', rule: 'secret/url', file: '', message: spoiled.message })
     this.#checkChosenId(write, plan)
     const memberWarnings = await this.#options.collectChangeWarnings?.({ records, blob })
     const result = await this.#execute(write, view, plan)
     const ofAccess = [...accessWarnings(warnings), ...accessWarnings(memberWarnings)]
-    return result && { ...result, diagnostics: [...ofAccess, ...resized, ...pauseWarnings(member.store, plan)] }
+    return result && { ...result, diagnostics: [...ofAccess, ...ofPlan, ...pauseWarnings(member.store, plan)] }
   }
 
   /** Throws E_MOVED if a change set with the client's id must not be written. */

@@ -13,7 +13,7 @@ import type { Member } from '../../../node/types.js'
 import { type RecordChange, watchRecords } from '../../../runtime/record-watch.js'
 import type { Masking } from '../../../session/wire/free-text.js'
 import { SecretUses, type Use } from './secret-uses.js'
-import type { SecretValues } from './secret-values.js'
+import { formsOf, type SecretValues } from './secret-values.js'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -108,7 +108,7 @@ class NamespaceMasks {
       const former = distinct.filter((value) => !current.includes(value)).sort((a, b) => a.untilWallMs - b.untilWallMs)
       return [...former.slice(-limits.agentFormerValuesMax), ...current]
         .map((value) => this.#decrypt(value))
-        .filter((text) => typeof text === 'string')
+        .flatMap((text) => (typeof text === 'string' ? formsOf(text) : []))
     })
   }
 
@@ -143,7 +143,7 @@ class NamespaceMasks {
     const texts: string[] = []
     for (const value of values) {
       const text = this.#decrypt(value)
-      if (typeof text === 'string') texts.push(text)
+      if (typeof text === 'string') texts.push(...formsOf(text))
       else if (value.untilWallMs === FOREVER) return text
     }
     return texts.length > 0 ? new Mask(texts) : undefined

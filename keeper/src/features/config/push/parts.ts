@@ -57,6 +57,8 @@ export function makeParts(options: ConfigPushOptions): PushParts {
     store,
     clock,
     limits,
+    logger,
+    secrets,
     member: memberId,
     changed: (name) => ledger.changed(name),
   })

@@ -1,9 +1,11 @@
 /** Tracks which processes could receive which secrets, and when. It reads the history, so all members agree. */
 
+import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
 import { hashFor } from '../../../model/audience.js'
 import { everything, readPaths, readRecord } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
+import { hasPlaceholderOf } from '../../../model/records/secret.js'
 import { decodeRecord, recordRange } from '../../../model/records.js'
 import { roleFileName } from '../../../model/role.js'
 import { stagedOf } from '../../../model/rollout/record.js'
@@ -84,8 +86,8 @@ export class SecretUses {
     const hash = hashFor(record, labels)
     if (hash === '') return []
     if (record.overlays.length === 0) return namesOf(record)
-    const names =
-      named.get(hash) ?? namesOf(record).filter((one) => contains(this.#store.blob(hash), `{secret:${one}}`))
+    const json = named.has(hash) ? '' : decodeText(this.#store.blob(hash) ?? new Uint8Array())
+    const names = named.get(hash) ?? namesOf(record).filter((one) => hasPlaceholderOf(json, one))
     named.set(hash, names)
     return names
   }

@@ -6,8 +6,16 @@ import { exactJson, parseExact } from '@keeper/proto/wire'
 import { decodeText, encodeText } from '../../../base/codec.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import type { Sealed, SealingKeys } from '../../../base/sealing.js'
+import { secretsOf } from '../../../compiler/refs/placeholders.js'
+import type { Json } from '../../../compiler/text/json.js'
 import { readRecord } from '../../../model/read.js'
-import { type RetiredValue, type SecretPlain, secretContext, secretPlaceholder } from '../../../model/records/secret.js'
+import {
+  type RetiredValue,
+  type SecretPlain,
+  secretContext,
+  secretPlaceholder,
+  urlEncoded,
+} from '../../../model/records/secret.js'
 import type { StoreReader } from '../../../store/types.js'
 
 /** A value as a process gets it, or why there is none now. */
@@ -27,9 +35,7 @@ interface Decrypted extends SecretPlain {
   readonly revision: number
 }
 
-type Json = null | boolean | number | bigint | string | Json[] | { [key: string]: Json }
-
-const mark = Buffer.from('${secret:')
+export const secretMark = Buffer.from('${secret:')
 
 export class SecretValues {
   readonly #store: StoreReader
@@ -46,16 +52,16 @@ export class SecretValues {
    */
   fill(namespace: string, blobHash: string, awaited?: string): Filled | undefined {
     const blob = this.#store.blob(blobHash)
-    if (!blob || !Buffer.from(blob.buffer, blob.byteOffset, blob.length).includes(mark)) return undefined
+    if (!blob || !Buffer.from(blob.buffer, blob.byteOffset, blob.length).includes(secretMark)) return undefined
     const value: Json = parseExact(decodeText(blob))
-    const names = [...namesIn(value)].sort()
+    const names = secretsOf([value]).map(({ name }) => name)
     if (names.length === 0) return undefined
     const nothing = { revision: 0, bytes: new Uint8Array(), hash: '', shortSecrets: [] }
     try {
       const secrets = new Map(names.map((name) => [name, this.#decrypt(namespace, name, awaited)]))
       return {
         ...filled(value, secrets),
-        shortSecrets: shortSecretsOf([...secrets.values()].map(({ text }) => text)),
+        shortSecrets: shortSecretsOf([...secrets.values()].flatMap(({ text }) => formsOf(text))),
         revision: Math.max(...[...secrets.values()].map(({ revision }) => revision)),
       }
     } catch (thrown) {
@@ -65,7 +71,9 @@ export class SecretValues {
 
   /** Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
   fillText(namespace: string, text: string): string {
-    return text.replace(secretPlaceholder, (_all, name: string) => this.#decrypt(namespace, name).text)
+    return text.replace(secretPlaceholder, (_all, name: string, filter?: string) =>
+      filtered(this.#decrypt(namespace, name).text, filter),
+    )
   }
 
   /** Decrypts a secret. Throws E_SECRET_KEY or E_CORRUPT, and no message quotes the secret. */
@@ -93,28 +101,28 @@ export class SecretValues {
   }
 }
 
-function namesIn(value: Json, found = new Set<string>()): ReadonlySet<string> {
-  if (typeof value === 'string') for (const [, name = ''] of value.matchAll(secretPlaceholder)) found.add(name)
-  else if (typeof value === 'object' && value !== null) for (const part of Object.values(value)) namesIn(part, found)
-  return found
-}
+const filtered = (text: string, filter: string | undefined): string => (filter ? urlEncoded(text) : text)
+
+/** The texts that a mask needs for a secret. A mask derives the form of `encodeURIComponent` by itself. */
+export const formsOf = (text: string): string[] =>
+  urlEncoded(text) === encodeURIComponent(text) ? [text] : [text, urlEncoded(text)]
 
 /** Fills in the secrets and appends the salt. Placeholders within the text of a secret are not replaced. */
 function filled(value: Json, secrets: ReadonlyMap<string, Decrypted>): Pick<Filled, 'bytes' | 'hash'> {
   // Escape `$` and `{`, so that an agent takes no text inside a secret for a process placeholder or a tag of a list.
-  const jsonOf = (name: string): string =>
-    JSON.stringify(secrets.get(name)?.text ?? '')
+  const jsonOf = ([name = '', filter]: readonly string[]): string =>
+    JSON.stringify(filtered(secrets.get(name)?.text ?? '', filter))
       .slice(1, -1)
       .replace(/\$(?=\{ref:process)/g, '\\u0024')
       .replace(/\{(?=\{)/g, '\\u007b')
   // A unique marker delimits each secret's name while the value is serialized.
   const marker = `<${createHash('sha256').update(exactJson(value)).digest('hex')}>`
   const text = exactJson(value, (_key, part) =>
-    typeof part === 'string' ? part.replace(secretPlaceholder, `${marker}$1${marker}`) : part,
+    typeof part === 'string' ? part.replace(secretPlaceholder, `${marker}$1$2${marker}`) : part,
   )
     .split(marker)
-    // After the split, the pieces at odd indices are the names of secrets.
-    .map((piece, at) => (at % 2 === 0 ? piece : jsonOf(piece)))
+    // After the split, the pieces at odd indices are the names of secrets, each with its filter.
+    .map((piece, at) => (at % 2 === 0 ? piece : jsonOf(piece.split('|'))))
     .join('')
   const salts = [...secrets.values()].map(({ salt }) => salt).join()
   const bytes = encodeText(text + asWhitespace(createHash('sha256').update(salts).digest()))

@@ -71,7 +71,7 @@ export function compareHashes(writes: Writes, view: PublishView, hashes: Readonl
   for (const hash of hashes) writes.compares.push({ target: 'blob', hash })
 }
 
-/** Adds the transaction conditions that all referenced secrets exist. Throws E_SECRET_UNKNOWN. */
+/** Adds the transaction conditions that all referenced secrets are as checked. Throws E_SECRET_UNKNOWN. */
 function compareSecrets(writes: Writes, view: PublishView, drafts: readonly Draft[]): void {
   const users = new Map<string, string>()
   for (const { record } of drafts) for (const { name } of record.secrets ?? []) users.set(name, record.name)
@@ -85,13 +85,7 @@ function compareSecrets(writes: Writes, view: PublishView, drafts: readonly Draf
         missing,
       },
     )
-  for (const name of users.keys())
-    writes.compares.push({
-      target: 'version',
-      comparison: 'greater',
-      operand: 0,
-      key: recordKey(view.namespace, 'secret', name),
-    })
+  for (const name of users.keys()) writes.expect(recordKey(view.namespace, 'secret', name), view.secret(name))
 }
 
 function writeDraft(writes: Writes, view: PublishView, draft: Draft, options: PublishOptions, isBulk: boolean): void {

@@ -58,8 +58,10 @@ export async function readLedger(
     if (!matches(wanted.selector, own ?? ownLabels(entry))) continue
     const record = records.get(entry.name)?.(own ?? ownLabels(entry))
     // The member of the process may not know of the secret's change yet.
-    const lacksSecret =
-      own && entry.wantedRevision < wanted.revision && namesChangedSecret(hashFor(record?.record, own))
+    const hashes = own ? [hashFor(record?.record, own)] : (record?.record.variants.map(({ hash }) => hash) ?? [''])
+    // A reader by HTTP may have any variant. It gets secrets if its value is none of the stored ones.
+    const getsSecrets = own || (entry.reader && !hashes.includes(entry.wantedHash))
+    const lacksSecret = getsSecrets && entry.wantedRevision < wanted.revision && hashes.every(namesChangedSecret)
     const status = lacksSecret ? lackingStatus(entry, silent) : currentStatus(entry, silent, record, own)
     // The wait goes on for a process that its agent restarts.
     const awaited = status === 'needs restart' && entry.restartBy === 'agent' ? 'not yet' : status

@@ -21,6 +21,7 @@ import { overlayWarnings } from '../plan/site-overlays.js'
 import { slotWarnings } from '../plan/slot-notes.js'
 import { folderOptionsOf } from '../publish/folder-options.js'
 import { renderWarnings } from '../publish/render-warnings.js'
+import { urlRefusal } from '../publish/secret-urls.js'
 import { hidingSecrets } from '../publish/unknown-secrets.js'
 import { sourceFinder } from '../records/owners.js'
 import { ProcessLabels } from '../records/process-labels.js'
@@ -85,7 +86,8 @@ export async function plan(
   const blob = (hash: string) => blobs.get(hash) ?? view.blob(hash)
   const permission = header.againstLive ? 'read' : 'publish'
   const warnings = context.checkChange?.({ rights, namespace, permission, isPlan: true, records, operations, blob })
-  const refusals = [context.publisher.refusedHere() ?? [], review.refusals].flat()
+  const ofSecrets = urlRefusal(context.publisher.secrets, view, header.againstLive ? [] : records, blob)
+  const refusals = [context.publisher.refusedHere() ?? [], review.refusals, ofSecrets ?? []].flat()
   const drafts = records.map((record) => ({ record, before: view.config(record.name) }))
   const diagnostics = [
     ...output.diagnostics,

@@ -6,7 +6,7 @@ import { limits } from '../../../base/limits.js'
 import { newestChangeSets } from '../../../model/history.js'
 import { readRecord, type Stored } from '../../../model/read.js'
 import type { ChangedSecret, ChangeSetRecord, ConfigRecord } from '../../../model/records/config.js'
-import { placeholderOf } from '../../../model/records/secret.js'
+import { hasPlaceholderOf } from '../../../model/records/secret.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 
@@ -48,7 +48,7 @@ export function changedSecretTest(
   return (hash) => {
     if (!secret || hash === '') return false
     if (!known.has(hash))
-      known.set(hash, decodeText(store.blob(hash) ?? new Uint8Array()).includes(placeholderOf(secret.name)))
+      known.set(hash, hasPlaceholderOf(decodeText(store.blob(hash) ?? new Uint8Array()), secret.name))
     return known.get(hash) === true
   }
 }

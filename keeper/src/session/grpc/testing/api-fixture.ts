@@ -17,7 +17,7 @@ import { Publisher } from '../../../features/config/publish/publisher.js'
 import { changesService } from '../../../features/config/service/changes-service.js'
 import { configsService } from '../../../features/config/service/configs-service.js'
 import { controlService } from '../../../features/config/service/control-service.js'
-import { secretReach, secretRollout, secretWithoutSteps } from '../../../features/config/service/secret-rollout.js'
+import { secretCheck, secretReach, secretRollout } from '../../../features/config/service/secret-rollout.js'
 import { configStatus } from '../../../features/config/service/status.js'
 import { controlFeature } from '../../../features/control/feature.js'
 import type { Platform } from '../../../features/feature.js'
@@ -92,6 +92,7 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
   const hub = new TestHub({ ...platform, executeRequests: createRequestExecutor(member, logger), ...sealing })
   const publisher = new Publisher({
     ...platform,
+    ...sealing,
     keyWarnings: (view, change) => keyWarnings(hub.configs.keys, view, change),
   })
   const compiler = { compile: async (files: Parameters<typeof compileTree>[0]) => compileTree(files) }
@@ -138,8 +139,8 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
     ...(kvFeature(platform).services ?? []),
     ...(secretsFeature(platform, {
       rollOut: secretRollout(publisher),
-      reach: secretReach(platform.member),
-      requireNoSteps: secretWithoutSteps(platform.member),
+      reach: secretReach(member, hub.configs.cluster),
+      checkOf: secretCheck(member, hub.configs.cluster),
       ...(keys && { keys }),
     }).services ?? []),
     ...(timelineFeature(platform).services ?? []),
