@@ -4,6 +4,7 @@ import { isUtf8 } from 'node:buffer'
 import { isDeepStrictEqual } from 'node:util'
 import { type Format, formats, parseConfig } from '../../compiler/formats/parse.js'
 import { printValue } from '../../compiler/formats/print.js'
+import { readingOf } from '../../compiler/formats/yaml-ambiguities.js'
 import { below, isArray, isObject, type Json } from '../../compiler/text/json.js'
 import { sourceText } from '../../compiler/text/text.js'
 import { contentOf, type FileContent, textContentOf } from './content.js'
@@ -82,7 +83,7 @@ export class ClusterFiles {
     name: string,
   ): Generator<Item, ConfigFile | Skipped> {
     const path = `${app}/${name}`
-    const { value: after, issues } = parseConfig(format, sourceText(whole.bytes))
+    const { value: after, issues, literals = [] } = parseConfig(format, sourceText(whole.bytes))
     if (before === undefined || after === undefined)
       return { path, reason: 'it or its base has several documents, so no overlay can be made of it' }
     if (isArray(before) !== isArray(after)) return { path, reason: 'only one of it and its base is a list' }
@@ -90,8 +91,9 @@ export class ClusterFiles {
     const patch = patchOf(before, after, nullRef)
     // The file stays as it is, with its comments, if it works as an overlay.
     if (isDeepStrictEqual(patch, after)) return whole
-    // The compiler would warn of these values, but it does not see the original text.
-    if (format === 'yaml' && issues.length > 0) this.#notes.add('yamlVersion', path)
+    // The compiler would refuse these values, but it does not see the original text.
+    if (format === 'yaml' && (issues.length > 0 || literals.some((one) => readingOf(one).issue)))
+      this.#notes.add('yamlVersion', path)
     const printed = format === 'json' ? format : 'yaml'
     const text = printValue(printed, patch)
     if (text.includes(nullRef) && !this.#appsWithNull.has(app)) {

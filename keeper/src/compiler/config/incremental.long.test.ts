@@ -422,15 +422,15 @@ const fillings: Readonly<Record<string, readonly string[]>> = {
 
 const profile = (name: string, text: string) => `---\nspring.config.activate.on-profile: "${name}"\n${text}\n`
 
-/** Files whose reading depends on the settings: Spring's profiles, named formats, flat properties. And warnings. */
+/** Files whose reading depends on the settings: Spring's profiles, named formats, flat properties. And doubts. */
 const profiles: Texts = {
   'push/plain.yml': [
     `a: 1\n${profile('prod', 'a: 2')}`,
     `a: 1\n${profile('!prod', 'a: 3')}${profile('dev', 'b: 1')}`,
     `a: 0644\n${profile('test | dev', 'a: 4')}`,
   ],
-  'push/plain-prod.yml': ['a: 5\n'],
-  'push/refers.yaml': [`a: "${ref('push/plain#/a')}"\n`, 'a: no\n', `a: "${ref('push/gate')}"\n`],
+  'push/refers-prod.yml': ['a: 5\n'],
+  'push/refers.yaml': [`a: "${ref('push/plain#/a')}"\n`, 'a: 1\n', `a: "${ref('push/gate')}"\n`],
   'push/refers@env=prod.yaml': ['b: 1\n', 'a: 1\n'],
   'push/gate.properties': ['a.b=1\n', 'a.b=1\n#---\nspring.config.activate.on-profile=test\na.b=2\n'],
   'push/redis.conf': ['port 1\n', 'port=2\n'],

@@ -5,7 +5,7 @@ import { compileTree, IncrementalCompiler } from './compiler.js'
 
 test('millions of errors in one file are cut to the limit', () => {
   const many = (files: Record<string, string>) => compileTree(tree(files)).diagnostics
-  const twice = many({ 'push/a.json': `{${'"a":1,'.repeat(200_000)}"a":1}` })
+  const twice = many({ 'push/a.json': `{${'"a":1,"a":2,'.repeat(100_000)}"a":1}` })
   expect(twice).toHaveLength(limits.diagnosticsMax)
   expect(twice.at(-1)).toMatchObject({ severity: 'note', message: 'and more' })
   const items = { 'push/b.schema.json': '{"items": {"type": "integer"}}' }

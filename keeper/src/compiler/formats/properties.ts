@@ -20,12 +20,9 @@ function nestedPath(key: string, keys: ReadonlySet<string>): string[] {
   const path = key.split('.')
   if (path.includes('')) return [key]
   if (path.length > limits.nestingDepthMax) return path
-  let end = -1
-  const depth = path.findIndex((name) => {
-    end += name.length + 1
-    return keys.has(key.slice(0, end))
-  })
-  return [...path.slice(0, depth), path.slice(depth).join('.')]
+  for (let dot = key.indexOf('.'), depth = 0; dot >= 0; dot = key.indexOf('.', dot + 1), depth++)
+    if (keys.has(key.slice(0, dot))) return [...path.slice(0, depth), path.slice(depth).join('.')]
+  return path
 }
 
 /** Finds where an overlay's `a.b` would remove the base's `a`, or its `a` the base's `a.b`. */

@@ -6,6 +6,8 @@ import { type Json, steps } from '../text/json.js'
 /** An unquoted scalar that may be meant as its text or as another type. */
 export interface Literal {
   readonly text: string
+  /** What YAML 1.2 makes of it. */
+  readonly value: Json
   readonly offset: number
   /** The pointer where it is written. */
   readonly origin: string
@@ -19,7 +21,7 @@ export interface Reading {
   /** Undefined if readers disagree on it. */
   readonly value: Json | undefined
   /** For a literal that no schema decides. Undefined if every reader gives the value that is meant. */
-  readonly issue: Issue | undefined
+  readonly issue: (() => Issue) | undefined
 }
 
 const booleanWord = /^(?:yes|no|on|off)$/i
@@ -36,22 +38,23 @@ export const hasOlderType = (text: string): boolean =>
 
 /** True for a string like `port:80`, which was probably meant as a key and a value. */
 export const lacksSpace = (text: string): boolean => /^[A-Za-z_][\w-]*[:：](?!\/\/)[^ ]/.test(text)
-export const lacksSpaceAdvice = 'this is one text: quote it, unless a space is missing after the colon'
+export const lacksSpaceAdvice = 'this is one text: quote it, unless a plain space is missing after the colon'
 
 /** The octal value of digits after a zero, if it differs from the decimal value. */
 export const octalOf = (text: string): number | undefined =>
   /^[-+]?0+[1-7][0-7]{1,16}$/.test(text) ? Number.parseInt(text, 8) : undefined
 
-/** `value` is what YAML 1.2 makes of the literal. */
-export function readingOf({ text, offset, origin, pointer }: Literal, value: Json): Reading {
-  const issue = (why: string, ...meant: Json[]): Issue => {
-    const key = /\/\d+$/.test(origin) ? '' : `${steps(origin).at(-1)}: `
-    const lines = [...meant, `"${text}"`].map((one) => `\`${key}${one}\``)
-    const message = `${text} ${why}: write ${lines.join(' or ')}`
-    return doubt('reading', { rule: 'yaml/ambiguous', offset, pointer, message })
-  }
+export function readingOf({ text, value, offset, origin, pointer }: Literal): Reading {
+  const issue =
+    (why: string, ...meant: Json[]) =>
+    (): Issue => {
+      const key = /\/\d+$/.test(origin) ? '' : `${steps(origin).at(-1)}: `
+      const lines = [...meant, `"${text}"`].map((one) => `\`${key}${one}\``)
+      const message = `${text} ${why}: write ${lines.join(' or ')}`
+      return doubt('reading', { rule: 'yaml/ambiguous', offset, pointer, message })
+    }
   if (lacksSpace(text)) {
-    const slip = doubt('slip', { rule: 'yaml/space', offset, pointer, message: lacksSpaceAdvice })
+    const slip = () => doubt('slip', { rule: 'yaml/space', offset, pointer, message: lacksSpaceAdvice })
     return { types: ['object'], value: undefined, issue: slip }
   }
   if (booleanWord.test(text)) {

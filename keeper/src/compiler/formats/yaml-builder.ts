@@ -76,7 +76,7 @@ export class YamlBuilder {
 
   #marked(node: Scalar, origin: string, value: Json): Built {
     const mark = [value]
-    this.#marks.set(mark, { text: node.source ?? '', offset: offsetOf(node), origin })
+    this.#marks.set(mark, { text: node.source ?? '', value, offset: offsetOf(node), origin })
     return scalar(mark)
   }
 
@@ -88,7 +88,7 @@ export class YamlBuilder {
     const mark = this.#marks.get(value)
     if (!mark) return value.map(below)
     this.literals.push({ ...mark, pointer })
-    return value[0] ?? null
+    return mark.value
   }
 
   /** `key` is the offset of the node's key, or of the node itself if it has no key. */

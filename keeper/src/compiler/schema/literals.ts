@@ -3,45 +3,56 @@
 import { limits } from '../../base/limits.js'
 import type { Parsed } from '../formats/json.js'
 import { inDocument } from '../formats/yaml.js'
-import { type Reading, readingOf } from '../formats/yaml-ambiguities.js'
+import { type Literal, type Reading, readingOf } from '../formats/yaml-ambiguities.js'
 import type { Issue } from '../text/finding.js'
-import { at, below, copy, isArray, isObject, type Json, parent, steps } from '../text/json.js'
+import { at, below, isArray, isObject, type Json, parent, steps } from '../text/json.js'
 import { typesOf } from './convert.js'
 import { ownSchemasBelow, schemasAt, targetOf } from './walk.js'
 
-/** Gives each literal the type that the schema asks for, or its doubt. `isList` is true for a list of overlays. */
-export function withLiteralsDecided(parsed: Parsed, root: Json = {}, isList = false): Parsed {
+/**
+ * Gives each literal the type that the schema asks for, or its doubt. It changes the values of `parsed` in place.
+ * `isList` is true for a list of overlays.
+ */
+export function withLiteralsDecided(parsed: Parsed, root: Json | undefined, isList: boolean): Parsed {
   const { literals = [], value: first } = parsed
   if (literals.length === 0 || first === undefined) return parsed
-  const documents = (parsed.documents ?? [first]).map(copy)
+  const documents = parsed.documents ?? [first]
   const uses = literals.flatMap((literal) => {
     const { index, pointer } = inDocument(literal.pointer)
     const top = isList ? /^\/\d+\/set/.exec(pointer)?.[0] : ''
     // Outside `set`, a list of overlays has only labels, which are strings.
     if (top === undefined) return []
-    const document = documents[index] ?? null
-    const reading = readingOf(literal, at(document, pointer) ?? null)
-    const value = decided(root, at(document, top) ?? null, pointer.slice(top.length), literal.text, reading)
-    return [{ offset: literal.offset, issue: reading.issue, document, pointer, value }]
+    const reading = readingOf(literal)
+    const patch = root && at(documents[index] ?? null, top)
+    const value = root && patch ? decided(root, patch, pointer.slice(top.length), literal, reading) : undefined
+    return [{ literal, issue: reading.issue, index, pointer, value }]
   })
   // An anchor that the schema does not describe follows its aliases.
-  const byOffset = new Map(uses.flatMap(({ offset, value }) => (value === undefined ? [] : [[offset, value]])))
+  const byOffset = new Map(
+    uses.filter(({ value }) => value !== undefined).map((one) => [one.literal.offset, one.value]),
+  )
   const doubts = new Map<number, Issue>()
-  for (const { offset, issue, document, pointer, value = byOffset.get(offset) } of uses) {
-    if (value !== undefined) Reflect.set(at(document, parent(pointer)) as object, steps(pointer).at(-1) ?? '', value)
-    else if (issue && doubts.size < limits.warningsPerFileMax) doubts.set(offset, issue)
+  for (const { literal, issue, index, pointer, value = byOffset.get(literal.offset) } of uses) {
+    if (value === undefined && issue && doubts.size < limits.warningsPerFileMax) doubts.set(literal.offset, issue())
+    if (value === undefined || value === literal.value) continue
+    Reflect.set(at(documents[index] ?? null, parent(pointer)) as object, steps(pointer).at(-1) ?? '', value)
   }
-  const issues = [...parsed.issues, ...doubts.values()]
-  return { value: documents[0] ?? first, ...(parsed.documents && { documents }), issues }
+  return { ...parsed, issues: [...parsed.issues, ...doubts.values()] }
 }
 
 /** The value at `pointer` changes only if the schema refuses it, so a valid file keeps its values. */
-function decided(root: Json, top: Json, pointer: string, text: string, { types, value }: Reading): Json | undefined {
+function decided(
+  root: Json,
+  top: Json,
+  pointer: string,
+  literal: Literal,
+  { types, value }: Reading,
+): Json | undefined {
   const wanted = schemasAt(root, top, pointer).flatMap(typesOf)
   const isText = wanted.includes('string')
   if (isText === types.some((type) => wanted.includes(type))) return undefined
-  const meant = isText ? text : value
-  if (meant === at(top, pointer)) return meant
+  const meant = isText ? literal.text : value
+  if (meant === literal.value) return meant
   return mayHold(root, root, top, steps(pointer), isText ? types : ['string']) ? undefined : meant
 }
 

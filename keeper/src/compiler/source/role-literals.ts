@@ -4,7 +4,7 @@ import { commandKeys } from '@keeper/agent/programs'
 import { type OnLiteral, type Parsed, parseJson } from '../formats/json.js'
 import { type Format, isTextFormat, parseConfig, parseUserConfig } from '../formats/parse.js'
 import type { Issue } from '../text/finding.js'
-import { child, isArray, isObject, type Json, numberProblem } from '../text/json.js'
+import { at, child, isArray, isObject, type Json, numberProblem } from '../text/json.js'
 import { keeperFolder } from './naming.js'
 import { rolesFolder } from './role-files.js'
 
@@ -39,7 +39,9 @@ class RoleParser {
     const parsed = parseConfig(this.#format, text, this.#indexOf)
     if (parsed.value === undefined) return parsed
     const value = this.#restore(parsed.value, '')
-    const literals = parsed.literals?.filter(({ pointer }) => !textPointer.test(pointer)) ?? []
+    const literals = (parsed.literals ?? [])
+      .filter(({ pointer }) => !textPointer.test(pointer))
+      .map((one) => ({ ...one, value: at(value, one.pointer) ?? null }))
     return this.#problems.length > 0 ? { issues: this.#problems } : { value, literals, issues: parsed.issues }
   }
 
@@ -51,7 +53,7 @@ class RoleParser {
 
   #restore(value: Json, pointer: string): Json {
     if (typeof value === 'number') return this.#literal(value, pointer)
-    if (isArray(value)) return value.map((item, at) => this.#restore(item, child(pointer, at)))
+    if (isArray(value)) return value.map((item, index) => this.#restore(item, child(pointer, index)))
     if (isObject(value))
       return Object.fromEntries(
         Object.entries(value).map(([key, part]) => [key, this.#restore(part, child(pointer, key))]),

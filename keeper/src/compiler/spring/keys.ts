@@ -45,6 +45,13 @@ export const fieldOf = (name: string): string =>
       exact === undefined ? text.replace(/[-_]/g, '').toLowerCase() : `.${exact}`,
     )
 
+/** Equal for `max-size` and `maxSize`, and for `a[b]` and `a.b`. */
+export const wordsOf = (name: string): string =>
+  name
+    .replace(indexPattern, '')
+    .replace(/\[([^[\]]*)\]/g, '.$1')
+    .replace(/(?<=[a-z\d])[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
+
 export const isIndexed = ({ name }: Property): boolean => indexPattern.test(name)
 
 export const isSpringKey = (name: string): boolean => name.startsWith('spring.')

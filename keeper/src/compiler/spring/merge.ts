@@ -7,7 +7,7 @@ import type { Issue } from '../text/finding.js'
 import { isArray, isObject, type Json, keyProblem } from '../text/json.js'
 import type { SpringDocument } from './activation.js'
 import { orAsText, profileRule, unlikeSpring } from './conditions.js'
-import { byField, indexPattern, isIndexed, type Property } from './keys.js'
+import { byField, indexPattern, isIndexed, type Property, wordsOf } from './keys.js'
 import { deleted, isTable, newTable, nodeAt, put, type Table, type TreeNode } from './value-tree.js'
 
 /** Nests each property as the file first does, so that every profile has it at one path. */
@@ -105,13 +105,6 @@ class Merger {
     this.#report(displaced.at === at ? orAsText(issue) : unlikeSpring('slip', issue))
   }
 }
-
-/** Equal for `max-size` and `maxSize`, and for `a[b]` and `a.b`. */
-const wordsOf = (name: string): string =>
-  name
-    .replace(indexPattern, '')
-    .replace(/\[([^[\]]*)\]/g, '.$1')
-    .replace(/(?<=[a-z\d])[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
 
 const isEmpty = (node: TreeNode): boolean => (isTable(node) ? node.members.size === 0 : node.value === null)
 

@@ -50,7 +50,8 @@ export function siblingWarnings(results: ConfigResults, environments: readonly s
       warn(
         common.path,
         `this file is a config of its own, but Spring Cloud merges it into the others of its folder: move it to _shared/ and take its values with \${ref:_shared/${commonName}#/pointer}`,
-        true,
+        // Apollo has an `application.properties` beside its other namespaces, and merges none of them.
+        !common.path.endsWith('.properties') || own.spring?.application !== undefined,
       )
   }
   return [...warnings.values()]

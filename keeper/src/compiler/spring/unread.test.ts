@@ -58,6 +58,7 @@ test('a placeholder of Maven without quotes is an error that names Maven', () =>
 test.each([
   api('a: ${HOME}\nb: ${env:PORT:-80}\nc: "@x@"\na.b: 1\nmaxSize: 1\nmax-size: 2'),
   api('a: 1\n---\nb: 2'),
+  api(`${spring}m: { db1-1: a, db-11: b }`),
   api(`${spring}a: \${secret:db}\nb: ops@example.com, dev@example.com`),
   api('spring.profiles.active: dev'),
   { ...api(`${spring}a: \${ref:_shared/application#/a}`), '_shared/application.yml': 'a: 2' },

@@ -14,7 +14,7 @@ import type { Doubt } from '../types.js'
 import { Activation, type SpringDocument } from './activation.js'
 import { conditionOf, isCondition, profileRule, unlikeSpring } from './conditions.js'
 import { holds } from './expression.js'
-import { byField, indexPattern, isIndexed, isSpringKey, type Property, propertiesOf } from './keys.js'
+import { byField, indexPattern, isIndexed, isSpringKey, type Property, propertiesOf, wordsOf } from './keys.js'
 
 /** A base or an overlay file. */
 export interface WrittenFile {
@@ -125,9 +125,9 @@ function conditionAlone(properties: readonly Property[], { when, format }: Writt
   return [atKey('slip', first, profileRule, message)]
 }
 
-/** Finds two spellings of one value in a document. The items of a list differ by their indices. */
+/** Finds two spellings of one value in a document. `db1-1` and `db-11` stay two keys, as in a map. */
 function keysTwice(properties: readonly Property[]): Issue[] {
-  return [...byField(properties).values()].flatMap((same) => {
+  return [...groupBy(properties, ({ name }) => wordsOf(name)).values()].flatMap((same) => {
     const itemOf = ({ name }: Property): string => indexPattern.exec(name)?.[0] ?? ''
     const values = same.every(isIndexed) ? [...groupBy(same, itemOf).values()] : [same]
     return values.flatMap(([first, second]) => {
