@@ -152,7 +152,7 @@ test('keeper dev runs a command beside a keeper of its own, and leaves nothing b
   const dir = join(folder, 'dev')
   await mkdir(join(dir, 'push'), { recursive: true })
   await writeFile(join(dir, 'push/room.yaml'), 'max: 1\n')
-  await writeFile(join(dir, 'push/common.yaml'), 'mode: 0644\n')
+  await writeFile(join(dir, 'push/common.yaml'), `mode: \${db.mode:x}\n`)
   const code = `
     const { KEEPER_CLUSTER, KEEPER_ROLE, KEEPER_INSTANCE, KEEPER_HTTP, KEEPER_STATE_DIR } = process.env
     console.log(KEEPER_CLUSTER, KEEPER_ROLE, KEEPER_INSTANCE, KEEPER_STATE_DIR)
@@ -167,7 +167,7 @@ test('keeper dev runs a command beside a keeper of its own, and leaves nothing b
     poll()`
   const child = new RunningCommand(['dev', dir, ...script(code)], { KEEPER_ENDPOINTS: '127.0.0.1:1' })
   await child.says('{"max":1}\n')
-  expect(child.stderr).toMatch(/warning · .*common.yaml:1:7.* 0644 is 644 here/)
+  expect(child.stderr).toMatch(/warning · .*common.yaml:1:7.* leaves the placeholders/)
   await writeFile(join(dir, 'push/room.yaml'), 'max: 2\n')
   expect(await child.ended()).toBe(7)
   expect(child.stdout).toContain('{"max":2}\n')

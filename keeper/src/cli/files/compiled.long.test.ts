@@ -12,7 +12,7 @@ afterAll(() => rm(folder, { recursive: true }))
 const schema = JSON.stringify({ type: 'object', properties: { max: { type: 'integer' }, mode: {} } })
 const configs = Object.fromEntries(
   Array.from({ length: 40 }, (_, at) => [
-    [`push/c${at}.yaml`, `max: ${at}\nmode: 0644\n`],
+    [`push/c${at}.yaml`, `max: ${at}\nmode: \${db.mode:x}\n`],
     [`push/c${at}.schema.json`, schema],
   ]).flat(),
 )
