@@ -1,5 +1,5 @@
 import type { FedConfigs, JoinOptions, Profile } from '@keeper/sdk'
-import type { Answering, Explained, Lists, ProcessCause, ProcessValues } from './protocol.js'
+import type { Answering, Explained, Lists, ProcessCause, ProcessValues, RenderedText } from './protocol.js'
 
 /** Reads the pages of net/http/pprof at a Go program's `url`. */
 export interface PprofReader {
@@ -38,7 +38,7 @@ export interface AgentOptions extends PprofReader {
     config: Pick<FedConfigs[string], 'value' | 'bytes'>,
     own: ProcessValues,
     lists: Lists,
-  ): Promise<string>
+  ): Promise<RenderedText>
   /**
    * Called when the agent loses its session, as when the keepers have no quorum. It must pass the keepers' requests,
    * such as for logs, to `answer` over a connection without a session, until `signal` aborts.

@@ -90,3 +90,10 @@ export interface LogPage {
 
 /** Answers a question of the keepers. Never rejects. */
 export type Answering = (ask: Plain.AgentAsk) => Promise<Plain.AgentAnswer>
+
+/** The content of a rendered file. */
+export interface RenderedText {
+  readonly text: string
+  /** A hash that comments do not change. A program is told of a new text only if this differs. */
+  readonly essence?: string
+}

@@ -219,8 +219,8 @@ export class ConfigFiles {
   }
 
   async #write(rules: FileRules, set: FileSet): Promise<void> {
-    const before = this.#onDisk?.hashes ?? {}
-    const changed = set.files.filter(({ file }) => set.hashes[file] !== before[file])
+    const before = new Map(this.#onDisk?.files.map(({ file, text }) => [file, text]))
+    const changed = set.files.filter(({ file, text }) => text !== before.get(file))
     this.#onDisk = undefined
     await rules.write(changed).catch(async (error: unknown) => {
       // A full disk must not stop a program whose files are there.

@@ -2,17 +2,17 @@
 
 import { createHash } from 'node:crypto'
 import type { FedConfigs } from '@keeper/sdk'
+import type { RenderedText } from '../protocol.js'
 
-export interface Rendering {
+export interface Rendering extends RenderedText {
   readonly file: string
-  readonly text: string
   /** The name of its config. A stored set may lack it. */
   readonly config?: string
   /** If true, only the file's user and group may read it. */
   readonly isSecret?: boolean
 }
 
-/** File → the SHA-256 of its text. */
+/** File → its essence, or the SHA-256 of its text. */
 export type Hashes = Readonly<Record<string, string>>
 
 export interface FileSet {
@@ -28,7 +28,7 @@ export interface FileSet {
 export const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex')
 
 export const hashesOf = (files: readonly Rendering[]): Hashes =>
-  Object.fromEntries(files.map(({ file, text }) => [file, hashOf(text)]))
+  Object.fromEntries(files.map(({ file, text, essence }) => [file, essence ?? hashOf(text)]))
 
 /** The files of `hashes` that have another text in `from`, or none. */
 export const differing = (hashes: Hashes, from: Hashes): string[] =>

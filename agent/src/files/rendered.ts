@@ -83,7 +83,7 @@ export function rulesOf(
       targetsOf(launch).map(async (one) => ({
         file: one.file,
         config: one.name,
-        text: await host.render(one, configs[one.name] ?? { value: undefined }, valuesOf(launch), from),
+        ...(await host.render(one, configs[one.name] ?? { value: undefined }, valuesOf(launch), from)),
         isSecret: configs[one.name]?.isSecret ?? false,
       })),
     )

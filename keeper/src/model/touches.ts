@@ -114,7 +114,11 @@ function shutOutBy(view: TouchView, drafts: readonly ConfigChange[], blob: Touch
 /** What the change of one config does to a process. A session counts as reading every config that is meant for it. */
 function byValue(subject: Subject, name: string, values: Values, role: RoleTouches | undefined): Touch | undefined {
   const after = values.after(name, subject.labels)
-  if (after === values.before(name, subject.labels)) return undefined
+  if (after === values.before(name, subject.labels)) {
+    if (after === '') return undefined
+    if (role) return role.byRespelling(subject, name)
+    return subject.hasSession && values.isRespelled(name, subject) ? 'value' : undefined
+  }
   const plain = after === '' ? 'removal' : 'value'
   const byHttp = subject.reads?.has(name) ? plain : undefined
   if (role) return stronger(role.byValue(subject, name, plain), byHttp)

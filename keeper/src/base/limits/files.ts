@@ -14,11 +14,10 @@ export const fileLimits = {
   listIndicesMax: 4, // indices after one name in `.properties` and INI: `grid[1][2]` has two
   formatPatternsMax: 200, // patterns under `formats` in the settings
   formatSettingsBytesMax: 128 * 1024, // a settings file that has `formats`
-  keyOrderBytesMax: 32 * 1024, // a file whose order of keys `keeper plan` compares
-  keyOrderFilesMax: 100, // such files in one plan
-  spellingBytesMax: 256 * 1024, // the files of an INI or conf config, and its value, for a rendered file that keeps their spelling
-  spellingLinesMax: 2_000, // lines of such a file, without comments and empty lines
-  spellingValuesMax: 4_000, // values, lists and sections of such a config
+  spellingBytesMax: 256 * 1024, // a file that a keeper compares with its former text; a change in a larger one never counts as a comment
+  spellingComparisonsMax: 20, // such comparisons for one config of a change; further files count as changed
+  spellingQuickBytesMax: 32 * 1024, // the files of a config that a keeper rewrites without a thread
+  spellingHeapMegabytes: 2_048, // the thread that rewrites a file for its hosts
   renderCheckBytesMax: 32 * 1024, // a value whose rendered file `keeper plan` and `apply` check; `keeper check` has no limit
   renderChecksMax: 500, // such values in one change
   /** How long such checks run before other work. */

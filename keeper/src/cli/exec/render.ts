@@ -1,6 +1,6 @@
 /** Turns a config into the text of a file, for `keeper exec`. */
 
-import type { Lists } from '@keeper/agent'
+import type { Lists, RenderedText } from '@keeper/agent'
 import type { Lacks } from '../../compiler/refs/process.js'
 import { type RenderedConfig, rendered } from '../../compiler/render/rendered.js'
 import type { Target } from './targets.js'
@@ -18,7 +18,7 @@ export function renderedByExec(
   instance: string,
   lists: Lists,
   env = process.env,
-): Promise<string> {
+): Promise<RenderedText> {
   const ports = (name: string): number | undefined => {
     const text = env[`KEEPER_PORT_${name.toUpperCase()}`] ?? ''
     return /^\d{1,5}$/.test(text) ? Number(text) : undefined

@@ -208,7 +208,7 @@ export class Supervisor {
             targets.map(async (target) => ({
               file: target.file,
               config: target.name,
-              text: await renderedByExec(target, configs[target.name] ?? { value: undefined }, instance, from),
+              ...(await renderedByExec(target, configs[target.name] ?? { value: undefined }, instance, from)),
               isSecret: configs[target.name]?.isSecret ?? false,
             })),
           ),

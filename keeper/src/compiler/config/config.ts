@@ -186,7 +186,7 @@ const faultOfRef = (fault: Resolved['faults'][number]): SchemaFault => ({
 })
 
 function assemble(
-  { group, refs, schema: compiled }: ConfigReader,
+  { group, refs, schema: compiled, base, overlays: own }: ConfigReader,
   { audience, overlays }: Variants,
   values: readonly VariantValue[],
 ): ConfigWithBlobs {
@@ -201,7 +201,8 @@ function assemble(
       hashes.set(text, hash)
       blobs.set(hash, bytes)
     }
-    return { overlays, hash }
+    const documents = overlays.map((index) => own[index]?.documents).findLast(Boolean) ?? base?.documents
+    return { overlays, hash, ...(documents && { documents }) }
   })
   const files = filesOf(group).map(({ file, format }) => {
     const hash = hashOf(file.bytes)

@@ -1,6 +1,6 @@
 /** Decides which doubts stop a change. It needs the whole tree, because a role file may settle the doubts of a config. */
 
-import { isOwnFormat } from '../formats/syntax.js'
+import { extensionOf, isOwnFormat } from '../formats/syntax.js'
 import { renderTargetsOf } from '../render/targets.js'
 import type { Diagnostic, SourceTree } from '../types.js'
 import type { ConfigUnit } from './unit.js'
@@ -28,7 +28,8 @@ export function withDoubtsSettled(
   for (const { name, pointer, file } of [...targets, ...rendered]) {
     const group = units.get(name)?.group
     const [base] = group?.bases ?? []
-    if (!group || !base || pointer !== '' || !isOwnFormat(file, base.format, base.file.path)) continue
+    if (!group || !base || pointer !== '' || !isOwnFormat(file, { ...base, extension: extensionOf(base.file.path) }))
+      continue
     for (const one of [base, ...group.overlays, ...group.overlayLists])
       if (one.format === base.format) asWritten.set(one.file.path, name)
   }

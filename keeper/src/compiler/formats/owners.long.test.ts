@@ -6,9 +6,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { compiled, effective } from '../testing/effective.js'
-import { printFile } from './print-file.js'
-import { Spellings } from './spelling.js'
+import { through } from '../testing/through.js'
 
 interface Owner {
   /** A command that succeeds if the program is installed. */
@@ -131,15 +129,12 @@ test.for(cases)('%s as %s gives its own parser the same values', async ([name, f
   if (!succeeds(owner.probe)) skip()
   const folder = mkdtempSync(join(tmpdir(), 'keeper-owners-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  const output = compiled({ '_keeper/settings.yaml': `formats: {${name}: ${format}}`, [`push/app/${name}`]: text })
-  const config = output.configs.find((one) => one.name.startsWith('push/'))
-  const syntax = new Spellings(config, (hash) => output.blobs.get(hash)).syntaxOf(config.variants[0])
-  const rendered = printFile(name, effective(output, config.name, 'cluster=push role=app'), syntax)
+  const files = { [`a.${format}`]: text }
   const read = (content: string) => {
     writeFileSync(join(folder, name), content)
     return owner.read(join(folder, name), folder)
   }
   const wanted = await read(text)
   expect(Object.keys(wanted)).not.toEqual([])
-  expect(await read(rendered)).toEqual(wanted)
+  for (const isOld of [false, true]) expect(await read(await through(files, { isOld }).file())).toEqual(wanted)
 })

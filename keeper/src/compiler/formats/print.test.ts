@@ -21,7 +21,7 @@ test('JSON, YAML and TOML are read back as they were', () => {
 
 test('properties are flat, with what java.util.Properties would take for syntax escaped', () => {
   expect(printValue('properties', { ...value, 'a key': ' c:\\x\ny=1' })).toBe(
-    'name=room 7\nredis.addrs[0]=a:1\nredis.addrs[1]=b:2\nredis.timeoutMs=300\non=true\nnone=null\na\\ key=\\ c:\\\\x\\ny=1\n',
+    'name=room 7\nredis.addrs[0]=a:1\nredis.addrs[1]=b:2\nredis.timeoutMs=300\non=true\nnone=\na\\ key=\\ c:\\\\x\\ny=1\n',
   )
 })
 

@@ -79,6 +79,9 @@ function printYaml(value: Json): string {
   return document.toString({ lineWidth: 0, doubleQuotedAsJSON: true }).replace(unprintable, unicodeEscape)
 }
 
+/** A text in the double quotes of YAML, on one line. */
+export const quotedYaml = (text: string): string => JSON.stringify(text).replace(unprintable, unicodeEscape)
+
 /** Prints TOML. A key whose value is null is left out, because TOML has no null. */
 function printToml(value: Json): string {
   const table = objectFor('TOML', value)
@@ -123,7 +126,7 @@ export function printVariablesAsNamed(value: Json): string {
 function named(format: string, value: Json, nameOf: (path: Path) => string, quote: (text: string) => string): Named {
   const texts: Named = new Map()
   for (const [path, leaf] of leaves(objectFor(format, value), [])) {
-    const [name, text] = [nameOf(path), quote(String(leaf))]
+    const [name, text] = [nameOf(path), quote(String(leaf ?? ''))]
     const collision = texts.get(name)
     if (collision && collision.text !== text)
       throw cannotHold(
@@ -136,20 +139,21 @@ function named(format: string, value: Json, nameOf: (path: Path) => string, quot
   return texts
 }
 
-/** Every value that is no object or array, with its path. */
+/** Every value that is no object or array, with its path. An empty array is an empty text, as in Spring. */
 function* leaves(value: Json, path: Path): Generator<[Path, Json]> {
-  if (isArray(value)) for (const [at, item] of value.entries()) yield* leaves(item, [...path, at])
+  if (isArray(value) && value.length === 0) yield [path, '']
+  else if (isArray(value)) for (const [at, item] of value.entries()) yield* leaves(item, [...path, at])
   else if (isObject(value)) for (const [key, item] of Object.entries(value)) yield* leaves(item as Json, [...path, key])
   else yield [path, value]
 }
 
 /** Returns the .properties key of a path, such as `redis.addrs[0]`, escaped for java.util.Properties. */
-function propertyName(path: Path): string {
+export function propertyName(path: Path): string {
   const key = path.map((part, at) => (typeof part === 'number' ? `[${part}]` : at === 0 ? part : `.${part}`)).join('')
   return escapeProperty(key).replace(/[ :=]|^[#!]/g, '\\$&')
 }
 
-const propertyValue = (text: string): string => escapeProperty(text).replace(/^ /, '\\ ')
+export const propertyValue = (text: string): string => escapeProperty(text).replace(/^ /, '\\ ')
 
 const propertyEscapes: Readonly<Record<string, string>> = {
   '\\': '\\\\',
@@ -160,14 +164,16 @@ const propertyEscapes: Readonly<Record<string, string>> = {
 }
 
 /** Escapes a text to pure ASCII, so that it reads the same as ISO 8859-1 and as UTF-8. */
-const escapeProperty = (text: string): string =>
+export const escapeProperty = (text: string): string =>
   text.replace(/\\|[^ -~]/g, (char) => propertyEscapes[char] ?? unicodeEscape(char))
 
 /** Returns the variable name of a path, such as `REDIS_ADDRS_0`. */
-const variableName = (path: Path): string => path.join('_').replace(/\W/g, '_').toUpperCase()
+export const variableName = (path: Path): string => path.join('_').replace(/\W/g, '_').toUpperCase()
+
+export const isBareVariable = (text: string): boolean => /^[\w./:@%+,-]*$/.test(text)
 
 /** Quoted so that a shell reads the same text. */
-function variableValue(text: string): string {
-  if (/^[\w./:@%+,-]*$/.test(text)) return text
+export function variableValue(text: string): string {
+  if (isBareVariable(text)) return text
   return text.includes("'") ? `"${text.replace(/[\\"$`]/g, '\\$&')}"` : `'${text}'`
 }

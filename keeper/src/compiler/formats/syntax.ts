@@ -1,30 +1,48 @@
-/**
- * The *syntax* of a config: the format and the extension of its base file, as `ini.cnf`. Keepers send it with the value.
- * For a client that writes files, a line feed and the spelling of `spelling.ts` may follow.
- */
+/** The *syntax* of a config tells a host how to write its file. `ConfigChange.syntax` has it as a text. */
 
 import type { ConfigFile } from '../../model/records/config.js'
 import { type Format, isTextFormat, storedFormatOf } from './parse.js'
 
+export interface Syntax {
+  /** Of the base file. A newer keeper may name a format that is unknown here. */
+  readonly format: Format
+  readonly extension: string
+  /** As `ConfigRecord.keepsSource`. */
+  readonly isSource?: boolean
+  /** See `rewrite/spelling.ts`. */
+  readonly spelling?: string | undefined
+  /** Why the config has no spelling, and so no file in its own format. */
+  readonly refusal?: string | undefined
+}
+
 /** The extension of a file in lower case, without the dot; '' if it has none. */
 export const extensionOf = (file: string): string => /\.([^./\\]+)$/.exec(file)?.[1]?.toLowerCase() ?? ''
 
-/** The syntax of a config with this base file. Undefined where the extension of a rendered file says all. */
-export function syntaxOf(base: ConfigFile | undefined): string | undefined {
+/** The syntax of a config with this base file. Undefined for a `text`. */
+export function syntaxOf(base: ConfigFile | undefined): Syntax | undefined {
   const format = base && storedFormatOf(base)
-  if (!base || !format || format === 'text') return undefined
-  return isTextFormat(format) || base.format ? `${format}.${extensionOf(base.path)}` : undefined
+  return base && format && format !== 'text' ? { format, extension: extensionOf(base.path) } : undefined
 }
 
-/** The format of a syntax, if `file` has its extension. A newer keeper may name a format that is unknown here. */
-export function formatInSyntax(syntax: string | undefined, file: string): Format | undefined {
-  const [format, extension] = syntax?.split('\n', 1)[0]?.split('.') ?? []
-  return extension === extensionOf(file) ? (format as Format) : undefined
+/** The text of a syntax without a spelling. Undefined where the extension of a rendered file says all. */
+export function bareSyntaxOf(base: ConfigFile | undefined): string | undefined {
+  const syntax = syntaxOf(base)
+  return syntax && (isTextFormat(syntax.format) || base?.format) ? syntaxText(syntax) : undefined
 }
 
-export const withSpelling = (syntax: string, spelling: string): string => `${syntax}\n${spelling}`
+export function syntaxText({ format, extension, isSource, spelling, refusal }: Syntax): string {
+  const more = refusal === undefined ? (isSource ? '.source' : '') : `.refused.${refusal.replaceAll('\n', ' ')}`
+  return `${format}.${extension}${more}${spelling === undefined ? '' : `\n${spelling}`}`
+}
 
-export const spellingIn = (syntax: string | undefined): string | undefined => /\n(.*)/s.exec(syntax ?? '')?.[1]
+export function parseSyntax(text: string | undefined): Syntax | undefined {
+  if (!text) return undefined
+  const end = text.indexOf('\n')
+  const [format, extension = '', state, ...reason] = (end < 0 ? text : text.slice(0, end)).split('.')
+  const spelling = end < 0 ? undefined : text.slice(end + 1)
+  const refusal = state === 'refused' ? reason.join('.') : undefined
+  return { format: format as Format, extension, isSource: state === 'source', spelling, refusal }
+}
 
 /** The formats that the extension of a rendered file chooses. */
 export type PrintFormat = 'json' | 'yaml' | 'toml' | 'properties' | 'env' | 'text'
@@ -42,8 +60,8 @@ const extensions: ReadonlyMap<string, PrintFormat> = new Map([
 export const printFormatOf = (file: string): PrintFormat => extensions.get(extensionOf(file)) ?? 'text'
 
 /** Is `file` rendered in the format of its source? An extension that names a format wins over the settings. */
-export function isOwnFormat(file: string, format: Format, sourcePath: string): boolean {
+export function isOwnFormat(file: string, { format, extension }: Syntax): boolean {
   const named = printFormatOf(file)
   if (named === (format === 'properties-flat' ? 'properties' : format)) return true
-  return extensionOf(file) === extensionOf(sourcePath) && (named === 'text' || (named === 'json' && format === 'jsonc'))
+  return extensionOf(file) === extension && (named === 'text' || (named === 'json' && format === 'jsonc'))
 }

@@ -9,6 +9,26 @@ export function tomlPlaces(text: string, onPlace: OnPlace): void {
   new TomlScanner(text, onPlace).document()
 }
 
+/** `from` is the offset of the key, or of the value if it is an item. */
+export interface TomlSpan {
+  readonly from: number
+  readonly start: number
+  readonly end: number
+}
+
+export interface TomlListener {
+  header(pointer: string, offset: number): void
+  /** Called for each value after an `=` or in an array, after the values in it. */
+  value(pointer: string, span: TomlSpan): void
+  /** Called after `value` for a key that begins its line. */
+  statement(pointer: string, span: TomlSpan): void
+}
+
+/** As `tomlPlaces`, for an editor. */
+export function tomlSpans(text: string, listener: TomlListener): void {
+  new TomlScanner(text, undefined, listener).document()
+}
+
 interface Key {
   readonly name: string
   readonly offset: number
@@ -16,14 +36,16 @@ interface Key {
 
 class TomlScanner {
   readonly #text: string
-  readonly #onPlace: OnPlace
+  readonly #onPlace: OnPlace | undefined
+  readonly #listener: TomlListener | undefined
   readonly #seen = new Set<string>()
   /** Pointer of an array of tables → how many it has. */
   readonly #tables = new Map<string, number>()
   #at = 0
 
-  constructor(text: string, onPlace: OnPlace) {
+  constructor(text: string, onPlace: OnPlace | undefined, listener?: TomlListener) {
     this.#text = text
+    this.#listener = listener
     this.#onPlace = onPlace
   }
 
@@ -32,7 +54,7 @@ class TomlScanner {
     let table = ''
     for (this.#blank(); this.#at < this.#text.length; this.#blank()) {
       if (this.#text[this.#at] === '[') table = this.#header()
-      else this.#member(table)
+      else this.#member(table, true)
     }
   }
 
@@ -54,10 +76,12 @@ class TomlScanner {
       pointer = child(pointer, count - 1)
       this.#place(pointer, key.offset, offset)
     })
+    this.#listener?.header(pointer, offset)
     return pointer
   }
 
-  #member(table: string): void {
+  #member(table: string, isStatement = false): void {
+    const from = this.#at
     const keys = this.#keys('=')
     this.#blank()
     let pointer = table
@@ -65,7 +89,8 @@ class TomlScanner {
       pointer = child(pointer, key.name)
       this.#place(pointer, key.offset, this.#at)
     }
-    this.#value(pointer)
+    const span = this.#value(pointer, from)
+    if (isStatement) this.#listener?.statement(pointer, span)
   }
 
   /** Dotted keys up to and past `end`. */
@@ -95,12 +120,16 @@ class TomlScanner {
     return { name: unquoted(this.#text.slice(offset, this.#at)), offset }
   }
 
-  #value(pointer: string): void {
+  #value(pointer: string, from: number): TomlSpan {
+    const start = this.#at
     const char = this.#text[this.#at]
     if (char === '[') this.#array(pointer)
     else if (char === '{') this.#inlineTable(pointer)
     else if (char === '"' || char === "'") this.#string()
-    else this.#match(/[^\n#,\]}]+/y)
+    else this.#at = start + this.#match(/[^\n#,\]}]+/y).trimEnd().length
+    const span = { from, start, end: this.#at }
+    this.#listener?.value(pointer, span)
+    return span
   }
 
   #array(pointer: string): void {
@@ -108,7 +137,7 @@ class TomlScanner {
     for (let index = 0; !this.#closed(']'); index++) {
       const item = child(pointer, index)
       this.#place(item, this.#at, this.#at)
-      this.#value(item)
+      this.#value(item, this.#at)
     }
   }
 
@@ -153,7 +182,7 @@ class TomlScanner {
   }
 
   #place(pointer: string, key: number, value: number): void {
-    if (this.#seen.has(pointer)) return
+    if (!this.#onPlace || this.#seen.has(pointer)) return
     this.#seen.add(pointer)
     this.#onPlace(pointer, key, value)
   }

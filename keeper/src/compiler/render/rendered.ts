@@ -1,18 +1,23 @@
 /** Turns a config into the text of a file, for `keeper exec` and for agents. */
 
-import type { Lists, ProcessValues } from '@keeper/agent'
+import { hash } from 'node:crypto'
+import type { Lists, ProcessValues, RenderedText } from '@keeper/agent'
 import type { FedConfigs, Instance } from '@keeper/sdk'
+import { encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { atPointer } from '../../base/json-pointer.js'
 import { hasListMark, hasProcessMark } from '../../model/records/deploy.js'
-import { printFile } from '../formats/print-file.js'
+import { parseSyntax } from '../formats/syntax.js'
 import { fillLists } from '../lists/fill.js'
 import { listsIn } from '../lists/parse.js'
 import { type Lacks, mapTexts, withProcessValues } from '../refs/process.js'
+import { essenceOf } from '../rewrite/essence.js'
+import { isInOwnFormat, printFile } from '../rewrite/print-file.js'
 import type { Json } from '../text/json.js'
+import { sourceText } from '../text/text.js'
 import type { RenderTarget } from '../types.js'
 
-export type RenderedConfig = Pick<FedConfigs[string], 'value' | 'bytes' | 'syntax'>
+export type RenderedConfig = Pick<FedConfigs[string], 'value' | 'bytes' | 'syntax'> & { readonly isSecret?: boolean }
 
 const underAgent: Lacks = {
   address: 'its agent has given it no address',
@@ -27,11 +32,11 @@ const underAgent: Lacks = {
  */
 export async function rendered(
   target: RenderTarget,
-  { value, bytes, syntax }: RenderedConfig,
+  { value, bytes, syntax: syntaxText, isSecret = false }: RenderedConfig,
   own: ProcessValues,
   lists: Lists,
   lacks = underAgent,
-): Promise<string> {
+): Promise<RenderedText> {
   const partOf = (whole: unknown): Json => {
     const part = atPointer(whole, target.pointer)
     if (part !== undefined) return part as Json
@@ -51,7 +56,13 @@ export async function rendered(
       return typeof mine === 'string' ? fillLists(mine, source) : mine
     })
   }
-  const part = hasProcessMark(bytes) || hasListMark(bytes) ? await filled(bytes) : partOf(value)
+  const hasMarks = hasProcessMark(bytes) || hasListMark(bytes)
+  const part = hasMarks ? await filled(bytes) : partOf(value)
   // A config of the format `text` is written as it is, whatever the file's extension.
-  return typeof value === 'string' ? String(part) : printFile(target.file, part, syntax, target.pointer)
+  if (typeof value === 'string') return { text: String(part) }
+  const { file, pointer } = target
+  const syntax = parseSyntax(syntaxText)
+  const text = printFile(file, part, syntax, { pointer, isFilled: hasMarks || isSecret })
+  if (!syntax?.isSource || !isInOwnFormat(file, part, syntax)) return { text }
+  return { text, essence: hash('sha256', essenceOf({ format: syntax.format, text: sourceText(encodeText(text)) })) }
 }

@@ -1,7 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: placeholders are what it is about
 
 import { expect, test } from 'vitest'
-import { limits } from '../../base/limits.js'
 import { compiled } from '../testing/effective.js'
 import { formatDiagnostic } from '../testing/tree.js'
 import { roleNeedWarnings } from './role-needs.js'
@@ -52,23 +51,6 @@ test('a value of an overlay that INI cannot hold is named, with text', async () 
 const schema = (type: object) => JSON.stringify({ properties: { a: type } })
 
 test.each([
-  ['env', 'A=$HOME/x', 'nothing in it is expanded'],
-  ['env', 'export A=1', 'has no export'],
-  ['env', 'a=1', 'in capitals'],
-  ['env', 'A=x?y', 'docker --env-file'],
-  ['properties', 'a=x,y', 'has other keys here', schema({ type: 'array' })],
-  ['toml', 'a = 2024-01-02', 'has a text for this date'],
-  ['toml', 'a = 1.0', 'has an integer for this float'],
-  ['yaml', 'a: 2024-01-02', 'quotes this value'],
-  ['yaml', '80: x', 'quotes this key'],
-])('.%s with %j gets a warning that names text', async (extension, text, message, schemaText = undefined) => {
-  const files = { [`push/edge.${extension}`]: text, ...(schemaText && { 'push/edge.schema.json': schemaText }) }
-  const found = await warnings({ 'push/edge': `out.${extension}` }, files)
-  expect(found[0]).toContain(message)
-  expect(found[0]).toMatch(/^warning push\/edge\.\w+:\d.*give it the format text/)
-})
-
-test.each([
   ['ini', 'a = 05\nb = "x" ; y'],
   ['conf', 'include x\npersist-key\na = 5\nb "x y"'],
   ['csv', 'z;b\n1;2'],
@@ -84,35 +66,9 @@ test.each([
   expect(await warnings({ 'push/edge': `out.${extension}` }, { ...files, '_shared/x.yaml': 'a: 1' })).toEqual([])
 })
 
-test('a text that only an overlay of another format has is named, because its quotes are a guess', async () => {
-  const files = { 'push/edge.conf': "a = 'x'", 'push/edge@zone=bj.yaml': 'a: y z\nb: y z\nc: 1' }
-  expect(await warnings({ 'push/edge': 'out.conf' }, files)).toEqual([
-    expect.stringMatching(/wrong quotes for \/b, .*zone=bj.*format text/),
+test('a value that the file cannot hold is named with its overlay', async () => {
+  const files = { 'push/edge.ini': 'a = 1', 'push/edge@zone=bj.yaml': 'a: [{b: 1}]' }
+  expect(await warnings({ 'push/edge': 'out.ini' }, files)).toEqual([
+    expect.stringMatching(/INI cannot hold the lists or objects in the list \/a: .*zone=bj/),
   ])
-})
-
-test.each([
-  [0, []],
-  [1, [expect.stringMatching(/sorted keys and other quotes .* more than \d+ bytes: .*format text/)]],
-])('an INI file %i bytes above the limit of spellings gets %j', async (above, found) => {
-  const files = { 'push/edge.ini': 'a = "x"\n;'.padEnd(limits.spellingBytesMax + above, '-') }
-  expect(await warnings({ 'push/edge': 'out.ini' }, files)).toEqual(found)
-})
-
-test.each([
-  [0, []],
-  [1, [expect.stringMatching(/more than \d+ lines .*format text/), expect.stringMatching(/more than \d+ values/)]],
-])('a config with %i lines or values above the limits of spellings gets %j', async (above, found) => {
-  const lines = { 'push/edge.conf': 'a 1\n'.repeat(limits.spellingLinesMax + above) }
-  // The top and the list count, too.
-  const items = '1,'.repeat(limits.spellingValuesMax - 2 + above)
-  const values = { 'push/edge.conf': `a ${items}`, 'push/edge.schema.json': schema({ type: 'array' }) }
-  const render = { 'push/edge': 'out.conf' }
-  expect([...(await warnings(render, lines)), ...(await warnings(render, values))]).toEqual(found)
-})
-
-test('only the part that is rendered counts', async () => {
-  const files = { 'push/edge.toml': '[a]\nx = 1\n[ab]\nx = 1.0' }
-  expect(await warnings({ 'push/edge#/a': 'a.toml' }, files)).toEqual([])
-  expect(await warnings({ 'push/edge#/ab': 'a.toml' }, files)).toEqual([expect.stringContaining('edge.toml:4:5 /ab/x')])
 })

@@ -16,12 +16,9 @@ import type { ConfigFile } from '../../model/records/config.js'
 import { roleOfFile } from '../../model/role.js'
 import { type LocatableText, locate } from '../formats/locate.js'
 import { decodeFile, formatOf, isTextFormat, storedFormatOf } from '../formats/parse.js'
-
-import { printFile, sourceFormatFor } from '../formats/print-file.js'
-import { rewritesOf } from '../formats/rewrites.js'
-import { Spellings } from '../formats/spelling.js'
-import { extensionOf, printFormatOf, syntaxOf } from '../formats/syntax.js'
+import { extensionOf, isOwnFormat, printFormatOf } from '../formats/syntax.js'
 import { audienceText } from '../overlays/audience.js'
+import { spellingJobOf, syntaxOfJob } from '../rewrite/spelling.js'
 import type { Finding } from '../text/finding.js'
 import { at, child, type Json } from '../text/json.js'
 import type { CompiledConfig, CompiledVariant, CompileOutput, Diagnostic, RenderTarget } from '../types.js'
@@ -48,7 +45,6 @@ interface Need {
 export type Pause = () => Promise<void>
 
 const noInstances: Lists = { of: async () => [], leftOut() {} }
-const AS_TEXT = 'to keep the file as it is, give it the format text in _keeper/settings.yaml'
 
 /** The warnings about what the role files of a compiled directory render. */
 export async function roleNeedWarnings({ configs, blobs }: CompileOutput): Promise<Diagnostic[]> {
@@ -130,7 +126,6 @@ class Directory {
   readonly #configs: ReadonlyMap<string, CompiledConfig>
   readonly #blobs: CompileOutput['blobs']
   readonly #pause: Pause
-  readonly #spellings = new Map<CompiledConfig, Spellings>()
 
   constructor(configs: CompileOutput['configs'], blobs: CompileOutput['blobs'], pause: Pause) {
     this.#configs = new Map(configs.map((config) => [config.name, config]))
@@ -194,8 +189,7 @@ class Directory {
     const failures = await this.#failuresOf(need, config)
     if (failures.length > 0) return failures.map((message) => inRoleFile('render/value', message))
     const json = this.#unaskedJson(target, config)
-    if (json) return [inRoleFile('render/format', json)]
-    return [...this.#rewrites(target, config), ...this.#unspelled(need, config)]
+    return json ? [inRoleFile('render/format', json)] : []
   }
 
   #textOf(file: ConfigFile | undefined): LocatableText | undefined {
@@ -215,11 +209,9 @@ class Directory {
     }
     for (const variant of variantsFor(config, labels)) {
       await this.#pause()
-      const fed = {
-        value: this.#valueOf(variant),
-        bytes: this.#blobs.get(variant.hash),
-        syntax: this.#spellingsOf(config).syntaxOf(variant),
-      }
+      const job = spellingJobOf({ ...config, keepsSource: true }, variant, (hash) => this.#blobs.get(hash))
+      const syntax = job && isOwnFormat(target.file, job.syntax) ? syntaxOfJob(job) : undefined
+      const fed = { value: this.#valueOf(variant), bytes: this.#blobs.get(variant.hash), syntax }
       try {
         await rendered(target, fed, samples, noInstances)
       } catch (error) {
@@ -240,60 +232,6 @@ class Directory {
     if (!format || typeof part !== 'object' || printFormatOf(file) !== 'text') return undefined
     if (extensionOf(file) === extensionOf(base.path) || !isTextFormat(formatOf(file) ?? format)) return undefined
     return `${file} gets JSON, because it has not the extension of ${base.path}: give both one extension, or the config the format text`
-  }
-
-  /** Where the file spells the values of the base file otherwise. */
-  #rewrites({ pointer, file }: RenderTarget, config: CompiledConfig): Finding[] {
-    const [base] = config.files
-    const variant = config.variants.find(({ overlays }) => overlays.length === 0)
-    const part = variant && at(this.#valueOf(variant), pointer)
-    const source = this.#textOf(base)
-    if (!base || !source || !variant || typeof part !== 'object' || extensionOf(file) !== extensionOf(base.path))
-      return []
-    const syntax = this.#spellingsOf(config).syntaxOf(variant)
-    if ((sourceFormatFor(file, part, syntax) ?? printFormatOf(file)) !== source.format) return []
-    try {
-      return rewritesOf(source.format, source.text, pointer, printFile(file, part, syntax, pointer)).map((issue) => ({
-        ...issue,
-        severity: 'warning',
-        file: base.path,
-        message: `the rendered ${file} ${issue.message}: ${AS_TEXT}`,
-      }))
-    } catch (error) {
-      // Every variant that the role gets has been printed, so it does not get this one.
-      if (error instanceof KeeperError) return []
-      throw error
-    }
-  }
-
-  /** Where a file in INI or conf cannot follow the spelling of its source. */
-  #unspelled({ labels, target: { pointer, file } }: Need, config: CompiledConfig): Finding[] {
-    const [base] = config.files
-    const messages = new Map<string, string>()
-    for (const variant of variantsFor(config, labels)) {
-      const spelling = this.#spellingsOf(config).of(variant)
-      if (spelling.kind === 'none' || (spelling.kind === 'spelled' && spelling.guessed.length === 0)) continue
-      if (!sourceFormatFor(file, at(this.#valueOf(variant), pointer) ?? null, syntaxOf(base))) continue
-      const found =
-        spelling.kind === 'lost'
-          ? [`has sorted keys and other quotes than its source, because ${spelling.why}`]
-          : spelling.guessed
-              .filter((one) => one.startsWith(`${pointer}/`))
-              .map((one) => `may have the wrong quotes for ${one}, because no file of its format writes that value`)
-      for (const one of found) if (!messages.has(one)) messages.set(one, withOverlays(config, variant))
-    }
-    return Array.from(messages, (parts) => ({
-      severity: 'warning',
-      rule: 'render/syntax',
-      file: base?.path ?? '',
-      message: `the rendered ${file} ${parts.join('')}: ${AS_TEXT}`,
-    }))
-  }
-
-  #spellingsOf(config: CompiledConfig): Spellings {
-    const spellings = this.#spellings.get(config) ?? new Spellings(config, (hash) => this.#blobs.get(hash))
-    this.#spellings.set(config, spellings)
-    return spellings
   }
 
   #valueOf({ hash }: CompiledVariant): Json {

@@ -1,10 +1,9 @@
 /** Lays documents over each other as Spring does: property by property, and each list as a whole. */
 
 import { groupBy } from '../../base/lists.js'
-import { withValue } from '../formats/set-value.js'
 import { isDelete } from '../overlays/overlays.js'
 import type { Issue } from '../text/finding.js'
-import { isArray, isObject, type Json, keyProblem } from '../text/json.js'
+import { isArray, isObject, type Json, keyProblem, withValue } from '../text/json.js'
 import type { SpringDocument } from './activation.js'
 import { orAsText, profileRule, unlikeSpring } from './conditions.js'
 import { byField, indexPattern, isIndexed, type Property, wordsOf } from './keys.js'

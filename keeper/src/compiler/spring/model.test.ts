@@ -3,9 +3,8 @@
 import { expect, test } from 'vitest'
 import type { Random } from '../../base/random.js'
 import { seededRandom } from '../../base/testing/seeded-random.js'
-import { withValue } from '../formats/set-value.js'
 import { compiled, effective } from '../testing/effective.js'
-import { isObject, type Json } from '../text/json.js'
+import { isObject, type Json, withValue } from '../text/json.js'
 
 type Entry = readonly [name: string, value: string | readonly string[]]
 

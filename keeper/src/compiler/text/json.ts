@@ -36,6 +36,13 @@ const indexPattern = /^(?:0|[1-9]\d*)$/
 export const at = (value: Json, pointer: string): Json | undefined =>
   steps(pointer).reduce<Json | undefined>(below, value)
 
+/** `value` with `inner` under the keys of `path`; undefined removes the last key. */
+export function withValue(value: Json | undefined, [key, ...rest]: readonly string[], inner: Json | undefined): Json {
+  if (key === undefined) return inner ?? null
+  const { [key]: before, ...others } = isObject(value) ? value : {}
+  return rest.length === 0 && inner === undefined ? others : { ...others, [key]: withValue(before, rest, inner) }
+}
+
 /** The pointer of the container: `/a/b` → `/a`; '' stays ''. */
 export const parent = (pointer: string): string => pointer.slice(0, Math.max(0, pointer.lastIndexOf('/')))
 

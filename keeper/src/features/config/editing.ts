@@ -2,7 +2,7 @@
 
 import { KeeperError } from '../../base/errors.js'
 import { formatOf, parseConfig } from '../../compiler/formats/parse.js'
-import { setInText } from '../../compiler/formats/set-value.js'
+import { setInText } from '../../compiler/rewrite/set-value.js'
 import { at, type Json } from '../../compiler/text/json.js'
 import { decodeSource, sourceText } from '../../compiler/text/text.js'
 import type { SourceFile } from '../../compiler/types.js'

@@ -4,12 +4,12 @@ import { isDeepStrictEqual } from 'node:util'
 import { encodeText } from '../../base/codec.js'
 import { type FileKind, readFile } from '../../compiler/config/read-file.js'
 import { type Format, formatOf } from '../../compiler/formats/parse.js'
-import { printFile } from '../../compiler/formats/print-file.js'
-import { setInText, withValue } from '../../compiler/formats/set-value.js'
 import { extensionOf } from '../../compiler/formats/syntax.js'
 import { listedOverlays } from '../../compiler/overlays/overlay-list.js'
 import { mergePatch } from '../../compiler/overlays/overlays.js'
-import { below, isObject, type Json } from '../../compiler/text/json.js'
+import { printFile } from '../../compiler/rewrite/print-file.js'
+import { setInText } from '../../compiler/rewrite/set-value.js'
+import { below, isObject, type Json, withValue } from '../../compiler/text/json.js'
 import { sourceText } from '../../compiler/text/text.js'
 import type { SourceFile } from '../../compiler/types.js'
 
@@ -90,7 +90,7 @@ const changed = (file: LiveSource, changes: readonly Change[]): string | undefin
 
 function printed(file: LiveSource, value: Json): string | undefined {
   try {
-    return printFile(file.path, value, `${formatIn(file)}.${extensionOf(file.path)}`)
+    return printFile(file.path, value, { format: formatIn(file), extension: extensionOf(file.path) })
   } catch {
     // The format cannot hold the value.
     return undefined

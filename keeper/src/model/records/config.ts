@@ -44,6 +44,8 @@ export interface ConfigVariant {
   readonly overlays: readonly number[]
   /** Blob of the canonical JSON. */
   readonly hash: string
+  /** For a base file with several documents: the indices of those that count, the weakest first. */
+  readonly documents?: readonly number[]
   /** Revision at which this variant got this value; 0 stands for the record's own modRevision. */
   readonly revision: number
 }
@@ -64,6 +66,8 @@ export interface ConfigRecord {
   /** The secrets that the config references. Absent if there are none. */
   readonly secrets?: readonly SecretUse[]
   readonly schemaHash?: string
+  /** A file in its own format is its source. Without it, as up to 0.14.0, that file is printed from the values. */
+  readonly keepsSource?: true
   /** The schema's rules for start-only keys, as in `ConfigChange.start_only`. Absent if it marks none. */
   readonly startOnly?: readonly string[]
   /** The rules of the previous revision, if they differ. Read both with `startOnlyOf`. */

@@ -71,6 +71,17 @@ export class RoleTouches {
     return this.#isRunning(subject) ? plain : 'next-run'
   }
 
+  /** What another order or spelling of the same value does to a process. */
+  byRespelling(subject: Subject, name: string): Touch | undefined {
+    const deploy = this.#wantedBefore.has(subject.path) ? this.#specs.after.deploy : undefined
+    if (!deploy) return subject.hasSession && this.#values.isRespelled(name, subject) ? 'value' : undefined
+    const isRespelled = ([what, file]: [string, string]): boolean =>
+      isOf(name)(what) && this.#values.isRespelled(name, subject, file)
+    return Object.entries(deploy.program.render ?? {}).some(isRespelled)
+      ? this.#byRendering(subject, deploy)
+      : undefined
+  }
+
   /** The changed start-only keys of a config that a process reads, and what they do to it. */
   byStartOnly(subject: Subject, name: string): { readonly how: Touch; readonly keys: readonly string[] } {
     const { after } = this.#specs

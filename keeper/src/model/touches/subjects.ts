@@ -34,10 +34,14 @@ export interface TouchView {
   historyRevisions(name: string): readonly number[]
   historyAt(name: string, revision: number): HistoryRecord | undefined
   blob(hash: string): Uint8Array | undefined
+  respelling(before: ConfigRecord, after: ConfigRecord, blob: TouchView['blob']): Respelling
   rollouts(): readonly Rollout[]
   /** The config names of all role files. */
   roleFiles(): readonly string[]
 }
+
+/** Does a process get its file in another order or spelling? Without `file`, that has the format of its source. */
+export type Respelling = (labels: Labels, file?: string) => boolean
 
 /** A new config record, and the record that it replaces. */
 export interface ConfigChange {

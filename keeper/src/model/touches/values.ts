@@ -5,11 +5,12 @@ import { ALL_KEYS, exactJson, parseExact, startOnlyChanges } from '@keeper/proto
 import { decodeText } from '../../base/codec.js'
 import { atPointer } from '../../base/json-pointer.js'
 import { hashFor } from '../audience.js'
+import { isSupervisor } from '../process.js'
 import type { ConfigRecord } from '../records/config.js'
 import { rolloutIdOf } from '../rollout/record.js'
 import { earlierMarks, startOnlyOf } from '../start-only.js'
 import type { Touch } from './kinds.js'
-import type { ConfigChange, TouchView } from './subjects.js'
+import type { ConfigChange, Respelling, Subject, TouchView } from './subjects.js'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -28,6 +29,8 @@ export class Values {
   readonly #blob: TouchView['blob']
   readonly #changes: ReadonlyMap<string, ConfigChange>
   readonly #current = new Map<string, (labels: Labels) => ConfigRecord | undefined>()
+  readonly #respellings = new Map<string, Respelling>()
+  readonly #isUnderExec = new Map<string, boolean>()
   /** The JSON text of a part of a value, by hash and pointer. */
   readonly #parts = new Map<string, string>()
   /** The changed start-only keys, by config, hashes and rules. */
@@ -48,6 +51,18 @@ export class Values {
   after(name: string, labels: Labels): string {
     const change = this.#changes.get(name)
     return change ? hashFor(change.record, labels) : this.before(name, labels)
+  }
+
+  /** True if a process whose value stays gets another `file`. Without `file`, that is one of `keeper exec`. */
+  isRespelled(name: string, { path, labels }: Subject, file?: string): boolean {
+    const { record, before } = this.#changes.get(name) ?? {}
+    if (!record || !before || !(record.keepsSource || before.record.keepsSource)) return false
+    if (file === undefined && !this.#isUnderExec.has(path))
+      this.#isUnderExec.set(path, isSupervisor(this.#view.process(path).live?.identity))
+    if (file === undefined && !this.#isUnderExec.get(path)) return false
+    const respelling = this.#respellings.get(name) ?? this.#view.respelling(before.record, record, this.#blob)
+    this.#respellings.set(name, respelling)
+    return respelling(labels, file)
   }
 
   /** The hash of the value that was live at a time; empty if the history does not reach back so far. */

@@ -103,11 +103,11 @@ export class FileReports implements Controller {
     const before = outbox.files
     outbox.files = rows.map(({ name, state, ...reported }) => {
       const interest = index.open(namespace, name)
-      const row: Subscription = Object.assign(new Subscription(outbox, interest), reported)
+      const row: Subscription = Object.assign(new Subscription(outbox, interest, true), reported)
       row.state = State[state]
       const same = before.find((one) => one.interest === interest && one.hash === row.hash && one.state === row.state)
       row.atUnixMs = same?.atUnixMs ?? clock.wall()
-      interest.add(row, interest.groupFor(row.labels))
+      interest.add(row, interest.groupFor(row))
       return row
     })
     for (const row of before) {

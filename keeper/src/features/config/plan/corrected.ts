@@ -30,13 +30,15 @@ export function correctedOf(view: PublishView, folder: Folder, held: readonly st
   const judged = held.map((name) => {
     const past = sinceFiles(folder.pastOf(name))
     const { rollout, author, isTakeBack = false } = view.hold(name)?.record ?? {}
-    const hasOtherValues = valuesOf(folder.configs.get(name)) !== valuesOf(past[0]?.entry.config)
+    const meaningOf = folder.meaningOf(name)
+    const meant = meaningOf(folder.configs.get(name))
+    const hasOtherValues = meant !== meaningOf(past[0]?.entry.config)
     const isTakenBack = isTakeBack || (rollout !== undefined && author === KEEPER_AUTHOR)
     const isNew = (hasOtherValues && !isBlindRetry(view, folder, name, past)) || wasCorrectedAt(past[0]?.revision ?? 0)
     const isRetried = isTakenBack && isNew && !isRelapse(view, name)
     if (isRetried) return { name, rollout, verdict: 'corrected' }
     // A comment or another layout changes the line of a mistake, but not its value.
-    const isSameMistake = !hasOtherValues && valuesOf(folder.configs.get(name)) !== valuesOf(view.config(name)?.record)
+    const isSameMistake = !hasOtherValues && meant !== meaningOf(view.config(name)?.record)
     return { name, rollout, verdict: isSameMistake ? 'uncorrected' : verdictOf(folder, name, past) }
   })
   const retried = new Set(judged.flatMap(({ rollout, verdict }) => (verdict === 'corrected' ? (rollout ?? []) : [])))

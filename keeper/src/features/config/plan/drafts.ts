@@ -24,6 +24,8 @@ export function draftOf(view: PublishView, config: CompiledConfig, digest: strin
     ...(refs && { refs }),
     ...(secrets && { secrets }),
     ...(startOnly && { startOnly }),
+    // An older keeper would send the same host another file.
+    ...(!view.hasOlderKeepers && { keepsSource: true }),
     changeSet: options.changeSet,
   }
   return [{ record, before }]

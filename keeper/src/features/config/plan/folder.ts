@@ -14,6 +14,8 @@ import {
 } from '../../../model/file-edits.js'
 import type { ConfigFile, HistoryRecord, PublishedTree, SourceRecord } from '../../../model/records/config.js'
 import { isFromFiles } from '../../../model/sources.js'
+import { valuesOf } from '../records/digest.js'
+import { essencesOf } from '../records/respelling.js'
 import type { PublishView } from '../types.js'
 
 /** A revision of a config. */
@@ -74,6 +76,16 @@ export class Folder {
       const tree = isFromFiles(entry) ? this.trees.find((one) => hasPublished(one, entry)) : adopter
       return { revision, entry, wasInFiles: isFromFiles(entry) || adopter !== undefined, tree }
     })
+  }
+
+  /**
+   * Identifies what processes get from a revision of a held config. Order and spelling count only if the files have
+   * differed from the live config by nothing else.
+   */
+  meaningOf(name: string): (config: Parameters<typeof valuesOf>[0]) => string {
+    const published = this.pastOf(name).findLast(({ wasInFiles }) => wasInFiles)?.entry.config
+    if (!published?.keepsSource || valuesOf(published) !== valuesOf(this.#view.config(name)?.record)) return valuesOf
+    return (config) => valuesOf(config) + essencesOf(config, (hash) => this.#blobs.get(hash) ?? this.#view.blob(hash))
   }
 
   /** Judges the edits from `before` to `after` that last in `newest`. `undefined` stands for no config. */

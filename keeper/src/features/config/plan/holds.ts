@@ -6,7 +6,6 @@ import { changedLines } from '../../../compiler/diff/hunks.js'
 import { sourceText } from '../../../compiler/text/text.js'
 import type { Diagnostic } from '../../../compiler/types.js'
 import { TO_COMMIT_RULE } from '../../../model/sources.js'
-import { valuesOf } from '../records/digest.js'
 import type { FilesState, HeldName, PublishOptions, PublishView } from '../types.js'
 import { correctedOf, sinceFiles, undoneLinesOf } from './corrected.js'
 import { withDependents } from './dependents.js'
@@ -41,7 +40,10 @@ export function holdsOf(
   const all = new Set(view.heldNames())
   const held = names.filter((name) => all.has(name) && !release.includes(name))
   const endable = held.filter(mayPublish)
-  const agreeing = endable.filter((name) => valuesOf(folder.configs.get(name)) === valuesOf(view.config(name)?.record))
+  const agreeing = endable.filter((name) => {
+    const meaningOf = folder.meaningOf(name)
+    return meaningOf(folder.configs.get(name)) === meaningOf(view.config(name)?.record)
+  })
   const corrected = correctedOf(view, folder, endable)
   const isAgreeing = new Set(agreeing)
   // A checkout from before a pushed mistake corrects nothing, whatever else it changes.

@@ -29,13 +29,7 @@ const toml = (program, more) => ({ [`${NAME}.toml`]: `[deploy]\ncommand = ["${pr
 test.each([
   ['YAML', yaml('a', 3), yaml('b', 3), yaml('b', 5), 'yaml'],
   ['TOML', toml('a', ''), toml('b', ''), toml('b', 'count = 5'), 'toml'],
-  [
-    'TOML that takes no such edit',
-    toml('a', ''),
-    toml('b', ''),
-    toml('b', 'count = 5\nplace.apart = ["rack"]'),
-    'json',
-  ],
+  ['TOML with a new table', toml('a', ''), toml('b', ''), toml('b', 'count = 5\nplace.apart = ["rack"]'), 'toml'],
 ])('the way back writes a file that compiles to its value: %s', async (_, first, second, scaled, extension) => {
   const { shop, undo } = await rollingOut(first, second)
   await shop.publish(scaled)

@@ -24,7 +24,7 @@ export function carryRevisions(
     const unchanged = oldVariants.length > 0 && oldVariants.every((old) => old.hash === variant.hash)
     // An old revision of 0 stands for the revision of the live record.
     const revision = unchanged ? Math.max(...oldVariants.map((old) => old.revision || live.modRevision)) : 0
-    return { overlays: variant.overlays, hash: variant.hash, revision }
+    return { ...variant, revision }
   })
 }
 

@@ -7,7 +7,6 @@ import { isDeepStrictEqual } from 'node:util'
 import { hasExactIntegers } from '@keeper/proto/wire'
 import type { MonotonicMs } from '../../../base/clock.js'
 import type { Logger } from '../../../base/logger.js'
-import { Spellings } from '../../../compiler/formats/spelling.js'
 import { inAudience, matches } from '../../../model/audience.js'
 import type { ConfigRecord, HistoryRecord } from '../../../model/records/config.js'
 import { decodeRecord, recordKey } from '../../../model/records.js'
@@ -17,11 +16,13 @@ import type { StoreReader } from '../../../store/types.js'
 import type { Filled, SecretValues } from './secret-values.js'
 import { selectorsOf } from './selectors.js'
 import type { DeliveryWindow } from './staggering.js'
-import { EXCLUDED, type Target, targetOf, variantOf, withSecrets, withSyntax } from './target.js'
+import { EXCLUDED, type Target, targetOf, variantOf, withSecrets, withSource } from './target.js'
 
 /** One process that wants one config. The index sets `group` and `at`. */
 export interface Subscriber {
   readonly labels: Readonly<Record<string, string>>
+  /** True if it writes the value to a file, and so takes its spelling. */
+  readonly writesFiles: boolean
   group: Group<this>
   /** Index in `group.members`. */
   at: number
@@ -42,6 +43,8 @@ export interface InterestSource {
 
 /** Key prefix of a group that the running rollout has not reached yet. */
 const BEFORE = 'before:'
+/** Key suffix of a group whose members write files. */
+const FILES = ':files'
 
 /** All processes that want one config. */
 export class Interest<S extends Subscriber> {
@@ -69,7 +72,6 @@ export class Interest<S extends Subscriber> {
   #filled = new Map<string, Filled>()
   /** The answers of `hasExactIntegers`, by hash. */
   readonly #isExact = new Map<string, boolean>()
-  readonly #spellings = new WeakMap<ConfigRecord, Spellings>()
 
   constructor(source: InterestSource, namespace: string, name: string) {
     this.#source = source
@@ -97,11 +99,12 @@ export class Interest<S extends Subscriber> {
     return part !== undefined && !isAtLastStep(part)
   }
 
-  /** The group of processes with these labels; made if there is none yet. */
-  groupFor(labels: Readonly<Record<string, string>>): Group<S> {
+  /** The group of such processes; made if there is none yet. */
+  groupFor({ labels, writesFiles }: Pick<Subscriber, 'labels' | 'writesFiles'>): Group<S> {
     const staged = this.#staged
     const waits = staged !== undefined && !staged.rollout.reaches(labels)
-    const key = waits ? `${BEFORE}${groupKey(staged.before?.record, labels)}` : groupKey(this.#record, labels)
+    const variant = waits ? `${BEFORE}${groupKey(staged.before?.record, labels)}` : groupKey(this.#record, labels)
+    const key = writesFiles ? variant + FILES : variant
     let group = this.groups.get(key)
     if (!group) {
       group = { key, target: this.#target(key), members: [] }
@@ -150,17 +153,6 @@ export class Interest<S extends Subscriber> {
       // The push of a value that cannot be read fails too, and reports the error.
       return false
     }
-  }
-
-  /** A target of a group with the spelling of its files, for a client that writes them. */
-  spelled({ key }: Group<S>, target: Target): Target {
-    const record = key.startsWith(BEFORE) ? this.#staged?.before?.record : this.#record
-    const variant = record && target.syntax !== undefined ? variantOf(record, key.replace(BEFORE, '')) : undefined
-    // A group keeps its former target while the new value cannot be sent.
-    if (!record || variant?.hash !== (target.storedHash ?? target.hash)) return target
-    const spellings = this.#spellings.get(record) ?? new Spellings(record, (hash) => this.#source.store.blob(hash))
-    this.#spellings.set(record, spellings)
-    return withSyntax(target, spellings.syntaxOf(variant))
   }
 
   /** Forgets a group without members. */
@@ -221,11 +213,13 @@ export class Interest<S extends Subscriber> {
     const desired = key.startsWith(BEFORE)
       ? this.#staged?.before
       : { record: this.#record, modRevision: this.#modRevision }
-    const committedMs = (revision: number) => this.#committedMs(revision)
+    const { record, modRevision = 0 } = desired ?? {}
     const { store } = this.#source
-    const variant = key.replace(BEFORE, '')
-    const bare = targetOf(this.name, variant, desired?.record, desired?.modRevision ?? 0, committedMs, store)
-    const next = this.#withSecrets(bare, key.startsWith(BEFORE) ? BEFORE : '')
+    const overlays = key.replace(BEFORE, '').replace(FILES, '')
+    const bare = targetOf(this.name, overlays, record, modRevision, (revision) => this.#committedMs(revision), store)
+    const filled = this.#withSecrets(bare, key.startsWith(BEFORE) ? BEFORE : '')
+    const variant = record && key.endsWith(FILES) && filled.kind === 'value' && variantOf(record, overlays)
+    const next = variant ? withSource(filled, { record, variant }, modRevision, store) : filled
     if (next.refusal) {
       const { code, message } = next.refusal
       this.#source.logger.error({ config: this.name, code }, `no value to send: ${message}`)
@@ -235,7 +229,7 @@ export class Interest<S extends Subscriber> {
       this.#source.logger.error({ config: this.name, hash: next.hash }, 'a live value is missing from the store')
       return before ?? { ...next, kind: 'absent', hash: '' }
     }
-    const id = `${next.kind} ${next.revision} ${next.hash} ${next.units?.hash}`
+    const id = `${next.source ? key : ''} ${next.kind} ${next.revision} ${next.hash} ${next.units?.hash}`
     const same = before && isSame(before, next)
     const shared = this.#targets.get(id) ?? (same ? before : next)
     this.#targets.set(id, shared)
@@ -256,7 +250,7 @@ export class Interest<S extends Subscriber> {
     const all = [...this.groups.values()].flatMap((group) => group.members)
     this.groups.clear()
     this.count = 0
-    for (const subscriber of all) this.add(subscriber, this.groupFor(subscriber.labels))
+    for (const subscriber of all) this.add(subscriber, this.groupFor(subscriber))
   }
 
   #committedMs(revision: number): number {

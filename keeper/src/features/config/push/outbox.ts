@@ -184,7 +184,7 @@ export class Outbox implements RowConfigs {
     return shareOf(`${cluster}/${role}/${instance}`)
   }
 
-  /** The set of changes that the process lacks. Undefined while a delta for it is being computed. */
+  /** The set of changes that the process lacks. Undefined while a delta or a spelling for it is being made. */
   #missing(cache: PushCache, now: MonotonicMs): PushNode | undefined {
     const { takesDeltas, takesBrief } = this.support
     const mayWaitForDelta = this.waitsSince === 0 || now - this.waitsSince < limits.deltaTimeoutMs
@@ -192,10 +192,10 @@ export class Outbox implements RowConfigs {
     for (const subscription of this.subscriptions) {
       if (!this.isDue(subscription)) continue
       const { hash, state, runHash } = subscription
-      const target = this.#dueTarget(subscription)
+      const target = cache.spellings.of(this.#dueTarget(subscription))
       // Only an applied value can be the base of a delta, because one in flight may still be refused.
       const hasBase = takesDeltas && mayWaitForDelta && state === State.applied && runHash === hash
-      const sent = hasBase ? cache.from(runHash, target, takesBrief) : target
+      const sent = target && hasBase ? cache.from(runHash, target, takesBrief) : target
       node = sent && node?.with(sent)
     }
     return node
@@ -222,8 +222,7 @@ export class Outbox implements RowConfigs {
 
   #dueTarget({ interest, group, revision, runRevision, isAhead }: Subscription): Target {
     const whole = dueTarget(group.target, revision)
-    const plain = whole.units && !this.support.takesUnits ? withoutUnits(whole) : whole
-    const due = this.support.takesSpellings ? interest.spelled(group, plain) : plain
+    const due = whole.units && !this.support.takesUnits ? withoutUnits(whole) : whole
     const marked = this.isAllStartOnly ? withAllStartOnly(due) : due
     // Without an agent, only a receipt tells a canary that a push has hung from one that is cut off.
     const { labels } = this.session
@@ -273,6 +272,7 @@ export class Outbox implements RowConfigs {
 export class Subscription implements Subscriber {
   readonly outbox: Outbox
   readonly interest: Interest<Subscription>
+  readonly writesFiles: boolean
   // Interest.add sets it before any use.
   declare group: Group<this>
   at = 0
@@ -307,7 +307,8 @@ export class Subscription implements Subscriber {
   /** What was live when `withhold` was called. */
   #withheld: { readonly modRevision: number; readonly hash: string } | undefined
 
-  constructor(outbox: Outbox, interest: Interest<Subscription>) {
+  constructor(outbox: Outbox, interest: Interest<Subscription>, writesFiles = outbox.support.takesSpellings === true) {
+    this.writesFiles = writesFiles
     this.outbox = outbox
     this.interest = interest
   }

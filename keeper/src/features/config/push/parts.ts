@@ -15,6 +15,7 @@ import { Masks } from './masks.js'
 import type { Subscription } from './outbox.js'
 import { PushCache } from './push-cache.js'
 import { SecretValues } from './secret-values.js'
+import { Spellings } from './spellings.js'
 
 export interface ConfigPushOptions {
   readonly hub: Pick<SessionHub, 'sessions' | 'streamed' | 'remoteSessions' | 'stats'>
@@ -63,6 +64,7 @@ export function makeParts(options: ConfigPushOptions): PushParts {
     changed: (name) => ledger.changed(name),
   })
   const cache = new PushCache({
+    spellings: new Spellings(store, clock),
     storeEpoch,
     chunkBytes: limits.pushChunkBytes,
     bytesMax: limits.pushCacheBytesMax,

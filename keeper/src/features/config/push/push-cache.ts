@@ -18,12 +18,14 @@ import { KeeperError } from '../../../base/errors.js'
 import type { BlobPiece } from '../../../store/types.js'
 import { ChunkFrames, type Frames } from './chunk-frames.js'
 import { DeltaJobs, type DeltaJobsOptions } from './delta-jobs.js'
+import type { Spellings } from './spellings.js'
 import type { Delta, Target } from './target.js'
 
 /** The length of the hash prefix that is sent as a checksum. A wrong value passes with a probability of 1 in 2^64. */
 const CHECK_BYTES = 8
 
 export interface PushCacheOptions {
+  readonly spellings: Spellings
   readonly storeEpoch: number
   /** A longer push is sent as chunks of this size. */
   readonly chunkBytes: number
@@ -72,6 +74,7 @@ export class PushNode {
 }
 
 export class PushCache {
+  readonly spellings: Spellings
   readonly #options: PushCacheOptions
   readonly #changes = new Map<Target, Parts>()
   readonly #deltas: DeltaJobs
@@ -88,6 +91,7 @@ export class PushCache {
   constructor(options: PushCacheOptions) {
     const { deltas, blob, pieces } = options
     this.#options = options
+    this.spellings = options.spellings
     this.#deltas = new DeltaJobs({ ...deltas, blob, pieces, onReady: () => this.onDeltas() })
   }
 
@@ -116,7 +120,7 @@ export class PushCache {
    * smaller, in the brief form if asked for. Undefined while the difference is being made.
    */
   from(baseHash: string, target: Target, brief = false): Target | undefined {
-    // `opened` is a value with its secrets filled in. It is not in the store, so no delta can be computed for it.
+    // `opened` is not in the store, so no delta can be computed for it.
     if (target.kind !== 'value' || target.opened || target.raised || baseHash === '') return target
     const sent = this.#deltas.from(baseHash, target)
     return brief && sent?.delta ? this.#briefFormOf(sent, sent.delta) : sent
@@ -201,7 +205,7 @@ export class PushCache {
       return [configChange.encode({ ...common, hash, baseHash, delta, startOnly, syntax })]
     }
     const value = target.opened ?? this.#valueOf(hash)
-    const secrets = { secret: target.opened !== undefined, shortSecrets: [...(target.shortSecrets ?? [])] }
+    const secrets = { secret: target.storedHash !== undefined, shortSecrets: [...(target.shortSecrets ?? [])] }
     return partsOfChange({ ...common, hash, value, ...secrets, startOnly, syntax })
   }
 

@@ -132,5 +132,5 @@ function filled(value: Json, secrets: ReadonlyMap<string, Decrypted>): Pick<Fill
 const whitespace = ' \t\n\r'
 
 /** Encodes bytes as white space, which JSON ignores: two bits for each character. */
-const asWhitespace = (bytes: Uint8Array): string =>
+export const asWhitespace = (bytes: Uint8Array): string =>
   [...bytes].map((byte) => [6, 4, 2, 0].map((shift) => whitespace[(byte >> shift) & 3]).join('')).join('')

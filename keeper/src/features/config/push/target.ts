@@ -1,17 +1,19 @@
 /** What a group of processes should run with: the effective value of one config for one variant. */
 
+import { hash } from 'node:crypto'
 import { ALL_KEYS } from '@keeper/proto/wire'
 import { encodeText } from '../../../base/codec.js'
 import type { KeeperError } from '../../../base/errors.js'
 import { parseJson } from '../../../compiler/formats/json.js'
-import { syntaxOf } from '../../../compiler/formats/syntax.js'
+import { bareSyntaxOf, syntaxOf } from '../../../compiler/formats/syntax.js'
+import { filesOfVariant } from '../../../compiler/rewrite/spelling.js'
 import { unitGraph } from '../../../compiler/schema/unit-graph.js'
 import { sha256 } from '../../../compiler/text/canonical.js'
 import { sourceText } from '../../../compiler/text/text.js'
 import type { ConfigRecord, ConfigVariant } from '../../../model/records/config.js'
 import { startOnlyOf } from '../../../model/start-only.js'
 import type { StoreReader } from '../../../store/types.js'
-import type { Filled } from './secret-values.js'
+import { asWhitespace, type Filled } from './secret-values.js'
 
 export interface Target {
   readonly name: string
@@ -31,11 +33,11 @@ export interface Target {
    * older one, because the overlays changed, gets this instead, so that its revision never decreases.
    */
   readonly late?: Target
-  /** The JSON with its secrets filled in, sent instead of the blob of `hash`. */
+  /** The JSON with its secrets filled in, or with the mark of its files. It is sent instead of the blob of `hash`. */
   readonly opened?: Uint8Array
-  /** As `ConfigChange.short_secrets`, if `opened` is set. */
+  /** As `ConfigChange.short_secrets`, if the value has secrets. */
   readonly shortSecrets?: readonly string[]
-  /** The hash of the stored value, if `opened` is set. */
+  /** The hash of the stored value, if that has secrets. */
   readonly storedHash?: string
   /** The rules for start-only keys; absent if there are none. */
   readonly startOnly?: readonly string[]
@@ -43,6 +45,8 @@ export interface Target {
   readonly units?: { readonly text: string; readonly hash: string } | undefined
   /** As `ConfigChange.syntax`. */
   readonly syntax?: string
+  /** For a client that writes files: what its spelling is made of. */
+  readonly source?: { readonly record: ConfigRecord; readonly variant: ConfigVariant }
   /** As `ConfigChange.wants_receipt`. */
   readonly wantsReceipt?: true
   /** A delta from another value, sent instead of the value. */
@@ -142,7 +146,7 @@ export function targetOf(
   // A variant's revision is 0 if the variant got its value in this very record.
   const revision = variant.revision || modRevision
   const startOnly = startOnlyOf(record)
-  const syntax = syntaxOf(record.files[0])
+  const syntax = bareSyntaxOf(record.files[0])
   const units = store && unitsOf(record, store)
   const value = {
     name,
@@ -175,4 +179,27 @@ export function withSecrets(target: Target, filled: Filled | undefined, secretsR
     committedUnixMs: revision === target.revision ? target.committedUnixMs : 0,
   }
   return newest > revision ? { ...own, late: { ...own, revision: newest, committedUnixMs: 0 } } : own
+}
+
+/**
+ * The target for a client that writes files. White space after the JSON stands for the files that its spelling is made
+ * of. So a new order or comment is another value for that client, in the push and in the ledger.
+ */
+export function withSource(
+  target: Target,
+  source: NonNullable<Target['source']>,
+  modRevision: number,
+  store: Pick<StoreReader, 'blob'>,
+): Target {
+  const { record, variant } = source
+  const isMarked = record.keepsSource && syntaxOf(record.files[0])
+  const json = isMarked && (target.opened ?? store.blob(target.hash))
+  const { late, ...own } = target
+  if (!json) return { ...own, source, ...(late && { late: { ...late, source } }) }
+  const files = JSON.stringify([filesOfVariant(record, variant), variant.documents])
+  const opened = Buffer.concat([json, encodeText(asWhitespace(hash('sha256', files, 'buffer')))])
+  const marked = { source, opened, hash: sha256(opened) }
+  if (late?.revision === modRevision) return { ...late, ...marked }
+  const revision = Math.max(own.revision, modRevision)
+  return { ...own, ...marked, revision, ...(late && late.revision > revision && { late: { ...late, ...marked } }) }
 }

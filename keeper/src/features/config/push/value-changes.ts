@@ -24,7 +24,7 @@ export class ValueChanges {
   readonly #outboxes: () => Iterable<Outbox>
   readonly #stops: readonly (() => void)[]
   readonly #staggered: StaggeredDeliveries<Outbox>
-  /** Processes that wait for a delta. */
+  /** Processes that wait for a delta or a spelling. */
   readonly #waiting = new Set<Outbox>()
   /** Processes whose push goes on in the next turn of the event loop. */
   #paused = new Set<Outbox>()
@@ -41,6 +41,7 @@ export class ValueChanges {
       parts.ledger.changed()
     })
     parts.cache.onDeltas = () => this.#safely(() => this.#pumpWaiting())
+    parts.cache.spellings.onReady = parts.cache.onDeltas
     this.#stops = [
       parts.member.onApplied((applied) => this.#safely(() => this.#onApplied(applied))),
       parts.member.onReplaced(() => this.#safely(() => this.#readAll())),
@@ -50,6 +51,7 @@ export class ValueChanges {
   stop(): void {
     for (const stop of this.#stops) stop()
     this.#staggered.close()
+    this.#parts.cache.spellings.close()
     this.#cancelPause()
   }
 

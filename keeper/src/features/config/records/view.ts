@@ -16,6 +16,7 @@ import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { PublishView } from '../types.js'
 import { ProcessLabels } from './process-labels.js'
+import { respellingOf } from './respelling.js'
 
 /** Returns the view of the store that a plan reads. Without `nowMs`, the view reports no process as unhealthy. */
 export function viewOf(
@@ -51,6 +52,7 @@ export function viewOf(
     pendingDeletes: () => readPendingDeletes(store),
     blob: (hash) => store.blob(hash),
     blobPieces: (hash) => store.blobPieces(hash),
+    respelling: respellingOf,
     hasBlob: (hash) => store.hasBlob(hash),
     blobBytes: (hash) => store.blobBytes(hash),
     hasSecret: (name) => store.get('system', recordKey(namespace, 'secret', name)) !== undefined,

@@ -127,10 +127,10 @@ function currentStatus(
   if (labels && !inAudience(record.audience, labels)) return ledgerStatusOf(entry, silent, true)
   // The labels of a program that reads by HTTP are not known here, so any variant may be its own.
   const variants = labels ? [variantFor(record, labels) ?? []].flat() : record.variants
-  // A value with its secrets in place has another hash than its variant.
+  // A value with its secrets in place, or for a file, has another hash than its variant.
   const isWanted = variants.some(
     ({ hash, revision }) =>
-      hash === entry.wantedHash || (record.secrets && entry.wantedRevision >= (revision || modRevision)),
+      hash === entry.wantedHash || entry.wantedRevision >= ((record.secrets && revision) || modRevision),
   )
   return isWanted ? ledgerStatusOf(entry, silent) : lackingStatus(entry, silent)
 }

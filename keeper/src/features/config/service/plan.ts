@@ -26,7 +26,6 @@ import { hidingSecrets } from '../publish/unknown-secrets.js'
 import { sourceFinder } from '../records/owners.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { viewOf } from '../records/view.js'
-import { keyOrderNotes } from '../review/key-order.js'
 import { reviewPublish } from '../review/review.js'
 import type { LiveProcess, Outcome, Review, ReviewedConfig } from '../review/types.js'
 import type { PublishView } from '../types.js'
@@ -102,7 +101,6 @@ export async function plan(
       ({ severity }) => header.reportDrift || severity === 'note',
     ),
     ...(await renderWarnings(view, output, drafts, context.clock)),
-    ...(await keyOrderNotes(view, output)),
     ...(await keyWarnings(context.push.keys, view, { drafts, blobs })),
   ]
   const summary = summaryOf({ ...output, diagnostics }, { ...review, refusals })

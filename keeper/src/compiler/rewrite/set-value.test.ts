@@ -18,8 +18,8 @@ test.each([
 test.each([
   ['yaml', '# rooms\r\ndeploy:\r\n  command: [a]\r\n', '# rooms\r\ndeploy:\r\n  command: [a]\r\n  count: 12\r\n'],
   ['jsonc', '{\n  // rooms\n  "deploy": {}\n}', '{\n  // rooms\n  "deploy": {\n    "count": 12\n  }\n}'],
-  ['toml', '[deploy]\r\nuser = "a"\r\n', '[deploy]\r\ncount = 12\r\nuser = "a"\r\n'],
-  ['properties', 'deploy.user=a', 'deploy.user=a\ndeploy.count=12\n'],
+  ['toml', '[deploy]\r\nuser = "a"\r\n', '[deploy]\r\nuser = "a"\r\ncount = 12\r\n'],
+  ['properties', 'deploy.user=a', 'deploy.user=a\ndeploy.count=12'],
 ])('in %s a missing key is added', (format, text, expected) => {
   expect(setInText(format, text, path, 12)).toBe(expected)
 })
@@ -30,7 +30,10 @@ test('any value can be set or removed in YAML', () => {
   expect(setInText('yaml', text, ['deploy', 'place'], { apart: ['rack'] })).toContain('apart:\n      - rack')
 })
 
-test.each(['deploy: { count: &n 4 }\nslots: *n\n', 'base: &base { count: 4 }\ndeploy: *base\n', 'deploy: ['])(
-  'no edit is made that would change more, or of a broken file: %j',
-  (text) => expect(setInText('yaml', text, path, 12)).toBeUndefined(),
+test.each([
+  ['deploy: { count: &n 4 }\nslots: *n\n', 'deploy: { count: &n 12 }\nslots: 4\n'],
+  ['base: &base { count: 4 }\ndeploy: *base\n', 'base: &base { count: 4 }\ndeploy:\n  count: 12\n'],
+  ['deploy: [', undefined],
+])('an edit changes no other value, and no broken file: %j', (text, expected) =>
+  expect(setInText('yaml', text, path, 12)).toBe(expected),
 )

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { syntaxOf } from '../formats/syntax.js'
 import { printFile } from './print-file.js'
-import { syntaxOf } from './syntax.js'
 
 const through = (path: string, file: string, value, format?: string) =>
   printFile(file, value, syntaxOf({ path, hash: '', ...(format && { format }) }))

@@ -2,32 +2,9 @@
 
 import { expect, test } from 'vitest'
 import { seededRandom } from '../../base/testing/seeded-random.js'
-import { variantFor } from '../../model/audience.js'
+import { parseUserConfig } from '../formats/parse.js'
 import { mergePatch } from '../overlays/overlays.js'
-import { rendered } from '../render/rendered.js'
-import { compiledAsStored } from '../testing/effective.js'
-import { parseUserConfig } from './parse.js'
-import { Spellings } from './spelling.js'
-
-const own = { instance: 'a-1', address: '::1', data: undefined, port: () => 80 }
-const noLists = { of: async () => [], leftOut() {} }
-
-/** What a host in the zone bj is sent of the config `push/a`, and the file that it writes. */
-function through(files: Record<string, string>, { secret = '', pointer = '' } = {}) {
-  const inPush = Object.entries(files).map(([name, text]) => [`push/${name}`, text])
-  const output = compiledAsStored({
-    '_keeper/settings.yaml': 'formats: {"*.conf": conf}',
-    ...Object.fromEntries(inPush),
-  })
-  const config = output.configs.find(({ name }) => name === 'push/a')
-  const variant = variantFor(config, { cluster: 'push', role: 'a', zone: 'bj' })
-  const syntax = new Spellings(config, (hash) => output.blobs.get(hash)).syntaxOf(variant)
-  const json = Buffer.from(output.blobs.get(variant.hash))
-    .toString()
-    .replaceAll('${secret:s}', () => JSON.stringify(secret).slice(1, -1))
-  const fed = { value: JSON.parse(json), bytes: Buffer.from(json), syntax }
-  return { syntax, file: () => rendered({ name: 'push/a', pointer, file: config.files[0].path }, fed, own, noLists) }
-}
+import { through } from '../testing/through.js'
 
 test.each([
   [
@@ -42,7 +19,9 @@ test.each([
   ['a.csv', 'z,a\n'],
 ])('%s comes out as it is written: %j', async (name, text) => {
   expect(await through({ [name]: text }).file()).toBe(text)
-  expect(await through({ [name]: `\ufeff${text.replaceAll('\n', '\r\n')}` }).file()).toBe(text)
+  const saved = `\ufeff${text.replaceAll('\n', '\r\n')}`
+  expect(await through({ [name]: saved }).file()).toBe(name === 'a.csv' ? text : saved)
+  expect(await through({ [name]: saved }, { isOld: true }).file()).toBe(text)
 })
 
 test('a text that the schema converts keeps its spelling, and a default is added', async () => {
@@ -67,7 +46,7 @@ test('the lines of an overlay replace those of the base in their place, and new 
     'a@zone=bj.ini': '[new]\nn = "1"\n[t]\nl[] = "3"\nz =\n  a\n  b\ny = \'4\'\n[empty]\ne = 5\n',
   }
   expect(await through(files).file()).toBe(
-    '[t]\n\tz =\n\t  a\n\t  b\n\tl[] = "3"\n\tk = 2\n\ty = \'4\'\n\n[empty]\ne = 5\n\n[s]\n\tb = 3\n\n[new]\nn = "1"\n',
+    '[t]\n\tz =\n\t  a\n\t  b\n\tl[] = "3"\n\tk = 2\n\ty = \'4\'\n[empty]\ne = 5\n[s]\n\tb = 3\n\n[new]\nn = "1"\n',
   )
 })
 
@@ -86,14 +65,14 @@ test('an overlay in CSV brings its own header', async () => {
   expect(await through({ 'a.csv': 'a,b\n1,2', 'a@zone=bj.csv': 'c;b\n3;4' }).file()).toBe('c;b\n3;4\n')
 })
 
-test('a host is sent no comment line, no replaced or deleted value, and no secret', () => {
+test('a host is sent no replaced or deleted value, and no secret', () => {
   const files = {
-    'a.ini': '; hunter2\na = hunter2 ; hunter2\nb = hunter2\nc = ${secret:s}\nd[0] = hunter2\n[hunter2]\ne = 1\n',
+    'a.ini': '; note\na = hunter2 ; hunter2\nb = hunter2\nc = ${secret:s}\nd[0] = hunter2\n[hunter2]\ne = 1\n',
     'a@zone=bj.yaml': 'a: x\nb: {$delete: true}\nhunter2: {$delete: true}\nd: [y]',
     'a@zone=sh.ini': 'a = hunter2',
     'a.schema.json': '{"properties": {"d": {"type": "array"}}}',
   }
-  expect(through(files, { secret: 'hunter2' }).syntax).toBe('ini.ini\na = x\nc = ${secret:s}\nd[] = y\n')
+  expect(through(files, { secret: 'hunter2' }).syntax).toBe('ini.ini.source\n; note\na = x\nc = ${secret:s}\nd[] = y\n')
 })
 
 test('placeholders are filled in within their quotes, and the text around them stays', async () => {
@@ -160,7 +139,7 @@ test.each(['ini', 'conf'] as const)(
       const isPlain = random.below(2) === 0
       const secret = isPlain ? 'pw' : Array.from({ length: 3 }, () => pick([...'a "\'\\;#=\n['])).join('')
       const alone = await through({ [`a.${format}`]: base.join('\n# note\n') }, { secret: 'pw' }).file()
-      expect(alone.split('\n').filter(Boolean)).toEqual(base.map((line) => line.replace('${secret:s}', 'pw')))
+      expect(alone).toBe(base.join('\n# note\n').replaceAll('${secret:s}', 'pw'))
       const files = { [`a.${format}`]: base.join('\n'), [`a@zone=bj.${format}`]: overlay.join('\n') }
       const text = await through(files, { secret })
         .file()

@@ -1,0 +1,75 @@
+/** Collects replacements in a text, and makes them in one pass. */
+
+interface Splice {
+  readonly start: number
+  readonly end: number
+  readonly text: string
+}
+
+export class Splices {
+  /** It ends with a line end, so that every line has one. */
+  readonly text: string
+  readonly #lineEnd: string
+  readonly #hasLastLineEnd: boolean
+  readonly #all: Splice[] = []
+
+  constructor(text: string) {
+    this.#lineEnd = /\r?\n/.exec(text)?.[0] ?? '\n'
+    this.#hasLastLineEnd = text === '' || text.endsWith('\n')
+    this.text = this.#hasLastLineEnd ? text : text + this.#lineEnd
+  }
+
+  get count(): number {
+    return this.#all.length
+  }
+
+  /** Line feeds in `text` become the file's line ends. Insertions at one offset keep their order. */
+  replace(start: number, end: number, text: string): void {
+    this.#all.push({ start, end, text: this.#lineEnd === '\n' ? text : text.replace(/\r?\n/g, this.#lineEnd) })
+  }
+
+  insert(offset: number, text: string): void {
+    if (text !== '') this.replace(offset, offset, text)
+  }
+
+  removeLines(start: number, end: number): void {
+    this.replace(this.lineStart(start), this.nextLine(end), '')
+  }
+
+  /** Forgets all but the first `count` replacements. */
+  rollBack(count: number): void {
+    this.#all.length = count
+  }
+
+  lineStart(offset: number): number {
+    return offset === 0 ? 0 : this.text.lastIndexOf('\n', offset - 1) + 1
+  }
+
+  nextLine(offset: number): number {
+    return this.text.indexOf('\n', offset) + 1 || this.text.length
+  }
+
+  /** The white space before `offset` in its line. Undefined if the line has more before it. */
+  indentBefore(offset: number): string | undefined {
+    let start = offset
+    while (this.text[start - 1] === ' ' || this.text[start - 1] === '\t') start--
+    return start === 0 || this.text[start - 1] === '\n' ? this.text.slice(start, offset) : undefined
+  }
+
+  /** What the sticky `pattern` matches at `offset`. */
+  matchAt(pattern: RegExp, offset: number): RegExpExecArray | null {
+    pattern.lastIndex = offset
+    return pattern.exec(this.text)
+  }
+
+  result(): string {
+    const pieces: string[] = []
+    let done = 0
+    for (const { start, end, text } of this.#all.toSorted((a, b) => a.start - b.start || a.end - b.end)) {
+      pieces.push(this.text.slice(done, start), text)
+      done = Math.max(done, end)
+    }
+    const whole = pieces.join('') + this.text.slice(done)
+    return this.#hasLastLineEnd || !whole.endsWith(this.#lineEnd) ? whole : whole.slice(0, -this.#lineEnd.length)
+  }
+}
