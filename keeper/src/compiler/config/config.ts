@@ -18,6 +18,7 @@ import { deployFaults } from '../source/deploy-schema.js'
 import { expectFaults, withExpectHint } from '../source/expect-schema.js'
 import { filesOf } from '../source/group.js'
 import { keeperFolder } from '../source/naming.js'
+import { withPlaceHint } from '../source/role-files.js'
 import { canonicalText, hashOf, sha256 } from '../text/canonical.js'
 import { type Finding, inFile } from '../text/finding.js'
 import { at, copy, type Json } from '../text/json.js'
@@ -135,7 +136,7 @@ class Variants {
     const known = faults
       .filter((fault) => isCertain(fault, at(value, fault.pointer)))
       .flatMap((fault) => (resolved ? this.#throughRef(fault, resolved, set) : fault))
-      .map((fault) => withExpectHint(name, fault))
+      .map((fault) => withPlaceHint(name, withExpectHint(name, fault)))
     if (known.length === 0) known.push(...deployFaults(name, value), ...expectFaults(name, value))
     this.#findings.push(...this.#blame(set, known))
     return value

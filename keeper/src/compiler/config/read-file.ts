@@ -2,12 +2,14 @@
 
 import { exactJson, parseExact } from '@keeper/proto/wire'
 import { decodeText, encodeText } from '../../base/codec.js'
+import { limits } from '../../base/limits.js'
 import type { Parsed } from '../formats/json.js'
 import { decodeFile, firstOfEachKind, oneDocument } from '../formats/parse.js'
 import { documentPointer } from '../formats/yaml.js'
 import { checkOverlayList } from '../overlays/overlay-list.js'
 import { checkBase, checkOverlay } from '../overlays/overlays.js'
 import { eachTemplate, placeholderProblems } from '../refs/placeholders.js'
+import { mayHaveSlips, placeholderSlips } from '../refs/slips.js'
 import { withIndexedLists } from '../schema/indexed-lists.js'
 import { withLiteralsDecided } from '../schema/literals.js'
 import type { GroupFile } from '../source/group.js'
@@ -59,6 +61,9 @@ function parseBytes({ file, format }: GroupFile, kind: FileKind): Parsed {
       (text, pointer) => issues.push(...placeholderProblems(text, pointer)),
       documentPointer(index),
     )
+  if (mayHaveSlips(decoded.text))
+    for (const [index, document] of (parsed.documents ?? [parsed.value]).entries())
+      issues.push(...Iterator.from(placeholderSlips(document, documentPointer(index))).take(limits.warningsPerFileMax))
   if (issues.some(isError)) return { issues }
   return { ...parsed, value: inOrder(parsed.value), issues: [...parsed.issues, ...issues] }
 }

@@ -95,6 +95,16 @@ test.each([
   [{ env: { OUT: '{data}/{date}.log' } }, 'add deploy.data: true'],
   [{ render: { 'a/b': '{data}/b.json' } }, 'add deploy.data: true'],
   [{ env: { PORT: '{ports.admin}' }, ports }, 'no port named admin'],
+  [{ command: ['db', '--name={instanse}'] }, 'write {instance}'],
+  [{ command: ['db', '{ Data }'], data: true }, 'write {data}'],
+  [{ command: ['db', '{port}'], ports }, 'write {ports.http}'],
+  [{ command: ['db', '${ports.http}'], ports }, 'write {ports.http}'],
+  [{ command: ['db', '-c', '{file}'] }, 'outside check and verify'],
+  [{ up: 'http/{instance}', ports }, 'stays plain text in up'],
+  [{ command: ['npm start'] }, 'write [npm, start]'],
+  [{ command: ['./server --config conf/a.json'] }, 'write [./server, --config, conf/a.json]'],
+  [{ command: ['cd app && npm start'] }, 'write [sh, -c, "cd app && npm start"]'],
+  [{ slots: 2 }, 'move it to the top level'],
 ])('a slip in deploy is an error with the remedy: %j', (deploy, remedy) => {
   const found = check(deploy)
   expect(found).toEqual([expect.stringContaining(remedy)])
@@ -108,4 +118,9 @@ test.each([
   { render: { 'a/b': 'b.json' }, check: ['db', '{file}'], verify: ['db', '{file}', '{ports.http}'], ports },
 ])('the braces of a program are accepted: %j', (deploy) => {
   expect(check(deploy)).toEqual([])
+})
+
+test('a key of deploy at the top level says where it belongs', () => {
+  const found = diagnosticsOf({ '_keeper/roles/a/b.yaml': 'retries: 2\ndeploy: { command: [x] }' })
+  expect(found).toEqual([expect.stringContaining('move it below deploy')])
 })

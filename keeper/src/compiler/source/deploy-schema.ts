@@ -1,5 +1,5 @@
 import type { Artefact, Program } from '@keeper/agent'
-import { commandsOf, ownFileAdvice, rangeOf, sharedPathsOf } from '@keeper/agent/programs'
+import { ownFileAdvice, rangeOf, sharedPathsOf } from '@keeper/agent/programs'
 import { plainJson } from '@keeper/proto/wire'
 import { Cron } from 'croner'
 import { limits } from '../../base/limits.js'
@@ -7,6 +7,7 @@ import { eachTemplate, placeholdersIn, secretsOf } from '../refs/placeholders.js
 import type { SchemaFault } from '../schema/messages.js'
 import { doubt } from '../text/finding.js'
 import { at, type Json } from '../text/json.js'
+import { deploySlips } from './deploy-slips.js'
 
 const object = (description: string, properties: object, more?: object): object => ({
   type: 'object',
@@ -290,17 +291,6 @@ function* loginFaults({ from = '', login }: Partial<Artefact> = {}): Iterable<[k
     yield ['login', `all readers of the role would see this login: store it by keeper secret put, and write ${example}`]
   if (/^https:\/\/[^/]*@/.test(from))
     yield ['from', `all readers of the role would see the login in this URL: remove it, and write ${example}`]
-}
-
-/** Finds placeholders that the agent will not fill in. Yields the pointer and the message. */
-function* deploySlips(program: Partial<Program>): Generator<[pointer: string, message: string]> {
-  const { env = {}, render = {}, ports = {}, data } = program
-  for (const [key, texts] of [...commandsOf(program), ...Object.entries({ env, render })])
-    for (const [text, plural, port] of `${Object.values(texts)}`.matchAll(/(?<!\$)\{(?:data|port(s?)\.(\w+))\}/g))
-      if (port === undefined) {
-        if (!data) yield [`/${key}`, '{data} needs a data folder: add deploy.data: true']
-      } else if (plural === '') yield [`/${key}`, `${text} stays plain text: write {ports.${port}}`]
-      else if (!Object.hasOwn(ports, port)) yield [`/${key}`, `deploy.ports has no port named ${port}`]
 }
 
 /** Finds contradictory or incomplete settings for rendered files and data. Yields the pointer and the message. */

@@ -5,6 +5,7 @@ import { limits } from '../../base/limits.js'
 import { BRIDGE_CONFIG } from '../../model/bridge.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import { rolloutSchema } from '../../model/rollout/schema.js'
+import type { SchemaFault } from '../schema/messages.js'
 import { accessSchema } from './access-file.js'
 import { bridgeSchema } from './bridge-file.js'
 import { deployProperties } from './deploy-schema.js'
@@ -67,6 +68,14 @@ export const roleSchema = {
       'The time limit for `stop`, or from the stop signal to SIGKILL. Progress restarts it. Default: ' + '15s.',
     ),
   },
+}
+
+/** Says where a key belongs that a role file has at the wrong level. */
+export function withPlaceHint(name: string, fault: SchemaFault): SchemaFault {
+  const [, inDeploy, key = ''] = /^(\/deploy)?\/(\w+)$/.exec(fault.pointer) ?? []
+  const { properties } = inDeploy ? roleSchema : (deployProperties.deploy as { properties: object })
+  if (!name.startsWith(rolesFolder) || fault.side !== 'key' || !Object.hasOwn(properties, key)) return fault
+  return { ...fault, message: `${fault.message}: move it ${inDeploy ? 'to the top level' : 'below deploy'}` }
 }
 
 const schemaFile = (path: string, content: object): GroupFile => ({
