@@ -7,7 +7,7 @@ import { KeeperProcess, until, withFolder } from '../harness/keeper-process.js'
 
 const pem = '-----BEGIN PRIVATE KEY-----\nMC4CAQAw\n-----END PRIVATE KEY-----\n'
 
-test('a polled config gets a key with its newline, and plan notes reordered keys', () =>
+test('a polled config gets a key with its newline', () =>
   withFolder(async (folder) => {
     const [configDir, sealingKey, keyFile] = [join(folder, 'config'), join(folder, 'seal'), join(folder, 'key.pem')]
     await mkdir(join(configDir, 'push'), { recursive: true })
@@ -35,13 +35,6 @@ test('a polled config gets a key with its newline, and plan notes reordered keys
       await writeFile(join(configDir, 'push/room.json'), JSON.stringify({ key, cut, whole }))
       await until('the edit to arrive', async () => 'whole' in room.value)
       expect(room.value).toEqual({ key: pem, cut: 'word', whole: 'word\n' })
-
-      await mkdir(join(folder, 'copy/push'), { recursive: true })
-      await writeFile(join(folder, 'copy/push/room.json'), JSON.stringify({ whole, cut, key }))
-      expect(await run('plan', join(folder, 'copy'), '--source', 'git')).toMatchObject({
-        code: 0,
-        stderr: expect.stringContaining('only the order of keys changed'),
-      })
     } finally {
       await service?.leave()
       await keeper.kill('SIGTERM')

@@ -3,7 +3,7 @@
 import { INDENT, isBlock } from '../formats/print-sections.js'
 import { child } from '../text/json.js'
 import type { KeyPath } from './line-formats.js'
-import { containerNode, type Node } from './node.js'
+import { containerNode, type Node, nodeAt } from './node.js'
 import type { Outline, Section, Statement } from './outline-lines.js'
 import type { Splices } from './splices.js'
 
@@ -92,7 +92,9 @@ export class LineEditor {
       write: (lines) => splices.insert(offset, lines),
     })
     for (const { path: own, node } of statements) {
-      const wanted = this.#wantedAt(own)
+      const found = this.#wantedAt(own)
+      // Each line of a repeated key stays as it is, unless the key changes.
+      const wanted = found && found === nodeAt(this.#old, own) ? node : found
       if (wanted && this.#writer.edit(node, wanted, own.slice(1))) {
         this.#kept.add(pointerOf(own))
         this.#markPresent(own.slice(0, -1))

@@ -48,6 +48,7 @@ test.each([
     "z = 2.0\nd.b = 2024-01-02\nl = [{ x = 2 }]\n[s]\nb.e = 0x1F\n[n]\nf = 'g'",
     "z = 2.0 # one\nd.a = 1\nd.b = 2024-01-02\nl = [{x = 2}]\n\n[s]\nb = { c = 1, e = 0x1F }\n\n\n[n]\nf = 'g'\n",
   ],
+  ['ini', 'a = 1\na = 2\nb = 1\nb = 1\n', 'b = 2', 'a = 1\na = 2\nb = 2\nb = 2\n'],
   ['properties', '# a\nz : 1\nl = a,\\\n  b\n# end\n', 'l=c\nn.m=ä', '# a\nz : 1\nl = c\nn.m : ä\n# end\n'],
   [
     'env',

@@ -28,7 +28,7 @@ export const tomlWriter = (splices: Splices): Writer => ({
 
 /** What a statement has between its key and its value. */
 const gapOf = (node: Node | undefined): string | undefined =>
-  node?.text ? /(?<!\s)\s*(?:[=:]\s*)?$/.exec(node.key ?? '')?.[0] : undefined
+  node?.text && !node.key?.includes('\n') ? /(?<!\s)\s*(?:[=:]\s*)?$/.exec(node.key ?? '')?.[0] : undefined
 
 /** None of these formats has escapes for every text, so each statement is parsed again. A secret can then add no key. */
 export class TextWriter implements Writer {
@@ -42,18 +42,18 @@ export class TextWriter implements Writer {
   constructor(splices: Splices, format: LineFormat, { sections }: Outline) {
     this.#splices = splices
     this.#format = format
-    const first = sections.flatMap(({ statements }) => statements).find(({ node }) => node.text !== '')
+    const first = sections.flatMap(({ statements }) => statements).find(({ node }) => gapOf(node))
     this.#gap = gapOf(first?.node) ?? format.gap
   }
 
   edit(old: Placed, wanted: Node, path: KeyPath): boolean {
     if (wanted.kind !== 'scalar') return false
-    if (isSame(old, wanted) && (wanted.tail ?? old.tail) === old.tail) {
+    if (isSame(old, wanted) && (wanted.tail === undefined || (wanted.tail === old.tail && wanted.key === old.key))) {
       this.texts.push(old.value)
       return true
     }
     const { key = '', text, indent = '', tail, place } = old
-    const head = text === '' && !/[=:\s]$/.test(key) ? key + this.#gap : key
+    const head = text === '' ? key.replace(/(?<![\s\\])\s*[=:]?\s*$/, '') + this.#gap : key
     // In .env, `A= # note` has its value where the comment begins.
     const space = tail === undefined && this.#splices.text[place.end] === '#' ? ' ' : ''
     const statement = this.#statement(path, head, { ...wanted, model: wanted.model ?? old }, indent)

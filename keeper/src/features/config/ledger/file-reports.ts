@@ -107,7 +107,7 @@ export class FileReports implements Controller {
       row.state = State[state]
       const same = before.find((one) => one.interest === interest && one.hash === row.hash && one.state === row.state)
       row.atUnixMs = same?.atUnixMs ?? clock.wall()
-      interest.add(row, interest.groupFor(row))
+      interest.add(row, interest.groupFor(row.labels, row.writesFiles))
       return row
     })
     for (const row of before) {

@@ -100,7 +100,7 @@ export class Interest<S extends Subscriber> {
   }
 
   /** The group of such processes; made if there is none yet. */
-  groupFor({ labels, writesFiles }: Pick<Subscriber, 'labels' | 'writesFiles'>): Group<S> {
+  groupFor(labels: Subscriber['labels'], writesFiles = false): Group<S> {
     const staged = this.#staged
     const waits = staged !== undefined && !staged.rollout.reaches(labels)
     const variant = waits ? `${BEFORE}${groupKey(staged.before?.record, labels)}` : groupKey(this.#record, labels)
@@ -250,7 +250,7 @@ export class Interest<S extends Subscriber> {
     const all = [...this.groups.values()].flatMap((group) => group.members)
     this.groups.clear()
     this.count = 0
-    for (const subscriber of all) this.add(subscriber, this.groupFor(subscriber))
+    for (const subscriber of all) this.add(subscriber, this.groupFor(subscriber.labels, subscriber.writesFiles))
   }
 
   #committedMs(revision: number): number {

@@ -1,4 +1,5 @@
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { CLUSTER_VERSION } from '../../../base/cluster-versions.js'
 import { limits } from '../../../base/limits.js'
 import { openApi } from '../../../session/grpc/testing/api-fixture.js'
 import { TAKES_SPELLINGS } from '../../../session/hub/hello.js'
@@ -7,6 +8,7 @@ import { TestClient } from '../../../session/testing/test-client.js'
 async function published(files: Record<string, string>) {
   const fixture = await openApi()
   onTestFinished(() => fixture.close())
+  vi.spyOn(fixture.member.store, 'clusterVersion').mockReturnValue(CLUSTER_VERSION)
   await fixture.publish(files)
   /** Returns a function that gives the changes that the client has got. */
   const join = async (instance: string, features: bigint) => {

@@ -78,7 +78,7 @@ function add(
     throw new KeeperError('E_TOO_MANY', `a session has at most ${limits.subscriptionsPerSessionMax} subscriptions`)
   session.rights.ask('subscribe', { namespace: session.namespace, name, labels: session.labels })
   const interest = index.open(session.namespace, name)
-  const group = interest.groupFor({ labels: session.labels, writesFiles: outbox.support.takesSpellings === true })
+  const group = interest.groupFor(session.labels, outbox.support.takesSpellings)
   if (group.target.kind === 'excluded') {
     index.dropIfUnused(interest.discard(group))
     throw new KeeperError('E_NOT_IN_AUDIENCE', `${name} is not meant for this process`)
