@@ -10,6 +10,7 @@ import { combinations } from '../overlays/combinations.js'
 import { mergePatch } from '../overlays/overlays.js'
 import { isCertain, secretsOf } from '../refs/placeholders.js'
 import type { BoundRefs, Resolved } from '../refs/resolve.js'
+import { unitsIn } from '../schema/convert.js'
 import { int64Faults } from '../schema/int64.js'
 import type { SchemaFault } from '../schema/messages.js'
 import type { ConfigSchema } from '../schema/schema.js'
@@ -20,7 +21,7 @@ import { filesOf } from '../source/group.js'
 import { keeperFolder } from '../source/naming.js'
 import { withPlaceHint } from '../source/role-files.js'
 import { canonicalText, hashOf, sha256 } from '../text/canonical.js'
-import { type Finding, inFile } from '../text/finding.js'
+import { doubt, type Finding, inFile } from '../text/finding.js'
 import { at, copy, type Json } from '../text/json.js'
 import type { CompiledConfig } from '../types.js'
 import { type Blame, blame, type Origin, originsIn } from './blame.js'
@@ -137,9 +138,22 @@ class Variants {
       .filter((fault) => isCertain(fault, at(value, fault.pointer)))
       .flatMap((fault) => (resolved ? this.#throughRef(fault, resolved, set) : fault))
       .map((fault) => withPlaceHint(name, withExpectHint(name, fault)))
+    if (resolved)
+      known.push(...this.#unitFaults(schema, value, resolved).flatMap((one) => this.#throughRef(one, resolved, set)))
     if (known.length === 0) known.push(...deployFaults(name, value), ...expectFaults(name, value))
     this.#findings.push(...this.#blame(set, known))
     return value
+  }
+
+  /** A reference takes the bare number, which means something else in another unit. */
+  #unitFaults(schema: ConfigSchema, value: Json, resolved: Resolved): SchemaFault[] {
+    const brought = this.#refs.unitsIn(resolved)
+    return (brought.size === 0 ? [] : unitsIn(schema.source, value)).flatMap(([pointer, unit]) => {
+      const other = brought.get(pointer) ?? unit
+      const message = `the referenced number is in ${other}, and this schema says ${unit}: give both schemas one unit`
+      const fault = { ...doubt('slip', { rule: 'ref/unit', message }), pointer, schemaPointer: '', isContainer: false }
+      return other === unit ? [] : [fault]
+    })
   }
 
   /** Moves a fault in a referenced value to the reference. Drops it if the reference was not resolved. */

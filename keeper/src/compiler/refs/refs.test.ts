@@ -190,3 +190,24 @@ test('a config is compiled again when a value it references changes, and no othe
   expect(effective(output, 'push/room', 'cluster=push role=room')).toEqual({ a: 2 })
   expect(new Set(worked)).toEqual(new Set(['_shared/x.yaml', 'push/room.yaml']))
 })
+
+test.each([
+  ['ms', []],
+  [
+    's',
+    [
+      expect.stringMatching(
+        /^error push\/a\.yaml:1.* \/all\/wait: the referenced number is in ms, and this schema says s/,
+      ),
+    ],
+  ],
+])('a reference to a number in ms, under a schema in %s, gives %j', (unit, found) => {
+  const schema = (one: string) => ({ properties: { wait: { type: 'integer', unit: one } } })
+  const files = {
+    '_shared/b.yaml': 'wait: 30s',
+    '_shared/b.schema.json': JSON.stringify(schema('ms')),
+    'push/a.yaml': `all: ${ref('_shared/b#')}`,
+    'push/a.schema.json': JSON.stringify({ properties: { all: schema(unit) } }),
+  }
+  expect(diagnosticsOf(files)).toEqual(found)
+})

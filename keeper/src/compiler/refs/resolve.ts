@@ -38,6 +38,17 @@ export class BoundRefs {
     return { value: resolved, refTexts: walk.refTexts, unknown: walk.unknown, faults: walk.faults }
   }
 
+  /** The units that the references of a resolved value bring along, by pointer. */
+  unitsIn({ refTexts }: Resolved): Map<string, string> {
+    return new Map(
+      [...refTexts].flatMap(([pointer, text]) => {
+        const [ref] = placeholdersIn(text)
+        const units = ref?.kind === 'ref' && ref.text === text ? this.#targets.get(keyOf(ref))?.target.units : undefined
+        return Array.from(units ?? [], ([inner, unit]) => [pointer + inner, unit] as const)
+      }),
+    )
+  }
+
   #indexOf(overlay: ConfigOverlay): number {
     const key = `${overlay.of} ${overlay.file} ${overlay.at ?? ''} ${whenKey(overlay.when)}`
     const known = this.#byKey.get(key)

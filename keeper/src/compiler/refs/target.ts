@@ -1,8 +1,11 @@
 import { parseExact } from '@keeper/proto/wire'
 import { decodeText, encodeText } from '../../base/codec.js'
 import type { ConfigOverlay } from '../../model/records/config.js'
+import { parseJson } from '../formats/json.js'
+import { unitsIn } from '../schema/convert.js'
 import { canonicalText, sha256 } from '../text/canonical.js'
 import { at, type Json } from '../text/json.js'
+import { sourceText } from '../text/text.js'
 import type { CompiledConfig } from '../types.js'
 
 /** The value that a reference leads to, in every variant of its config. */
@@ -13,6 +16,8 @@ export interface RefTarget {
   readonly overlays: readonly ConfigOverlay[]
   /** The value when exactly these of `overlays` (indices, ascending) match; undefined when there is none. */
   valueFor(matched: readonly number[]): Json | undefined
+  /** The unit of each number in the value, by its pointer there. */
+  readonly units: ReadonlyMap<string, string>
 }
 
 interface VariantValue {
@@ -47,11 +52,24 @@ function newTarget(config: CompiledConfig, blobs: Blobs, pointer: string): RefTa
     return { ...overlay, of: overlay.of ?? config.name }
   })
   const texts = Array.from(bySet.values(), ({ text }) => text)
+  const units = unitsAt(config, blobs, pointer)
   return {
-    key: sha256(encodeText([JSON.stringify(overlays), ...texts].join('\n'))),
+    key: sha256(encodeText([JSON.stringify([overlays, [...units]]), ...texts].join('\n'))),
+    units,
     overlays,
     valueFor: (matched) => bySet.get(matched.map((index) => listed[index]).join())?.value,
   }
+}
+
+function unitsAt({ schemaHash = '', variants }: CompiledConfig, blobs: Blobs, pointer: string): Map<string, string> {
+  const text = sourceText(blobs.get(schemaHash) ?? new Uint8Array())
+  const schema = text.includes('"unit"') ? parseJson(text).value : undefined
+  const values = schema === undefined ? [] : [...new Set(variants.map(({ hash }) => hash))]
+  return new Map(
+    values
+      .flatMap((hash) => unitsIn(schema ?? {}, parseExact(decodeText(blobs.get(hash) ?? new Uint8Array()))))
+      .flatMap(([place, unit]) => (`${place}/`.startsWith(`${pointer}/`) ? [[place.slice(pointer.length), unit]] : [])),
+  )
 }
 
 function variantValuesOf(config: CompiledConfig, blobs: Blobs, pointer: string): VariantValue[] {

@@ -21,6 +21,17 @@ export function usesUnits(schema: Json): boolean {
 export const applyUnits = (root: Json, schema: Json, value: Json): Json =>
   walkSchema(root, schema, value, (schemas, part) => schemas.reduce(inUnit, part))
 
+/** The pointer and the unit of each number that has one. */
+export function unitsIn(schema: Json, value: Json): [pointer: string, unit: string][] {
+  const found: [string, string][] = []
+  walkSchema(schema, schema, value, (schemas, part, path) => {
+    const unit = typeof part === 'number' && schemas.find((one) => typeof one.unit === 'string')?.unit
+    if (unit) found.push([path.reduce<string>(child, ''), String(unit)])
+    return part
+  })
+  return found
+}
+
 const inUnit = (value: Json, { unit }: JsonObject): Json =>
   typeof unit === 'string' && typeof value === 'string' ? (toUnit(value, unit) ?? value) : value
 
