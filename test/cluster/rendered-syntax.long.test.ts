@@ -14,14 +14,12 @@ import { KeeperProcess } from '../harness/keeper-process.js'
 import { writeTree } from '../harness/tree.js'
 
 const textOf = (file: string) => (existsSync(file) ? readFileSync(file, 'utf8') : '')
-/** So long that a change of another key comes as a delta. */
-const pad = `pad = ${'0123456789'.repeat(500)}\n`
 
 test('an agent writes INI with the address of its host, also after a change, and YAML still as JSON', async () => {
   const site = await Deployment.begin(1)
   onTestFinished(() => site.end())
   await site.startAgent('h1', ['--address', '127.0.0.2'])
-  const ini = (max: number, host = '${ref:process#/address}') => `[server]\nmax = 0${max}\nhost = "${host}"\n${pad}`
+  const ini = (max: number, host = '${ref:process#/address}') => `[server]\nmax = 0${max}\nhost = "${host}"\n`
   const render = { 'shop/web': '{data}/web.ini', 'shop/web/old': '{data}/old.ini' }
   const command = ['sh', '-c', 'echo "$KEEPER_ADDRESS" >{data}/address; exec sleep 600']
   const deploy = { command, data: true, render, onChange: 'reread' }
@@ -67,7 +65,7 @@ test('keeper exec writes a named format and CSV, also from its last good values'
   await expectWritten()
 })
 
-test('plan and apply name a value that its file spells otherwise, and a new spelling that no host gets', async () => {
+test('plan and apply name a value that its file cannot hold', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'keeper-syntax-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true }))
   const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data') })
@@ -82,9 +80,12 @@ test('plan and apply name a value that its file spells otherwise, and a new spel
     }
   }
   const role = JSON.stringify({ deploy: { command: ['db'], render: { 'shop/db': 'db.env' } } })
-  const first = { '_keeper/roles/shop/db.json': role, 'shop/db.env': 'A=$HOME', 'shop/db/php.ini': 'a = none' }
-  await expectSaid(first, /db\.env:1:3.* nothing in it is expanded.* format text/)
-  await expectSaid({ 'shop/db/php.ini': 'a = "none"' }, /php\.ini.* running hosts keep .* format text/)
+  const files = {
+    '_keeper/roles/shop/db.json': role,
+    'shop/db.env': 'A=$HOME',
+    'shop/db@zone=bj.json': '{"A": "\\u0000"}',
+  }
+  await expectSaid(files, /db\.json:1.* \.env cannot hold the key or the text of \/A.* format text/)
   const large = `A=${'x'.repeat(limits.renderCheckBytesMax)}`
   await expectSaid({ 'shop/db.env': large }, /db\.env.* run keeper check/)
 })
@@ -109,7 +110,52 @@ test('an agent writes an overlay and each value of a secret within the quotes of
   const render = { 'shop/web': '{data}/web.ini' }
   await site.apply({ web: { deploy: { command: ['sleep', '600'], data: true, render, onChange: 'reread' } } })
   const written = () => textOf(join(site.folder, 'h1/data/shop,web,web-0/web.ini'))
-  await expect.poll(written, { timeout: 30_000 }).toBe('z = \'none\'\npass = "one"\n')
+  await expect.poll(written, { timeout: 30_000 }).toBe('; Web\nz = \'none\'\npass = "one"\n')
   await putSecret('a "b" ; c')
-  await expect.poll(written, { timeout: 30_000 }).toBe('z = \'none\'\npass = "a \\"b\\" ; c"\n')
+  await expect.poll(written, { timeout: 30_000 }).toBe('; Web\nz = \'none\'\npass = "a \\"b\\" ; c"\n')
 })
+
+/** It notes each file that it reads, and dies of one whose first route is open. */
+const router = `const fs = require('fs')
+  const read = () => {
+    const text = fs.readFileSync(process.env.KEEPER_DATA_DIR + '/web.yaml', 'utf8')
+    fs.appendFileSync(process.env.KEEPER_DATA_DIR + '/reads', text.match(/^\\S+:/m)[0] + '\\n')
+    if (text.startsWith('open:')) process.exit(3)
+  }
+  process.on('SIGHUP', read)
+  read()
+  setInterval(() => {}, 1000)`
+
+test.concurrent.for([{ signal: 'HUP' }, { onChange: 'restart' }])(
+  'with %j, a comment only reaches the file, a new order reaches the program, and a deadly order goes back and is held',
+  async (keys, { expect, onTestFinished }) => {
+    const site = await Deployment.begin(1)
+    onTestFinished(() => site.end())
+    await site.startAgent('h1')
+    const deploy = { command: ['node', '-e', router], data: true, render: { 'shop/web': '{data}/web.yaml' }, ...keys }
+    const written = (name: string) => textOf(join(site.folder, 'h1/data/shop,web,web-0', name))
+    const apply = async (text: string, ...flags: string[]) => {
+      await writeTree(site.folder, { 'config/shop/web.yaml': text })
+      const { code, stdout, stderr } = await site.apply({ web: { deploy } }, ...flags)
+      return `${code} ${stdout}${stderr}`
+    }
+    const eventually = (name: string) => expect.poll(() => written(name), { timeout: 60_000 })
+    const wait = ['--wait', '--timeout', '90s']
+    expect(await apply('admin: 0640\nuser: off\nopen: 1.10\n', ...wait)).toMatch(/^0 /)
+    await eventually('reads').toBe('admin:\n')
+
+    const commented = '# Routes\nadmin: 0640 # first\nuser: off\nopen: 1.10\n'
+    expect(await apply(commented, ...wait)).toMatch(/^0 /)
+    await eventually('web.yaml').toBe(commented)
+    const reordered = 'user: off\nadmin: 0640\nopen: 1.10\n'
+    expect(await apply(reordered, '--now', ...wait)).toMatch(/^0 /)
+    await eventually('reads').toBe('admin:\nuser:\n')
+
+    const deadly = 'open: 1.10\nuser: off\nadmin: 0640\n'
+    expect(await apply(deadly, ...wait)).toMatch(/^5 /)
+    await eventually('web.yaml').toBe(reordered)
+    expect(await apply(`${deadly}# again\n`)).toMatch(/^4 .*held/is)
+    expect(await apply(reordered)).toMatch(/^0 /)
+    expect((await site.keeper('status')).stdout).not.toMatch(/held/)
+  },
+)

@@ -26,8 +26,9 @@ test.skipIf(!hasGo)(
   async () => {
     const compiler = new IncrementalCompiler()
     const cases: Record<string, string>[] = await structs('files')
+    // As stored files, so that the decoder also gets the ambiguous values.
     const compiled = cases.map((files) => {
-      const { configs, blobs, diagnostics } = outputOf(compiler.compile(tree(files)))
+      const { configs, blobs, diagnostics } = outputOf(compiler.compile({ ...tree(files), stored: Object.keys(files) }))
       return {
         json: decodeText(blobs.get(configs[0]?.variants[0]?.hash ?? '') ?? new Uint8Array()),
         error: diagnostics.find(({ severity }) => severity === 'error')?.message,

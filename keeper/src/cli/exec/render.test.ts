@@ -12,7 +12,9 @@ test('a config of the format text is written as it is, whatever the extension', 
   const own = { instance: 'room-0', data: undefined, port: () => 80 }
   const value = '\ufeffa: "$host"\r\nb: ${ref:process#/ports/http}'
   const bytes = Buffer.from(JSON.stringify(value))
-  expect((await rendered(target('edge=/x.yaml'), { value, bytes }, own, lists())).text).toBe('\ufeffa: "$host"\r\nb: 80')
+  expect((await rendered(target('edge=/x.yaml'), { value, bytes }, own, lists())).text).toBe(
+    '\ufeffa: "$host"\r\nb: 80',
+  )
 })
 
 test('a part of a value is shown in the file’s own format, and one that is not there is told', async () => {
@@ -28,7 +30,8 @@ test('a part of a value is shown in the file’s own format, and one that is not
 test('keeper exec fills in its name, and the folder and ports of its variables', async () => {
   const text = ['instance', 'data', 'ports/http'].map((one) => `$\{ref:process#/${one}}`).join(' ')
   const config = { value: text, bytes: Buffer.from(JSON.stringify(text)) }
-  const render = (env) => renderedByExec(target('room=/x.conf'), config, 'room-7', lists(), env).then(({ text }) => text)
+  const render = (env) =>
+    renderedByExec(target('room=/x.conf'), config, 'room-7', lists(), env).then(({ text }) => text)
   expect(await render({ KEEPER_DATA_DIR: '/d', KEEPER_PORT_HTTP: '80' })).toBe('room-7 /d 80')
   await expect(render({ KEEPER_DATA_DIR: '/d' })).rejects.toThrow('set KEEPER_PORT_HTTP for keeper exec')
 })
@@ -48,7 +51,8 @@ test('lists are filled in for the part alone, beside values of the process, and 
 test('keeper exec takes the address of the host from KEEPER_ADDRESS', async () => {
   const text = 'bind ${ref:process#/address}'
   const config = { value: text, bytes: Buffer.from(JSON.stringify(text)) }
-  const render = (env) => renderedByExec(target('room=/x.conf'), config, 'room-7', lists(), env).then(({ text }) => text)
+  const render = (env) =>
+    renderedByExec(target('room=/x.conf'), config, 'room-7', lists(), env).then(({ text }) => text)
   expect(await render({ KEEPER_ADDRESS: '10.0.0.7' })).toBe('bind 10.0.0.7')
   await expect(render({})).rejects.toThrow('set KEEPER_ADDRESS for keeper exec')
 })
