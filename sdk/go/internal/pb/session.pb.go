@@ -1876,8 +1876,9 @@ type ConfigChange struct {
 	// Which keys a program reads only at its start. PROTOCOL.md has the form of these rules.
 	StartOnly []string `protobuf:"bytes,11,rep,name=start_only,json=startOnly,proto3" json:"start_only,omitempty"`
 	// The format and the extension of the config's base file, as `ini.cnf`, for a client that writes the value to a file.
-	// Empty where the extension of that file says all. With feature bit 128, a line feed
-	// and the spelling may follow: the lines of an INI or conf file with their placeholders, or the header of a CSV file.
+	// Empty where the extension of that file says all. With feature bit 128, a line feed and the spelling may follow: the
+	// file with its placeholders, or the header of a CSV file. `.source` after the extension says that it has its comments.
+	// `.refused.` and a reason say that the format cannot hold the value.
 	Syntax string `protobuf:"bytes,12,opt,name=syntax,proto3" json:"syntax,omitempty"`
 	// The secrets in `value` that have fewer than 6 bytes without the white space around them. A client cannot find these
 	// by their pieces, and masks them as words.
