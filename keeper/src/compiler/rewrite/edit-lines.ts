@@ -30,6 +30,9 @@ interface Home {
 
 const pointerOf = (path: KeyPath): string => path.reduce<string>(child, '')
 
+const isSameParent = (a: readonly string[], b: readonly string[]): boolean =>
+  a.length === b.length && a.every((name, at) => at === a.length - 1 || name === b[at])
+
 export class LineEditor {
   readonly #splices: Splices
   readonly #writer: Writer
@@ -61,7 +64,7 @@ export class LineEditor {
     const splices = this.#splices
     for (const [index, section] of sections.entries()) this.#section(section, sections[index + 1]?.header)
     for (const [name, document] of this.#wanted.members)
-      this.#add([name], document, this.#homes.get(pointerOf([name])) as Home)
+      this.#add([name], this.#old.members.get(name), document, this.#homes.get(pointerOf([name])) as Home)
     const [blocks, others] = [true, false].map((wanted) =>
       this.#newSections.flatMap(({ isBlock, lines }) => (isBlock === wanted && lines.length > 1 ? lines.join('') : [])),
     ) as [string[], string[]]
@@ -91,13 +94,15 @@ export class LineEditor {
       indent,
       write: (lines) => splices.insert(offset, lines),
     })
+    let marked: readonly string[] = []
     for (const { path: own, node } of statements) {
       const found = this.#wantedAt(own)
       // Each line of a repeated key stays as it is, unless the key changes.
       const wanted = found && found === nodeAt(this.#old, own) ? node : found
       if (wanted && this.#writer.edit(node, wanted, own.slice(1))) {
-        this.#kept.add(pointerOf(own))
-        this.#markPresent(own.slice(0, -1))
+        if (wanted !== node) this.#kept.add(pointerOf(own))
+        if (!isSameParent(own, marked)) this.#markPresent(own.slice(0, -1))
+        marked = own
         continue
       }
       splices.removeLines(node.place.from, node.place.end)
@@ -132,7 +137,8 @@ export class LineEditor {
   }
 
   /** Adds what the text lacks of a value. `outer` is the nearest section above it. */
-  #add(path: KeyPath, node: Node, outer: Home): void {
+  #add(path: KeyPath, old: Node | undefined, node: Node, outer: Home): void {
+    if (node === old) return
     const pointer = pointerOf(path)
     if (this.#kept.has(pointer)) return
     const inner = path.slice(1)
@@ -145,8 +151,10 @@ export class LineEditor {
       return
     }
     const home = header === undefined ? (this.#homes.get(pointer) ?? outer) : this.#newSection(inner, header, node)
+    const before = isPresent ? old?.members : undefined
     for (const [name, member] of node.members)
-      this.#add([...path, node.kind === 'list' ? Number(name) : name], member, home)
+      if (member !== before?.get(name))
+        this.#add([...path, node.kind === 'list' ? Number(name) : name], before?.get(name), member, home)
   }
 
   /** The section is written only if it gets a statement, or stands for an empty map. */

@@ -35,6 +35,8 @@ export class NestedEditor {
 
   /** `isInline` is true between brackets. */
   edit(old: Placed, wanted: Node, isInline: boolean): void {
+    // Only YAML has parts that depend on others.
+    if (old === wanted && this.#notation !== yaml) return
     const { anchor, alias } = old.place
     const count = this.#splices.count
     let isKept: boolean
@@ -57,7 +59,7 @@ export class NestedEditor {
     const indent = this.#notation === yaml ? /^[|>][+-]?(?:[ \t].*)?\r?\n(?:\r?\n)*( +)\S/.exec(text)?.[1] : undefined
     const { value } = wanted
     const block = indent && typeof value === 'string' && blockText.test(value) && asBlock(value, text, indent)
-    this.#splices.replace(start, end, block || this.#notation.scalar(wanted, isInline))
+    this.#splices.replaceScalar(start, end, block || this.#notation.scalar(wanted, isInline))
     return true
   }
 

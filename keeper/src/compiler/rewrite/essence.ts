@@ -1,29 +1,33 @@
 /** The *essence* of a text is all that its program may go by: order and spelling, without comments and empty lines. */
 
-import { jsonc, yaml } from '../text/libraries.js'
-import { outlineOf, type SourceText } from './rewrite.js'
+import type { Format } from '../formats/parse.js'
+import { yaml } from '../text/libraries.js'
+import type { SourceText } from './rewrite.js'
 
-/** Equal for two texts that differ only in comments. */
-export function essenceOf(source: SourceText): string {
-  const { format, text } = source
-  if (format === 'json' || format === 'csv') return text
-  if (format === 'jsonc')
-    return jsonc()
-      .stripComments(text)
-      .replace(/"(?:[^"\\]|\\.)*"|(\s+)/g, (all, space) => (space ? '' : all))
-  if (format === 'yaml') return yamlEssence(text)
-  const lines = outlineOf(source).sections.flatMap(({ path, statements }) => [
-    path,
-    ...statements.map(({ node: { indent, place, text: scalar } }) => {
-      const written = text.slice(place.from, place.end)
-      // An array of TOML may have comments between its items.
-      return [indent, scalar === undefined ? written.replace(tomlGaps, (all, gap) => (gap ? '' : all)) : written]
-    }),
-  ])
-  return JSON.stringify(lines)
+const DOUBLE = String.raw`"[^"\\]*(?:\\[^][^"\\]*)*"`
+/** An empty line may belong to a value of INI, if an indented line follows. */
+const INI_LINES = String.raw`^[ \t]*[;#].*\n|^[ \t]*\n(?![ \t]+[^\s;#])`
+const beforeComment = (signs: string): string =>
+  String.raw`^([^"'\n]*?(?:"[^"\\\n]*"|'[^'\n]*')?)(?<![ \t])[ \t]+${signs}(?:[ \t].*)?$`
+const propertiesGaps = /(?<!\\\n)^()[ \t\f]*(?:[#!].*)?\n/gm
+
+/** Each matches what does not count, after a first group that does. In doubt a comment counts, which costs a signal. */
+const gaps: Readonly<Partial<Record<Format, RegExp>>> = {
+  jsonc: new RegExp(String.raw`(${DOUBLE})|\s+|//.*|/\*[^]*?\*/`, 'g'),
+  toml: new RegExp(String.raw`("""(?:\\[^]|[^\\])*?"{3,5}|'''[^]*?'{3,5}|${DOUBLE}|'[^']*')|\s+|#.*`, 'g'),
+  properties: propertiesGaps,
+  'properties-flat': propertiesGaps,
+  env: new RegExp(String.raw`(=[ \t]*(?:${DOUBLE}|'[^']*'|${'`[^`]*`'}))|^[ \t]*(?:#.*)?\n|(?<![ \t])[ \t]+#.*`, 'gm'),
+  ini: new RegExp(`${INI_LINES}|${beforeComment('[;#]')}`, 'gm'),
+  conf: new RegExp(`${INI_LINES}|${beforeComment('#')}`, 'gm'),
 }
 
-const tomlGaps = /"""[\s\S]*?(?<!\\)"{3,5}|'''[\s\S]*?'{3,5}|"(?:[^"\\]|\\.)*"|'[^']*'|(\s+|#.*)/g
+/** Equal for two texts that differ only in comments. */
+export function essenceOf({ format, text }: SourceText): string {
+  const pattern = gaps[format]
+  if (format === 'yaml') return yamlEssence(text)
+  return pattern ? `${text.replaceAll('\r\n', '\n')}\n`.replace(pattern, '$1') : text
+}
 
 function yamlEssence(text: string): string {
   const { CST, Lexer } = yaml()

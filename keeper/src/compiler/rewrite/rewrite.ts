@@ -1,4 +1,4 @@
-/** Rewrites a text in place, so that it gives a compiled value. Every result is parsed again. */
+/** Rewrites a text in place, so that it gives a compiled value. A result with a new structure is parsed again. */
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Format, parseUserConfig } from '../formats/parse.js'
@@ -42,6 +42,17 @@ export function outlineOf({ format, text }: SourceText): Outline {
   return { documents: format === 'yaml' ? outlineYaml(text) : outlineJson(text), sections: [] }
 }
 
+/** The variants of a config come one after the other, and share their base. */
+let lastBase: WeakRef<SourceText & { readonly outline: Outline }> | undefined
+
+function baseOutlineOf(source: SourceText): Outline {
+  const known = lastBase?.deref()
+  if (known?.format === source.format && known.text === source.text) return known.outline
+  const outline = outlineOf(source)
+  lastBase = new WeakRef({ ...source, outline })
+  return outline
+}
+
 /** The value of a text with its spelling. */
 export const nodeIn = (source: SourceText, kind: 'base' | 'overlay' = 'base'): Node =>
   mergeNodes(outlineOf(source).documents, { format: source.format, kind }).node
@@ -50,7 +61,7 @@ export const nodeIn = (source: SourceText, kind: 'base' | 'overlay' = 'base'): N
 export function rewritten({ base, documents, overlays = [], value }: Rewrite): string {
   const { format } = base
   const text = documents ? onlyDocuments(format, base.text, outlineOf(base).documents, documents) : base.text
-  const outline = outlineOf({ format, text })
+  const outline = baseOutlineOf({ format, text })
   const merged = mergeNodes(documents ? outline.documents.map(withoutCondition) : outline.documents, {
     format,
     kind: 'base',
@@ -94,6 +105,7 @@ export function edited({ format, text }: SourceText, outline: Outline, documents
     const writer = new TextWriter(splices, lines, outline)
     new LineEditor(splices, writer, outline.documents, documents).edit(outline)
     const result = splices.result()
+    if (!splices.needsProof) return result
     const texts = statementsIn(lines.parse, result)?.statements.map(({ node }) => node.value)
     if (isDeepStrictEqual(texts?.sort(), writer.texts.sort())) return result
     throw cannotHold(lines.name, 'its keys and texts beside each other')
@@ -104,6 +116,7 @@ export function edited({ format, text }: SourceText, outline: Outline, documents
     for (const [index, node] of wanted.entries())
       new NestedEditor(splices, format === 'yaml' ? yaml : json).edit(outline.documents[index] as Placed, node, false)
   const result = splices.result()
+  if (!splices.needsProof) return result
   const read = parseUserConfig(format, result)
   if (isDeepStrictEqual(read.documents ?? [read.value], wanted.map(plainOf))) return result
   throw cannotHold(`this ${format.toUpperCase()} file`, 'the changed values in the places of their keys')

@@ -4,6 +4,7 @@ interface Splice {
   readonly start: number
   readonly end: number
   readonly text: string
+  readonly isScalar: boolean
 }
 
 export class Splices {
@@ -19,13 +20,24 @@ export class Splices {
     this.text = this.#hasLastLineEnd ? text : text + this.#lineEnd
   }
 
+  /** False if the text has only got other scalars of one line, which cannot change its structure. */
+  get needsProof(): boolean {
+    return this.#all.some(({ isScalar }) => !isScalar)
+  }
+
   get count(): number {
     return this.#all.length
   }
 
   /** Line feeds in `text` become the file's line ends. Insertions at one offset keep their order. */
-  replace(start: number, end: number, text: string): void {
-    this.#all.push({ start, end, text: this.#lineEnd === '\n' ? text : text.replace(/\r?\n/g, this.#lineEnd) })
+  replace(start: number, end: number, text: string, isScalar = false): void {
+    const written = this.#lineEnd === '\n' ? text : text.replace(/\r?\n/g, this.#lineEnd)
+    this.#all.push({ start, end, text: written, isScalar })
+  }
+
+  /** As `replace`, for a scalar that reads as its value wherever a scalar may stand. */
+  replaceScalar(start: number, end: number, text: string): void {
+    this.replace(start, end, text, !/\n|\\$/.test(text) && !this.text.slice(start, end).includes('\n'))
   }
 
   insert(offset: number, text: string): void {

@@ -57,7 +57,7 @@ export class TextWriter implements Writer {
     // In .env, `A= # note` has its value where the comment begins.
     const space = tail === undefined && this.#splices.text[place.end] === '#' ? ' ' : ''
     const statement = this.#statement(path, head, { ...wanted, model: wanted.model ?? old }, indent)
-    this.#splices.replace(place.from, place.end + (tail?.length ?? 0), statement + space)
+    this.#splices.replaceScalar(place.from, place.end + (tail?.length ?? 0), statement + space)
     return true
   }
 
