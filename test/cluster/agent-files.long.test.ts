@@ -88,6 +88,9 @@ describe.concurrent('a rendered config', () => {
     const deploy = { ...base, signal: 'HUP', check: ['grep', '-q', 'text', '{file}'] }
     await change({ text: 'one' }, { deploy })
     expect((await change({ text: 'two' })).text).toMatch(/1\/1 signalled[\s\S]*deploy\.verify/)
+    // Nothing shows that it has left `two` again.
+    expect((await change({ text: 'one' })).text).toContain('1/1 signalled')
+    await change({ text: 'two' })
     const verify = ['sh', '-c', 'curl -fsS 127.0.0.1:{ports.http} | grep -qFf - "$0"', '{file}']
     await change({ text: 'two' }, { deploy: { ...deploy, verify } })
     expect((await change({ text: 'three' })).text).toContain('1/1 applied')

@@ -84,7 +84,7 @@ test('a changed comment, schema or audience is named, and never called an overla
   const schema = (max: number): string => `{"properties": {"max": {\n"maximum": ${max}\n}}}\n`
   const files = { 'same/room.yaml': '# old\nmax: 1\n', 'same/room.schema.json': schema(5) }
   const comments = await views('same/room', files, { 'same/room.yaml': '# new\nmax: 1\n' })
-  expectInAll(comments, 'comments or layout of same/room.yaml', '+ 1 │ # new')
+  expectInAll(comments, 'comments, order or spelling of same/room.yaml', '+ 1 │ # new')
   const schemas = await views('same/room', {}, { 'same/room.schema.json': schema(6) })
   expectInAll(schemas, 'schema same/room.schema.json', '+ 2 │ "maximum": 6')
   const audiences = await views(

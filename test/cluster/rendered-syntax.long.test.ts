@@ -148,6 +148,9 @@ test.concurrent.for([{ signal: 'HUP' }, { onChange: 'restart' }])(
     expect(await apply(commented, ...wait)).toMatch(/^0 /)
     await eventually('web.yaml').toBe(commented)
     const reordered = 'user: off\nadmin: 0640\nopen: 1.10\n'
+    await writeTree(site.folder, { 'config/shop/web.yaml': reordered })
+    const plan = await site.keeper('plan', join(site.folder, 'config'))
+    expect(plan.stdout).toMatch(/1 of 1 process affected.*the same values for 1 process.*order or spelling of/s)
     expect(await apply(reordered, '--now', ...wait)).toMatch(/^0 /)
     await eventually('reads').toBe('admin:\nuser:\n')
 

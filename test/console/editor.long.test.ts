@@ -154,7 +154,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('edits and logs i
     await oncall.fitsPhone('diff-dialog')
     await oncall.page.keyboard.press('Escape')
     await edit(oncall, `# why\n${edge('<img src=x>', 'new, ')}`, 'shop/edge')
-    await oncall.shows(/Comments or layout of shop.edge.yaml\s*1\s*\+ # why/, '.plan')
+    await oncall.shows(/Comments, order or spelling of shop.edge.yaml\s*1\s*\+ # why/, '.plan')
   })
 
   test('a keeper that dies between plan and publish loses no text, and the others publish it once', async () => {

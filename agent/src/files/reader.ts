@@ -142,7 +142,10 @@ export class Reader {
       if (reload) this.markNotified({})
       throw new ReloadRefused(refusal)
     }
-    if (verify || outcome?.state === 'seen') this.#remember({ confirmed: hashes })
+    if (verify || outcome?.state === 'seen') return this.#remember({ confirmed: hashes })
+    // It may run the old text or the new one, so a return to the old one needs evidence too.
+    const before = Object.entries(this.#files?.confirmed ?? this.#files?.started ?? {})
+    this.#remember({ confirmed: Object.fromEntries(before.filter(([file, hash]) => hashes[file] === hash)) })
   }
 
   /** Waits while the program may be between two of its files, in its start or in a reload. */

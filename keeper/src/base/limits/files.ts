@@ -14,10 +14,10 @@ export const fileLimits = {
   listIndicesMax: 4, // indices after one name in `.properties` and INI: `grid[1][2]` has two
   formatPatternsMax: 200, // patterns under `formats` in the settings
   formatSettingsBytesMax: 128 * 1024, // a settings file that has `formats`
-  spellingBytesMax: 256 * 1024, // a file that a keeper compares with its former text; a change in a larger one never counts as a comment
+  spellingBytesMax: 256 * 1024, // a file that a keeper compares with its former text, or a host fills in without a thread; a comment in a larger one is watched as a change
   spellingComparisonsMax: 20, // such comparisons for one config of a change; further files count as changed
   spellingQuickBytesMax: 32 * 1024, // the files of a config that a keeper rewrites without a thread
-  spellingHeapMegabytes: 2_048, // the thread that rewrites a file for its hosts
+  spellingHeapMegabytes: 2_048, // a thread that rewrites a file
   renderCheckBytesMax: 32 * 1024, // a value whose rendered file `keeper plan` and `apply` check; `keeper check` has no limit
   renderChecksMax: 500, // such values in one change
   /** How long such checks run before other work. */

@@ -83,7 +83,7 @@ function hunkLines(output: Output, part: DiffPart): ViewLine[] {
   ])
 }
 
-/** `/maxConnections 1000 → 2000`, `/hosts 1 item added`, `comments or layout of push/room.yaml`. */
+/** `/maxConnections 1000 → 2000`, `/hosts 1 item added`, `comments, order or spelling of push/room.yaml`. */
 function partTitle(part: DiffPart, shorten = (json: string): string => json): string {
   const { kind, before, after } = part
   const pointer = part.pointer || '/'
@@ -95,7 +95,7 @@ function partTitle(part: DiffPart, shorten = (json: string): string => json): st
     text: () => `${part.pointer} ${editCounts(part, 'line')}`.trimStart(),
     list: () => `${pointer} ${editCounts(part, 'item')}`,
     repeat: () => `${pointer} changes as above`,
-    comments: () => `comments or layout of ${file}`,
+    comments: () => `comments, order or spelling of ${file}`,
     file: () => `file ${file}`,
     schema: () => `schema${file && ` ${file}`}${file && fate}`,
     overlay: () => `overlay ${file}${fate}`,

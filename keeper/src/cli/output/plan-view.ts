@@ -111,7 +111,7 @@ export function configLines(
   const more = config.outcomesTotal - config.outcomes.length
   const all = joined([...config.outcomes, config].flatMap(({ diff }) => diff ?? []))
   const lines = [
-    ...config.outcomes.flatMap((outcome, at) => outcomeLines(output, config.kind, outcome, at === 0, withAudience)),
+    ...config.outcomes.flatMap((outcome, at) => outcomeLines(output, config, outcome, at === 0, withAudience)),
     ...(more > 0 ? [note(0, `and ${more} more combinations of overlays: ${rest}`)] : []),
     ...partsLines(output, config.diff?.parts ?? []),
     ...leftOutLines(output, all, rest),
@@ -131,7 +131,7 @@ const audienceOf = ({ audience, nobody }: PlannedConfig__Output): string => {
 
 function outcomeLines(
   output: Output,
-  kind: string,
+  config: PlannedConfig__Output,
   outcome: PlannedOutcome__Output,
   isBase: boolean,
   withAudience: boolean,
@@ -141,7 +141,9 @@ function outcomeLines(
   // A base that no process uses is shown only when it changes.
   if (isBase && outcome.processes === 0 && !outcome.changed) return []
   const head = isBase ? '' : `${overlaysOf(outcome)}: `
-  const text = withAudience ? `${head}${effectOf(kind, outcome)}${affectedProcesses(outcome)}` : head.replace(/: $/, '')
+  const text = withAudience
+    ? `${head}${effectOf(config, outcome)}${affectedProcesses(outcome)}`
+    : head.replace(/: $/, '')
   const summary = text === '' ? [] : [note(0, paint(output, 'dim', text))]
   return isBase ? [...shown, ...summary] : [...summary, ...indented(shown, 2)]
 }
@@ -154,8 +156,12 @@ function overlaysOf({ overlays, overlaysBefore, hasValue }: PlannedOutcome__Outp
   return `${names(overlays) || 'the base'}${lost.length > 0 ? `, without ${names(lost)}` : ''}`
 }
 
-function effectOf(kind: string, { changed, hadValue, hasValue }: PlannedOutcome__Output): string {
-  if (!changed) return 'no change for '
+function effectOf(
+  { kind, affected, outcomes }: PlannedConfig__Output,
+  { changed, hadValue, hasValue }: PlannedOutcome__Output,
+): string {
+  // Another order or spelling touches the programs that read the file.
+  if (!changed) return affected > 0 && !outcomes.some((one) => one.changed) ? 'the same values for ' : 'no change for '
   if (!hasValue) return kind === 'removed' ? 'removed, the last value stays for ' : 'no longer meant for '
   return hadValue ? 'changes for ' : 'new for '
 }

@@ -262,8 +262,8 @@ test('a config gets the new value of its reference target, whatever stands aroun
 test('a text that a reference brings is never taken for a reference, and a secret that it brings is listed', () => {
   const folder = new Folder()
   const a = (x: string) => ({ '_shared/a.yaml': `x: '${x}'\n` })
-  folder.edit({ ...a('1'), 'push/room.yaml': `a: "$${ref('_shared/a#/x')}"\nb: "${ref('_shared/a#/x')}"\n` })
-  for (const x of ['{ref:_shared/a#/x}', '{secret:s}', '${secret:s}', '2']) {
+  folder.edit({ ...a('1'), 'push/room.yaml': `a: "$${ref('_shared/a#/x')}}"\nb: "${ref('_shared/a#/x')}"\n` })
+  for (const x of ['{ref:_shared/a#/x', '{secret:s', '${secret:s}', '2']) {
     const output = folder.edit(a(x))
     expectSame(output, compileTree(folder.tree()), x)
     expect(output.configs.at(-1)?.secrets?.length ?? 0).toBe(x.includes('secret') ? 1 : 0)

@@ -25,6 +25,7 @@ const causes: readonly (readonly [formats: RegExp, line: RegExp, cause: string])
   [/./, /[\u200b-\u200f\u2060\ufeff]/, 'the line has an invisible character: type it anew'],
   [/json|toml/, /(?:^|[=:,[{])\s*[“”„‘’]/, 'the line has curly quotes: write straight ones'],
   [/./, /^[\s\w".-]*[：＝]|["\d]，/, 'the line has a full-width colon, comma or equals sign: write : , ='],
+  [/yaml|toml|json/, /[[,{=]\s*\$\{(?:ref|secret):|":\s*\$\{/, 'a placeholder needs quotes here'],
   [/yaml/, /^ *\t/, 'the line is indented with a tab: write spaces'],
   [/yaml/, /^[\s-]*[\p{L}\w."'-]+:(?!\/\/)\S/u, 'a space is missing after the colon'],
   [/yaml/, /^\s*[\w.-]+\s*=/, 'YAML has key: value, not key=value'],

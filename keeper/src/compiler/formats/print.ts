@@ -92,11 +92,11 @@ function printToml(value: Json): string {
 }
 
 /** The error for a value that does not fit a format. `what` never quotes the value, which may be a secret. */
-export const cannotHold = (format: string, what: string): KeeperError =>
-  new KeeperError(
-    'E_INVALID_ARGUMENT',
-    `${format} cannot hold ${what}: change the config, give it the format text, or write JSON or YAML`,
-  )
+export const cannotHold = (
+  format: string,
+  what: string,
+  advice = 'change the config, give it the format text, or write JSON or YAML',
+): KeeperError => new KeeperError('E_INVALID_ARGUMENT', `${format} cannot hold ${what}: ${advice}`)
 
 function objectFor(format: string, value: Json): Record<string, Json> {
   if (isObject(value)) return value as Record<string, Json>

@@ -1,4 +1,4 @@
-import type { Issue } from '../text/finding.js'
+import { doubt, type Issue } from '../text/finding.js'
 import { below, child, isArray, isObject, type Json, type JsonObject, steps } from '../text/json.js'
 import type { When } from './combinations.js'
 
@@ -67,6 +67,14 @@ export function checkOverlay(patch: Json, pointer = ''): Issue[] {
     if (value === null)
       return [{ rule: 'overlay/null', pointer: here, message: 'null in an overlay: write {$delete: true} to delete' }]
     if (key === '$delete') return [wrongDelete(here)]
+    if (typeof value === 'string' && /^\{\s*"?\$delete\b/.test(value))
+      return [
+        doubt('slip', {
+          rule: 'overlay/delete',
+          pointer: here,
+          message: 'this is a text: delete a key in an overlay of YAML or JSON, without quotes',
+        }),
+      ]
     if (!isDelete(value)) return checkOverlay(value, here)
     const { $delete, ...others } = value as JsonObject
     return $delete === true && Object.keys(others).length === 0 ? [] : [wrongDelete(here)]

@@ -50,3 +50,9 @@ test('stored files with slips still compile', () => {
   expect(output.ok).toBe(true)
   expect(output.diagnostics).toHaveLength(3)
 })
+
+test.each([
+  [{ 'push/a.env': 'A=1', 'push/a@zone=bj.env': 'A={$delete: true}' }, /^error .*overlay of YAML or JSON/],
+  [{ 'push/a.yaml': 'a: [${secret:s}, b]' }, /^error .*a placeholder needs quotes/],
+  [{ 'push/a.toml': 'a = ${secret:s}' }, /^error .*a placeholder needs quotes/],
+])('%j says what to write', (files, message) => expect(diagnosticsOf(files)[0]).toMatch(message))

@@ -1,9 +1,7 @@
 /** Turns a config into the text of a file, for `keeper exec` and for agents. */
 
-import { hash } from 'node:crypto'
 import type { Lists, ProcessValues, RenderedText } from '@keeper/agent'
 import type { FedConfigs, Instance } from '@keeper/sdk'
-import { encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { atPointer } from '../../base/json-pointer.js'
 import { hasListMark, hasProcessMark } from '../../model/records/deploy.js'
@@ -11,11 +9,9 @@ import { parseSyntax } from '../formats/syntax.js'
 import { fillLists } from '../lists/fill.js'
 import { listsIn } from '../lists/parse.js'
 import { type Lacks, mapTexts, withProcessValues } from '../refs/process.js'
-import { essenceOf } from '../rewrite/essence.js'
-import { isInOwnFormat, printFile } from '../rewrite/print-file.js'
 import type { Json } from '../text/json.js'
-import { sourceText } from '../text/text.js'
 import type { RenderTarget } from '../types.js'
+import { printed } from '../worker/printing.js'
 
 export type RenderedConfig = Pick<FedConfigs[string], 'value' | 'bytes' | 'syntax'> & { readonly isSecret?: boolean }
 
@@ -32,7 +28,7 @@ const underAgent: Lacks = {
  */
 export async function rendered(
   target: RenderTarget,
-  { value, bytes, syntax: syntaxText, isSecret = false }: RenderedConfig,
+  { value, bytes, syntax, isSecret = false }: RenderedConfig,
   own: ProcessValues,
   lists: Lists,
   lacks = underAgent,
@@ -61,8 +57,5 @@ export async function rendered(
   // A config of the format `text` is written as it is, whatever the file's extension.
   if (typeof value === 'string') return { text: String(part) }
   const { file, pointer } = target
-  const syntax = parseSyntax(syntaxText)
-  const text = printFile(file, part, syntax, { pointer, isFilled: hasMarks || isSecret })
-  if (!syntax?.isSource || !isInOwnFormat(file, part, syntax)) return { text }
-  return { text, essence: hash('sha256', essenceOf({ format: syntax.format, text: sourceText(encodeText(text)) })) }
+  return await printed({ file, pointer, value: part, syntax: parseSyntax(syntax), isFilled: hasMarks || isSecret })
 }

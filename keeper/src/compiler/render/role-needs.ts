@@ -92,7 +92,7 @@ export async function changedFileWarnings(
     if (!mayNotFit(need.target, config) || within(config.audience, need.labels).nobody) continue
     const isSmall = directory.isSmall(config) && renders + config.variants.length <= limits.renderChecksMax
     if (isSmall) renders += config.variants.length
-    const message = `too large for a keeper to check whether ${need.target.file} can hold it: run keeper check, or give it the format text`
+    const message = `the file or the change is too large for a keeper to check whether ${need.target.file} can hold it: run keeper check`
     const unchecked: Finding = {
       severity: 'note',
       rule: 'render/unchecked',

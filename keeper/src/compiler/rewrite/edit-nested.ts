@@ -21,6 +21,13 @@ const blockText = /^[^\s][^\p{C}\u2028\u2029]*(?:\n+[^\p{C}\u2028\u2029]+)*\n?$/
 
 const writtenIn = ({ place }: Node): readonly Placed[] => (place?.written ?? []) as readonly Placed[]
 
+const looseLines = /(?:(?:[ \t]+#.*|[ \t]*)\r?\n)*/y
+
+function endsInBlock(node: Placed): boolean {
+  const last = writtenIn(node).at(-1)
+  return last ? endsInBlock(last) : /^[|>]/.test(node.text ?? '')
+}
+
 /** One editor serves one document, from its top to its end. */
 export class NestedEditor {
   readonly #splices: Splices
@@ -111,10 +118,19 @@ export class NestedEditor {
 
   #changeBlock(written: readonly Placed[], gone: ReadonlySet<Placed>, added: readonly [string, Node][]): boolean {
     const splices = this.#splices
-    for (const { place } of gone) {
+    let isAfterBlock = false
+    for (const member of written) {
+      const { place } = member
+      if (!gone.has(member)) {
+        isAfterBlock = endsInBlock(member)
+        continue
+      }
       // The first key of an item shares its line with the dash.
       if (splices.indentBefore(place.from) === undefined) return false
-      splices.removeLines(place.from, place.end)
+      const next = splices.nextLine(place.end)
+      // A block scalar would take in the empty and indented lines that then follow it.
+      const loose = isAfterBlock ? (splices.matchAt(looseLines, next)?.[0].length ?? 0) : 0
+      splices.replace(splices.lineStart(place.from), next + loose, '')
     }
     const { from, end } = (written.at(-1) as Placed).place
     const indent = this.#columnOf(from)

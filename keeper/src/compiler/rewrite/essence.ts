@@ -5,10 +5,8 @@ import { yaml } from '../text/libraries.js'
 import type { SourceText } from './rewrite.js'
 
 const DOUBLE = String.raw`"[^"\\]*(?:\\[^][^"\\]*)*"`
-/** An empty line may belong to a value of INI, if an indented line follows. */
-const INI_LINES = String.raw`^[ \t]*[;#].*\n|^[ \t]*\n(?![ \t]+[^\s;#])`
-const beforeComment = (signs: string): string =>
-  String.raw`^([^"'\n]*?(?:"[^"\\\n]*"|'[^'\n]*')?)(?<![ \t])[ \t]+${signs}(?:[ \t].*)?$`
+/** Some programs take a comment after a value for a part of it. So is an empty line before an indented one. */
+const sectionsGaps = /^()(?:[ \t]*[;#].*\n|[ \t]*\n(?![ \t]+[^\s;#]))/gm
 const propertiesGaps = /(?<!\\\n)^()[ \t\f]*(?:[#!].*)?\n/gm
 
 /** Each matches what does not count, after a first group that does. In doubt a comment counts, which costs a signal. */
@@ -18,8 +16,8 @@ const gaps: Readonly<Partial<Record<Format, RegExp>>> = {
   properties: propertiesGaps,
   'properties-flat': propertiesGaps,
   env: new RegExp(String.raw`(=[ \t]*(?:${DOUBLE}|'[^']*'|${'`[^`]*`'}))|^[ \t]*(?:#.*)?\n|(?<![ \t])[ \t]+#.*`, 'gm'),
-  ini: new RegExp(`${INI_LINES}|${beforeComment('[;#]')}`, 'gm'),
-  conf: new RegExp(`${INI_LINES}|${beforeComment('#')}`, 'gm'),
+  ini: sectionsGaps,
+  conf: sectionsGaps,
 }
 
 /** Equal for two texts that differ only in comments. */

@@ -26,6 +26,8 @@ export interface LineFormat {
   readonly dialect?: Dialect
   /** The usual text between a key and its value. */
   readonly gap: string
+  /** The way out if a placeholder's text does not fit. */
+  readonly advice?: string
   textOf(value: Json): string
   /** The key of the scalar at `path`, which begins in its section. Undefined if the format has none. */
   keyOf(path: KeyPath, node: Node): string | undefined
@@ -122,6 +124,7 @@ const env: LineFormat = {
   name: '.env',
   parse: parseEnv,
   gap: '=',
+  advice: 'write the placeholder in double quotes if the program reads the escapes of a shell, or choose another text',
   textOf: flatText,
   keyOf: (path, { text }) =>
     path.length === 1 && (text !== undefined || /^[A-Za-z_]\w*$/.test(String(path[0])))
@@ -136,12 +139,15 @@ const env: LineFormat = {
     if (!fills) return [fits(text) ? quote + text + quote : undefined, variableValue(text)]
     if (fills.every(fits)) return [withFills(model, fills), variableValue(text)]
     // The file's own `$HOME` must still be expanded.
-    if (quote === "'" || !/[$`]/.test(withFills(model, []))) return [variableValue(text)]
-    const filled = withFills(
-      model,
-      fills.map((fill) => fill.replace(/[\\"$`]/g, '\\$&')),
-    )
-    return [quote === '' ? `"${filled}"` : filled]
+    const expands = quote !== "'" && /[$`]/.test(withFills(model, []))
+    const escaped = fills.map((fill) => fill.replace(/[\\"$`]/g, '\\$&'))
+    const written = expands
+      ? quote === ''
+        ? `"${withFills(model, escaped)}"`
+        : withFills(model, escaped)
+      : variableValue(text)
+    // Only double quotes around the placeholder say that the program reads a shell's escapes.
+    return quote === '"' || !/^".*\\/s.test(written) ? [written] : []
   },
 }
 

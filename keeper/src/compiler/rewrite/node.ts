@@ -1,5 +1,6 @@
 /** A value that knows how its file writes it. Nodes never change, so a part that no overlay touches keeps its identity. */
 
+import { plainJson } from '@keeper/proto/wire'
 import { encodeText } from '../../base/codec.js'
 import { hasListMark } from '../../model/records/deploy.js'
 import { splitKey } from '../formats/indexed-keys.js'
@@ -142,5 +143,11 @@ function completedScalar(node: Node, compiled: Json): Node {
   // A text of another format gets its type from the schema, unless the base file has a text there too.
   const isTyped = text !== undefined || (typeof value === 'string' && typeof model?.value === 'string')
   if (value === compiled || (isTyped && !isTemplate(value))) return node
-  return { ...nodeOf(compiled), key: text === undefined ? undefined : key, model: text === undefined ? model : node }
+  // The schema has read this text as JSON, and so does the program.
+  const isJson = typeof value === 'string' && /^(?:\{\s*"|\[)/.test(value) && typeof compiled === 'object'
+  return {
+    ...nodeOf(isJson ? plainJson(compiled) : compiled),
+    key: text === undefined ? undefined : key,
+    model: text === undefined ? model : node,
+  }
 }

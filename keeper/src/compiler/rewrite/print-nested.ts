@@ -21,10 +21,11 @@ export const json: Notation = {
 export const toml: Notation = {
   gap: ' = ',
   key: (name) => (/^[\w-]+$/.test(name) ? name : JSON.stringify(name)),
-  scalar({ text, value }) {
+  scalar({ text, value, model }) {
     // A null in a list cannot be left out, because the later items would shift.
     if (value === null) throw cannotHold('TOML', 'a null in a list')
-    return text ?? printValue('toml', { a: value }).slice('a = '.length, -1)
+    const isFloat = Number.isSafeInteger(value) && /^[-+]?[\d_]+\.\d/.test(model?.text ?? '')
+    return text ?? (isFloat ? `${value}.0` : printValue('toml', { a: value }).slice('a = '.length, -1))
   },
 }
 

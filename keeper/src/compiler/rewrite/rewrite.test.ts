@@ -1,6 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the configs have placeholders
 
 import { expect, test } from 'vitest'
+import { limits } from '../../base/limits.js'
 import { through } from '../testing/through.js'
 
 const sources = {
@@ -34,6 +35,7 @@ test.each([
     'a: { c: 2, g: x y } # d\ne: 2\nf:\n  h: 1\n',
   ],
   ['yaml', 'a: | # script\n    x\nb: 1\n', 'a: "y\\nz\\n"', 'a: | # script\n    y\n    z\nb: 1\n'],
+  ['yaml', 'a: |+\n  x\nb: 1\n\n   # b\n# c\nc: 1\n', 'b: {$delete: true}', 'a: |+\n  x\n# c\nc: 1\n'],
   ['yaml', 'tag: 1.10\n', 'tag: 1.1', 'tag: 1.1\n'],
   [
     'json',
@@ -103,10 +105,25 @@ test('an overlay of another format gets the types of the schema', async () => {
 })
 
 test.each([
+  ['a.ini', 'h = a, b\n', 'h: [c, d]', 'h = c, d\n'],
+  ['a.properties', 'h=a,b\n', 'h: ["c,d"]', 'h[0]=c,d\n'],
+  ['a.toml', 'f = 1.5\n', 'f: 2', 'f = 2.0\n'],
+])('%s with %j writes the overlay %j in the form of the old value', async (name, text, overlay, expected) => {
+  expect(await through({ [name]: text, 'a@zone=bj.yaml': overlay }).file()).toBe(expected)
+})
+
+test('a secret in a text that the schema reads as JSON stays in that text', async () => {
+  const files = { 'a.env': `J='{"a":"\${secret:s}"}'`, 'a.schema.json': '{"properties": {"J": {"type": "object"}}}' }
+  expect(await through(files, { secret: 'x"y' }).file()).toBe(`J='{"a":"x\\"y"}'`)
+})
+
+test.each([
   ['A=${secret:s} # c', 'a b', "A='a b' # c"],
   ['A="${secret:s}"', 'a b', 'A="a b"'],
   ['A="${secret:s}"', 'a$b', "A='a$b'"],
-  ['A=$HOME/${secret:s}', 'a$b', 'A="$HOME/a\\$b"'],
+  ['A=${secret:s}', "it's", `A="it's"`],
+  ['A="${secret:s}"', `a'b"`, `A="a'b\\""`],
+  ['A="$HOME/${secret:s}"', 'a$b', 'A="$HOME/a\\$b"'],
 ])('in the .env line %j, the secret %j is quoted only as it needs', async (text, secret, expected) => {
   expect(await through({ 'a.env': text }, { secret }).file()).toBe(expected)
 })
@@ -177,7 +194,14 @@ test.each([
   ],
   ['a.properties', 'a=1 # x\nb=2\n', '! c\na=1 # x\n\nb=2\n', 'b=2\na=1 # x\n', 'a=1 # y\nb=2\n'],
   ['a.env', 'A=1\nB=2\n', '# c\nA=1 # d\nB=2\n', 'B=2\nA=1\n', 'export A=1\nB=2\n'],
-  ['a.ini', 'a=1\n[s]\nb=2\n', '; c\na=1\n\n[s]\n# d\nb=2\n', 'a="1"\n[s]\nb=2\n', 'a=1\n[t]\nb=2\n'],
+  [
+    'a.ini',
+    'a=1\n[s]\nb=2\n',
+    '; c\na=1\n\n[s]\n# d\nb=2\n',
+    'a="1"\n[s]\nb=2\n',
+    'a=1 ; x\n[s]\nb=2\n',
+    'a=1\n[t]\nb=2\n',
+  ],
 ])(
   'the essence of %s changes with order and spelling, and not with comments',
   async (name, text, commented, ...others) => {
@@ -187,3 +211,18 @@ test.each([
     for (const other of others) expect(await essenceOf(other)).not.toBe(essence)
   },
 )
+
+test.each([
+  ['A=${secret:s}', "it's$5"],
+  ["A='${secret:s}'", `a'b"`],
+  ['A=$HOME/${secret:s}', 'a$b'],
+])('the .env line %j refuses the secret %j, because readers differ about backslashes', async (text, secret) => {
+  await expect(through({ 'a.env': text }, { secret }).file()).rejects.toThrow(/\/A .*in double quotes/)
+})
+
+test('a large file is filled in by a thread, which also passes on a refusal', async () => {
+  const comment = `;${'-'.repeat(limits.spellingBytesMax)}\n`
+  const files = { 'a.ini': `${comment}a = \${secret:s}\n` }
+  expect(await through(files, { secret: 'pw' }).file()).toBe(`${comment}a = pw\n`)
+  await expect(through(files, { secret: 'a ; b' }).file()).rejects.toMatchObject({ code: 'E_INVALID_ARGUMENT' })
+})

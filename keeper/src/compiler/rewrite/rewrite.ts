@@ -119,5 +119,9 @@ export function edited({ format, text }: SourceText, outline: Outline, documents
   if (!splices.needsProof) return result
   const read = parseUserConfig(format, result)
   if (isDeepStrictEqual(read.documents ?? [read.value], wanted.map(plainOf))) return result
-  throw cannotHold(`this ${format.toUpperCase()} file`, 'the changed values in the places of their keys')
+  throw cannotHold(
+    `this ${format.toUpperCase()} file`,
+    'the changed values in the places of their keys',
+    'write those keys more plainly in the base file, or render another format',
+  )
 }

@@ -46,7 +46,8 @@ export class TextWriter implements Writer {
     this.#gap = gapOf(first?.node) ?? format.gap
   }
 
-  edit(old: Placed, wanted: Node, path: KeyPath): boolean {
+  edit(old: Placed, given: Node, path: KeyPath): boolean {
+    const wanted = this.#joined(given, old) ?? given
     if (wanted.kind !== 'scalar') return false
     if (isSame(old, wanted) && (wanted.tail === undefined || (wanted.tail === old.tail && wanted.key === old.key))) {
       this.texts.push(old.value)
@@ -86,6 +87,16 @@ export class TextWriter implements Writer {
     return dialect !== undefined && isForAllHosts(dialect, path)
   }
 
+  /** A list of another format keeps the commas of the text that it replaces. */
+  #joined({ kind, members }: Node, { value }: Placed): Node | undefined {
+    const comma = kind === 'list' ? /, ?/.exec(String(value))?.[0] : undefined
+    const items = comma === undefined ? [] : [...members.values()]
+    const texts = items.map((item) =>
+      item.kind === 'scalar' && item.text === undefined ? this.#format.textOf(item.value) : '',
+    )
+    return comma && texts.every((text) => /^[^\s,[]+$/.test(text)) ? scalarNode(texts.join(comma)) : undefined
+  }
+
   /** Writes a key and its value. Throws E_INVALID_ARGUMENT unless they read back, with the key `name` if that is given. */
   #statement(path: KeyPath, head: string, node: Node, indent: string, name?: string): string {
     const { dialect, parse } = this.#format
@@ -117,6 +128,7 @@ export class TextWriter implements Writer {
     throw cannotHold(
       this.#format.name,
       isFilled ? `the text of ${pointer} ${where}` : `the key or the text of ${pointer}`,
+      isFilled ? this.#format.advice : undefined,
     )
   }
 }

@@ -145,7 +145,7 @@ function keysBeside(base: ReadonlyMap<string, readonly Property[]>, overlay: Wri
     const kept = base.get(field)?.find(({ anchor }) => !anchors.has(anchor))
     const place = written.get(field)?.findLast(({ value }) => !isDelete(value))
     if (!kept || !place) return []
-    const message = `${place.name} does not replace ${kept.anchor} of the base, as it would in Spring: write the key as the base does, and a list as a whole`
+    const message = `${place.name} does not replace ${kept.anchor} of the base, as it would in Spring: write the key as the base does, and a list as a whole under a schema that says array`
     return [atKey('slip', place, 'spring/key', message)]
   })
 }

@@ -10,7 +10,7 @@ const rowClasses: Readonly<Record<string, string>> = { [Mark.removed]: 'removed'
 
 const titles: Readonly<Record<string, Phrase>> = {
   repeat: '{0} changes as above',
-  comments: 'Comments or layout of {0}',
+  comments: 'Comments, order or spelling of {0}',
   file: 'File {0}',
   schema: 'Schema {0}',
   overlay: 'Overlay {0}',
