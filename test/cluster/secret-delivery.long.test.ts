@@ -136,6 +136,7 @@ test('a reader that names its process gets no placeholder unasked', async () => 
   }
   await send('apply', 'text', files)
   expect(await refusal(get('text', ''))).toMatch(/^400 .*add secrets=values/)
+  expect(await run('ledger', 'text/api')).toMatchObject({ code: 0, stdout: expect.not.stringContaining('api-1') })
   expect(await (await get('text', '&secrets=names')).json()).toEqual({ key: '${secret:text/key}' })
   expect(await (await get('text', ',zone=a')).json()).toEqual({ key: 'none' })
   expect(await refusal(get('text', ',zone=b'))).toMatch(/^400 .*only its host knows/)

@@ -110,9 +110,11 @@ export class ConfigsHttp implements Route {
     const held = secrets === 'values' && tags.length === 0 ? (question.after ?? 0) : 0
     const current = this.#lookupFor(question, viewer, held)
     const first = current()
-    // A client that names its process gets a ledger row. `after` or its ETag tells which revision it has.
-    if (reader && !('error' in first)) push.readers.onRequest(reader, question.after ?? revisionOfTag(tags[0]))
     const isChanged = changeTestFor(question, tags, this.#context)
+    // A client that names its process gets a ledger row. `after` or its ETag tells which revision it has.
+    // Without one it gets the row with its answer, so that a refused request leaves none.
+    const holding = question.after ?? revisionOfTag(tags[0])
+    if (reader && !('error' in first) && (holding > 0 || !isChanged(first))) push.readers.onRequest(reader, holding)
     const seen = isChanged(first)
       ? first
       : await this.#polls.next(

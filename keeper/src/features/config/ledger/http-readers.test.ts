@@ -3,6 +3,7 @@ import { systemClock } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { encodeRecord } from '../../../model/records.js'
+import { ledgerStatusOf } from '../../../session/ledger-status.js'
 import type { StoreReader } from '../../../store/types.js'
 import { Readers } from './http-readers.js'
 
@@ -109,4 +110,13 @@ test('the readers of one cluster leave room for those of another', () => {
   const other = reader('api-1')
   readers.onReport({ ...other, labels: { ...other.labels, cluster: 'billing' } }, applied(5))
   expect([readers.size, rows().length > 0]).toEqual([3, true])
+})
+
+test.each([
+  [4, 'not yet'],
+  [5, 'failed'],
+])('a failure with r%i counts as %s for r5', (revision, status) => {
+  const { readers, rows } = desk()
+  readers.onReport(reader('room-1'), { revision, state: 'failed', reason: 'no database' })
+  expect(ledgerStatusOf(rows()[0], new Set())).toBe(status)
 })

@@ -89,7 +89,7 @@ export class Readers {
   sent(reader: Reader, { revision, hash }: { readonly revision: number; readonly hash: string }): void {
     const row = this.#find(reader)
     if (!row && !this.#hasCapacity(reader)) return
-    if (row && row.revision === revision && row.hash === hash) row.lastSeenAt = this.#options.clock.monotonic()
+    if (row && row.revision === revision && row.hash === hash) this.onRequest(reader, revision)
     else this.#set(reader, { revision, hash, state: 'sent', reason: '' })
   }
 
@@ -165,6 +165,8 @@ export class Readers {
         connected: silentMs <= this.#options.limits.httpReaderSilentMs,
         member: this.#options.member,
         reader: true,
+        // Its refusal is about an older value.
+        ...((state === 'rejected' || state === 'failed') && revision < target.revision && { lacking: true }),
       },
     ]
   }
