@@ -12,6 +12,7 @@ test.each([
     `p\\"ä ss/word p%22%C3%A4%20ss%2Fword ${base64('p"ä ss/word')}`,
     '*** *** ***',
   ],
+  ["as Python's quote writes it", ['Qm9/kL+2vNw='], '%3AQm9/kL%2B2vNw%3D%40', '%3A***%40'],
   ['inside a Basic login', ['long-password'], `Basic ${base64('bot:long-password')}`, 'Basic Ym90Omxv***cmQ='],
   ['that begins like another', ['abc', 'abcdef'], 'neither abc nor abcdef', 'neither *** nor ***'],
   ['that overlaps another', ['first-middle', 'middle-last'], '(first-middle-last)', '(***)'],

@@ -27,12 +27,14 @@ export const folded = (text: string): string => text.replace(/[\s\p{Cc}]+/gu, ' 
 /** All forms to search for: plain, folded, escaped, URL-encoded and base64, and each line, which may be printed alone. */
 function formsOf(secret: string): string[] {
   const bytes = Buffer.from(secret)
+  const inUrl = encodeURIComponent(bytes.toString())
   const lines = secret.split('\n').flatMap((line) => [line.trim(), folded(line)])
   // Inside a longer text, such as `user:password`, base64 has three alignments.
   const inside = [0, 1, 2].map((at) => bytes.subarray(at, bytes.length - ((bytes.length - at) % 3)).toString('base64'))
   return [
     ...[secret, secret.trim(), folded(secret), ...quotedFormsOf(secret)],
-    ...[encodeURIComponent(bytes.toString()), bytes.toString('base64')],
+    // Python's `quote` keeps slashes.
+    ...[inUrl, inUrl.replaceAll('%2F', '/'), bytes.toString('base64')],
     ...[...lines, ...inside].filter((part) => part.length >= limits.secretStartBytes),
   ]
 }

@@ -94,7 +94,8 @@ func formsOf(text string) []string {
 	quoted := strconv.Quote(text)
 	asJSON, _ := json.Marshal(text) // A string always has a JSON form.
 	forms := []string{text, quoted[1 : len(quoted)-1], string(asJSON[1 : len(asJSON)-1]), url.QueryEscape(text), url.PathEscape(text)}
-	forms = append(forms, base64.StdEncoding.EncodeToString([]byte(text)))
+	// Python's quote keeps slashes.
+	forms = append(forms, strings.ReplaceAll(url.QueryEscape(text), "%2F", "/"), base64.StdEncoding.EncodeToString([]byte(text)))
 	// Inside a longer text, such as user:password, base64 has two more alignments.
 	if len(text) >= limits.SecretPiece {
 		forms = append(forms, base64.StdEncoding.EncodeToString([]byte(text[1:])), base64.StdEncoding.EncodeToString([]byte(text[2:])))

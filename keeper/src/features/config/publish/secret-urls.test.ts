@@ -62,3 +62,18 @@ test('a URL parser reads back each value that is accepted, and each encoded valu
     }
   }
 })
+
+test.each([
+  ['{"password": "S"}', 'a"b', 'JSON'],
+  ['[{"password": "S"}]', 'a\\e', 'JSON'],
+  ['{"password": "S"}', 'a\\"b/', undefined],
+  ['{"keys": S}', '["a"]', undefined],
+  ['host=db password=S dbname=x', 'a b', 'connection string'],
+  ['host=db password=S dbname=x', 'a;/+=', undefined],
+  ["host=db password='S'", 'a b', undefined],
+  ['data source=db;Password=S', 'a;b', 'connection string'],
+  ['data source=db;Password=S', 'a b', undefined],
+  ['password=S', 'a b;', undefined],
+])('in %j, the secret %j spoils %s', (template, secret, around) => {
+  expect(/spoil the (.*) in a/.exec(fault(template, secret) ?? '')?.[1]).toBe(around)
+})

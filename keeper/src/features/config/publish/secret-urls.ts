@@ -1,4 +1,4 @@
-/** Finds the secrets that would change how a URL around them is split or decoded. */
+/** Finds the secrets that would change how a URL, a connection string or a JSON text around them is split or decoded. */
 
 import { decodeText } from '../../../base/codec.js'
 import { KeeperError } from '../../../base/errors.js'
@@ -22,24 +22,25 @@ const spoilers = {
   pairs: allBut('&+;=:@/?'),
 }
 
-/** A secret without `|url` inside a URL, and the values that would spoil the URL. */
-interface UrlPlace {
+/** A secret without `|url` inside a longer text, and the values that would spoil that text. */
+interface Place {
   readonly secret: string
   readonly spoiler: RegExp
-  /** True behind `;password=`, where drivers decode nothing. */
-  readonly isProperty: boolean
+  /** A `property`, as behind `;password=`, is decoded by no driver. */
+  readonly kind: 'url' | 'property' | 'connection string' | 'JSON'
 }
 
 const urlParts = /^(?:([^/?#]*)@)?([^/?#]*)([^?#]*)(.*)/s
 
 /** The places of the secrets in the URLs of a text. A secret may be a whole URL, or its host and all behind that. */
-function* placesIn(text: string): Iterable<UrlPlace> {
+function* placesIn(text: string): Iterable<Place> {
   const names: string[] = []
   // Numbers stand for the placeholders, because a placeholder may have `/`, `:` and `#` itself.
   const numbered = text.replace(/\$\{[^{}]*\}/g, (all) => {
     const [, name, filter] = [...all.matchAll(secretPlaceholder)][0] ?? []
     return name === undefined || filter ? 'x' : `\${${names.push(name) - 1}}`
   })
+  yield* plainPlacesIn(numbered, names)
   for (const rest of numbered.split('://').slice(1)) {
     const [, login = '', host = '', path = '', query = ''] = urlParts.exec(rest.split(/[\s"'`<>]/, 1)[0] ?? '') ?? []
     const pairs = query.split('&').map((pair) => [pair, pair.includes('=') ? 'queryValue' : 'pairs'] as const)
@@ -50,10 +51,28 @@ function* placesIn(text: string): Iterable<UrlPlace> {
     for (const [part, kind] of [...parts, ...pairs])
       for (const [, separator, number] of part.matchAll(/(?:([;,])\w+=)?\$\{(\d+)\}/g)) {
         const spoiler = separator ? new RegExp(separator) : kind && spoilers[kind]
-        if (spoiler) yield { secret: names[Number(number)] ?? '', spoiler, isProperty: separator !== undefined }
+        if (spoiler) yield { secret: names[Number(number)] ?? '', spoiler, kind: separator ? 'property' : 'url' }
       }
   }
 }
+
+/** Escapes that a user has written by hand pass. */
+const spoilsJson = /^(?:[^"\\\p{Cc}]|\\["\\/bfnrtu])*(?:["\p{Cc}]|\\(?!["\\/bfnrtu]))/u
+
+/** The places in a JSON text, and in one line of pairs such as `host=db password=…` or `Server=db;Password=…`. */
+function* plainPlacesIn(numbered: string, names: readonly string[]): Iterable<Place> {
+  if (/^\s*(?:\[\s*)?(?:\{\s*)?(?<=[[{]\s*)"/.test(numbered))
+    for (const [literal] of numbered.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"/g))
+      for (const [, number] of literal.matchAll(/\$\{(\d+)\}/g))
+        yield { secret: names[Number(number)] ?? '', spoiler: spoilsJson, kind: 'JSON' }
+  const separator = /^\w[\w ]*=[^\s;]*([ ;]) ?\w[\w ]*=[^\n]*$/.exec(numbered)?.[1]
+  if (separator === undefined || numbered.includes('://')) return
+  const spoiler = separator === ' ' ? /^[^'"].*\s|^\s/s : /^[^'"{].*;|^;/s
+  for (const [, number] of numbered.matchAll(/\w=\$\{(\d+)\}/g))
+    yield { secret: names[Number(number)] ?? '', spoiler, kind: 'connection string' }
+}
+
+const quoteAdvice = 'quote it as the driver asks, or give it a key of its own'
 
 type Blobs = PublishView['blob']
 
@@ -71,14 +90,18 @@ export function spoiledUrl(
   textOf: (secret: string) => string | undefined,
 ): string | undefined {
   let message: string | undefined
-  for (const json of valuesOf(record, blob).filter((one) => one.includes('://')))
+  for (const json of valuesOf(record, blob))
     eachTemplate(JSON.parse(json), (text, pointer) => {
-      for (const { secret, spoiler, isProperty } of placesIn(text)) {
+      for (const { secret, spoiler, kind } of placesIn(text)) {
         if (!spoiler.test(textOf(secret) ?? '')) continue
-        const advice = isProperty
-          ? 'quote it as the driver asks, or give it a key of its own'
-          : `write \${secret:${secret}|url} there, which percent-encodes it`
-        message ??= `the value of the secret ${secret} would spoil the URL in ${record.name}${pointer && `#${pointer}`}: ${advice}`
+        const advice = {
+          url: `write \${secret:${secret}|url} there, which percent-encodes it`,
+          property: quoteAdvice,
+          'connection string': quoteAdvice,
+          JSON: 'write that JSON as keys of the config, or store the secret with its escapes',
+        }[kind]
+        const around = kind === 'url' || kind === 'property' ? 'URL' : kind
+        message ??= `the value of the secret ${secret} would spoil the ${around} in ${record.name}${pointer && `#${pointer}`}: ${advice}`
       }
     })
   return message
