@@ -1,6 +1,7 @@
 package keeper_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
@@ -63,6 +64,24 @@ func TestADurationHasTheUnitOfItsSchemaOrIsRejected(t *testing.T) {
 		if err := apply(files[0], files[1]); err == nil || !strings.Contains(err.Error(), reason) || room.Load().Idle != 30*time.Millisecond {
 			t.Errorf("expected %q, got %v: %v", reason, room.Load().Idle, err)
 		}
+	}
+}
+
+// Duration reads a number as nanoseconds, as such types usually do.
+type Duration struct{ time.Duration }
+
+func (d *Duration) UnmarshalJSON(data []byte) error { return json.Unmarshal(data, &d.Duration) }
+
+func TestADurationTypeOfTheProgramHasTheUnitOfItsSchema(t *testing.T) {
+	t.Parallel()
+	keepers := keepertest.Start(t, "")
+	if err := keepers.Apply(map[string]string{"push/room.yaml": "idle: 30s\ntagged: 5", "push/room.schema.json": timedSchema(`{"unit": "ms"}`, "{}")}); err != nil {
+		t.Fatal(err)
+	}
+	type own struct{ Idle, Tagged Duration }
+	got := must(keeper.Config[own]("push/room").Watch(t.Context(), keepers.Join("push/room"))).Load()
+	if got.Idle.Duration != 30*time.Second || got.Tagged.Duration != 5 {
+		t.Errorf("the value is %v", got)
 	}
 }
 

@@ -53,13 +53,38 @@ func (d *decoder) duration(data raw, v reflect.Value, at place) error {
 	return nil
 }
 
+// wrappedDuration returns the nanoseconds of a program's own duration type, whose methods cannot know a schema's unit.
+// That is an int64 with the name Duration, or a struct that only embeds a time.Duration. Otherwise the result is not valid.
+func wrappedDuration(v reflect.Value) reflect.Value {
+	switch t := v.Type(); {
+	case t.Kind() == reflect.Int64 && t.Name() == durationType.Name():
+		return v
+	case t.Kind() == reflect.Struct && t.NumField() == 1 && t.Field(0).Anonymous && t.Field(0).Type == durationType:
+		return v.Field(0)
+	}
+	return reflect.Value{}
+}
+
+func (d *decoder) readUnits() error {
+	if d.schema == "" || d.units.Root != nil {
+		return nil
+	}
+	err := json.Unmarshal([]byte(d.schema), &d.units)
+	if err != nil {
+		d.units = schemaUnits{}
+	}
+	return err
+}
+
+// hasUnit says whether the schema may give the current number a unit.
+func (d *decoder) hasUnit() bool {
+	return d.readUnits() != nil || len(d.units.at(d.path)) > 0
+}
+
 // unitOf returns the unit of the current number: the schema's, or else the one that the program has named.
 func (d *decoder) unitOf(named time.Duration) (time.Duration, error) {
-	if d.schema != "" && d.units.Root == nil {
-		if err := json.Unmarshal([]byte(d.schema), &d.units); err != nil {
-			d.units = schemaUnits{}
-			return 0, d.misfit("the unit of the number is unknown, because Go cannot read a pattern of the schema: %v", err)
-		}
+	if err := d.readUnits(); err != nil {
+		return 0, d.misfit("the unit of the number is unknown, because Go cannot read a pattern of the schema: %v", err)
 	}
 	switch units := d.units.at(d.path); {
 	case len(units) == 0 && named == 0 && d.trial == 0:

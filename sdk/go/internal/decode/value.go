@@ -20,6 +20,9 @@ func (d *decoder) value(data raw, v reflect.Value, at place) error {
 	if v.Type() == durationType {
 		return d.duration(data, v, at)
 	}
+	if inner := wrappedDuration(v); inner.IsValid() && data.isNumber() && d.hasUnit() {
+		return d.duration(data, inner, at)
+	}
 	if own := methodsAt(v.Type(), at); own != nil && v.CanInterface() {
 		if !d.inPlace {
 			d.detach(data, v)
