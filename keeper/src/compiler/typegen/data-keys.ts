@@ -1,6 +1,7 @@
 /**
  * Tells a table whose keys are data (regions, hosts, ids) from one whose keys are the names of settings. One sample proves
- * neither. A map that should be a struct still gets every key, while a struct drops new ones, so doubt speaks for a map.
+ * neither. Without a schema a struct drops new keys, so doubt speaks for a map. In a schema a map takes misspelled keys, so
+ * doubt speaks for a struct.
  */
 
 import { isArray, isObject, type Json, type JsonObject } from '../text/json.js'
@@ -8,12 +9,16 @@ import { isArray, isObject, type Json, type JsonObject } from '../text/json.js'
 /** Where a table stands: it is the config itself, has a key, or is an item of a list or a value of a map. */
 export type Position = 'top' | 'member' | 'item'
 
+/** What a draft is for: a schema file, or the types of a config without one. */
+export type Purpose = 'schema' | 'types'
+
 /** Decides by the keys, the values and the name of a table. `members` has the values of each key in all `tables`. */
 export function hasDataKeys(
   name: string,
   position: Position,
   tables: readonly JsonObject[],
   members: ReadonlyMap<string, readonly Json[]>,
+  purpose: Purpose,
 ): boolean {
   const keys = [...members.keys()]
   const values = [...members.values()].flat().filter((value) => value !== null)
@@ -25,7 +30,7 @@ export function hasDataKeys(
   const isUniform = new Set(values.map(apparentType)).size <= 1 && areAlike(values.filter(isObject))
   const areNames = isUniform && keys.length > 1 && settings === 0
   if (position === 'top') return areNames && (namesMany(name) || values.every((value) => typeof value === 'object'))
-  if (!namesMany(name)) return areNames
+  if (!namesMany(name)) return areNames && purpose === 'types'
   return isUniform ? settings < keys.length || tableNames.has(lastWord(name)) : settings === 0
 }
 

@@ -16,7 +16,11 @@ export interface DraftFile extends SourceFile {
 
 export function draftFile(config: TypedConfig): DraftFile {
   const { name } = config
-  const schema = { $schema: 'http://json-schema.org/draft-07/schema#', title: name, ...draftOf(config).schema }
+  const schema = {
+    $schema: 'http://json-schema.org/draft-07/schema#',
+    title: name,
+    ...draftOf(config, 'schema').schema,
+  }
   return { name, path: `${name}.schema.json`, bytes: encodeText(`${JSON.stringify(schema, null, 2)}\n`) }
 }
 

@@ -38,7 +38,9 @@ export function goOf(
   const configs = readConfigs(output, tree).map((config) => {
     const { name, values } = config
     const typeName = nameFor(pascal(name))
-    const { schema, kept } = config.schema ? { schema: config.schema, kept: [] } : draftOf(config, earlierType(name))
+    const { schema, kept } = config.schema
+      ? { schema: config.schema, kept: [] }
+      : draftOf(config, 'types', earlierType(name))
     const declared = goDeclarations(withInferredRequired(schema, values), typeName, nameFor)
     return { name, typeName, kept, declared: withRootAsStruct(declared) }
   })

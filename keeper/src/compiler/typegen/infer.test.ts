@@ -134,11 +134,9 @@ test('a float is one by how it is written: in each format, behind an alias or a 
 test.each([
   ['regions: {north: [a]}', 'map[string][]string'],
   ['hosts: {db: a, cache: b}', 'map[string]string'],
-  ['quota: {alice: 1, bob: 2}', 'map[string]int64'],
   ['owner: {1001: a}', 'map[string]string'],
   ['route: {api.example.org: 1.0}', 'map[string]float64'],
   ['shard: {db1: 5s, db2: 6s}', 'map[string]time.Duration'],
-  ['site: {alpha: {ip: a}, beta: {ip: b, dc: c}}', 'map[string]PushRoomSiteValue'],
   ['plugins: {foo: {a: 1}, bar: {b: x}}', 'map[string]map[string]any'],
   ['labels: {}', 'map[string]any'],
   ['limits: {min: 1, max: 2}', 'PushRoomLimits'],
@@ -229,4 +227,14 @@ test('a TypeScript file of a release keeps number for format int64, until a valu
   const earlier = textFor('7').replace('number | bigint', 'number')
   expect(textFor('7', earlier)).toBe(earlier)
   expect(textFor('1823456789012345678', earlier)).toContain('id?: number | bigint')
+})
+
+test.each([
+  ['quota: {alice: 1, bob: 2}', 'map[string]int64'],
+  ['site: {alice: {ip: a}, beta: {ip: b, dc: c}}', 'map[string]PushRoomSiteValue'],
+])('%s is a %s without a schema, and its draft refuses a misspelled key', (text, type) => {
+  const files = { 'push/room.yaml': text }
+  expect(fieldsOf(goFor(files).text)[text.split(':')[0]]).toBe(type)
+  const misspelled = { ...schemasFor(files), 'push/room.yaml': text.replace('alice', 'alcie') }
+  expect(diagnosticsOf(misspelled).join()).toContain('alcie')
 })

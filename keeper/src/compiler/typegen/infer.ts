@@ -3,7 +3,7 @@
 import { INT64 } from '../schema/int64.js'
 import { child, hasBigInt, isArray, isObject, type Json, type JsonObject, shown } from '../text/json.js'
 import { GO_DURATION, isGoDuration, toUnit } from '../text/units.js'
-import { areAlike, hasDataKeys, type Position, wordsOf } from './data-keys.js'
+import { areAlike, hasDataKeys, type Position, type Purpose, wordsOf } from './data-keys.js'
 import type { TypedConfig } from './typed-configs.js'
 import { type WrittenValues, writtenFloat } from './written.js'
 
@@ -21,8 +21,12 @@ export interface Draft {
 }
 
 /** Drafts the schema of a config. Where the values still fit `earlier`, that type stays. */
-export function draftOf({ name, values, isText, written }: TypedConfig, earlier?: EarlierType): Draft {
-  const drafter = new Drafter(written, isText)
+export function draftOf(
+  { name, values, isText, written }: TypedConfig,
+  purpose: Purpose,
+  earlier?: EarlierType,
+): Draft {
+  const drafter = new Drafter(written, isText, purpose)
   const top = {
     values,
     written: written.of(name),
@@ -52,8 +56,10 @@ class Drafter {
   readonly kept: string[] = []
   readonly #written: WrittenValues
   readonly #isText: boolean
+  readonly #purpose: Purpose
 
-  constructor(written: WrittenValues, isText: boolean) {
+  constructor(written: WrittenValues, isText: boolean, purpose: Purpose) {
+    this.#purpose = purpose
     this.#written = written
     this.#isText = isText
   }
@@ -128,7 +134,7 @@ class Drafter {
 
   #isMap({ values, name, position, earlier, pointer }: Sample, members: ReadonlyMap<string, Json[]>): boolean {
     if (earlier?.kind === 'map') return true
-    const isData = hasDataKeys(name, position, values.filter(isObject), members)
+    const isData = hasDataKeys(name, position, values.filter(isObject), members, this.#purpose)
     return isData && !this.#keeps(earlier?.kind === 'struct', pointer)
   }
 
