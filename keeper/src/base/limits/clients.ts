@@ -221,6 +221,7 @@ export const clientLimits = {
   /** Files of an earlier publish, and pieces of each, that a client looks for in its git history. */
   lostEditsMax: 8,
   lostPiecesMax: 32,
+  editRoundsMax: 20, // refused texts in one `keeper edit`, so that a script as the editor ends
   comparedFileBytesMax: 32 * 1024 * 1024, // earlier files that one apply compares by lines; further files count as one line each
   adoptedNamesMax: 1_000, // ended holds of one apply that are protected from an older checkout
   linesToCommitMax: 40, // lines of one held file that a plan or an apply prints

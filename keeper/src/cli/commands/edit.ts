@@ -1,6 +1,7 @@
 import type { Diagnostic__Output, EditHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import { exact } from '../../client/exact.js'
 import { authorOf } from '../../client/git/author.js'
 import { fetchFiles, type LiveText } from '../../client/live-files.js'
@@ -102,7 +103,7 @@ async function editUntilAccepted(
   const note = intro(header, file, atSite)
   let text = original
   let problems: string[] = []
-  for (;;) {
+  for (let round = 1; ; round++) {
     const before = text
     text = await draft.edit([...note, ...problems], before).catch(async (error) => {
       // Discard the draft only if it holds no edit. After E_INVALID_ARGUMENT it holds text that is not UTF-8.
@@ -111,7 +112,7 @@ async function editUntilAccepted(
     })
     if (text === original || text.trim() === '') return nothingDone(context, draft, text)
     // Saving a refused text unchanged means that the user gives up.
-    if (problems.length > 0 && text === before) return givenUp(context, draft, text)
+    if (problems.length > 0 && (text === before || round > limits.editRoundsMax)) return givenUp(context, draft, text)
     const sent = fileToSend(live, text, atSite)
     // The base must not get the site's own values. The keeper then only names the errors of the text.
     const dryRun = sent.path === live.path && atSite?.hasOwnValues === true
