@@ -7,7 +7,7 @@ import type { ConfigUnit } from './unit.js'
 
 /**
  * Turns doubts into errors. Those in stored files stay warnings, so that an edit or a rollback works. A `reading` is
- * dropped where the program gets the file's own spelling, and no reference takes the value.
+ * dropped where the program gets the file's own spelling, and no reference or other format takes the value.
  */
 export function withDoubtsSettled(
   diagnostics: readonly Diagnostic[],
@@ -25,17 +25,21 @@ export function withDoubtsSettled(
   )
   /** Each file that is rendered as it is written → its config. */
   const asWritten = new Map<string, string>()
+  /** The configs that a role renders in another format. */
+  const converted = new Set<string>()
   for (const { name, pointer, file } of [...targets, ...rendered]) {
     const group = units.get(name)?.group
     const [base] = group?.bases ?? []
-    if (!group || !base || pointer !== '' || !isOwnFormat(file, { ...base, extension: extensionOf(base.file.path) }))
-      continue
+    if (!group || !base) continue
+    const isOwn = isOwnFormat(file, { ...base, extension: extensionOf(base.file.path) })
+    if (!isOwn) converted.add(name)
+    if (!isOwn || pointer !== '') continue
     for (const one of [base, ...group.overlays, ...group.overlayLists])
       if (one.format === base.format) asWritten.set(one.file.path, name)
   }
   const isSettled = ({ doubt, file, pointer }: Diagnostic): boolean => {
     const name = asWritten.get(file)
-    if (doubt !== 'reading' || name === undefined) return false
+    if (doubt !== 'reading' || name === undefined || converted.has(name)) return false
     // The pointer in a later document or in a list of overlays has a prefix.
     return !refs.get(name)?.some(({ ref }) => pointer === undefined || `${pointer}/`.includes(`${ref.pointer}/`))
   }

@@ -67,3 +67,10 @@ test.each([
   expect(diagnosticsOf(files(extension, text, schema))).toEqual([])
   expect(valueOfFiles(files(extension, text, schema))).toEqual(value)
 })
+
+test('an ambiguous value stays an error if a role also renders its file in another format', () => {
+  const other = { '_keeper/roles/push/b.yaml': 'deploy: { command: [run], render: { push/a: a.json } }' }
+  expect(diagnosticsOf({ ...files('yaml', 'a: 0640'), ...rendering('yaml'), ...other })).toEqual([
+    expect.stringMatching(/^error .*octal/),
+  ])
+})

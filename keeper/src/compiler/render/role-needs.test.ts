@@ -18,17 +18,17 @@ const edge = { 'push/edge#/conf': 'edge.conf' }
 
 test.each([
   [{ 'push/egde': 'a.json' }, 'conf: a', 'this directory has no config push/egde'],
-  [{ 'push/edge#/cnof': 'a' }, 'conf: a', 'push/edge has nothing at /cnof'],
+  [{ 'push/edge#/cnof': 'a' }, 'conf: a', 'push/edge has nothing at /cnof', 'error'],
   [{ 'push/other': 'a.json' }, 'conf: a', 'push/other is for cluster=push role=other'],
   [{ '_shared/x': 'a.json' }, 'conf: a', '_shared/x is for nobody'],
-  [edge, 'conf: ${ref:process#/ports/htpp}', 'deploy.ports has no port named htpp'],
-  [edge, 'conf: ${ref:process#/data}', 'add `data: true`'],
-  [{ 'push/edge': 'a.toml' }, 'a: [null]', 'TOML cannot hold the null at /a/0'],
+  [edge, 'conf: ${ref:process#/ports/htpp}', 'deploy.ports has no port named htpp', 'error'],
+  [edge, 'conf: ${ref:process#/data}', 'add `data: true`', 'error'],
+  [{ 'push/edge': 'a.toml' }, 'a: [null]', 'TOML cannot hold the null at /a/0', 'error'],
   [{ 'push/edge': 'a.ini' }, 'a: 1', 'a.ini gets JSON'],
-])('render %j of %j gets a warning at the role file', async (render, text, message) => {
+])('render %j of %j is reported at the role file', async (render, text, message, severity = 'warning') => {
   const found = await warnings(render, { 'push/edge.yaml': text, 'push/other.yaml': 'a: 1', '_shared/x.yaml': 'a: 1' })
   expect(found).toEqual([expect.stringContaining(message)])
-  expect(found[0]).toMatch(/^warning _keeper\/roles\/push\/edge.json:1:\d+ /)
+  expect(found[0]).toMatch(new RegExp(`^${severity} _keeper/roles/push/edge.json:1:\\d+ `))
 })
 
 test('a role that has what it renders gets no warning, whatever other parts and other hosts need', async () => {
@@ -44,7 +44,7 @@ test('a role that has what it renders gets no warning, whatever other parts and 
 test('a value of an overlay that INI cannot hold is named, with text', async () => {
   const files = { 'push/edge.ini': 'a = 1', 'push/edge@zone=bj.yaml': 'a: [[1]]' }
   expect(await warnings({ 'push/edge': 'a.ini' }, files)).toEqual([
-    expect.stringMatching(/INI cannot hold .* \/a: .*format text.*zone=bj/),
+    expect.stringMatching(/^warning .*INI cannot hold .* \/a: .*format text.*zone=bj/),
   ])
 })
 
@@ -64,11 +64,4 @@ test.each([
 ])('.%s that keeps its values gets no warning', async (extension, text) => {
   const files = { [`push/edge.${extension}`]: text, 'push/edge.schema.json': schema({ type: 'integer' }) }
   expect(await warnings({ 'push/edge': `out.${extension}` }, { ...files, '_shared/x.yaml': 'a: 1' })).toEqual([])
-})
-
-test('a value that the file cannot hold is named with its overlay', async () => {
-  const files = { 'push/edge.ini': 'a = 1', 'push/edge@zone=bj.yaml': 'a: [{b: 1}]' }
-  expect(await warnings({ 'push/edge': 'out.ini' }, files)).toEqual([
-    expect.stringMatching(/INI cannot hold the lists or objects in the list \/a: .*zone=bj/),
-  ])
 })

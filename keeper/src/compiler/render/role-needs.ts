@@ -1,5 +1,5 @@
 /**
- * Renders each file of `deploy.render` as an agent would, for `check`, `plan` and `apply`. Its findings are warnings, because a
+ * Renders each file of `deploy.render` as an agent would, for `check`, `plan` and `apply`. Most findings are warnings, because a
  * config may come from another directory.
  */
 
@@ -51,7 +51,7 @@ export async function roleNeedWarnings({ configs, blobs }: CompileOutput): Promi
   const directory = new Directory(configs, blobs, async () => {})
   const needs = directory.needs()
   const findings = sharedFileFindings(needs)
-  for (const need of needs) findings.push(...(await directory.findingsOf(need)))
+  for (const need of needs) findings.push(...(await directory.findingsOf(need, 'error')))
   return directory.located(findings)
 }
 
@@ -171,7 +171,8 @@ class Directory {
     })
   }
 
-  async findingsOf(need: Need): Promise<Finding[]> {
+  /** `ifCertain` is the severity for a file that cannot be written, whatever further labels a process has. */
+  async findingsOf(need: Need, ifCertain: Finding['severity'] = 'warning'): Promise<Finding[]> {
     const { role, labels, what, target } = need
     const inRoleFile = (rule: string, message: string): Finding => {
       const pointer = child('/deploy/render', what)
@@ -187,7 +188,11 @@ class Directory {
       return [inRoleFile('render/audience', message)]
     }
     const failures = await this.#failuresOf(need, config)
-    if (failures.length > 0) return failures.map((message) => inRoleFile('render/value', message))
+    if (failures.length > 0)
+      return failures.map(({ message, isCertain }) => ({
+        ...inRoleFile('render/value', message),
+        severity: isCertain ? ifCertain : 'warning',
+      }))
     const json = this.#unaskedJson(target, config)
     return json ? [inRoleFile('render/format', json)] : []
   }
@@ -199,15 +204,20 @@ class Directory {
   }
 
   /** Why an agent would not write the file. Each reason comes once, with the overlays of the first variant that has it. */
-  async #failuresOf({ deploy, labels, target }: Need, config: CompiledConfig): Promise<string[]> {
+  async #failuresOf(
+    { deploy, labels, target }: Need,
+    config: CompiledConfig,
+  ): Promise<{ message: string; isCertain: boolean }[]> {
     const failures = new Map<string, string>()
+    const variants = variantsFor(config, labels)
+    let failed = 0
     const samples = {
       instance: 'instance',
       address: 'address',
       data: deploy.data ? '/data' : undefined,
       port: (name: string) => (Object.hasOwn(deploy.ports ?? {}, name) ? 1 : undefined),
     }
-    for (const variant of variantsFor(config, labels)) {
+    for (const variant of variants) {
       await this.#pause()
       const job = spellingJobOf({ ...config, keepsSource: true }, variant, (hash) => this.#blobs.get(hash))
       const syntax = job && isOwnFormat(target.file, job.syntax) ? syntaxOfJob(job) : undefined
@@ -216,10 +226,11 @@ class Directory {
         await rendered(target, fed, samples, noInstances)
       } catch (error) {
         if (!(error instanceof KeeperError)) throw error
+        failed++
         if (!failures.has(error.message)) failures.set(error.message, withOverlays(config, variant))
       }
     }
-    return Array.from(failures, (parts) => parts.join(''))
+    return Array.from(failures, (parts) => ({ message: parts.join(''), isCertain: failed === variants.length }))
   }
 
   /** Says that a file gets JSON only because its extension chooses no format, where another format was probably meant. */
