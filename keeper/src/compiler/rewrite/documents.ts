@@ -27,29 +27,36 @@ export function onlyDocuments(format: Format, text: string, all: readonly Node[]
   return parts.length === 0 && format === 'yaml' ? `{}${lineEnd}` : parts.join('')
 }
 
-/** A copy with `inner` at `path`. Undefined removes the value, and each map that this leaves empty. */
+/**
+ * A copy with `inner` at `path`. Undefined removes the value, and each map that this leaves empty. `copies` has the maps
+ * that earlier calls have made, which are changed in place.
+ */
 function withNode(
+  copies: Set<Node>,
   node: Node | undefined,
   [name, ...rest]: readonly string[],
   inner: Node | undefined,
 ): Node | undefined {
   if (name === undefined) return inner
   const map = node?.kind === 'map' ? node : containerNode('map', [])
-  const members = new Map(map.members)
-  const member = withNode(members.get(name), rest, inner)
+  const copy = copies.has(map) ? map : { ...map, members: new Map(map.members) }
+  copies.add(copy)
+  const members = copy.members as Map<string, Node>
+  const member = withNode(copies, members.get(name), rest, inner)
   if (member && (inner || member.members.size > 0)) members.set(name, member)
   else members.delete(name)
-  return { ...map, members }
+  return copy
 }
 
 const leavesOf = (node: Node): { readonly property: Property; readonly leaf: Node | undefined }[] =>
   propertiesOf(plainOf(node), '').map((property) => ({ property, leaf: nodeAt(node, property.path) }))
 
-const without = (document: Node, isGone: (property: Property, leaf: Node | undefined) => boolean): Node =>
-  leavesOf(document).reduce(
-    (node, { property, leaf }) => (isGone(property, leaf) ? (withNode(node, property.path, undefined) ?? node) : node),
-    document,
-  )
+function without(document: Node, isGone: (property: Property, leaf: Node | undefined) => boolean): Node {
+  const copies = new Set<Node>()
+  return leavesOf(document)
+    .filter(({ property, leaf }) => isGone(property, leaf))
+    .reduce((node, { property }) => withNode(copies, node, property.path, undefined) ?? node, document)
+}
 
 /** A document that Keeper has chosen must count whatever profile the program is started with. */
 export const withoutCondition = (document: Node): Node => without(document, isCondition)
@@ -79,10 +86,11 @@ export function mergeNodes(documents: readonly Node[], options: MergeOptions): M
     const winners = new Set(leavesOf(node).map(({ leaf }) => leaf))
     const leaves = leavesOf(wanted)
     const edited = [...documents]
+    const copies = new Set<Node>()
     for (const { property, leaf } of leaves) {
       if (winners.has(leaf)) continue
       const { index, pointer } = inDocument(anchorOf(property.anchor))
-      edited[index] = withNode(edited[index], steps(pointer), leaf) as Node
+      edited[index] = withNode(copies, edited[index], steps(pointer), leaf) as Node
     }
     const staying = new Set(leaves.map(({ leaf }) => leaf))
     const fieldsOf = (some: Node): Set<string> => new Set(propertiesOf(plainOf(some), '').map(({ field }) => field))

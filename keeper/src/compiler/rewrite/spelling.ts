@@ -116,7 +116,7 @@ export const syntaxOfJob = (job: SpellingJob): string => syntaxText(spelled(job)
 /** Lays out INI and conf as for a record without `keepsSource`, whose files must stay as they are. */
 const withoutComments = (text: string): string =>
   `${text.replace(/\r\n?/g, '\n')}\n`
-    .replace(/[ \t]+$/gm, '')
+    .replace(/(?<![ \t])[ \t]+$/gm, '')
     // Git and systemd join a line that ends in `\` with the next.
     .replace(/(?<=\\\n)[ \t]*([;#]).*(\n)|^[ \t]*[;#].*\n/gm, '$1$2')
     .replace(/(?<!\\)\n+(?=\S|$)/g, '\n')

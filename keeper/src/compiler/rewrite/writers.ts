@@ -54,7 +54,7 @@ export class TextWriter implements Writer {
       return true
     }
     const { key = '', text, indent = '', tail, place } = old
-    const head = text === '' ? key.replace(/(?<![\s\\])\s*[=:]?\s*$/, '') + this.#gap : key
+    const head = text === '' ? key.replace(/(?<![\s\\])\s*(?:[=:]\s*)?$/, '') + this.#gap : key
     // In .env, `A= # note` has its value where the comment begins.
     const space = tail === undefined && this.#splices.text[place.end] === '#' ? ' ' : ''
     const statement = this.#statement(path, head, { ...wanted, model: wanted.model ?? old }, indent)

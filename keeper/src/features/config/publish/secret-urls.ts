@@ -61,7 +61,7 @@ const spoilsJson = /^(?:[^"\\\p{Cc}]|\\["\\/bfnrtu])*(?:["\p{Cc}]|\\(?!["\\/bfnr
 
 /** The places in a JSON text, and in one line of pairs such as `host=db password=…` or `Server=db;Password=…`. */
 function* plainPlacesIn(numbered: string, names: readonly string[]): Iterable<Place> {
-  if (/^\s*(?:\[\s*)?(?:\{\s*)?(?<=[[{]\s*)"/.test(numbered))
+  if (/^\s*[[{][\s[{]*"/.test(numbered))
     for (const [literal] of numbered.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"/g))
       for (const [, number] of literal.matchAll(/\$\{(\d+)\}/g))
         yield { secret: names[Number(number)] ?? '', spoiler: spoilsJson, kind: 'JSON' }
