@@ -16,13 +16,27 @@ const idleHint = '; #--- begins a document only without an indent, and without a
 /** Parses Java's .properties. Each dot in a key nests one level. Values are strings until a schema converts them. */
 export const parseProperties = (text: string, onPlace?: OnPlace): Parsed => read(text, nestedPath, onPlace)
 
+/** Are the first `length` characters of `text` a key of the document? */
+type KeyTest = (text: string, length: number) => boolean
+
+/** The length rules out most texts, which spares hashing them. */
+function keyTestOf(pairs: readonly Pair[]): KeyTest {
+  const byLength = Map.groupBy(pairs, ({ key }) => key.length)
+  const sets = new Map<number, ReadonlySet<string>>()
+  return (text, length) => {
+    if (!sets.has(length)) sets.set(length, new Set(byLength.get(length)?.map(({ key }) => key)))
+    const keys = sets.get(length)
+    return keys !== undefined && keys.size > 0 && keys.has(text.slice(0, length))
+  }
+}
+
 /** Beside the key `out`, `out.layout` keeps its dot, because `out` cannot be a group too. So does `.level`. */
-function nestedPath(key: string, keys: ReadonlySet<string>): string[] {
+function nestedPath(key: string, beginsWithKey: KeyTest): string[] {
   const path = key.split('.')
   if (path.includes('')) return [key]
   if (path.length > limits.nestingDepthMax) return path
   for (let dot = key.indexOf('.'), depth = 0; dot >= 0; dot = key.indexOf('.', dot + 1), depth++)
-    if (keys.has(key.slice(0, dot))) return [...path.slice(0, depth), path.slice(depth).join('.')]
+    if (beginsWithKey(key, dot)) return [...path.slice(0, depth), path.slice(depth).join('.')]
   return path
 }
 
@@ -49,13 +63,13 @@ function read(source: string, pathOf: typeof nestedPath, onPlace: OnPlace | unde
   const tree = new TextTree(onPlace)
   for (const [index, pairs] of documents.entries()) {
     if (index > 0) tree.beginDocument(documentPointer(index), pairs[0]?.range[0] ?? 0)
-    const keys = new Set(pairs.map(({ key }) => key))
+    const beginsWithKey = keyTestOf(pairs)
     for (const pair of pairs) {
       checkPair(text, pair, tree)
       const [key = 0, , value = 0, end = 0] = pair.range
       const misread = /^[A-Za-z]:\\\w/.test(text.slice(value, end)) ? pathAdvice : undefined
       if (pair.key === '') tree.error('text/key', key, 'the line has no key: write key=value')
-      else tree.put(pathOf(pair.key, keys), pair.value, { key, value, end }, misread)
+      else tree.put(pathOf(pair.key, beginsWithKey), pair.value, { key, value, end }, misread)
     }
   }
   return hasIdleSeparator ? withIdleHint(tree.parsed) : tree.parsed
