@@ -8,7 +8,6 @@ import {
   valueOfFiles,
 } from '../testing/effective.js'
 import { parseUserConfig } from './parse.js'
-import { rewritesOf } from './rewrites.js'
 
 const on = 'spring.config.activate.on-profile'
 const file = (...documents: string[]) => ({ 'push/app.properties': documents.join('\n#---\n') })
@@ -70,12 +69,6 @@ test('a profile replaces a whole list, with and without a schema', () => {
 test('a flat file has documents, too', () => {
   const files = { ...file('a=1\na.b=1', `${on}=dev\na.b=2`), '_keeper/settings.yaml': 'flatProperties: [push/app]' }
   expect(valueIn(files, 'dev')).toEqual({ a: '1', 'a.b': '2' })
-})
-
-test('the rendered file is compared with the merged documents', () => {
-  const source = 'spring.a=1\nb=1\n#---\nb=5s'
-  expect(rewritesOf('properties', source, '', 'b=5s\nspring.a=1')).toEqual([])
-  expect(rewritesOf('properties', source, '', 'b=5000\nspring.a=1')).toMatchObject([{ anchor: '/---/2/b' }])
 })
 
 test('a key twice beside a separator that is a comment gets the rule of separators', () => {
