@@ -17,6 +17,7 @@ export const fileLimits = {
   spellingBytesMax: 256 * 1024, // a file that a keeper compares with its former text, or a host fills in without a thread; a comment in a larger one is watched as a change
   spellingComparisonsMax: 20, // such comparisons for one config of a change; further files count as changed
   spellingQuickBytesMax: 32 * 1024, // the files of a config that a keeper rewrites without a thread
+  spellingCacheChars: 32 * 1024 * 1024,
   spellingHeapMegabytes: 2_048, // a thread that rewrites a file
   renderCheckBytesMax: 32 * 1024, // a value whose rendered file `keeper plan` and `apply` check; `keeper check` has no limit
   renderChecksMax: 500, // such values in one change

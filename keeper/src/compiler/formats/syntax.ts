@@ -11,6 +11,8 @@ export interface Syntax {
   readonly isSource?: boolean
   /** See `rewrite/spelling.ts`. */
   readonly spelling?: string | undefined
+  /** The JSON of `rewrite/slots.ts`. Without it, a host finds the placeholders by parsing the spelling. */
+  readonly slots?: string | undefined
   /** Why the config has no spelling, and so no file in its own format. */
   readonly refusal?: string | undefined
 }
@@ -30,18 +32,26 @@ export function bareSyntaxOf(base: ConfigFile | undefined): string | undefined {
   return syntax && (isTextFormat(syntax.format) || base?.format) ? syntaxText(syntax) : undefined
 }
 
-export function syntaxText({ format, extension, isSource, spelling, refusal }: Syntax): string {
-  const more = refusal === undefined ? (isSource ? '.source' : '') : `.refused.${refusal.replaceAll('\n', ' ')}`
+export function syntaxText({ format, extension, isSource, spelling, slots, refusal }: Syntax): string {
+  const source = slots === undefined ? '.source' : `.source.${slots}`
+  const more = refusal === undefined ? (isSource ? source : '') : `.refused.${refusal.replaceAll('\n', ' ')}`
   return `${format}.${extension}${more}${spelling === undefined ? '' : `\n${spelling}`}`
 }
 
 export function parseSyntax(text: string | undefined): Syntax | undefined {
   if (!text) return undefined
   const end = text.indexOf('\n')
-  const [format, extension = '', state, ...reason] = (end < 0 ? text : text.slice(0, end)).split('.')
+  const [format, extension = '', state, ...rest] = (end < 0 ? text : text.slice(0, end)).split('.')
   const spelling = end < 0 ? undefined : text.slice(end + 1)
-  const refusal = state === 'refused' ? reason.join('.') : undefined
-  return { format: format as Format, extension, isSource: state === 'source', spelling, refusal }
+  const detail = rest.join('.') || undefined
+  const isSource = state === 'source'
+  return {
+    format: format as Format,
+    extension,
+    isSource,
+    spelling,
+    ...(isSource ? { slots: detail } : { refusal: detail }),
+  }
 }
 
 /** The formats that the extension of a rendered file chooses. */

@@ -16,9 +16,9 @@ import type { ConfigFile } from '../../model/records/config.js'
 import { roleOfFile } from '../../model/role.js'
 import { type LocatableText, locate } from '../formats/locate.js'
 import { decodeFile, formatOf, isTextFormat, storedFormatOf } from '../formats/parse.js'
-import { extensionOf, isOwnFormat, printFormatOf } from '../formats/syntax.js'
+import { extensionOf, isOwnFormat, printFormatOf, syntaxText } from '../formats/syntax.js'
 import { audienceText } from '../overlays/audience.js'
-import { spellingJobOf, syntaxOfJob } from '../rewrite/spelling.js'
+import { spelled, spellingJobOf } from '../rewrite/spelling.js'
 import type { Finding } from '../text/finding.js'
 import { at, child, type Json } from '../text/json.js'
 import type { CompiledConfig, CompiledVariant, CompileOutput, Diagnostic, RenderTarget } from '../types.js'
@@ -220,7 +220,7 @@ class Directory {
     for (const variant of variants) {
       await this.#pause()
       const job = spellingJobOf({ ...config, keepsSource: true }, variant, (hash) => this.#blobs.get(hash))
-      const syntax = job && isOwnFormat(target.file, job.syntax) ? syntaxOfJob(job) : undefined
+      const syntax = job && isOwnFormat(target.file, job.syntax) ? syntaxText(spelled(job)) : undefined
       const fed = { value: this.#valueOf(variant), bytes: this.#blobs.get(variant.hash), syntax }
       try {
         await rendered(target, fed, samples, noInstances)

@@ -89,7 +89,7 @@ export const isTemplate = (value: Json): boolean =>
   (placeholdersIn(value).length > 0 || hasListMark(encodeText(value)))
 
 /** The part of a compiled value that a key stands for. A schema may have made a list of keys such as `a[0]`. */
-function counterpart(value: Json | undefined, key: string): Json | undefined {
+export function counterpart(value: Json | undefined, key: string): Json | undefined {
   const direct = below(value, key)
   const split = direct === undefined ? splitKey(key) : undefined
   return split ? split.indices.map(String).reduce(below, below(value, split.name)) : direct

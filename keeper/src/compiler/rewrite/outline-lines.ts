@@ -101,7 +101,7 @@ export function outlineToml(text: string): Outline {
   const spans = new Map<string, TomlSpan>()
   const outline = (pointer: string, name: string, value: Json, outer: TomlSpan): Placed => {
     // A table that a dotted key makes within braces has no text of its own.
-    const place = { name, ...(spans.get(pointer) ?? outer) }
+    const place = { ...(spans.get(pointer) ?? outer), name }
     if (!isArray(value) && !isObject(value))
       return { ...scalarNode(value), text: text.slice(place.start, place.end), place }
     const written = Object.entries(value)

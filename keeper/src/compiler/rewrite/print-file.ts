@@ -11,6 +11,7 @@ import { below, isArray, isObject, type Json, steps } from '../text/json.js'
 import { sourceText } from '../text/text.js'
 import { type Node, nodeAt } from './node.js'
 import { nodeIn, printPart, rewritten } from './rewrite.js'
+import { withSlotsFilled } from './slots.js'
 import { inPlace } from './spelling.js'
 
 interface SourcePrinter {
@@ -61,12 +62,16 @@ export function printFile(
     const format = printFormatOf(file)
     return printValue(format, format === 'properties' || format === 'env' ? withFloats(value, syntax, pointer) : value)
   }
-  const { format, spelling, refusal } = syntax
+  const { format, spelling, slots, refusal } = syntax
   if (refusal !== undefined) throw new KeeperError('E_INVALID_ARGUMENT', refusal)
   if (spelling === undefined) return (sourcePrinters[format] as SourcePrinter).print(value)
   if (format === 'csv') return printCsv(value, pointer === '' ? spelling : undefined)
   if (pointer !== '') return printPart({ format, text: sourceText(encodeText(spelling)) }, pointer, value)
-  return isFilled ? inPlace(encodeText(spelling), (text) => rewritten({ base: { format, text }, value })) : spelling
+  if (!isFilled) return spelling
+  const fill = (text: string): string =>
+    (slots && withSlotsFilled({ format, text }, JSON.parse(slots), value)) ||
+    rewritten({ base: { format, text }, value })
+  return inPlace(encodeText(spelling), fill)
 }
 
 /** A format that has only texts gets `1.0` where the source has it, as Spring gives it. */

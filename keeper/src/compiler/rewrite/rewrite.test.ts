@@ -226,3 +226,13 @@ test('a large file is filled in by a thread, which also passes on a refusal', as
   expect(await through(files, { secret: 'pw' }).file()).toBe(`${comment}a = pw\n`)
   await expect(through(files, { secret: 'a ; b' }).file()).rejects.toMatchObject({ code: 'E_INVALID_ARGUMENT' })
 })
+
+test.each([
+  ['a.yaml', 'a: &s ${secret:s}\nb: *s\nc: {d: "${secret:s}"}\n', 'a: &s p,w\nb: *s\nc: {d: "p,w"}\n'],
+  ['a.yaml', 'a: !!str ${secret:s}\nb: ["${secret:s}"]\n', 'a: p,w\nb: ["p,w"]\n'],
+  ['a.json', '{"a": "${secret:s}", "a": "${secret:s}"}', '{"a": "p,w", "a": "p,w"}'],
+  ['a.toml', 'a = {b.c = "${secret:s}"}\n[[d]]\ne = ["${secret:s}"]\n', 'a = {b.c = "p,w"}\n[[d]]\ne = ["p,w"]\n'],
+  ['a.properties', 'a=${secret\\:s}\nb.c=${secret:s}\n', 'a=p,w\nb.c=p,w\n'],
+])('each placeholder of %s is filled in: %j', async (name, text, expected) => {
+  expect(await through({ [name]: text }, { secret: 'p,w' }).file()).toBe(expected)
+})

@@ -45,7 +45,7 @@ export function outlineOf({ format, text }: SourceText): Outline {
 /** The variants of a config come one after the other, and share their base. */
 let lastBase: WeakRef<SourceText & { readonly outline: Outline }> | undefined
 
-function baseOutlineOf(source: SourceText): Outline {
+export function baseOutlineOf(source: SourceText): Outline {
   const known = lastBase?.deref()
   if (known?.format === source.format && known.text === source.text) return known.outline
   const outline = outlineOf(source)

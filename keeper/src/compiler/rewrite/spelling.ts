@@ -4,10 +4,11 @@
  */
 
 import { parseExact } from '@keeper/proto/wire'
-import { decodeText } from '../../base/codec.js'
+import { decodeText, encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { ConfigFile, ConfigRecord } from '../../model/records/config.js'
+import { hasListMark, hasProcessMark } from '../../model/records/deploy.js'
 import { type Format, storedFormatOf } from '../formats/parse.js'
 import { csvSpellingOf } from '../formats/print-csv.js'
 import { dialects } from '../formats/print-sections.js'
@@ -15,8 +16,9 @@ import { type Syntax, syntaxOf, syntaxText } from '../formats/syntax.js'
 import { decodeVerbatim, sourceText } from '../text/text.js'
 import type { CompiledConfig, CompiledVariant } from '../types.js'
 import { rewritten } from './rewrite.js'
+import { slotsIn } from './slots.js'
 
-export type SpelledConfig = Pick<CompiledConfig, 'files' | 'overlays' | 'refs' | 'schemaHash'> &
+export type SpelledConfig = Pick<CompiledConfig, 'files' | 'overlays' | 'refs' | 'secrets' | 'schemaHash'> &
   Pick<ConfigRecord, 'keepsSource'>
 
 interface StoredFile {
@@ -33,6 +35,8 @@ export interface SpellingJob {
   readonly documents: readonly number[] | undefined
   /** Undefined if the base file says all. */
   readonly value: Uint8Array | undefined
+  /** True if a host may have to fill something in. */
+  readonly hasSlots: boolean
 }
 
 /** The base file of a variant, and its overlays in other files. */
@@ -65,13 +69,16 @@ export function spellingJobOf(
   )
   const { documents } = variant
   const isPlain = overlays.length === 0 && !documents && !config.refs && config.schemaHash === undefined
-  const value = isPlain ? undefined : bytesOf(variant)
+  const json = bytesOf(variant)
+  const hasSlots = config.secrets !== undefined || hasProcessMark(json) || hasListMark(json)
+  const value = isPlain && !hasSlots ? undefined : json
   const job = {
     syntax: { ...syntax, isSource: config.keepsSource === true },
     base: base as StoredFile,
     overlays,
     documents,
     value,
+    hasSlots,
   }
   return config.keepsSource || syntax.format === 'csv' || sizeOf(job) <= limits.spellingBytesMax ? job : undefined
 }
@@ -111,7 +118,14 @@ export function spelled({ syntax, base, overlays, documents, value }: SpellingJo
   }
 }
 
-export const syntaxOfJob = (job: SpellingJob): string => syntaxText(spelled(job))
+/** As `ConfigChange.syntax`. */
+export function syntaxOfJob(job: SpellingJob): string {
+  const syntax = spelled(job)
+  const { format, isSource, spelling } = syntax
+  const isWanted = job.hasSlots && isSource && spelling !== undefined && format !== 'csv'
+  const slots = isWanted ? slotsIn({ format, text: sourceText(encodeText(spelling)) }) : undefined
+  return syntaxText({ ...syntax, slots: slots && JSON.stringify(slots) })
+}
 
 /** Lays out INI and conf as for a record without `keepsSource`, whose files must stay as they are. */
 const withoutComments = (text: string): string =>

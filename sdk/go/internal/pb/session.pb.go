@@ -1878,6 +1878,7 @@ type ConfigChange struct {
 	// The format and the extension of the config's base file, as `ini.cnf`, for a client that writes the value to a file.
 	// Empty where the extension of that file says all. With feature bit 128, a line feed and the spelling may follow: the
 	// file with its placeholders, or the header of a CSV file. `.source` after the extension says that it has its comments.
+	// A dot and the places of the placeholders may follow that.
 	// `.refused.` and a reason say that the format cannot hold the value.
 	Syntax string `protobuf:"bytes,12,opt,name=syntax,proto3" json:"syntax,omitempty"`
 	// The secrets in `value` that have fewer than 6 bytes without the white space around them. A client cannot find these

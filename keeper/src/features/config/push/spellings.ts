@@ -2,6 +2,7 @@
 
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
+import { LRUCache } from 'lru-cache'
 import type { Clock } from '../../../base/clock.js'
 import { asKeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
@@ -22,8 +23,13 @@ export class Spellings {
   readonly #store: Pick<StoreReader, 'blob'>
   readonly #clock: Clock
   /** The text of each syntax. It is absent for a config without a spelling. */
-  readonly #made = new WeakMap<Source, { readonly syntax?: string } | 'pending'>()
-  readonly #queue: { readonly source: Source; readonly job: SpellingJob }[] = []
+  readonly #made = new WeakMap<Source, { readonly syntax: string | undefined } | 'pending'>()
+  /** The thread's results by the hash of their target. They outlast its subscribers, because a job has none between two runs. */
+  readonly #recent = new LRUCache<string, string>({
+    maxSize: limits.spellingCacheChars,
+    sizeCalculation: ({ length }) => length,
+  })
+  readonly #queue: { readonly source: Source; readonly job: SpellingJob; readonly hash: string }[] = []
   #worker: Worker | undefined
   /** When the work on this thread so far fits its share. */
   #paidAt = 0
@@ -37,7 +43,7 @@ export class Spellings {
   of(target: Target): Target | undefined {
     const { source } = target
     if (!source) return target
-    if (!this.#made.has(source)) this.#begin(source)
+    if (!this.#made.has(source)) this.#begin(source, target.hash)
     const made = this.#made.get(source)
     return made === 'pending' ? undefined : withSyntax(target, made?.syntax)
   }
@@ -48,10 +54,11 @@ export class Spellings {
     void this.#worker?.terminate()
   }
 
-  #begin(source: Source): void {
-    const job = spellingJobOf(source.record, source.variant, (hash) => this.#store.blob(hash))
+  #begin(source: Source, hash: string): void {
+    const syntax = source.record.keepsSource && this.#recent.get(hash)
+    const job = syntax ? undefined : spellingJobOf(source.record, source.variant, (one) => this.#store.blob(one))
     if (!job) {
-      this.#made.set(source, {})
+      this.#made.set(source, { syntax })
       return
     }
     const now = this.#clock.monotonic()
@@ -62,13 +69,13 @@ export class Spellings {
       return
     }
     this.#made.set(source, 'pending')
-    if (this.#queue.push({ source, job }) === 1) void this.#work()
+    if (this.#queue.push({ source, job, hash }) === 1) void this.#work()
   }
 
   async #work(): Promise<void> {
     for (let next = this.#queue[0]; next; next = this.#queue[0]) {
-      const { source, job } = next
-      const syntax = await this.#inThread(job).catch((error: unknown) => {
+      const { source, job, hash } = next
+      const syntax = await this.#inThread(job, hash).catch((error: unknown) => {
         this.#endThread()
         const refusal = `its keeper could not rewrite the file (${asKeeperError(error).message}): split the config, or give it the format text`
         return syntaxText(job.syntax.isSource ? { ...job.syntax, refusal } : job.syntax)
@@ -82,12 +89,13 @@ export class Spellings {
     this.onReady()
   }
 
-  async #inThread(job: SpellingJob): Promise<string> {
+  async #inThread(job: SpellingJob, hash: string): Promise<string> {
     this.#worker ??= new Worker(threadFile(import.meta.url, 'spelling-thread'), {
       resourceLimits: { maxOldGenerationSizeMb: limits.spellingHeapMegabytes },
     })
     this.#worker.postMessage(job)
     const [syntax] = await once(this.#worker, 'message')
+    if (job.syntax.isSource) this.#recent.set(hash, syntax)
     return syntax
   }
 
