@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import { seededRandom } from '../../../base/testing/seeded-random.js'
 import { urlEncoded } from '../../../model/records/secret.js'
-import { spoiledUrl } from './secret-urls.js'
+import { SecretValues } from '../push/secret-values.js'
+import { spoiledUrl, urlRefusal } from './secret-urls.js'
 
 const record = { name: 'a/b', secrets: [{ name: 'db/pw' }], variants: [{ hash: 'h' }] }
 /** `S` in the template stands for the placeholder. */
@@ -76,4 +77,10 @@ test.each([
   ['password=S', 'a b;', undefined],
 ])('in %j, the secret %j spoils %s', (template, secret, around) => {
   expect(/spoil the (.*) in a/.exec(fault(template, secret) ?? '')?.[1]).toBe(around)
+})
+
+test('a secret that this keeper cannot open refuses nothing', () => {
+  const view = { namespace: 'default', secret: () => ({ record: { sealed: {} } }) }
+  const blob = () => Buffer.from('{"url": "redis://:${secret:db/pw}@h"}')
+  expect(urlRefusal(new SecretValues({}, undefined), view, [record], blob)).toBeUndefined()
 })

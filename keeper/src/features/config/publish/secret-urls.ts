@@ -107,7 +107,7 @@ export function spoiledUrl(
   return message
 }
 
-/** Why these configs must not be published with the present secrets; undefined if they may. Throws E_SECRET_KEY. */
+/** Why these configs must not be published with the present secrets; undefined if they may. */
 export function urlRefusal(
   values: SecretValues,
   view: PublishView,
@@ -116,7 +116,12 @@ export function urlRefusal(
 ): KeeperError | undefined {
   const textOf = (name: string): string | undefined => {
     const sealed = view.secret(name)?.record.sealed
-    return sealed && values.unseal(view.namespace, name, sealed).text
+    try {
+      return sealed && values.unseal(view.namespace, name, sealed).text
+    } catch {
+      // A lost key must not stop an undo. No process gets such a secret.
+      return undefined
+    }
   }
   const hasFilter = (json: string): boolean => json.matchAll(secretPlaceholder).some(([, , filter]) => filter)
   const early = 'needs all keepers upgraded. Until then, leave it out and store the secret percent-encoded'
