@@ -1,5 +1,6 @@
 import type { ProblemView__Output } from '@keeper/proto'
 import { limits } from '../../../../keeper/src/base/limits.js'
+import type { ProblemRecord } from '../../../../keeper/src/model/records/problem.js'
 import { decodeRecord } from '../../../../keeper/src/model/records.js'
 import type { Fleet } from '../fleet.js'
 
@@ -23,6 +24,8 @@ export class ProblemChecker {
   readonly #isTrue: (problem: Named) => boolean
   /** What goes on, while no problem may open. */
   #harmless: string | undefined
+  /** The revisions that were bad when that began. */
+  #badBefore: ReadonlySet<number> = new Set()
   named = 0
 
   /** `isTrue` accepts the problems about those that the harm has taken away for good. */
@@ -32,10 +35,15 @@ export class ProblemChecker {
     fleet.onEntry.add((changes) => {
       for (const { kind, type, kv } of changes) {
         const problem = this.#harmless && kind === 'problem' && type === 'put' && decodeRecord('problem', kv.value)
-        if (problem && problem.endedMs === undefined && !isTrue(problem))
+        if (problem && problem.endedMs === undefined && !isTrue(problem) && !this.#isOfEarlierHarm(problem))
           fleet.fail('problems', `${this.#harmless} opens ${textOf([problem])}: ${problem.reason}`)
       }
     })
+  }
+
+  /** A change that the harm has made bad gets its problem only when the problems of its processes end. */
+  #isOfEarlierHarm({ kind, rollout }: ProblemRecord): boolean {
+    return kind === 'bad-change' && this.#badBefore.has(Number(rollout))
   }
 
   /** The world has settled. A problem of the harm may still open, because a condition must last for some time. */
@@ -52,6 +60,8 @@ export class ProblemChecker {
   }
 
   async expectNoneDuring(what: string, work: () => Promise<void>): Promise<void> {
+    const bad = this.#fleet.records('verdict').filter(({ record }) => record.result?.is === 'bad')
+    this.#badBefore = new Set(bad.map(({ path }) => Number(path)))
     this.#harmless = what
     await work()
     this.#harmless = undefined
