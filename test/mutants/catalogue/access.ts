@@ -13,7 +13,6 @@ export const access: readonly Mutant[] = [
       },
     ],
     noticed: ['access', 'secrets'],
-    quick: true,
   },
   {
     name: 'revoked-token-keeps-its-streams',
