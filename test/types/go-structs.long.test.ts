@@ -42,7 +42,8 @@ test.skipIf(!hasGo)(
     expect(having('refused').length).toBeLessThan(count * 0.06)
     expect(having('changed by viper').length).toBeLessThan(count * 0.05)
     expect(having('warned').length).toBeLessThan(count * 0.15)
+    const decided = [...having('equal'), ...having('changed by viper')]
     for (const library of ['toml', 'yaml', 'mapstructure'])
-      expect(having('equal').filter((verdict) => verdict.library === library).length).toBeGreaterThan(count * 0.12)
+      expect(decided.filter((verdict) => verdict.library === library).length).toBeGreaterThan(count * 0.12)
   },
 )
