@@ -161,7 +161,7 @@ export class ConfigReader {
       const when = within(overlay.when, this.#context.labels)
       if (!when) return []
       const value = this.#typed(overlay, overlay.at)
-      if (this.base?.format === 'properties' && overlay.file !== this.base.file)
+      if (overlay.format === 'properties' && this.base?.format === 'properties' && overlay.file !== this.base.file)
         this.#reportIn(overlay, overlay.at, displacedKeys(this.base.value, value))
       return [{ ...overlay, value, when }]
     })

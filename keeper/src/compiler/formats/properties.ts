@@ -1,6 +1,5 @@
 import type { Pair } from 'dot-properties'
 import { limits } from '../../base/limits.js'
-import { isDelete } from '../overlays/overlays.js'
 import { doubt, type Issue, type OnPlace } from '../text/finding.js'
 import { below, child, isObject, type Json } from '../text/json.js'
 import { properties } from '../text/libraries.js'
@@ -42,10 +41,10 @@ function nestedPath(key: string, beginsWithKey: KeyTest): string[] {
 
 /** Finds where an overlay's `a.b` would remove the base's `a`, or its `a` the base's `a.b`. */
 export function displacedKeys(base: Json | undefined, patch: Json, pointer = ''): Issue[] {
-  if (isObject(base) && isObject(patch) && !isDelete(patch))
+  if (isObject(base) && isObject(patch))
     return Object.entries(patch).flatMap(([key, part]) => displacedKeys(below(base, key), part, child(pointer, key)))
   const [text, group] = isObject(base) ? [patch, base] : [base, patch]
-  if (typeof text !== 'string' || text.includes('${') || !isObject(group) || isDelete(group)) return []
+  if (typeof text !== 'string' || text.includes('${') || !isObject(group)) return []
   const message =
     'this name has a value in one file and longer keys in the other, and the overlay would remove those of the base: list the config under flatProperties in _keeper/settings.yaml'
   return [doubt('slip', { rule: 'text/conflict', pointer, side: 'key', message })]
