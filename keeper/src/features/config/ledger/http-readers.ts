@@ -174,7 +174,7 @@ export class Readers {
   #target(reader: Reader): Target {
     const { namespace, name, labels, secrets } = reader
     const { record, modRevision = 0 } = desiredConfig(this.#options.store, namespace, name)(labels) ?? {}
-    if (secrets === 'values' || (record?.secrets && !secrets))
+    if (secrets === 'values' || (record?.secrets?.length && !secrets))
       return this.opened(namespace, name).groupFor(labels).target
     return targetOf(name, groupKey(record, labels), record, modRevision, () => 0)
   }
