@@ -75,7 +75,7 @@ const table = {
   },
   access: {
     about: 'TLS, tokens, secrets, teams and their git checkouts',
-    files: long('test/cluster/{access,certificate-chains,secret-changes,secrets,tls}', 'test/teams/*'),
+    files: long('test/cluster/{access,certificate-chains,secret-changes,secret-delivery,secrets,tls}', 'test/teams/*'),
   },
   sdks: {
     about: 'both SDKs and gRPC tools against real keepers; slots, discovery, strategies',

@@ -55,8 +55,9 @@ export function* deploySlips(program: Partial<Program>): Generator<[pointer: str
     for (const message of slipsIn(String(program[key]), key, program)) yield [`/${key}`, message]
   for (const [key, [first = '', ...rest]] of commandsOf(program)) {
     if (!/\s/.test(first) || isPath(first)) continue
-    const words = /["'$&|;<>*=]/.test(first) ? ['sh', '-c', first] : first.trim().split(/\s+/)
-    const list = [...words, ...rest].map((word) => (/^[\w./-]+$/.test(word) ? word : JSON.stringify(word)))
-    yield [`/${key}/0`, `no shell splits ${key} into words: write [${list.join(', ')}]`]
+    const needsShell = /["'$&|;<>*=]/.test(first)
+    const words = [...(needsShell ? [first] : first.trim().split(/\s+/)), ...rest]
+    const list = words.map((word) => (/^[\w./-]+$/.test(word) ? word : JSON.stringify(word)))
+    yield [`/${key}/0`, `no shell splits ${key} into words: write [${needsShell ? 'sh, -c, ' : ''}${list.join(', ')}]`]
   }
 }

@@ -22,14 +22,16 @@ export function through(
   })
   if (!output.ok) throw new Error(JSON.stringify(output.diagnostics))
   const config = output.configs.find(({ name }) => name === 'push/a')
-  const variant = variantFor(config, { cluster: 'push', role: 'a', zone: 'bj', env })
+  const variant = config && variantFor(config, { cluster: 'push', role: 'a', zone: 'bj', env })
+  const base = config?.files[0]
+  if (!variant || !base) throw new Error('the files have no config push/a')
   const job = spellingJobOf({ ...config, ...(!isOld && { keepsSource: true }) }, variant, (hash) =>
     output.blobs.get(hash),
   )
-  const syntax = job ? syntaxOfJob(job) : bareSyntaxOf(config.files[0])
-  const stored = Buffer.from(output.blobs.get(variant.hash)).toString()
+  const syntax = job ? syntaxOfJob(job) : bareSyntaxOf(base)
+  const stored = Buffer.from(output.blobs.get(variant.hash) ?? []).toString()
   const json = stored.replaceAll(/\$\{secret:s\}/g, () => JSON.stringify(secret).slice(1, -1))
   const fed = { value: parseExact(json), bytes: Buffer.from(json), syntax, isSecret: json !== stored }
-  const render = () => rendered({ name: 'push/a', pointer, file: as || config.files[0].path }, fed, own, noLists)
+  const render = () => rendered({ name: 'push/a', pointer, file: as || base.path }, fed, own, noLists)
   return { syntax, value: fed.value, render, file: async () => (await render()).text }
 }
