@@ -1,5 +1,6 @@
 /** Edits the values of JSON and YAML, and those after an `=` of TOML. */
 
+import { cannotHold } from '../formats/print.js'
 import { containerNode, isSame, type Node, type Place, type Placed } from './node.js'
 import { mergedBy } from './outline-nested.js'
 import {
@@ -134,6 +135,15 @@ export class NestedEditor {
     }
     const { from, end } = (written.at(-1) as Placed).place
     const indent = this.#columnOf(from)
+    // Readers differ on whether such a block scalar ends with a line break, and a new line would decide that.
+    if (
+      added.length > 0 &&
+      isAfterBlock &&
+      !gone.has(written.at(-1) as Placed) &&
+      !splices.hasLastLineEnd &&
+      end >= splices.text.trimEnd().length
+    )
+      throw cannotHold('this YAML file', 'a key after its last block scalar', 'end the file with a line break')
     if (added.length > 0)
       splices.insert(splices.nextLine(end), `${indent}${printBlock(containerNode('map', added), indent)}\n`)
     return true

@@ -236,3 +236,9 @@ test.each([
 ])('each placeholder of %s is filled in: %j', async (name, text, expected) => {
   expect(await through({ [name]: text }, { secret: 'p,w' }).file()).toBe(expected)
 })
+
+test('an overlay leaves a block scalar as it is in a file without a last line break', async () => {
+  const file = (text: string, overlay: string) => through({ 'a.yaml': text, 'a@zone=bj.yaml': overlay }).file()
+  expect(await file('a: |\n  x\nb: 1', 'b: {$delete: true}')).toBe('a: |\n  x\n')
+  await expect(file('a: |\n  x', 'b: 1')).rejects.toThrow('end the file with a line break')
+})

@@ -11,13 +11,14 @@ export class Splices {
   /** It ends with a line end, so that every line has one. */
   readonly text: string
   readonly #lineEnd: string
-  readonly #hasLastLineEnd: boolean
+  /** False if the file itself lacks that. */
+  readonly hasLastLineEnd: boolean
   readonly #all: Splice[] = []
 
   constructor(text: string) {
     this.#lineEnd = /\r?\n/.exec(text)?.[0] ?? '\n'
-    this.#hasLastLineEnd = text === '' || text.endsWith('\n')
-    this.text = this.#hasLastLineEnd ? text : text + this.#lineEnd
+    this.hasLastLineEnd = text === '' || text.endsWith('\n')
+    this.text = this.hasLastLineEnd ? text : text + this.#lineEnd
   }
 
   /** False if the text has only got other scalars of one line, which cannot change its structure. */
@@ -82,6 +83,10 @@ export class Splices {
       done = Math.max(done, end)
     }
     const whole = pieces.join('') + this.text.slice(done)
-    return this.#hasLastLineEnd || !whole.endsWith(this.#lineEnd) ? whole : whole.slice(0, -this.#lineEnd.length)
+    // A line that has become the last keeps its end, which a block scalar counts.
+    const isLastRemoved = done === this.text.length && pieces.at(-1) === ''
+    return this.hasLastLineEnd || isLastRemoved || !whole.endsWith(this.#lineEnd)
+      ? whole
+      : whole.slice(0, -this.#lineEnd.length)
   }
 }
