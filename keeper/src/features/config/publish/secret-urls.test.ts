@@ -84,3 +84,13 @@ test('a secret that this keeper cannot open refuses nothing', () => {
   const blob = () => Buffer.from('{"url": "redis://:${secret:db/pw}@h"}')
   expect(urlRefusal(new SecretValues({}, undefined), view, [record], blob)).toBeUndefined()
 })
+
+test.each([
+  [{ spring: {} }, 'a${b}', true],
+  [{ 'spring.a': 1 }, 'a${b}', true],
+  [{ spring: {} }, 'a$b{', false],
+  [{}, 'a${b}', false],
+])('beside %j, the secret %j is refused: %s', (keys, secret, isRefused) => {
+  const blob = () => Buffer.from(JSON.stringify({ ...keys, password: '${secret:db/pw}' }))
+  expect(spoiledUrl(record, blob, () => secret) !== undefined).toBe(isRefused)
+})

@@ -3,6 +3,8 @@
 import { decodeText } from '../../../base/codec.js'
 import { KeeperError } from '../../../base/errors.js'
 import { eachTemplate } from '../../../compiler/refs/placeholders.js'
+import { isSpringKey } from '../../../compiler/spring/keys.js'
+import { isObject, type Json } from '../../../compiler/text/json.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { secretPlaceholder } from '../../../model/records/secret.js'
 import type { SecretValues } from '../push/secret-values.js'
@@ -27,7 +29,7 @@ interface Place {
   readonly secret: string
   readonly spoiler: RegExp
   /** A `property`, as behind `;password=`, is decoded by no driver. */
-  readonly kind: 'url' | 'property' | 'connection string' | 'JSON'
+  readonly kind: 'url' | 'property' | 'connection string' | 'JSON' | 'Spring value'
 }
 
 const urlParts = /^(?:([^/?#]*)@)?([^/?#]*)([^?#]*)(.*)/s
@@ -72,6 +74,12 @@ function* plainPlacesIn(numbered: string, names: readonly string[]): Iterable<Pl
     yield { secret: names[Number(number)] ?? '', spoiler, kind: 'connection string' }
 }
 
+/** Spring expands `${…}` in every value. */
+const springPlacesIn = (text: string): Place[] =>
+  [...text.matchAll(secretPlaceholder)].flatMap(([, secret = '', filter]): Place[] =>
+    filter ? [] : [{ secret, spoiler: /\$\{[^{}]*\}/, kind: 'Spring value' }],
+  )
+
 const quoteAdvice = 'quote it as the driver asks, or give it a key of its own'
 
 type Blobs = PublishView['blob']
@@ -90,20 +98,23 @@ export function spoiledUrl(
   textOf: (secret: string) => string | undefined,
 ): string | undefined {
   let message: string | undefined
-  for (const json of valuesOf(record, blob))
-    eachTemplate(JSON.parse(json), (text, pointer) => {
-      for (const { secret, spoiler, kind } of placesIn(text)) {
+  for (const value of valuesOf(record, blob).map((json): Json => JSON.parse(json))) {
+    const isSpring = Object.keys(isObject(value) ? value : {}).some((key) => isSpringKey(`${key}.`))
+    eachTemplate(value, (text, pointer) => {
+      for (const { secret, spoiler, kind } of [...placesIn(text), ...(isSpring ? springPlacesIn(text) : [])]) {
         if (!spoiler.test(textOf(secret) ?? '')) continue
         const advice = {
           url: `write \${secret:${secret}|url} there, which percent-encodes it`,
           property: quoteAdvice,
           'connection string': quoteAdvice,
           JSON: 'write that JSON as keys of the config, or store the secret with its escapes',
+          'Spring value': 'Spring would expand a placeholder in it, so choose another value',
         }[kind]
         const around = kind === 'url' || kind === 'property' ? 'URL' : kind
         message ??= `the value of the secret ${secret} would spoil the ${around} in ${record.name}${pointer && `#${pointer}`}: ${advice}`
       }
     })
+  }
   return message
 }
 
