@@ -89,6 +89,8 @@ export interface LedgerEntry {
   readonly member: number
   /** Set if the live value was not sent yet, so `state` describes the previous value. */
   readonly lacking?: true
+  /** Set if the process gets a file as its source, so that every revision of the config is wanted. */
+  readonly followsSource?: true
   /** The scheduled time of a staggered delivery, in Unix milliseconds on this keeper's clock; 0 or absent if none. */
   readonly dueUnixMs?: number
   /** Only for a remote session: the revision at which it attached to `member`. */

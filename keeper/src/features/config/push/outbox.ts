@@ -6,6 +6,7 @@
 import { RESTART_KEYS_MAX } from '@keeper/proto/wire'
 import type { MonotonicMs } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
+import { syntaxOf } from '../../../compiler/formats/syntax.js'
 import { DEPLOYED_LABEL } from '../../../model/records/deploy.js'
 import { startOnlyText } from '../../../model/start-only.js'
 import { noKeys, type ReportedVersion } from '../../../session/hub/hello.js'
@@ -401,6 +402,7 @@ export class Subscription implements Subscriber {
       // The revision under which the process got these bytes may be newer than the target's.
       wantedRevision: this.hash === target.hash ? Math.max(target.revision, this.revision) : target.revision,
       wantedHash: target.hash,
+      ...(target.source?.record.keepsSource && syntaxOf(target.source.record.files[0]) && { followsSource: true }),
       revision: this.runRevision,
       hash: this.runHash,
       state: stateNames[this.state] ?? 'unknown',

@@ -116,7 +116,7 @@ function awaitedRecord(
  * Returns a process's state with one config. It compares with this member's store, because the process's own member may
  * lag. A process outside the audience, or of a removed config, counts as done.
  */
-function currentStatus(
+export function currentStatus(
   entry: LedgerEntry,
   silent: ReadonlySet<number>,
   awaited: Stored<ConfigRecord> | undefined,
@@ -130,7 +130,8 @@ function currentStatus(
   // A value with its secrets in place, or for a file, has another hash than its variant.
   const isWanted = variants.some(
     ({ hash, revision }) =>
-      hash === entry.wantedHash || entry.wantedRevision >= ((record.secrets && revision) || modRevision),
+      hash === entry.wantedHash ||
+      entry.wantedRevision >= ((record.secrets && !entry.followsSource && revision) || modRevision),
   )
   return isWanted ? ledgerStatusOf(entry, silent) : lackingStatus(entry, silent)
 }
