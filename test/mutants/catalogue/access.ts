@@ -13,6 +13,8 @@ export const access: readonly Mutant[] = [
       },
     ],
     noticed: ['access', 'secrets'],
+    skippedSeeds: 15,
+    quick: true,
   },
   {
     name: 'revoked-token-keeps-its-streams',
