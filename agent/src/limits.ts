@@ -27,6 +27,8 @@ export const limits = {
   sharedMs: 60_000,
   /** The longest pause between two checks of whether a process tree has ended. */
   treePauseMsMax: 100,
+  /** Descendants that outlive exit code 0 by this time are background work. A helper such as `tee` ends sooner. */
+  helpersEndMs: 2_000,
   /** After a program's exit, how long its parent shell gets to write the exit code, and its relay the last output. */
   scriptEndMs: 5_000,
   /** If a log has been quiet for this long, the agent appends its own lines at once. */

@@ -9,7 +9,6 @@ import { whyNotRunnable } from './launch/command.js'
 import type { InitMark } from './launch/init-mark.js'
 import type { Child } from './launch/parent.js'
 import { type Ending, readEnding, spawnProgram, watchEnding } from './launch/parent.js'
-import { listeningPorts } from './launch/ports.js'
 import { limits } from './limits.js'
 import type { ProgramLog } from './logs/log.js'
 import { Log } from './logs/log.js'
@@ -21,6 +20,7 @@ import type { Launch, Saved, Started } from './state/saved-state.js'
 import { StateFile } from './state/state-file.js'
 import { Exits } from './supervise/exits.js'
 import * as proc from './system/proc.js'
+import { recentListeners, type TcpListener } from './system/sockets.js'
 import { Tree } from './system/tree.js'
 
 export type ProcessTree = Pick<Tree, 'find' | 'signal' | 'end' | 'spent' | 'descriptors' | 'isSuspended'>
@@ -42,7 +42,8 @@ export interface Machine {
   hostname(): string
   /** The memory of the machine, or the limit of the agent's container if that is lower. */
   memoryBytes(): number
-  listeningPorts(): Promise<number[]>
+  /** The listening TCP sockets, as they were at most `ageMs` ago. It binds no port. */
+  listeners(ageMs: number): Promise<readonly TcpListener[]>
   readonly whyNotRunnable: typeof whyNotRunnable
   /** Counts from the machine's boot, so the next agent can compare its readings with this one's. */
   monotonicMs(): number
@@ -85,7 +86,7 @@ export const thisMachine: Machine = {
     ),
   hostname,
   memoryBytes: () => Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY),
-  listeningPorts,
+  listeners: recentListeners,
   whyNotRunnable,
   monotonicMs: () => Number(process.hrtime.bigint()) / 1e6,
   wallMs: () => Date.now(),

@@ -96,11 +96,15 @@ test('a command that ignores SIGTERM is killed after a while', async () => {
 const bin = join(import.meta.dirname, '../../keeper/bin/keeper.js')
 const PATH = `${dirname(process.execPath)}:${process.env.PATH}`
 
-test.runIf(process.platform === 'linux')('a command gets exactly the environment that keeper exec got', () => {
-  const given = { ...env, PATH, 'server.port': '80', TEXT: 'a=\né', EMPTY: '', MALLOC_ARENA_MAX: '4' }
-  const args = [...render('room-5', 'push/room', 'five.json'), ...script('console.log(JSON.stringify(process.env))')]
-  expect(JSON.parse(execFileSync(bin, args, { env: given, encoding: 'utf8' }))).toEqual(given)
-})
+test.runIf(process.platform === 'linux')(
+  'a command gets the environment that keeper exec got, and two variables more',
+  () => {
+    const given = { ...env, PATH, 'server.port': '80', TEXT: 'a=\né', EMPTY: '', MALLOC_ARENA_MAX: '4' }
+    const args = [...render('room-5', 'push/room', 'five.json'), ...script('console.log(JSON.stringify(process.env))')]
+    const added = { PYTHONUNBUFFERED: '1', KEEPER_EXEC: expect.any(String) }
+    expect(JSON.parse(execFileSync(bin, args, { env: given, encoding: 'utf8' }))).toEqual({ ...given, ...added })
+  },
+)
 
 test('each signal reaches a command once, whether it is sent to keeper exec or to its group', async () => {
   const signals = ['SIGUSR1', 'SIGWINCH', 'SIGHUP', 'SIGINT', 'SIGQUIT', 'SIGTERM']

@@ -130,7 +130,7 @@ export function rulesOf(
       // A probe that failed before the signal says nothing about the new file.
       const target = isUnhealthy() ? undefined : upTargetOf(launch)
       const survives = sleep(limits.reloadMs, undefined, { signal }).then(() => target && confirmUp(target, signal))
-      const reason = await Promise.race([survives, program.gone])
+      const reason = await Promise.race([survives, program.gone.then(() => undefined)])
       if (program.exit) throw new Error(`the program ended after ${name}: ${program.exit.reason}`)
       if (reason && target) throw new NotUp(`the program is not up after ${name}: ${reason}`, target)
     },

@@ -94,7 +94,7 @@ export class Init {
     const exit = await this.#untilGone(running)
     await log.end(started)
     try {
-      if (exit.code === 0 && !started.stop && (await this.#mark.succeed())) {
+      if (exit.isSuccess && !started.stop && (await this.#mark.succeed())) {
         instance.tell('init succeeded')
         // The program gets the whole `start` time.
         instance.setState('launching', '', { sinceWallMs: host.machine.wallMs() })
@@ -129,8 +129,7 @@ export class Init {
       } else if (running.ageMs > startMs)
         running.kill(`needing more than the role's start time of ${startMs / 1_000} s`, OTHER)
     }
-    await running.gone
-    return running.ended
+    return running.gone
   }
 
   #reasonToStop({ generation, program }: Order): string | undefined {
@@ -143,9 +142,9 @@ export class Init {
     return isDeepStrictEqual(workingOrder(saved).program.init, program.init) ? undefined : 'deploy.init has changed'
   }
 
-  #reasonOf({ id, stop }: Started, { code, reason }: ProcessExit): string {
+  #reasonOf({ id, stop }: Started, { isSuccess, reason }: ProcessExit): string {
     if (stop) return `init was stopped: ${stop.why}`
-    if (code === 0) return 'init failed: the host restarted before its files were safe on disk'
+    if (isSuccess) return 'init failed: the host restarted before its files were safe on disk'
     const { host, saved, log } = this.#instance
     const mask = host.secrets.maskOf(saved.order.path)
     const output = log.tail(id.pid, mask)

@@ -96,6 +96,8 @@ export function environmentOf(host: AgentOptions, launch: Launch): NodeJS.Proces
     HOME: user.home,
     USER: user.name,
     LOGNAME: user.name,
+    // Python buffers its output to a pipe, and loses it at a signal.
+    PYTHONUNBUFFERED: '1',
     KEEPER_STATE_DIR: stateDir,
     KEEPER_ADDRESS: host.address,
     KEEPER_LAST_GOOD_KEY: order.program.env?.KEEPER_LAST_GOOD_KEY_FILE ? undefined : launch.lastGoodKey,

@@ -1,7 +1,6 @@
 import { createServer, type ListenOptions, type Server } from 'node:net'
 import { type HostLock, takeHostLock } from '@keeper/sdk/host-lock'
 import type { Program } from '../protocol.js'
-import { tcpListeners } from '../system/sockets.js'
 import { rangeOf } from './port-range.js'
 
 export type PortNumbers = Readonly<Record<string, number>>
@@ -18,10 +17,6 @@ export async function isFree(port: number): Promise<boolean> {
   if (server) await new Promise((resolve) => server.close(resolve))
   return server !== undefined
 }
-
-/** The listening TCP ports, ascending. It reads /proc, because a test bind could block a starting process. */
-export const listeningPorts = async (): Promise<number[]> =>
-  [...new Set((await tcpListeners()).map(({ port }) => port))].sort((a, b) => a - b)
 
 /**
  * The ports of one instance. A machine-wide lock reserves each, so that no agent assigns it to another process while

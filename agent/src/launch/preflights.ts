@@ -67,7 +67,8 @@ async function tryProgram(host: Host, preflight: Preflight): Promise<Omit<Prefli
     const wanted = wantedBy(program, roleOf(preflight))
     const cwd = wanted ? await artefacts.fetch(wanted) : allowed.folders[0]
     const ranges = Object.values(program.ports ?? {}).map(rangeOf)
-    const listening = ranges.length > 0 ? await machine.listeningPorts() : []
+    const listeners = ranges.length > 0 ? await machine.listeners(0) : []
+    const listening = [...new Set(listeners.map(({ port }) => port))].sort((a, b) => a - b)
     const taken = listening
       .filter((port) => ranges.some(([first, last]) => port >= first && port <= last))
       .slice(0, limits.takenPortsMax)

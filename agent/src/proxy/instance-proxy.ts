@@ -106,7 +106,7 @@ export class InstanceProxy {
   /** Closes the session after the end of the process. */
   async ended(exit: ProcessExit, stop: Stop | undefined): Promise<void> {
     const files = this.#session?.files ?? this.#files
-    if (!stop && exit.code === 0 && this.#instance.saved.order.isJob) await files?.completed()
+    if (!stop && exit.isSuccess && this.#instance.saved.order.isJob) await files?.completed()
     this.#session?.exited()
     await this.close(exit.reason)
   }

@@ -7,6 +7,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { reasonOf } from '../errors.js'
 import { Recoverable } from '../files/recoverable.js'
 import { limits } from '../limits.js'
+import { reachOf } from '../system/reach.js'
+import { tcpListeners } from '../system/sockets.js'
 
 /** Where a program listens. */
 export interface Listener {
@@ -21,14 +23,18 @@ export interface ProbeTarget extends Listener {
   readonly name: string
   /** The path for an HTTP GET. Without it the probe only opens a TCP connection. */
   readonly path?: string | undefined
+  /** A host at which discovery lists the port. The program must listen there too. */
+  readonly listedAt?: string | undefined
 }
 
 /** Resolves within `limits.probeMs` with the reason why the program is not up, or undefined. It reads no body. */
-export async function probe({ name, path, ...listener }: ProbeTarget): Promise<string | undefined> {
+export async function probe({ name, path, listedAt, ...listener }: ProbeTarget): Promise<string | undefined> {
   const signal = AbortSignal.timeout(limits.probeMs)
   let socket: Socket | undefined
   try {
     socket = await connectTo(listener, signal)
+    const reach = listedAt === undefined ? undefined : reachOf(await tcpListeners(), listedAt, listener.port)
+    if (reach?.is === 'unreachable') return reach.reason
     if (!path) return undefined
     const status = await statusOf(socket, listener, path, signal)
     return status >= 200 && status < 300 ? undefined : `${name} answers ${status}`

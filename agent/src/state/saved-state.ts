@@ -72,6 +72,16 @@ export interface Started {
   signalledWallMs?: number
   /** True once the descendants that outlived the main process have got the stop signal too. */
   isRestSignalled?: boolean
+  /** Names the descendants that the agent had to end after the command's own exit with code 0. */
+  background?: string
+}
+
+/** How the processes of an instance have listened on a named port. */
+export interface PortPast {
+  /** The listed address at which it took connections. */
+  readonly reachedAt?: string
+  /** The last version (`keyOf`) that took none there, without being at fault. */
+  readonly localVersion?: string
 }
 
 /** What an agent remembers of one instance: `processes/<cluster>,<role>,<instance>/state.json`. */
@@ -80,6 +90,8 @@ export interface Saved {
   order: Order
   report: Report
   ports: PortNumbers
+  /** By the name of the port. */
+  listedPorts?: Readonly<Record<string, PortPast>>
   /** The credential for the instance's processes. '' makes the next start create a new one. */
   token: string
   readonly lastGoodKey: string

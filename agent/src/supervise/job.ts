@@ -10,7 +10,7 @@ import type { Saved, Stop } from '../state/saved-state.js'
 export interface AttemptEnd {
   readonly reason: string
   readonly cause: ProcessCause
-  readonly code?: number | undefined
+  readonly isSuccess?: boolean
   /** When it ended, which may have been while no agent ran. */
   readonly wallMs?: number
 }
@@ -76,7 +76,7 @@ export class Job {
       cause,
       hasTimedOut,
     })
-    if (!stop && end.code === 0) this.#end('succeeded', '', cause)
+    if (!stop && end.isSuccess) this.#end('succeeded', '', cause)
     // Without its exit code, the job may have succeeded.
     else if (cause.kind === 'exit-lost') this.#end('unknown', reason, cause)
     // An operator's stop ends the run. After any other end, the next attempt would repeat work.

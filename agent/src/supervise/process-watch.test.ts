@@ -9,7 +9,7 @@ const order = { path: 'a/b/c', want: 'run', generation: 1, why: '', program: {},
 
 /** Adopts a process. The keepers name `holder` while the agent searches the process's tree for the earlier one. */
 async function adoptWhileNamed(holder) {
-  const started = { id: { pid: 20 }, launch: { order } }
+  const started = { id: { pid: 20 }, launch: { ports: {}, order } }
   const fresh = newState(order, 0)
   const saved = { ...fresh, report: { ...fresh.report, state: 'running' }, session: 'known', started }
   const find = async () => {

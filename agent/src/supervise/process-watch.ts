@@ -33,6 +33,8 @@ export class ProcessWatch {
       host: instance.host,
       saved: instance.saved,
       setState: (state, why, more) => instance.setState(state, why, more),
+      tell: (text) => instance.tell(text),
+      save: () => void instance.file.save(),
       changed: () => instance.wakeups.wake(),
     })
   }
@@ -69,9 +71,8 @@ export class ProcessWatch {
     }
 
     this.#upWatch.stop()
-    await running.gone
+    const exit = await running.gone
     await this.#recogniseSession(running)
-    const exit = await running.ended
     if (exit.ageMs >= limits.steadyMs && !started.stop?.isFault) this.#backoff.reset()
     this.#instance.running = undefined
     this.forced = running.forced
@@ -151,7 +152,7 @@ export class ProcessWatch {
     this.#job.ended(exit, stop)
 
     const { session, report } = saved
-    const isDone = isJob && !stop && exit.code === 0
+    const isDone = isJob && !stop && exit.isSuccess
     const wasAsked = stop !== undefined && !stop.isFault
     // A job counts every attempt, because its work may be half done.
     const wasWithHost = exit.wasWithHost && !stop && !isJob

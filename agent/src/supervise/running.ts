@@ -1,8 +1,9 @@
 import type { Child, Ending } from '../launch/parent.js'
 import { limits } from '../limits.js'
-import type { Machine, ProcessTree } from '../machine.js'
+import { type Machine, type ProcessTree, sleep } from '../machine.js'
 import type { ProcessCause } from '../protocol.js'
 import type { Started } from '../state/saved-state.js'
+import { FOREGROUND_ADVICE, namesOf, runsOn } from '../system/background.js'
 
 export interface RunningOptions {
   readonly machine: Machine
@@ -28,7 +29,8 @@ export interface Kill {
 export interface ProcessExit {
   readonly reason: string
   readonly cause: ProcessCause
-  readonly code: number | undefined
+  /** True for exit code 0, unless `Running.gone` has found work in the background. */
+  readonly isSuccess: boolean
   readonly ageMs: number
   readonly wallMs: number
   /** True if the agent killed it. */
@@ -45,8 +47,8 @@ export class Running {
   readonly tree: ProcessTree
   /** Resolves when the main process has ended. */
   readonly ended: Promise<ProcessExit>
-  /** Resolves when all its descendants are gone too. */
-  readonly gone: Promise<void>
+  /** Resolves when all its descendants are gone too, with the end of the whole tree. */
+  readonly gone: Promise<ProcessExit>
   usage = { cores: 0, rssBytes: 0 }
   /** Set once the main process has ended. */
   exit: ProcessExit | undefined
@@ -100,7 +102,10 @@ export class Running {
     this.ended = new Promise<ProcessExit>((resolve) => {
       this.#resolveEnded = resolve
     })
-    this.gone = this.ended.then(() => this.#endDescendants())
+    this.gone = this.ended.then(async (exit) => {
+      await this.#endDescendants(exit)
+      return started.background === undefined ? exit : withBackground(exit, started.background)
+    })
     void child?.exited.then((code) => {
       this.#hasLiveParent = false
       if (!machine.proc.isAlive(started.id)) this.#end(code === null ? undefined : { code })
@@ -230,20 +235,24 @@ export class Running {
   }
 
   /** Signals the descendants that outlive the main process, and gives them the rest of the stop timeout. */
-  async #endDescendants(): Promise<void> {
+  async #endDescendants({ isSuccess, wasKilled, ageMs }: ProcessExit): Promise<void> {
     const { started, tree } = this
     // Names what the stop waited for, in `forced`. `it` is the main process.
     let late = 'it'
     this.#endStopTime()
+    const isOwnSuccess = isSuccess && !wasKilled && !started.stop && !started.isRestSignalled
+    if (isOwnSuccess) await runsOn(tree, (ms) => sleep(this.#machine, ms))
+    if (isOwnSuccess && this.#killedFor) started.background = 'processes'
     if (this.#killedFor === undefined) {
       // If an earlier agent has sent them the stop signal, they get only SIGCONT.
-      const [first, ...others] = await tree.signal(started.isRestSignalled ? 'SIGCONT' : this.stopSignal)
-      if (first !== undefined) {
+      const rest = await tree.signal(started.isRestSignalled ? 'SIGCONT' : this.stopSignal)
+      if (rest.length > 0) {
         // The time between the main process's exit and this signal does not count for the timeout.
         if (!started.isRestSignalled && started.signalledWallMs !== undefined)
-          started.signalledWallMs += Math.max(0, Math.round(this.ageMs - (this.exit?.ageMs ?? this.ageMs)))
+          started.signalledWallMs += Math.max(0, Math.round(this.ageMs - ageMs))
         started.isRestSignalled = true
-        late = `${first}${others.length > 0 ? ` and ${others.length} more` : ''}`
+        late = namesOf(rest)
+        if (isOwnSuccess) started.background = late
         this.delay = `waits for ${late} to end`
         this.#beginStopTime()
         this.#options.changed()
@@ -272,7 +281,7 @@ export class Running {
     this.exit = {
       reason: `${how} after ${(ageMs / 1_000).toFixed(1)} s${memory}`,
       cause: { ...cause, ageMs, ...(peakBytes > 0 && { peakBytes }) },
-      code,
+      isSuccess: code === 0,
       ageMs,
       wallMs: this.#machine.wallMs() - Math.round(agoMs),
       wasKilled: killed !== undefined,
@@ -281,6 +290,13 @@ export class Running {
     this.#resolveEnded(this.exit)
   }
 }
+
+const withBackground = (exit: ProcessExit, names: string): ProcessExit => ({
+  ...exit,
+  isSuccess: false,
+  reason: `it exited and left ${names} in the background, which the agent ended: ${FOREGROUND_ADVICE}`,
+  cause: { ...exit.cause, kind: 'background' },
+})
 
 /** Describes the end of a process that the agent did not kill. */
 function ownEndOf(exitCode: number | undefined, signal: string | undefined): { how: string; cause: ProcessCause } {

@@ -10,6 +10,7 @@ import { Prober, type ProbeTarget, probe } from '../proxy/probe.js'
 import type { ProxySession } from '../proxy/proxy.js'
 import type { Saved, Started } from '../state/saved-state.js'
 import { mustAnswer } from './holder.js'
+import { judgePorts } from './listed-ports.js'
 import type { Running } from './running.js'
 import { ASKS_FOR_NO_SLOT } from './stops.js'
 
@@ -17,6 +18,9 @@ export interface UpWatchOptions {
   readonly host: Host
   readonly saved: Saved
   setState(state: RunState, why: Explained | string, more?: Partial<Report>): void
+  save(): void
+  /** Writes a line into the program's log. */
+  tell(text: string): void
   /** A probe has given a result. */
   changed(): void
 }
@@ -34,6 +38,7 @@ export class UpWatch {
   #target: ProbeTarget | undefined
   #prober: Prober | undefined
   #cancelRetry: (() => void) | undefined
+  #cancelPortsCheck: (() => void) | undefined
 
   constructor(options: UpWatchOptions) {
     this.#options = options
@@ -42,24 +47,44 @@ export class UpWatch {
   /** Brings the report of a living process up to date. */
   async check(running: Running, proxy: ProxySession | undefined): Promise<void> {
     const { host, saved, setState } = this.#options
-    if (saved.report.state === 'running') return await this.#checkRunning(running.started, proxy)
+    if (saved.report.state === 'running') return await this.#checkRunning(running, proxy)
     const reason = await whyNotUp(running, saved)
     // A program without rendered files may fetch its configs itself.
     running.pauseStartTimeout(proxy?.isDisconnected === true && !running.started.launch.order.program.render)
+    // The first report of `running` has the fault, or the next process would be stopped meanwhile.
+    const probeFault = reason === undefined ? await this.#portsFault(running, 0) : undefined
     if (running.exit) return
-    setState(reason === undefined ? 'running' : 'launching', reason ?? host.diskFault)
-    if (reason !== undefined) return
+    if (reason !== undefined) return setState('launching', reason)
+    setState('running', probeFault ?? host.diskFault, probeFault === undefined ? undefined : { probeFault })
     proxy?.up(true)
-    await this.#checkRunning(running.started, proxy)
+    await this.#checkRunning(running, proxy)
   }
 
   stop(): void {
     this.#cancelRetry?.()
+    this.#cancelPortsCheck?.()
     this.#probe(undefined)
   }
 
-  async #checkRunning(started: Started, proxy: ProxySession | undefined): Promise<void> {
+  /** Judges the listed ports by sockets that were read at most `ageMs` ago, and schedules the next check. */
+  async #portsFault({ started: { launch }, ageMs: runMs }: Running, ageMs?: number): Promise<string | undefined> {
+    const { host, saved, save, tell, changed } = this.#options
+    if (Object.keys(launch.ports).length === 0) return undefined
+    // A program with the SDK may be up before it listens.
+    const everyMs = runMs < limits.steadyMs ? limits.pollMs : limits.probeEveryMs
+    this.#cancelPortsCheck?.()
+    this.#cancelPortsCheck = host.machine.setTimer(everyMs, changed)
+    const before = saved.listedPorts
+    const fault = judgePorts(saved, launch, await host.machine.listeners(ageMs ?? everyMs), tell)
+    if (!isDeepStrictEqual(before, saved.listedPorts)) save()
+    return fault?.slice(0, limits.reasonChars)
+  }
+
+  async #checkRunning(running: Running, proxy: ProxySession | undefined): Promise<void> {
     const { host, saved, setState } = this.#options
+    const { started } = running
+    const portsFault = await this.#portsFault(running)
+    if (running.exit) return
     const isOwn = hasJoinedItself(saved, host)
     const isServing = isOwn && mustAnswer(saved.order)
     // A holder that has handed its slot over stays unhealthy until it answers, because it may still be deadlocked.
@@ -71,8 +96,8 @@ export class UpWatch {
     // The supervisor reports the state of a proxied program that has not joined yet or is about to stop.
     if (!isOwn && proxy && proxy.state !== 'wanted') return
     const { report } = saved
-    const probeFault = this.#prober?.fault.slice(0, limits.reasonChars) || undefined
-    const reason = (isOwn ? probeFault : proxy?.probeFault) || report.keysFault || host.diskFault
+    const probeFault = this.#prober?.fault.slice(0, limits.reasonChars) || portsFault
+    const reason = probeFault || (!isOwn && proxy?.probeFault) || report.keysFault || host.diskFault
     setState('running', reason, probeFault === report.probeFault ? undefined : { probeFault })
   }
 

@@ -116,14 +116,14 @@ export function otherPids(): number[] {
   }
 }
 
-/** Returns a process's marker: its environment variable KEEPER_PROCESS, or ''. */
+/** Returns a process's marker: its environment variable KEEPER_PROCESS, or KEEPER_EXEC under `keeper exec`, or ''. */
 export async function markerOf(pid: number): Promise<string> {
   for (let attempt = 1; ; attempt++) {
     const environment = await readFile(`/proc/${pid}/environ`, 'utf8').catch(() => undefined)
     // The environment is empty for a moment during exec, so an empty one is read again. A kernel thread (session 0)
     // never has one.
     if (environment !== '' || attempt === 4 || !statOf(pid)?.session)
-      return /(?:^|\0)KEEPER_PROCESS=([^\0]*)/.exec(environment ?? '')?.[1] ?? ''
+      return /(?:^|\0)KEEPER_(?:PROCESS|EXEC)=([^\0]*)/.exec(environment ?? '')?.[1] ?? ''
     await sleep(attempt * 2)
   }
 }

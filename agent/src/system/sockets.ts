@@ -2,27 +2,55 @@
 
 import { readdirSync, readlinkSync } from 'node:fs'
 import { open } from 'node:fs/promises'
+import { SocketAddress } from 'node:net'
+import { endianness } from 'node:os'
 import { limits } from '../limits.js'
 
 const LISTEN = '0A'
 
-export async function tcpListeners(): Promise<{ readonly port: number; readonly inode: string }[]> {
+export interface TcpListener {
+  /** The IP address that it is bound to, such as `0.0.0.0` or `::1`. */
+  readonly host: string
+  readonly port: number
+  readonly inode: string
+}
+
+/** The kernel prints an address as words of 32 bits in the machine's byte order. */
+function hostOf(hex: string): string {
+  const bytes = Buffer.from(hex, 'hex')
+  if (endianness() === 'LE') bytes.swap32()
+  if (bytes.length === 4) return bytes.join('.')
+  const address = bytes.toString('hex').replace(/.{4}(?!$)/g, '$&:')
+  return new SocketAddress({ address, family: 'ipv6' }).address.replace(/^::ffff:(?=.*\.)/, '')
+}
+
+export async function tcpListeners(): Promise<TcpListener[]> {
   const found = []
   for (const table of ['tcp', 'tcp6']) {
     const file = await open(`/proc/net/${table}`).catch(() => undefined)
     try {
       for await (const line of file?.readLines() ?? []) {
-        const [, port, state, inode = ''] = /^ *\d+: \w+:(\w+) \S+ (\w+)(?: +\S+){5} +(\d+)/.exec(line) ?? []
+        const [, host = '', port, state, inode = ''] =
+          /^ *\d+: (\w+):(\w+) \S+ (\w+)(?: +\S+){5} +(\d+)/.exec(line) ?? []
         if (port === undefined) continue
         // The kernel lists the listeners first, and a host may have a million connections.
         if (state !== LISTEN) break
-        found.push({ port: Number.parseInt(port, 16), inode })
+        found.push({ host: hostOf(host), port: Number.parseInt(port, 16), inode })
       }
     } finally {
       await file?.close()
     }
   }
   return found
+}
+
+let recent: { readonly all: Promise<TcpListener[]>; readonly atMs: number } | undefined
+
+/** As `tcpListeners`, but up to `ageMs` old. The kernel walks all connections, so the programs of a host share a read. */
+export function recentListeners(ageMs: number): Promise<TcpListener[]> {
+  const atMs = performance.now()
+  if (!recent || atMs - recent.atMs >= ageMs) recent = { atMs, all: tcpListeners().catch(() => []) }
+  return recent.all
 }
 
 /** What a descriptor refers to, such as `socket:[4711]`; '' if it is closed or hidden. */

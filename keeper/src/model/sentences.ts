@@ -26,6 +26,7 @@ const beginnings: Readonly<Record<Kind, RegExp | undefined>> = {
   'host-shutdown': /^its host shuts down/,
   unhealthy: /^unhealthy for (?<limitSeconds>[\d.]+)?/,
   'not-admitted': /^the access file lets no host run it/,
+  background: undefined,
 }
 
 /** What follows the beginning in the sentence about an exit. */

@@ -1723,7 +1723,8 @@ export const descriptor: object = {
           "KIND_STOPPED_BY_OPERATOR": 13,
           "KIND_HOST_SHUTDOWN": 14,
           "KIND_UNHEALTHY": 15,
-          "KIND_NOT_ADMITTED": 16
+          "KIND_NOT_ADMITTED": 16,
+          "KIND_BACKGROUND": 17
          }
         }
        }

@@ -685,7 +685,7 @@ export interface ProcessCause {
 }
 
 /** A reader takes a kind that it does not know for OTHER. */
-export type ProcessCauseKind = 'other' | 'exited' | 'signalled' | 'exit-lost' | 'memory-limit' | 'stop-timeout' | 'slot-lost' | 'late' | 'job-timeout' | 'port-taken' | 'name-taken' | 'stopped-on-host' | 'stopped-by-operator' | 'host-shutdown' | 'unhealthy' | 'not-admitted'
+export type ProcessCauseKind = 'other' | 'exited' | 'signalled' | 'exit-lost' | 'memory-limit' | 'stop-timeout' | 'slot-lost' | 'late' | 'job-timeout' | 'port-taken' | 'name-taken' | 'stopped-on-host' | 'stopped-by-operator' | 'host-shutdown' | 'unhealthy' | 'not-admitted' | 'background'
 
 /** A stack trace of a process. It contains no values of variables. */
 export interface ProcessStack {
@@ -822,7 +822,7 @@ export const enums: Readonly<Record<string, Readonly<Record<string, string>>>> =
   AgentRunState: {"STATE_PLACED":"placed","STATE_FETCHING":"fetching","STATE_FAILED":"failed","STATE_LAUNCHING":"launching","STATE_RUNNING":"running","STATE_BACKOFF":"backoff","STATE_STOPPING":"stopping","STATE_STOPPED":"stopped","STATE_DONE":"done"},
   AnswerState: {"ANSWER_STATE_DONE":"done","ANSWER_STATE_FAILED":"failed","ANSWER_STATE_REFUSED":"refused","ANSWER_STATE_UNKNOWN":"unknown"},
   LifeState: {"LIFE_STATE_JOINED":"joined","LIFE_STATE_STANDBY":"standby","LIFE_STATE_STARTING":"starting","LIFE_STATE_ACTIVE":"active","LIFE_STATE_DRAINING":"draining","LIFE_STATE_STOPPING":"stopping"},
-  ProcessCauseKind: {"KIND_OTHER":"other","KIND_EXITED":"exited","KIND_SIGNALLED":"signalled","KIND_EXIT_LOST":"exit-lost","KIND_MEMORY_LIMIT":"memory-limit","KIND_STOP_TIMEOUT":"stop-timeout","KIND_SLOT_LOST":"slot-lost","KIND_LATE":"late","KIND_JOB_TIMEOUT":"job-timeout","KIND_PORT_TAKEN":"port-taken","KIND_NAME_TAKEN":"name-taken","KIND_STOPPED_ON_HOST":"stopped-on-host","KIND_STOPPED_BY_OPERATOR":"stopped-by-operator","KIND_HOST_SHUTDOWN":"host-shutdown","KIND_UNHEALTHY":"unhealthy","KIND_NOT_ADMITTED":"not-admitted"},
+  ProcessCauseKind: {"KIND_OTHER":"other","KIND_EXITED":"exited","KIND_SIGNALLED":"signalled","KIND_EXIT_LOST":"exit-lost","KIND_MEMORY_LIMIT":"memory-limit","KIND_STOP_TIMEOUT":"stop-timeout","KIND_SLOT_LOST":"slot-lost","KIND_LATE":"late","KIND_JOB_TIMEOUT":"job-timeout","KIND_PORT_TAKEN":"port-taken","KIND_NAME_TAKEN":"name-taken","KIND_STOPPED_ON_HOST":"stopped-on-host","KIND_STOPPED_BY_OPERATOR":"stopped-by-operator","KIND_HOST_SHUTDOWN":"host-shutdown","KIND_UNHEALTHY":"unhealthy","KIND_NOT_ADMITTED":"not-admitted","KIND_BACKGROUND":"background"},
 }
 
 export type Field = readonly [name: string, type: string, rule: 'one' | 'optional' | 'list' | 'map']

@@ -124,7 +124,7 @@ export class AgentHost {
       isFull: async () => false,
       hostname: () => this.computer.name,
       memoryBytes: () => 2 ** 34,
-      listeningPorts: async () => [],
+      listeners: async () => [],
       whyNotRunnable: async () => undefined,
       monotonicMs: clock.monotonic,
       wallMs: clock.wall,

@@ -1,7 +1,8 @@
 import { type ChildProcess, execFile } from 'node:child_process'
 import { once } from 'node:events'
 import { constants } from 'node:os'
-import { identify, Tree } from '@keeper/agent/programs'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { FOREGROUND_ADVICE, identify, namesOf, runsOn, Tree } from '@keeper/agent/programs'
 import { spawn } from 'cross-spawn'
 import { KeeperError } from '../../base/errors.js'
 import { type Platform, platform } from '../../base/platform.js'
@@ -13,6 +14,8 @@ export interface ChildOptions {
   readonly killAfterMs?: number
   /** The child is killed if this process dies first. Not on Windows. */
   readonly diesWithParent?: boolean
+  /** The child's KEEPER_EXEC. With it, the descendants that outlive the child's own exit are found. */
+  readonly marker?: string | undefined
   /** Prints a message for the user. */
   log(line: string): void
 }
@@ -36,7 +39,8 @@ export class Child {
   private constructor(child: ChildProcess, relay: SignalRelay | undefined, options: ChildOptions) {
     this.#process = child
     this.#options = options
-    this.#tree = new Tree(identify(this.pid))
+    const id = identify(this.pid)
+    this.#tree = new Tree(id)
     // Without signals, the console gives Ctrl-C to the child itself. The empty listener keeps this process alive.
     const awaitChild = (): void => {}
     if (!relay) process.on('SIGINT', awaitChild)
@@ -45,6 +49,7 @@ export class Child {
       child.once('close', async (code, signal) => {
         if (this.#ending?.signal) await this.#tree.signal(this.#ending.signal)
         if (this.#ending) await this.#tree.end(() => this.#isKilled)
+        else if (options.marker) await this.#tellBackground(new Tree(id, options.marker))
         this.#code = code ?? 128 + (signal ? constants.signals[signal] : 0)
         clearTimeout(this.#escalation)
         relay?.close()
@@ -67,7 +72,9 @@ export class Child {
   static async start([command = '', ...args]: readonly string[], options: ChildOptions): Promise<Child> {
     const relay = platform.hasSignals ? await SignalRelay.open() : undefined
     try {
-      const child = spawn(command, args, { stdio: 'inherit', env: options.env ?? process.env })
+      // Python buffers its output to a pipe, and loses it at a signal.
+      const env = { PYTHONUNBUFFERED: '1', ...(options.env ?? process.env), KEEPER_EXEC: options.marker }
+      const child = spawn(command, args, { stdio: 'inherit', env })
       await once(child, 'spawn')
       child.on('error', (error) => options.log(`${command}: ${error.message}`))
       return new Child(child, relay, options)
@@ -107,6 +114,16 @@ export class Child {
     if (platform.hasSignals) this.signal('SIGCONT')
     this.#escalateAfter(signal)
     return this.ended
+  }
+
+  /** Says what the child has left in the background. That must not outlive a slot, so `diesWithParent` kills it. */
+  async #tellBackground(tree: Tree): Promise<void> {
+    const { diesWithParent, log } = this.#options
+    if (!(await runsOn(tree, sleep))) return
+    const names = namesOf(await tree.signal('SIGCONT'))
+    const fate = diesWithParent ? 'is killed, because its slot ends' : 'runs on unwatched'
+    log(`the command exited and left ${names} in the background, which ${fate}: ${FOREGROUND_ADVICE}`)
+    if (diesWithParent) await tree.end()
   }
 
   /** Records the descendants now, because they cannot be found after a wrapper script has exited. */

@@ -252,7 +252,9 @@ export class Supervisor {
     try {
       await this.#files?.starting()
       if (this.#stopping) throw new Error('stopped before the command ran')
-      this.#child = await Child.start(command, { ...options, diesWithParent: this.#hasSlot })
+      // An agent finds the descendants by its own marker, and a process has only one.
+      const marker = process.env.KEEPER_PROCESS ? undefined : `keeper-exec-${randomUUID()}`
+      this.#child = await Child.start(command, { ...options, marker, diesWithParent: this.#hasSlot })
     } catch (error) {
       this.#rejectStarted(error)
       this.#files?.ended(error)

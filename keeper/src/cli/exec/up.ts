@@ -4,7 +4,7 @@ import { type ProbeTarget, probe, programLimits } from '@keeper/agent/programs'
 import { KeeperError } from '../../base/errors.js'
 
 /** Parses `--up`: `8080`, `8080/healthz` or `http://127.0.0.1:8080/healthz`. Throws E_INVALID_ARGUMENT. */
-export function parseUp(name: string): ProbeTarget {
+export function parseUp(name: string, env: NodeJS.ProcessEnv = process.env): ProbeTarget {
   const [, scheme, host = '127.0.0.1', digits, path] =
     /^(http:\/\/)?(?:(127(?:\.\d{1,3}){3}|localhost|\[::1\]):)?(\d{1,5})(\/[!-~]*)?$/.exec(name) ?? []
   const port = Number(digits)
@@ -13,7 +13,10 @@ export function parseUp(name: string): ProbeTarget {
       'E_INVALID_ARGUMENT',
       `--up: expected a port on loopback, as 8080, 8080/healthz or http://127.0.0.1:8080/healthz, got "${name}"`,
     )
-  return { name, host: host.replace(/[[\]]/g, ''), port, path: path ?? (scheme && '/') }
+  const listed = new RegExp(`=\\s*\\[?([^,=\\]\\s]+)\\]?:${port}\\s*(?:,|$)`).exec(env.KEEPER_ADDRESSES ?? '')
+  // An agent lists all ports, also those for loopback, and judges them itself.
+  const listedAt = env.KEEPER_PROCESS ? undefined : listed?.[1]
+  return { name, host: host.replace(/[[\]]/g, ''), port, path: path ?? (scheme && '/'), listedAt }
 }
 
 /** Probes a starting program until it is up. If `signal` aborts first, resolves at once with the last failure. */

@@ -146,6 +146,7 @@ const (
 	ProcessCause_KIND_HOST_SHUTDOWN       ProcessCause_Kind = 14
 	ProcessCause_KIND_UNHEALTHY           ProcessCause_Kind = 15 // restarted, because it was unhealthy for `limit_ms`
 	ProcessCause_KIND_NOT_ADMITTED        ProcessCause_Kind = 16 // the access file lets no host run it
+	ProcessCause_KIND_BACKGROUND          ProcessCause_Kind = 17 // it exited with code 0, and the agent ended what it left in the background
 )
 
 // Enum value maps for ProcessCause_Kind.
@@ -168,6 +169,7 @@ var (
 		14: "KIND_HOST_SHUTDOWN",
 		15: "KIND_UNHEALTHY",
 		16: "KIND_NOT_ADMITTED",
+		17: "KIND_BACKGROUND",
 	}
 	ProcessCause_Kind_value = map[string]int32{
 		"KIND_UNSPECIFIED":         0,
@@ -187,6 +189,7 @@ var (
 		"KIND_HOST_SHUTDOWN":       14,
 		"KIND_UNHEALTHY":           15,
 		"KIND_NOT_ADMITTED":        16,
+		"KIND_BACKGROUND":          17,
 	}
 )
 
@@ -4346,7 +4349,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\f_wants_stackB\b\n" +
 	"\x06_causeB\x12\n" +
 	"\x10_takes_companionB\x11\n" +
-	"\x0f_starts_in_slot\"\x8a\x06\n" +
+	"\x0f_starts_in_slot\"\x9f\x06\n" +
 	"\fProcessCause\x120\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1c.keeper.v1.ProcessCause.KindR\x04kind\x12 \n" +
 	"\texit_code\x18\x02 \x01(\rH\x00R\bexitCode\x88\x01\x01\x12\x1b\n" +
@@ -4358,7 +4361,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\n" +
 	"peak_bytes\x18\a \x01(\x04H\x05R\tpeakBytes\x88\x01\x01\x12\x17\n" +
 	"\x04port\x18\b \x01(\rH\x06R\x04port\x88\x01\x01\x12\x15\n" +
-	"\x03pid\x18\t \x01(\rH\aR\x03pid\x88\x01\x01\"\xf1\x02\n" +
+	"\x03pid\x18\t \x01(\rH\aR\x03pid\x88\x01\x01\"\x86\x03\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0e\n" +
 	"\n" +
@@ -4378,7 +4381,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x18KIND_STOPPED_BY_OPERATOR\x10\r\x12\x16\n" +
 	"\x12KIND_HOST_SHUTDOWN\x10\x0e\x12\x12\n" +
 	"\x0eKIND_UNHEALTHY\x10\x0f\x12\x15\n" +
-	"\x11KIND_NOT_ADMITTED\x10\x10B\f\n" +
+	"\x11KIND_NOT_ADMITTED\x10\x10\x12\x13\n" +
+	"\x0fKIND_BACKGROUND\x10\x11B\f\n" +
 	"\n" +
 	"_exit_codeB\t\n" +
 	"\a_signalB\v\n" +

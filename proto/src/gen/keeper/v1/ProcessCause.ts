@@ -22,6 +22,7 @@ export const _keeper_v1_ProcessCause_Kind = {
   KIND_HOST_SHUTDOWN: 'KIND_HOST_SHUTDOWN',
   KIND_UNHEALTHY: 'KIND_UNHEALTHY',
   KIND_NOT_ADMITTED: 'KIND_NOT_ADMITTED',
+  KIND_BACKGROUND: 'KIND_BACKGROUND',
 } as const;
 
 export type _keeper_v1_ProcessCause_Kind =
@@ -59,6 +60,8 @@ export type _keeper_v1_ProcessCause_Kind =
   | 15
   | 'KIND_NOT_ADMITTED'
   | 16
+  | 'KIND_BACKGROUND'
+  | 17
 
 export type _keeper_v1_ProcessCause_Kind__Output = typeof _keeper_v1_ProcessCause_Kind[keyof typeof _keeper_v1_ProcessCause_Kind]
 
