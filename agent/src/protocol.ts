@@ -39,7 +39,17 @@ export interface Explained {
 
 /** The values of `Following.features`. */
 export type Feature =
-  'trials' | 'data' | 'process-values' | 'secrets' | 'exits' | 'start' | 'clock' | 'verify' | 'init' | 'templates'
+  | 'trials'
+  | 'data'
+  | 'process-values'
+  | 'secrets'
+  | 'exits'
+  | 'start'
+  | 'clock'
+  | 'verify'
+  | 'init'
+  | 'templates'
+  | 'env-secrets'
 
 /** The values that a rendered config can reference as `${ref:process#/…}`. */
 export interface ProcessValues {

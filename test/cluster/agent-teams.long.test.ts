@@ -133,3 +133,21 @@ test('a host runs, reads and keeps only what its line and its bindings give to a
   await system.startAgent('h-shared', [], { KEEPER_TOKEN: tokenOf('h-shared') })
   await expect.poll(() => system.pids('billing,api')).toEqual([])
 })
+
+test('a team puts only its own secrets into deploy.env, and only a host of the role gets them', async () => {
+  const role = (secret) => ({
+    '_keeper/roles/push/env': {
+      deploy: {
+        command: ['python3', '-c', 'import os, time; print(os.environ["PASSWORD"][::-1]); time.sleep(600)'],
+        env: { PASSWORD: `\${secret:${secret}}` },
+        place: { hosts: { host: 'h-push' } },
+      },
+    },
+  })
+  await admin.call('secrets', 'Put', { name: 'push/db', value: Buffer.from('push-password') })
+  const foreign = await as('push', 'apply', await tree('push', role('billing/db')), '--source', 'push')
+  expect(foreign.stderr).toMatch(/secret:billing\/db, which _keeper\/roles\/push\/env names at \/deploy\/env\/PASSWORD/)
+  await apply('push', role('push/db'))
+  await expect.poll(async () => (await as('push', 'logs', 'env-0')).stdout).toContain('drowssap-hsup')
+  expect(filesWith('push-password', system.folder) + filesWith('push/db', join(system.folder, 'h-shared'))).toBe('')
+})

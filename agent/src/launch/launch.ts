@@ -7,6 +7,8 @@ import { limits } from '../limits.js'
 import type { AgentOptions } from '../options.js'
 import type { Order, Program } from '../protocol.js'
 import { hostListening, type Listener, type ProbeTarget } from '../proxy/probe.js'
+import { withSecrets } from '../secrets/env-secrets.js'
+import { SECRETS_MARK } from '../secrets/mask.js'
 import type { Launch } from '../state/saved-state.js'
 import { type PortNumbers, portNamed } from './ports.js'
 
@@ -84,7 +86,7 @@ const inherited = ['PATH', 'LANG', 'TZ', 'KEEPER_TTL_MS']
 
 export function environmentOf(host: AgentOptions, launch: Launch): NodeJS.ProcessEnv {
   const { order, user, ports, marker, token, stateDir } = launch
-  const own = Object.entries(order.program.env ?? {})
+  const own = Object.entries(order.program.env ?? {}).filter(([name]) => name !== SECRETS_MARK)
   // The loader and Node run code that `LD_*` and NODE_OPTIONS name. `\W` refuses a name that is no identifier.
   const refused = own.find(([name]) => /^(?:LD_|NODE_OPTIONS$)|\W/.test(name))
   if (refused) throw new Error(`deploy.env may not set ${refused[0]}`)
@@ -102,7 +104,7 @@ export function environmentOf(host: AgentOptions, launch: Launch): NodeJS.Proces
     KEEPER_ADDRESS: host.address,
     KEEPER_LAST_GOOD_KEY: order.program.env?.KEEPER_LAST_GOOD_KEY_FILE ? undefined : launch.lastGoodKey,
     ...(launch.needsKeepers && { KEEPER_JOIN_TIMEOUT_MS: String(limits.firstJoinMs) }),
-    ...Object.fromEntries(own.map(([name, value]) => [name, expand(String(value), launch)])),
+    ...Object.fromEntries(own.map(([name, value]) => [name, withSecrets(expand(String(value), launch), launch)])),
     ...Object.fromEntries(
       Object.entries(ports).map(([name, port]) => [`KEEPER_PORT_${name.toUpperCase()}`, `${port}`]),
     ),

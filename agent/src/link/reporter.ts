@@ -19,6 +19,7 @@ export const features: readonly Feature[] = [
   'verify',
   'init',
   'templates',
+  'env-secrets',
 ]
 
 /** The current state of the host. A change must replace a report or a list of results, never alter it. */

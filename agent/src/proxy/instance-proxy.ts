@@ -2,6 +2,7 @@ import type { ConfigFiles } from '../files/config-files.js'
 import { needsProxy } from '../launch/launch.js'
 import { limits } from '../limits.js'
 import type { Report } from '../protocol.js'
+import { hasSameSecrets } from '../secrets/env-secrets.js'
 import type { Launch, Stop } from '../state/saved-state.js'
 import type { Instance } from '../supervise/instance.js'
 import type { ProcessExit, Running } from '../supervise/running.js'
@@ -34,7 +35,8 @@ export class InstanceProxy {
     const instance = this.#instance
     this.#files = undefined
     const proxy = this.#open(launch)
-    while (instance.isCurrent(launch.order)) {
+    // A standby may wait for long, and must not start with a former secret.
+    while (instance.isCurrent(launch.order) && hasSameSecrets(launch.order, instance.saved.order)) {
       if (!proxy || proxy.state === 'wanted') return proxy?.launch ?? launch
       if (proxy.state === 'joining' && instance.hasOtherKeys(launch.order)) break
       // The copy of the artefact belongs to the version for which this start was prepared.

@@ -4,6 +4,12 @@ import { MASK } from '@keeper/sdk/mask'
 
 export { MASK, Mask, shortSecretsOf } from '@keeper/sdk/mask'
 
+/**
+ * A key that `env` of a program has if it names a secret. An agent before 0.15.0 would pass on the placeholder, but it
+ * refuses this key: "deploy.env may not set …". That holds also for an order in its state file, while no keeper answers.
+ */
+export const SECRETS_MARK = 'a secret, until this agent is upgraded'
+
 /** DEL. In a log file it pads the mask to the secret's length, so that offsets do not change. */
 export const FILLER = 0x7f
 

@@ -7,6 +7,7 @@ import type { ProgramLog } from '../logs/log.js'
 import type { SavedFile } from '../machine.js'
 import type { Explained, Order, Report, RunState } from '../protocol.js'
 import { workingOrder } from '../proxy/new-keys.js'
+import { hasSameSecrets } from '../secrets/env-secrets.js'
 import { OTHER } from '../state/causes.js'
 import type { Saved } from '../state/saved-state.js'
 import { folderOf } from '../state/state-file.js'
@@ -42,9 +43,10 @@ export class Instance {
     return order.generation === generation && hasSameSlots && !reasonNotToStart(this.saved, this.host)
   }
 
-  /** Whether the `deploy` settings have changed since this order. */
-  hasOtherKeys({ program }: Order): boolean {
-    return !isDeepStrictEqual(program, workingOrder(this.saved).program)
+  /** Whether the `deploy` settings, or their secrets, have changed since this order. */
+  hasOtherKeys(order: Order): boolean {
+    const next = workingOrder(this.saved)
+    return !isDeepStrictEqual(order.program, next.program) || !hasSameSecrets(order, next)
   }
 
   /**

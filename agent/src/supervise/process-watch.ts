@@ -177,6 +177,7 @@ export class ProcessWatch {
     const gone = {
       pid: 0,
       restartFor: undefined,
+      secretsVersion: undefined,
       probeFault: undefined,
       highMemory: undefined,
       slotHeir: undefined,

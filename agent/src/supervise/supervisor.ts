@@ -209,7 +209,7 @@ export class Supervisor {
 
   /** Saves what the next agent needs to adopt the process, and reports its start. */
   #recordStart(launch: Launch, { id, parent, relay }: Child, files: Started['files']): Started {
-    const { path, program } = launch.order
+    const { path, program, secrets } = launch.order
     const { machine } = this.#host
     const times = { wallMs: machine.wallMs(), monotonicMs: machine.monotonicMs() }
     const started = { id, parent, relay, launch, files, stopSignal: program.stopSignal, ...times }
@@ -217,6 +217,7 @@ export class Supervisor {
     this.#instance.setState('launching', '', {
       pid: id.pid,
       version: versionOf(program),
+      secretsVersion: secrets?.version,
       addresses: addressesOf(this.#host, launch.ports),
     })
     this.#host.tell(`${path}: started pid ${id.pid}`)

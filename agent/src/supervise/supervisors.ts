@@ -3,6 +3,7 @@ import { limits } from '../limits.js'
 import { pathNamed } from '../link/local.js'
 import { sleep } from '../machine.js'
 import type { Following, Inventory, Order, Report, Used } from '../protocol.js'
+import { withSealedSecrets } from '../secrets/env-secrets.js'
 import { removeFolders } from '../state/last-good.js'
 import type { Saved } from '../state/saved-state.js'
 import { folderOf, newState } from '../state/state-file.js'
@@ -46,9 +47,12 @@ export class Supervisors {
   }
 
   /** Passes an order (an instance's desired state) to its supervisor, which is created if there is none. */
-  follow(order: Order): void {
-    const supervisor = this.#byPath.get(order.path) ?? this.add(newState(order, this.#host.machine.wallMs()))
-    const { saved } = supervisor
+  follow(sent: Order): void {
+    const known = this.#byPath.get(sent.path)
+    const { secrets: _, ...bare } = sent
+    const saved = known?.saved ?? newState(bare, this.#host.machine.wallMs())
+    const order = withSealedSecrets(sent, saved)
+    const supervisor = known ?? this.add(saved)
     // Keepers that were restored or set back may name an old session as holder. With '', it counts as no rival.
     const isFormer = saved.sessions?.slice(1).includes(order.holder?.session ?? '')
     if (saved.session && (isFormer || order.storeEpoch !== saved.order.storeEpoch)) saved.session = ''
@@ -105,7 +109,11 @@ export class Supervisors {
     let bytes = 0
     return this.all.flatMap(({ saved: { order, started }, isDismissed }) => {
       if (!started && (isDismissed || order.want !== 'run')) return []
-      const { holder: _, ...followed } = { ...order, ...started?.launch.order, storeEpoch: order.storeEpoch ?? 1 }
+      const {
+        holder: _,
+        secrets: _sealed,
+        ...followed
+      } = { ...order, ...started?.launch.order, storeEpoch: order.storeEpoch ?? 1 }
       bytes += Buffer.byteLength(JSON.stringify(followed))
       return bytes > limits.listedOrdersBytesMax ? [] : [followed]
     })

@@ -3,10 +3,11 @@
 import type { Program } from '@keeper/agent'
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
+import { readEnvSecrets } from './env-secrets.js'
 import type { Stored } from './read.js'
 import { readPaths, readRecord } from './read.js'
 import type { LifeRecord, LifeStateName, StoppedRecord } from './records/control.js'
-import { AGENT_ROLE, DEPLOYED_LABEL, type PlacementRecord, type RunRecord } from './records/deploy.js'
+import { AGENT_ROLE, DEPLOYED_LABEL, isKept, type PlacementRecord, type RunRecord } from './records/deploy.js'
 import type {
   FinalStateRecord,
   InstanceRecord,
@@ -46,6 +47,8 @@ export interface Process {
   readonly run?: RunRecord | undefined
   /** Set if a start-only key has changed for this session. Read it with `restartReasonOf`. */
   readonly restart?: RestartRecord | undefined
+  /** Set if a secret of `deploy.env` has changed since the process started. Read it with `restartReasonOf`. */
+  readonly hasOldSecrets?: true | undefined
 }
 
 export type LiveProcess = Process & { readonly live: InstanceRecord }
@@ -58,13 +61,18 @@ export function readProcess(store: StoreReader, path: string): Process {
     readRecord(store, DEFAULT_NAMESPACE, kind, at)?.record
   const [live, life, placement] = [read('instance'), read('life'), read('placement')]
   const restart = live && placement && read('restart')
+  const run = read('run')
+  // A program that a restore has found keeps its secrets, as it does its configs.
+  const version = placement && !isKept(placement) ? run?.secretsVersion : undefined
+  const hasOldSecrets = placement && version && version !== readEnvSecrets(store, path, placement.program).version
   return {
     path,
     live,
     life: life?.session === live?.session ? life : undefined,
     stopped: readStop(store, path),
     placement,
-    run: read('run'),
+    run,
+    ...(hasOldSecrets && { hasOldSecrets }),
     ...(restart && restart.session === live?.session && { restart }),
   }
 }
@@ -90,13 +98,14 @@ export const currentRun = ({ placement, run }: Process): RunRecord | undefined =
   run?.generation === placement?.generation ? run : undefined
 
 /**
- * Why a deployed process needs a restart to take its configs: a rendered file or a start-only key has changed. A job
- * takes a start-only key at its next run.
+ * Why a deployed process needs a restart to take its configs: a rendered file, a start-only key or a secret of its
+ * environment has changed. A job takes the last two at its next run.
  */
 export function restartReasonOf(process: Process): string | undefined {
   const run = currentRun(process)
   const isService = (run?.state === 'running' || run?.state === 'launching') && !process.placement?.job
-  return run?.restartFor ?? (isService ? process.restart?.reason : undefined)
+  const bySecret = process.hasOldSecrets && 'a secret of deploy.env has changed'
+  return run?.restartFor ?? (isService ? (process.restart?.reason ?? bySecret) : undefined)
 }
 
 /** Returns why the health check (`up`) fails. An agent reports that in the program's session or in its run report. */

@@ -1,11 +1,13 @@
 /** The only decoder of role files. It fills in the defaults. */
 
 import type { Program } from '@keeper/agent'
+import { SECRETS_MARK } from '@keeper/agent/mask'
 import { decodeText } from '../base/codec.js'
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
 import { readPaths, readRecord } from './read.js'
 import type { ConfigRecord } from './records/config.js'
+import { secretPlaceholder } from './records/secret.js'
 import { DEFAULT_NAMESPACE } from './records.js'
 
 const ROLE_FILES = '_keeper/roles/'
@@ -166,7 +168,11 @@ function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
     ...program
   } = deploy
   // The SDK reads `stacks` from its environment.
-  const env = stacks === true && { env: { ...program.env, KEEPER_STACKS: 'on' } }
+  const added = {
+    ...(stacks === true && { KEEPER_STACKS: 'on' }),
+    ...(envPlaceholdersOf(program).length > 0 && { [SECRETS_MARK]: true }),
+  }
+  const env = Object.keys(added).length > 0 && { env: { ...program.env, ...added } }
   const version = program.version !== undefined && { version: String(program.version) }
   return {
     program: { ...program, ...(data === true && { data }), command: program.command.map(String), ...version, ...env },
@@ -179,6 +185,18 @@ function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
     schedule: at === undefined ? undefined : { cron: at, timeZone, timeoutMs: timeout, retries },
   }
 }
+
+/** The placeholders of secrets in a program's `env`. */
+export const envPlaceholdersOf = ({ env }: Program): { readonly text: string; readonly name: string }[] =>
+  Object.values(env ?? {}).flatMap((value) =>
+    Array.from(String(value).matchAll(secretPlaceholder), ([text, name = '']) => ({ text, name })),
+  )
+
+/** The pointers at which `deploy.env` of a role file names a secret. Empty for any other config. */
+export const envPointersOf = ({ name, secrets = [] }: ConfigRecord, secret?: string): string[] =>
+  secrets
+    .filter((use) => roleOfFile(name) !== undefined && use.name === (secret ?? use.name))
+    .flatMap(({ pointers }) => pointers.filter((pointer) => pointer.startsWith('/deploy/env/')))
 
 const withoutFile = specOf({})
 

@@ -28,7 +28,7 @@ export const secretsViewOf = (store: StoreReader, namespace: string): SecretsVie
 })
 
 /** A value of a secret. */
-export interface SealedValue extends Pick<SecretRecord, 'origin'> {
+export interface SealedValue extends Pick<SecretRecord, 'origin' | 'valueId'> {
   readonly sealed: Sealed
 }
 
@@ -61,7 +61,9 @@ export function writeSecret(
   // A rerun keeps the origin, so that the undo of the first change still fits.
   const from = (earlier.repeats && before?.record.origin) || value.origin
   const origin = from === undefined ? {} : { origin: from }
-  writes.put(key, 'secret', { v: 1, author, reason, wallMs, sealed: value.sealed, version, changeSet, ...origin })
+  const { sealed } = value
+  const valueId = repeats ? before?.record.valueId : value.valueId
+  writes.put(key, 'secret', { v: 1, author, reason, wallMs, sealed, version, changeSet, ...origin, valueId })
   return { name, version, ...origin, ...(!before && { isNew: true }), ...(repeats && earlier) }
 }
 

@@ -71,6 +71,11 @@ export function touchesOf(
     touched.set(subject, { ...known, subject, how: stronger(how, known?.how), byRoleFile, byValues })
     return true
   }
+  const noteKeys = (subject: Subject, how: Touch | undefined, name: string, keys: readonly string[]): boolean => {
+    const known = keys.length > 0 && note(subject, how, 'value') && touched.get(subject)
+    if (known) touched.set(subject, { ...known, startOnly: new Map(known.startOnly).set(name, keys) })
+    return Boolean(known)
+  }
   const noteStartOnly = (subject: Subject, name: string): void => {
     // A reader by HTTP does not say when it has started.
     if (subject.reads && !subject.hasSession) return
@@ -78,12 +83,13 @@ export function touchesOf(
       how: 'needs-restart',
       keys: values.startOnlyKeys(name, subject.labels, false),
     }
-    const known = keys.length > 0 && note(subject, how, 'value') && touched.get(subject)
-    if (known) touched.set(subject, { ...known, startOnly: new Map(known.startOnly).set(name, keys) })
+    noteKeys(subject, how, name, keys)
   }
   /** Notes the touches of one config, and returns the processes that it touches. */
-  const touchedBy = ({ record: { name, audience }, before }: ConfigChange): Subject[] => {
+  const touchedBy = ({ record: { name, audience }, before, rotatedAt }: ConfigChange): Subject[] => {
     const role = roleOfFile.get(name)
+    if (role !== undefined && rotatedAt)
+      return index.ofRole(role).filter((one) => noteKeys(one, roles.get(role)?.byEnvSecret(one), name, rotatedAt))
     if (role !== undefined)
       return index.ofRole(role).filter((one) => note(one, roles.get(role)?.byFile(one), 'role-file'))
     const readers = index

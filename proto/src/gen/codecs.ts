@@ -1,5 +1,5 @@
 // Generated from the .proto files by `npm run generate`.
-import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHighMemory, AgentHighMemory__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentJobRun, AgentJobRun__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentPathList, AgentPathList__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentSlotHeir, AgentSlotHeir__Output, AgentStack, AgentStack__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, ConfigSelectors, ConfigSelectors__Output, ConfigType, ConfigType__Output, ConfigTypes, ConfigTypes__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeptExit, KeptExit__Output, KeptExitList, KeptExitList__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Omission, Omission__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessCause, ProcessCause__Output, ProcessIdentity, ProcessIdentity__Output, ProcessStack, ProcessStack__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, StackFrame, StackFrame__Output, StackThread, StackThread__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, TypeField, TypeField__Output, TypeNode, TypeNode__Output, Welcome, Welcome__Output } from './messages.js'
+import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentEnvSecrets, AgentEnvSecrets__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHighMemory, AgentHighMemory__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentJobRun, AgentJobRun__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentPathList, AgentPathList__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentSlotHeir, AgentSlotHeir__Output, AgentStack, AgentStack__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, ConfigSelectors, ConfigSelectors__Output, ConfigType, ConfigType__Output, ConfigTypes, ConfigTypes__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeptExit, KeptExit__Output, KeptExitList, KeptExitList__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Omission, Omission__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessCause, ProcessCause__Output, ProcessIdentity, ProcessIdentity__Output, ProcessStack, ProcessStack__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, StackFrame, StackFrame__Output, StackThread, StackThread__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, TypeField, TypeField__Output, TypeNode, TypeNode__Output, Welcome, Welcome__Output } from './messages.js'
 import { decode, encode, type Mutable, noBytes, readEntry, readMessageEntry, readPacked } from '../wire-codec.js'
 import type { WireReader } from '../wire-reader.js'
 import type { WireWriter } from '../wire-writer.js'
@@ -457,6 +457,44 @@ function readAgentEndedSession(reader: WireReader, end: number): AgentEndedSessi
   }
   reader.close(end)
   return { session, wasAsked, reason, cause, _cause } as AgentEndedSession__Output
+}
+
+function writeAgentEnvSecrets(writer: WireWriter, message: AgentEnvSecrets): void {
+  if (message.error != null) {
+    writer.string(message.error)
+    writer.byte(26)
+  }
+  if (message.values) for (const [key, item] of Object.entries(message.values).reverse()) {
+    const before = writer.size
+    writer.string(item)
+    writer.byte(18)
+    writer.string(key)
+    writer.byte(10)
+    writer.varint(writer.size - before)
+    writer.byte(18)
+  }
+  if (message.version?.length) {
+    writer.string(message.version)
+    writer.byte(10)
+  }
+}
+
+function readAgentEnvSecrets(reader: WireReader, end: number): AgentEnvSecrets__Output {
+  let version = ''
+  const values: Mutable<AgentEnvSecrets__Output['values']> = {}
+  let error: AgentEnvSecrets__Output['error'] | undefined = undefined
+  let _error: AgentEnvSecrets__Output['_error'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: version = reader.string(); break
+      case 18: readEntry(reader, reader.inner(end), values); break
+      case 26: error = reader.string(); _error = 'error'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { version, values, error, _error } as AgentEnvSecrets__Output
 }
 
 function writeAgentExit(writer: WireWriter, message: AgentExit): void {
@@ -1027,6 +1065,12 @@ function readAgentMessage(reader: WireReader, end: number): AgentMessage__Output
 }
 
 function writeAgentOrder(writer: WireWriter, message: AgentOrder): void {
+  if (message.secrets != null) {
+    const before = writer.size
+    writeAgentEnvSecrets(writer, message.secrets)
+    writer.varint(writer.size - before)
+    writer.varint(154)
+  }
   if (message.startsInSlot != null) {
     writer.byte(message.startsInSlot ? 1 : 0)
     writer.varint(144)
@@ -1122,6 +1166,7 @@ function readAgentOrder(reader: WireReader, end: number): AgentOrder__Output {
   let cause: AgentOrder__Output['cause'] | undefined = undefined
   let takesCompanion: AgentOrder__Output['takesCompanion'] | undefined = undefined
   let startsInSlot: AgentOrder__Output['startsInSlot'] | undefined = undefined
+  let secrets: AgentOrder__Output['secrets'] | undefined = undefined
   let _job: AgentOrder__Output['_job'] | undefined
   let _holder: AgentOrder__Output['_holder'] | undefined
   let _pin: AgentOrder__Output['_pin'] | undefined
@@ -1130,6 +1175,7 @@ function readAgentOrder(reader: WireReader, end: number): AgentOrder__Output {
   let _cause: AgentOrder__Output['_cause'] | undefined
   let _takesCompanion: AgentOrder__Output['_takesCompanion'] | undefined
   let _startsInSlot: AgentOrder__Output['_startsInSlot'] | undefined
+  let _secrets: AgentOrder__Output['_secrets'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -1151,11 +1197,12 @@ function readAgentOrder(reader: WireReader, end: number): AgentOrder__Output {
       case 130: cause = readProcessCause(reader, reader.inner(end)) as AgentOrder__Output['cause']; _cause = 'cause'; break
       case 136: takesCompanion = reader.boolean(); _takesCompanion = 'takesCompanion'; break
       case 144: startsInSlot = reader.boolean(); _startsInSlot = 'startsInSlot'; break
+      case 154: secrets = readAgentEnvSecrets(reader, reader.inner(end)) as AgentOrder__Output['secrets']; _secrets = 'secrets'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { path, want, generation, program, revision, isJob, job, hasSlots, startMs, stopMs, why, holder, pin, storeEpoch, wantsStack, cause, takesCompanion, startsInSlot, _job, _holder, _pin, _storeEpoch, _wantsStack, _cause, _takesCompanion, _startsInSlot } as AgentOrder__Output
+  return { path, want, generation, program, revision, isJob, job, hasSlots, startMs, stopMs, why, holder, pin, storeEpoch, wantsStack, cause, takesCompanion, startsInSlot, secrets, _job, _holder, _pin, _storeEpoch, _wantsStack, _cause, _takesCompanion, _startsInSlot, _secrets } as AgentOrder__Output
 }
 
 function writeAgentPathList(writer: WireWriter, message: AgentPathList): void {
@@ -1463,6 +1510,10 @@ function readAgentReport(reader: WireReader, end: number): AgentReport__Output {
 }
 
 function writeAgentRun(writer: WireWriter, message: AgentRun): void {
+  if (message.secretsVersion != null) {
+    writer.string(message.secretsVersion)
+    writer.varint(178)
+  }
   if (message.slotHeir != null) {
     const before = writer.size
     writeAgentSlotHeir(writer, message.slotHeir)
@@ -1583,6 +1634,7 @@ function readAgentRun(reader: WireReader, end: number): AgentRun__Output {
   let cause: AgentRun__Output['cause'] | undefined = undefined
   let highMemory: AgentRun__Output['highMemory'] | undefined = undefined
   let slotHeir: AgentRun__Output['slotHeir'] | undefined = undefined
+  let secretsVersion: AgentRun__Output['secretsVersion'] | undefined = undefined
   let _job: AgentRun__Output['_job'] | undefined
   let _restartFor: AgentRun__Output['_restartFor'] | undefined
   let _revision: AgentRun__Output['_revision'] | undefined
@@ -1592,6 +1644,7 @@ function readAgentRun(reader: WireReader, end: number): AgentRun__Output {
   let _cause: AgentRun__Output['_cause'] | undefined
   let _highMemory: AgentRun__Output['_highMemory'] | undefined
   let _slotHeir: AgentRun__Output['_slotHeir'] | undefined
+  let _secretsVersion: AgentRun__Output['_secretsVersion'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -1616,11 +1669,12 @@ function readAgentRun(reader: WireReader, end: number): AgentRun__Output {
       case 154: cause = readProcessCause(reader, reader.inner(end)) as AgentRun__Output['cause']; _cause = 'cause'; break
       case 162: highMemory = readAgentHighMemory(reader, reader.inner(end)) as AgentRun__Output['highMemory']; _highMemory = 'highMemory'; break
       case 170: slotHeir = readAgentSlotHeir(reader, reader.inner(end)) as AgentRun__Output['slotHeir']; _slotHeir = 'slotHeir'; break
+      case 178: secretsVersion = reader.string(); _secretsVersion = 'secretsVersion'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { path, generation, state, sinceWallMs, reason, pid, version, addresses, hasJoined, credential, restarts, exits, job, restartFor, revision, keysFault, ended, probeFault, cause, highMemory, slotHeir, _job, _restartFor, _revision, _keysFault, _ended, _probeFault, _cause, _highMemory, _slotHeir } as AgentRun__Output
+  return { path, generation, state, sinceWallMs, reason, pid, version, addresses, hasJoined, credential, restarts, exits, job, restartFor, revision, keysFault, ended, probeFault, cause, highMemory, slotHeir, secretsVersion, _job, _restartFor, _revision, _keysFault, _ended, _probeFault, _cause, _highMemory, _slotHeir, _secretsVersion } as AgentRun__Output
 }
 
 function writeAgentSecrets(writer: WireWriter, message: AgentSecrets): void {

@@ -1480,6 +1480,11 @@ export const descriptor: object = {
          "oneof": [
           "startsInSlot"
          ]
+        },
+        "_secrets": {
+         "oneof": [
+          "secrets"
+         ]
         }
        },
        "fields": {
@@ -1578,6 +1583,13 @@ export const descriptor: object = {
          "options": {
           "proto3_optional": true
          }
+        },
+        "secrets": {
+         "type": "AgentEnvSecrets",
+         "id": 19,
+         "options": {
+          "proto3_optional": true
+         }
         }
        },
        "nested": {
@@ -1595,6 +1607,33 @@ export const descriptor: object = {
           "PIN_UNSPECIFIED": 0,
           "PIN_NEW": 1,
           "PIN_MADE": 2
+         }
+        }
+       }
+      },
+      "AgentEnvSecrets": {
+       "oneofs": {
+        "_error": {
+         "oneof": [
+          "error"
+         ]
+        }
+       },
+       "fields": {
+        "version": {
+         "type": "string",
+         "id": 1
+        },
+        "values": {
+         "keyType": "string",
+         "type": "string",
+         "id": 2
+        },
+        "error": {
+         "type": "string",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
          }
         }
        }
@@ -2612,6 +2651,11 @@ export const descriptor: object = {
          "oneof": [
           "slotHeir"
          ]
+        },
+        "_secretsVersion": {
+         "oneof": [
+          "secretsVersion"
+         ]
         }
        },
        "fields": {
@@ -2724,6 +2768,13 @@ export const descriptor: object = {
         "slotHeir": {
          "type": "AgentSlotHeir",
          "id": 21,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "secretsVersion": {
+         "type": "string",
+         "id": 22,
          "options": {
           "proto3_optional": true
          }

@@ -112,6 +112,16 @@ export interface AgentEndedSession {
   readonly cause?: ProcessCause | undefined
 }
 
+/** The secrets that `env` of a program names, for the instance's next start. */
+export interface AgentEnvSecrets {
+  /** changes with the values, and reveals nothing of them */
+  readonly version: string
+  /** placeholder, such as `${secret:db|url}` → its text */
+  readonly values: Readonly<Record<string, string>>
+  /** why the keeper has no values */
+  readonly error?: string | undefined
+}
+
 /** An unplanned exit of a process, or a restart by `restartAfter`. */
 export interface AgentExit {
   readonly wallMs: number
@@ -136,7 +146,7 @@ export interface AgentFetched {
 export interface AgentFollow {
   /** the agent's current orders; after a restore they show the keepers what runs */
   readonly follows: readonly AgentOrder[]
-  /** What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits. `start`: it answers KIND_START. `clock`: it answers KIND_CLOCK. `verify` and `init`: it runs these commands. `templates`: it fills in templates with the instances of roles. */
+  /** What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits. `start`: it answers KIND_START. `clock`: it answers KIND_CLOCK. `verify` and `init`: it runs these commands. `templates`: it fills in templates with the instances of roles. `env-secrets`: it takes `AgentOrder.secrets`. */
   readonly features: readonly string[]
   /** keepers whose history went back then do not repeat these */
   readonly runs: readonly AgentJobRun[]
@@ -293,6 +303,8 @@ export interface AgentOrder {
   readonly takesCompanion?: boolean | undefined
   /** The role has slots, and no process of this command asks for one by itself. So the agent holds the slot. */
   readonly startsInSlot?: boolean | undefined
+  /** Absent if the role's file no longer has this `env`. The agent then keeps the values that it has for the program. */
+  readonly secrets?: AgentEnvSecrets | undefined
 }
 
 /** Whether the data folder exists yet, for an instance that is pinned to this host by that folder. */
@@ -399,13 +411,15 @@ export interface AgentRun {
   /** why those settings do not work; the process keeps its previous settings */
   readonly keysFault?: string | undefined
   readonly ended?: AgentEndedSession | undefined
-  /** why the `up` probe fails, for a program that has its own session */
+  /** why a listed port is unreachable, or `up` fails beside the program's own session */
   readonly probeFault?: string | undefined
   /** `reason` as data */
   readonly cause?: ProcessCause | undefined
   /** set while the process is close to its `limits.memory` */
   readonly highMemory?: AgentHighMemory | undefined
   readonly slotHeir?: AgentSlotHeir | undefined
+  /** `AgentEnvSecrets.version` of the running process */
+  readonly secretsVersion?: string | undefined
 }
 
 export type AgentRunState = 'placed' | 'fetching' | 'failed' | 'launching' | 'running' | 'backoff' | 'stopping' | 'stopped' | 'done'
@@ -836,6 +850,7 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentBindingList: [["items","AgentBinding","list"]],
   AgentDrain: [["path","string","one"],["session","string","one"],["why","string","one"]],
   AgentEndedSession: [["cause","ProcessCause","optional"],["reason","string","one"],["session","string","one"],["wasAsked","bool","one"]],
+  AgentEnvSecrets: [["error","string","optional"],["values","string","map"],["version","string","one"]],
   AgentExit: [["ageMs","uint64","optional"],["cause","ProcessCause","optional"],["reason","string","one"],["wallMs","uint64","one"]],
   AgentFetched: [["artefact","AgentWantedArtefact","one"],["error","string","optional"],["isForRole","bool","optional"],["isForUser","bool","optional"]],
   AgentFollow: [["features","string","list"],["follows","AgentOrder","list"],["runs","AgentJobRun","list"]],
@@ -851,13 +866,13 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentLogLimits: [["keep","uint64","optional"],["size","uint64","optional"]],
   AgentLogPage: [["cursor","string","one"],["more","bool","one"],["text","bytes","one"]],
   AgentMessage: [["ask","AgentAsk","optional"],["inventory","AgentInventory","optional"],["order","AgentOrder","optional"],["secrets","AgentSecrets","optional"]],
-  AgentOrder: [["cause","ProcessCause","optional"],["generation","uint64","one"],["hasSlots","bool","one"],["holder","AgentHolder","optional"],["isJob","bool","one"],["job","AgentJobRules","optional"],["path","string","one"],["pin","AgentOrderPin","optional"],["program","AgentProgram","one"],["revision","uint64","one"],["startMs","uint64","one"],["startsInSlot","bool","optional"],["stopMs","uint64","one"],["storeEpoch","uint64","optional"],["takesCompanion","bool","optional"],["want","AgentOrderWant","one"],["wantsStack","bool","optional"],["why","string","one"]],
+  AgentOrder: [["cause","ProcessCause","optional"],["generation","uint64","one"],["hasSlots","bool","one"],["holder","AgentHolder","optional"],["isJob","bool","one"],["job","AgentJobRules","optional"],["path","string","one"],["pin","AgentOrderPin","optional"],["program","AgentProgram","one"],["revision","uint64","one"],["secrets","AgentEnvSecrets","optional"],["startMs","uint64","one"],["startsInSlot","bool","optional"],["stopMs","uint64","one"],["storeEpoch","uint64","optional"],["takesCompanion","bool","optional"],["want","AgentOrderWant","one"],["wantsStack","bool","optional"],["why","string","one"]],
   AgentPathList: [["items","string","list"]],
   AgentProgram: [["artefact","AgentArtefact","optional"],["check","ScalarList","optional"],["command","string","list"],["data","bool","optional"],["env","ScalarMap","optional"],["init","ScalarList","optional"],["limits","AgentProgramLimits","optional"],["logs","AgentLogLimits","optional"],["onChange","AgentProgramOnChange","optional"],["ports","ScalarMap","optional"],["pprof","string","optional"],["render","TextMap","optional"],["signal","string","optional"],["stopSignal","string","optional"],["up","string","optional"],["user","string","optional"],["verify","ScalarList","optional"],["version","string","optional"]],
   AgentProgramLimits: [["memory","uint64","optional"],["openFiles","uint64","optional"]],
   AgentQuestion: [["cursor","string","optional"],["kind","AgentQuestionKind","one"],["lines","uint64","optional"],["path","string","optional"]],
   AgentReport: [["ability","AgentAbility","optional"],["fetched","AgentFetched","list"],["runs","AgentRun","list"],["trials","AgentTrialResult","list"]],
-  AgentRun: [["addresses","string","map"],["cause","ProcessCause","optional"],["credential","string","one"],["ended","AgentEndedSession","optional"],["exits","AgentExit","list"],["generation","uint64","one"],["hasJoined","bool","one"],["highMemory","AgentHighMemory","optional"],["job","AgentJobReport","optional"],["keysFault","string","optional"],["path","string","one"],["pid","uint32","one"],["probeFault","string","optional"],["reason","string","one"],["restartFor","string","optional"],["restarts","uint64","one"],["revision","uint64","optional"],["sinceWallMs","uint64","one"],["slotHeir","AgentSlotHeir","optional"],["state","AgentRunState","one"],["version","string","one"]],
+  AgentRun: [["addresses","string","map"],["cause","ProcessCause","optional"],["credential","string","one"],["ended","AgentEndedSession","optional"],["exits","AgentExit","list"],["generation","uint64","one"],["hasJoined","bool","one"],["highMemory","AgentHighMemory","optional"],["job","AgentJobReport","optional"],["keysFault","string","optional"],["path","string","one"],["pid","uint32","one"],["probeFault","string","optional"],["reason","string","one"],["restartFor","string","optional"],["restarts","uint64","one"],["revision","uint64","optional"],["secretsVersion","string","optional"],["sinceWallMs","uint64","one"],["slotHeir","AgentSlotHeir","optional"],["state","AgentRunState","one"],["version","string","one"]],
   AgentSecrets: [["path","string","one"],["values","string","list"]],
   AgentSlotHeir: [["epoch","uint64","one"],["session","string","one"]],
   AgentStack: [["path","string","one"]],

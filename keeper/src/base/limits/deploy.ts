@@ -6,6 +6,7 @@ export const deployLimits = {
   programCharsMax: 32 * 1024, // characters of the `deploy` of a role file, as JSON
   /** Bytes of programs in one transaction. It applies separately to placements and to preflight checks. */
   programsPerTxnBytes: 384 * 1024,
+  envSecretsBytesMax: 512 * 1024, // the secrets in `deploy.env` of a role together
   reportBytesMax: 16 * 1024,
   reportsPerCallMax: 1_000,
   agentQuestionsMax: 10_000,

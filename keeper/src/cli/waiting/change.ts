@@ -31,10 +31,9 @@ export function waitForPublished(
   return (secret && !changed.hasRollout ? waitForSecret : waitForChange)(context, changed, wait)
 }
 
-/** Waits for the processes of the configs that name a secret. The keeper lists only those that the client may read. */
+/** Waits for the processes of the configs and role files that name a secret. The keeper lists only those that the client may read. */
 export async function waitForSecret(context: Context, { names, revision }: Changed, wait: Wait): Promise<number> {
-  const configs = names.filter((name) => !isRoleFile(name))
-  if (configs.length > 0) return await waitForChange(context, { names: configs, revision }, wait)
+  if (names.length > 0) return await waitForChange(context, { names, revision }, wait)
   context.output.error('note · --wait has nothing to wait for: no config that you may read names the secret')
   return ExitCode.done
 }

@@ -9,7 +9,7 @@ import { oneLine } from '../../base/one-line.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
 import { isMajority } from '../../model/verdict/goal.js'
 import type { Changed, Wait } from '../following.js'
-import { awaitRollout, isRoleFile, viewNow } from '../following.js'
+import { awaitRollout, viewNow } from '../following.js'
 import { isKeeperFailure, retryDelay } from '../retry.js'
 import { isInProgress } from '../rollouts.js'
 import { type ChangeSet, type History, hasFailed, readHistory, type Standing, standingOf } from '../sites/history.js'
@@ -366,7 +366,7 @@ export class WaveSite {
     if (!set?.secret) return set ? namesOf(set) : []
     const { client, namespace } = this.context
     const found = await this.patiently(() => client.call('changes', 'FindChangeSet', { namespace, changeSet: this.id }))
-    return found.secretUsers.filter((name) => !isRoleFile(name))
+    return found.secretUsers
   }
 
   async #untilApproved({ hasDefaultTimeout, timeoutMs }: Wait, signal: AbortSignal): Promise<void> {

@@ -50,7 +50,7 @@ test.each([
   [{ command: 'room --fast' }, '/deploy/command'],
   [{ env: { LD_PRELOAD: 'x.so' } }, '/deploy/env/LD_PRELOAD'],
   [{ env: { NODE_OPTIONS: '--inspect' } }, '/deploy/env/NODE_OPTIONS'],
-  [{ env: { PASSWORD: '${secret:redis}' } }, 'a secret is not allowed in deploy'],
+  [{ command: ['room', '${secret:redis}'] }, 'put it into deploy.env'],
   [{ env: { A: 'a'.repeat(20_000), B: 'b'.repeat(20_000) } }, 'more than 32768 characters'],
   [{ artefact: { from: 'https://127.0.0.1/room.tgz' } }, 'sha256'],
   [{ artefact: { ...remote, login: 'ci:hunter2' } }, 'keeper secret put'],

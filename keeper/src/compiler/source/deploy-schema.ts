@@ -118,7 +118,8 @@ export const deployProperties = {
         },
       }),
       env: map(
-        'Environment variables. `LD_*`, `NODE_OPTIONS` and secrets are refused.',
+        'Environment variables. A value may name secrets, as in a config; a rotation then restarts the processes. ' +
+          '`LD_*` and `NODE_OPTIONS` are refused.',
         '^(?!LD_|NODE_OPTIONS$)[A-Za-z_]\\w*$',
         argument,
         500,
@@ -245,8 +246,8 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
     refuse('', `deploy has more than ${limits.programCharsMax} characters`)
   for (const pointer of secretsOf([deploy]).flatMap(({ pointers }) => pointers))
     if (pointer === '/artefact/from') refuse(pointer, 'a secret is not allowed in the URL: name it in artefact.login')
-    else if (pointer !== '/artefact/login')
-      refuse(pointer, 'a secret is not allowed in deploy: put it into a config that the process reads')
+    else if (pointer !== '/artefact/login' && !pointer.startsWith('/env/'))
+      refuse(pointer, 'a secret is not allowed here: put it into deploy.env, or into a config that the process reads')
   for (const [key, message] of loginFaults((deploy as Partial<Program>).artefact)) refuse(`/artefact/${key}`, message)
   for (const fault of deploySlips(deploy as Partial<Program>).map((slip) => faultAt(...slip)))
     faults.push({ ...fault, ...doubt('slip', fault) })

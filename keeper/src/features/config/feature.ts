@@ -72,7 +72,7 @@ export interface ConfigFeature extends Feature {
   readonly secretReach: SecretReach
   readonly secretCheck: SecretCheck
   /** Fills the secrets into a string of a role file. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
-  fillSecrets(text: string): string
+  fillSecrets(text: string, awaited?: string): string
   readonly masks: ProcessSecrets
   /** The secret mask for the process at `cluster/role/instance`, by the labels of its session if it has one. */
   maskOfProcess(path: string): Masking
@@ -152,7 +152,8 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
       ...changeMetrics({ ...platform, push, publisher }),
     ],
     status: configStatus(context, labels),
-    fillSecrets: (text) => new SecretValues(platform.member.store, sealingKeys).fillText(DEFAULT_NAMESPACE, text),
+    fillSecrets: (text, awaited) =>
+      new SecretValues(platform.member.store, sealingKeys).fillText(DEFAULT_NAMESPACE, text, awaited),
     masks: push.masks,
     maskOfProcess: (path) =>
       push.masks.of(DEFAULT_NAMESPACE, labelsOfPath(path), ...readJoinedLabels(platform.member.store, path)),

@@ -4,6 +4,7 @@
  */
 
 import type { Program } from '@keeper/agent'
+import { SECRETS_MARK } from '@keeper/agent/mask'
 import { bindingFault, shareOf } from '@keeper/agent/programs'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
@@ -57,6 +58,8 @@ export class HostChecks {
     if (outdated?.isRefused) return agentTooOld(outdated)
     // An `ability` record lists the users and folders that the host's agent allows.
     const ability = this.#fleet.abilities?.get(host)
+    if (ability && program.env?.[SECRETS_MARK] && !ability.features.includes('env-secrets'))
+      return 'its agent is too old for a secret in deploy.env: upgrade it'
     return ability && (bindingFault(ability, role, program) ?? userFault(ability, role, program))
   }
 

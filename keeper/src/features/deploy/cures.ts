@@ -62,7 +62,7 @@ function concerns(store: StoreReader, role: string, { names, removed, secret }: 
     return config !== undefined && !within(config.audience, labelsOfPath(role)).nobody
   }
   if (!secret) return [...names, ...removed].some((name) => name === ACCESS_CONFIG || isForRole(name))
-  // A role file names a secret as the login of its artefact.
+  // A role file names a secret in `deploy.env`, or as the login of its artefact.
   const users = secretUses(store, DEFAULT_NAMESPACE).get(secret.name) ?? []
   return users.some((name) => name === roleFileName(role) || isForRole(name))
 }

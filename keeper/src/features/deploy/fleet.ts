@@ -137,7 +137,7 @@ export class FleetCache {
     else if (kind === 'ability') this.#abilities?.delete(path)
     else if (kind === 'instance' && role === AGENT_ROLE) this.#agents = undefined
     else if (kind === 'config' && roleOfFile(path) === undefined) return path === ACCESS_CONFIG ? 'all' : undefined
-    else if (kind === 'config' || kind === 'rollout' || (kind === 'stopped' && path === role)) {
+    else if (kind === 'config' || kind === 'rollout' || kind === 'secret' || (kind === 'stopped' && path === role)) {
       this.#roles = undefined
       this.#instances.clear()
       this.#instancesByRole.clear()

@@ -2,8 +2,11 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Following, Inventory, Message, Order, Program } from '@keeper/agent'
+import { SECRETS_MARK } from '@keeper/agent/mask'
+import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { currentRun, isAgentsSession, readProcess, roleOf } from '../../model/process.js'
+import { readEnvSecrets } from '../../model/env-secrets.js'
+import { currentRun, instanceOf, isAgentsSession, readProcess, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
@@ -37,7 +40,7 @@ const watched = [
   'secret',
 ] as const
 
-type Orderer = Actor & Pick<DeployOptions, 'masks'>
+type Orderer = Actor & Pick<DeployOptions, 'masks' | 'fillSecrets'>
 
 const namesSecrets = ({ kind, kv }: RecordChange): boolean =>
   kind === 'secret' || (kind === 'config' && kv !== undefined && Buffer.from(kv.value).includes('"secrets"'))
@@ -87,7 +90,7 @@ export async function sendOrders(
     else if (unconfirmed.length > 0) await confirm(actor, host, unconfirmed)
     const own = [...paths].filter((path) => claimant.mayRun(roleOf(path)))
     const secrets = own.flatMap((path) => secretsFor(actor, host, path))
-    const all = [...secrets, ...messagesFor(store, claimant, own, new Set(unconfirmed))]
+    const all = [...secrets, ...messagesFor(actor, claimant, own, new Set(unconfirmed))]
     coldRoles = new Set(all.flatMap(({ order }) => (order?.startsInSlot ? roleOf(order.path) : [])))
     const messages = new Map(all.map((one) => [JSON.stringify(one), one]))
     for (const [text, message] of messages) if (!sent.has(text) && !stream.send(message)) await stream.writable()
@@ -107,20 +110,30 @@ function secretsFor({ member: { store }, masks }: Orderer, host: string, path: s
 }
 
 function messagesFor(
-  store: StoreReader,
+  actor: Orderer,
   agent: Agent,
   paths: readonly string[],
   unconfirmed: ReadonlySet<string>,
 ): Message[] {
+  const { store } = actor.member
   const { host: name, mayRun } = agent
   const roles = readDeployedRoles(store)
   const host = readRecord(store, namespace, 'host', name)?.record
   const orders = paths.flatMap((path) => {
     const role = roles.get(roleOf(path))
-    const order = unconfirmed.has(path) ? undefined : orderOf(readInstance(store, path, role), role)
+    const instance = readInstance(store, path, role)
+    const order = unconfirmed.has(path) ? undefined : orderOf(instance, role)
+    const secrets = role && envSecretsOf(actor, instance, role)
     const takesCompanion = order?.program.render !== undefined
     const startsInSlot = order?.hasSlots && !isProxied(order.program) && !asksForSlots(store, order)
-    return order ? { ...order, ...(takesCompanion && { takesCompanion }), ...(startsInSlot && { startsInSlot }) } : []
+    return order
+      ? {
+          ...order,
+          ...(takesCompanion && { takesCompanion }),
+          ...(startsInSlot && { startsInSlot }),
+          ...(secrets && { secrets }),
+        }
+      : []
   })
   const here = new Set(paths.map(roleOf))
   const fetch = [...roles.values()]
@@ -128,6 +141,25 @@ function messagesFor(
     .flatMap(({ newArtefact, oldArtefact }) => [newArtefact ?? [], oldArtefact ?? []].flat())
   const inventory: Inventory = { paths, roles: [...roles.keys()], fetch, trials: preflightsOf(store, agent) }
   return [...orders.map((order) => ({ order })), { inventory }]
+}
+
+/** The secrets of `deploy.env`. The role's file decides, because after a restore a placement may come from the agent. */
+function envSecretsOf(actor: Orderer, { path, placement }: DeployedInstance, role: Role): Order['secrets'] {
+  const { program } = role.releaseFor(instanceOf(path))
+  if (!program.env?.[SECRETS_MARK] || placement?.stray || !isDeepStrictEqual(program.env, placement?.program.env))
+    return undefined
+  const { version, placeholders } = readEnvSecrets(actor.member.store, path, program)
+  try {
+    const values = Object.fromEntries(placeholders.map(({ text, awaited }) => [text, actor.fillSecrets(text, awaited)]))
+    if (Buffer.byteLength(Object.values(values).join('')) <= limits.envSecretsBytesMax) return { version, values }
+    return {
+      version,
+      values: {},
+      error: `its secrets have over ${limits.envSecretsBytesMax} bytes: render them to a file`,
+    }
+  } catch (thrown) {
+    return { version, values: {}, error: asKeeperError(thrown).message }
+  }
 }
 
 /** True if a process of the order's role and command has shown that it works only in a slot. */

@@ -12,7 +12,7 @@ import { instanceOf, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { isFromBeforeRestore, type PlacementRecord } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
-import { deployedPaths, programOf, roleFileName } from '../../model/role.js'
+import { deployedPaths, envPlaceholdersOf, programOf, roleFileName } from '../../model/role.js'
 import type { Actor, Tx } from '../../runtime/transact.js'
 import { bySystem, transact } from '../../runtime/transact.js'
 import type { StoreReader } from '../../store/types.js'
@@ -99,7 +99,8 @@ export async function adopt(actor: Actor, claimant: Agent, follows: readonly Ord
         // The instance may have moved with its data since the snapshot.
         const pin = order.program.data && !next.stray && tx.get('pin', order.path)
         if (pin && pin.host !== claimant.host) tx.set('pin', order.path, { v: 1, host: claimant.host })
-        const claimedWallMs = order.program.onChange === 'restart' ? tx.wallMs : undefined
+        const mayRestart = order.program.onChange === 'restart' || envPlaceholdersOf(order.program).length > 0
+        const claimedWallMs = mayRestart ? tx.wallMs : undefined
         writePlacement(tx, order.path, { ...next, storeEpoch, claimedWallMs }, { isAdopted: true })
         return !isSame && next.keptRevision !== undefined
       })

@@ -24,6 +24,7 @@ export class Scheduler implements Reconciler {
     'config',
     'changeset',
     'rollout',
+    'secret',
     'host',
     'paused',
     'ability', // what a host's agent supports and allows

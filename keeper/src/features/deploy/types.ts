@@ -18,8 +18,11 @@ export interface ProcessSecrets {
 }
 
 export interface DeployOptions {
-  /** Replaces the secret references in a text with their values. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
-  fillSecrets(text: string): string
+  /**
+   * Replaces the secret references in a text with their values, from before the rollout `awaited` if that changes one.
+   * Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT.
+   */
+  fillSecrets(text: string, awaited?: string): string
   readonly masks: ProcessSecrets
   readonly hostRule: HostRule
   readonly sealingKeys?: SealingKeys | undefined

@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { limits } from '../../base/limits.js'
 import { hashFor } from '../../model/audience.js'
+import { deliversSecret } from '../../model/env-secrets.js'
 import { instanceOf, readProcess } from '../../model/process.js'
 import { everything, readConfigs, readPaths, readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
@@ -243,7 +244,9 @@ export class Suspects {
       )
       const isRead = (config: ConfigRecord): boolean =>
         affected.some(({ labels, reads }) => (reads.size === 0 || reads.has(config.name)) && hashFor(config, labels))
-      if (!this.#withSecrets.some((config) => config.secrets?.some((use) => use.name === name) && isRead(config)))
+      const isOfRole = (config: ConfigRecord): boolean =>
+        affected.some(({ labels }) => config.name === roleFileName(`${labels.cluster}/${labels.role}`))
+      if (!this.#withSecrets.some((config) => deliversSecret(config, name) && (isRead(config) || isOfRole(config))))
         return []
       return {
         revision: kv.modRevision,

@@ -215,7 +215,7 @@ export class Secrets {
     const secret = writeSecret(
       tx,
       view,
-      { name, value: sealed && { sealed, origin: id }, repeats },
+      { name, value: sealed && { sealed, origin: id, valueId: sealed.nonce }, repeats },
       { ...by, changeSet: id },
     )
     const what = { source: SECRET_ACTION, action: SECRET_ACTION, names: [], removed: [], secret }

@@ -93,7 +93,7 @@ export interface PlacementRecord {
   readonly storeEpoch?: number
   /** After a restore: the `deployed` label of a process that runs another program than the snapshot has. */
   readonly keptRevision?: number | undefined
-  /** When its agent reported it running after a restore. Set only if its program needs a restart to read new files. */
+  /** When its agent reported it running after a restore. Set only if its program needs a restart for new files or secrets. */
   readonly claimedWallMs?: number | undefined
   /** Set if the snapshot's configs would restart the process. The restart waits for `keeper control resume`. */
   readonly isRestartHeld?: true | undefined

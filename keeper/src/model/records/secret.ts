@@ -14,13 +14,15 @@ export interface SecretRecord extends Authored {
   readonly changeSet?: string
   /** The id of the change set that first stored this value. An undo brings it back with the value. */
   readonly origin?: string
+  /** Random, and stays with the value like `origin`, which two changes in waves may share. Absent up to 0.14.0. */
+  readonly valueId?: string | undefined
 }
 
 /** The action of a change set that stores or removes a secret. */
 export const SECRET_ACTION = 'secret'
 
 /** A former value of a secret, and the period in which it was current. */
-export interface RetiredValue extends Pick<SecretRecord, 'origin'> {
+export interface RetiredValue extends Pick<SecretRecord, 'origin' | 'valueId'> {
   readonly sealed: Sealed
   readonly fromWallMs: number
   readonly untilWallMs: number
@@ -42,8 +44,8 @@ export function withRetired(
   ended: SecretRecord,
   end: Pick<RetiredValue, 'untilWallMs' | 'revisions' | 'endedBy'>,
 ): RetiredValue[] {
-  const { sealed, wallMs: fromWallMs, origin } = ended
-  const values = [...(before ?? []), { sealed, fromWallMs, ...(origin !== undefined && { origin }), ...end }]
+  const { sealed, wallMs: fromWallMs, origin, valueId } = ended
+  const values = [...(before ?? []), { sealed, fromWallMs, ...(origin !== undefined && { origin }), valueId, ...end }]
   while (values.length > limits.retiredValuesMax || JSON.stringify(values).length > limits.retiredBytesMax)
     values.shift()
   return values

@@ -95,6 +95,13 @@ export class RoleTouches {
     return { how: deploy.schedule || !this.#isRunning(subject) ? 'next-run' : 'restart', keys }
   }
 
+  /** What a new value of a secret in `deploy.env` does to a process. */
+  byEnvSecret(subject: Subject): Touch | undefined {
+    if (!this.#wantedBefore.has(subject.path)) return undefined
+    const isIdle = this.#specs.after.deploy?.schedule || !this.#isRunning(subject) || this.#lacksProgram(subject)
+    return isIdle ? 'next-run' : 'restart'
+  }
+
   /** False for a program that has joined by itself. Its agent renders files only for its start. */
   #getsFiles(subject: Subject): boolean {
     const isNew = !isProxied(this.#specs.before.deploy?.program)

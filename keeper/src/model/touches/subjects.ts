@@ -47,6 +47,8 @@ export type Respelling = (labels: Labels, file?: string) => boolean
 export interface ConfigChange {
   readonly record: ConfigRecord
   readonly before: Stored<ConfigRecord> | undefined
+  /** Set if a role file stays as it is, and a secret of its `deploy.env` changes: where the file names that secret. */
+  readonly rotatedAt?: readonly string[]
 }
 
 /** A role file before and after a change set. Both are the same object if the change set lacks the file. */

@@ -2,10 +2,11 @@
 
 import type { StoreReader } from '../../store/types.js'
 import { inAudience } from '../audience.js'
+import { deliversSecret } from '../env-secrets.js'
 import { readPlaced } from '../placements.js'
 import { roleOf } from '../process.js'
 import { readConfigs, readRecord, type Stored } from '../read.js'
-import { type ChangeSetRecord, type ConfigRecord, namesSecret } from '../records/config.js'
+import type { ChangeSetRecord, ConfigRecord } from '../records/config.js'
 import { configsRead, type FinalStateRecord, labelsOf } from '../records/process.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 import { isDeployed, type RoleSpec, roleFileName } from '../role.js'
@@ -17,7 +18,7 @@ type Labels = Readonly<Record<string, string>>
 export function namesReachedBy(store: StoreReader, { names, removed, secret }: ChangeSetRecord): string[] {
   if (!secret) return [...names, ...removed]
   return readConfigs(store, DEFAULT_NAMESPACE).flatMap(({ record }) =>
-    namesSecret(record, secret.name) && !record.audience.nobody ? record.name : [],
+    deliversSecret(record, secret.name) ? record.name : [],
   )
 }
 

@@ -217,7 +217,7 @@ func (x ProcessCause_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ProcessCause_Kind.Descriptor instead.
 func (ProcessCause_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{4, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{5, 0}
 }
 
 // How a program without the SDK picks up a changed file.
@@ -270,7 +270,7 @@ func (x AgentProgram_OnChange) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentProgram_OnChange.Descriptor instead.
 func (AgentProgram_OnChange) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{5, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{6, 0}
 }
 
 type AgentHolder_State int32
@@ -322,7 +322,7 @@ func (x AgentHolder_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentHolder_State.Descriptor instead.
 func (AgentHolder_State) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{15, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{16, 0}
 }
 
 type AgentQuestion_Kind int32
@@ -386,7 +386,7 @@ func (x AgentQuestion_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentQuestion_Kind.Descriptor instead.
 func (AgentQuestion_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{22, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{23, 0}
 }
 
 type AgentRun_State int32
@@ -456,7 +456,7 @@ func (x AgentRun_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentRun_State.Descriptor instead.
 func (AgentRun_State) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{28, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{29, 0}
 }
 
 type AgentJobReport_Result int32
@@ -511,7 +511,7 @@ func (x AgentJobReport_Result) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentJobReport_Result.Descriptor instead.
 func (AgentJobReport_Result) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{32, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{33, 0}
 }
 
 type AgentBinding_Kind int32
@@ -560,7 +560,7 @@ func (x AgentBinding_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentBinding_Kind.Descriptor instead.
 func (AgentBinding_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{38, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{39, 0}
 }
 
 // Subscribes to the desired state of the host. The call stays open: the keeper sends the whole state, then each change.
@@ -570,7 +570,7 @@ type AgentFollow struct {
 	// What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in
 	// `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits.
 	// `start`: it answers KIND_START. `clock`: it answers KIND_CLOCK. `verify` and `init`: it runs these commands.
-	// `templates`: it fills in templates with the instances of roles.
+	// `templates`: it fills in templates with the instances of roles. `env-secrets`: it takes `AgentOrder.secrets`.
 	Features      []string       `protobuf:"bytes,2,rep,name=features,proto3" json:"features,omitempty"`
 	Runs          []*AgentJobRun `protobuf:"bytes,3,rep,name=runs,proto3" json:"runs,omitempty"` // keepers whose history went back then do not repeat these
 	unknownFields protoimpl.UnknownFields
@@ -819,7 +819,9 @@ type AgentOrder struct {
 	Cause          *ProcessCause   `protobuf:"bytes,16,opt,name=cause,proto3,oneof" json:"cause,omitempty"`                                          // `why` as data
 	TakesCompanion *bool           `protobuf:"varint,17,opt,name=takes_companion,json=takesCompanion,proto3,oneof" json:"takes_companion,omitempty"` // every keeper knows `Hello.is_companion`; set if the program has `render`
 	// The role has slots, and no process of this command asks for one by itself. So the agent holds the slot.
-	StartsInSlot  *bool `protobuf:"varint,18,opt,name=starts_in_slot,json=startsInSlot,proto3,oneof" json:"starts_in_slot,omitempty"`
+	StartsInSlot *bool `protobuf:"varint,18,opt,name=starts_in_slot,json=startsInSlot,proto3,oneof" json:"starts_in_slot,omitempty"`
+	// Absent if the role's file no longer has this `env`. The agent then keeps the values that it has for the program.
+	Secrets       *AgentEnvSecrets `protobuf:"bytes,19,opt,name=secrets,proto3,oneof" json:"secrets,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -980,6 +982,74 @@ func (x *AgentOrder) GetStartsInSlot() bool {
 	return false
 }
 
+func (x *AgentOrder) GetSecrets() *AgentEnvSecrets {
+	if x != nil {
+		return x.Secrets
+	}
+	return nil
+}
+
+// The secrets that `env` of a program names, for the instance's next start.
+type AgentEnvSecrets struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Version       string                 `protobuf:"bytes,1,opt,name=version,proto3" json:"version,omitempty"`                                                                         // changes with the values, and reveals nothing of them
+	Values        map[string]string      `protobuf:"bytes,2,rep,name=values,proto3" json:"values,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // placeholder, such as `${secret:db|url}` → its text
+	Error         *string                `protobuf:"bytes,3,opt,name=error,proto3,oneof" json:"error,omitempty"`                                                                       // why the keeper has no values
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AgentEnvSecrets) Reset() {
+	*x = AgentEnvSecrets{}
+	mi := &file_keeper_v1_agent_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AgentEnvSecrets) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AgentEnvSecrets) ProtoMessage() {}
+
+func (x *AgentEnvSecrets) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_agent_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AgentEnvSecrets.ProtoReflect.Descriptor instead.
+func (*AgentEnvSecrets) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *AgentEnvSecrets) GetVersion() string {
+	if x != nil {
+		return x.Version
+	}
+	return ""
+}
+
+func (x *AgentEnvSecrets) GetValues() map[string]string {
+	if x != nil {
+		return x.Values
+	}
+	return nil
+}
+
+func (x *AgentEnvSecrets) GetError() string {
+	if x != nil && x.Error != nil {
+		return *x.Error
+	}
+	return ""
+}
+
 // Why a process ended, stops or does not start. Programs decide by the cause; the sentence beside it is for people.
 type ProcessCause struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -998,7 +1068,7 @@ type ProcessCause struct {
 
 func (x *ProcessCause) Reset() {
 	*x = ProcessCause{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[4]
+	mi := &file_keeper_v1_agent_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1010,7 +1080,7 @@ func (x *ProcessCause) String() string {
 func (*ProcessCause) ProtoMessage() {}
 
 func (x *ProcessCause) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[4]
+	mi := &file_keeper_v1_agent_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1023,7 +1093,7 @@ func (x *ProcessCause) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProcessCause.ProtoReflect.Descriptor instead.
 func (*ProcessCause) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{4}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *ProcessCause) GetKind() ProcessCause_Kind {
@@ -1116,7 +1186,7 @@ type AgentProgram struct {
 
 func (x *AgentProgram) Reset() {
 	*x = AgentProgram{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[5]
+	mi := &file_keeper_v1_agent_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1128,7 +1198,7 @@ func (x *AgentProgram) String() string {
 func (*AgentProgram) ProtoMessage() {}
 
 func (x *AgentProgram) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[5]
+	mi := &file_keeper_v1_agent_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1141,7 +1211,7 @@ func (x *AgentProgram) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentProgram.ProtoReflect.Descriptor instead.
 func (*AgentProgram) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{5}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *AgentProgram) GetCommand() []string {
@@ -1281,7 +1351,7 @@ type AgentProgramLimits struct {
 
 func (x *AgentProgramLimits) Reset() {
 	*x = AgentProgramLimits{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[6]
+	mi := &file_keeper_v1_agent_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1293,7 +1363,7 @@ func (x *AgentProgramLimits) String() string {
 func (*AgentProgramLimits) ProtoMessage() {}
 
 func (x *AgentProgramLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[6]
+	mi := &file_keeper_v1_agent_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1306,7 +1376,7 @@ func (x *AgentProgramLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentProgramLimits.ProtoReflect.Descriptor instead.
 func (*AgentProgramLimits) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{6}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *AgentProgramLimits) GetMemory() uint64 {
@@ -1334,7 +1404,7 @@ type AgentLogLimits struct {
 
 func (x *AgentLogLimits) Reset() {
 	*x = AgentLogLimits{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[7]
+	mi := &file_keeper_v1_agent_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1346,7 +1416,7 @@ func (x *AgentLogLimits) String() string {
 func (*AgentLogLimits) ProtoMessage() {}
 
 func (x *AgentLogLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[7]
+	mi := &file_keeper_v1_agent_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1359,7 +1429,7 @@ func (x *AgentLogLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLogLimits.ProtoReflect.Descriptor instead.
 func (*AgentLogLimits) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{7}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *AgentLogLimits) GetSize() uint64 {
@@ -1391,7 +1461,7 @@ type Scalar struct {
 
 func (x *Scalar) Reset() {
 	*x = Scalar{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[8]
+	mi := &file_keeper_v1_agent_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1403,7 +1473,7 @@ func (x *Scalar) String() string {
 func (*Scalar) ProtoMessage() {}
 
 func (x *Scalar) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[8]
+	mi := &file_keeper_v1_agent_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1416,7 +1486,7 @@ func (x *Scalar) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Scalar.ProtoReflect.Descriptor instead.
 func (*Scalar) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{8}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Scalar) GetValue() isScalar_Value {
@@ -1485,7 +1555,7 @@ type ScalarMap struct {
 
 func (x *ScalarMap) Reset() {
 	*x = ScalarMap{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[9]
+	mi := &file_keeper_v1_agent_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1497,7 +1567,7 @@ func (x *ScalarMap) String() string {
 func (*ScalarMap) ProtoMessage() {}
 
 func (x *ScalarMap) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[9]
+	mi := &file_keeper_v1_agent_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1510,7 +1580,7 @@ func (x *ScalarMap) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScalarMap.ProtoReflect.Descriptor instead.
 func (*ScalarMap) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{9}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ScalarMap) GetItems() map[string]*Scalar {
@@ -1530,7 +1600,7 @@ type ScalarList struct {
 
 func (x *ScalarList) Reset() {
 	*x = ScalarList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[10]
+	mi := &file_keeper_v1_agent_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1542,7 +1612,7 @@ func (x *ScalarList) String() string {
 func (*ScalarList) ProtoMessage() {}
 
 func (x *ScalarList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[10]
+	mi := &file_keeper_v1_agent_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1555,7 +1625,7 @@ func (x *ScalarList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScalarList.ProtoReflect.Descriptor instead.
 func (*ScalarList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{10}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ScalarList) GetItems() []*Scalar {
@@ -1575,7 +1645,7 @@ type TextMap struct {
 
 func (x *TextMap) Reset() {
 	*x = TextMap{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[11]
+	mi := &file_keeper_v1_agent_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1587,7 +1657,7 @@ func (x *TextMap) String() string {
 func (*TextMap) ProtoMessage() {}
 
 func (x *TextMap) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[11]
+	mi := &file_keeper_v1_agent_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1600,7 +1670,7 @@ func (x *TextMap) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextMap.ProtoReflect.Descriptor instead.
 func (*TextMap) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{11}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *TextMap) GetItems() map[string]string {
@@ -1622,7 +1692,7 @@ type AgentArtefact struct {
 
 func (x *AgentArtefact) Reset() {
 	*x = AgentArtefact{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[12]
+	mi := &file_keeper_v1_agent_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1634,7 +1704,7 @@ func (x *AgentArtefact) String() string {
 func (*AgentArtefact) ProtoMessage() {}
 
 func (x *AgentArtefact) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[12]
+	mi := &file_keeper_v1_agent_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1647,7 +1717,7 @@ func (x *AgentArtefact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentArtefact.ProtoReflect.Descriptor instead.
 func (*AgentArtefact) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{12}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *AgentArtefact) GetFrom() string {
@@ -1688,7 +1758,7 @@ type AgentWantedArtefact struct {
 
 func (x *AgentWantedArtefact) Reset() {
 	*x = AgentWantedArtefact{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[13]
+	mi := &file_keeper_v1_agent_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1700,7 +1770,7 @@ func (x *AgentWantedArtefact) String() string {
 func (*AgentWantedArtefact) ProtoMessage() {}
 
 func (x *AgentWantedArtefact) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[13]
+	mi := &file_keeper_v1_agent_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1713,7 +1783,7 @@ func (x *AgentWantedArtefact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentWantedArtefact.ProtoReflect.Descriptor instead.
 func (*AgentWantedArtefact) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{13}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *AgentWantedArtefact) GetFrom() string {
@@ -1778,7 +1848,7 @@ type AgentJobRules struct {
 
 func (x *AgentJobRules) Reset() {
 	*x = AgentJobRules{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[14]
+	mi := &file_keeper_v1_agent_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1790,7 +1860,7 @@ func (x *AgentJobRules) String() string {
 func (*AgentJobRules) ProtoMessage() {}
 
 func (x *AgentJobRules) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[14]
+	mi := &file_keeper_v1_agent_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1803,7 +1873,7 @@ func (x *AgentJobRules) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentJobRules.ProtoReflect.Descriptor instead.
 func (*AgentJobRules) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{14}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *AgentJobRules) GetTimeoutMs() uint64 {
@@ -1843,7 +1913,7 @@ type AgentHolder struct {
 
 func (x *AgentHolder) Reset() {
 	*x = AgentHolder{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[15]
+	mi := &file_keeper_v1_agent_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1855,7 +1925,7 @@ func (x *AgentHolder) String() string {
 func (*AgentHolder) ProtoMessage() {}
 
 func (x *AgentHolder) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[15]
+	mi := &file_keeper_v1_agent_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1868,7 +1938,7 @@ func (x *AgentHolder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentHolder.ProtoReflect.Descriptor instead.
 func (*AgentHolder) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{15}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *AgentHolder) GetSession() string {
@@ -1926,7 +1996,7 @@ type AgentHolderSlot struct {
 
 func (x *AgentHolderSlot) Reset() {
 	*x = AgentHolderSlot{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[16]
+	mi := &file_keeper_v1_agent_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1938,7 +2008,7 @@ func (x *AgentHolderSlot) String() string {
 func (*AgentHolderSlot) ProtoMessage() {}
 
 func (x *AgentHolderSlot) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[16]
+	mi := &file_keeper_v1_agent_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1951,7 +2021,7 @@ func (x *AgentHolderSlot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentHolderSlot.ProtoReflect.Descriptor instead.
 func (*AgentHolderSlot) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{16}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *AgentHolderSlot) GetNumber() uint32 {
@@ -1995,7 +2065,7 @@ type AgentInventory struct {
 
 func (x *AgentInventory) Reset() {
 	*x = AgentInventory{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[17]
+	mi := &file_keeper_v1_agent_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2007,7 +2077,7 @@ func (x *AgentInventory) String() string {
 func (*AgentInventory) ProtoMessage() {}
 
 func (x *AgentInventory) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[17]
+	mi := &file_keeper_v1_agent_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2020,7 +2090,7 @@ func (x *AgentInventory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentInventory.ProtoReflect.Descriptor instead.
 func (*AgentInventory) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{17}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *AgentInventory) GetPaths() []string {
@@ -2061,7 +2131,7 @@ type AgentTrialList struct {
 
 func (x *AgentTrialList) Reset() {
 	*x = AgentTrialList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[18]
+	mi := &file_keeper_v1_agent_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2073,7 +2143,7 @@ func (x *AgentTrialList) String() string {
 func (*AgentTrialList) ProtoMessage() {}
 
 func (x *AgentTrialList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[18]
+	mi := &file_keeper_v1_agent_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2086,7 +2156,7 @@ func (x *AgentTrialList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentTrialList.ProtoReflect.Descriptor instead.
 func (*AgentTrialList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{18}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *AgentTrialList) GetItems() []*AgentTrial {
@@ -2107,7 +2177,7 @@ type AgentTrial struct {
 
 func (x *AgentTrial) Reset() {
 	*x = AgentTrial{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[19]
+	mi := &file_keeper_v1_agent_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2119,7 +2189,7 @@ func (x *AgentTrial) String() string {
 func (*AgentTrial) ProtoMessage() {}
 
 func (x *AgentTrial) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[19]
+	mi := &file_keeper_v1_agent_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2132,7 +2202,7 @@ func (x *AgentTrial) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentTrial.ProtoReflect.Descriptor instead.
 func (*AgentTrial) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{19}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *AgentTrial) GetId() string {
@@ -2160,7 +2230,7 @@ type AgentSecrets struct {
 
 func (x *AgentSecrets) Reset() {
 	*x = AgentSecrets{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[20]
+	mi := &file_keeper_v1_agent_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2172,7 +2242,7 @@ func (x *AgentSecrets) String() string {
 func (*AgentSecrets) ProtoMessage() {}
 
 func (x *AgentSecrets) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[20]
+	mi := &file_keeper_v1_agent_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2185,7 +2255,7 @@ func (x *AgentSecrets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentSecrets.ProtoReflect.Descriptor instead.
 func (*AgentSecrets) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{20}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *AgentSecrets) GetPath() string {
@@ -2213,7 +2283,7 @@ type AgentAsk struct {
 
 func (x *AgentAsk) Reset() {
 	*x = AgentAsk{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[21]
+	mi := &file_keeper_v1_agent_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2225,7 +2295,7 @@ func (x *AgentAsk) String() string {
 func (*AgentAsk) ProtoMessage() {}
 
 func (x *AgentAsk) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[21]
+	mi := &file_keeper_v1_agent_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2238,7 +2308,7 @@ func (x *AgentAsk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentAsk.ProtoReflect.Descriptor instead.
 func (*AgentAsk) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{21}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *AgentAsk) GetId() string {
@@ -2268,7 +2338,7 @@ type AgentQuestion struct {
 
 func (x *AgentQuestion) Reset() {
 	*x = AgentQuestion{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[22]
+	mi := &file_keeper_v1_agent_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2280,7 +2350,7 @@ func (x *AgentQuestion) String() string {
 func (*AgentQuestion) ProtoMessage() {}
 
 func (x *AgentQuestion) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[22]
+	mi := &file_keeper_v1_agent_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2293,7 +2363,7 @@ func (x *AgentQuestion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentQuestion.ProtoReflect.Descriptor instead.
 func (*AgentQuestion) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{22}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *AgentQuestion) GetKind() AgentQuestion_Kind {
@@ -2342,7 +2412,7 @@ type AgentAnswer struct {
 
 func (x *AgentAnswer) Reset() {
 	*x = AgentAnswer{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[23]
+	mi := &file_keeper_v1_agent_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2354,7 +2424,7 @@ func (x *AgentAnswer) String() string {
 func (*AgentAnswer) ProtoMessage() {}
 
 func (x *AgentAnswer) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[23]
+	mi := &file_keeper_v1_agent_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2367,7 +2437,7 @@ func (x *AgentAnswer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentAnswer.ProtoReflect.Descriptor instead.
 func (*AgentAnswer) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{23}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *AgentAnswer) GetId() string {
@@ -2475,7 +2545,7 @@ type AgentLogPage struct {
 
 func (x *AgentLogPage) Reset() {
 	*x = AgentLogPage{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[24]
+	mi := &file_keeper_v1_agent_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2487,7 +2557,7 @@ func (x *AgentLogPage) String() string {
 func (*AgentLogPage) ProtoMessage() {}
 
 func (x *AgentLogPage) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[24]
+	mi := &file_keeper_v1_agent_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2500,7 +2570,7 @@ func (x *AgentLogPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLogPage.ProtoReflect.Descriptor instead.
 func (*AgentLogPage) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{24}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *AgentLogPage) GetText() []byte {
@@ -2534,7 +2604,7 @@ type AgentUsageMap struct {
 
 func (x *AgentUsageMap) Reset() {
 	*x = AgentUsageMap{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[25]
+	mi := &file_keeper_v1_agent_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2546,7 +2616,7 @@ func (x *AgentUsageMap) String() string {
 func (*AgentUsageMap) ProtoMessage() {}
 
 func (x *AgentUsageMap) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[25]
+	mi := &file_keeper_v1_agent_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2559,7 +2629,7 @@ func (x *AgentUsageMap) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentUsageMap.ProtoReflect.Descriptor instead.
 func (*AgentUsageMap) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{25}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *AgentUsageMap) GetItems() map[string]*AgentUsage {
@@ -2582,7 +2652,7 @@ type AgentUsage struct {
 
 func (x *AgentUsage) Reset() {
 	*x = AgentUsage{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[26]
+	mi := &file_keeper_v1_agent_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2594,7 +2664,7 @@ func (x *AgentUsage) String() string {
 func (*AgentUsage) ProtoMessage() {}
 
 func (x *AgentUsage) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[26]
+	mi := &file_keeper_v1_agent_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2607,7 +2677,7 @@ func (x *AgentUsage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentUsage.ProtoReflect.Descriptor instead.
 func (*AgentUsage) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{26}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *AgentUsage) GetCores() float64 {
@@ -2651,7 +2721,7 @@ type AgentReport struct {
 
 func (x *AgentReport) Reset() {
 	*x = AgentReport{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[27]
+	mi := &file_keeper_v1_agent_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2663,7 +2733,7 @@ func (x *AgentReport) String() string {
 func (*AgentReport) ProtoMessage() {}
 
 func (x *AgentReport) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[27]
+	mi := &file_keeper_v1_agent_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2676,7 +2746,7 @@ func (x *AgentReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentReport.ProtoReflect.Descriptor instead.
 func (*AgentReport) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{27}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *AgentReport) GetRuns() []*AgentRun {
@@ -2726,20 +2796,21 @@ type AgentRun struct {
 	// Why the process needs a restart for a changed file. The keepers order it when the restart budget (`away`) allows.
 	RestartFor *string `protobuf:"bytes,14,opt,name=restart_for,json=restartFor,proto3,oneof" json:"restart_for,omitempty"`
 	// For a program without the SDK: the newest revision of its role file whose settings the agent has tried to apply.
-	Revision      *uint64            `protobuf:"varint,15,opt,name=revision,proto3,oneof" json:"revision,omitempty"`
-	KeysFault     *string            `protobuf:"bytes,16,opt,name=keys_fault,json=keysFault,proto3,oneof" json:"keys_fault,omitempty"` // why those settings do not work; the process keeps its previous settings
-	Ended         *AgentEndedSession `protobuf:"bytes,17,opt,name=ended,proto3,oneof" json:"ended,omitempty"`
-	ProbeFault    *string            `protobuf:"bytes,18,opt,name=probe_fault,json=probeFault,proto3,oneof" json:"probe_fault,omitempty"` // why the `up` probe fails, for a program that has its own session
-	Cause         *ProcessCause      `protobuf:"bytes,19,opt,name=cause,proto3,oneof" json:"cause,omitempty"`                             // `reason` as data
-	HighMemory    *AgentHighMemory   `protobuf:"bytes,20,opt,name=high_memory,json=highMemory,proto3,oneof" json:"high_memory,omitempty"` // set while the process is close to its `limits.memory`
-	SlotHeir      *AgentSlotHeir     `protobuf:"bytes,21,opt,name=slot_heir,json=slotHeir,proto3,oneof" json:"slot_heir,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Revision       *uint64            `protobuf:"varint,15,opt,name=revision,proto3,oneof" json:"revision,omitempty"`
+	KeysFault      *string            `protobuf:"bytes,16,opt,name=keys_fault,json=keysFault,proto3,oneof" json:"keys_fault,omitempty"` // why those settings do not work; the process keeps its previous settings
+	Ended          *AgentEndedSession `protobuf:"bytes,17,opt,name=ended,proto3,oneof" json:"ended,omitempty"`
+	ProbeFault     *string            `protobuf:"bytes,18,opt,name=probe_fault,json=probeFault,proto3,oneof" json:"probe_fault,omitempty"` // why a listed port is unreachable, or `up` fails beside the program's own session
+	Cause          *ProcessCause      `protobuf:"bytes,19,opt,name=cause,proto3,oneof" json:"cause,omitempty"`                             // `reason` as data
+	HighMemory     *AgentHighMemory   `protobuf:"bytes,20,opt,name=high_memory,json=highMemory,proto3,oneof" json:"high_memory,omitempty"` // set while the process is close to its `limits.memory`
+	SlotHeir       *AgentSlotHeir     `protobuf:"bytes,21,opt,name=slot_heir,json=slotHeir,proto3,oneof" json:"slot_heir,omitempty"`
+	SecretsVersion *string            `protobuf:"bytes,22,opt,name=secrets_version,json=secretsVersion,proto3,oneof" json:"secrets_version,omitempty"` // `AgentEnvSecrets.version` of the running process
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *AgentRun) Reset() {
 	*x = AgentRun{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[28]
+	mi := &file_keeper_v1_agent_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2751,7 +2822,7 @@ func (x *AgentRun) String() string {
 func (*AgentRun) ProtoMessage() {}
 
 func (x *AgentRun) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[28]
+	mi := &file_keeper_v1_agent_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2764,7 +2835,7 @@ func (x *AgentRun) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentRun.ProtoReflect.Descriptor instead.
 func (*AgentRun) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{28}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *AgentRun) GetPath() string {
@@ -2914,6 +2985,13 @@ func (x *AgentRun) GetSlotHeir() *AgentSlotHeir {
 	return nil
 }
 
+func (x *AgentRun) GetSecretsVersion() string {
+	if x != nil && x.SecretsVersion != nil {
+		return *x.SecretsVersion
+	}
+	return ""
+}
+
 // A program that the agent started in a slot has joined by itself. The keepers pass that slot to its own session.
 type AgentSlotHeir struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2925,7 +3003,7 @@ type AgentSlotHeir struct {
 
 func (x *AgentSlotHeir) Reset() {
 	*x = AgentSlotHeir{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[29]
+	mi := &file_keeper_v1_agent_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2937,7 +3015,7 @@ func (x *AgentSlotHeir) String() string {
 func (*AgentSlotHeir) ProtoMessage() {}
 
 func (x *AgentSlotHeir) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[29]
+	mi := &file_keeper_v1_agent_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2950,7 +3028,7 @@ func (x *AgentSlotHeir) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentSlotHeir.ProtoReflect.Descriptor instead.
 func (*AgentSlotHeir) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{29}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *AgentSlotHeir) GetEpoch() uint64 {
@@ -2979,7 +3057,7 @@ type AgentHighMemory struct {
 
 func (x *AgentHighMemory) Reset() {
 	*x = AgentHighMemory{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[30]
+	mi := &file_keeper_v1_agent_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2991,7 +3069,7 @@ func (x *AgentHighMemory) String() string {
 func (*AgentHighMemory) ProtoMessage() {}
 
 func (x *AgentHighMemory) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[30]
+	mi := &file_keeper_v1_agent_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3004,7 +3082,7 @@ func (x *AgentHighMemory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentHighMemory.ProtoReflect.Descriptor instead.
 func (*AgentHighMemory) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{30}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *AgentHighMemory) GetUsedBytes() uint64 {
@@ -3034,7 +3112,7 @@ type AgentExit struct {
 
 func (x *AgentExit) Reset() {
 	*x = AgentExit{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[31]
+	mi := &file_keeper_v1_agent_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3046,7 +3124,7 @@ func (x *AgentExit) String() string {
 func (*AgentExit) ProtoMessage() {}
 
 func (x *AgentExit) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[31]
+	mi := &file_keeper_v1_agent_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3059,7 +3137,7 @@ func (x *AgentExit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentExit.ProtoReflect.Descriptor instead.
 func (*AgentExit) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{31}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *AgentExit) GetWallMs() uint64 {
@@ -3108,7 +3186,7 @@ type AgentJobReport struct {
 
 func (x *AgentJobReport) Reset() {
 	*x = AgentJobReport{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[32]
+	mi := &file_keeper_v1_agent_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3120,7 +3198,7 @@ func (x *AgentJobReport) String() string {
 func (*AgentJobReport) ProtoMessage() {}
 
 func (x *AgentJobReport) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[32]
+	mi := &file_keeper_v1_agent_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3133,7 +3211,7 @@ func (x *AgentJobReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentJobReport.ProtoReflect.Descriptor instead.
 func (*AgentJobReport) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{32}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *AgentJobReport) GetAttempts() uint64 {
@@ -3212,7 +3290,7 @@ type AgentEndedSession struct {
 
 func (x *AgentEndedSession) Reset() {
 	*x = AgentEndedSession{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[33]
+	mi := &file_keeper_v1_agent_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3224,7 +3302,7 @@ func (x *AgentEndedSession) String() string {
 func (*AgentEndedSession) ProtoMessage() {}
 
 func (x *AgentEndedSession) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[33]
+	mi := &file_keeper_v1_agent_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3237,7 +3315,7 @@ func (x *AgentEndedSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentEndedSession.ProtoReflect.Descriptor instead.
 func (*AgentEndedSession) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{33}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *AgentEndedSession) GetSession() string {
@@ -3281,7 +3359,7 @@ type AgentFetched struct {
 
 func (x *AgentFetched) Reset() {
 	*x = AgentFetched{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[34]
+	mi := &file_keeper_v1_agent_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3293,7 +3371,7 @@ func (x *AgentFetched) String() string {
 func (*AgentFetched) ProtoMessage() {}
 
 func (x *AgentFetched) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[34]
+	mi := &file_keeper_v1_agent_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3306,7 +3384,7 @@ func (x *AgentFetched) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentFetched.ProtoReflect.Descriptor instead.
 func (*AgentFetched) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{34}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *AgentFetched) GetArtefact() *AgentWantedArtefact {
@@ -3354,7 +3432,7 @@ type AgentAbility struct {
 
 func (x *AgentAbility) Reset() {
 	*x = AgentAbility{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[35]
+	mi := &file_keeper_v1_agent_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3366,7 +3444,7 @@ func (x *AgentAbility) String() string {
 func (*AgentAbility) ProtoMessage() {}
 
 func (x *AgentAbility) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[35]
+	mi := &file_keeper_v1_agent_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3379,7 +3457,7 @@ func (x *AgentAbility) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentAbility.ProtoReflect.Descriptor instead.
 func (*AgentAbility) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{35}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *AgentAbility) GetFeatures() []string {
@@ -3448,7 +3526,7 @@ type AgentPathList struct {
 
 func (x *AgentPathList) Reset() {
 	*x = AgentPathList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[36]
+	mi := &file_keeper_v1_agent_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3460,7 +3538,7 @@ func (x *AgentPathList) String() string {
 func (*AgentPathList) ProtoMessage() {}
 
 func (x *AgentPathList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[36]
+	mi := &file_keeper_v1_agent_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3473,7 +3551,7 @@ func (x *AgentPathList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentPathList.ProtoReflect.Descriptor instead.
 func (*AgentPathList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{36}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *AgentPathList) GetItems() []string {
@@ -3493,7 +3571,7 @@ type AgentBindingList struct {
 
 func (x *AgentBindingList) Reset() {
 	*x = AgentBindingList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[37]
+	mi := &file_keeper_v1_agent_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3505,7 +3583,7 @@ func (x *AgentBindingList) String() string {
 func (*AgentBindingList) ProtoMessage() {}
 
 func (x *AgentBindingList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[37]
+	mi := &file_keeper_v1_agent_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3518,7 +3596,7 @@ func (x *AgentBindingList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentBindingList.ProtoReflect.Descriptor instead.
 func (*AgentBindingList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{37}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *AgentBindingList) GetItems() []*AgentBinding {
@@ -3540,7 +3618,7 @@ type AgentBinding struct {
 
 func (x *AgentBinding) Reset() {
 	*x = AgentBinding{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[38]
+	mi := &file_keeper_v1_agent_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3552,7 +3630,7 @@ func (x *AgentBinding) String() string {
 func (*AgentBinding) ProtoMessage() {}
 
 func (x *AgentBinding) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[38]
+	mi := &file_keeper_v1_agent_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3565,7 +3643,7 @@ func (x *AgentBinding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentBinding.ProtoReflect.Descriptor instead.
 func (*AgentBinding) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{38}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *AgentBinding) GetKind() AgentBinding_Kind {
@@ -3602,7 +3680,7 @@ type AgentTrialResult struct {
 
 func (x *AgentTrialResult) Reset() {
 	*x = AgentTrialResult{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[39]
+	mi := &file_keeper_v1_agent_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3614,7 +3692,7 @@ func (x *AgentTrialResult) String() string {
 func (*AgentTrialResult) ProtoMessage() {}
 
 func (x *AgentTrialResult) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[39]
+	mi := &file_keeper_v1_agent_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3627,7 +3705,7 @@ func (x *AgentTrialResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentTrialResult.ProtoReflect.Descriptor instead.
 func (*AgentTrialResult) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{39}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *AgentTrialResult) GetId() string {
@@ -3670,7 +3748,7 @@ type AgentDrain struct {
 
 func (x *AgentDrain) Reset() {
 	*x = AgentDrain{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[40]
+	mi := &file_keeper_v1_agent_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3682,7 +3760,7 @@ func (x *AgentDrain) String() string {
 func (*AgentDrain) ProtoMessage() {}
 
 func (x *AgentDrain) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[40]
+	mi := &file_keeper_v1_agent_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3695,7 +3773,7 @@ func (x *AgentDrain) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentDrain.ProtoReflect.Descriptor instead.
 func (*AgentDrain) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{40}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *AgentDrain) GetPath() string {
@@ -3730,7 +3808,7 @@ type AgentLogin struct {
 
 func (x *AgentLogin) Reset() {
 	*x = AgentLogin{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[41]
+	mi := &file_keeper_v1_agent_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3742,7 +3820,7 @@ func (x *AgentLogin) String() string {
 func (*AgentLogin) ProtoMessage() {}
 
 func (x *AgentLogin) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[41]
+	mi := &file_keeper_v1_agent_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3755,7 +3833,7 @@ func (x *AgentLogin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLogin.ProtoReflect.Descriptor instead.
 func (*AgentLogin) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{41}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *AgentLogin) GetFrom() string {
@@ -3786,7 +3864,7 @@ type AgentLoginAnswer struct {
 
 func (x *AgentLoginAnswer) Reset() {
 	*x = AgentLoginAnswer{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[42]
+	mi := &file_keeper_v1_agent_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3798,7 +3876,7 @@ func (x *AgentLoginAnswer) String() string {
 func (*AgentLoginAnswer) ProtoMessage() {}
 
 func (x *AgentLoginAnswer) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[42]
+	mi := &file_keeper_v1_agent_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3811,7 +3889,7 @@ func (x *AgentLoginAnswer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLoginAnswer.ProtoReflect.Descriptor instead.
 func (*AgentLoginAnswer) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{42}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *AgentLoginAnswer) GetKind() isAgentLoginAnswer_Kind {
@@ -3865,7 +3943,7 @@ type AgentStack struct {
 
 func (x *AgentStack) Reset() {
 	*x = AgentStack{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[43]
+	mi := &file_keeper_v1_agent_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3877,7 +3955,7 @@ func (x *AgentStack) String() string {
 func (*AgentStack) ProtoMessage() {}
 
 func (x *AgentStack) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[43]
+	mi := &file_keeper_v1_agent_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3890,7 +3968,7 @@ func (x *AgentStack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentStack.ProtoReflect.Descriptor instead.
 func (*AgentStack) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{43}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *AgentStack) GetPath() string {
@@ -3917,7 +3995,7 @@ type ProcessStack struct {
 
 func (x *ProcessStack) Reset() {
 	*x = ProcessStack{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[44]
+	mi := &file_keeper_v1_agent_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3929,7 +4007,7 @@ func (x *ProcessStack) String() string {
 func (*ProcessStack) ProtoMessage() {}
 
 func (x *ProcessStack) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[44]
+	mi := &file_keeper_v1_agent_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3942,7 +4020,7 @@ func (x *ProcessStack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProcessStack.ProtoReflect.Descriptor instead.
 func (*ProcessStack) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{44}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *ProcessStack) GetInstance() string {
@@ -4006,7 +4084,7 @@ type StackThread struct {
 
 func (x *StackThread) Reset() {
 	*x = StackThread{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[45]
+	mi := &file_keeper_v1_agent_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4018,7 +4096,7 @@ func (x *StackThread) String() string {
 func (*StackThread) ProtoMessage() {}
 
 func (x *StackThread) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[45]
+	mi := &file_keeper_v1_agent_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4031,7 +4109,7 @@ func (x *StackThread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StackThread.ProtoReflect.Descriptor instead.
 func (*StackThread) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{45}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *StackThread) GetCount() uint32 {
@@ -4067,7 +4145,7 @@ type StackFrame struct {
 
 func (x *StackFrame) Reset() {
 	*x = StackFrame{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[46]
+	mi := &file_keeper_v1_agent_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4079,7 +4157,7 @@ func (x *StackFrame) String() string {
 func (*StackFrame) ProtoMessage() {}
 
 func (x *StackFrame) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[46]
+	mi := &file_keeper_v1_agent_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4092,7 +4170,7 @@ func (x *StackFrame) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StackFrame.ProtoReflect.Descriptor instead.
 func (*StackFrame) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{46}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *StackFrame) GetName() string {
@@ -4136,7 +4214,7 @@ type KeptExit struct {
 
 func (x *KeptExit) Reset() {
 	*x = KeptExit{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[47]
+	mi := &file_keeper_v1_agent_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4148,7 +4226,7 @@ func (x *KeptExit) String() string {
 func (*KeptExit) ProtoMessage() {}
 
 func (x *KeptExit) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[47]
+	mi := &file_keeper_v1_agent_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4161,7 +4239,7 @@ func (x *KeptExit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptExit.ProtoReflect.Descriptor instead.
 func (*KeptExit) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{47}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *KeptExit) GetWallMs() uint64 {
@@ -4251,7 +4329,7 @@ type KeptExitList struct {
 
 func (x *KeptExitList) Reset() {
 	*x = KeptExitList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[48]
+	mi := &file_keeper_v1_agent_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4263,7 +4341,7 @@ func (x *KeptExitList) String() string {
 func (*KeptExitList) ProtoMessage() {}
 
 func (x *KeptExitList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[48]
+	mi := &file_keeper_v1_agent_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4276,7 +4354,7 @@ func (x *KeptExitList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptExitList.ProtoReflect.Descriptor instead.
 func (*KeptExitList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{48}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *KeptExitList) GetItems() []*KeptExit {
@@ -4305,7 +4383,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\tinventory\x18\x02 \x01(\v2\x19.keeper.v1.AgentInventoryH\x00R\tinventory\x123\n" +
 	"\asecrets\x18\x03 \x01(\v2\x17.keeper.v1.AgentSecretsH\x00R\asecrets\x12'\n" +
 	"\x03ask\x18\x04 \x01(\v2\x13.keeper.v1.AgentAskH\x00R\x03askB\x06\n" +
-	"\x04kind\"\xa7\a\n" +
+	"\x04kind\"\xee\a\n" +
 	"\n" +
 	"AgentOrder\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x12.\n" +
@@ -4330,7 +4408,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"wantsStack\x88\x01\x01\x122\n" +
 	"\x05cause\x18\x10 \x01(\v2\x17.keeper.v1.ProcessCauseH\x05R\x05cause\x88\x01\x01\x12,\n" +
 	"\x0ftakes_companion\x18\x11 \x01(\bH\x06R\x0etakesCompanion\x88\x01\x01\x12)\n" +
-	"\x0estarts_in_slot\x18\x12 \x01(\bH\aR\fstartsInSlot\x88\x01\x01\"X\n" +
+	"\x0estarts_in_slot\x18\x12 \x01(\bH\aR\fstartsInSlot\x88\x01\x01\x129\n" +
+	"\asecrets\x18\x13 \x01(\v2\x1a.keeper.v1.AgentEnvSecretsH\bR\asecrets\x88\x01\x01\"X\n" +
 	"\x04Want\x12\x14\n" +
 	"\x10WANT_UNSPECIFIED\x10\x00\x12\f\n" +
 	"\bWANT_RUN\x10\x01\x12\x0e\n" +
@@ -4349,7 +4428,17 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\f_wants_stackB\b\n" +
 	"\x06_causeB\x12\n" +
 	"\x10_takes_companionB\x11\n" +
-	"\x0f_starts_in_slot\"\x9f\x06\n" +
+	"\x0f_starts_in_slotB\n" +
+	"\n" +
+	"\b_secrets\"\xcb\x01\n" +
+	"\x0fAgentEnvSecrets\x12\x18\n" +
+	"\aversion\x18\x01 \x01(\tR\aversion\x12>\n" +
+	"\x06values\x18\x02 \x03(\v2&.keeper.v1.AgentEnvSecrets.ValuesEntryR\x06values\x12\x19\n" +
+	"\x05error\x18\x03 \x01(\tH\x00R\x05error\x88\x01\x01\x1a9\n" +
+	"\vValuesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\b\n" +
+	"\x06_error\"\x9f\x06\n" +
 	"\fProcessCause\x120\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1c.keeper.v1.ProcessCause.KindR\x04kind\x12 \n" +
 	"\texit_code\x18\x02 \x01(\rH\x00R\bexitCode\x88\x01\x01\x12\x1b\n" +
@@ -4591,7 +4680,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\aability\x18\x03 \x01(\v2\x17.keeper.v1.AgentAbilityH\x00R\aability\x88\x01\x01\x123\n" +
 	"\x06trials\x18\x04 \x03(\v2\x1b.keeper.v1.AgentTrialResultR\x06trialsB\n" +
 	"\n" +
-	"\b_ability\"\xcd\t\n" +
+	"\b_ability\"\x8f\n" +
+	"\n" +
 	"\bAgentRun\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x12\x1e\n" +
 	"\n" +
@@ -4623,7 +4713,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x05cause\x18\x13 \x01(\v2\x17.keeper.v1.ProcessCauseH\x06R\x05cause\x88\x01\x01\x12@\n" +
 	"\vhigh_memory\x18\x14 \x01(\v2\x1a.keeper.v1.AgentHighMemoryH\aR\n" +
 	"highMemory\x88\x01\x01\x12:\n" +
-	"\tslot_heir\x18\x15 \x01(\v2\x18.keeper.v1.AgentSlotHeirH\bR\bslotHeir\x88\x01\x01\x1a<\n" +
+	"\tslot_heir\x18\x15 \x01(\v2\x18.keeper.v1.AgentSlotHeirH\bR\bslotHeir\x88\x01\x01\x12,\n" +
+	"\x0fsecrets_version\x18\x16 \x01(\tH\tR\x0esecretsVersion\x88\x01\x01\x1a<\n" +
 	"\x0eAddressesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xc8\x01\n" +
@@ -4648,7 +4739,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x06_causeB\x0e\n" +
 	"\f_high_memoryB\f\n" +
 	"\n" +
-	"_slot_heir\"?\n" +
+	"_slot_heirB\x12\n" +
+	"\x10_secrets_version\"?\n" +
 	"\rAgentSlotHeir\x12\x14\n" +
 	"\x05epoch\x18\x01 \x01(\x04R\x05epoch\x12\x18\n" +
 	"\asession\x18\x02 \x01(\tR\asession\"Q\n" +
@@ -4797,7 +4889,7 @@ func file_keeper_v1_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_keeper_v1_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
-var file_keeper_v1_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 53)
+var file_keeper_v1_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 55)
 var file_keeper_v1_agent_proto_goTypes = []any{
 	(AgentOrder_Want)(0),        // 0: keeper.v1.AgentOrder.Want
 	(AgentOrder_Pin)(0),         // 1: keeper.v1.AgentOrder.Pin
@@ -4812,128 +4904,132 @@ var file_keeper_v1_agent_proto_goTypes = []any{
 	(*AgentJobRun)(nil),         // 10: keeper.v1.AgentJobRun
 	(*AgentMessage)(nil),        // 11: keeper.v1.AgentMessage
 	(*AgentOrder)(nil),          // 12: keeper.v1.AgentOrder
-	(*ProcessCause)(nil),        // 13: keeper.v1.ProcessCause
-	(*AgentProgram)(nil),        // 14: keeper.v1.AgentProgram
-	(*AgentProgramLimits)(nil),  // 15: keeper.v1.AgentProgramLimits
-	(*AgentLogLimits)(nil),      // 16: keeper.v1.AgentLogLimits
-	(*Scalar)(nil),              // 17: keeper.v1.Scalar
-	(*ScalarMap)(nil),           // 18: keeper.v1.ScalarMap
-	(*ScalarList)(nil),          // 19: keeper.v1.ScalarList
-	(*TextMap)(nil),             // 20: keeper.v1.TextMap
-	(*AgentArtefact)(nil),       // 21: keeper.v1.AgentArtefact
-	(*AgentWantedArtefact)(nil), // 22: keeper.v1.AgentWantedArtefact
-	(*AgentJobRules)(nil),       // 23: keeper.v1.AgentJobRules
-	(*AgentHolder)(nil),         // 24: keeper.v1.AgentHolder
-	(*AgentHolderSlot)(nil),     // 25: keeper.v1.AgentHolderSlot
-	(*AgentInventory)(nil),      // 26: keeper.v1.AgentInventory
-	(*AgentTrialList)(nil),      // 27: keeper.v1.AgentTrialList
-	(*AgentTrial)(nil),          // 28: keeper.v1.AgentTrial
-	(*AgentSecrets)(nil),        // 29: keeper.v1.AgentSecrets
-	(*AgentAsk)(nil),            // 30: keeper.v1.AgentAsk
-	(*AgentQuestion)(nil),       // 31: keeper.v1.AgentQuestion
-	(*AgentAnswer)(nil),         // 32: keeper.v1.AgentAnswer
-	(*AgentLogPage)(nil),        // 33: keeper.v1.AgentLogPage
-	(*AgentUsageMap)(nil),       // 34: keeper.v1.AgentUsageMap
-	(*AgentUsage)(nil),          // 35: keeper.v1.AgentUsage
-	(*AgentReport)(nil),         // 36: keeper.v1.AgentReport
-	(*AgentRun)(nil),            // 37: keeper.v1.AgentRun
-	(*AgentSlotHeir)(nil),       // 38: keeper.v1.AgentSlotHeir
-	(*AgentHighMemory)(nil),     // 39: keeper.v1.AgentHighMemory
-	(*AgentExit)(nil),           // 40: keeper.v1.AgentExit
-	(*AgentJobReport)(nil),      // 41: keeper.v1.AgentJobReport
-	(*AgentEndedSession)(nil),   // 42: keeper.v1.AgentEndedSession
-	(*AgentFetched)(nil),        // 43: keeper.v1.AgentFetched
-	(*AgentAbility)(nil),        // 44: keeper.v1.AgentAbility
-	(*AgentPathList)(nil),       // 45: keeper.v1.AgentPathList
-	(*AgentBindingList)(nil),    // 46: keeper.v1.AgentBindingList
-	(*AgentBinding)(nil),        // 47: keeper.v1.AgentBinding
-	(*AgentTrialResult)(nil),    // 48: keeper.v1.AgentTrialResult
-	(*AgentDrain)(nil),          // 49: keeper.v1.AgentDrain
-	(*AgentLogin)(nil),          // 50: keeper.v1.AgentLogin
-	(*AgentLoginAnswer)(nil),    // 51: keeper.v1.AgentLoginAnswer
-	(*AgentStack)(nil),          // 52: keeper.v1.AgentStack
-	(*ProcessStack)(nil),        // 53: keeper.v1.ProcessStack
-	(*StackThread)(nil),         // 54: keeper.v1.StackThread
-	(*StackFrame)(nil),          // 55: keeper.v1.StackFrame
-	(*KeptExit)(nil),            // 56: keeper.v1.KeptExit
-	(*KeptExitList)(nil),        // 57: keeper.v1.KeptExitList
-	nil,                         // 58: keeper.v1.ScalarMap.ItemsEntry
-	nil,                         // 59: keeper.v1.TextMap.ItemsEntry
-	nil,                         // 60: keeper.v1.AgentUsageMap.ItemsEntry
-	nil,                         // 61: keeper.v1.AgentRun.AddressesEntry
+	(*AgentEnvSecrets)(nil),     // 13: keeper.v1.AgentEnvSecrets
+	(*ProcessCause)(nil),        // 14: keeper.v1.ProcessCause
+	(*AgentProgram)(nil),        // 15: keeper.v1.AgentProgram
+	(*AgentProgramLimits)(nil),  // 16: keeper.v1.AgentProgramLimits
+	(*AgentLogLimits)(nil),      // 17: keeper.v1.AgentLogLimits
+	(*Scalar)(nil),              // 18: keeper.v1.Scalar
+	(*ScalarMap)(nil),           // 19: keeper.v1.ScalarMap
+	(*ScalarList)(nil),          // 20: keeper.v1.ScalarList
+	(*TextMap)(nil),             // 21: keeper.v1.TextMap
+	(*AgentArtefact)(nil),       // 22: keeper.v1.AgentArtefact
+	(*AgentWantedArtefact)(nil), // 23: keeper.v1.AgentWantedArtefact
+	(*AgentJobRules)(nil),       // 24: keeper.v1.AgentJobRules
+	(*AgentHolder)(nil),         // 25: keeper.v1.AgentHolder
+	(*AgentHolderSlot)(nil),     // 26: keeper.v1.AgentHolderSlot
+	(*AgentInventory)(nil),      // 27: keeper.v1.AgentInventory
+	(*AgentTrialList)(nil),      // 28: keeper.v1.AgentTrialList
+	(*AgentTrial)(nil),          // 29: keeper.v1.AgentTrial
+	(*AgentSecrets)(nil),        // 30: keeper.v1.AgentSecrets
+	(*AgentAsk)(nil),            // 31: keeper.v1.AgentAsk
+	(*AgentQuestion)(nil),       // 32: keeper.v1.AgentQuestion
+	(*AgentAnswer)(nil),         // 33: keeper.v1.AgentAnswer
+	(*AgentLogPage)(nil),        // 34: keeper.v1.AgentLogPage
+	(*AgentUsageMap)(nil),       // 35: keeper.v1.AgentUsageMap
+	(*AgentUsage)(nil),          // 36: keeper.v1.AgentUsage
+	(*AgentReport)(nil),         // 37: keeper.v1.AgentReport
+	(*AgentRun)(nil),            // 38: keeper.v1.AgentRun
+	(*AgentSlotHeir)(nil),       // 39: keeper.v1.AgentSlotHeir
+	(*AgentHighMemory)(nil),     // 40: keeper.v1.AgentHighMemory
+	(*AgentExit)(nil),           // 41: keeper.v1.AgentExit
+	(*AgentJobReport)(nil),      // 42: keeper.v1.AgentJobReport
+	(*AgentEndedSession)(nil),   // 43: keeper.v1.AgentEndedSession
+	(*AgentFetched)(nil),        // 44: keeper.v1.AgentFetched
+	(*AgentAbility)(nil),        // 45: keeper.v1.AgentAbility
+	(*AgentPathList)(nil),       // 46: keeper.v1.AgentPathList
+	(*AgentBindingList)(nil),    // 47: keeper.v1.AgentBindingList
+	(*AgentBinding)(nil),        // 48: keeper.v1.AgentBinding
+	(*AgentTrialResult)(nil),    // 49: keeper.v1.AgentTrialResult
+	(*AgentDrain)(nil),          // 50: keeper.v1.AgentDrain
+	(*AgentLogin)(nil),          // 51: keeper.v1.AgentLogin
+	(*AgentLoginAnswer)(nil),    // 52: keeper.v1.AgentLoginAnswer
+	(*AgentStack)(nil),          // 53: keeper.v1.AgentStack
+	(*ProcessStack)(nil),        // 54: keeper.v1.ProcessStack
+	(*StackThread)(nil),         // 55: keeper.v1.StackThread
+	(*StackFrame)(nil),          // 56: keeper.v1.StackFrame
+	(*KeptExit)(nil),            // 57: keeper.v1.KeptExit
+	(*KeptExitList)(nil),        // 58: keeper.v1.KeptExitList
+	nil,                         // 59: keeper.v1.AgentEnvSecrets.ValuesEntry
+	nil,                         // 60: keeper.v1.ScalarMap.ItemsEntry
+	nil,                         // 61: keeper.v1.TextMap.ItemsEntry
+	nil,                         // 62: keeper.v1.AgentUsageMap.ItemsEntry
+	nil,                         // 63: keeper.v1.AgentRun.AddressesEntry
 }
 var file_keeper_v1_agent_proto_depIdxs = []int32{
 	12, // 0: keeper.v1.AgentFollow.follows:type_name -> keeper.v1.AgentOrder
 	10, // 1: keeper.v1.AgentFollow.runs:type_name -> keeper.v1.AgentJobRun
 	12, // 2: keeper.v1.AgentMessage.order:type_name -> keeper.v1.AgentOrder
-	26, // 3: keeper.v1.AgentMessage.inventory:type_name -> keeper.v1.AgentInventory
-	29, // 4: keeper.v1.AgentMessage.secrets:type_name -> keeper.v1.AgentSecrets
-	30, // 5: keeper.v1.AgentMessage.ask:type_name -> keeper.v1.AgentAsk
+	27, // 3: keeper.v1.AgentMessage.inventory:type_name -> keeper.v1.AgentInventory
+	30, // 4: keeper.v1.AgentMessage.secrets:type_name -> keeper.v1.AgentSecrets
+	31, // 5: keeper.v1.AgentMessage.ask:type_name -> keeper.v1.AgentAsk
 	0,  // 6: keeper.v1.AgentOrder.want:type_name -> keeper.v1.AgentOrder.Want
-	14, // 7: keeper.v1.AgentOrder.program:type_name -> keeper.v1.AgentProgram
-	23, // 8: keeper.v1.AgentOrder.job:type_name -> keeper.v1.AgentJobRules
-	24, // 9: keeper.v1.AgentOrder.holder:type_name -> keeper.v1.AgentHolder
+	15, // 7: keeper.v1.AgentOrder.program:type_name -> keeper.v1.AgentProgram
+	24, // 8: keeper.v1.AgentOrder.job:type_name -> keeper.v1.AgentJobRules
+	25, // 9: keeper.v1.AgentOrder.holder:type_name -> keeper.v1.AgentHolder
 	1,  // 10: keeper.v1.AgentOrder.pin:type_name -> keeper.v1.AgentOrder.Pin
-	13, // 11: keeper.v1.AgentOrder.cause:type_name -> keeper.v1.ProcessCause
-	2,  // 12: keeper.v1.ProcessCause.kind:type_name -> keeper.v1.ProcessCause.Kind
-	21, // 13: keeper.v1.AgentProgram.artefact:type_name -> keeper.v1.AgentArtefact
-	18, // 14: keeper.v1.AgentProgram.env:type_name -> keeper.v1.ScalarMap
-	18, // 15: keeper.v1.AgentProgram.ports:type_name -> keeper.v1.ScalarMap
-	20, // 16: keeper.v1.AgentProgram.render:type_name -> keeper.v1.TextMap
-	3,  // 17: keeper.v1.AgentProgram.on_change:type_name -> keeper.v1.AgentProgram.OnChange
-	19, // 18: keeper.v1.AgentProgram.check:type_name -> keeper.v1.ScalarList
-	15, // 19: keeper.v1.AgentProgram.limits:type_name -> keeper.v1.AgentProgramLimits
-	16, // 20: keeper.v1.AgentProgram.logs:type_name -> keeper.v1.AgentLogLimits
-	19, // 21: keeper.v1.AgentProgram.verify:type_name -> keeper.v1.ScalarList
-	19, // 22: keeper.v1.AgentProgram.init:type_name -> keeper.v1.ScalarList
-	58, // 23: keeper.v1.ScalarMap.items:type_name -> keeper.v1.ScalarMap.ItemsEntry
-	17, // 24: keeper.v1.ScalarList.items:type_name -> keeper.v1.Scalar
-	59, // 25: keeper.v1.TextMap.items:type_name -> keeper.v1.TextMap.ItemsEntry
-	4,  // 26: keeper.v1.AgentHolder.state:type_name -> keeper.v1.AgentHolder.State
-	25, // 27: keeper.v1.AgentHolder.slot:type_name -> keeper.v1.AgentHolderSlot
-	22, // 28: keeper.v1.AgentInventory.fetch:type_name -> keeper.v1.AgentWantedArtefact
-	27, // 29: keeper.v1.AgentInventory.trials:type_name -> keeper.v1.AgentTrialList
-	28, // 30: keeper.v1.AgentTrialList.items:type_name -> keeper.v1.AgentTrial
-	14, // 31: keeper.v1.AgentTrial.program:type_name -> keeper.v1.AgentProgram
-	31, // 32: keeper.v1.AgentAsk.question:type_name -> keeper.v1.AgentQuestion
-	5,  // 33: keeper.v1.AgentQuestion.kind:type_name -> keeper.v1.AgentQuestion.Kind
-	33, // 34: keeper.v1.AgentAnswer.logs:type_name -> keeper.v1.AgentLogPage
-	34, // 35: keeper.v1.AgentAnswer.usage:type_name -> keeper.v1.AgentUsageMap
-	57, // 36: keeper.v1.AgentAnswer.exits:type_name -> keeper.v1.KeptExitList
-	60, // 37: keeper.v1.AgentUsageMap.items:type_name -> keeper.v1.AgentUsageMap.ItemsEntry
-	37, // 38: keeper.v1.AgentReport.runs:type_name -> keeper.v1.AgentRun
-	43, // 39: keeper.v1.AgentReport.fetched:type_name -> keeper.v1.AgentFetched
-	44, // 40: keeper.v1.AgentReport.ability:type_name -> keeper.v1.AgentAbility
-	48, // 41: keeper.v1.AgentReport.trials:type_name -> keeper.v1.AgentTrialResult
-	6,  // 42: keeper.v1.AgentRun.state:type_name -> keeper.v1.AgentRun.State
-	61, // 43: keeper.v1.AgentRun.addresses:type_name -> keeper.v1.AgentRun.AddressesEntry
-	40, // 44: keeper.v1.AgentRun.exits:type_name -> keeper.v1.AgentExit
-	41, // 45: keeper.v1.AgentRun.job:type_name -> keeper.v1.AgentJobReport
-	42, // 46: keeper.v1.AgentRun.ended:type_name -> keeper.v1.AgentEndedSession
-	13, // 47: keeper.v1.AgentRun.cause:type_name -> keeper.v1.ProcessCause
-	39, // 48: keeper.v1.AgentRun.high_memory:type_name -> keeper.v1.AgentHighMemory
-	38, // 49: keeper.v1.AgentRun.slot_heir:type_name -> keeper.v1.AgentSlotHeir
-	13, // 50: keeper.v1.AgentExit.cause:type_name -> keeper.v1.ProcessCause
-	7,  // 51: keeper.v1.AgentJobReport.result:type_name -> keeper.v1.AgentJobReport.Result
-	13, // 52: keeper.v1.AgentJobReport.cause:type_name -> keeper.v1.ProcessCause
-	13, // 53: keeper.v1.AgentEndedSession.cause:type_name -> keeper.v1.ProcessCause
-	22, // 54: keeper.v1.AgentFetched.artefact:type_name -> keeper.v1.AgentWantedArtefact
-	46, // 55: keeper.v1.AgentAbility.bindings:type_name -> keeper.v1.AgentBindingList
-	45, // 56: keeper.v1.AgentAbility.exits:type_name -> keeper.v1.AgentPathList
-	47, // 57: keeper.v1.AgentBindingList.items:type_name -> keeper.v1.AgentBinding
-	8,  // 58: keeper.v1.AgentBinding.kind:type_name -> keeper.v1.AgentBinding.Kind
-	54, // 59: keeper.v1.ProcessStack.threads:type_name -> keeper.v1.StackThread
-	55, // 60: keeper.v1.StackThread.frames:type_name -> keeper.v1.StackFrame
-	53, // 61: keeper.v1.KeptExit.stack:type_name -> keeper.v1.ProcessStack
-	13, // 62: keeper.v1.KeptExit.cause:type_name -> keeper.v1.ProcessCause
-	56, // 63: keeper.v1.KeptExitList.items:type_name -> keeper.v1.KeptExit
-	17, // 64: keeper.v1.ScalarMap.ItemsEntry.value:type_name -> keeper.v1.Scalar
-	35, // 65: keeper.v1.AgentUsageMap.ItemsEntry.value:type_name -> keeper.v1.AgentUsage
-	66, // [66:66] is the sub-list for method output_type
-	66, // [66:66] is the sub-list for method input_type
-	66, // [66:66] is the sub-list for extension type_name
-	66, // [66:66] is the sub-list for extension extendee
-	0,  // [0:66] is the sub-list for field type_name
+	14, // 11: keeper.v1.AgentOrder.cause:type_name -> keeper.v1.ProcessCause
+	13, // 12: keeper.v1.AgentOrder.secrets:type_name -> keeper.v1.AgentEnvSecrets
+	59, // 13: keeper.v1.AgentEnvSecrets.values:type_name -> keeper.v1.AgentEnvSecrets.ValuesEntry
+	2,  // 14: keeper.v1.ProcessCause.kind:type_name -> keeper.v1.ProcessCause.Kind
+	22, // 15: keeper.v1.AgentProgram.artefact:type_name -> keeper.v1.AgentArtefact
+	19, // 16: keeper.v1.AgentProgram.env:type_name -> keeper.v1.ScalarMap
+	19, // 17: keeper.v1.AgentProgram.ports:type_name -> keeper.v1.ScalarMap
+	21, // 18: keeper.v1.AgentProgram.render:type_name -> keeper.v1.TextMap
+	3,  // 19: keeper.v1.AgentProgram.on_change:type_name -> keeper.v1.AgentProgram.OnChange
+	20, // 20: keeper.v1.AgentProgram.check:type_name -> keeper.v1.ScalarList
+	16, // 21: keeper.v1.AgentProgram.limits:type_name -> keeper.v1.AgentProgramLimits
+	17, // 22: keeper.v1.AgentProgram.logs:type_name -> keeper.v1.AgentLogLimits
+	20, // 23: keeper.v1.AgentProgram.verify:type_name -> keeper.v1.ScalarList
+	20, // 24: keeper.v1.AgentProgram.init:type_name -> keeper.v1.ScalarList
+	60, // 25: keeper.v1.ScalarMap.items:type_name -> keeper.v1.ScalarMap.ItemsEntry
+	18, // 26: keeper.v1.ScalarList.items:type_name -> keeper.v1.Scalar
+	61, // 27: keeper.v1.TextMap.items:type_name -> keeper.v1.TextMap.ItemsEntry
+	4,  // 28: keeper.v1.AgentHolder.state:type_name -> keeper.v1.AgentHolder.State
+	26, // 29: keeper.v1.AgentHolder.slot:type_name -> keeper.v1.AgentHolderSlot
+	23, // 30: keeper.v1.AgentInventory.fetch:type_name -> keeper.v1.AgentWantedArtefact
+	28, // 31: keeper.v1.AgentInventory.trials:type_name -> keeper.v1.AgentTrialList
+	29, // 32: keeper.v1.AgentTrialList.items:type_name -> keeper.v1.AgentTrial
+	15, // 33: keeper.v1.AgentTrial.program:type_name -> keeper.v1.AgentProgram
+	32, // 34: keeper.v1.AgentAsk.question:type_name -> keeper.v1.AgentQuestion
+	5,  // 35: keeper.v1.AgentQuestion.kind:type_name -> keeper.v1.AgentQuestion.Kind
+	34, // 36: keeper.v1.AgentAnswer.logs:type_name -> keeper.v1.AgentLogPage
+	35, // 37: keeper.v1.AgentAnswer.usage:type_name -> keeper.v1.AgentUsageMap
+	58, // 38: keeper.v1.AgentAnswer.exits:type_name -> keeper.v1.KeptExitList
+	62, // 39: keeper.v1.AgentUsageMap.items:type_name -> keeper.v1.AgentUsageMap.ItemsEntry
+	38, // 40: keeper.v1.AgentReport.runs:type_name -> keeper.v1.AgentRun
+	44, // 41: keeper.v1.AgentReport.fetched:type_name -> keeper.v1.AgentFetched
+	45, // 42: keeper.v1.AgentReport.ability:type_name -> keeper.v1.AgentAbility
+	49, // 43: keeper.v1.AgentReport.trials:type_name -> keeper.v1.AgentTrialResult
+	6,  // 44: keeper.v1.AgentRun.state:type_name -> keeper.v1.AgentRun.State
+	63, // 45: keeper.v1.AgentRun.addresses:type_name -> keeper.v1.AgentRun.AddressesEntry
+	41, // 46: keeper.v1.AgentRun.exits:type_name -> keeper.v1.AgentExit
+	42, // 47: keeper.v1.AgentRun.job:type_name -> keeper.v1.AgentJobReport
+	43, // 48: keeper.v1.AgentRun.ended:type_name -> keeper.v1.AgentEndedSession
+	14, // 49: keeper.v1.AgentRun.cause:type_name -> keeper.v1.ProcessCause
+	40, // 50: keeper.v1.AgentRun.high_memory:type_name -> keeper.v1.AgentHighMemory
+	39, // 51: keeper.v1.AgentRun.slot_heir:type_name -> keeper.v1.AgentSlotHeir
+	14, // 52: keeper.v1.AgentExit.cause:type_name -> keeper.v1.ProcessCause
+	7,  // 53: keeper.v1.AgentJobReport.result:type_name -> keeper.v1.AgentJobReport.Result
+	14, // 54: keeper.v1.AgentJobReport.cause:type_name -> keeper.v1.ProcessCause
+	14, // 55: keeper.v1.AgentEndedSession.cause:type_name -> keeper.v1.ProcessCause
+	23, // 56: keeper.v1.AgentFetched.artefact:type_name -> keeper.v1.AgentWantedArtefact
+	47, // 57: keeper.v1.AgentAbility.bindings:type_name -> keeper.v1.AgentBindingList
+	46, // 58: keeper.v1.AgentAbility.exits:type_name -> keeper.v1.AgentPathList
+	48, // 59: keeper.v1.AgentBindingList.items:type_name -> keeper.v1.AgentBinding
+	8,  // 60: keeper.v1.AgentBinding.kind:type_name -> keeper.v1.AgentBinding.Kind
+	55, // 61: keeper.v1.ProcessStack.threads:type_name -> keeper.v1.StackThread
+	56, // 62: keeper.v1.StackThread.frames:type_name -> keeper.v1.StackFrame
+	54, // 63: keeper.v1.KeptExit.stack:type_name -> keeper.v1.ProcessStack
+	14, // 64: keeper.v1.KeptExit.cause:type_name -> keeper.v1.ProcessCause
+	57, // 65: keeper.v1.KeptExitList.items:type_name -> keeper.v1.KeptExit
+	18, // 66: keeper.v1.ScalarMap.ItemsEntry.value:type_name -> keeper.v1.Scalar
+	36, // 67: keeper.v1.AgentUsageMap.ItemsEntry.value:type_name -> keeper.v1.AgentUsage
+	68, // [68:68] is the sub-list for method output_type
+	68, // [68:68] is the sub-list for method input_type
+	68, // [68:68] is the sub-list for extension type_name
+	68, // [68:68] is the sub-list for extension extendee
+	0,  // [0:68] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_agent_proto_init() }
@@ -4952,46 +5048,47 @@ func file_keeper_v1_agent_proto_init() {
 	file_keeper_v1_agent_proto_msgTypes[5].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[6].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[7].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[8].OneofWrappers = []any{
+	file_keeper_v1_agent_proto_msgTypes[8].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[9].OneofWrappers = []any{
 		(*Scalar_Text)(nil),
 		(*Scalar_Number)(nil),
 		(*Scalar_Flag)(nil),
 	}
-	file_keeper_v1_agent_proto_msgTypes[12].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[13].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[14].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[15].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[17].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[22].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[23].OneofWrappers = []any{
+	file_keeper_v1_agent_proto_msgTypes[16].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[18].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[23].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[24].OneofWrappers = []any{
 		(*AgentAnswer_Error)(nil),
 		(*AgentAnswer_Logs)(nil),
 		(*AgentAnswer_Usage)(nil),
 		(*AgentAnswer_Exits)(nil),
 		(*AgentAnswer_WallMs)(nil),
 	}
-	file_keeper_v1_agent_proto_msgTypes[26].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[27].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[28].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[31].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[29].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[32].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[33].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[34].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[35].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[39].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[41].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[42].OneofWrappers = []any{
+	file_keeper_v1_agent_proto_msgTypes[36].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[40].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[42].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[43].OneofWrappers = []any{
 		(*AgentLoginAnswer_Login)(nil),
 		(*AgentLoginAnswer_Error)(nil),
 	}
-	file_keeper_v1_agent_proto_msgTypes[47].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[48].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{TypeRegistry: types,
 		File: protoimpl.DescBuilder{FileRegistry: files,
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_keeper_v1_agent_proto_rawDesc), len(file_keeper_v1_agent_proto_rawDesc)),
 			NumEnums:      9,
-			NumMessages:   53,
+			NumMessages:   55,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -8,6 +8,7 @@
 import { decodeText, encodeText } from '../../../base/codec.js'
 import { KeeperError } from '../../../base/errors.js'
 import { sha256 } from '../../../compiler/text/canonical.js'
+import { deliversSecret } from '../../../model/env-secrets.js'
 import type { Stored } from '../../../model/read.js'
 import {
   type ChangedSecret,
@@ -17,6 +18,7 @@ import {
 } from '../../../model/records/config.js'
 import { secretPlaceholder } from '../../../model/records/secret.js'
 import { recordRange } from '../../../model/records.js'
+import { envPointersOf } from '../../../model/role.js'
 import type { Rollout } from '../../../model/rollout/record.js'
 import { type Change, type Draft, planStaging } from '../../../model/rollout/staging.js'
 import { writeBeginning, writeEnd } from '../../../model/rollout/writes.js'
@@ -47,7 +49,7 @@ export function planSecretRollout(
   const staged = new Set(staging.roles.flatMap(({ names }) => names))
   const drafts = [...staged].flatMap((config) => rewritten(view, config, options))
   const writes = new Writes()
-  const value = { sealed, origin: options.changeSet }
+  const value = { sealed, origin: options.changeSet, valueId: sealed.nonce }
   const secret = writeSecret(writes, view, { name, value, repeats: repeats?.(options.wallMs) }, options)
   writeDrafts(writes, view, drafts, { ...options, secret }, true)
   const goesBack = mayGoBack(view, change, options)
@@ -130,9 +132,9 @@ export function valueBefore(
 export const usersOf = (view: Pick<PublishView, 'configs'>, name: string): Stored<ConfigRecord>[] =>
   view.configs().filter(({ record }) => namesSecret(record, name))
 
-/** Those of them that processes get. A role file names a secret only as the login of its artefact. */
+/** Those by which processes get it. Only agents get the login of an artefact. */
 export const deliveredUsersOf = (view: Pick<PublishView, 'configs'>, name: string): Stored<ConfigRecord>[] =>
-  usersOf(view, name).filter(({ record }) => !record.audience.nobody)
+  view.configs().filter(({ record }) => deliversSecret(record, name))
 
 /**
  * The change as processes see it. Stored values have only the secret's name, so these drafts have values with a mark
@@ -146,7 +148,9 @@ function changeOf(view: PublishView, name: string): Change {
     blobs.set(sha256(bytes), bytes)
     return sha256(bytes)
   }
-  const drafts = deliveredUsersOf(view, name).map((before) => {
+  const drafts = deliveredUsersOf(view, name).map((before): Draft => {
+    const rotatedAt = envPointersOf(before.record, name)
+    if (rotatedAt.length > 0) return { record: before.record, before, rotatedAt }
     const variants = before.record.variants.map((variant) => ({ ...variant, hash: changedHash(variant.hash) }))
     return { record: { ...before.record, variants }, before }
   })

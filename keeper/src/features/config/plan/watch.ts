@@ -39,9 +39,9 @@ export function writeChangeWatch(
   if (!view.storesVerdicts) return
   const { wallMs, watchMs = limits.changeWatchMs } = options
   // A process must not undo a restriction by failing, and capacity that was added in an incident must stay.
-  const isKept = ({ record, before }: Draft): boolean =>
+  const isKept = ({ record, before, rotatedAt }: Draft): boolean =>
     record.name === ACCESS_CONFIG ||
-    (before !== undefined && differInOperatingKeys(record, before.record, blobsIn(view, change)))
+    (before !== undefined && !rotatedAt && differInOperatingKeys(record, before.record, blobsIn(view, change)))
   const keptNames = change.drafts.filter(isKept).map(({ record }) => record.name)
   const hasEarlier = change.drafts.some((draft) => draft.before && !draft.before.record.removed && !isKept(draft))
   const steppedRoles = staging && !staging.isAtOnce ? staging.roles.map(({ role }) => role) : []

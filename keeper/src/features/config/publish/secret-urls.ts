@@ -7,6 +7,7 @@ import { isSpringKey } from '../../../compiler/spring/keys.js'
 import { isObject, type Json } from '../../../compiler/text/json.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { secretPlaceholder } from '../../../model/records/secret.js'
+import { envPointersOf } from '../../../model/role.js'
 import type { SecretValues } from '../push/secret-values.js'
 import type { PublishView } from '../types.js'
 
@@ -137,6 +138,8 @@ export function urlRefusal(
   const hasFilter = (json: string): boolean => json.matchAll(secretPlaceholder).some(([, , filter]) => filter)
   const early = 'needs all keepers upgraded. Until then, leave it out and store the secret percent-encoded'
   for (const record of records) {
+    if (view.hasOlderKeepers && envPointersOf(record).length > 0)
+      return new KeeperError('E_UNSUPPORTED', `a secret in deploy.env of ${record.name} needs all keepers upgraded`)
     if (view.hasOlderKeepers && valuesOf(record, blob).some(hasFilter))
       return new KeeperError('E_UNSUPPORTED', `|url in ${record.name} ${early}`)
     const message = spoiledUrl(record, blob, textOf)

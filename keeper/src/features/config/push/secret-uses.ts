@@ -7,7 +7,7 @@ import { everything, readPaths, readRecord } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { hasPlaceholderOf } from '../../../model/records/secret.js'
 import { decodeRecord, recordRange } from '../../../model/records.js'
-import { roleFileName } from '../../../model/role.js'
+import { envPointersOf, roleFileName } from '../../../model/role.js'
 import { stagedOf } from '../../../model/rollout/record.js'
 import type { StoreReader } from '../../../store/types.js'
 
@@ -40,7 +40,12 @@ const namesOf = ({ secrets = [], removed }: ConfigRecord): string[] => (removed 
 
 /** A key for which processes get which secrets. Revisions in a row with the same key form one period. */
 const shapeOf = (record: ConfigRecord): string =>
-  JSON.stringify([record.audience, namesOf(record), record.overlays.length > 0 && [record.overlays, record.variants]])
+  JSON.stringify([
+    record.audience,
+    namesOf(record),
+    namesOf(record).map((name) => envPointersOf(record, name).length > 0),
+    record.overlays.length > 0 && [record.overlays, record.variants],
+  ])
 
 const contains = (bytes: Uint8Array | undefined, text: string): boolean =>
   bytes !== undefined && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes(text)
@@ -72,11 +77,12 @@ export class SecretUses {
     const roleFile = roleFileName(`${labels.cluster}/${labels.role}`)
     return [...this.#periods].flatMap(([name, periods]) =>
       periods.flatMap((period) => {
-        const isLogin = name === roleFile
-        const secrets = isLogin ? namesOf(period.record) : this.#named(period, labels)
+        const isOfRole = name === roleFile
+        const isLogin = (secret: string): boolean => isOfRole && envPointersOf(period.record, secret).length === 0
+        const secrets = isOfRole ? namesOf(period.record) : this.#named(period, labels)
         const { fromMs, fromRevision, next } = period
         const span = { fromMs, fromRevision, untilRevision: next?.revision ?? Number.POSITIVE_INFINITY }
-        return secrets.map((secret) => ({ secret, ...span, untilMs: this.#endOf(period), isLogin }))
+        return secrets.map((secret) => ({ secret, ...span, untilMs: this.#endOf(period), isLogin: isLogin(secret) }))
       }),
     )
   }

@@ -69,10 +69,10 @@ export class SecretValues {
     }
   }
 
-  /** Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
-  fillText(namespace: string, text: string): string {
+  /** `awaited` is as in `fill`. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
+  fillText(namespace: string, text: string, awaited?: string): string {
     return text.replace(secretPlaceholder, (_all, name: string, filter?: string) =>
-      filtered(this.#decrypt(namespace, name).text, filter),
+      filtered(this.#decrypt(namespace, name, awaited).text, filter),
     )
   }
 

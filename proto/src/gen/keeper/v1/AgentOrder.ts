@@ -4,6 +4,7 @@ import type { AgentProgram as _keeper_v1_AgentProgram, AgentProgram__Output as _
 import type { AgentJobRules as _keeper_v1_AgentJobRules, AgentJobRules__Output as _keeper_v1_AgentJobRules__Output } from '../../keeper/v1/AgentJobRules.js';
 import type { AgentHolder as _keeper_v1_AgentHolder, AgentHolder__Output as _keeper_v1_AgentHolder__Output } from '../../keeper/v1/AgentHolder.js';
 import type { ProcessCause as _keeper_v1_ProcessCause, ProcessCause__Output as _keeper_v1_ProcessCause__Output } from '../../keeper/v1/ProcessCause.js';
+import type { AgentEnvSecrets as _keeper_v1_AgentEnvSecrets, AgentEnvSecrets__Output as _keeper_v1_AgentEnvSecrets__Output } from '../../keeper/v1/AgentEnvSecrets.js';
 import type { Long } from '@grpc/proto-loader';
 
 // Original file: proto/keeper/v1/agent.proto
@@ -67,6 +68,7 @@ export interface AgentOrder {
   'cause'?: (_keeper_v1_ProcessCause | null);
   'takesCompanion'?: (boolean);
   'startsInSlot'?: (boolean);
+  'secrets'?: (_keeper_v1_AgentEnvSecrets | null);
   '_job'?: "job";
   '_holder'?: "holder";
   '_pin'?: "pin";
@@ -75,6 +77,7 @@ export interface AgentOrder {
   '_cause'?: "cause";
   '_takesCompanion'?: "takesCompanion";
   '_startsInSlot'?: "startsInSlot";
+  '_secrets'?: "secrets";
 }
 
 export interface AgentOrder__Output {
@@ -96,6 +99,7 @@ export interface AgentOrder__Output {
   'cause'?: (_keeper_v1_ProcessCause__Output | null);
   'takesCompanion'?: (boolean);
   'startsInSlot'?: (boolean);
+  'secrets'?: (_keeper_v1_AgentEnvSecrets__Output | null);
   '_job'?: "job";
   '_holder'?: "holder";
   '_pin'?: "pin";
@@ -104,4 +108,5 @@ export interface AgentOrder__Output {
   '_cause'?: "cause";
   '_takesCompanion'?: "takesCompanion";
   '_startsInSlot'?: "startsInSlot";
+  '_secrets'?: "secrets";
 }

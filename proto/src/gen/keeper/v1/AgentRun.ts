@@ -69,6 +69,7 @@ export interface AgentRun {
   'cause'?: (_keeper_v1_ProcessCause | null);
   'highMemory'?: (_keeper_v1_AgentHighMemory | null);
   'slotHeir'?: (_keeper_v1_AgentSlotHeir | null);
+  'secretsVersion'?: (string);
   '_job'?: "job";
   '_restartFor'?: "restartFor";
   '_revision'?: "revision";
@@ -78,6 +79,7 @@ export interface AgentRun {
   '_cause'?: "cause";
   '_highMemory'?: "highMemory";
   '_slotHeir'?: "slotHeir";
+  '_secretsVersion'?: "secretsVersion";
 }
 
 export interface AgentRun__Output {
@@ -102,6 +104,7 @@ export interface AgentRun__Output {
   'cause'?: (_keeper_v1_ProcessCause__Output | null);
   'highMemory'?: (_keeper_v1_AgentHighMemory__Output | null);
   'slotHeir'?: (_keeper_v1_AgentSlotHeir__Output | null);
+  'secretsVersion'?: (string);
   '_job'?: "job";
   '_restartFor'?: "restartFor";
   '_revision'?: "revision";
@@ -111,4 +114,5 @@ export interface AgentRun__Output {
   '_cause'?: "cause";
   '_highMemory'?: "highMemory";
   '_slotHeir'?: "slotHeir";
+  '_secretsVersion'?: "secretsVersion";
 }
