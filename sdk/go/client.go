@@ -32,6 +32,8 @@ import (
 
 const version = "0.15.0"
 
+var sdkName = "keeper-go " + version + " " + runtime.Version()
+
 // Client is a process that has joined. A program has one, and shares it.
 type Client struct {
 	secrets  *mask.Secrets
@@ -44,6 +46,8 @@ type Client struct {
 	cancel context.CancelCauseFunc
 	group  work.Group // the SDK's goroutines
 	closed sync.Once
+	// closing closes when Close is called.
+	closing chan struct{}
 
 	configs   configs
 	life      life
@@ -80,9 +84,9 @@ func Join(ctx context.Context, with ...Option) (*Client, error) {
 func newClient(resolved *settings.Settings) *Client {
 	secrets := new(mask.Secrets)
 	resolved.Log = secrets.Logger(resolved.Log)
-	k := &Client{settings: resolved, secrets: secrets, log: resolved.Log, store: lastgood.Open(resolved)}
+	k := &Client{settings: resolved, secrets: secrets, log: resolved.Log, store: lastgood.Open(resolved), closing: make(chan struct{})}
 	k.ctx, k.cancel = context.WithCancelCause(context.Background())
-	options := session.Options{Settings: resolved, SDK: "keeper-go " + version + " " + runtime.Version()}
+	options := session.Options{Settings: resolved, SDK: sdkName}
 	k.store.Read(func(state *lastgood.State) {
 		options.ClusterID, options.LastEndpoint, k.life.policy = state.ClusterID, state.Endpoint, state.Policy
 	})
@@ -206,6 +210,7 @@ func logFailure(log *slog.Logger, message string, err error, attributes ...any) 
 // No goroutine of the SDK is left when Close returns. It may be called more than once, and its error is always nil.
 func (k *Client) Close() error {
 	k.closed.Do(func() {
+		close(k.closing)
 		k.commands.admit(false)
 		k.life.end(nil)
 		k.life.runs.Wait(context.Background())
@@ -379,4 +384,22 @@ func (l *link) Fenced(err error) {
 		k.life.runs.Wait(context.Background())
 		k.discovery.empty()
 	})
+	// The keepers show a fenced process as a problem for as long as it keeps this session.
+	k.group.Go(func() {
+		sign := session.New(session.Options{Settings: k.settings, SDK: sdkName + " +fenced"}, fencedSign{})
+		sign.Start()
+		<-k.closing
+		sign.Close(ErrClosed, true)
+	})
 }
+
+// fencedSign handles a companion session that asks for nothing.
+type fencedSign struct{}
+
+func (fencedSign) Hello(hello *pb.Hello)                { hello.IsCompanion = true }
+func (fencedSign) Welcome(*session.Stream, *pb.Welcome) {}
+func (fencedSign) Frame(*pb.ServerFrame) error          { return nil }
+func (fencedSign) Confirmed(session.Lease)              {}
+func (fencedSign) Lost()                                {}
+func (fencedSign) Unreachable()                         {}
+func (fencedSign) Fenced(error)                         {}

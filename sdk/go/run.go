@@ -2,9 +2,13 @@ package keeper
 
 import (
 	"context"
+	"os"
+	"os/signal"
 	"sync"
+	"syscall"
 	"time"
 
+	"example.com/keeper/internal/limits"
 	"example.com/keeper/internal/work"
 )
 
@@ -23,15 +27,40 @@ import (
 //
 // Cancelling ctx begins the drain, and so does [Client.Close]. Run then returns nil, or the error of that drain, or
 // [ErrTimeout] if fn outlasts its time limits. A fenced process gets [ErrFenced]. A client has one Run at a time.
+//
+// If ctx cannot be cancelled, SIGTERM and SIGINT begin the drain. Unless Close follows within 3 s, SIGTERM is then raised.
 func (k *Client) Run(ctx context.Context, fn func(ctx context.Context, run *Run) error) error {
-	return k.life.run(&caller{ctx: ctx, fn: fn})
+	return k.runUntilSignal(&caller{ctx: ctx, fn: fn})
 }
 
 // RunSlot is [Client.Run] for work that needs a slot of the role. It never calls fn without one, and so never without keepers.
 // The slot is given back when fn has returned. When the number of slots changes, fn drains and is called with a new slot.
 func (k *Client) RunSlot(ctx context.Context, fn func(ctx context.Context, run *Run, slot Slot) error) error {
 	inSlot := func(ctx context.Context, run *Run) error { return fn(ctx, run, run.slot) }
-	return k.life.run(&caller{ctx: ctx, fn: inSlot, needsSlot: true})
+	return k.runUntilSignal(&caller{ctx: ctx, fn: inSlot, needsSlot: true})
+}
+
+// runUntilSignal drains at a signal if nothing else could cancel the context. Go cannot tell whether the program
+// listens too, so the signal is raised again only if the program does not go on to close the client.
+func (k *Client) runUntilSignal(c *caller) error {
+	if c.ctx.Done() != nil {
+		return k.life.run(c)
+	}
+	ctx, stop := signal.NotifyContext(c.ctx, os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	defer context.AfterFunc(ctx, func() { time.AfterFunc(limits.SignalRepeat, stop) })()
+	c.ctx = ctx
+	err := k.life.run(c)
+	if self, _ := os.FindProcess(os.Getpid()); ctx.Err() != nil {
+		k.group.Go(func() {
+			select {
+			case <-k.closing:
+			case <-time.After(limits.CloseWait):
+				_ = self.Signal(syscall.SIGTERM)
+			}
+		})
+	}
+	return err
 }
 
 // Slot returns the slot that the process holds now, from the start of a run to its end.

@@ -1,3 +1,4 @@
+import cluster from 'node:cluster'
 import { hostname } from 'node:os'
 import { Client } from './core/client.js'
 import type { Memory } from './core/client-deps.js'
@@ -28,6 +29,7 @@ import type { Usage } from './telemetry/sampler.js'
 import type { Transport } from './transport.js'
 import { warnOfUndialable } from './undialable.js'
 import { version as sdkVersion } from './version.js'
+import { type Place, takePlace } from './workers/place.js'
 
 /** The dependencies of `join`, which tests and the simulator replace. */
 export interface JoinParts {
@@ -37,6 +39,7 @@ export interface JoinParts {
   readonly takeUsage?: () => Usage | undefined
   readonly captureProfile?: CaptureProfile
   readonly offersStacks?: boolean
+  readonly newClient?: Place['newClient']
 }
 
 /** Joins with the machine's clock, files and sockets. */
@@ -56,15 +59,20 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
   const usage = program ? { take: () => program.usage(), close() {} } : processUsage()
   const capture = program ? program.profile : captureProfile
   const stacks = options.stacks && profiling && !program ? offerStacks(options) : undefined
-  const close = () => {
+  let place: Place | undefined
+  const close = async () => {
+    await place?.close()
     stacks?.close()
     release()
     usage.close()
     runtime.close()
   }
   try {
+    // The program of an agent joins by itself.
+    place = program && isDeployed(options.labels) ? undefined : await takePlace(options)
     const store = await openStore(options)
     const parts = await join(options, {
+      ...(place && { newClient: place.newClient }),
       runtime,
       transport: grpcTransport(options.tls, options.token, options.endpoints),
       store,
@@ -78,7 +86,7 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
     }
     return { ...parts, end: () => parts.end().finally(close) }
   } catch (error) {
-    close()
+    await close()
     throw error
   }
 }
@@ -107,7 +115,8 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
   const goodChanged = store === noStore ? () => {} : () => saver.changed()
   // A supervisor fills in the values of its program itself, when it renders the files.
   const fill = options.program ? undefined : processValues(options.instance, process.env)
-  const client: Client = new Client({
+  const { newClient = (deps) => new Client(deps) } = parts
+  const client: Client = newClient({
     takeUsage,
     captureProfile,
     runtime,
@@ -169,7 +178,13 @@ async function openStore({ stateDir, logger, ...identity }: ResolvedOptions): Pr
   const { lastGoodKey, lastGoodKeyFile } = identity
   const key = lastGoodKey ?? (lastGoodKeyFile === undefined ? undefined : await readLastGoodKey(lastGoodKeyFile))
   try {
-    return fileStore(stateDir ?? (await defaultStateDir(process.env)), identity, logger, key)
+    const folder = stateDir ?? (await defaultStateDir(process.env))
+    const store = fileStore(folder, identity, logger, key)
+    if (!cluster.isWorker && identity.execPid === undefined) return store
+    // A primary and `keeper exec` follow other configs, so they would overwrite those of their workers.
+    const instance = `${identity.instance}/${cluster.isWorker ? 'workers' : 'program'}`
+    const own = fileStore(folder, { ...identity, instance }, logger, key)
+    return { ...own, load: async () => (await own.load()) ?? (await store.load()) }
   } catch (error) {
     logger.warn({ error }, `keeper: last good values are not kept: ${messageOf(error)}`)
     return noStore

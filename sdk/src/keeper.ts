@@ -27,7 +27,7 @@ import type { CallOptions, RequestOf } from './core/calls.js'
 import { ClientUse } from './core/client-use.js'
 import type { Connection } from './core/connection.js'
 import { leaveOnSignals } from './edge/signals.js'
-import { cutReason, messageOf } from './errors.js'
+import { cutReason, KeeperClientError, messageOf } from './errors.js'
 import { joinOverGrpc } from './join.js'
 import type { KeeperParts } from './keeper-parts.js'
 import { Kv } from './kv.js'
@@ -37,7 +37,7 @@ import type { PromMetric } from './telemetry/metrics.js'
 
 /**
  * A process's connection to its keepers. From `join` to `leave` it keeps the event loop alive, as an open socket does.
- * It never exits the process. After `leave`, its methods throw or reject with E_STOPPED.
+ * It ends the process only at a signal. After `leave`, its methods throw or reject with E_STOPPED.
  */
 export class Keeper {
   /** Key/value operations over the same connection. */
@@ -50,13 +50,14 @@ export class Keeper {
   #left: Promise<void> | undefined
   /** True if `run` was called on this `Keeper`, and not on another one that shares the connection. */
   #runs = false
+  #onRun: (() => void) | undefined
 
   /** Internal: use `Keeper.join`, or `createTestKeeper` in tests. */
   constructor(parts: KeeperParts) {
     this.#parts = parts
     this.#use = new ClientUse(parts.client)
     this.#configs = new ConfigOpener(this.#use, parts.runtime)
-    this.kv = new Kv(this.#use, this.#use)
+    this.kv = new Kv(this.#use, parts.runtime)
   }
 
   /**
@@ -68,7 +69,9 @@ export class Keeper {
    */
   static async join(options: JoinOptions = {}): Promise<Keeper> {
     const keeper = new Keeper(await joinOverGrpc(options))
-    if (options.handleSignals) leaveOnSignals(keeper)
+    if (options.handleSignals) leaveOnSignals(keeper, 'always')
+    else if (options.handleSignals === undefined && !options.program)
+      keeper.#onRun = () => leaveOnSignals(keeper, 'unhandled')
     return keeper
   }
 
@@ -132,7 +135,7 @@ export class Keeper {
   /**
    * Starts the lifecycle, so that others can discover this process. The SDK calls `start` when the keepers activate it,
    * and `drain` and then `stop` when they deactivate it. If no keeper answers, it starts alone, unless it needs a slot.
-   * Throws E_INVALID_ARGUMENT when it is called twice.
+   * SIGTERM then makes it leave: see `handleSignals`. Throws E_INVALID_ARGUMENT when it is called twice.
    */
   run(life: Life<SlotTask> & { readonly needsSlot: true }): void
   run(life?: Life<StartTask> & { readonly needsSlot?: false }): void
@@ -141,10 +144,12 @@ export class Keeper {
     checkObject('run', life)
     for (const name of ['start', 'drain', 'stop'] as const)
       if (life[name] !== undefined) checkFunction(name, life[name])
+    if (life.needsSlot) this.#checkLeads('a slot')
     const { lifecycle, commands } = this.#parts.client.control
     lifecycle.run(life as Life<StartTask>, life.needsSlot === true)
     this.#runs = true
     commands.begin()
+    this.#onRun?.()
   }
 
   /** The API for a process that supervises another program, as an agent does. */
@@ -224,7 +229,7 @@ export class Keeper {
     handler: (args: Args, task: Task) => unknown,
     options?: CommandOptions,
   ): () => void {
-    this.#use.check()
+    this.#checkLeads('a command')
     return this.#use.untilEnd(this.#parts.client.control.commands.serve(name, handler as CommandHandler, options))
   }
 
@@ -278,7 +283,7 @@ export class Keeper {
    * synchronous. Returns a function that removes it. Throws E_INVALID_ARGUMENT for a bad or duplicate name.
    */
   strategy(name: string, strategy: Strategy): () => void {
-    this.#use.check()
+    this.#checkLeads('a strategy')
     return this.#use.untilEnd(this.#parts.client.control.handlers.addStrategy(name, strategy))
   }
 
@@ -289,7 +294,7 @@ export class Keeper {
    * that removes it. Throws E_INVALID_ARGUMENT for an unknown kind.
    */
   onEvent(which: { readonly kind: string; readonly role?: string }, handler: (event: Event) => unknown): () => void {
-    this.#use.check()
+    this.#checkLeads('an event handler')
     return this.#use.untilEnd(this.#parts.client.control.handlers.onEvent(which, handler))
   }
 
@@ -298,7 +303,7 @@ export class Keeper {
    * function that removes it. Throws E_INVALID_ARGUMENT for a bad expression or time zone.
    */
   onSchedule(cron: string, options: { readonly timeZone?: string }, handler: (firing: Firing) => unknown): () => void {
-    this.#use.check()
+    this.#checkLeads('a schedule')
     return this.#use.untilEnd(this.#parts.client.control.handlers.onSchedule(cron, options, handler))
   }
 
@@ -319,6 +324,14 @@ export class Keeper {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.leave()
+  }
+
+  /** Throws E_UNSUPPORTED in a worker, because an instance serves `what` from one process. */
+  #checkLeads(what: string): void {
+    this.#use.check()
+    if (!this.#parts.client.isWorker) return
+    const advice = 'serve it in a primary that joins before it forks, or give this process its own instance name'
+    throw new KeeperClientError('E_UNSUPPORTED', `the processes of one instance cannot share ${what}: ${advice}`)
   }
 
   #measure(name: ShareName, read: () => number): void {

@@ -27,9 +27,10 @@ import type {
   TxnResult,
   WatchOptions,
 } from './kv-types.js'
-import { type WatchCalls, watchKeys } from './kv-watch.js'
+import { watchKeys } from './kv-watch.js'
 import { entryOf, rangeOf, resultOf, wireOperation, wirePut, wireRead, wireTxn } from './kv-wire.js'
 import { limits } from './limits.js'
+import type { Runtime } from './runtime.js'
 
 /**
  * Key/value operations, pipelined over the session's stream. The calls of one tick go out as one frame. After a lost
@@ -37,13 +38,15 @@ import { limits } from './limits.js'
  * (default: after 10 s) or E_UNCERTAIN when its outcome is unknown, and otherwise with the keeper's error code.
  */
 export class Kv {
-  readonly #requests: Pick<ClientUse, 'ask'>
-  readonly #calls: WatchCalls
+  readonly #requests: ClientUse
+  readonly #runtime: Runtime
+  /** By lease, the function that ends its renewals. */
+  readonly #renewals = new Map<bigint, () => void>()
 
   /** Internal: use `keeper.kv`. */
-  constructor(requests: Pick<ClientUse, 'ask'>, calls: WatchCalls) {
+  constructor(requests: ClientUse, runtime: Runtime) {
     this.#requests = requests
-    this.#calls = calls
+    this.#runtime = runtime
   }
 
   /** Reads one key; undefined if it does not exist. The read is linearizable unless `serializable` is set. */
@@ -83,7 +86,7 @@ export class Kv {
    * continues without a gap when a keeper fails. Rejects with E_COMPACTED when its start revision is no longer stored.
    */
   watch(range: KeyRange, options: WatchOptions = {}): AsyncIterableIterator<KvChange> {
-    return watchKeys(this.#calls, range, options)
+    return watchKeys(this.#requests, range, options)
   }
 
   /** Creates a lease. It expires `ttlSeconds` (rounded up) after its last renewal, and its keys are deleted. */
@@ -96,6 +99,7 @@ export class Kv {
 
   /** Ends a lease and deletes its keys. */
   revokeLease(id: bigint, options: CallOptions = {}): Promise<void> {
+    this.#renewals.get(id)?.()
     return this.#requests.ask(
       () => ({ leaseRevoke: { id: idOf('id', id) } }),
       () => {},
@@ -103,8 +107,34 @@ export class Kv {
     )
   }
 
+  /**
+   * Renews a lease now, and then three times in each TTL until `revokeLease` or `leave`. Resolves and rejects as the
+   * first `renewLease`. A lease that ends nevertheless, as in a long outage, is logged.
+   */
+  async keepLeaseAlive(id: bigint, options: CallOptions = {}): Promise<Lease> {
+    const lease = await this.renewLease(id, options)
+    this.#requests.check()
+    if (this.#renewals.has(lease.id)) return lease
+    const renew = (): void => {
+      cancel = this.#runtime.setTimer(everyMs, renew)
+      this.renewLease(lease.id, { timeoutMs: everyMs }).catch((error: KeeperClientError) => {
+        if (!['E_LEASE_NOT_FOUND', 'E_FENCED'].includes(error.code) || !this.#renewals.has(lease.id)) return
+        this.#requests.client.log.warn({ error }, `keeper: lease ${lease.id} is no longer kept alive: ${error.message}`)
+        stop()
+      })
+    }
+    const everyMs = Math.min((lease.ttlSeconds * 1_000) / 3, limits.timerMsMax)
+    let cancel = this.#runtime.setTimer(everyMs, renew)
+    const stop = this.#requests.untilEnd(() => {
+      cancel()
+      this.#renewals.delete(lease.id)
+    })
+    this.#renewals.set(lease.id, stop)
+    return lease
+  }
+
   /** Renews once. Rejects with E_LEASE_NOT_FOUND when the lease has ended. */
-  keepLeaseAlive(id: bigint, options: CallOptions = {}): Promise<Lease> {
+  renewLease(id: bigint, options: CallOptions = {}): Promise<Lease> {
     const renewed = (reply: Reply__Output) => {
       const lease = leaseOf(expect(reply.leaseKeepAlive))
       if (lease.ttlSeconds === 0) throw new KeeperClientError('E_LEASE_NOT_FOUND', `lease ${id} has ended`)

@@ -109,6 +109,16 @@ export const limits = {
   credentialCheckMs: 2_000,
   credentialRetryMs: 60_000,
   leaveTimeoutMs: 2_000,
+  /** How long a worker tries to reach the lead of its instance, and its pause between two attempts. */
+  leadWaitMs: 30_000,
+  leadRetryMs: 20,
+  /** How long a worker that succeeds its lead waits for the others before it connects. */
+  leadStartMs: 100,
+  /** How long a worker that leaves waits for the lead, which may have to be replaced first. */
+  workerLeaveMs: 5_000,
+  /** How long a lead waits for the samples of its workers. One that misses more in a row is unhealthy. */
+  workerAnswerMs: 500,
+  workerUnansweredMax: 1,
   ttlMsMax: 3_600_000,
   /** A process gives up slots and locks this share of the TTL early, because each clock may be 5 % off. */
   clockDriftShare: 0.1,

@@ -86,7 +86,10 @@ export interface JoinOptions {
   readonly logger?: Logger
   /** Aborts joining. A process that has joined ends with `leave()`. */
   readonly signal?: AbortSignal
-  /** Leaves on SIGTERM and SIGINT, then lets the signal take its normal effect. Default: false. */
+  /**
+   * Leaves on SIGTERM and SIGINT, then lets the signal take its normal effect. By default that holds once `run` was
+   * called, unless the program listens to the signal itself.
+   */
   readonly handleSignals?: boolean
 }
 
@@ -116,12 +119,21 @@ export interface ResolvedOptions {
   readonly ttlMs: number
   readonly logger: Logger
   readonly signal: AbortSignal | undefined
-  readonly handleSignals: boolean
+  /** Set if the process joins as the instance of the `keeper exec` that runs it. */
+  readonly execPid?: number | undefined
+}
+
+/** What `keeper exec` tells its program in KEEPER_EXEC_JOIN, as JSON. */
+interface ExecVariable {
+  readonly pid: number
+  readonly options: JoinOptions
 }
 
 /** Merges options and environment. Throws E_INVALID_ARGUMENT for a missing or invalid value, and names it. */
-export function resolveOptions(options: JoinOptions, env: NodeJS.ProcessEnv): ResolvedOptions {
-  checkOptions(options)
+export function resolveOptions(given: JoinOptions, env: NodeJS.ProcessEnv): ResolvedOptions {
+  checkOptions(given)
+  const exec = execOf(given, env)
+  const options = { ...exec?.options, ...given }
   checkWait({ signal: options.signal })
   const logger = guarded(options.logger ?? stderrLogger)
   return {
@@ -145,8 +157,18 @@ export function resolveOptions(options: JoinOptions, env: NodeJS.ProcessEnv): Re
     ttlMs: milliseconds('ttlMs', options.ttlMs ?? env.KEEPER_TTL_MS, 0),
     logger,
     signal: options.signal,
-    handleSignals: options.handleSignals ?? false,
+    execPid: exec?.pid,
   }
+}
+
+/** The `keeper exec` above this process, unless the process has a name of its own. */
+function execOf(given: JoinOptions, env: NodeJS.ProcessEnv): ExecVariable | undefined {
+  if (!env.KEEPER_EXEC_JOIN || given.program || (given.role && !(given.instance ?? env.KEEPER_INSTANCE)))
+    return undefined
+  const exec = JSON.parse(env.KEEPER_EXEC_JOIN) as ExecVariable
+  const isSame = (part: 'cluster' | 'role' | 'instance'): boolean =>
+    [undefined, '', exec.options[part]].includes(given[part] ?? env[`KEEPER_${part.toUpperCase()}`])
+  return isSame('cluster') && isSame('role') && isSame('instance') ? exec : undefined
 }
 
 const isOn = (variable = ''): boolean => /^(?:on|true|1)$/i.test(variable)

@@ -101,7 +101,7 @@ test.runIf(process.platform === 'linux')(
   () => {
     const given = { ...env, PATH, 'server.port': '80', TEXT: 'a=\né', EMPTY: '', MALLOC_ARENA_MAX: '4' }
     const args = [...render('room-5', 'push/room', 'five.json'), ...script('console.log(JSON.stringify(process.env))')]
-    const added = { PYTHONUNBUFFERED: '1', KEEPER_EXEC: expect.any(String) }
+    const added = { PYTHONUNBUFFERED: '1', KEEPER_EXEC: expect.any(String), KEEPER_EXEC_JOIN: expect.any(String) }
     expect(JSON.parse(execFileSync(bin, args, { env: given, encoding: 'utf8' }))).toEqual({ ...given, ...added })
   },
 )

@@ -54,7 +54,7 @@ function callsOf(seed) {
       ['txn', txn(now)],
       ['txn', txn(now)],
       ['grantLease', 600, { id: oneOf(lease(), lease(), lease(), -1n) }],
-      [oneOf('revokeLease', 'keepLeaseAlive'), lease()],
+      [oneOf('revokeLease', 'renewLease'), lease()],
     )
 }
 

@@ -49,6 +49,8 @@ export interface ControlDeps {
   readonly resumedSlot?: SlotAssignment | undefined
   /** Something that the last-good file keeps has changed. */
   memoryChanged(): void
+  /** Replaces the call `life.hidden`. */
+  readonly hidden?: ((signal: AbortSignal) => Promise<unknown>) | undefined
 }
 
 type Scheduled = 'news' | 'passing state'
@@ -108,7 +110,7 @@ export class Control {
       changed: () => this.#reportLifecycleSoon(),
     })
     const { call } = this
-    this.hiding = new Hiding({ runtime, log, call })
+    this.hiding = new Hiding({ runtime, log, ask: deps.hidden ?? ((signal) => call('life.hidden', {}, { signal })) })
     const { remembered } = deps
     this.discovery = new Discovery({
       runtime,
@@ -202,6 +204,11 @@ export class Control {
   /** Called when a heartbeat is sent. */
   beat(): void {
     this.#sampler.beat()
+  }
+
+  /** Sends a sample now. */
+  sample(): void {
+    this.#sampler.now()
   }
 
   /** Called when a keeper accepts the stream. */

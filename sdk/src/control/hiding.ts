@@ -1,4 +1,3 @@
-import type { Caller } from '../core/calls.js'
 import { messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
@@ -7,7 +6,8 @@ import type { Runtime } from '../runtime.js'
 interface HidingDeps {
   readonly runtime: Runtime
   readonly log: Logger
-  readonly call: Caller
+  /** Resolves when the keepers say that no process picks this one. */
+  ask(signal: AbortSignal): Promise<unknown>
 }
 
 /** The wait before a drain, until no process picks this one any more. It outlasts a move to another keeper. */
@@ -39,7 +39,7 @@ export class Hiding {
 
   /** Logs a warning if it ends without a confirmation. Never rejects. */
   async wait(cancelled: AbortSignal): Promise<void> {
-    const { runtime, log, call } = this.#deps
+    const { runtime, log, ask } = this.#deps
     const startMs = runtime.monotonicMs()
     if (startMs >= this.#outageAtMs) return
     const late = new AbortController()
@@ -51,7 +51,7 @@ export class Hiding {
     }
     this.#reschedule()
     try {
-      await call('life.hidden', {}, { signal: AbortSignal.any([cancelled, late.signal]) })
+      await ask(AbortSignal.any([cancelled, late.signal]))
     } catch (error) {
       if (!cancelled.aborted)
         log.warn(

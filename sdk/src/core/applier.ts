@@ -53,10 +53,18 @@ export class Applier {
     const position = { clusterId, storeEpoch: toSafe(push.storeEpoch), revision: toSafe(push.revision) }
     const wanted = push.changes.filter((change) => this.#deps.configs.entry(change.name))
     const subscribed = wanted.map((change) => this.#expandDelta(change, push))
-    this.feed.enqueue(
-      subscribed.map(({ name }) => name),
-      () => this.#applyOrAckAgain(position, subscribed),
-    )
+    for (const change of subscribed) {
+      const entry = this.#entryOf(change)
+      if (entry && !change.removed) entry.offered = { hash: change.hash, pushRevision: position.revision }
+    }
+    const names = subscribed.map(({ name }) => name)
+    this.#deps.offered?.(names)
+    this.feed.enqueue(names, () => this.#applyOrAckAgain(position, subscribed))
+  }
+
+  /** As `Acks.values`. */
+  report(entries: readonly Entry[]): void {
+    this.#acks.values(entries)
   }
 
   #applyOrAckAgain(position: Position, subscribed: readonly ConfigChange__Output[]): void {

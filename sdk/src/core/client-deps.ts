@@ -1,6 +1,7 @@
 /** What a `Client` is given: its identity, its means of I/O, and the memory of an earlier run. */
 
 import type { ProcessIdentity } from '@keeper/proto/wire'
+import type { ControlDeps } from '../control/control.js'
 import type { RememberedPeers } from '../control/peer-list.js'
 import type { RolePolicy } from '../control/role-policy.js'
 import type { SlotHolding } from '../control/slot-holding.js'
@@ -11,6 +12,7 @@ import type { CaptureProfile } from '../telemetry/profiler.js'
 import type { Usage } from '../telemetry/sampler.js'
 import type { Transport } from '../transport.js'
 import type { SavedVersion } from './config-version.js'
+import type { FeedDeps } from './feed.js'
 import type { Fill } from './process-values.js'
 
 /** Where the content of a last-good file came from. Files of releases up to 0.12.0 lack it. */
@@ -35,6 +37,9 @@ export interface Memory {
   readonly origin?: Origin | undefined
 }
 
+/** The session of a predecessor, with its slot if it has held one. */
+export type Resumed = Omit<SlotHolding, 'slot' | 'policy'> & Partial<SlotHolding>
+
 export interface ClientDeps {
   readonly runtime: Runtime
   readonly transport: Transport
@@ -55,7 +60,9 @@ export interface ClientDeps {
   readonly captureProfile?: CaptureProfile | undefined
   /** Has this process joined twice as the same instance, with different options? */
   isNamedTwice?(): boolean
-  readonly resumed?: SlotHolding | undefined
+  readonly resumed?: Resumed | undefined
+  /** Set in a worker, whose lead has the session of the instance. */
+  readonly worker?: Pick<FeedDeps, 'offered'> & Pick<ControlDeps, 'hidden'>
   /** Called when a keeper has confirmed a heartbeat. */
   confirmed?(): void
   /** As `Hello.is_companion`. */

@@ -9,6 +9,7 @@ import {
 import { Control } from '../control/control.js'
 import { HandlerScope } from '../control/handler-scope.js'
 import { KeeperClientError } from '../errors.js'
+import type { Logger } from '../logger.js'
 import { Applier } from './applier.js'
 import { Calls } from './calls.js'
 import type { ClientDeps, Memory } from './client-deps.js'
@@ -106,6 +107,7 @@ export class Client {
       goodChanged,
       startMs: () => this.control.lifecycle.policy.startMs,
       ack: (ack) => this.#outbox.ack(ack),
+      offered: deps.worker?.offered,
     })
     const host: RequestsHost = {
       wake: () => this.#outbox.flushSoon(),
@@ -131,6 +133,7 @@ export class Client {
       rememberedPolicy: deps.resumed?.policy ?? memory.policy,
       resumedSlot: deps.resumed?.slot,
       memoryChanged: goodChanged,
+      hidden: deps.worker?.hidden,
     })
   }
 
@@ -140,6 +143,15 @@ export class Client {
 
   get identity(): ProcessIdentity {
     return this.#deps.identity
+  }
+
+  /** True if another process has the session of this instance. */
+  get isWorker(): boolean {
+    return this.#deps.worker !== undefined
+  }
+
+  get log(): Logger {
+    return this.#deps.log
   }
 
   get sessionId(): bigint {
@@ -259,7 +271,8 @@ export class Client {
         this.#deps.confirmed?.()
       },
       resumed: this.#deps.resumed,
-      onBeat: () => this.control.beat(),
+      // A worker takes its samples when its lead asks.
+      onBeat: () => this.isWorker || this.control.beat(),
     })
   }
 
@@ -336,7 +349,12 @@ export class Client {
     const why = this.#deps.isNamedTwice?.()
       ? 'this process joined again as the same cluster, role and instance, with other options: the later Keeper goes on'
       : 'a newer process took this one’s place: it has the same cluster, role and instance'
-    const error = new KeeperClientError(cause.code, why, cause.details, { cause })
+    this.fence(new KeeperClientError(cause.code, why, cause.details, { cause }))
+  }
+
+  /** Stops for good, because this process no longer belongs to its instance. */
+  fence(error: KeeperClientError): void {
+    this.session.abandon()
     this.#fencedOut = true
     this.control.fenced(error)
     this.configs.disconnected()

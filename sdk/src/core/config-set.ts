@@ -85,6 +85,7 @@ export class ConfigSet {
    * Throws E_REJECTED if `validate` refuses the current value, and E_TOO_MANY above the limit, without adding one.
    */
   want(name: string, validate?: Validate, user: object = this): Entry {
+    if (this.#entries.get(name)?.isForWorkers) this.#entries.delete(name)
     const before = this.#entries.get(name)
     try {
       if (validate && before?.held) runValidate(name, validate, before.held.value)
@@ -109,6 +110,17 @@ export class ConfigSet {
     if (saved && this.#deps.isOwn(saved)) this.#keepUnwanted(saved)
     this.#entries.delete(entry.name)
     this.#deps.subscriptionsChanged()
+  }
+
+  /** Subscribes to the configs of the workers too, so that this process can report on them. */
+  followForWorkers(names: ReadonlySet<string>): void {
+    const stale = this.entries().filter(({ name, isForWorkers }) => isForWorkers && !names.has(name))
+    const fresh = [...names].filter((name) => !this.#entries.has(name))
+    for (const { name } of stale) this.#entries.delete(name)
+    // With no `parts`, no start-only key concerns this process.
+    for (const name of fresh)
+      this.#entries.set(name, Object.assign(new Entry(name, undefined), { isForWorkers: true, parts: [] }))
+    if (stale.length + fresh.length > 0) this.#deps.subscriptionsChanged()
   }
 
   /** Subscribes to a config again, which reports its current state to the keeper. */

@@ -48,6 +48,10 @@ export class Entry {
   refusal: KeeperClientError | undefined
   /** The value that the process runs with. */
   held: ConfigVersion | undefined
+  /** The newest value that a push has brought, whether or not the process has taken it. */
+  offered: { readonly hash: string; readonly pushRevision: number } | undefined
+  /** Only workers use the config. No validator of this process has seen its values, so none is saved. */
+  isForWorkers = false
   /** A push has brought `held`. */
   isPushed = false
   /** The value for a start without keepers: the last one whose callbacks completed. See `Trials`. */
@@ -93,6 +97,7 @@ export class Entry {
   /** The content of the last-good file. */
   get saved(): SavedVersion | undefined {
     const { good, held, refusedWith } = this
+    if (this.isForWorkers) return undefined
     if (!good || this.onFed) return good
     const isUntried = held ? this.isUntried || this.restartFor.length > 0 : good.isUntried
     return { ...good, isUntried: isUntried || undefined, refusedWith }

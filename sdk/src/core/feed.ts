@@ -73,6 +73,8 @@ export interface FeedDeps {
   /** The role's time limit for a start. */
   startMs(): number
   ack(ack: Ack): void
+  /** Called before the values of a push are tried. */
+  readonly offered?: ((names: readonly string[]) => void) | undefined
   goodChanged(): void
 }
 

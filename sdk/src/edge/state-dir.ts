@@ -11,11 +11,15 @@ import { codeOf, KeeperClientError } from '../errors.js'
  */
 export async function defaultStateDir(env: NodeJS.ProcessEnv, homeFolder: () => string = homedir): Promise<string> {
   const state = unlessHomeless(() => usualStateDir(env, homeFolder))
-  if (state !== undefined && (await canWriteTo(state))) return state
-  const fallback = join(tmpdir(), `keeper-${process.getuid?.() ?? 'state'}`)
-  await mkdir(fallback, { mode: 0o700 }).catch(ignoreExisting)
-  await refuseForeign(fallback)
-  return fallback
+  return state !== undefined && (await canWriteTo(state)) ? state : await privateTempDir()
+}
+
+/** This user's folder below the temporary folder. Throws as `refuseForeign`. */
+export async function privateTempDir(): Promise<string> {
+  const folder = join(tmpdir(), `keeper-${process.getuid?.() ?? 'state'}`)
+  await mkdir(folder, { mode: 0o700 }).catch(ignoreExisting)
+  await refuseForeign(folder)
+  return folder
 }
 
 /** The state folder without the fallback. Throws if it needs the home folder, and the user has none. */

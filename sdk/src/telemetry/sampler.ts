@@ -73,6 +73,10 @@ export class Sampler {
     void this.#sample(takeUsage)
   }
 
+  now(): void {
+    if (this.#deps.takeUsage) void this.#sample(this.#deps.takeUsage)
+  }
+
   async #sample(takeUsage: () => Usage | undefined): Promise<void> {
     const { metrics, countGoroutines, send } = this.#deps
     const usage = takeUsage()

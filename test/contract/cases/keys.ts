@@ -89,9 +89,11 @@ export const keyCases: readonly Case[] = [
       await kv.put('kept', '1', { lease: kept.id })
       for (const key of 'ba') await kv.put(key, '1', { lease: id })
       const deletes = take(kv.watch({ prefix: '' }), 2)
-      while (!(await Promise.race([deletes, sleep(100)]))) await kv.keepLeaseAlive(kept.id)
+      await kv.keepLeaseAlive(kept.id)
+      await deletes
       expect(performance.now() - beganMs).toBeGreaterThanOrEqual(shortTtlMs)
       expect(await deletes).toEqual(['r5 delete a - -', 'r5 delete b - -'])
+      await sleep(shortTtlMs)
       expect([await codeOf(kv.keepLeaseAlive(id)), (await kv.get('kept'))?.text]).toEqual(['E_LEASE_NOT_FOUND', '1'])
     },
   },

@@ -139,7 +139,7 @@ const operations = {
     return (await keeper.kv.txn(txn, { timeoutMs })).succeeded
   },
   grant: async ({ seconds, timeoutMs }) => String((await keeper.kv.grantLease(seconds, { timeoutMs })).id),
-  renew: ({ lease, timeoutMs }) => keeper.kv.keepLeaseAlive(BigInt(lease), { timeoutMs }),
+  renew: ({ lease, timeoutMs }) => keeper.kv.renewLease(BigInt(lease), { timeoutMs }),
   revoke: ({ lease, timeoutMs }) => keeper.kv.revokeLease(BigInt(lease), { timeoutMs }),
   async watchKeys({ prefix, fromRevision }) {
     followKeys(keeper.kv.watch({ prefix }, { fromRevision }))

@@ -108,6 +108,7 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
       '--check, --verify and --on-change are about rendered files: add --render',
     )
   let usage: ProgramUsage | undefined
+  const env = { ...process.env }
   const supervisor = new Supervisor({
     onStarted: (pid) => {
       usage = new ProgramUsage(pid)
@@ -121,7 +122,7 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
     onChange: parseOnChange(options.onChange, reload !== undefined),
     check: options.check === undefined ? undefined : parseCommand('--check', options.check),
     verify: options.verify === undefined ? undefined : parseCommand('--verify', options.verify),
-    child: { killAfterMs: parseDuration('--kill-after', options.killAfter), log },
+    child: { env, killAfterMs: parseDuration('--kill-after', options.killAfter), log },
   })
   await claimTargets(targets)
   const pprof = options.pprof === undefined ? undefined : parsePprof(options.pprof)
@@ -135,6 +136,12 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
   const { Keeper } = await import('@keeper/sdk')
   const keeper = await Keeper.join(join).catch((error) => throwUnlessAborted(error, signal))
   if (!keeper) return endedBySignal
+  // A program with the Node SDK joins as a part of this instance.
+  const { endpoints, tls, tokenFile, namespace } = join
+  const { name: instance, role: path, labels } = keeper.self
+  const [cluster, role] = path.split('/')
+  const shared = { cluster, role, instance, labels, endpoints, tls, tokenFile, namespace }
+  env.KEEPER_EXEC_JOIN = JSON.stringify({ pid: process.pid, options: shared })
   signal.addEventListener('abort', () => supervisor.stopping(), { once: true })
   let reason = 'the command did not start'
   try {

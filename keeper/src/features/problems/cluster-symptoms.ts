@@ -12,6 +12,7 @@ import type { TaskRecord } from '../../model/records/control.js'
 import { taskTitle } from '../../model/records/control.js'
 import { AGENT_ROLE, type HostRecord } from '../../model/records/deploy.js'
 import type { ProblemKind } from '../../model/records/problem.js'
+import type { ProcessIdentity } from '../../model/records/process.js'
 import { closureText } from '../../model/records/tree-move.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
 import { readRollouts, readRunningRollout } from '../../model/rollout/record.js'
@@ -25,7 +26,7 @@ import type { ProblemSources, Symptom } from './types.js'
 
 const namespace = DEFAULT_NAMESPACE
 
-export const clusterWatches = ['host', 'task', 'rollout', 'hold', 'paused', 'verdict'] as const
+export const clusterWatches = ['host', 'task', 'rollout', 'hold', 'paused', 'verdict', 'session'] as const
 
 /** By the path of a `paused` record. The brake stops the replacement of processes while many hosts are silent. */
 const kindsByPause: Readonly<Record<string, ProblemKind>> = { control: 'paused', brake: 'brake', restore: 'restored' }
@@ -41,6 +42,8 @@ export class ClusterSymptoms {
   readonly #hosts = new Map<string, HostRecord>()
   /** The handler tasks that failed or that no process can handle. */
   readonly #tasks = new Map<string, TaskRecord>()
+  /** The sessions by which fenced processes show that they still run. */
+  readonly #fenced = new Map<string, ProcessIdentity>()
   /** Caches the symptoms of changes; undefined after one of their records has changed. */
   #changes: Symptom[] | undefined
   /** By role: since when its way back has been blocked, by the monotonic clock. */
@@ -49,7 +52,7 @@ export class ClusterSymptoms {
   constructor(actor: Actor, sources: Sources) {
     this.#actor = actor
     this.#sources = sources
-    for (const kind of ['host', 'task'] as const)
+    for (const kind of ['host', 'task', 'session'] as const)
       for (const { path, kv } of readRecords(actor.member.store, namespace, kind)) this.changed({ kind, path, kv })
   }
 
@@ -62,6 +65,10 @@ export class ClusterSymptoms {
       const task = kv && decodeRecord('task', kv.value)
       if (task?.reason !== undefined) this.#tasks.set(path, task)
       else this.#tasks.delete(path)
+    } else if (kind === 'session') {
+      const identity = kv && decodeRecord('session', kv.value).identity
+      if (identity?.sdk?.includes(' +fenced')) this.#fenced.set(path, identity)
+      else this.#fenced.delete(path)
     } else if (kind === 'rollout' || kind === 'hold' || kind === 'verdict') this.#changes = undefined
   }
 
@@ -75,6 +82,7 @@ export class ClusterSymptoms {
       ...this.#ofHosts(isUsed),
       ...this.#ofRefusedAgents(),
       ...this.#ofTasks(),
+      ...this.#ofFenced(),
       ...this.#ofStuck(),
       ...this.#ofWaysBack(),
       ...this.#ofCrowded(),
@@ -166,6 +174,13 @@ export class ClusterSymptoms {
       const role = roleOf(item)
       const failed = task.failures ? `failed ${task.failures === 1 ? 'once' : `${task.failures} times`}` : 'waits'
       return { kind: 'handler', subject: role, role, item, reason: `${taskTitle(task)} ${failed}: ${task.reason}` }
+    })
+  }
+
+  #ofFenced(): Symptom[] {
+    return Array.from(this.#fenced, ([item, { cluster, role: name, instance, pid, host }]) => {
+      const role = `${cluster}/${name}`
+      return { kind: 'fenced', subject: role, role, item, reason: `pid ${pid} on ${host} has joined as ${instance}` }
     })
   }
 

@@ -8,7 +8,7 @@ import { otherMembers } from '../../runtime/member-call.js'
 import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { Masking } from '../../session/wire/free-text.js'
 import type { Feature, Platform } from '../feature.js'
-import { type AgentSampling, sampleByAgents } from './agent-samples.js'
+import { type AgentSampling, sampleByAgents, type TreeUsage } from './agent-samples.js'
 import { Archive } from './archive.js'
 import { BackgroundProfiles } from './background-profiles.js'
 import { canaryComparison } from './canary.js'
@@ -73,6 +73,7 @@ export function telemetryFeature(
   const unasked = new UnaskedProfiles({ ...platform, sessions, profiles })
   const rises = new Rises({ ...platform, unasked })
   const isHere = (path: string): boolean => sessions.at(path)?.connected === true
+  let trees: TreeUsage = new Map()
   const background = new BackgroundProfiles({
     ...platform,
     isHere,
@@ -117,7 +118,7 @@ export function telemetryFeature(
             const bytes = { rssBytes: toSafe(given.rssBytes), heapBytes: toSafe(given.heapBytes) }
             const figures = { cpu, lagUs, stallUs, stallAgoMs, gcPauseUs, goroutines, mutexWait, ...bytes }
             const sample = { ...figures, metrics: readReadings(given) }
-            samples.take(session, sample, notNumbersOf(given))
+            samples.take(session, { ...sample, ...trees.get(session.path) }, notNumbersOf(given))
             if (session.namespace === DEFAULT_NAMESPACE) rises.note(session, sample)
           }
         },
@@ -131,9 +132,9 @@ export function telemetryFeature(
     controllers: [
       background,
       samples.slow.controller,
-      every('samples by agents', limits.agentSampleMs, () =>
-        sampleByAgents({ store: member.store, hour, isHere, usageAt }),
-      ),
+      every('samples by agents', limits.agentSampleMs, async () => {
+        trees = await sampleByAgents({ store: member.store, hour, isHere, usageAt })
+      }),
       lastHourCleanup(platform, hour),
       ...(files ? [files, firstProfiles] : []),
     ],

@@ -230,6 +230,12 @@ export const clusterTexts = {
     ],
     command: ['systemctl', 'status', 'keeper-backup'],
   }),
+  fenced: ({ role, reason }) => ({
+    title: ['A process of {0} runs on after a newer one took its name', role],
+    detail: [['It gets no changes, and may still serve.'], verbatim(reason)],
+    advice: [['Stop it, or give each process its own instance name.']],
+    command: ['keeper', 'ps', '--all', role],
+  }),
   crowded: ({ role, reason, pinned }) => ({
     title: ['The processes of {0} are not spread by {1}', role, { name: 'place.apart' }],
     detail: [['One failure can take more of them than it has to.'], verbatim(reason)],

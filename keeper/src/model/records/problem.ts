@@ -45,6 +45,8 @@ export const problemKinds = [
   'tree-closed',
   'keeper-silent',
   'host-silent',
+  // A process whose instance name a newer one has taken still runs.
+  'fenced',
   'not-running',
   'lost',
   'away',

@@ -19,7 +19,7 @@ export interface SessionRecord {
   /** Set if its certificate has several names. */
   readonly principals?: readonly string[] | undefined
   readonly openedWallMs: number
-  /** Set if an agent keeps the session beside its program's own. It has no instance record, and is no process. */
+  /** Set for a session beside that of the instance: an agent's, a worker's or a fenced process's. It has no instance record, and is no process. */
   readonly isCompanion?: true | undefined
 }
 

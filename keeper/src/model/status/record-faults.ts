@@ -102,7 +102,7 @@ function jobFault({ process, role, nowMs }: Records): Fault | undefined {
 
 /**
  * Warns that the process took its name from one that was connected, which may still run. It is no fault, because a
- * program that restarts without a gap does just that, and nothing tells a keeper when the older process ends.
+ * program that restarts without a gap does just that. An older process that does run on has the problem `fenced`.
  */
 export function namesakeWarning({ process: { live }, final, nowMs }: Records): string | undefined {
   if (!live || !final || !isFenced(final, nowMs)) return undefined

@@ -139,7 +139,7 @@ export class Workers implements Users {
     for (let left = random.below(8); left > 0; left--) {
       await service?.sleep(lease.ttlSeconds * 300)
       askedAt = time.now
-      const renewed = await service?.keeper?.kv.keepLeaseAlive(lease.id).catch(() => undefined)
+      const renewed = await service?.keeper?.kv.renewLease(lease.id).catch(() => undefined)
       // A restore brings back a lease that has ended since its snapshot.
       if (renewed && leases === this.#leases) leases.renewed(lease.id, askedAt)
     }

@@ -1,0 +1,203 @@
+import type { Socket } from 'node:net'
+import type { Ack, ClientFrame, HeldConfig, Life, Sample, ServerFrame__Output } from '@keeper/proto/wire'
+import { Client } from '../core/client.js'
+import type { ClientDeps } from '../core/client-deps.js'
+import { type ConfigVersion, withinFrame } from '../core/config-version.js'
+import type { Entry } from '../core/entry.js'
+import { hashOf } from '../core/values.js'
+import { limits } from '../limits.js'
+import { link, type Send, type Tap, type ToLead, type ToWorker, tapped, type WorkerReport } from './link.js'
+import { mergedConfig, mergedLife, mergedSample, type WorkerConfig } from './merge.js'
+
+interface Peer {
+  /** Absent for a worker of an earlier lead that has not connected yet. It may hang. */
+  readonly send?: Send<ToWorker>
+  report: WorkerReport
+  /** The requests for a sample since its last message. */
+  unanswered: number
+}
+
+const noSharedSlot = 'workers cannot share a slot: call `run` only in the primary, or give each its own instance name'
+
+/** Has the session of an instance. It merges the reports of the workers into its own, and passes orders on to them. */
+export class Lead implements Tap {
+  readonly client: Client
+  readonly #deps: ClientDeps
+  /** By pid. */
+  readonly #peers = new Map<number, Peer>()
+  /** The values with which workers have died. They are not applied until a new worker has come. */
+  #fatal: readonly WorkerConfig[] = []
+  readonly #samples: Sample[] = []
+  /** The sample of all processes, which `sent` lets pass. */
+  #total: ClientFrame | undefined
+  #life: Life = {}
+  #orders: Pick<ServerFrame__Output, 'assignment'> = {}
+  /** By subject, the JSON of the last state that was passed on. */
+  readonly #told = new Map<string, string>()
+
+  /** `pids` are the workers of the lead before this one. */
+  constructor(deps: ClientDeps, pids: readonly number[] = []) {
+    this.#deps = deps
+    for (const pid of pids) this.#peers.set(pid, { report: { pid, configs: [], life: {} }, unanswered: 0 })
+    this.client = new Client({ ...deps, transport: tapped(deps.transport, this) })
+    this.client.watch(({ state }) => state === 'fenced' && this.#broadcast({ event: 'fenced' }))
+  }
+
+  accept(socket: Socket): void {
+    let pid = 0
+    const send = link<ToLead, ToWorker>(socket, (message) => {
+      pid = message.report?.pid ?? pid
+      // A lead that has left releases nobody, so that the last process of the instance ends the session.
+      if (this.client.connection.state !== 'left') this.#take(pid, send, message)
+    })
+    socket.on('close', () => this.client.connection.state === 'left' || this.#lost(pid))
+  }
+
+  sent(frame: ClientFrame): ClientFrame | undefined {
+    const { hello, subscribe, acks, life, telemetry, leave } = frame
+    if (life) this.#life = life
+    if (this.#peers.size + this.#fatal.length === 0 || frame.requests || frame === this.#total) return frame
+    this.#deps.runtime.defer(() => this.#update())
+    if (hello) return { hello: { ...hello, held: this.#toSend(hello.held) } }
+    if (subscribe) return { subscribe: { ...subscribe, held: this.#toSend(subscribe.held) } }
+    if (acks) return { acks: { acks: (acks.acks ?? []).map((ack) => this.#mergedAck(ack)) } }
+    if (life) return { life: this.#mergedLife() }
+    if (telemetry) return void this.#gather(telemetry.list ?? [])
+    return leave && this.#peers.size > 0 && this.#canBeResumed ? undefined : frame
+  }
+
+  received({ assignment }: ServerFrame__Output): void {
+    if (!assignment) return
+    this.#orders = { assignment: { ...assignment, epoch: '0' } }
+    this.#broadcast(this.#orders)
+  }
+
+  /** A slot, a lock and the session of `keeper exec` must end with the process that has them. */
+  get #canBeResumed(): boolean {
+    return !this.client.control.isHolding && !this.#deps.writesFiles
+  }
+
+  #take(pid: number, send: Send<ToWorker>, { report, telemetry, leaves }: ToLead): void {
+    const known = this.#peers.get(pid)
+    if (known) known.unanswered = 0
+    this.#samples.push(...(telemetry?.list ?? []))
+    if (report && !known?.send) {
+      this.#fatal = []
+      send(this.client.fencedOut ? { event: 'fenced' } : this.#orders)
+    }
+    if (report) this.#peers.set(pid, { send, report, unanswered: 0 })
+    if (leaves) this.#peers.delete(pid)
+    this.#update()
+    if (leaves) send({ event: 'released' })
+    if (report?.life.state !== 'LIFE_STATE_DRAINING' || known?.report.life.state === report.life.state) return
+    const hidden = (): void => send({ event: 'hidden' })
+    this.client.control.call('life.hidden', {}).then(hidden, hidden)
+  }
+
+  #lost(pid: number): void {
+    const unapplied = this.#peers.get(pid)?.report.configs.filter(({ state }) => state !== 'ACK_STATE_APPLIED')
+    if (!unapplied) return
+    this.#peers.delete(pid)
+    this.#deps.log.warn({ pid }, `keeper: worker ${pid} has ended without leaving`)
+    this.#fatal = [...this.#fatal, ...unapplied.map((one) => ({ ...one, who: `worker ${pid} (ended)` }))]
+    this.#update()
+  }
+
+  /** Passes on whatever has changed, to the keepers and to the workers. */
+  #update(): void {
+    const { configs, applier, session, identity } = this.client
+    for (const [pid, { send }] of this.#peers) if (!send && !isAlive(pid)) this.#peers.delete(pid)
+    const wanted = [...[...this.#peers.values()].flatMap(({ report }) => report.configs), ...this.#fatal]
+    configs.followForWorkers(new Set(wanted.map(({ name }) => name)))
+    const pids = [...this.#peers.keys()]
+    const resumed = this.#canBeResumed ? { ...session.resumable, incarnation: identity.incarnation ?? '' } : undefined
+    if (this.#isNews('workers', [pids, resumed?.session])) this.#broadcast({ succession: { pids, resumed } })
+    if (!session.isLive) return
+    applier.report(configs.entries().filter((entry) => entry.held && this.#hasNews(entry)))
+    if (this.#isNews('life', this.#mergedLife())) session.send({ life: this.#life })
+  }
+
+  #isNews(subject: string, state: unknown): boolean {
+    const before = this.#told.get(subject)
+    return this.#told.set(subject, JSON.stringify(state)).get(subject) !== before
+  }
+
+  #broadcast(message: ToWorker): void {
+    for (const { send } of this.#peers.values()) send?.(message)
+  }
+
+  #merged(own: HeldConfig): HeldConfig {
+    const { name = '' } = own
+    const { held, removed } = this.client.configs.entry(name) ?? {}
+    const hash = held && this.#deps.writesFiles ? bareHashOf(held) : own.hash
+    const live = [...this.#peers].flatMap(([pid, { send, report }]) => {
+      const configs = send ? report.configs.filter((one) => one.name === name) : [{ name, offered: '' }]
+      return configs.map((one) => ({ ...one, who: `worker ${pid}` }))
+    })
+    const dead = this.#fatal.filter((one) => one.name === name && one.offered === hash)
+    return removed || !hash ? own : mergedConfig(own, hash, [...live, ...dead])
+  }
+
+  #toSend(configs: readonly HeldConfig[] = []): HeldConfig[] {
+    for (const entry of configs.flatMap(({ name = '' }) => this.client.configs.entry(name) ?? [])) this.#hasNews(entry)
+    return withinFrame(configs.map((own) => this.#merged(own)))
+  }
+
+  #hasNews(entry: Entry): boolean {
+    return this.#isNews(`config ${entry.name}`, this.#merged(entry.asHeld()))
+  }
+
+  /** The outcome of a push counts for each config that its ack does not list, so the ack lists them all. */
+  #mergedAck(ack: Ack): Ack {
+    const { configs = [], revision, state } = ack
+    const unlisted = (state === 'ACK_STATE_RECEIVED' ? [] : this.client.configs.entries())
+      .filter(({ offered, held }) => offered?.pushRevision === revision && offered?.hash === held?.hash)
+      .filter(({ name }) => !configs.some((one) => one.name === name))
+    return { ...ack, configs: this.#toSend([...configs, ...unlisted.map((entry) => entry.asHeld())]) }
+  }
+
+  #mergedLife(): Life {
+    const workers = Array.from(this.#peers.values(), ({ report: { pid, life }, unanswered }) => ({
+      pid,
+      ...life,
+      ...(unanswered > limits.workerUnansweredMax && { probeFault: 'it does not respond' }),
+      // A worker that hangs must not keep a stopped instance in the lists of its callers.
+      ...(this.#orders.assignment?.stopped && life.state === 'LIFE_STATE_ACTIVE' && draining),
+    }))
+    const wantsSlot =
+      this.client.control.lifecycle.takesSlots && workers.some(({ state }) => state === 'LIFE_STATE_STANDBY')
+    return wantsSlot ? { ...this.#life, probeFault: noSharedSlot } : mergedLife(this.#life, workers)
+  }
+
+  /** Sends one sample for all processes. An answer that comes too late counts for the next one. */
+  #gather(own: readonly Sample[]): void {
+    for (const peer of this.#peers.values()) peer.unanswered++
+    this.#broadcast({ event: 'sample' })
+    this.#deps.runtime.setTimer(limits.workerAnswerMs, () => {
+      // `keeper exec` measures the whole tree of processes itself.
+      const measured = this.#deps.writesFiles ? { cpu: 0, rssBytes: 0 } : {}
+      const ofWorkers = this.#samples.splice(0).map((sample) => ({ ...sample, ...measured }))
+      this.#total = { telemetry: { list: [mergedSample([...own, ...ofWorkers])] } }
+      this.client.session.send(this.#total)
+    })
+  }
+}
+
+const bareHashes = new WeakMap<ConfigVersion, string>()
+
+/** The hash that workers have for a value. `keeper exec` gets white space after it, which stands for its spelling. */
+function bareHashOf(held: ConfigVersion): string {
+  const hash = bareHashes.get(held) ?? hashOf(Buffer.from(held.bytes.toString().trimEnd()))
+  bareHashes.set(held, hash)
+  return hash
+}
+
+const draining = { state: 'LIFE_STATE_DRAINING' } as const
+
+function isAlive(pid: number): boolean {
+  try {
+    return process.kill(pid, 0)
+  } catch {
+    return false
+  }
+}
