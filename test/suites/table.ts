@@ -79,7 +79,7 @@ const table = {
   },
   sdks: {
     about: 'both SDKs and gRPC tools against real keepers; slots, discovery, strategies',
-    needs: ['grpcTools', 'protoc', 'releases'],
+    needs: ['balancers', 'grpcTools', 'protoc', 'releases'],
     files: long(
       'test/{contract,grpc,sdk-conformance}/*',
       'test/cluster/{callers,deadly-values,expiry,holding,strategies}',

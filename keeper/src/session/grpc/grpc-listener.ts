@@ -292,7 +292,8 @@ const isGrpc = (contentType: string | undefined): boolean =>
 
 function createServer(tls: GrpcListenerOptions['tls']): Http2Server | Http2SecureServer {
   const options = {
-    settings: { enablePush: false, headerTableSize: 0, maxConcurrentStreams: limits.streamsPerConnectionMax },
+    // `headerTableSize` keeps its default, because nginx and HAProxy do not confirm a smaller one, which ends the connection.
+    settings: { enablePush: false, maxConcurrentStreams: limits.streamsPerConnectionMax },
     // Response headers are a few bytes, while a table would cost each idle connection kilobytes.
     maxDeflateDynamicTableSize: 0,
     // In megabytes, for each connection.
