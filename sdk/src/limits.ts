@@ -152,9 +152,11 @@ export const limits = {
   profileSecondsMax: 60,
   /** How long a profile that nobody asked for may pause the process. */
   profilePauseMsMax: 100,
-  /** The source map of a larger script is read in a thread, which gets this much memory and time. */
-  mappedScriptBytesMax: 128 * 1024,
-  sourceMapHeapMegabytes: 512,
+  /** For such a profile, a process with less memory reads only so many bytes of scripts and their source maps. */
+  largeMapsResidentBytesMin: 180 * 1024 * 1024,
+  unaskedMapBytesMax: 2 * 1024 * 1024,
+  /** Reading source maps blocks the process for so long at a time, and ends after `sourceMapMs`. */
+  sourceMapSliceMs: 20,
   sourceMapMs: 10_000,
   profilePartBytesMin: 48 * 1024,
   /** It fits `sentFrameBytes`. */

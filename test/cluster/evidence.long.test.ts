@@ -96,14 +96,12 @@ describe.runIf(isLinux)('evidence', { timeout }, () => {
     },
   )
 
-  test.concurrent('a kill for memory is a problem with its change, the leaking function and the chart before it', async () => {
+  test.concurrent('a kill for memory is a problem with its change, the command for a heap profile and the chart before it', async () => {
     await soon('a sample', async () => (await series('leak')).points[0])
     const revision = await spoil('leak')
-    const { profile, undo, title } = await problem('leak', 'crashing', 'taken')
+    const { profile, undo, title } = await problem('leak', 'crashing', 'none')
     expect([undo, title]).toEqual([`r${revision}`, 'leak-0 was killed for its memory'])
-    expect((await follow(profile)).functions[0].name).toBe('rememberAll')
-    expect(await kept('leak-0', true)).toContainEqual(expect.objectContaining({ id: profile.id, kind: 'heap' }))
-    expect((await kept('leak-0')).map(({ id }) => id)).not.toContain(profile.id)
+    expect(profile).toMatchObject({ kind: 'heap', reason: expect.stringContaining('keeper profile --heap') })
     const { points, startsMs, lagMeasured } = await series('leak')
     expect([Number(points[0].wallMs) < Number(startsMs[1]), lagMeasured]).toEqual([true, true])
     const fatal = await spoil('leak', 'fatal: true\n')

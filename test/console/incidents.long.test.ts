@@ -104,11 +104,8 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
     await tab.shows('No lines to show')
   })
 
-  test('a leak is named by a heap profile, and its chart outlives the kill', async () => {
-    // The warning before the kill may be open too, with the same profile.
-    const article = await problem(/cart-0 was killed for its memory.*where its memory goes/)
-    await article.getByRole('link', { name: 'where its memory goes' }).click()
-    await tab.shows('rememberSessions allocated', '.lead')
+  test('a leak in Node names the command for its profile, and its chart outlives the kill', async () => {
+    await problem(/cart-0 was killed for its memory.*keeper profile --heap/)
     await tab.fitsPhone('leak')
     await undo('cart')
     await tab.go('process/cart-0')

@@ -65,6 +65,21 @@ test('a profile finds sources below the sourceRoot of their map', async () => {
   await expect.poll(frames, { timeout: 10_000 }).toContainEqual(['run', resolve(folder, '/build/src/room.ts'), 1])
 })
 
+test.each([
+  ['no source', { sources: ['room.ts'], mappings: 'A' }, /room\.cjs$/],
+  ['a damaged map', '{"sources": ["\\x"], "mappings": "AAAA"}', /room\.cjs$/],
+  ['a source that is no path', { sources: ['100%.ts'], mappings: 'AAAA' }, /100%\.ts$/],
+])('a function with %s has a place', async (_, map, file) => {
+  const folder = mkdtempSync(join(tmpdir(), 'keeper-map-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  writeFileSync(join(folder, 'room.map'), typeof map === 'string' ? map : JSON.stringify(map))
+  writeFileSync(join(folder, 'room.cjs'), 'exports.run = function run(work) { work() }\n//# sourceMappingURL=room.map')
+  const timer = setInterval(createRequire(import.meta.url)(join(folder, 'room.cjs')).run, 1, dear)
+  onTestFinished(() => clearInterval(timer))
+  const frames = async () => (await captureProfile(0.2, new AbortController().signal)).frames
+  await expect.poll(frames, { timeout: 10_000 }).toContainEqual(['run', expect.stringMatching(file), 1])
+})
+
 test('a synchronous wait is wall time without CPU, and anonymous functions of one line stay apart', async () => {
   const enough = new AbortController()
   const wait = '() => { Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 150) }'

@@ -1,14 +1,13 @@
 import { realpath } from 'node:fs/promises'
-import type { Profiler } from 'node:inspector'
+import type { HeapProfiler, Profiler } from 'node:inspector'
 import { Session } from 'node:inspector/promises'
-import { isAbsolute, relative } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
+import { setImmediate, setTimeout as sleep } from 'node:timers/promises'
+import v8 from 'node:v8'
 import { KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { HeapRequest, Profile } from '../telemetry/profiler.js'
 import { PauseJudge } from './heap.js'
-import { type CallFrame, inSources } from './source-maps.js'
+import { type CallFrame, type Guard, inSources } from './source-maps.js'
 
 /** Samples at 97 Hz, a prime, so that sampling does not fall in step with a program's periodic work. */
 const SAMPLE_US = Math.round(1_000_000 / 97)
@@ -18,11 +17,11 @@ const SAMPLE_US_MAX = 50_000
 const HEAP_SAMPLE_BYTES = 64 * 1024
 /** An estimate of how many bytes of small objects V8's garbage collector handles per millisecond. */
 const COLLECTED_BYTES_PER_MS = 1_000_000
-/** An unasked heap profile looks at the heap this often, and ends early at this share of its longest pause. */
-const HEAP_CHECK_MS = 100
-const EARLY_END_SHARE = 0.9
+const HEAP_STACK_DEPTH = 128
 
 const judge = new PauseJudge()
+/** It is never disconnected or disabled, because either also ends the program's V8 coverage. */
+let inspector: Session | undefined
 
 type Frame = Profile['frames'][number]
 
@@ -30,9 +29,8 @@ type Frame = Profile['frames'][number]
 const idle = new Set(['(idle)', '(program)', '(root)'])
 
 /**
- * Profiles the main thread for `seconds`, or until `signal` aborts. The inspector session runs on the main thread,
- * because Node aborts the process when a worker that had such a session ends. Rejects with E_REJECTED if the profile
- * would cause a long pause, and `isUnasked` or `heap` does not allow that.
+ * Profiles the calling thread for `seconds`, or until `signal` aborts. Rejects with E_REJECTED if the profile could harm
+ * the program, and `isUnasked` or `heap` does not allow that.
  */
 export async function captureProfile(
   seconds: number,
@@ -40,18 +38,16 @@ export async function captureProfile(
   heap?: HeapRequest,
   isUnasked = false,
 ): Promise<Profile> {
-  if (isUnasked) refuseLongPause(judge.expectedMs(), heap ? undefined : 'starting the profiler with its heap')
+  // V8 has one heap sampler, and nothing tells that the program has tried to start it during a capture.
+  if (isUnasked && heap)
+    throw new KeeperClientError('E_REJECTED', 'Node gives a heap profile only when you ask: `keeper profile --heap`')
+  if (isUnasked) refuseLongPause(judge.expectedMs(), 'starting the profiler with its heap')
   else if (heap && !heap.allowLongPause) refuseLongPause(process.memoryUsage().heapUsed / COLLECTED_BYTES_PER_MS)
-  const session = new Session()
-  session.connect()
-  try {
-    const pauses = new Pauses()
-    const wait = (): Promise<void> => (heap && isUnasked ? whileHeapIsSmall : forAllOf)(seconds * 1_000, signal)
-    const { stacks, ...figures } = await (heap ? sampleHeap : sampleTime)(session, pauses, wait)
-    return { ...figures, ...(await stacks.inSources(pauses)), ...(await mainPackage()), ...pauses.figures() }
-  } finally {
-    session.disconnect()
-  }
+  const admit = isUnasked ? mapBudget() : () => {}
+  const pauses = new Pauses()
+  const wait = (): Promise<void> => sleep(seconds * 1_000, undefined, { signal })
+  const { stacks, ...figures } = await (heap ? sampleHeap : sampleTime)(pauses, wait)
+  return { ...figures, ...(await stacks.inSources(pauses, admit)), ...(await mainPackage()), ...pauses.figures() }
 }
 
 function refuseLongPause(pauseMs: number, what = 'a profile of its heap'): void {
@@ -61,20 +57,27 @@ function refuseLongPause(pauseMs: number, what = 'a profile of its heap'): void 
   throw new KeeperClientError('E_REJECTED', message, { longPause: true })
 }
 
-const forAllOf = (ms: number, signal: AbortSignal): Promise<void> => sleep(ms, undefined, { signal })
-
-/** The pause of a heap profile comes at its end, and a leak makes it longer meanwhile. Rejects if it is too late. */
-async function whileHeapIsSmall(ms: number, signal: AbortSignal): Promise<void> {
-  const endsAt = performance.now() + ms
-  do await forAllOf(HEAP_CHECK_MS, signal)
-  while (performance.now() < endsAt && !judge.exceeds(EARLY_END_SHARE))
-  refuseLongPause(judge.expectedMs())
+/** Large maps make V8 optimize the code that reads them. That takes about 10 MB, however large they are. */
+function mapBudget(): Guard['admit'] {
+  const isSmall = process.memoryUsage.rss() < limits.largeMapsResidentBytesMin
+  let sum = 0
+  return (bytes) => {
+    sum += bytes
+    if (isSmall && sum > limits.unaskedMapBytesMax)
+      throw new KeeperClientError('E_REJECTED', 'its source maps would add a tenth to its memory: use `keeper profile`')
+  }
 }
 
 type Sampled = Omit<Profile, 'frames' | 'stacks' | 'pauseMs'> & { readonly stacks: Stacks }
 
-/** Takes a CPU profile. V8 samples wall time, so the result also has the CPU time of the same interval. */
-async function sampleTime(session: Session, pauses: Pauses, wait: () => Promise<void>): Promise<Sampled> {
+/**
+ * Takes a CPU profile. V8 samples wall time, so the result also has the CPU time of the same interval.
+ * `v8.startCpuProfile` would need no session, but it writes invalid JSON for a name with a quote or a backslash.
+ */
+async function sampleTime(pauses: Pauses, wait: () => Promise<void>): Promise<Sampled> {
+  const session = inspector ?? new Session()
+  if (!inspector) session.connect()
+  inspector = session
   await pauses.during(async () => {
     await session.post('Profiler.enable')
     await session.post('Profiler.setSamplingInterval', { interval: SAMPLE_US })
@@ -85,7 +88,6 @@ async function sampleTime(session: Session, pauses: Pauses, wait: () => Promise<
   const [durationMs, { user, system }] = [performance.now() - beganMs, process.cpuUsage(cpuBefore)]
   return await pauses.during(async () => {
     const { profile } = await session.post('Profiler.stop')
-    await session.post('Profiler.disable')
     return { ...busyStacks(profile), durationMs, wall: true, cpuMs: (user + system) / 1_000 }
   })
 }
@@ -113,18 +115,22 @@ function busyStacks({ nodes, samples = [], timeDeltas = [] }: Profiler.Profile):
 }
 
 /** Samples the memory that is allocated during the capture and still in use at its end. It costs a full GC. */
-async function sampleHeap(session: Session, pauses: Pauses, wait: () => Promise<void>): Promise<Sampled> {
-  await pauses.during(() => session.post('HeapProfiler.startSampling', { samplingInterval: HEAP_SAMPLE_BYTES }))
+async function sampleHeap(pauses: Pauses, wait: () => Promise<void>): Promise<Sampled> {
+  // Unlike the inspector, this call fails if the sampler runs already.
+  using sampler = await pauses
+    .during(() =>
+      v8.startHeapProfile({ sampleInterval: HEAP_SAMPLE_BYTES, stackDepth: HEAP_STACK_DEPTH, forceGC: true }),
+    )
+    .catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== 'ERR_HEAP_PROFILE_HAVE_BEEN_STARTED') throw error
+      throw new KeeperClientError('E_REJECTED', "the program uses V8's only heap sampler itself: see its own profiler")
+    })
   const [beganMs, externalBefore] = [performance.now(), process.memoryUsage().external]
-  await wait().catch(async (thrown) => {
-    // This ends the sampling without a collection.
-    await session.post('HeapProfiler.disable')
-    throw thrown
-  })
+  await wait()
   const durationMs = performance.now() - beganMs
   const stacks = new Stacks()
-  await pauses.during(async () => {
-    const { profile } = await judge.measuring(() => session.post('HeapProfiler.stopSampling'))
+  await pauses.during(() => {
+    const profile: HeapProfiler.SamplingHeapProfile = JSON.parse(sampler.stop())
     const visit = (node: typeof profile.head, callers: readonly CallFrame[]): void => {
       const stack = [node.callFrame, ...callers]
       if (node.selfSize > 0) stacks.add(stack, node.selfSize)
@@ -144,6 +150,21 @@ class Pauses {
   async during<T>(work: () => T | Promise<T>): Promise<T> {
     const began = performance.now()
     const result = await work()
+    this.#ms.push(performance.now() - began)
+    return result
+  }
+
+  /** Runs `work` in short pauses. It awaits `rest` between its steps, which throws once it has taken too long. */
+  async inSlices<T>(work: (rest: () => Promise<void>) => Promise<T>): Promise<T> {
+    let began = performance.now()
+    const endsAt = began + limits.sourceMapMs
+    const result = await work(async () => {
+      if (began > endsAt) throw new Error('the source maps take too long')
+      if (performance.now() - began < limits.sourceMapSliceMs) return
+      this.#ms.push(performance.now() - began)
+      await setImmediate()
+      began = performance.now()
+    })
     this.#ms.push(performance.now() - began)
     return result
   }
@@ -185,21 +206,12 @@ class Stacks {
   }
 
   /** Returns the frames and stacks, with names and positions translated through source maps. */
-  async inSources(pauses: Pauses): Promise<Pick<Profile, 'frames' | 'stacks'>> {
-    const sources = await inSources(this.#functions, (work) => pauses.during(work))
+  async inSources(pauses: Pauses, admit: Guard['admit']): Promise<Pick<Profile, 'frames' | 'stacks'>> {
+    const sources = await pauses.inSlices((rest) => inSources(this.#functions, { rest, admit }))
     return { frames: this.#functions.map((frame) => frameOf(sources.get(frame) ?? frame)), stacks: this.#stacks }
   }
 }
 
 /** V8 and source maps count lines and columns from 0, and a profile counts them from 1. */
 const frameOf = ({ functionName, url, lineNumber, columnNumber }: CallFrame): Frame =>
-  functionName
-    ? [functionName, shorter(url), lineNumber + 1]
-    : ['(anonymous)', shorter(url), lineNumber + 1, columnNumber + 1]
-
-/** Converts a script URL to a path, which is relative if the file is below the working directory. */
-function shorter(url: string): string {
-  const file = url.startsWith('file:///') ? fileURLToPath(url) : url
-  const path = isAbsolute(file) ? relative(process.cwd(), file) : file
-  return path.startsWith('..') ? file : path
-}
+  functionName ? [functionName, url, lineNumber + 1] : ['(anonymous)', url, lineNumber + 1, columnNumber + 1]

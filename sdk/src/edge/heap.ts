@@ -4,8 +4,8 @@ import { getHeapSpaceStatistics } from 'node:v8'
 import { limits } from '../limits.js'
 
 /**
- * Starting the profiler of time walks the whole heap, and ending that of the heap collects it. Both take about the
- * same: this much for each MB of small objects, less for large and young ones, and a fixed time.
+ * Starting the profiler of time walks the whole heap. That takes this much for each MB of small objects, less for large
+ * and young ones, and a fixed time.
  */
 const MS_PER_MB = { small: 1.4, other: 0.3 }
 const FIXED_MS = 10
@@ -27,11 +27,6 @@ export class PauseJudge {
 
   expectedMs(): number {
     return Math.round(estimateMs() * this.#slowness)
-  }
-
-  /** True if the pause would be more than `share` of what a profile may cost that nobody asked for. */
-  exceeds(share = 1): boolean {
-    return this.expectedMs() > limits.profilePauseMsMax * share
   }
 
   /** Runs the step that pauses the process. Time in which the process had no CPU says nothing about the next one. */

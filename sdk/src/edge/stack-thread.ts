@@ -225,7 +225,7 @@ async function watch(load: Load, take: typeof capture, encode: typeof encodeOffe
  * With `keepNames`, esbuild wraps inner functions in a helper that a thread would lack. Returns code that defines a
  * stub for it. The helper's name is read from the text of `sample`.
  */
-export function nameHelperStub(): string {
+function nameHelperStub(): string {
   const sample = (): unknown => {
     const inner = (): void => {}
     return inner

@@ -136,13 +136,12 @@ export class ProblemProfiles {
       return isRestarting ? undefined : 'no affected process has a session'
     }
     const { process, session, startedWallMs } = chosen
-    if (profile.kind === 'cpu') return { instance: process.path, session, seconds: limits.backgroundProfileSeconds }
-    // A leaking process must be profiled after its start-up, and before its heap is large or it is killed again.
+    const choice = { instance: process.path, session, seconds: limits.backgroundProfileSeconds }
+    if (profile.kind === 'cpu') return choice
+    // A leaking process must be profiled after its start-up, and before it is killed again.
     const lifeMs = kind === 'crashing' ? (currentRun(process)?.exits.at(-1)?.ageMs ?? 0) : clock.wall() - startedWallMs
     const isStarting = Math.abs(clock.wall() - startedWallMs) < Math.min(lifeMs / 20, limits.warmUpMs)
-    // Profile for a quarter of the last process's lifetime, and for less after each failed attempt.
-    const seconds = Math.min(lifeMs / 4_000, limits.backgroundProfileSeconds) / (1 + failed.length)
-    return isStarting ? undefined : { instance: process.path, session, seconds: Math.max(1, Math.floor(seconds)) }
+    return isStarting ? undefined : choice
   }
 
   /** Captures a profile and records the outcome in `attempts`. Never rejects. */

@@ -66,6 +66,10 @@ test('of 300 processes that rise at once, three a minute are profiled, and anoth
   expect(captures.length).toBeLessThanOrEqual(10)
 })
 
+test('a rising heap of Node gets no profile', async () => {
+  expect(await capturesOf(heaps(10, 50), [sessionOf(node)])).toEqual([])
+})
+
 test('a capture that found another in its way is tried with the next sample', async () => {
   const answer = (count) => ({ isBusy: count === 1 })
   expect(await capturesOf(heaps(10, 50, 50, 50), undefined, answer)).toEqual(['1 heap', '2 heap'])

@@ -5,7 +5,7 @@ import { roleOf } from '../../model/process.js'
 import type { Sample } from '../../model/samples.js'
 import type { Session } from '../../session/stream/session.js'
 import type { Platform } from '../feature.js'
-import { mayBeGo, runtimeOf } from './runtimes.js'
+import { runtimeOf } from './runtimes.js'
 import type { UnaskedProfiles } from './unasked.js'
 
 const MB = 1024 * 1024
@@ -94,13 +94,13 @@ export class Rises {
   }
 }
 
-/** Undefined if the process does not measure it. For a Go program without a figure of its heap, its memory stands in. */
+/** Undefined if the process gives no such profile unasked. Without a figure of a Go program's heap, its memory stands in. */
 function measuredOf(kind: RiseKind, { identity }: Session, sample: Sample): number | undefined {
   const { goroutines, heapBytes, mutexWait, rssBytes } = sample
   if (kind === 'goroutine') return goroutines || undefined
   if (kind === 'mutex') return goroutines && heapBytes ? mutexWait : undefined
-  if (heapBytes) return heapBytes
-  return mayBeGo(runtimeOf(identity)) && goroutines ? rssBytes : undefined
+  if (runtimeOf(identity) === 'node') return undefined
+  return heapBytes || (goroutines ? rssBytes : undefined)
 }
 
 function isRise(kind: RiseKind, { level, taken }: Watched, value: number, now: number): boolean {
