@@ -12,6 +12,8 @@ export interface Profile {
   readonly stacks: readonly (readonly [readonly number[], number])[]
   /** The number of samples in which the process was busy. */
   readonly samples: number
+  /** When the capture began, in milliseconds since 1970. The keepers set it if the process does not. */
+  readonly beganMs?: number
   readonly durationMs: number
   /** The longest pause that profiling caused in the process. */
   readonly pauseMs: number
@@ -68,7 +70,7 @@ const units = {
  * comment.
  */
 export function pprofOf(profile: Profile): Buffer {
-  const { frames, stacks, samples, durationMs, heap, kind } = profile
+  const { frames, stacks, samples, beganMs = 0, durationMs, heap, kind } = profile
   const { wall, cpuMs, pauseMs, pauseTotalMs, pauseUnknown, externalBytes, mainPackage } = profile
   const facts = { wall, cpuMs, pauseMs, pauseTotalMs, pauseUnknown, externalBytes, mainPackage }
   const strings = new Map([['', 0]])
@@ -96,8 +98,8 @@ export function pprofOf(profile: Profile): Buffer {
     return message(places, counted ? [count, value * 1_000] : value)
   })
   const comment = text(`keeper ${JSON.stringify(facts)}`)
-  const [table, nanos] = [[...strings.keys()], durationMs * 1e6]
+  const nanos = [beganMs * 1e6, durationMs * 1e6]
   // The fields of pprof's Profile message, in the order of their numbers.
-  const fields = [sampleTypes, sampleList, [], locations, functions, table, [], [], [], nanos, valueType, period]
-  return gzipSync(encode(write, message(...fields, comment)))
+  const fields = [sampleTypes, sampleList, [], locations, functions, [...strings.keys()], [], [], ...nanos]
+  return gzipSync(encode(write, message(...fields, valueType, period, comment)))
 }

@@ -89,9 +89,9 @@ func TestAnAddressThatNobodyCanDialGetsAWarning(t *testing.T) {
 }
 
 // It is not parallel, because it uses the CPU profiler.
-func TestRoutineProfilesEndWhenTheProgramProfilesItself(t *testing.T) {
-	order := func(s *scripted, id string, routine bool) {
-		s.command(&pb.Command{Id: id, Kind: "keeper:profile", Profile: &pb.ProfileOrder{Kind: pb.ProfileKind_PROFILE_KIND_CPU, Seconds: 60, Routine: routine}})
+func TestUnaskedProfilesEndWhenTheProgramProfilesItself(t *testing.T) {
+	order := func(s *scripted, id string, unasked bool) {
+		s.command(&pb.Command{Id: id, Kind: "keeper:profile", Profile: &pb.ProfileOrder{Kind: pb.ProfileKind_PROFILE_KIND_CPU, Seconds: 60, Unasked: unasked}})
 	}
 	refusal := func(s *scripted) string {
 		call := s.call(func(call *pb.Call) bool { return call.GetProfilePart() != nil })
@@ -105,7 +105,7 @@ func TestRoutineProfilesEndWhenTheProgramProfilesItself(t *testing.T) {
 	first := refusal(s)
 	pprof.StopCPUProfile()
 	order(s, "b", true)
-	if second := refusal(s); !strings.Contains(first, "of its own") || !strings.Contains(second, "no routine profiles") {
+	if second := refusal(s); !strings.Contains(first, "of its own") || !strings.Contains(second, "only when you ask") {
 		t.Errorf("%s; %s", first, second)
 	}
 
@@ -118,7 +118,7 @@ func TestRoutineProfilesEndWhenTheProgramProfilesItself(t *testing.T) {
 	order(s, "c", false)
 	eventually(t, "the capture runs", isProfiling)
 	pprof.StopCPUProfile()
-	if third := refusal(s); !strings.Contains(third, "of its own") || strings.Count(log.String(), "no more routine") != 1 {
+	if third := refusal(s); !strings.Contains(third, "of its own") || strings.Count(log.String(), "only when you ask") != 1 {
 		t.Errorf("%s; %s", third, log)
 	}
 }

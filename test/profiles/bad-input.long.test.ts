@@ -1,9 +1,10 @@
 /** A closed keeper, whose processes send the profiles that each test makes up. */
 
-import { readdirSync, truncateSync } from 'node:fs'
+import { readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { pprofOf } from '@keeper/proto'
+import { KeeperClientError } from '@keeper/sdk'
 import { Profile } from 'pprof-format'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { readPprof } from '../../keeper/src/base/profile/pprof.js'
@@ -145,6 +146,40 @@ test('a role has four processes, of which the output names three', async () => {
   expect((await keeper('push/main')).stdout).toMatch(/^push\/main {2}3 of 4 processes \(a, b, c\), 150 samples/)
   await keeper('d')
   expect((await keeper('push/main', '--since', '1h')).stdout).toMatch(/4 processes, 200 samples.*4 of 4 kept profiles/s)
+})
+
+test.each([
+  ['as it is kept', false],
+  ['as 0.14.0 kept it', true],
+])('each pprof file of Node has its time, duration and period, %s', async (_, isOld) => {
+  const out = join(teams.dataDir, 'out.pb.gz')
+  const fileOf = async (...args) => {
+    expect(await keeper(...args, '--out', out)).toMatchObject({ code: 0 })
+    return readFileSync(out)
+  }
+  const beganMs = Date.now() - ofNode.durationMs - 1
+  for (const name of ['a', 'b']) await joinWith(`main/${name}`, ofNode)
+  const files = [await fileOf('push/main'), await fileOf('a')]
+  const kept = join(teams.dataDir, 'profiles')
+  const names = readdirSync(kept).filter((name) => name.endsWith('.pb.gz'))
+  if (isOld) for (const name of names) writeFileSync(join(kept, name), pprofOf(ofNode))
+  files.push(await fileOf('a', '--id', names[0].split('.')[0]), await fileOf('push/main', '--since', '1h'))
+  files.push(await (await teams.http('push', '/v1/profiles/push/main/cpu?seconds=60')).bytes())
+  for (const { timeNanos, durationNanos, periodType, stringTable } of files.map(decodePprof)) {
+    expect(Number(timeNanos) / 1e6).toSatisfy((ms) => ms >= beganMs && ms <= Date.now() - ofNode.durationMs + 1)
+    expect([durationNanos >= 1e9, stringTable.strings[periodType.type]]).toEqual([true, 'wall'])
+  }
+})
+
+test('without a terminal, a heap that needs --yes does not hide the profiles of the others', async () => {
+  const profile = () => Promise.reject(new KeeperClientError('E_REJECTED', 'it pauses', { longPause: true }))
+  await joinWith('main/a', { ...ofNode, wall: undefined, heap: true })
+  await joinWith('main/b', ofNode, { program: { usage() {}, profile } })
+  expect(await keeper('push/main', '--heap')).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/1 of 2 processes .*0\.5 MB/),
+    stderr: expect.stringContaining('push/main/b: it pauses; --yes takes it'),
+  })
 })
 
 test('a role with both languages is not added up', async () => {

@@ -4,10 +4,12 @@ package main
 
 import (
 	"context"
+	"crypto/rand"
 	"fmt"
 	"net/http"
 	_ "net/http/pprof"
 	"os"
+	"runtime/pprof"
 	"strconv"
 	"sync"
 	"time"
@@ -83,7 +85,12 @@ func serve() {
 	loadTable()
 	connections, _ := strconv.Atoi(os.Getenv("CONNECTIONS"))
 	for range connections {
-		go readConnection()
+		if os.Getenv("LABELS") == "" {
+			go readConnection()
+			continue
+		}
+		labels := pprof.Labels("request", rand.Text(), "user", rand.Text())
+		pprof.Do(context.Background(), labels, func(context.Context) { go readConnection() })
 	}
 	for role := os.Getenv("KEEPER_ROLE"); ; time.Sleep(97 * time.Millisecond) {
 		switch {

@@ -41,6 +41,7 @@ export const telemetryLimits = {
   revisionMetricsMax: 256, // metrics of all processes that run one revision
   profileBytesMax: 2 * 1024 * 1024, // a profile, gzipped
   profileUnpackedBytesMax: 16 * 1024 * 1024,
+  labelledProfileBytesMax: 64 * 1024 * 1024, // a profile from a `pprof` address, unpacked, with its labels
   listedProfilesMax: 100,
   profileSecondsMax: 60,
   profileGraceMs: 15_000,

@@ -55,9 +55,6 @@ export const field = {
 
 export const wireType = { varint: 0, fixed64: 1, bytes: 2, fixed32: 5 } as const
 
-export const unzipped = (bytes: Uint8Array): Buffer =>
-  gunzipSync(bytes, { maxOutputLength: limits.profileUnpackedBytesMax, chunkSize: 256 * 1024 })
-
 /** Walks over the fields of one message. Throws RangeError if it is cut. */
 class Fields {
   /** The current field: its number, and its value if it is a number, or else where its bytes begin and end. */
@@ -133,8 +130,8 @@ class Fields {
 }
 
 /** Decodes a gzipped pprof file. Throws if it is damaged or too large. */
-export function decodePprof(zipped: Uint8Array): PprofFile {
-  const bytes = unzipped(zipped)
+export function decodePprof(zipped: Uint8Array, bytesMax: number = limits.profileUnpackedBytesMax): PprofFile {
+  const bytes = gunzipSync(zipped, { maxOutputLength: bytesMax, chunkSize: 256 * 1024 })
   const [strings, comments, scalars]: [string[], number[], number[]] = [[], [], []]
   const parts: Record<number, Fields[]> = {}
   for (const number of [field.sampleType, field.sample, field.location, field.function, field.periodType])

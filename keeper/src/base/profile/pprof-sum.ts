@@ -97,6 +97,8 @@ export class PprofSum {
   readonly #functions = new Map<string, number>()
   readonly #locations = new Map<string, number>()
   #sampleTypes: string | undefined
+  /** That of the earliest file, as in a merge by `go tool pprof`. */
+  #timeNanos = 0
   #durationNanos = 0
 
   /** Adds a file, each of whose samples gets the `labels`. Returns false if its sample types are not the first one's. */
@@ -120,6 +122,7 @@ export class PprofSum {
         })
         out.raw(labelBytes)
       })
+    if (file.timeNanos > 0) this.#timeNanos = Math.min(this.#timeNanos || file.timeNanos, file.timeNanos)
     this.#durationNanos += file.durationNanos
     return true
   }
@@ -127,19 +130,19 @@ export class PprofSum {
   /** Ends the sum, and returns the gzipped file. `comments` are what `go tool pprof -comments` shows. */
   encode(comments: readonly string[] = []): Buffer {
     const out = this.#out
+    out.number(field.timeNanos, this.#timeNanos)
     out.number(field.durationNanos, this.#durationNanos)
     for (const comment of comments) out.number(field.comment, this.#text(comment))
     for (const text of this.#strings.keys()) out.bytes(field.string, () => out.raw(Buffer.from(text)))
     return gzipSync(out.written, { level: constants.Z_BEST_SPEED })
   }
 
-  #begin({ sampleTypes, periodType, period, timeNanos }: PprofFile): void {
+  #begin({ sampleTypes, periodType, period }: PprofFile): void {
     const textsOf = (type: ValueType): number[] => type.map((text) => this.#text(text))
     this.#sampleTypes = sampleTypes.join()
     for (const type of sampleTypes) this.#out.message(field.sampleType, textsOf(type))
     this.#out.message(field.periodType, textsOf(periodType))
     this.#out.number(field.period, period)
-    this.#out.number(field.timeNanos, timeNanos)
     this.#out.message(field.mapping, MAPPING)
   }
 
@@ -171,24 +174,27 @@ export class PprofSum {
   }
 }
 
-/** What a process has added to a cumulative profile in `seconds`, given its files from before and after. */
-export function pprofBetween(before: Uint8Array, after: Uint8Array, seconds: number): Buffer {
-  const [earlier, later] = [decodePprof(before), decodePprof(after)]
-  const growths = new Map<string, { stack: readonly number[]; values: number[] }>()
-  for (const [file, sign] of [
-    [later, 1],
+/** One file without labels, in which equal stacks are added up. The samples of `earlier` are subtracted. */
+export function folded(file: PprofFile, earlier: PprofFile = { ...file, samples: [] }): Buffer {
+  const sums = new Map<string, { stack: readonly number[]; values: number[] }>()
+  for (const [{ locations, samples }, sign] of [
+    [file, 1],
     [earlier, -1],
   ] as const) {
-    const places = file.locations.map((lines) => lines.map(({ of, line }) => `${of.name}:${line}`).join())
-    for (const { stack, values } of file.samples) {
+    const places = locations.map((lines) => lines.map(({ of, line }) => `${of.name}:${line}`).join())
+    for (const { stack, values } of samples) {
       const key = stack.map((at) => places[at]).join()
-      const growth = growths.get(key) ?? { stack, values: [] }
-      for (const [at, value] of values.entries()) growth.values[at] = (growth.values[at] ?? 0) + sign * value
-      growths.set(key, growth)
+      const same = sums.get(key) ?? { stack, values: [] }
+      for (const [at, value] of values.entries()) same.values[at] = (same.values[at] ?? 0) + sign * value
+      sums.set(key, same)
     }
   }
-  const samples = [...growths.values()].filter(({ values }) => values.some((value) => value > 0))
+  const samples = [...sums.values()].filter(({ values }) => values.some((value) => value > 0))
   const sum = new PprofSum()
-  sum.add({ ...later, samples, durationNanos: seconds * 1e9 })
+  sum.add({ ...file, samples, timeNanos: earlier.timeNanos })
   return sum.encode()
 }
+
+/** What a process has added to a cumulative profile in `seconds`, given its files from before and after. */
+export const pprofBetween = (before: Uint8Array, after: Uint8Array, seconds: number): Buffer =>
+  folded({ ...decodePprof(after), durationNanos: seconds * 1e9 }, decodePprof(before))

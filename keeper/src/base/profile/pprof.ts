@@ -3,11 +3,14 @@ import { decodePprof, type PprofFile, type PprofFunction } from './pprof-file.js
 import { isValidProfile, malformed, withSampledCpu } from './profile.js'
 import { type Frame, isGo } from './ranking.js'
 
+/** A profile with its file. */
+export interface ReadProfile {
+  readonly profile: Profile
+  readonly pprof: Buffer
+}
+
 /** Parses a process's capture. Throws E_INVALID_ARGUMENT. */
-export function readCaptured({ bytes, pauseMs }: { readonly bytes: Buffer; readonly pauseMs: number }): {
-  profile: Profile
-  pprof: Buffer
-} {
+export function readCaptured({ bytes, pauseMs }: { readonly bytes: Buffer; readonly pauseMs: number }): ReadProfile {
   try {
     const { pauseUnknown: _, ...read } = readPprof(bytes)
     const profile = { ...read, pauseMs: pauseMs > 0 && pauseMs < Infinity ? pauseMs : read.pauseMs }
@@ -16,6 +19,13 @@ export function readCaptured({ bytes, pauseMs }: { readonly bytes: Buffer; reado
   } catch {
     throw malformed()
   }
+}
+
+/** Gives a profile without a time that of its capture, because stores such as Parca find profiles by it. */
+export function dated(read: ReadProfile, endedMs: number): ReadProfile {
+  if (read.profile.beganMs) return read
+  const profile = { ...read.profile, beganMs: Math.max(0, Math.round(endedMs - read.profile.durationMs)) }
+  return { profile, pprof: pprofOf(profile) }
 }
 
 /** For each pprof sample type: the fields that mark it in a `Profile`, and the divisor that converts its unit. */
@@ -60,7 +70,8 @@ export function profileOfPprof(file: PprofFile): Profile {
   // Keeper's own files carry extra fields in a comment. An older Node SDK wrote none, and sampled wall time.
   const facts = comment ? factsOf(comment) : isOfOlderSdk && ({ wall: true, pauseUnknown: true } as const)
   const durationMs = file.durationNanos / 1e6
-  const read: Profile = { pauseMs: 0, ...facts, frames, stacks, samples, durationMs, ...kind.mark }
+  const time = file.timeNanos > 0 && { beganMs: file.timeNanos / 1e6 }
+  const read: Profile = { pauseMs: 0, ...facts, ...time, frames, stacks, samples, durationMs, ...kind.mark }
   // The stacks are valid as they were made.
   if (!isValidProfile({ ...read, stacks: [] })) throw new Error('its figures are malformed')
   return kind.type === 'cpu' && !facts ? withSampledCpu(read) : read

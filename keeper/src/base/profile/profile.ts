@@ -44,7 +44,7 @@ const isAmount = (value: number): boolean => Number.isFinite(value) && value >= 
 /** Validates the field types of a profile that came from another process. */
 export const isValidProfile = ({ frames, stacks, samples, durationMs, pauseMs, ...facts }: Profile): boolean =>
   [samples, durationMs, pauseMs].every(isAmount) &&
-  [facts.cpuMs, facts.pauseTotalMs].every((ms = 0) => isAmount(ms)) &&
+  [facts.beganMs, facts.cpuMs, facts.pauseTotalMs].every((ms = 0) => isAmount(ms)) &&
   Number.isFinite(facts.externalBytes ?? 0) &&
   typeof (facts.mainPackage ?? '') === 'string' &&
   frames.every(
@@ -108,6 +108,7 @@ export function addProfiles(given: Iterable<Profile & { readonly profiles?: numb
     frames,
     stacks,
     samples: sum(({ samples }) => samples),
+    ...(allHave('beganMs') && { beganMs: Math.min(...profiles.map((one) => one.beganMs ?? 0)) }),
     durationMs: sum(({ durationMs }) => durationMs),
     pauseMs: Math.max(...profiles.map(({ pauseMs }) => pauseMs)),
     ...(allHave('pauseTotalMs') && { pauseTotalMs: Math.max(...profiles.map((one) => one.pauseTotalMs ?? 0)) }),

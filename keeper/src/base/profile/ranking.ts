@@ -73,6 +73,10 @@ export const wholeOf = (profile: Sampled): number =>
 export const coresOf = ({ cpuMs, durationMs }: Sampled): number | undefined =>
   cpuMs === undefined ? undefined : cpuMs / Math.max(1, durationMs)
 
+/** True if the process used much more CPU than the sampled functions, as with a busy worker thread. */
+export const isElsewhere = (profile: Sampled): boolean =>
+  (coresOf(profile) ?? 0) > wholeOf(profile) * 1.25 + BUSY_LITTLE
+
 /** True if the functions took much more wall time than the process spent on a CPU. */
 export function isWaiting(profile: Sampled): boolean {
   const busy = wholeOf(profile)

@@ -3,6 +3,8 @@ import { download } from '../../base/download.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readPprof } from '../../base/profile/pprof.js'
+import { decodePprof } from '../../base/profile/pprof-file.js'
+import { folded } from '../../base/profile/pprof-sum.js'
 import { safeLine } from '../../base/safe-text.js'
 import { cutReason } from '../../session/wire/names.js'
 
@@ -27,16 +29,19 @@ export async function goProfile(
   if (kind === 'goroutine' && isUnasked) await refuseLongPause(base)
   // Without `gc`, a heap profile lacks what was allocated since the last collection but one.
   const url = pageOf(base, kind === 'goroutine' ? kind : kind ? 'heap?gc=1' : `profile?seconds=${seconds}`)
-  const [timeoutMs, bytesMax] = [seconds * 1_000 + limits.profileGraceMs / 2, limits.profileBytesMax]
+  const [timeoutMs, bytesMax] = [seconds * 1_000 + limits.profileGraceMs / 2, limits.labelledProfileBytesMax]
   const { response, bytes } = await download(url, { timeoutMs, bytesMax, signal }).catch((cause: unknown) => {
     throw new Error(`${url} does not answer: does the program listen there?`, { cause })
   })
   if (!response.ok) throw new Error(`${url} answers ${response.status}: ${refusalOf(response, bytes)}`)
   if (!bytes) throw new Error(`${url} gives more than ${bytesMax} bytes`)
   try {
-    return { ...readPprof(bytes), pprof: bytes }
+    // Gzip ends with the unpacked size. Go writes a sample for each goroutine that has a label of its own.
+    const isLarge = bytes.readUInt32LE(bytes.length - 4) > limits.profileBytesMax
+    const pprof = isLarge ? folded(decodePprof(bytes, bytesMax)) : bytes
+    return { ...readPprof(pprof), pprof }
   } catch (cause) {
-    throw new Error(`${url} gives no profile that can be read`, { cause })
+    throw new Error(`${url} gives no profile that can be read in ${bytesMax} bytes`, { cause })
   }
 }
 

@@ -65,10 +65,13 @@ export async function takeProfiles(
     if (answer.processes === 0) break
     // `longPause` marks a process that was not profiled, because that would have paused it for too long.
     const large = answer.profiles.find(({ longPause }) => longPause)
-    if (large && !allowLongPause && (await confirmed(`${large.instance}: ${large.error}. Take it?`, false)))
+    // Without a terminal the question fails the command, which must not lose the profiles of the others.
+    const asks = process.stdin.isTTY || answer.profiles.every(({ error }) => error !== '')
+    if (large && !allowLongPause && asks && (await confirmed(`${large.instance}: ${large.error}. Take it?`, false)))
       return await takeProfiles(context, query, seconds, true)
     warnOfSilent(context, answer.unreachableMembers)
-    for (const { instance, error } of answer.profiles) if (error !== '') output.error(`${instance}: ${error}`)
+    for (const { instance, error, longPause } of answer.profiles)
+      if (error !== '') output.error(`${instance}: ${error}${longPause ? '; --yes takes it' : ''}`)
     const given = answer.profiles.flatMap((one) => (one.error ? [] : { ...one, read: unpackProfile(one.profile) }))
     const [first] = given
     if (!first) return undefined

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { addProfiles } from '../../base/profile/profile.js'
 import { rankFunctions } from '../../base/profile/ranking.js'
 import { flameGraph } from './flame-graph.js'
+import { reportOf } from './report.js'
 
 const one = {
   frames: [
@@ -53,4 +54,12 @@ test('names of functions and processes are text in a flame graph', () => {
   expect(html.match(/<\/script>/g)).toHaveLength(1)
   expect(html).not.toContain('<img')
   expect(html).toContain('\\u003c/script>\\u003cb>')
+})
+
+test.each([
+  [20, 'Mostly idle'],
+  [300, 'outside the main thread'],
+])('an idle main thread in a process with %d ms of CPU in 2 s has the note "%s"', (cpuMs, note) => {
+  const { notes } = reportOf(addProfiles([{ ...one, stacks: [[[0], 10_000]], wall: true, cpuMs }]))
+  expect(notes.filter((text) => /idle|outside/.test(text))).toEqual([expect.stringContaining(note)])
 })

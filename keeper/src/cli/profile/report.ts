@@ -6,6 +6,7 @@ import {
   BUSY_LITTLE,
   coresOf,
   frameOf,
+  isElsewhere,
   isGo,
   isWaiting,
   outsideRuntime,
@@ -94,12 +95,10 @@ const inlining =
 
 function timeNotes(all: AddedProfile): string[] {
   const [busy, cores] = [wholeOf(all), coresOf(all)]
-  // Both figures are shares of one core: `busy` for the sampled functions, `cores` for the whole process.
-  const isElsewhere = cores !== undefined && cores - busy > 0.25
   return [
-    isElsewhere &&
+    isElsewhere(all) &&
       "Much of the CPU is used outside the main thread's functions: by workers, the thread pool or Node itself.",
-    !isElsewhere && busy < BUSY_LITTLE && 'Mostly idle: the time is not spent in these functions.',
+    !isElsewhere(all) && busy < BUSY_LITTLE && 'Mostly idle: the time is not spent in these functions.',
     isWaiting(all) && 'Much of this time is waiting: in a synchronous call, or for a CPU on a busy host.',
     cores === undefined && 'Wall time includes synchronous waits.',
     all.wall && inlining,

@@ -3,7 +3,7 @@ import { Pace } from '@keeper/proto/wire'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { mapYielding } from '../../base/map-yielding.js'
-import { readPprof } from '../../base/profile/pprof.js'
+import { dated, readPprof } from '../../base/profile/pprof.js'
 import { packProfile } from '../../base/profile/profile.js'
 import { labelsOfPath, parseSelector, selectPaths, selects } from '../../model/selector.js'
 import { MemberCall } from '../../runtime/member-call.js'
@@ -243,8 +243,9 @@ export class Archive {
   async #readHere(ids: readonly string[]): Promise<LoadedProfile[]> {
     const loaded = await mapYielding(await this.#filesHere(ids), ({ one, pprof }): LoadedProfile[] => {
       try {
-        const profile = packProfile(readPprof(pprof)).toString('base64')
-        return [{ ...one, profile, ...(ids.length === 1 && { pprof: pprof.toString('base64') }) }]
+        const read = dated({ profile: readPprof(pprof), pprof }, one.wallMs)
+        const profile = packProfile(read.profile).toString('base64')
+        return [{ ...one, profile, ...(ids.length === 1 && { pprof: read.pprof.toString('base64') }) }]
       } catch {
         return []
       }

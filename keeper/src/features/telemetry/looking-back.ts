@@ -80,10 +80,11 @@ export class LookingBack {
     const load = async (): Promise<MergeJob> => {
       const files = await this.#archive.files(chosen)
       return {
-        files: chosen.map(({ id, instance, version = '' }) => ({
+        files: chosen.map(({ id, instance, version = '', wallMs }) => ({
           pprof: files.get(id) ?? new Uint8Array(),
           instance: instanceOf(instance),
           version,
+          wallMs,
         })),
         withProfile,
         withPprof,

@@ -14,6 +14,8 @@ export interface MergeJob {
     readonly pprof: Uint8Array<ArrayBuffer>
     readonly instance: string
     readonly version: string
+    /** When its capture ended. A file of Node from before 0.15.0 has no time of its own. */
+    readonly wallMs: number
   }[]
   readonly withProfile: boolean
   readonly withPprof: boolean
@@ -35,9 +37,10 @@ function merge({ files, withProfile, withPprof, kept, comments }: MergeJob): Mer
   let isNode: boolean | undefined
   // One file at a time is in memory.
   function* profiles(): Iterable<Profile> {
-    for (const [at, { pprof, instance, version }] of files.entries())
+    for (const [at, { pprof, instance, version, wallMs }] of files.entries())
       try {
-        const file = decodePprof(pprof)
+        const read = decodePprof(pprof)
+        const file = { ...read, timeNanos: read.timeNanos || wallMs * 1e6 - read.durationNanos }
         const profile = withProfile ? profileOfPprof(thinnedFile(file, at, files.length)) : undefined
         isNode ??= profile && isOfNode(profile)
         const fits = (!profile || isOfNode(profile) === isNode) && (!withPprof || sum.add(file, { instance, version }))

@@ -33,7 +33,7 @@ export class PprofRoute implements Route {
       .catch((thrown) => {
         // For a scraper, an interval without a profile is no failure, provided that the role gives this kind.
         if (!query.has('seconds') || !asKeeperError(thrown).details?.nearestId) throw thrown
-        return { pprof: emptyPprof(request.kind) }
+        return { pprof: emptyPprof(request.kind, request.range.sinceMs) }
       })
     return {
       status: 200,
@@ -48,9 +48,9 @@ export class PprofRoute implements Route {
   }
 }
 
-function emptyPprof(kind: ProfileKind): Buffer {
+function emptyPprof(kind: ProfileKind, beganMs: number): Buffer {
   const mark = kind === 'cpu' ? {} : kind === 'heap' ? ({ heap: true } as const) : { kind }
-  return pprofOf({ frames: [], stacks: [], samples: 0, durationMs: 0, pauseMs: 0, ...mark })
+  return pprofOf({ frames: [], stacks: [], samples: 0, beganMs, durationMs: 0, pauseMs: 0, ...mark })
 }
 
 function readRequest(

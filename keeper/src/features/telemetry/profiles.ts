@@ -3,9 +3,9 @@ import type { ProcessProfile } from '@keeper/proto'
 import { pprofOf } from '@keeper/proto/wire'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { readCaptured } from '../../base/profile/pprof.js'
+import { dated, type ReadProfile, readCaptured } from '../../base/profile/pprof.js'
 import { pprofBetween } from '../../base/profile/pprof-sum.js'
-import { type Profile, packProfile } from '../../base/profile/profile.js'
+import { packProfile } from '../../base/profile/profile.js'
 import { type Frame, wholeOf } from '../../base/profile/ranking.js'
 import { readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -23,11 +23,6 @@ export type Taken = Omit<ProcessProfile, 'profile' | 'pprof'> & {
   /** With `error`: another capture was in the way. */
   readonly isBusy?: boolean
   readonly kind?: CaptureRequest['kind']
-}
-
-interface Read {
-  readonly profile: Profile
-  readonly pprof: Buffer
 }
 
 /** How long to wait for the answer of the member that takes a profile. */
@@ -64,7 +59,8 @@ export class Profiles {
     const { store } = this.#platform.member
     const version = readRecord(store, DEFAULT_NAMESPACE, 'instance', instance)?.record.identity.version ?? ''
     try {
-      const { profile, pprof } = masked(await this.#capture(request), this.#maskOf(instance))
+      const read = dated(await this.#capture(request), this.#platform.clock.wall())
+      const { profile, pprof } = masked(read, this.#maskOf(instance))
       const { heap, kind, pauseMs, durationMs } = profile
       const purpose = !background ? 'request' : background.problem ? 'problem' : 'routine'
       const figures = { amount: wholeOf(profile), durationMs: Math.round(durationMs) }
@@ -88,7 +84,7 @@ export class Profiles {
   }
 
   /** Go's profile of mutexes counts from the start of the process. So a short capture comes first, and is subtracted. */
-  async #capture(request: CaptureRequest): Promise<Read> {
+  async #capture(request: CaptureRequest): Promise<ReadProfile> {
     const before = request.kind === 'mutex' ? await this.#captures.take({ ...request, seconds: 1 }) : undefined
     const read = readCaptured(await this.#captures.take(request))
     if (!before || read.profile.kind !== 'mutex' || read.profile.durationMs > 0) return read
@@ -110,7 +106,7 @@ export class Profiles {
 }
 
 /** Masks secrets in a profile's frames, because generated code may have one in a function or file name. */
-function masked(read: Read, masking: Masking): Read {
+function masked(read: ReadProfile, masking: Masking): ReadProfile {
   if (!masking || masking instanceof KeeperError) return read
   const frames = read.profile.frames.map(
     ([name, file, ...place]): Frame => [masking.whole(name), masking.whole(file), ...place],

@@ -1,6 +1,13 @@
 import type { ComponentChildren, VNode } from 'preact'
 import { useContext, useMemo, useState } from 'preact/hooks'
-import { BUSY_LITTLE, coresOf, isOfNode, isWaiting, RELIABLE_SAMPLES_MIN } from '../../base/profile/ranking.js'
+import {
+  BUSY_LITTLE,
+  coresOf,
+  isElsewhere,
+  isOfNode,
+  isWaiting,
+  RELIABLE_SAMPLES_MIN,
+} from '../../base/profile/ranking.js'
 import type { Change, Details, Merge, Stacks } from '../../features/console/types.js'
 import { hrefOf, hrefWith, setQuery, type ViewProps } from '../address.js'
 import { getPprof, useDetail, useRequest } from '../api.js'
@@ -76,6 +83,8 @@ function summarySentence(
   const { heap, kind, externalBytes = 0 } = profile
   if (externalBytes > Math.max(1e6, root.total))
     return t('Most of the new memory lies outside the heap, as that of Buffers: {0}.', bytes(externalBytes))
+  if (root.total < BUSY_LITTLE && isElsewhere(profile))
+    return t('The CPU is used outside the main thread: by workers, the thread pool or Node itself.')
   if (!top) return t(heap ? 'The heap did not grow.' : kind ? 'No goroutine waited.' : 'No function ran.')
   const format = formatOf(profile)
   const [name, amount, earlier] = [<b class="m">{top.name}</b>, format(top.cost), format(top.before.cost)]

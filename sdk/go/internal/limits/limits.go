@@ -173,6 +173,8 @@ const (
 	MutexFractionAtRest = 997
 	// UnaskedGoroutines is the count up to which a process gives profiles of goroutines and heap that no person asked for.
 	UnaskedGoroutines = 1_000_000
+	// LabelledGoroutines is the count up to which a profile of goroutines has their labels.
+	LabelledGoroutines = 5_000
 )
 
 // The limits of keeperprom.

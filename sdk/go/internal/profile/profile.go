@@ -115,8 +115,8 @@ func (p *Profiler) share(ctx context.Context, order *pb.ProfileOrder) (*capture,
 	if !p.Allowed {
 		return nil, errors.New("this process forbids profiles (keeper.WithoutProfiles or KEEPER_PROFILING=off)")
 	}
-	if order.GetRoutine() && order.GetKind() == pb.ProfileKind_PROFILE_KIND_CPU && p.isCPUShared.Load() {
-		return nil, errors.New("the program uses Go's only CPU profiler itself, so it gives no routine profiles")
+	if order.GetUnasked() && order.GetKind() == pb.ProfileKind_PROFILE_KIND_CPU && p.isCPUShared.Load() {
+		return nil, errors.New("the program uses Go's only CPU profiler itself, so it gives this profile only when you ask for it")
 	}
 	kind := order.GetKind()
 	// A profile of goroutines copies each stack, and a collection scans each.
@@ -160,7 +160,7 @@ func (p *Profiler) begin(order *pb.ProfileOrder) *capture {
 		var out bytes.Buffer
 		c.err = take(ctx, c.kind, time.Duration(seconds)*time.Second, &out)
 		if errors.Is(c.err, errCPUShared) && !p.isCPUShared.Swap(true) {
-			p.Log.Warn("this process gives no more routine profiles, because the program uses Go's only CPU profiler too")
+			p.Log.Warn("this process gives CPU profiles only when you ask, because the program uses Go's only CPU profiler too")
 		}
 		if c.data = out.Bytes(); c.err == nil && len(c.data) > limits.ProfileBytes {
 			c.err = fmt.Errorf("the profile has %d bytes; the limit is %d", len(c.data), limits.ProfileBytes)
@@ -181,7 +181,7 @@ func take(ctx context.Context, kind pb.ProfileKind, length time.Duration, out *b
 		runtime.GC() // The profile shows the heap at the last collection.
 		return pprof.Lookup("heap").WriteTo(out, 0)
 	case pb.ProfileKind_PROFILE_KIND_GOROUTINE:
-		return pprof.Lookup("goroutine").WriteTo(out, 0)
+		return takeGoroutines(out)
 	case pb.ProfileKind_PROFILE_KIND_MUTEX:
 		sampleMutexes(ctx, length)
 		return pprof.Lookup("mutex").WriteTo(out, 0)
