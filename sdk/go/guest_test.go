@@ -162,6 +162,36 @@ func TestMainTakesARepeatedSignalAsOne(t *testing.T) {
 	}
 }
 
+func TestRunWithoutCancelDrainsAtASignal(t *testing.T) {
+	if endpoint := os.Getenv("SERVICE_OF_TEST"); endpoint != "" {
+		k := must(keeper.Join(t.Context(), (&scripted{endpoint: endpoint}).options()...))
+		must(0, k.Run(context.Background(), func(_ context.Context, run *keeper.Run) error {
+			fmt.Println("serves")
+			<-run.Ready()
+			fmt.Println("drains")
+			return nil
+		}))
+		select {}
+	}
+	t.Parallel()
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows has no SIGTERM")
+	}
+	s := script(t, &pb.Welcome{})
+	service := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^"+t.Name()+"$")
+	service.Env = append(os.Environ(), "SERVICE_OF_TEST="+s.endpoint)
+	output := bufio.NewReader(must(service.StdoutPipe()))
+	must(0, service.Start())
+	s.life(func(*pb.Life) bool { return true })
+	s.assign(&pb.Assignment{})
+	s.life(func(life *pb.Life) bool { return life.State == pb.LifeState_LIFE_STATE_ACTIVE })
+	must(0, service.Process.Signal(syscall.SIGTERM))
+	s.result(&pb.Result{Id: s.call(func(call *pb.Call) bool { return call.GetLifeHidden() != nil }).Id})
+	if said, err := string(must(io.ReadAll(output))), service.Wait(); said != "serves\ndrains\n" || fmt.Sprint(err) != "signal: terminated" {
+		t.Errorf("it said %q, and ended with %v", said, err)
+	}
+}
+
 // It is not parallel, because it counts goroutines.
 func TestWhatIsClosedOrRemovedIsReleased(t *testing.T) {
 	keepers := keepertest.Start(t, "")

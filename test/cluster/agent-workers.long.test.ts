@@ -63,9 +63,13 @@ async function publish(role, text, ...flags) {
   return await site.apply({}, '--now', ...flags)
 }
 
+async function started(role, ...how) {
+  expect(await publish(role, 'old')).toMatchObject({ code: 0 })
+  return run(role, ...how)
+}
+
 /** Runs the service as the instance `one` of a role. */
-async function started(role, flags = [], before = []) {
-  expect(await publish(role, 'old')).toMatchObject({ code: 0, stderr: expect.any(String) })
+function run(role, flags = [], before = []) {
   const name = { KEEPER_CLUSTER: 'shop', KEEPER_ROLE: role, KEEPER_INSTANCE: 'one' }
   const child = spawn(process.execPath, [...before, 'service.mjs', `shop/${role}`, ...flags], {
     cwd: join(site.folder, 'srv'),
@@ -151,6 +155,42 @@ test('the session outlives the first worker, and a value that ends a worker is n
   await expect.poll(async () => (await json('ps', 'shop/dying'))[0]).toMatchObject({ state: 'active', pid: pidOf(4) })
   const events = (await json('events')).filter((one) => JSON.stringify(one).includes('shop/dying'))
   expect(events.filter(({ kind }) => ['joined', 'left', 'lost'].includes(kind))).toMatchObject([{ kind: 'joined' }])
+})
+
+test('the other workers get a change while the lead hangs, and one that hangs makes the instance unhealthy', async () => {
+  const { said, row, isUp, pidOf } = await started('hung')
+  await isUp(3)
+  await publish('hung', 'hang 1')
+  expect((await publish('hung', 'next', '--wait', '--timeout', '2s')).code).not.toBe(0)
+  await expect.poll(() => said(/has next/)).toEqual(ofAll('has next', [2, 3]))
+  await writeTree(site.folder, { 'srv/shop-hung.go': '' })
+  await expect.poll(row).toMatchObject([{ current: true }])
+
+  process.kill(pidOf(3), 'SIGSTOP')
+  await expect
+    .poll(async () => (await site.keeper('ps', 'shop/hung')).stdout)
+    .toContain(`worker ${pidOf(3)}: it does not respond`)
+  // Its silence outlasts the lead.
+  process.kill(pidOf(1), 'SIGKILL')
+  await publish('hung', 'last')
+  await expect.poll(row).toMatchObject([{ connected: true, reason: `worker ${pidOf(3)} has not applied it` }])
+  process.kill(pidOf(3), 'SIGCONT')
+  await expect.poll(row).toMatchObject([{ current: true }])
+})
+
+test('workers start from their last good values without a keeper, and are one instance when it is back', async () => {
+  const first = await started('offline', ['primary'])
+  await first.isUp(3)
+  first.child.kill('SIGTERM')
+  await first.closed
+  await site.cluster.kill('n1')
+  const { isUp, said } = run('offline', ['primary'])
+  await isUp(3)
+  await site.cluster.start('n1')
+  await expect.poll(() => said(/ is live/)).toHaveLength(3)
+  expect(await publish('offline', 'new', '--wait')).toMatchObject({ code: 0 })
+  await expect.poll(() => said(/ has /)).toEqual(ofAll('has new'))
+  expect(await json('ps', 'shop/offline')).toMatchObject([{ state: 'active' }])
 })
 
 test('`keeper stop` and `keeper start` reach every worker, and the samples are those of all', async () => {

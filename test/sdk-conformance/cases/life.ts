@@ -136,6 +136,13 @@ pairs('a newer process of the same name fences the older one for good', async ({
   expect(await older.ask('read', { name })).toMatchObject({ value: { n: 1 } })
   expect(await scene.process('room/a')).toMatchObject({ pid: newer.pid })
   expect(older.callbacks).toEqual(['start', 'drain', 'stop'])
+  const problems = async () =>
+    (await scene.client.call('problems', 'List', {})).problems.filter((one) => one.role === role)
+  await expect
+    .poll(problems, eventually)
+    .toMatchObject([{ kind: 'fenced', reason: expect.stringContaining(`pid ${older.pid} `) }])
+  older.signal('SIGTERM')
+  await expect.poll(problems, eventually).toEqual([])
 })
 
 timed.each('a process that returns after its TTL does not take its name back', async ({ scene, sdk, expect }) => {
