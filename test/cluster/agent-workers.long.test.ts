@@ -183,7 +183,7 @@ test('workers start from their last good values without a keeper, and are one in
   await first.isUp(3)
   first.child.kill('SIGTERM')
   await first.closed
-  await site.cluster.kill('n1')
+  await site.cluster.kill('n1', 'SIGTERM')
   const { isUp, said } = run('offline', ['primary'])
   await isUp(3)
   await site.cluster.start('n1')

@@ -25,8 +25,8 @@ export class Lead implements Tap {
   readonly #deps: ClientDeps
   /** By pid. */
   readonly #peers = new Map<number, Peer>()
-  /** The values with which workers have died. They are not applied until a new worker has come. */
-  #fatal: readonly WorkerConfig[] = []
+  /** The values with which workers have died. They are not applied until a newer worker follows their config. */
+  #fatal: readonly (WorkerConfig & { readonly survivors: readonly number[] })[] = []
   readonly #samples: Sample[] = []
   /** The sample of all processes, which `sent` lets pass. */
   #total: ClientFrame | undefined
@@ -81,10 +81,9 @@ export class Lead implements Tap {
     const known = this.#peers.get(pid)
     if (known) known.unanswered = 0
     this.#samples.push(...(telemetry?.list ?? []))
-    if (report && !known?.send) {
-      this.#fatal = []
-      send(this.client.fencedOut ? { event: 'fenced' } : this.#orders)
-    }
+    if (report && !known?.send) send(this.client.fencedOut ? { event: 'fenced' } : this.#orders)
+    const follows = (name: string): boolean => report?.configs.some((one) => one.name === name) === true
+    this.#fatal = this.#fatal.filter(({ name, survivors }) => survivors.includes(pid) || !follows(name))
     if (report) this.#peers.set(pid, { send, report, unanswered: 0 })
     if (leaves) this.#peers.delete(pid)
     this.#update()
@@ -99,7 +98,8 @@ export class Lead implements Tap {
     if (!unapplied) return
     this.#peers.delete(pid)
     this.#deps.log.warn({ pid }, `keeper: worker ${pid} has ended without leaving`)
-    this.#fatal = [...this.#fatal, ...unapplied.map((one) => ({ ...one, who: `worker ${pid} (ended)` }))]
+    const about = { who: `worker ${pid} (ended)`, survivors: [...this.#peers.keys()] }
+    this.#fatal = [...this.#fatal, ...unapplied.map((one) => ({ ...one, ...about }))]
     this.#update()
   }
 

@@ -35,6 +35,7 @@ export async function takePlace(options: ResolvedOptions): Promise<Place> {
       const reconnect: Reconnect = async ({ pids, resumed }) => {
         const found = await meeting.findLead()
         if (found) return found
+        deps.log.warn({}, `keeper: the lead of this instance has ended: pid ${process.pid} takes its session over`)
         const incarnation = resumed?.incarnation ?? `${deps.identity.incarnation}+`
         const lead = new Lead({ ...bare(), resumed, identity: { ...deps.identity, incarnation } }, pids)
         // The first hello should have the state of all workers.
