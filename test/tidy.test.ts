@@ -54,6 +54,7 @@ const packageFolders: Record<string, readonly string[]> = {
   '@peculiar/x509': ['cli/init/authority.ts'],
   'reflect-metadata': ['cli/init/authority.ts'],
   asn1: ['features/access/revocation-lists.ts'],
+  '@prometheus-io/lezer-promql': ['model/metric-selector.ts'],
   croner: ['compiler', 'features/control', 'features/deploy'],
   'jsonc-parser': ['compiler', 'cli'],
 }

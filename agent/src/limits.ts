@@ -46,6 +46,9 @@ export const limits = {
   /** The probe timeout is shorter than the interval, so a hung program is unhealthy after at most 17 s. */
   probeMs: 2_000,
   probeEveryMs: 5_000,
+  /** The timeout and the size of a program's `/metrics`. */
+  scrapeMs: 3_000,
+  scrapeBytesMax: 16 * 1024 * 1024,
   /** This many consecutive failures make a program unhealthy. */
   probeFailures: 3,
   /** The timeout of a `deploy.check` command, and the time for the evidence of a reload. */

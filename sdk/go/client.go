@@ -310,6 +310,8 @@ func (k *Client) StatusChanged() <-chan struct{} {
 type link struct {
 	k      *Client
 	stream *session.Stream
+	// The stream on which the totals of the role's errors are sent.
+	counted *session.Stream
 }
 
 func (l *link) Hello(hello *pb.Hello) { l.k.configs.hello(hello) }
@@ -341,6 +343,11 @@ func (l *link) Frame(frame *pb.ServerFrame) error {
 		k.configs.subscribed(kind.Subscribed)
 	case *pb.ServerFrame_Assignment:
 		k.life.assign(kind.Assignment)
+		k.telemetry.selections.assigned.Store(kind.Assignment)
+		if stream := l.stream; len(kind.Assignment.Counted) > 0 && l.counted != stream {
+			l.counted = stream
+			k.group.Go(func() { k.telemetry.count(stream) })
+		}
 	case *pb.ServerFrame_Presence:
 		k.discovery.presence(kind.Presence)
 	case *pb.ServerFrame_Commands:

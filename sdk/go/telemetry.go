@@ -150,7 +150,8 @@ func shareOf(value float64) *pb.MetricReading {
 }
 
 type telemetry struct {
-	k *Client
+	k          *Client
+	selections selections
 
 	mu        sync.Mutex
 	metrics   []*metric
@@ -297,6 +298,7 @@ func (t *telemetry) readAll() []*pb.MetricReading {
 			readings[at] = t.read(m)
 		})
 	}
+	selected := t.sampled(metrics)
 	readers.Wait()
-	return without(append(readings, shares[:]...), nil)
+	return without(slices.Concat(readings, shares[:], selected), nil)
 }

@@ -34,6 +34,7 @@ import { Kv } from './kv.js'
 import type { JoinOptions } from './options.js'
 import { type ProgramLink, programLink } from './program-link.js'
 import type { PromMetric } from './telemetry/metrics.js'
+import type { MetricsText } from './telemetry/selections.js'
 
 /**
  * A process's connection to its keepers. From `join` to `leave` it keeps the event loop alive, as an open socket does.
@@ -217,6 +218,16 @@ export class Keeper {
     checkFunction('metric.get', given.get)
     const { name } = given as { name?: unknown }
     return this.#use.untilEnd(metrics.add(String(name), () => given.get()))
+  }
+
+  /**
+   * Lets the role file select among the program's Prometheus metrics, for `errors` and `expect`. `read` gives them in
+   * the text format, every 5 s at most. A later call replaces it. Returns a function that removes it.
+   */
+  metricsText(read: MetricsText): () => void {
+    checkFunction('read', read)
+    this.#use.check()
+    return this.#use.untilEnd(this.#parts.client.control.selections.readFrom(read))
   }
 
   /**

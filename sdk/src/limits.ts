@@ -149,6 +149,16 @@ export const limits = {
   metricSeriesKeptMs: 300_000,
   /** The timeout for an asynchronous read of a metric. */
   metricWaitMs: 1_000,
+  /** The interval between the totals of a role's `errors`. */
+  countEveryMs: 5_000,
+  /** A heartbeat that comes after this share of either interval is in time for its report. */
+  earlyReportShare: 0.9,
+  /** The timeout for the text of the program's Prometheus metrics. */
+  metricsTextMs: 4_000,
+  /** The series of one metric that a selector names. */
+  selectedSeriesMax: 100_000,
+  /** The timeout for a regular expression of a selector, over all values of its label. */
+  labelRegexMs: 50,
   profileSecondsMax: 60,
   /** How long a profile that nobody asked for may pause the process. */
   profilePauseMsMax: 100,

@@ -52,3 +52,13 @@ test('a registry with too many metrics is refused with their names, and a refusa
   reportRegistry(keeper, registry, ['g3'])
   expect(await metrics.read()).toEqual({ g3: { value: 3 } })
 })
+
+test('a counter does not count twice when the registry adds its default labels', async () => {
+  const { registry, of, metrics, keeper } = service()
+  registry.setDefaultLabels({ app: 'shop' })
+  new Counter(of('requests_total')).inc({ path: 'a' }, 1_000)
+  reportRegistry(keeper, registry)
+  await metrics.read()
+  await registry.getMetricsAsJSON()
+  expect(await metrics.read()).toEqual({ requests_total: { rate: 0 } })
+})

@@ -4,11 +4,14 @@ import { checkFunction, checkObject, invalidArgument, shown } from './arguments.
 import { cutReason, KeeperClientError } from './errors.js'
 import type { Keeper } from './keeper.js'
 import { limits } from './limits.js'
+import { FAMILY_SUFFIX } from './telemetry/exposition.js'
 import { IS_SUMMARY, type PromMetric } from './telemetry/metrics.js'
 
 /** The part of a registry of prom-client that is read. */
 export interface PromRegistry {
   getMetricsAsArray(): readonly { readonly name: string; readonly type: unknown }[]
+  getSingleMetric?(name: string): unknown
+  getSingleMetricAsString?(name: string): Promise<string>
 }
 
 /** The default metrics of prom-client. Keeper's samples measure the runtime already. */
@@ -16,12 +19,13 @@ const ofRuntime = /^(?:process|nodejs)_/
 
 /**
  * Reports the named metrics of a registry, each summed over its labels. Without names it reports all counters, gauges
- * and histograms that the registry has now, except `process_*` and `nodejs_*`. Returns a function that removes them.
+ * and histograms that the registry has now, except `process_*` and `nodejs_*`. The role file's `errors` and `expect`
+ * may select among all its metrics, also with `[]` as `names`. Returns a function that ends both.
  *
  * Throws E_TOO_MANY above 16 metrics, and E_INVALID_ARGUMENT for a missing metric or a summary. It then reports none.
  */
 export function reportRegistry(
-  keeper: Pick<Keeper, 'metric'>,
+  keeper: Pick<Keeper, 'metric'> & Partial<Pick<Keeper, 'metricsText'>>,
   registry: PromRegistry,
   names?: readonly string[],
 ): () => void {
@@ -54,5 +58,15 @@ export function reportRegistry(
     removeAll()
     throw error
   }
+  if (keeper.metricsText) removals.push(keeper.metricsText((selected) => textOf(registry, selected)))
   return removeAll
+}
+
+/** Prints only the selected metrics, because a collector may be expensive, or reset what it has measured. */
+async function textOf(registry: PromRegistry, names: readonly string[]): Promise<string> {
+  const families = new Set(names.flatMap((name) => [name, name.replace(FAMILY_SUFFIX, '')]))
+  const known = [...families].filter((name) => registry.getSingleMetric?.(name))
+  const text = (await Promise.all(known.map((name) => registry.getSingleMetricAsString?.(name)))).join('\n')
+  // A registry for OpenMetrics doubles the ending of a counter until it has been printed whole.
+  return text.replace(/^(\w+_total)_total\b/gm, '$1')
 }

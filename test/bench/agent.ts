@@ -14,15 +14,20 @@ import { table } from './table.js'
 const help = `npm run bench -- agent [OPTIONS]
 
 One keeper and one agent: the agent's cost with 50 processes at rest, the time from kill -9 to the next process and to the next
-holder of its slot, and the requests that are refused while 30 processes restart for a new version.
+holder of its slot, what it costs to scrape 50 programs of 5,000 series each, and the requests that are refused while 30 processes restart for a new version.
 
-  --only NAMES      of rest, crash, update, separated by commas (all)
+  --only NAMES      of rest, scrape, crash, update, separated by commas (all)
   --seconds N       at rest, after as long a pause (20)
   --output json     the figures as JSON instead of the table`
 
 type Figures = Record<string, number>
 
-const parts: Readonly<Record<string, (site: Deployment, seconds: number) => Promise<Figures>>> = { rest, crash, update }
+const parts: Readonly<Record<string, (site: Deployment, seconds: number) => Promise<Figures>>> = {
+  rest,
+  scrape,
+  crash,
+  update,
+}
 
 export async function agentBench(argv: readonly string[]): Promise<void> {
   const { only, json, output, help: wantsHelp } = commonOptions
@@ -33,7 +38,7 @@ export async function agentBench(argv: readonly string[]): Promise<void> {
   const figures: Figures = {}
   for (const name of values.only?.split(',') ?? Object.keys(parts)) {
     const part = parts[name]
-    if (!part) throw new UsageError(`--only: expected rest, crash or update, got "${name}"`)
+    if (!part) throw new UsageError(`--only: expected rest, scrape, crash or update, got "${name}"`)
     progress(name)
     const site = await Deployment.begin(1)
     try {
@@ -75,6 +80,42 @@ async function rest(site: Deployment, seconds: number): Promise<Figures> {
   await site.apply({ bound: { deploy: { count: 50, command: ['sleep', 86_400], limits: { memory: '1GiB' } } } })
   await site.until('shop/bound')
   return { ...started, ...adopted, ...(await measure('limited')) }
+}
+
+const SERIES = 5_000
+
+/** `usual`: most series are buckets. `dense`: all are of the selected counter. */
+const seriesPages: Readonly<Record<string, (at: number) => string>> = {
+  usual: (at) => (at < SERIES / 10 ? 'http_requests_total{' : `http_request_seconds_bucket{le="${at % 10}",`),
+  dense: () => 'http_requests_total{',
+}
+
+async function scrape(site: Deployment, seconds: number): Promise<Figures> {
+  const errors = { failed: 'http_requests_total{status=~"5.."}', all: 'http_requests_total' }
+  const command = ['sh', '-c', 'exec python3 -m http.server --bind 127.0.0.1 $KEEPER_PORT_HTTP 2>/dev/null']
+  const deploy = { count: 50, command, ports: web.ports, up: 'http' }
+  const pid = site.agents.get('h1')?.pid ?? 0
+  const figures: Figures = {}
+  const measure = async (what: string): Promise<void> => {
+    await pause(seconds * 1_000)
+    const before = await cpuSeconds(pid)
+    await pause(seconds * 1_000)
+    figures[`agent with 50 programs, ${what}, % of a core`] = (((await cpuSeconds(pid)) - before) * 100) / seconds
+  }
+  await site.apply({ web: { deploy } })
+  await site.until('shop/web')
+  await measure('not scraped')
+  for (const [kind, begin] of Object.entries(seriesPages)) {
+    const labels = (at: number): string =>
+      `handler="/api/v1/things/${at >> 2}",method="GET",status="${200 + (at % 4) * 100}"`
+    const lines = Array.from({ length: SERIES }, (_, at) => `${begin(at)}${labels(at)}} ${at * 7}.0\n`)
+    await writeTree(site.folder, { 'srv/metrics': lines.join('') })
+    await site.apply({ web: { errors, deploy } })
+    await measure(`${kind} series`)
+    const { problems } = await site.client.call('problems', 'List', {})
+    if (problems[0]) throw new Error(`the scrapes fail: ${problems[0].reason}`)
+  }
+  return figures
 }
 
 /** The share of memory of all processes in the sessions of parents and relays. */

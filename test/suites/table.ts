@@ -92,8 +92,8 @@ const table = {
   },
   rollouts: {
     about: 'health, `--wait`, rollouts, scaling',
-    needs: ['balancers', 'chromium', 'go'],
-    files: long('test/cluster/{existing-service,expect,health,rollout*,scale,touches,verdict,wait,way-back}'),
+    needs: ['balancers', 'chromium', 'go', 'python'],
+    files: long('test/cluster/{errors,existing-service,expect,health,rollout*,scale,touches,verdict,wait,way-back}'),
   },
   diagnosis: {
     about: 'problems, metrics, profiles, stacks, the console',
@@ -160,7 +160,7 @@ const table = {
   scenarios: {
     about: 'policies, crowds and sick keepers in virtual time',
     onlyComputes: true,
-    files: long('test/sim/{ailing,changes,crowd,files,fleet}/**/*'),
+    files: long('test/sim/{ailing,changes,crowd,errors,files,fleet}/**/*'),
   },
   fleet: {
     about: 'random worlds with all features, in virtual time',

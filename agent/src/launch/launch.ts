@@ -52,6 +52,15 @@ function listenerOf(key: string, name: string, { ports, address }: Pick<Launch, 
   return { host: '127.0.0.1', otherHosts: ['::1', address], port: portNamed(key, name, ports) }
 }
 
+/** Where the program serves its Prometheus metrics: `deploy.metrics`, the port `metrics`, or else the port of `up`. */
+export function metricsTargetOf(launch: Launch): ProbeTarget {
+  const { metrics, up, ports = {} } = launch.order.program
+  const name = metrics ?? ('metrics' in ports ? 'metrics' : up?.split('/')[0])
+  if (name === undefined) throw new Error('name the port of the program’s metrics in deploy.metrics')
+  const [port = '', path] = name.split(/(\/.*)/s)
+  return { name, ...listenerOf('metrics', port, launch), path }
+}
+
 /** Returns the URL from `deploy.pprof`, if set. Throws if it names an unknown port, or is not on loopback. */
 export function pprofUrl({ order, ports }: Launch): URL | undefined {
   const { pprof } = order.program

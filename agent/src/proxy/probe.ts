@@ -54,7 +54,7 @@ export async function hostListening(listener: Listener): Promise<string> {
 }
 
 /** Connects to the first host that takes the connection. Rejects with the error of `host`. */
-async function connectTo({ host, otherHosts = [], port }: Listener, signal: AbortSignal): Promise<Socket> {
+export async function connectTo({ host, otherHosts = [], port }: Listener, signal: AbortSignal): Promise<Socket> {
   try {
     return await open({ host, port, signal })
   } catch (error) {

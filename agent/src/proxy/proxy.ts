@@ -8,7 +8,7 @@ import { FileLocks } from '../files/locks.js'
 import { claimFiles } from '../files/owners.js'
 import type { ProgramFiles } from '../files/reader.js'
 import { rulesOf, targetsOf } from '../files/rendered.js'
-import { findPprof, identityOf, needsProxy, pprofUrl, upTargetOf } from '../launch/launch.js'
+import { findPprof, identityOf, metricsTargetOf, needsProxy, pprofUrl, upTargetOf } from '../launch/launch.js'
 import { limits } from '../limits.js'
 import { ListUpdates } from '../lists/list-updates.js'
 import type { Order, Program } from '../protocol.js'
@@ -19,6 +19,7 @@ import { goCapture } from './go-capture.js'
 import { lacksOwnFolder, tryKeys, withNewKeys } from './new-keys.js'
 import { Prober } from './probe.js'
 import { filesOfProcess, type ProcessOptions } from './process-files.js'
+import { scrape } from './scrape.js'
 import { SLOT_LOSS, SlotGuard, slotOfEarlierAgent } from './slot-guard.js'
 
 export interface ProxyOptions extends ProcessOptions {
@@ -281,6 +282,7 @@ export class ProxySession {
       },
     })
     this.#keeper = keeper
+    if (!isCompanion) keeper.metricsText(() => scrape(metricsTargetOf(this.launch)))
     if (isResumed) this.#run(keeper, true)
     await this.#awaitFiles(keeper)
     if (isCompanion) return this.#setState('wanted')

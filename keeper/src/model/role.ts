@@ -54,6 +54,12 @@ export interface Expectation {
   readonly above?: number
 }
 
+/** The selectors of the counters by which a role's error rate is known. */
+export interface ErrorSelectors {
+  readonly failed: string
+  readonly all: string
+}
+
 export interface RoleSpec {
   /** Undefined: every instance is active. */
   readonly slots: number | undefined
@@ -73,6 +79,7 @@ export interface RoleSpec {
   readonly steps: readonly RolloutStep[]
   readonly watchMs: number
   readonly expect: readonly Expectation[]
+  readonly errors: ErrorSelectors | undefined
   /** True if the program reads all keys of its configs only at its start. */
   readonly isStartOnly: boolean
   readonly deploy: DeploySpec | undefined
@@ -109,6 +116,7 @@ interface RoleFile {
   readonly profile?: string
   readonly rollout?: { readonly steps?: readonly RolloutStep[]; readonly watch?: number }
   readonly expect?: Readonly<Record<string, Omit<Expectation, 'metric'>>>
+  readonly errors?: Partial<ErrorSelectors>
   readonly deploy?: Program & {
     readonly count?: number
     readonly place?: Partial<Pick<DeploySpec, 'hosts' | 'apart'>> & { readonly hostLost?: number }
@@ -129,6 +137,7 @@ function specOf(file: RoleFile): RoleSpec {
   const ms = (value: unknown): number => (typeof value === 'number' && value > 0 ? value : 0)
   const deploy = deployOf(file)
   const { away = '10%', profile, rollout } = file
+  const { failed, all } = file.errors ?? {}
   return {
     slots: typeof file.slots === 'number' ? file.slots : undefined,
     whenCutOff: file.whenCutOff === 'keep' ? 'keep' : 'stop',
@@ -143,6 +152,7 @@ function specOf(file: RoleFile): RoleSpec {
     steps: rollout?.steps ?? [1],
     watchMs: rollout?.watch ?? roleDefaults.watchMs,
     expect: expectationsOf(file),
+    errors: typeof failed === 'string' && typeof all === 'string' ? { failed, all } : undefined,
     isStartOnly: file.onChange === 'restart' || deploy?.program.onChange === 'restart',
     deploy,
   }
@@ -229,7 +239,7 @@ export const readRoleNames = (store: StoreReader): string[] =>
   readPaths(store, DEFAULT_NAMESPACE, 'config', '_keeper', 'roles').flatMap((config) => roleOfFile(config) ?? [])
 
 /** True if the agent opens the session for the program. The keys `up`, `render` and `pprof` mean that it has no SDK. */
-export const isProxied = (program: Program | undefined): boolean =>
+export const isProxied = (program: Partial<Program> | undefined): boolean =>
   (program?.up ?? program?.render ?? program?.pprof) !== undefined
 
 /**

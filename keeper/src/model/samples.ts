@@ -60,6 +60,9 @@ export function measureOf(reading: Reading): Measure | undefined {
 
 export const HEAP_METRIC = 'heap_bytes'
 
+/** The metrics that a process has without a registry. */
+export const BUILT_IN_METRICS: readonly string[] = [HEAP_METRIC, 'gc_pause_ms', 'goroutines', 'load', 'errors']
+
 /** The runtime's figures as the metrics that `expect` can bound. */
 export const runtimeReadingsOf = ({ heapBytes, gcPauseUs = 0, goroutines }: RuntimeFigures): Readings => ({
   ...(heapBytes && { [HEAP_METRIC]: { value: heapBytes }, gc_pause_ms: { value: gcPauseUs / 1_000 } }),

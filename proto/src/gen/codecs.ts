@@ -1,5 +1,5 @@
 // Generated from the .proto files by `npm run generate`.
-import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentEnvSecrets, AgentEnvSecrets__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHighMemory, AgentHighMemory__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentJobRun, AgentJobRun__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentPathList, AgentPathList__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentSlotHeir, AgentSlotHeir__Output, AgentStack, AgentStack__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, ConfigSelectors, ConfigSelectors__Output, ConfigType, ConfigType__Output, ConfigTypes, ConfigTypes__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeptExit, KeptExit__Output, KeptExitList, KeptExitList__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Omission, Omission__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessCause, ProcessCause__Output, ProcessIdentity, ProcessIdentity__Output, ProcessStack, ProcessStack__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, StackFrame, StackFrame__Output, StackThread, StackThread__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, TypeField, TypeField__Output, TypeNode, TypeNode__Output, Welcome, Welcome__Output } from './messages.js'
+import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentEnvSecrets, AgentEnvSecrets__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHighMemory, AgentHighMemory__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentJobRun, AgentJobRun__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentPathList, AgentPathList__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentSlotHeir, AgentSlotHeir__Output, AgentStack, AgentStack__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, ConfigSelectors, ConfigSelectors__Output, ConfigType, ConfigType__Output, ConfigTypes, ConfigTypes__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeptExit, KeptExit__Output, KeptExitList, KeptExitList__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LabelMatcher, LabelMatcher__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, MetricSelector, MetricSelector__Output, Omission, Omission__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessCause, ProcessCause__Output, ProcessIdentity, ProcessIdentity__Output, ProcessStack, ProcessStack__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, StackFrame, StackFrame__Output, StackThread, StackThread__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, TypeField, TypeField__Output, TypeNode, TypeNode__Output, Welcome, Welcome__Output } from './messages.js'
 import { decode, encode, type Mutable, noBytes, readEntry, readMessageEntry, readPacked } from '../wire-codec.js'
 import type { WireReader } from '../wire-reader.js'
 import type { WireWriter } from '../wire-writer.js'
@@ -1227,6 +1227,10 @@ function readAgentPathList(reader: WireReader, end: number): AgentPathList__Outp
 }
 
 function writeAgentProgram(writer: WireWriter, message: AgentProgram): void {
+  if (message.metrics != null) {
+    writer.string(message.metrics)
+    writer.varint(242)
+  }
   if (message.init != null) {
     const before = writer.size
     writeScalarList(writer, message.init)
@@ -1342,6 +1346,7 @@ function readAgentProgram(reader: WireReader, end: number): AgentProgram__Output
   let logs: AgentProgram__Output['logs'] | undefined = undefined
   let verify: AgentProgram__Output['verify'] | undefined = undefined
   let init: AgentProgram__Output['init'] | undefined = undefined
+  let metrics: AgentProgram__Output['metrics'] | undefined = undefined
   let _artefact: AgentProgram__Output['_artefact'] | undefined
   let _user: AgentProgram__Output['_user'] | undefined
   let _data: AgentProgram__Output['_data'] | undefined
@@ -1359,6 +1364,7 @@ function readAgentProgram(reader: WireReader, end: number): AgentProgram__Output
   let _logs: AgentProgram__Output['_logs'] | undefined
   let _verify: AgentProgram__Output['_verify'] | undefined
   let _init: AgentProgram__Output['_init'] | undefined
+  let _metrics: AgentProgram__Output['_metrics'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -1380,11 +1386,12 @@ function readAgentProgram(reader: WireReader, end: number): AgentProgram__Output
       case 130: logs = readAgentLogLimits(reader, reader.inner(end)) as AgentProgram__Output['logs']; _logs = 'logs'; break
       case 138: verify = readScalarList(reader, reader.inner(end)) as AgentProgram__Output['verify']; _verify = 'verify'; break
       case 146: init = readScalarList(reader, reader.inner(end)) as AgentProgram__Output['init']; _init = 'init'; break
+      case 242: metrics = reader.string(); _metrics = 'metrics'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { command, artefact, user, data, env, ports, up, render, signal, stopSignal, onChange, check, pprof, version, limits, logs, verify, init, _artefact, _user, _data, _env, _ports, _up, _render, _signal, _stopSignal, _onChange, _check, _pprof, _version, _limits, _logs, _verify, _init } as AgentProgram__Output
+  return { command, artefact, user, data, env, ports, up, render, signal, stopSignal, onChange, check, pprof, version, limits, logs, verify, init, metrics, _artefact, _user, _data, _env, _ports, _up, _render, _signal, _stopSignal, _onChange, _check, _pprof, _version, _limits, _logs, _verify, _init, _metrics } as AgentProgram__Output
 }
 
 function writeAgentProgramLimits(writer: WireWriter, message: AgentProgramLimits): void {
@@ -1966,6 +1973,20 @@ function readAgentWantedArtefact(reader: WireReader, end: number): AgentWantedAr
 }
 
 function writeAssignment(writer: WireWriter, message: Assignment): void {
+  if (message.counted) for (let at = message.counted.length - 1; at >= 0; at--) {
+    const item = message.counted[at] as NonNullable<(typeof message.counted)[number]>
+    const before = writer.size
+    writeMetricSelector(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(114)
+  }
+  if (message.sampled) for (let at = message.sampled.length - 1; at >= 0; at--) {
+    const item = message.sampled[at] as NonNullable<(typeof message.sampled)[number]>
+    const before = writer.size
+    writeMetricSelector(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(106)
+  }
   if (message.resized) {
     writer.byte(message.resized ? 1 : 0)
     writer.byte(96)
@@ -2026,6 +2047,8 @@ function readAssignment(reader: WireReader, end: number): Assignment__Output {
   let reason = ''
   let slots = 0
   let resized = false
+  const sampled: Mutable<Assignment__Output['sampled']> = []
+  const counted: Mutable<Assignment__Output['counted']> = []
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2041,11 +2064,13 @@ function readAssignment(reader: WireReader, end: number): Assignment__Output {
       case 82: reason = reader.string(); break
       case 88: slots = reader.varint(); break
       case 96: resized = reader.boolean(); break
+      case 106: sampled.push(readMetricSelector(reader, reader.inner(end))); break
+      case 114: counted.push(readMetricSelector(reader, reader.inner(end))); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { stopped, atOnce, hasSlots, slot, epoch, keepWhenCutOff, startMs, drainMs, stopMs, reason, slots, resized } as Assignment__Output
+  return { stopped, atOnce, hasSlots, slot, epoch, keepWhenCutOff, startMs, drainMs, stopMs, reason, slots, resized, sampled, counted } as Assignment__Output
 }
 
 function writeCall(writer: WireWriter, message: Call): void {
@@ -4080,6 +4105,44 @@ function readKvWatchResponse(reader: WireReader, end: number): KvWatchResponse__
   return { revision, events, created, storeEpoch } as KvWatchResponse__Output
 }
 
+function writeLabelMatcher(writer: WireWriter, message: LabelMatcher): void {
+  if (message.isNegated) {
+    writer.byte(message.isNegated ? 1 : 0)
+    writer.byte(32)
+  }
+  if (message.isRegex) {
+    writer.byte(message.isRegex ? 1 : 0)
+    writer.byte(24)
+  }
+  if (message.value?.length) {
+    writer.string(message.value)
+    writer.byte(18)
+  }
+  if (message.label?.length) {
+    writer.string(message.label)
+    writer.byte(10)
+  }
+}
+
+function readLabelMatcher(reader: WireReader, end: number): LabelMatcher__Output {
+  let label = ''
+  let value = ''
+  let isRegex = false
+  let isNegated = false
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: label = reader.string(); break
+      case 18: value = reader.string(); break
+      case 24: isRegex = reader.boolean(); break
+      case 32: isNegated = reader.boolean(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { label, value, isRegex, isNegated } as LabelMatcher__Output
+}
+
 function writeLeaseGrantRequest(writer: WireWriter, message: LeaseGrantRequest): void {
   if (message.ttlSeconds) {
     writer.varint(message.ttlSeconds >>> 0)
@@ -4400,6 +4463,10 @@ function readLockRelease(reader: WireReader, end: number): LockRelease__Output {
 }
 
 function writeMetricReading(writer: WireWriter, message: MetricReading): void {
+  if (message.fault != null) {
+    writer.string(message.fault)
+    writer.byte(42)
+  }
   if (message.histogram != null) {
     const before = writer.size
     writeHistogram(writer, message.histogram)
@@ -4425,6 +4492,7 @@ function readMetricReading(reader: WireReader, end: number): MetricReading__Outp
   let value: MetricReading__Output['value'] | undefined = undefined
   let rate: MetricReading__Output['rate'] | undefined = undefined
   let histogram: MetricReading__Output['histogram'] | undefined = undefined
+  let fault: MetricReading__Output['fault'] | undefined = undefined
   let kind: MetricReading__Output['kind'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
@@ -4433,11 +4501,47 @@ function readMetricReading(reader: WireReader, end: number): MetricReading__Outp
       case 17: value = reader.double(); kind = 'value'; break
       case 25: rate = reader.double(); kind = 'rate'; break
       case 34: histogram = readHistogram(reader, reader.inner(end)) as MetricReading__Output['histogram']; kind = 'histogram'; break
+      case 42: fault = reader.string(); kind = 'fault'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, value, rate, histogram, kind } as MetricReading__Output
+  return { name, value, rate, histogram, fault, kind } as MetricReading__Output
+}
+
+function writeMetricSelector(writer: WireWriter, message: MetricSelector): void {
+  if (message.matchers) for (let at = message.matchers.length - 1; at >= 0; at--) {
+    const item = message.matchers[at] as NonNullable<(typeof message.matchers)[number]>
+    const before = writer.size
+    writeLabelMatcher(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(26)
+  }
+  if (message.metric?.length) {
+    writer.string(message.metric)
+    writer.byte(18)
+  }
+  if (message.text?.length) {
+    writer.string(message.text)
+    writer.byte(10)
+  }
+}
+
+function readMetricSelector(reader: WireReader, end: number): MetricSelector__Output {
+  let text = ''
+  let metric = ''
+  const matchers: Mutable<MetricSelector__Output['matchers']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: text = reader.string(); break
+      case 18: metric = reader.string(); break
+      case 26: matchers.push(readLabelMatcher(reader, reader.inner(end))); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { text, metric, matchers } as MetricSelector__Output
 }
 
 function writeOmission(writer: WireWriter, message: Omission): void {
@@ -6244,6 +6348,13 @@ function readSubscribeResult(reader: WireReader, end: number): SubscribeResult__
 }
 
 function writeTelemetryBatch(writer: WireWriter, message: TelemetryBatch): void {
+  if (message.totals) for (let at = message.totals.length - 1; at >= 0; at--) {
+    const item = message.totals[at] as NonNullable<(typeof message.totals)[number]>
+    const before = writer.size
+    writeMetricReading(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(26)
+  }
   if (message.list) for (let at = message.list.length - 1; at >= 0; at--) {
     const item = message.list[at] as NonNullable<(typeof message.list)[number]>
     const before = writer.size
@@ -6260,16 +6371,18 @@ function writeTelemetryBatch(writer: WireWriter, message: TelemetryBatch): void 
 function readTelemetryBatch(reader: WireReader, end: number): TelemetryBatch__Output {
   let samples: Buffer = noBytes
   const list: Mutable<TelemetryBatch__Output['list']> = []
+  const totals: Mutable<TelemetryBatch__Output['totals']> = []
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
       case 10: samples = reader.bytes(); break
       case 18: list.push(readSample(reader, reader.inner(end))); break
+      case 26: totals.push(readMetricReading(reader, reader.inner(end))); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { samples, list } as TelemetryBatch__Output
+  return { samples, list, totals } as TelemetryBatch__Output
 }
 
 function writeTextMap(writer: WireWriter, message: TextMap): void {

@@ -130,6 +130,7 @@ import type { KvTxnRequest as _keeper_v1_KvTxnRequest, KvTxnRequest__Output as _
 import type { KvTxnResponse as _keeper_v1_KvTxnResponse, KvTxnResponse__Output as _keeper_v1_KvTxnResponse__Output } from './keeper/v1/KvTxnResponse.js';
 import type { KvWatchRequest as _keeper_v1_KvWatchRequest, KvWatchRequest__Output as _keeper_v1_KvWatchRequest__Output } from './keeper/v1/KvWatchRequest.js';
 import type { KvWatchResponse as _keeper_v1_KvWatchResponse, KvWatchResponse__Output as _keeper_v1_KvWatchResponse__Output } from './keeper/v1/KvWatchResponse.js';
+import type { LabelMatcher as _keeper_v1_LabelMatcher, LabelMatcher__Output as _keeper_v1_LabelMatcher__Output } from './keeper/v1/LabelMatcher.js';
 import type { LeaseGrantRequest as _keeper_v1_LeaseGrantRequest, LeaseGrantRequest__Output as _keeper_v1_LeaseGrantRequest__Output } from './keeper/v1/LeaseGrantRequest.js';
 import type { LeaseGrantResponse as _keeper_v1_LeaseGrantResponse, LeaseGrantResponse__Output as _keeper_v1_LeaseGrantResponse__Output } from './keeper/v1/LeaseGrantResponse.js';
 import type { LeaseKeepAliveRequest as _keeper_v1_LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output as _keeper_v1_LeaseKeepAliveRequest__Output } from './keeper/v1/LeaseKeepAliveRequest.js';
@@ -153,6 +154,7 @@ import type { MemberStatus as _keeper_v1_MemberStatus, MemberStatus__Output as _
 import type { MembersClient as _keeper_v1_MembersClient, MembersDefinition as _keeper_v1_MembersDefinition } from './keeper/v1/Members.js';
 import type { MembersResponse as _keeper_v1_MembersResponse, MembersResponse__Output as _keeper_v1_MembersResponse__Output } from './keeper/v1/MembersResponse.js';
 import type { MetricReading as _keeper_v1_MetricReading, MetricReading__Output as _keeper_v1_MetricReading__Output } from './keeper/v1/MetricReading.js';
+import type { MetricSelector as _keeper_v1_MetricSelector, MetricSelector__Output as _keeper_v1_MetricSelector__Output } from './keeper/v1/MetricSelector.js';
 import type { Omission as _keeper_v1_Omission, Omission__Output as _keeper_v1_Omission__Output } from './keeper/v1/Omission.js';
 import type { Operation as _keeper_v1_Operation, Operation__Output as _keeper_v1_Operation__Output } from './keeper/v1/Operation.js';
 import type { OperationResult as _keeper_v1_OperationResult, OperationResult__Output as _keeper_v1_OperationResult__Output } from './keeper/v1/OperationResult.js';
@@ -377,6 +379,7 @@ export interface ProtoGrpcType {
       KvTxnResponse: MessageTypeDefinition<_keeper_v1_KvTxnResponse, _keeper_v1_KvTxnResponse__Output>
       KvWatchRequest: MessageTypeDefinition<_keeper_v1_KvWatchRequest, _keeper_v1_KvWatchRequest__Output>
       KvWatchResponse: MessageTypeDefinition<_keeper_v1_KvWatchResponse, _keeper_v1_KvWatchResponse__Output>
+      LabelMatcher: MessageTypeDefinition<_keeper_v1_LabelMatcher, _keeper_v1_LabelMatcher__Output>
       LeaseGrantRequest: MessageTypeDefinition<_keeper_v1_LeaseGrantRequest, _keeper_v1_LeaseGrantRequest__Output>
       LeaseGrantResponse: MessageTypeDefinition<_keeper_v1_LeaseGrantResponse, _keeper_v1_LeaseGrantResponse__Output>
       LeaseKeepAliveRequest: MessageTypeDefinition<_keeper_v1_LeaseKeepAliveRequest, _keeper_v1_LeaseKeepAliveRequest__Output>
@@ -401,6 +404,7 @@ export interface ProtoGrpcType {
       Members: SubtypeConstructor<typeof grpc.Client, _keeper_v1_MembersClient> & { service: _keeper_v1_MembersDefinition }
       MembersResponse: MessageTypeDefinition<_keeper_v1_MembersResponse, _keeper_v1_MembersResponse__Output>
       MetricReading: MessageTypeDefinition<_keeper_v1_MetricReading, _keeper_v1_MetricReading__Output>
+      MetricSelector: MessageTypeDefinition<_keeper_v1_MetricSelector, _keeper_v1_MetricSelector__Output>
       Omission: MessageTypeDefinition<_keeper_v1_Omission, _keeper_v1_Omission__Output>
       Operation: MessageTypeDefinition<_keeper_v1_Operation, _keeper_v1_Operation__Output>
       OperationResult: MessageTypeDefinition<_keeper_v1_OperationResult, _keeper_v1_OperationResult__Output>

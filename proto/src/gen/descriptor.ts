@@ -534,6 +534,53 @@ export const descriptor: object = {
         "resized": {
          "type": "bool",
          "id": 12
+        },
+        "sampled": {
+         "rule": "repeated",
+         "type": "MetricSelector",
+         "id": 13
+        },
+        "counted": {
+         "rule": "repeated",
+         "type": "MetricSelector",
+         "id": 14
+        }
+       }
+      },
+      "MetricSelector": {
+       "fields": {
+        "text": {
+         "type": "string",
+         "id": 1
+        },
+        "metric": {
+         "type": "string",
+         "id": 2
+        },
+        "matchers": {
+         "rule": "repeated",
+         "type": "LabelMatcher",
+         "id": 3
+        }
+       }
+      },
+      "LabelMatcher": {
+       "fields": {
+        "label": {
+         "type": "string",
+         "id": 1
+        },
+        "value": {
+         "type": "string",
+         "id": 2
+        },
+        "isRegex": {
+         "type": "bool",
+         "id": 3
+        },
+        "isNegated": {
+         "type": "bool",
+         "id": 4
         }
        }
       },
@@ -1854,6 +1901,11 @@ export const descriptor: object = {
          "oneof": [
           "init"
          ]
+        },
+        "_metrics": {
+         "oneof": [
+          "metrics"
+         ]
         }
        },
        "fields": {
@@ -1977,6 +2029,13 @@ export const descriptor: object = {
         "init": {
          "type": "ScalarList",
          "id": 18,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "metrics": {
+         "type": "string",
+         "id": 30,
          "options": {
           "proto3_optional": true
          }
@@ -4444,6 +4503,11 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "Sample",
          "id": 2
+        },
+        "totals": {
+         "rule": "repeated",
+         "type": "MetricReading",
+         "id": 3
         }
        }
       },
@@ -4502,7 +4566,8 @@ export const descriptor: object = {
          "oneof": [
           "value",
           "rate",
-          "histogram"
+          "histogram",
+          "fault"
          ]
         }
        },
@@ -4522,6 +4587,10 @@ export const descriptor: object = {
         "histogram": {
          "type": "Histogram",
          "id": 4
+        },
+        "fault": {
+         "type": "string",
+         "id": 5
         }
        }
       },
@@ -6994,6 +7063,10 @@ export const descriptor: object = {
         "watchLeftMs": {
          "type": "uint32",
          "id": 15
+        },
+        "errors": {
+         "type": "string",
+         "id": 16
         }
        }
       },

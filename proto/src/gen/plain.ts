@@ -346,6 +346,8 @@ export interface AgentProgram {
   readonly verify?: ScalarList | undefined
   /** a command that runs once for a data folder, before the first start */
   readonly init?: ScalarList | undefined
+  /** where it serves Prometheus metrics: `PORT` or `PORT/path` */
+  readonly metrics?: string | undefined
 }
 
 /** Resource limits of a process. */
@@ -868,7 +870,7 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentMessage: [["ask","AgentAsk","optional"],["inventory","AgentInventory","optional"],["order","AgentOrder","optional"],["secrets","AgentSecrets","optional"]],
   AgentOrder: [["cause","ProcessCause","optional"],["generation","uint64","one"],["hasSlots","bool","one"],["holder","AgentHolder","optional"],["isJob","bool","one"],["job","AgentJobRules","optional"],["path","string","one"],["pin","AgentOrderPin","optional"],["program","AgentProgram","one"],["revision","uint64","one"],["secrets","AgentEnvSecrets","optional"],["startMs","uint64","one"],["startsInSlot","bool","optional"],["stopMs","uint64","one"],["storeEpoch","uint64","optional"],["takesCompanion","bool","optional"],["want","AgentOrderWant","one"],["wantsStack","bool","optional"],["why","string","one"]],
   AgentPathList: [["items","string","list"]],
-  AgentProgram: [["artefact","AgentArtefact","optional"],["check","ScalarList","optional"],["command","string","list"],["data","bool","optional"],["env","ScalarMap","optional"],["init","ScalarList","optional"],["limits","AgentProgramLimits","optional"],["logs","AgentLogLimits","optional"],["onChange","AgentProgramOnChange","optional"],["ports","ScalarMap","optional"],["pprof","string","optional"],["render","TextMap","optional"],["signal","string","optional"],["stopSignal","string","optional"],["up","string","optional"],["user","string","optional"],["verify","ScalarList","optional"],["version","string","optional"]],
+  AgentProgram: [["artefact","AgentArtefact","optional"],["check","ScalarList","optional"],["command","string","list"],["data","bool","optional"],["env","ScalarMap","optional"],["init","ScalarList","optional"],["limits","AgentProgramLimits","optional"],["logs","AgentLogLimits","optional"],["metrics","string","optional"],["onChange","AgentProgramOnChange","optional"],["ports","ScalarMap","optional"],["pprof","string","optional"],["render","TextMap","optional"],["signal","string","optional"],["stopSignal","string","optional"],["up","string","optional"],["user","string","optional"],["verify","ScalarList","optional"],["version","string","optional"]],
   AgentProgramLimits: [["memory","uint64","optional"],["openFiles","uint64","optional"]],
   AgentQuestion: [["cursor","string","optional"],["kind","AgentQuestionKind","one"],["lines","uint64","optional"],["path","string","optional"]],
   AgentReport: [["ability","AgentAbility","optional"],["fetched","AgentFetched","list"],["runs","AgentRun","list"],["trials","AgentTrialResult","list"]],

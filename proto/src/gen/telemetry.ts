@@ -22,6 +22,7 @@ import type { KeptProfileResponse as _keeper_v1_KeptProfileResponse, KeptProfile
 import type { KeptProfileView as _keeper_v1_KeptProfileView, KeptProfileView__Output as _keeper_v1_KeptProfileView__Output } from './keeper/v1/KeptProfileView.js';
 import type { KeptProfilesRequest as _keeper_v1_KeptProfilesRequest, KeptProfilesRequest__Output as _keeper_v1_KeptProfilesRequest__Output } from './keeper/v1/KeptProfilesRequest.js';
 import type { KeptProfilesResponse as _keeper_v1_KeptProfilesResponse, KeptProfilesResponse__Output as _keeper_v1_KeptProfilesResponse__Output } from './keeper/v1/KeptProfilesResponse.js';
+import type { LabelMatcher as _keeper_v1_LabelMatcher, LabelMatcher__Output as _keeper_v1_LabelMatcher__Output } from './keeper/v1/LabelMatcher.js';
 import type { Life as _keeper_v1_Life, Life__Output as _keeper_v1_Life__Output } from './keeper/v1/Life.js';
 import type { LifeHidden as _keeper_v1_LifeHidden, LifeHidden__Output as _keeper_v1_LifeHidden__Output } from './keeper/v1/LifeHidden.js';
 import type { LockAcquire as _keeper_v1_LockAcquire, LockAcquire__Output as _keeper_v1_LockAcquire__Output } from './keeper/v1/LockAcquire.js';
@@ -29,6 +30,7 @@ import type { LockGrant as _keeper_v1_LockGrant, LockGrant__Output as _keeper_v1
 import type { LockRelease as _keeper_v1_LockRelease, LockRelease__Output as _keeper_v1_LockRelease__Output } from './keeper/v1/LockRelease.js';
 import type { MergeProfilesRequest as _keeper_v1_MergeProfilesRequest, MergeProfilesRequest__Output as _keeper_v1_MergeProfilesRequest__Output } from './keeper/v1/MergeProfilesRequest.js';
 import type { MergeProfilesResponse as _keeper_v1_MergeProfilesResponse, MergeProfilesResponse__Output as _keeper_v1_MergeProfilesResponse__Output } from './keeper/v1/MergeProfilesResponse.js';
+import type { MetricSelector as _keeper_v1_MetricSelector, MetricSelector__Output as _keeper_v1_MetricSelector__Output } from './keeper/v1/MetricSelector.js';
 import type { Omission as _keeper_v1_Omission, Omission__Output as _keeper_v1_Omission__Output } from './keeper/v1/Omission.js';
 import type { Peer as _keeper_v1_Peer, Peer__Output as _keeper_v1_Peer__Output } from './keeper/v1/Peer.js';
 import type { Presence as _keeper_v1_Presence, Presence__Output as _keeper_v1_Presence__Output } from './keeper/v1/Presence.js';
@@ -87,6 +89,7 @@ export interface ProtoGrpcType {
       KeptProfileView: MessageTypeDefinition<_keeper_v1_KeptProfileView, _keeper_v1_KeptProfileView__Output>
       KeptProfilesRequest: MessageTypeDefinition<_keeper_v1_KeptProfilesRequest, _keeper_v1_KeptProfilesRequest__Output>
       KeptProfilesResponse: MessageTypeDefinition<_keeper_v1_KeptProfilesResponse, _keeper_v1_KeptProfilesResponse__Output>
+      LabelMatcher: MessageTypeDefinition<_keeper_v1_LabelMatcher, _keeper_v1_LabelMatcher__Output>
       Life: MessageTypeDefinition<_keeper_v1_Life, _keeper_v1_Life__Output>
       LifeHidden: MessageTypeDefinition<_keeper_v1_LifeHidden, _keeper_v1_LifeHidden__Output>
       LifeState: EnumTypeDefinition
@@ -95,6 +98,7 @@ export interface ProtoGrpcType {
       LockRelease: MessageTypeDefinition<_keeper_v1_LockRelease, _keeper_v1_LockRelease__Output>
       MergeProfilesRequest: MessageTypeDefinition<_keeper_v1_MergeProfilesRequest, _keeper_v1_MergeProfilesRequest__Output>
       MergeProfilesResponse: MessageTypeDefinition<_keeper_v1_MergeProfilesResponse, _keeper_v1_MergeProfilesResponse__Output>
+      MetricSelector: MessageTypeDefinition<_keeper_v1_MetricSelector, _keeper_v1_MetricSelector__Output>
       Omission: MessageTypeDefinition<_keeper_v1_Omission, _keeper_v1_Omission__Output>
       Peer: MessageTypeDefinition<_keeper_v1_Peer, _keeper_v1_Peer__Output>
       Presence: MessageTypeDefinition<_keeper_v1_Presence, _keeper_v1_Presence__Output>

@@ -28,6 +28,8 @@ import (
 //
 // A registered vector without series counts as 0, or as a histogram without observations. Report adds a metric that is
 // registered later within 10 s. It logs a name that is still missing then, or a metric for which there is no room.
+//
+// The role file's errors and expect may select among all metrics of the registry, whichever are named here.
 func Report(k *keeper.Client, registry prometheus.Gatherer, names ...string) (remove func(), err error) {
 	return newReporter(k, registry, names, limits.SampleEvery).start()
 }
@@ -47,7 +49,9 @@ func (r *reporter) start() (remove func(), err error) {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	go r.follow(ctx)
+	endSelections := r.k.SelectFrom(&selections{source: r.source, past: map[string]*selected{}})
 	return func() {
+		endSelections()
 		cancel()
 		r.removeAll()
 	}, nil

@@ -50,13 +50,13 @@ func (s *source) family(name string) *dto.MetricFamily {
 	return all[name]
 }
 
-// sumOf adds up the series of a gauge or an untyped metric. A missing metric is NaN, because 0 would pass for a value.
+// sumOf adds up the series of a gauge, a counter or an untyped metric. A missing metric is NaN, because 0 would pass for a value.
 func sumOf(family *dto.MetricFamily) (sum float64) {
 	if family == nil {
 		return math.NaN()
 	}
 	for _, series := range family.GetMetric() {
-		sum += series.GetGauge().GetValue() + series.GetUntyped().GetValue()
+		sum += series.GetGauge().GetValue() + series.GetCounter().GetValue() + series.GetUntyped().GetValue()
 	}
 	return sum
 }

@@ -7,9 +7,10 @@ import { cutReason, type KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
-import { Metrics } from '../telemetry/metrics.js'
+import { Metrics, type Reading } from '../telemetry/metrics.js'
 import { type CaptureProfile, Profiler } from '../telemetry/profiler.js'
 import { Sampler, type Usage } from '../telemetry/sampler.js'
+import { Selections } from '../telemetry/selections.js'
 import type { SlotAssignment } from './activation.js'
 import { OwnAdvert } from './advert.js'
 import { Commands } from './commands.js'
@@ -67,6 +68,7 @@ export class Control {
   readonly commands: Commands
   readonly locks: Locks
   readonly metrics: Metrics
+  readonly selections: Selections
   readonly shares: Shares
   readonly advert: OwnAdvert
   readonly #sampler: Sampler
@@ -90,11 +92,13 @@ export class Control {
     this.#deps = deps
     const { runtime, log, lease, scope, rememberedPolicy } = deps
     this.metrics = new Metrics(runtime, log)
+    this.selections = new Selections(runtime)
     this.shares = new Shares(runtime, () => this.#reportLifecycleSoon())
     this.advert = new OwnAdvert({ runtime, report: () => this.#reportLifecycleSoon() })
     this.#sampler = new Sampler({
       runtime,
-      metrics: { read: async () => ({ ...(await this.metrics.read()), ...this.shares.readings }) },
+      metrics: { read: () => this.#readMetrics() },
+      totals: async () => (this.#isWorking ? this.selections.read('counted') : {}),
       takeUsage: deps.takeUsage,
       countGoroutines: deps.captureProfile?.countGoroutines,
       send: (frame) => deps.send(frame),
@@ -206,6 +210,11 @@ export class Control {
     this.#sampler.beat()
   }
 
+  /** As `Sampler.count`. */
+  count(): void {
+    void this.#sampler.count()
+  }
+
   /** Sends a sample now. */
   sample(): void {
     this.#sampler.now()
@@ -238,6 +247,7 @@ export class Control {
     if (frame.assignment) {
       const before = this.lifecycle.policy
       this.lifecycle.assigned(frame.assignment)
+      this.selections.assigned(frame.assignment)
       if (!isDeepStrictEqual(before, this.lifecycle.policy)) this.#deps.memoryChanged()
       this.#deps.holdingChanged()
     }
@@ -312,6 +322,16 @@ export class Control {
     this.#live = false
     this.locks.loseAll('this process left its keepers')
     this.#deps.calls.close(error)
+  }
+
+  /** In other states the keepers ignore the series, and a supervisor may have no program to ask. */
+  get #isWorking(): boolean {
+    return this.#reportedState === 'active' || this.#reportedState === 'joined'
+  }
+
+  async #readMetrics(): Promise<Record<string, Reading>> {
+    const selected = this.#isWorking ? this.selections.read('sampled', (name) => this.metrics.has(name)) : {}
+    return { ...(await this.metrics.read()), ...this.shares.readings, ...(await selected) }
   }
 
   #reportLifecycleSoon(what: Scheduled = 'news'): void {

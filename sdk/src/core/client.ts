@@ -272,7 +272,7 @@ export class Client {
       },
       resumed: this.#deps.resumed,
       // A worker takes its samples when its lead asks.
-      onBeat: () => this.isWorker || this.control.beat(),
+      onBeat: () => (this.isWorker ? this.control.count() : this.control.beat()),
     })
   }
 

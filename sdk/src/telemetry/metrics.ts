@@ -16,6 +16,8 @@ export type Reading =
   | { readonly rate: number }
   /** Each bucket's upper bound and count. The last bound may be null, which means infinity. */
   | { readonly buckets: readonly (readonly [number | null, number])[] }
+  /** Why a selector of the role file has no value. */
+  | { readonly fault: string }
 
 export const IS_SUMMARY = 'is a summary, which cannot be summed over labels or processes: use a histogram'
 
@@ -60,6 +62,10 @@ export class Metrics {
     }
   }
 
+  has(name: string): boolean {
+    return this.#all.has(name)
+  }
+
   /**
    * Reads all metrics that are not suspended, concurrently, so that those that hang share one timeout. It never rejects:
    * a metric that fails is left out.
@@ -72,14 +78,14 @@ export class Metrics {
 
   async #readOne(metric: Registered): Promise<Reading | undefined> {
     const began = this.#runtime.monotonicMs()
-    const value = await withDeadline(this.#runtime, this.#timed(metric, began))
+    const value = await withDeadline(this.#runtime, limits.metricWaitMs, this.#timed(metric, began))
     // An async reader's work cannot be timed, so its number of series is limited instead.
     const series = (value as { values?: readonly unknown[] } | undefined)?.values?.length ?? 0
     if (series > limits.metricSeriesMax) {
       this.#suspend(metric, `it has ${series} series, more than ${limits.metricSeriesMax}`)
       return undefined
     }
-    if ((value as { type?: unknown } | undefined)?.type !== 'summary') return readingOf(metric, value, began)
+    if ((value as { type?: unknown } | undefined)?.type !== 'summary') return readingOf(metric.history, value, began)
     this.#warnOnce(metric, IS_SUMMARY)
     return undefined
   }
@@ -110,13 +116,14 @@ export class Metrics {
   }
 }
 
-const withDeadline = (runtime: Runtime, value: unknown): Promise<unknown> =>
+export const withDeadline = (runtime: Runtime, ms: number, value: unknown): Promise<unknown> =>
   new Promise((resolve, reject) => {
-    const cancel = runtime.setTimer(limits.metricWaitMs, () => reject(new Error('late')))
+    const cancel = runtime.setTimer(ms, () => reject(new Error(`the metrics did not come within ${ms / 1_000} s`)))
     Promise.resolve(value).then(resolve, reject).finally(cancel)
   })
 
-function readingOf(metric: Registered, read: unknown, nowMs: number): Reading | undefined {
+/** `read` is a number, or what a metric of prom-client gives. Undefined at the first reading of a counter or histogram. */
+export function readingOf(history: SeriesHistory, read: unknown, nowMs: number): Reading | undefined {
   if (typeof read === 'number') return { value: read }
   if (typeof read !== 'object' || read === null || !('values' in read) || !Array.isArray(read.values)) return undefined
   const type = 'type' in read ? read.type : ''
@@ -125,7 +132,7 @@ function readingOf(metric: Registered, read: unknown, nowMs: number): Reading | 
     const sum = values.reduce((total, { value }) => total + value, 0)
     return typeof sum === 'number' ? { value: sum } : undefined
   }
-  const grown = metric.history.increase(seriesOf(type, values), nowMs)
+  const grown = history.increase(seriesOf(type, values), nowMs)
   if (!grown) return undefined
   if (type === 'counter') return { rate: (grown.counts.get(Infinity) ?? 0) / grown.seconds }
   const sorted = [...grown.counts].sort(([a], [b]) => a - b)

@@ -8,6 +8,7 @@ test('a stall before a new connection is sent, and one before the first is not',
   const sampler = new Sampler({
     runtime: { monotonicMs: () => nowMs, unit: () => 0 },
     metrics: { read: async () => ({}) },
+    totals: async () => ({}),
     takeUsage: () => ({ cores: 0, rssBytes: 0, lagMs: 1, stallMs }),
     send: ({ telemetry }) => sent.push(telemetry.list[0].stallUs),
   })
@@ -31,6 +32,7 @@ test('a gauge of NaN is NaN in a sample', async () => {
     const sampler = new Sampler({
       runtime: { monotonicMs: () => 0, unit: () => 0 },
       metrics: { read: async () => ({ nan: { value: Number.NaN }, open: { value: 7 } }) },
+      totals: async () => ({}),
       takeUsage: () => ({ cores: 0, rssBytes: 0, lagMs: 1 }),
       send: (frame) => resolve(clientFrame.decode(clientFrame.encode(frame)).telemetry.list[0]),
     })

@@ -22,6 +22,8 @@ export interface Usage {
 export interface SamplerDeps {
   readonly runtime: Runtime
   readonly metrics: Pick<Metrics, 'read'>
+  /** The totals of the role's `errors`; empty without it. */
+  totals(): Promise<Record<string, Reading>>
   /** Absent: there is nothing to measure, as in a simulation. */
   readonly takeUsage: (() => Usage | undefined) | undefined
   /** Set for a supervised Go program. Resolves with 0 if that does not say. */
@@ -39,6 +41,7 @@ const microseconds = (ms: number): number => Math.min(Math.round(ms * 1_000), 2 
 export class Sampler {
   readonly #deps: SamplerDeps
   #dueAtMs = Number.POSITIVE_INFINITY
+  #totalsAtMs = 0
   #hasStarted = false
   /** The longest stall between the last sample and a reconnect. The next sample has it, as it may be the cause. */
   #unsentStallMs = 0
@@ -67,14 +70,23 @@ export class Sampler {
   beat(): void {
     const { runtime, takeUsage } = this.#deps
     const nowMs = runtime.monotonicMs()
+    void this.count()
     if (!takeUsage || nowMs < this.#dueAtMs) return
-    // Slightly less than the interval, so that a heartbeat that comes early still carries the sample.
-    this.#dueAtMs = nowMs + limits.sampleEveryMs * 0.9
+    this.#dueAtMs = nowMs + limits.sampleEveryMs * limits.earlyReportShare
     void this.#sample(takeUsage)
   }
 
   now(): void {
     if (this.#deps.takeUsage) void this.#sample(this.#deps.takeUsage)
+  }
+
+  /** Sends the totals of the role's `errors`, if they are due. */
+  async count(): Promise<void> {
+    const nowMs = this.#deps.runtime.monotonicMs()
+    if (nowMs < this.#totalsAtMs) return
+    this.#totalsAtMs = nowMs + limits.countEveryMs * limits.earlyReportShare
+    const totals = Object.entries(await this.#deps.totals()).map(readingOf)
+    if (totals.length > 0) this.#deps.send({ telemetry: { totals } })
   }
 
   async #sample(takeUsage: () => Usage | undefined): Promise<void> {

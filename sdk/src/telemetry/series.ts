@@ -14,16 +14,26 @@ function add(counts: Counts, bound: number, count: number): void {
   counts.set(bound, (counts.get(bound) ?? 0) + count)
 }
 
+/** prom-client adds the default labels to a counter's own objects when it prints JSON. Each keeps its first key. */
+const keys = new WeakMap<PromValue, string>()
+
+function keyOf({ labels = {} }: PromValue, boundLabel: string | undefined): string {
+  let key = ''
+  for (const name of Object.keys(labels).sort()) if (name !== boundLabel) key += `${name}\0${labels[name]}\0`
+  return key
+}
+
 /** Groups the values by their labels. */
 export function seriesOf(type: 'counter' | 'histogram', values: readonly PromValue[]): Map<string, Counts> {
   const boundLabel = type === 'histogram' ? 'le' : undefined
   const all = new Map<string, Counts>()
-  for (const { value, labels = {} } of values) {
+  for (const one of values) {
+    const { value, labels = {} } = one
     const bound = boundLabel ? labels[boundLabel] : Infinity
     // These are the sum and the count of a histogram.
     if (bound === undefined) continue
-    let key = ''
-    for (const name of Object.keys(labels).sort()) if (name !== boundLabel) key += `${name}\0${labels[name]}\0`
+    const key = keys.get(one) ?? keyOf(one, boundLabel)
+    if (!boundLabel) keys.set(one, key)
     const counts = all.get(key) ?? new Map()
     all.set(key, counts)
     add(counts, Number.isFinite(Number(bound)) ? Number(bound) : Infinity, value)

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import type { Ack, ClientFrame, HeldConfig, Life, Sample, ServerFrame__Output } from '@keeper/proto/wire'
+import type { Ack, ClientFrame, HeldConfig, Life, MetricReading, Sample, ServerFrame__Output } from '@keeper/proto/wire'
 import { Client } from '../core/client.js'
 import type { ClientDeps } from '../core/client-deps.js'
 import { type ConfigVersion, withinFrame } from '../core/config-version.js'
@@ -8,6 +8,7 @@ import { hashOf } from '../core/values.js'
 import { limits } from '../limits.js'
 import { link, type Send, type Tap, type ToLead, type ToWorker, tapped, type WorkerReport } from './link.js'
 import { mergedConfig, mergedLife, mergedSample, type WorkerConfig } from './merge.js'
+import { Totals } from './totals.js'
 
 interface Peer {
   /** Absent for a worker of an earlier lead that has not connected yet. It may hang. */
@@ -28,7 +29,9 @@ export class Lead implements Tap {
   /** The values with which workers have died. They are not applied until a newer worker follows their config. */
   #fatal: readonly (WorkerConfig & { readonly survivors: readonly number[] })[] = []
   readonly #samples: Sample[] = []
-  /** The sample of all processes, which `sent` lets pass. */
+  readonly #totals = new Totals()
+  #totalsDueMs = 0
+  /** The sample or the totals of all processes, which `sent` lets pass. */
   #total: ClientFrame | undefined
   #life: Life = {}
   #orders: Pick<ServerFrame__Output, 'assignment'> = {}
@@ -62,6 +65,9 @@ export class Lead implements Tap {
     if (subscribe) return { subscribe: { ...subscribe, held: this.#toSend(subscribe.held) } }
     if (acks) return { acks: { acks: (acks.acks ?? []).map((ack) => this.#mergedAck(ack)) } }
     if (life) return { life: this.#mergedLife() }
+    // What `keeper exec` scrapes would count a second time.
+    if (telemetry?.totals && this.#deps.writesFiles) return this.#totals.isEmpty ? frame : undefined
+    if (telemetry?.totals) return void this.#count(process.pid, telemetry.totals)
     if (telemetry) return void this.#gather(telemetry.list ?? [])
     return leave && this.#peers.size > 0 && this.#canBeResumed ? undefined : frame
   }
@@ -81,6 +87,7 @@ export class Lead implements Tap {
     const known = this.#peers.get(pid)
     if (known) known.unanswered = 0
     this.#samples.push(...(telemetry?.list ?? []))
+    if (telemetry?.totals) this.#count(pid, telemetry.totals)
     if (report && !known?.send) send(this.client.fencedOut ? { event: 'fenced' } : this.#orders)
     const follows = (name: string): boolean => report?.configs.some((one) => one.name === name) === true
     this.#fatal = this.#fatal.filter(({ name, survivors }) => survivors.includes(pid) || !follows(name))
@@ -94,6 +101,7 @@ export class Lead implements Tap {
   }
 
   #lost(pid: number): void {
+    this.#totals.forget(pid)
     const unapplied = this.#peers.get(pid)?.report.configs.filter(({ state }) => state !== 'ACK_STATE_APPLIED')
     if (!unapplied) return
     this.#peers.delete(pid)
@@ -169,6 +177,15 @@ export class Lead implements Tap {
     return wantsSlot ? { ...this.#life, probeFault: noSharedSlot } : mergedLife(this.#life, workers)
   }
 
+  #count(pid: number, own: readonly MetricReading[]): void {
+    const totals = this.#totals.add(pid, own)
+    const nowMs = this.#deps.runtime.monotonicMs()
+    if (nowMs < this.#totalsDueMs) return
+    this.#totalsDueMs = nowMs + limits.countEveryMs * limits.earlyReportShare
+    this.#total = { telemetry: { totals } }
+    this.client.session.send(this.#total)
+  }
+
   /** Sends one sample for all processes. An answer that comes too late counts for the next one. */
   #gather(own: readonly Sample[]): void {
     for (const peer of this.#peers.values()) peer.unanswered++
@@ -177,7 +194,15 @@ export class Lead implements Tap {
       // `keeper exec` measures the whole tree of processes itself.
       const measured = this.#deps.writesFiles ? { cpu: 0, rssBytes: 0 } : {}
       const ofWorkers = this.#samples.splice(0).map((sample) => ({ ...sample, ...measured }))
-      this.#total = { telemetry: { list: [mergedSample([...own, ...ofWorkers])] } }
+      // It also scrapes the series that a registry gives.
+      const given = this.#deps.writesFiles
+        ? ofWorkers.flatMap(({ readings = [] }) => readings.map(({ name }) => name))
+        : []
+      const ofLead = own.map((one) => ({
+        ...one,
+        readings: one.readings?.filter(({ name }) => !given.includes(name)) ?? [],
+      }))
+      this.#total = { telemetry: { list: [mergedSample([...ofLead, ...ofWorkers])] } }
       this.client.session.send(this.#total)
     })
   }

@@ -68,7 +68,7 @@ function mergedReading(same: readonly MetricReading[]): MetricReading {
   const all = (key: 'value' | 'rate'): number[] => same.map((one) => Number(one[key])).filter(Number.isFinite)
   if (all('rate').length > 0) return { rate: sum(all('rate')) }
   if (all('value').length > 0) return { value: mean(all('value')) }
-  if (!same[0]?.histogram) return same[0] ?? {}
+  if (!same.some(({ histogram }) => histogram)) return same[0] ?? {}
   const counts = new Map<number, number>()
   for (const { upperBound, count } of same.flatMap(({ histogram }) => histogram?.buckets ?? []))
     counts.set(Number(upperBound), (counts.get(Number(upperBound)) ?? 0) + Number(count))

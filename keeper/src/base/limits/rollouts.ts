@@ -8,8 +8,6 @@ export const rolloutLimits = {
   rolloutCheckMs: 200,
   rolloutCheckMaxMs: 1_000,
   rolloutCheckPerProcessMs: 0.3,
-  /** Processes sample their error rate once a second, unsynchronized. A shorter difference between them is noise. */
-  rolloutErrorsMs: 3_000,
   /** Probes are not synchronized. The same failure in unchanged processes shows up at most this much later. */
   rolloutAlikeMs: 7_000,
   /**

@@ -3,12 +3,21 @@ export const telemetryLimits = {
   // Samples and profiles
   sampleBytesMax: 64 * 1024,
   metricsMax: 20,
-  metricNameChars: 128,
+  /** The readings of one sample: a process's own metrics, and those that `expect` selects. */
+  readingsMax: 40,
+  metricNameChars: 256, // characters of a metric's name, or of a selector
   /** The usual time between two samples of a process. */
   sampleIntervalMs: 10_000,
   metricMissingMs: 35_000, // time without a value after which a metric of `expect` counts as missing
   metricValuesKept: 3, // latest values of a metric by which `expect` is judged
   bucketsMax: 200,
+  /** The usual time between two reports of a process's requests. */
+  errorPeriodMs: 5_000,
+  errorWindowMs: 120_000, // time of a process's requests by which its errors are judged, with a change and without it
+  /** The end of that window. It says how the process is now. */
+  errorLatestMs: 20_000,
+  errorFailuresMin: 5, // failed requests below which a process or a change is never blamed
+  errorRequestsMin: 100, // requests below which the output calls them too few
   /** Samples are ignored for this time after a process starts. */
   warmUpMs: 10_000,
   /** A process whose event loop lags more than this is slow. */

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { goCapture } from '@keeper/agent/programs'
+import { goCapture, scrape } from '@keeper/agent/programs'
 import type { JoinOptions, Keeper } from '@keeper/sdk'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
@@ -30,6 +30,7 @@ interface Options extends GlobalOptions {
   settle: string
   killAfter: string
   timeout: string
+  metrics?: string
   pprof?: string
 }
 
@@ -69,6 +70,10 @@ export function execCommand(): Command {
       '--up <port[/path]>',
       'a health check, run every 5 s: this loopback port accepts connections, or the path answers with 2xx',
     )
+    .option(
+      '--metrics <port[/path]>',
+      'where the program serves the Prometheus metrics that its role’s errors and expect name; default: /metrics on the port of --up',
+    )
     .option('--mode <octal>', 'the mode of new files; 600 if they hold secrets', '644')
     .option(
       '--settle <duration>',
@@ -107,6 +112,9 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
       'E_INVALID_ARGUMENT',
       '--check, --verify and --on-change are about rendered files: add --render',
     )
+  const up = options.up === undefined ? undefined : parseUp(options.up)
+  const metrics =
+    options.metrics === undefined ? up && { ...up, path: undefined } : parseUp(options.metrics, {}, '--metrics')
   let usage: ProgramUsage | undefined
   const env = { ...process.env }
   const supervisor = new Supervisor({
@@ -115,7 +123,7 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
     },
     targets,
     command,
-    up: options.up === undefined ? undefined : parseUp(options.up),
+    up,
     mode: parseMode(options.mode),
     settleMs: parseDuration('--settle', options.settle),
     signal: reload,
@@ -142,6 +150,9 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
   const [cluster, role] = path.split('/')
   const shared = { cluster, role, instance, labels, endpoints, tls, tokenFile, namespace }
   env.KEEPER_EXEC_JOIN = JSON.stringify({ pid: process.pid, options: shared })
+  keeper.metricsText(() =>
+    metrics ? scrape(metrics) : Promise.reject(new Error('give keeper exec --metrics or --up')),
+  )
   signal.addEventListener('abort', () => supervisor.stopping(), { once: true })
   let reason = 'the command did not start'
   try {

@@ -3,15 +3,15 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type ProbeTarget, probe, programLimits } from '@keeper/agent/programs'
 import { KeeperError } from '../../base/errors.js'
 
-/** Parses `--up`: `8080`, `8080/healthz` or `http://127.0.0.1:8080/healthz`. Throws E_INVALID_ARGUMENT. */
-export function parseUp(name: string, env: NodeJS.ProcessEnv = process.env): ProbeTarget {
+/** Parses `--up` or `--metrics`: `8080`, `8080/healthz` or `http://127.0.0.1:8080/healthz`. Throws E_INVALID_ARGUMENT. */
+export function parseUp(name: string, env: NodeJS.ProcessEnv = process.env, option = '--up'): ProbeTarget {
   const [, scheme, host = '127.0.0.1', digits, path] =
     /^(http:\/\/)?(?:(127(?:\.\d{1,3}){3}|localhost|\[::1\]):)?(\d{1,5})(\/[!-~]*)?$/.exec(name) ?? []
   const port = Number(digits)
   if (!(port >= 1 && port <= 65_535))
     throw new KeeperError(
       'E_INVALID_ARGUMENT',
-      `--up: expected a port on loopback, as 8080, 8080/healthz or http://127.0.0.1:8080/healthz, got "${name}"`,
+      `${option}: expected a port on loopback, as 8080, 8080/healthz or http://127.0.0.1:8080/healthz, got "${name}"`,
     )
   const listed = new RegExp(`=\\s*\\[?([^,=\\]\\s]+)\\]?:${port}\\s*(?:,|$)`).exec(env.KEEPER_ADDRESSES ?? '')
   // An agent lists all ports, also those for loopback, and judges them itself.

@@ -62,10 +62,10 @@ function waitOf(output: Output, { braked, waitsFor, goodMs, watchMs, verdict }: 
 
 const percent = (share: number): string => `${Number((share * 100).toFixed(2))} %`
 
-const healthOf = ({ exits, errors, errorsOfOthers, silent, braked }: RolloutView__Output): string[] => [
+const healthOf = ({ exits, errors, errorsOfOthers, silent, braked, verdict }: RolloutView__Output): string[] => [
   `exits ${exits}`,
   // A negative error rate means that no process reports one.
-  ...(errors >= 0
+  ...(errors >= 0 && !verdict?.errors
     ? [`errors ${percent(errors)}${errorsOfOthers >= 0 ? `, others ${percent(errorsOfOthers)}` : ''}`]
     : []),
   ...(silent > 0 && !braked ? [`${silent} silent`] : []),
@@ -98,8 +98,17 @@ function waysOut(
   return `  ${verdict.state}, so it halts · ${on} · ${back}`
 }
 
+export const evidenceLines = (verdict: ChangeVerdict__Output | null): string[] => [
+  ...wellLines(verdict),
+  ...errorLines(verdict),
+]
+
+/** `  errors are 0.2 % (1 of 500) with the change, …`. The reason of a bad verdict says what matters. */
+export const errorLines = (verdict: ChangeVerdict__Output | null): string[] =>
+  verdict?.errors && verdict.state !== 'bad' ? [`  ${oneLine(verdict.errors)}`] : []
+
 /** `  well: 3 of 3 with the change, 26 of 27 without · sick before: room-7` */
-export function evidenceLines(verdict: ChangeVerdict__Output | null): string[] {
+function wellLines(verdict: ChangeVerdict__Output | null): string[] {
   if (verdict?.cause === 'untried' && verdict.role) return ['  no process is known to be well with it']
   if (!verdict || verdict.changed + verdict.unchanged === 0) return []
   const { changed, changedWell, unchanged, unchangedWell, sickBefore, sickBeforeCount, idleStandbys } = verdict

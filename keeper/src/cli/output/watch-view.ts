@@ -5,6 +5,7 @@ import { briefList } from '../../base/brief-list.js'
 import { verdictText, verdictWord, watchText } from '../../client/verdict-text.js'
 import { ago, type Output, paint } from './output.js'
 import { plain } from './plain.js'
+import { errorLines } from './rollout-view.js'
 
 /** For a command that does not wait: says what the keepers do with its change. */
 export function printWatch(
@@ -35,5 +36,6 @@ function watchLines(output: Output, view: WatchView__Output): string[] {
     ...(said
       ? [`  ${said}${accept ? ` · accept it: keeper rollout resume r${revision}${output.siteOption}` : ''}`]
       : []),
+    ...errorLines(verdict),
   ]
 }

@@ -18,7 +18,7 @@ import type { SourceTree } from '../../compiler/types.js'
 import type { Context } from '../context.js'
 import type { Output } from '../output/output.js'
 import { plain } from '../output/plain.js'
-import { printRollouts, rolloutGoesOn } from '../output/rollout-view.js'
+import { errorLines, printRollouts, rolloutGoesOn } from '../output/rollout-view.js'
 import { asideLines, lackLines, resultLines, shareAdvice } from '../output/wait-view.js'
 
 /** Waits for a published change set, and for its rollout if it has one. Returns the exit code. */
@@ -77,6 +77,7 @@ function print(
     if (view.verdict?.fate !== 'went-back') output.line(resultLines(view))
     output.error(lackLines(output, view))
   }
+  if (!output.json && rollouts.length === 0) output.error(errorLines(view.verdict))
   const advice = view.verdict?.state === 'inconclusive' ? shareAdvice(view) : ''
   if (said && !(output.json && view.enough)) output.error(`${said}${advice}`)
 }

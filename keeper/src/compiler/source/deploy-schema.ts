@@ -3,6 +3,7 @@ import { ownFileAdvice, rangeOf, sharedPathsOf } from '@keeper/agent/programs'
 import { plainJson } from '@keeper/proto/wire'
 import { Cron } from 'croner'
 import { limits } from '../../base/limits.js'
+import { isProxied } from '../../model/role.js'
 import { eachTemplate, placeholdersIn, secretsOf } from '../refs/placeholders.js'
 import type { SchemaFault } from '../schema/messages.js'
 import { doubt } from '../text/finding.js'
@@ -161,6 +162,11 @@ export const deployProperties = {
       },
       check: command('A command that must accept each new file, which it gets as `{file}`. No shell reads it.'),
       verify: command('A command that succeeds once the program runs its changed files. It is repeated for 20 s.'),
+      metrics: text(
+        'Where a program without the SDK serves the metrics of `errors` and `expect`, as `http/actuator/prometheus`. ' +
+          'Default: `/metrics` on the port named `metrics`, or else on that of `up`.',
+        '^[a-z]\\w*(?:/[!-~]*)?$',
+      ),
       pprof: text(
         'Where a Go program without the SDK serves net/http/pprof: the name of a port, or a URL on ' + 'loopback.',
       ),
@@ -236,6 +242,7 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
   const {
     ports = {},
     up,
+    metrics,
     pprof,
     at: cron,
     timeZone = 'UTC',
@@ -261,10 +268,13 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
   }
   for (const [key, port] of [
     ['up', up?.split('/')[0]],
+    ['metrics', metrics?.split('/')[0]],
     // A `pprof` with a colon is a URL. Otherwise it names a port.
     ['pprof', pprof?.includes(':') ? undefined : pprof],
   ])
     if (port !== undefined && !Object.hasOwn(ports, port)) refuse(`/${key}`, `deploy.ports has no port named ${port}`)
+  if (metrics && !isProxied(deploy as Partial<Program>))
+    refuse('/metrics', `an agent reads the metrics only of a program that it checks: add up: ${metrics.split('/')[0]}`)
   for (const [pointer, message] of fileFaults(deploy as Partial<Program>)) refuse(pointer, message)
   const [shared] = sharedPathsOf(deploy as Partial<Program>)
   if (shared && Number(at(deploy, '/count')) > 1 && at(deploy, '/place/hosts/host') !== undefined)

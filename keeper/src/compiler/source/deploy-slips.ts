@@ -40,7 +40,7 @@ function* slipsIn(text: string, key: string, program: Partial<Program>): Iterabl
   }
 }
 
-const unfilledKeys = ['up', 'pprof', 'user', 'version'] as const
+const unfilledKeys = ['up', 'metrics', 'pprof', 'user', 'version'] as const
 
 /** A path may have a space in a folder's name, as `/opt/my app/run` does. */
 const isPath = (word: string): boolean => /^(?:\.{0,2}|\{data\})\//.test(word) && !/\s[-/]|\s[^/]*$/.test(word)

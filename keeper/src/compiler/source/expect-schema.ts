@@ -1,14 +1,15 @@
-/** `expect` in a role file: its schema, and the rules that the schema cannot express. */
+/** `expect` and `errors` in a role file: their schemas, and the rules that a schema cannot express. */
 
 import { limits } from '../../base/limits.js'
-import type { Expectation } from '../../model/role.js'
+import { parseMetricSelector } from '../../model/metric-selector.js'
+import type { ErrorSelectors, Expectation } from '../../model/role.js'
 import type { SchemaFault } from '../schema/messages.js'
 import { at, child, type Json } from '../text/json.js'
 
 export const expectSchema = {
   type: 'object',
   maxProperties: limits.metricsMax,
-  propertyNames: { pattern: `^[a-zA-Z_][\\w:.-]{0,${limits.metricNameChars - 1}}$` },
+  propertyNames: { maxLength: limits.metricNameChars },
   additionalProperties: {
     type: 'object',
     additionalProperties: false,
@@ -20,7 +21,20 @@ export const expectSchema = {
   },
   description:
     'Bounds for the program’s own metrics, as `{ latency_ms: { below: 200 } }`: a gauge’s value, a ' +
-    'histogram’s p99 or a counter’s rate per second. SDKs add `heap_bytes`, `gc_pause_ms` and `goroutines`. A miss is a problem, and takes a rollout back.',
+    'histogram’s p99 or a counter’s rate per second. A key may have label matchers, as in `errors`. SDKs add `heap_bytes`, `gc_pause_ms` and `goroutines`. A miss is a problem, and takes a rollout back.',
+}
+
+const selector = (description: string): object => ({ type: 'string', maxLength: limits.metricNameChars, description })
+
+export const errorsSchema = {
+  type: 'object',
+  additionalProperties: false,
+  required: ['failed', 'all'],
+  properties: {
+    failed: selector('The failed requests, as `http_requests_total{status=~"5.."}`.'),
+    all: selector('All requests, with the failed ones, as `http_requests_total`.'),
+  },
+  description: 'The program’s Prometheus counters of its requests. A change that makes more of them fail goes back.',
 }
 
 const isOfExpect = (name: string, pointer = '/expect'): boolean =>
@@ -32,16 +46,33 @@ export const withExpectHint = (name: string, fault: SchemaFault): SchemaFault =>
     ? { ...fault, message: `${fault.message}: write METRIC: { below: 200 } or { above: 0 }, in the metric’s own unit` }
     : fault
 
-/** Refuses bounds that no value can meet. The value has passed the schema. */
+/** Refuses selectors that cannot be read, and bounds that no value can meet. The value has passed the schema. */
 export function expectFaults(name: string, value: Json): SchemaFault[] {
-  const all = (isOfExpect(name) && at(value, '/expect')) || {}
-  return Object.entries(all as Record<string, Omit<Expectation, 'metric'>>)
-    .filter(([, { below = Infinity, above = -Infinity }]) => below <= above)
-    .map(([metric, { below, above }]) => ({
+  if (!isOfExpect(name)) return []
+  const faults: SchemaFault[] = []
+  const refuse = (pointer: string, message: string): void =>
+    void faults.push({
       rule: 'role/expect',
-      pointer: child('/expect', metric),
-      message: `no value is above ${above} and below ${below}`,
+      pointer,
+      message,
       schemaPointer: '',
-      isContainer: true,
-    }))
+      isContainer: isOfExpect(name, pointer),
+    })
+  const check = (pointer: string, text: string): void => {
+    try {
+      parseMetricSelector(text)
+    } catch (thrown) {
+      refuse(pointer, (thrown as Error).message)
+    }
+  }
+  const expect = (at(value, '/expect') ?? {}) as Record<string, Omit<Expectation, 'metric'>>
+  for (const [metric, { below = Infinity, above = -Infinity }] of Object.entries(expect)) {
+    check(child('/expect', metric), metric)
+    if (below <= above) refuse(child('/expect', metric), `no value is above ${above} and below ${below}`)
+  }
+  const errors = at(value, '/errors') as ErrorSelectors | undefined
+  for (const [key, text] of Object.entries(errors ?? {})) check(`/errors/${key}`, text)
+  if (errors && errors.failed === errors.all)
+    refuse('/errors/failed', 'every request would count as failed: add a matcher, as {status=~"5.."}')
+  return faults
 }

@@ -9,7 +9,7 @@ import type { SchemaFault } from '../schema/messages.js'
 import { accessSchema } from './access-file.js'
 import { bridgeSchema } from './bridge-file.js'
 import { deployProperties } from './deploy-schema.js'
-import { expectSchema } from './expect-schema.js'
+import { errorsSchema, expectSchema } from './expect-schema.js'
 import type { GroupFile } from './group.js'
 
 export const rolesFolder = '_keeper/roles/'
@@ -49,6 +49,7 @@ export const roleSchema = {
         'With `false`, a change that reaches this role never goes back by itself. If processes fail, it stays, and ' +
         'a problem opens. Use it for a change such as the move of a database. Default: true.',
     },
+    errors: errorsSchema,
     expect: expectSchema,
     whenCutOff: {
       enum: ['stop', 'keep'],

@@ -4,11 +4,14 @@ import type { Clock } from '../../base/clock.js'
 import { decodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
 import { batchesOf } from '../../base/lists.js'
+import { withShare } from '../../model/error-periods.js'
+import { selectorsOf } from '../../model/metric-selector.js'
 import { instanceOf, readStop, roleOf } from '../../model/process.js'
 import { hasRecord, isControlPaused, readRecord, readRecords } from '../../model/read.js'
 import type { LifeRecord, LifeStateName, SlotRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey } from '../../model/records.js'
 import { readRole, roleOfFile } from '../../model/role.js'
+import { desiredRole } from '../../model/rollout/record.js'
 import type { Member } from '../../node/types.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import { allSettled } from '../../runtime/controller.js'
@@ -35,7 +38,7 @@ const recordedKeys = ['state', 'epoch', 'needsSlot', 'reason', 'probeFault'] as 
 export class LifecycleTracker implements Controller {
   readonly name = 'lives'
   readonly runsOn = 'every-member'
-  readonly watches = ['slot', 'stopped', 'config', 'paused', 'life'] as const
+  readonly watches = ['slot', 'stopped', 'config', 'paused', 'life', 'rollout'] as const
   readonly batchMs = limits.lifeBatchMs
   readonly #member: Member
   readonly #clock: Clock
@@ -76,6 +79,7 @@ export class LifecycleTracker implements Controller {
     if (report.probes > life.report.probes) life.probedAt = now
     if (report.state !== life.report.state) life.stateAt = now
     if (!report.sameCommands) life.commands = report.commands
+    if (report.errors !== (before?.errors ?? 0)) life.shares = withShare(life.shares, report.errors, now)
     life.report = report
     if (recordedKeys.some((key) => before?.[key] !== report[key])) this.#newState(session as Reporting, before)
     else if (hasNewAdvert(life) && !this.#advertising.has(session as Reporting)) {
@@ -145,9 +149,13 @@ export class LifecycleTracker implements Controller {
     // A changed role file or a stop of a whole role affects that role's processes. A pause affects all processes.
     // A `stopped` record is about a whole role if its path has no instance part.
     const role = kind === 'config' ? roleOfFile(path) : kind === 'stopped' && path === roleOf(path) && path
-    if (role || kind === 'paused')
+    // A step of a rollout may bring a role file with other selectors.
+    const stepped =
+      kind === 'rollout' && kv ? decodeRecord('rollout', kv.value).names.flatMap((name) => roleOfFile(name) ?? []) : []
+    const roles = role ? [role] : stepped
+    if (roles.length > 0 || kind === 'paused')
       for (const local of this.#sessions.all())
-        if (isReporting(local) && (!role || roleOf(local.path) === role)) this.#assign(local)
+        if (isReporting(local) && (kind === 'paused' || roles.includes(roleOf(local.path)))) this.#assign(local)
     return false
   }
 
@@ -209,6 +217,7 @@ export class LifecycleTracker implements Controller {
       startMs: role.startMs,
       drainMs: role.drainMs,
       stopMs: role.stopMs,
+      ...selectorsOf(desiredRole(store, local.labels)),
     }
   }
 

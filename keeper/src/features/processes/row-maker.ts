@@ -2,12 +2,13 @@
 
 import type { ProcessUsage } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
+import { type ErrorReport, latestOf, rateOf, rateOfShare, reportOfShares } from '../../model/error-periods.js'
 import { pathOf, roleOf } from '../../model/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { decodeRole, type RoleSpec, roleFileName } from '../../model/role.js'
 import { desiredConfig, readRollout } from '../../model/rollout/record.js'
 import { labelsOfPath } from '../../model/selector.js'
-import type { ExpectedMetric } from '../../model/status/expect.js'
+import { type ExpectedMetric, UNCOUNTED } from '../../model/status/expect.js'
 import type { Delivery, LiveRow, RowDetails, RowFilter } from '../../model/status/row.js'
 import { OVERDUE_MS } from '../../model/verdict/types.js'
 import type { RemoteSession } from '../../session/hub/remote-sessions.js'
@@ -24,9 +25,6 @@ export interface RowMakerOptions extends Pick<Platform, 'member' | 'clock'> {
   /** The newest sample of a process, as clients get it. */
   usageOf(session: Session): ProcessUsage | undefined
 }
-
-/** `Life.errors` is 1 plus the rate in steps of this size; 0 means no report. */
-const ERROR_STEP = 1 / 10_000
 
 const glances = { applied: 'fine', sent: 'updating', other: 'unclear' } as const
 
@@ -61,7 +59,8 @@ export class RowMaker {
     const { connected, life, samples, lastSeenAt, refusal, configs } = session
     const isHeard = connected && this.#agoMs(lastSeenAt) <= 2 * limits.heartbeatIntervalMs
     const hasNews = refusal || samples?.slow || (life?.report.errors ?? 0) > 1 || this.#isTokenEnding(session)
-    if (!isHeard || hasNews || this.#specOf(session).expect.length > 0) return 'unclear'
+    const { expect, errors } = this.#specOf(session)
+    if (!isHeard || hasNews || expect.length > 0 || errors) return 'unclear'
     return glances[configs?.progress() ?? 'applied']
   }
 
@@ -83,7 +82,7 @@ export class RowMaker {
   }
 
   ofSession(session: Session): LiveRow {
-    const { path, member, connected, life, samples, lastSeenAt, refusal, rights } = session
+    const { path, member, connected, samples, lastSeenAt, refusal, rights } = session
     const { change, watch, withDetails, paths } = this.#filter
     const changed = change || watch ? session.ledger.filter((entry) => this.#isChanged(entry)) : []
     const { slow } = samples ?? {}
@@ -93,7 +92,8 @@ export class RowMaker {
       connected,
       silentMs: this.#agoMs(lastSeenAt),
       provenAgoMs: this.#provenAgoMsOf(session),
-      errors: life?.report.errors ? Math.min(1, (life.report.errors - 1) * ERROR_STEP) : undefined,
+      errors: this.#errorRateOf(session),
+      errorReport: (change ?? watch) && this.#errorReportOf(session),
       slow: slow && { lagMs: slow.lagUs / 1_000, stallMs: slow.stallUs / 1_000, agoMs: this.#agoMs(slow.at) },
       unapplied: unappliedOf(session.configs?.unapplied() ?? []),
       expected: this.#expectedOf(session, changed),
@@ -182,13 +182,38 @@ export class RowMaker {
     return decodeRole(desired(labels)?.record, (hash) => this.#store.blob(hash))
   }
 
+  /** A few failures are no rate. */
+  #errorRateOf(session: Session): number | undefined {
+    if (!this.#specOf(session).errors) return rateOfShare(session.life?.report.errors)
+    const latest = latestOf(session.requests?.periods ?? [], this.#now)
+    return latest.failed >= limits.errorFailuresMin ? rateOf(latest) : undefined
+  }
+
+  #errorReportOf(session: Session): ErrorReport | undefined {
+    const { life, requests } = session
+    if (!this.#specOf(session).errors)
+      return life?.shares && life.report.errors > 0 ? reportOfShares(life.shares, this.#now) : undefined
+    return {
+      kind: 'counts',
+      periods: (requests?.periods ?? []).map((one) => [
+        this.#agoMs(one.fromMs),
+        this.#agoMs(one.toMs),
+        one.failed,
+        one.all,
+      ]),
+      fault: requests?.fault,
+    }
+  }
+
   #expectedOf(session: Session, changed: readonly LedgerEntry[]): ExpectedMetric[] | undefined {
-    const expectations = this.#specOf(session).expect
+    const { expect, errors } = this.#specOf(session)
+    const { requests } = session
     const workingAt = workingSince(session)
-    if (expectations.length === 0 || workingAt === undefined) return expectations.length === 0 ? undefined : []
+    if (expect.length === 0 && !errors) return undefined
+    if (workingAt === undefined) return []
     const isSinceChange = (revisions: Revisions): boolean =>
       changed.every(({ name, revision }) => revisions.get(name) === revision)
-    return expectations.map((expectation) => {
+    const expected = expect.map((expectation): ExpectedMetric => {
       const known = session.samples?.metrics?.get(expectation.metric)
       return {
         ...expectation,
@@ -198,8 +223,12 @@ export class RowMaker {
         })),
         absentMs: this.#agoMs(Math.max(known?.at ?? 0, workingAt)),
         isNotANumber: known?.isNotANumber,
+        fault: known?.fault,
         isReportedSinceChange: (known?.revisions && isSinceChange(known.revisions)) || undefined,
       }
     })
+    const absentMs = this.#agoMs(Math.max(requests?.at ?? 0, workingAt))
+    if (!errors || absentMs <= limits.metricMissingMs) return expected
+    return [...expected, { metric: errors.all, values: [], absentMs, fault: requests ? requests.fault : UNCOUNTED }]
   }
 }

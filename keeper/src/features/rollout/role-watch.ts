@@ -1,6 +1,7 @@
 /** Puts one role of a rollout on trial, and says what its record becomes. No I/O. */
 
 import { briefList } from '../../base/brief-list.js'
+import { type RequestCounts, rateOf } from '../../model/error-periods.js'
 import { roleOf } from '../../model/process.js'
 import { isControlPaused } from '../../model/read.js'
 import type { CanaryProfiles, RoleRollout } from '../../model/records/rollout.js'
@@ -11,7 +12,7 @@ import type { Harm } from '../../model/verdict/harm.js'
 import type { Scene, Terms } from '../../model/verdict/look.js'
 import type { Judged, Trial } from '../../model/verdict/trial.js'
 import { type Finding, runsNothing, type Sighting, type Witness } from '../../model/verdict/types.js'
-import { meanErrors, saying } from '../../model/verdict/verdict.js'
+import { saying } from '../../model/verdict/verdict.js'
 import type { CanaryPair } from '../telemetry/types.js'
 import { pairOf } from './canary-profiles.js'
 import type { Deployments } from './types.js'
@@ -96,8 +97,8 @@ export function evaluate(trial: Trial, part: RoleRollout, round: Round, outside:
     goodMs: Math.min(judged.goodMs, watchMs),
     waitsFor: judged.role === role ? judged.reason : 'it fails in another role',
     blockedMs: judged.doubtMs,
-    errors: meanErrors(saying(all, 'well')),
-    errorsOfOthers: meanErrors(saying(all, 'without')),
+    errors: shownRate(judged.errorRates?.changed),
+    errorsOfOthers: shownRate(judged.errorRates?.without),
     troubled: troubledOf(statuses.ofRole(role)),
   }
   const pair = step > 0 && judged.is !== 'good' && judged.is !== 'bad' ? pairOf(all) : undefined
@@ -112,6 +113,11 @@ export function evaluate(trial: Trial, part: RoleRollout, round: Round, outside:
   const swapped = judged.cause === 'blocked' ? afterSwaps(next, all, judged) : undefined
   return { role, progress, pair, swapped, over: isOver ? afterStep(next, all, progress) : undefined }
 }
+
+/** The value of `errors` and `errorsOfOthers` in a view when no error rate is known. */
+export const UNKNOWN_RATE = -1
+
+const shownRate = (counts: RequestCounts | undefined): number => (counts?.all ? rateOf(counts) : UNKNOWN_RATE)
 
 function sightingsOf({ role, turns, step, stepWallMs, restarts }: RoleRollout, round: Round): Sighting[] {
   const { rollout, rows, deployments, statuses } = round

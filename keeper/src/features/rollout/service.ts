@@ -18,11 +18,8 @@ import type { Actor } from '../../runtime/transact.js'
 import { transact } from '../../runtime/transact.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
 import type { StoreReader } from '../../store/types.js'
-import type { LeaderView, Progress } from './role-watch.js'
+import { type LeaderView, type Progress, UNKNOWN_RATE } from './role-watch.js'
 import { isAcceptable, listWatches, type WatchProgressOf, writeAccepted } from './watches.js'
-
-/** The value of `errors` and `errorsOfOthers` in a view when no error rate is known. */
-const UNKNOWN_RATE = -1
 
 export interface ServiceContext extends Actor {
   /** Returns the leader's view of the progress, keyed by `ROLLOUT_ID ROLE`; empty if it does not answer. */

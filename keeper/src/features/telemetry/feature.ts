@@ -3,10 +3,11 @@ import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readMemberName } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { desiredRole } from '../../model/rollout/record.js'
 import { type Controller, every } from '../../runtime/controller.js'
 import { otherMembers } from '../../runtime/member-call.js'
 import type { LocalSessions, Session } from '../../session/stream/session.js'
-import type { Masking } from '../../session/wire/free-text.js'
+import { type Masking, maskedText } from '../../session/wire/free-text.js'
 import type { Feature, Platform } from '../feature.js'
 import { type AgentSampling, sampleByAgents, type TreeUsage } from './agent-samples.js'
 import { Archive } from './archive.js'
@@ -21,7 +22,8 @@ import { Merges } from './merges.js'
 import { PprofRoute } from './pprof-route.js'
 import { neededProfiles, ProblemCaptures } from './problem-captures.js'
 import { Profiles } from './profiles.js'
-import { notNumbersOf, readReadings } from './readings.js'
+import { faultsOf, notNumbersOf, readReadings } from './readings.js'
+import { countRequests, errorReadingOf } from './request-counts.js'
 import { RevisionSums } from './revisions.js'
 import { Rises } from './rises.js'
 import { Samples } from './samples.js'
@@ -113,12 +115,22 @@ export function telemetryFeature(
       calls: { 'profile.part': captures.receive },
       frames: {
         telemetry(session, { telemetry }) {
+          const at = platform.clock.monotonic()
+          const masked = (text: string): string => maskedText(text, maskOf(session.path))
+          const readings = telemetry?.totals ?? []
+          const selectors = readings[0] && desiredRole(member.store, session.labels).errors
+          if (selectors) countRequests(session, { selectors, readings, at, faults: faultsOf(readings, masked) })
           for (const given of telemetry?.list ?? []) {
             const { cpu, lagUs, stallUs, stallAgoMs, gcPauseUs, goroutines, mutexWait } = given
             const bytes = { rssBytes: toSafe(given.rssBytes), heapBytes: toSafe(given.heapBytes) }
             const figures = { cpu, lagUs, stallUs, stallAgoMs, gcPauseUs, goroutines, mutexWait, ...bytes }
-            const sample = { ...figures, metrics: readReadings(given) }
-            samples.take(session, { ...sample, ...trees.get(session.path) }, notNumbersOf(given))
+            const sample = { ...figures, metrics: { ...readReadings(given), ...errorReadingOf(session.requests, at) } }
+            samples.take(
+              session,
+              { ...sample, ...trees.get(session.path) },
+              notNumbersOf(given),
+              faultsOf(given.readings, masked),
+            )
             if (session.namespace === DEFAULT_NAMESPACE) rises.note(session, sample)
           }
         },

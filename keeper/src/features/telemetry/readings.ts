@@ -5,7 +5,7 @@ import { p99Of, type Reading, type Readings } from '../../model/samples.js'
 /** The valid metrics of a sample. The input is untrusted. */
 export const readReadings = ({ readings }: Pick<Sample__Output, 'readings'>): Readings =>
   Object.fromEntries(
-    readings.slice(0, limits.metricsMax).flatMap((given): [string, Reading][] => {
+    readings.slice(0, limits.readingsMax).flatMap((given): [string, Reading][] => {
       const reading = readOne(given)
       return reading && isName(given.name) ? [[given.name, reading]] : []
     }),
@@ -14,8 +14,21 @@ export const readReadings = ({ readings }: Pick<Sample__Output, 'readings'>): Re
 /** The names of a sample's gauges that are NaN or infinite. */
 export const notNumbersOf = ({ readings }: Pick<Sample__Output, 'readings'>): string[] =>
   readings
-    .slice(0, limits.metricsMax)
+    .slice(0, limits.readingsMax)
     .flatMap(({ name, value }) => (typeof value === 'number' && !Number.isFinite(value) && isName(name) ? name : []))
+
+/** By selector: why it has no reading. */
+export const faultsOf = (
+  readings: readonly MetricReading__Output[],
+  masked: (text: string) => string,
+): Map<string, string> =>
+  new Map(
+    readings
+      .slice(0, limits.readingsMax)
+      .flatMap(({ name, fault }) =>
+        fault && isName(name) ? [[name, masked(fault).slice(0, limits.reasonBytesMax)]] : [],
+      ),
+  )
 
 /** Names such as `constructor` are refused, because the sums are plain objects. */
 const isName = (name: string): boolean => name.length <= limits.metricNameChars && !(name in Object.prototype)

@@ -9,11 +9,13 @@ interface Arrival {
   readonly sample: Sample
   /** The gauges that were NaN or infinite. */
   readonly notNumbers: readonly string[]
+  /** By selector: why it has no reading. */
+  readonly faults: ReadonlyMap<string, string>
   readonly at: number
 }
 
 /** Call it while `before` still describes the previous sample. A period counts if the process worked all through it. */
-export function recordMetrics(session: Session, before: RowSamples, { sample, notNumbers, at }: Arrival): void {
+export function recordMetrics(session: Session, before: RowSamples, { sample, notNumbers, faults, at }: Arrival): void {
   const workingAt = workingSince(session)
   if (workingAt === undefined || workingAt > before.at) {
     before.metrics?.clear()
@@ -22,10 +24,11 @@ export function recordMetrics(session: Session, before: RowSamples, { sample, no
   // The program's own metric hides a figure of the runtime that has the same name.
   const given = { ...runtimeReadingsOf(sample), ...sample.metrics }
   const readings = Object.entries(given).filter(([name]) => !notNumbers.includes(name))
-  if (readings.length + notNumbers.length === 0) return
+  if (readings.length + notNumbers.length + faults.size === 0) return
   before.metrics ??= new Map()
   const { metrics, revisions } = before
   for (const name of notNumbers) metrics.set(name, { at: metrics.get(name)?.at ?? 0, values: [], isNotANumber: true })
+  for (const [name, fault] of faults) metrics.set(name, { at: metrics.get(name)?.at ?? 0, values: [], fault })
   for (const [name, reading] of readings) {
     const measure = measureOf(reading)
     const earlier = metrics.get(name)?.values ?? []
@@ -33,6 +36,7 @@ export function recordMetrics(session: Session, before: RowSamples, { sample, no
     metrics.set(name, { at, revisions, values })
   }
   // A process may send new names in each sample.
-  if (metrics.size > limits.metricsMax + runtimeFields.length)
-    for (const name of metrics.keys()) if (!(name in given) && !notNumbers.includes(name)) metrics.delete(name)
+  if (metrics.size > limits.readingsMax + runtimeFields.length)
+    for (const name of metrics.keys())
+      if (!(name in given) && !notNumbers.includes(name) && !faults.has(name)) metrics.delete(name)
 }

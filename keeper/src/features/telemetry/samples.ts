@@ -55,7 +55,12 @@ export class Samples {
   }
 
   /** Records a sample. `notNumbers` names the gauges that it left out because they were NaN or infinite. */
-  take(session: Session, sample: Sample, notNumbers: readonly string[]): void {
+  take(
+    session: Session,
+    sample: Sample,
+    notNumbers: readonly string[],
+    faults: ReadonlyMap<string, string> = new Map(),
+  ): void {
     const { clock } = this.#platform
     const { path, samples: known } = session
     const revisions = new Map(session.ledger.map(({ name, revision }) => [name, revision]))
@@ -68,7 +73,7 @@ export class Samples {
     // Skip start-up, which costs CPU under any config. `Math.abs` tolerates clock skew between members.
     const wasStarting = (agoMs: number): boolean =>
       Math.abs(clock.wall() - agoMs - session.openedWallMs) < limits.warmUpMs
-    if (!wasStarting(0)) recordMetrics(session, known, { sample, notNumbers, at: clock.monotonic() })
+    if (!wasStarting(0)) recordMetrics(session, known, { sample, notNumbers, faults, at: clock.monotonic() })
     const before = known.revisions
     known.revisions = revisions
     known.earlierStallUs = wasStarting(clock.monotonic() - known.at) ? 0 : known.newest.stallUs

@@ -108,7 +108,8 @@ export class ChangeWatch implements Watch {
     for (const one of witnesses) {
       const isProven = one.wellMs >= plainMs && one.provenAgoMs <= OVERDUE_MS
       const isWell = one.says === 'well' ? isProven : one.says === 'without' && one.troubledMs === undefined
-      const hasPast = one.exits + one.lapses > 0 || one.wasSick || one.expected.length > 0
+      const hasPast =
+        one.exits + one.lapses > 0 || one.wasSick || one.expected.length > 0 || one.errorReport?.kind === 'counts'
       if (!one.count && (!isWell || hasPast || !one.delivery)) this.tracked.add(one.path)
       else {
         this.tracked.delete(one.path)

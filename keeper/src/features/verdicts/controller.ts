@@ -205,7 +205,8 @@ export class Watches implements Reconciler {
   /** A refusal names its change. Any other failure may come from each change of the role whose watch still runs. */
   #blamedWith(failing: Watched, { cause, role }: StoredVerdict, round: Round): string[] {
     return [...this.#open.values()].flatMap(({ watched, seen }) => {
-      const isSuspect = cause === 'failed' && this.#goesBack(watched) && seen?.watch.reaches(round, role)
+      const isSuspect =
+        (cause === 'failed' || cause === 'errors') && this.#goesBack(watched) && seen?.watch.reaches(round, role)
       return seen && (watched.revision === failing.revision || isSuspect) ? (seen.watch.id ?? []) : []
     })
   }

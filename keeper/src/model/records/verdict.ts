@@ -6,7 +6,7 @@ import type { Verdict } from './config.js'
 export type Cause =
   | ('proven' | 'untried' | 'cleared')
   | ('refused' | 'failed' | 'errors' | 'harm' | 'vanished' | 'cannot-run' | 'went-back')
-  | ('arriving' | 'watching' | 'next-canary')
+  | ('arriving' | 'watching' | 'counting' | 'next-canary')
   | ('common-failure' | 'lone-failure' | 'no-evidence' | 'blocked' | 'needs-restart' | 'brake' | 'overdue')
 
 /** The counts of `ChangeVerdict` in rollout.proto. */
@@ -18,6 +18,7 @@ export interface Tally {
   readonly sickBefore: string[]
   readonly sickBeforeCount: number
   readonly idleStandbys: number
+  readonly errors?: string
 }
 
 export interface StoredVerdict {

@@ -8,7 +8,7 @@ import type { ConfigRecord } from '../records/config.js'
 import { DEPLOYED_LABEL } from '../records/deploy.js'
 import type { RoleRollout, RolloutRecord } from '../records/rollout.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../records.js'
-import { roleFileName } from '../role.js'
+import { decodeRole, type RoleSpec, roleFileName } from '../role.js'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -133,6 +133,12 @@ export function desiredConfig(
   const newest = readRecord(store, namespace, 'config', name)
   const staged = stagedOf(store, namespace, newest?.record)
   return (labels = {}) => (!staged || staged.rollout.reaches(labels, name) ? newest : staged.before)
+}
+
+/** What the role file says that a process is meant to have. A new metric may need a new program. */
+export function desiredRole(store: StoreReader, labels: Labels): RoleSpec {
+  const desired = desiredConfig(store, DEFAULT_NAMESPACE, roleFileName(`${labels.cluster}/${labels.role}`))(labels)
+  return decodeRole(desired?.record, (hash) => store.blob(hash))
 }
 
 /** The revisions of a role file that are in use. They change with records of the kinds `config` and `rollout`. */

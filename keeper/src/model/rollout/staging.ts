@@ -188,7 +188,7 @@ function rolloutOf(view: StagingView, change: RoleChange, touches: Touches): Rol
       hasJoined &&
       !isProxied(before.deploy?.program) &&
       !isProxied(after.deploy?.program) && { mustJoin: true }),
-    ...(after.expect.length > 0 && { hasExpect: true }),
+    ...((after.expect.length > 0 || after.errors) && { hasExpect: true }),
     watchMs: after.watchMs,
     startMs: after.startMs,
     ...(count > 0 && {

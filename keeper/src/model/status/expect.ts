@@ -12,6 +12,8 @@ export interface ExpectedMetric extends Expectation {
   readonly absentMs: number
   /** Set if the newest sample had NaN or an infinite value. */
   readonly isNotANumber?: true | undefined
+  /** Why its selector gives no number. */
+  readonly fault?: string | undefined
   /** Set if the newest sample had the metric, and its period began after the change. */
   readonly isReportedSinceChange?: true | undefined
 }
@@ -75,11 +77,15 @@ function valueText({ min, max }: Measure): string {
   return min === undefined ? `has a p99 of at most ${max}` : `has a p99 between ${min} and ${max}`
 }
 
+/** Why a process that its role's `errors` concerns says nothing of its requests. */
+export const UNCOUNTED = 'an SDK needs the program’s registry, and a program without one needs deploy.up'
+
 /** Says for people what is wrong with a metric that is `unmet` or `missing`. */
 export function metricText(metric: ExpectedMetric): string {
-  const { metric: name, below, above, values, isNotANumber } = metric
+  const { metric: name, below, above, values, isNotANumber, fault } = metric
   const newest = values.at(-1)
-  if (isMissing(metric) || !newest) return isNotANumber ? `${name} is NaN or infinite` : `${name} does not arrive`
+  if (isMissing(metric) || !newest)
+    return isNotANumber ? `${name} is NaN or infinite` : `${name} does not arrive${fault ? `: ${fault}` : ''}`
   const bounds = [above !== undefined && `above ${above}`, below !== undefined && `below ${below}`].filter(Boolean)
   const { min = -Infinity, max = Infinity } = newest
   const inside = [below, above].find((bound) => bound !== undefined && min < bound && bound < max)

@@ -1,6 +1,7 @@
 /** What a member knows of a process beyond the log. Rows travel between members as JSON. */
 
 import type { ProcessUsage } from '@keeper/proto'
+import type { ErrorReport } from '../error-periods.js'
 import type { ProcessIdentity, Refusal } from '../records/process.js'
 import type { ExpectedMetric } from './expect.js'
 
@@ -106,11 +107,13 @@ export interface LiveRow {
   readonly provenAgoMs?: number | undefined
   /** Its latest error rate, from 0 to 1. */
   readonly errors?: number | undefined
+  /** With `change` or `watch`: its errors in the last minutes. */
+  readonly errorReport?: ErrorReport | undefined
   /** The sample that shows it to be slow. */
   readonly slow?: { readonly lagMs: number; readonly stallMs: number; readonly agoMs: number } | undefined
   /** For each status, the config with the newest wanted revision. One that has failed with every value comes first. */
   readonly unapplied?: readonly UnappliedConfig[] | undefined
-  /** The metrics of its role's `expect`. Empty while the process does not work, as on standby. */
+  /** The metrics of its role's `expect`, and the counters of `errors` if they do not arrive. Empty while the process does not work, as on standby. */
   readonly expected?: readonly ExpectedMetric[] | undefined
   readonly refusal?: Refusal | undefined
   /** Set if it joined with a token that ends soon. */

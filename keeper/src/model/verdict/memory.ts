@@ -59,7 +59,6 @@ export class Memory {
   #lapses = 0
   #lastTrouble = ''
   #provenMs: number
-  #errorsBefore = 0
   /** The incarnation whose end was counted last. */
   #ended: string | undefined
   /** The generation, or else the session, that was starting when the change came, until it is up. */
@@ -104,7 +103,6 @@ export class Memory {
     this.#recallSickness(look, isChanged && this.#changedAt === undefined)
     if (isChanged) this.#noteRelapse(look, past)
     if (isChanged) this.#changedAt ??= now
-    if (!isChanged) this.#errorsBefore = row?.errors ?? 0
     const changedMs = now - (this.#changedAt ?? now)
     const delivery = look.delivery ?? row?.change
     const isSent = delivery ? !delivery.isUnsent : !last || presence !== 'silent'
@@ -138,8 +136,7 @@ export class Memory {
       wellMs: now - (this.#wellAt ?? now),
       unappliedMs: now - (row?.silentMs ?? 0) - (this.#owingAt ?? now),
       hasMissedBefore: this.oldFaults.has('unmet'),
-      errors: row?.errors,
-      errorsBefore: this.#errorsBefore,
+      errorReport: row?.errorReport,
     }
   }
 

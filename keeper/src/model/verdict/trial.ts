@@ -16,6 +16,7 @@ import type { OldProblems } from './harm.js'
 import { lookAt, type Scene, type Terms } from './look.js'
 import { type Beginning, Memory } from './memory.js'
 import { witnessOf } from './outcome.js'
+import { type ErrorEvidence, RoleErrors } from './role-errors.js'
 import {
   type ChangeVerdict,
   hasChange,
@@ -25,18 +26,19 @@ import {
   sizeOf,
   type Witness,
 } from './types.js'
-import { areMostWell, commonFailure, type Evidence, goodMsOf, higherErrors, saying, verdictOf } from './verdict.js'
+import { areMostWell, commonFailure, type Evidence, goodMsOf, saying, verdictOf } from './verdict.js'
 
 export interface Judged extends ChangeVerdict {
   readonly role: string
   readonly goodMs: number
   readonly doubtMs: number
   readonly tally: Tally
+  readonly errorRates?: Pick<ErrorEvidence, 'changed' | 'without'> | undefined
 }
 
 const harmKinds: readonly ProblemKind[] = ['unlisted', 'job-failed']
-/** These count only while no process lacks the change. Until then, the error rates are compared. */
-const loadKinds: readonly ProblemKind[] = ['errors', 'slow', 'memory']
+/** These count only while no process lacks the change. */
+const loadKinds: readonly ProblemKind[] = ['slow', 'memory']
 
 /** The processes of one role at one look. */
 export interface RoleLook {
@@ -48,7 +50,7 @@ export interface RoleLook {
   readonly well?: Beginning['well']
 }
 
-type Given = Omit<Evidence, 'stepMs' | 'isRecovering' | 'worseMs' | 'doubtMs' | 'isOverdue'> & {
+type Given = Omit<Evidence, 'stepMs' | 'isRecovering' | 'errors' | 'doubtMs' | 'isOverdue'> & {
   /** For how long it may be pending after the change last came to a further process. Undefined stops that clock. */
   readonly deadlineMs: number | undefined
 }
@@ -57,10 +59,10 @@ export class Trial {
   readonly #old: OldProblems
   readonly #memories = new Map<string, Memory>()
   readonly #baselines = new Map<string, Baselines>()
+  readonly #errors = new Map<string, RoleErrors>()
   #step: { readonly number: number | undefined; readonly at: number } | undefined
   /** The most processes that have had the change, and since when. */
   #reach = { size: -1, at: 0 }
-  #worseAt: number | undefined
   #doubtAt: number | undefined
   #commonAt = Number.NEGATIVE_INFINITY
   /** Until when most processes had not recovered. A later failure is a process's own. */
@@ -99,6 +101,9 @@ export class Trial {
       return excused.has(witness.instance) && witness.says !== 'well' ? leftOut(witness) : witness
     })
     baselines.learn(witnesses)
+    const errors = this.#errors.get(role) ?? new RoleErrors(role, (wallMs) => this.#old.isOfTakenBack(wallMs))
+    this.#errors.set(role, errors)
+    errors.learn(witnesses, excused, scene.moment.nowMs)
     return witnesses.some(hasVanished) ? witnesses.map((one) => withHost(scene.store, one)) : witnesses
   }
 
@@ -115,14 +120,14 @@ export class Trial {
     if (size > this.#reach.size || deadlineMs === undefined)
       this.#reach = { size: Math.max(size, this.#reach.size), at: now }
     const isRecovering = this.#recover(scene, witnesses)
-    this.#worseAt = higherErrors(witnesses) ? (this.#worseAt ?? now) : undefined
+    const errors = [...this.#errors.values()].flatMap((one) => one.judge(step, scene.moment.nowMs) ?? [])
     const doubtMs = Math.floor(now - (this.#doubtAt ?? now))
     const evidence = {
       ...given,
       isRecovering,
       doubtMs,
       stepMs: now - this.#step.at,
-      worseMs: now - (this.#worseAt ?? now),
+      errors,
       isOverdue: deadlineMs !== undefined && now - Math.max(this.#reach.at, this.#step.at) > deadlineMs,
     }
     const verdict = verdictOf(evidence)
@@ -131,8 +136,11 @@ export class Trial {
     this.#doubtAt = verdict.isDoubt ? (this.#doubtAt ?? now) : undefined
     const goodMs = verdict.cause === 'watching' || verdict.is === 'good' ? Math.floor(goodMsOf(evidence)) : 0
     const first = witnesses.find(({ wasSick }) => wasSick) ?? witnesses.find(({ isConcerned }) => isConcerned)
-    const role = verdict.role ?? (first ? roleOf(first.path) : '')
-    return { ...verdict, role, goodMs, doubtMs: verdict.isDoubt ? doubtMs : 0, tally: tallyOf(witnesses, role) }
+    const role = verdict.role ?? errors[0]?.role ?? (first ? roleOf(first.path) : '')
+    const counted = errors.find((one) => one.role === role)
+    const tally = { ...tallyOf(witnesses, role), ...(counted?.summary && { errors: counted.summary }) }
+    const errorRates = counted && { changed: counted.changed, without: counted.without }
+    return { ...verdict, role, goodMs, doubtMs: verdict.isDoubt ? doubtMs : 0, tally, errorRates }
   }
 
   /** Forgets what a common failure or an outage of the keepers has caused. Returns true while processes may recover. */

@@ -1,4 +1,5 @@
 import { limits } from '../../base/limits.js'
+import type { ErrorReport } from '../error-periods.js'
 import type { Health } from '../health.js'
 import { isSupervisor, type Process } from '../process.js'
 import type { FinalStateRecord } from '../records/process.js'
@@ -83,13 +84,14 @@ export interface Facts extends Sighting {
   readonly expected: readonly ExpectedMetric[]
   readonly baseline: Baseline
   readonly hasMissedBefore: boolean
-  /** Its error rate, and the last one without the change. */
-  readonly errors: number | undefined
-  readonly errorsBefore: number
+  readonly errorReport: ErrorReport | undefined
 }
 
 /** After this time a probe or heartbeat is missing. */
 export const OVERDUE_MS = 1.5 * limits.heartbeatIntervalMs
+
+/** One failure beside this many well processes is doubtful. */
+export const MANY = 4
 
 export const sizeOf = (some: readonly Pick<Sighting, 'count'>[]): number =>
   some.reduce((sum, { count = 1 }) => sum + count, 0)

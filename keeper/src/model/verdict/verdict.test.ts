@@ -3,7 +3,7 @@ import { limits } from '../../base/limits.js'
 import { metricsOf, witnessOf } from './outcome.js'
 import { verdictOf } from './verdict.js'
 
-const times = { watchMs: 10_000, startMs: 60_000 }
+const times = { errors: [], watchMs: 10_000, startMs: 60_000 }
 const well = {
   process: {},
   host: 'h1',

@@ -7,11 +7,13 @@ import { isSupervisor, roleOf } from '../process.js'
 import { DEPLOYED_LABEL } from '../records/deploy.js'
 import type { Cause } from '../records/verdict.js'
 import { idleMetricsOf } from './outcome.js'
+import type { ErrorEvidence } from './role-errors.js'
 import {
   type ChangeVerdict,
   type Finding,
   hasChange,
   hasVanished,
+  MANY,
   OVERDUE_MS,
   runsNothing,
   sizeOf,
@@ -31,8 +33,9 @@ export interface Evidence {
   readonly isRecovering: boolean
   /** True if an operator has sent the change to all, so that only a failure counts. */
   readonly isPromoted?: boolean | undefined
-  /** For how long the error rate has been worse with the change, and for how long there has been a doubt. */
-  readonly worseMs: number
+  /** What the error rates say, for each role that has them. */
+  readonly errors: readonly Pick<ErrorEvidence, 'fault' | 'lack'>[]
+  /** For how long there has been a doubt. */
   readonly doubtMs: number
   /** True if the verdict has been pending for longer than it may. */
   readonly isOverdue: boolean
@@ -40,11 +43,7 @@ export interface Evidence {
 
 type Witnesses = readonly Witness[]
 
-/** The change is worse if its error rate exceeds the old one times `ERRORS_FACTOR`, plus `ERRORS_MARGIN`. */
-const ERRORS_FACTOR = 2
-const ERRORS_MARGIN = 0.005
-/** One failure beside this many well processes is doubtful, and so are several below `LONE_SHARE` of them. */
-const MANY = 4
+/** Several failures are doubtful if they are below this share of the well processes. */
 const LONE_SHARE = 1 / 20
 /** It is doubtful if this share of a role has vanished within its watch. */
 const VANISHED_SHARE = 1 / 10
@@ -127,7 +126,8 @@ function guiltOf(evidence: Evidence, isExcused: boolean): Finding | undefined {
   const against = saying(all, 'against')
   const certain = against.find(({ finding }) => finding?.cause !== 'failed')
   if (certain) return quoted(certain)
-  if (evidence.worseMs >= limits.rolloutErrorsMs) return higherErrors(all)
+  const raised = evidence.errors.find(({ fault }) => fault)?.fault
+  if (raised) return raised
   if (isExcused) return undefined
   const confirmed = against.find((one) => !one.isUnrecovered && areControlsHeard(all, one))
   if (confirmed && !isLone(evidence)) return quoted(confirmed)
@@ -221,7 +221,8 @@ function lackOfProof(evidence: Evidence): Finding | undefined {
   // No later step is waiting for its turn.
   const lack = well.length === 0 && step === undefined ? withoutEvidence(evidence) : undefined
   if (lack) return lack
-  const doubtful = higherErrors(all) ?? awaited(well.filter(({ finding }) => finding)) ?? unobserved(well)
+  const doubtful =
+    awaited(well.filter(({ finding }) => finding)) ?? evidence.errors.find(({ lack }) => lack)?.lack ?? unobserved(well)
   const overMs = goodMsOf(evidence) - watchMs
   if (doubtful || overMs < 0) return doubtful ?? { cause: 'watching', reason: '' }
   // The next step must know whether its processes were healthy, and one that has missed a probe will soon show it.
@@ -308,20 +309,4 @@ function idleOf(all: Witnesses): Finding | undefined {
   const why = idle[0].isStandby ? 'it stands by' : idle[0].health.reason
   const reason = `no process works with the change · ${namesOf(idle)}: ${why}`
   return { cause: 'no-evidence', reason, isDoubt: true, doubted: instancesOf(idle), ...about(idle) }
-}
-
-/** The mean error rate of the processes; -1 if none reports one. */
-export function meanErrors(some: Witnesses, rate: 'errors' | 'errorsBefore' = 'errors'): number {
-  const rates = some.flatMap((one) => (one.wasSick ? [] : (one[rate] ?? [])))
-  return rates.length === 0 ? -1 : rates.reduce((sum, one) => sum + one, 0) / rates.length
-}
-
-const percent = (share: number): string => `${Number((share * 100).toFixed(2))} %`
-
-export function higherErrors(all: Witnesses): Finding | undefined {
-  const well = saying(all, 'well')
-  const [errors, others] = [meanErrors(well), meanErrors(all.filter(({ isReached }) => !isReached))]
-  if (others < 0 || errors <= ERRORS_FACTOR * Math.max(others, meanErrors(well, 'errorsBefore')) + ERRORS_MARGIN)
-    return undefined
-  return { cause: 'errors', reason: `errors are ${percent(errors)} with the change, ${percent(others)} without it` }
 }

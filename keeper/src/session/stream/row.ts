@@ -1,6 +1,7 @@
 /** The parts of a process's row that features write. `Session` is the row, and ends them all with itself. */
 
 import type { CommandInfo__Output, Life__Output } from '@keeper/proto'
+import type { ErrorPeriod, RequestCounts, Share } from '../../model/error-periods.js'
 import type { Advert } from '../../model/records/control.js'
 import type { Measure, Sample } from '../../model/samples.js'
 import type { LedgerEntry } from '../types.js'
@@ -22,6 +23,8 @@ export interface RowLife {
   stateAt: number
   /** When its health check last passed. */
   probedAt?: number
+  /** The recent values of `keeper.errors`, the oldest first. */
+  shares?: readonly Share[]
 }
 
 /** The configs that the process subscribes to. The feature `config` writes them. */
@@ -44,6 +47,8 @@ export interface RowMetric {
   readonly revisions?: Revisions
   /** Set if that sample had NaN or an infinite value. `at` is then the time of the last number. */
   readonly isNotANumber?: true
+  /** Why that sample had no number for a selector. `at` is then the time of the last number, too. */
+  readonly fault?: string
   /** Its last values, oldest first. Each has the revisions that the process ran when the sample's period began. */
   readonly values: readonly { readonly measure: Measure; readonly revisions: Revisions }[]
 }
@@ -63,6 +68,20 @@ export interface RowSamples {
   slow?: (Pick<Sample, 'lagUs' | 'stallUs'> & { readonly at: number; readonly staysUntil: number }) | undefined
   /** By name. Absent until the process reports a metric. */
   metrics?: Map<string, RowMetric>
+}
+
+/** The requests that the role's `errors` selects. The feature `telemetry` writes them. Times are monotonic. */
+export interface RowRequests {
+  /** The selectors, as one text. */
+  readonly key: string
+  /** When the first report by these selectors arrived, or the last that gave a period. */
+  at: number
+  /** The last totals, and how many further reports must pass before they are believed. */
+  last?: RequestCounts & { readonly at: number; readonly doubts: number }
+  /** The oldest first. */
+  periods: readonly ErrorPeriod[]
+  /** As `ErrorReport.fault`. */
+  fault?: string | undefined
 }
 
 /** Since when the process works on this stream; undefined while it stands by, starts, drains or stops. */

@@ -7,7 +7,7 @@ import { pathOf } from '../../model/process.js'
 import { labelsOf, type ProcessIdentity, type Refusal } from '../../model/records/process.js'
 import type { Rights } from '../rights.js'
 import type { Connection, EncodedFrame, LedgerEntry } from '../types.js'
-import type { RowConfigs, RowLife, RowSamples } from './row.js'
+import type { RowConfigs, RowLife, RowRequests, RowSamples } from './row.js'
 
 /** The sending side of a session's stream. `ClientStream` implements it. */
 export interface OutboundStream {
@@ -65,6 +65,8 @@ export class Session {
   configs: RowConfigs | undefined
   /** Undefined until the first sample on this stream. */
   samples: RowSamples | undefined
+  /** Undefined until it reports the totals of its role's `errors`. */
+  requests: RowRequests | undefined
   /** The roles whose instances the process has asked for. */
   discovers = noRoles
   /** Why this keeper ended the stream, if the process lost its permission to join. */

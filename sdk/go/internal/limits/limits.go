@@ -158,6 +158,8 @@ const (
 	SampleStep     = 250 * time.Millisecond // the step of heartbeats at the default interval
 	ShareEvery     = time.Second            // how often load and errors are reported to the keeper
 	Reader         = time.Second            // the timeout for reading a metric
+	CountEvery     = 5 * time.Second        // the interval between the totals of a role's errors
+	Selection      = 4 * time.Second        // the timeout for the series that the role file selects
 	Metrics        = 16
 	Buckets        = 256
 	ProfileSeconds = 60

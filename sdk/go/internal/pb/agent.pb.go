@@ -1178,8 +1178,9 @@ type AgentProgram struct {
 	Version       *string                `protobuf:"bytes,14,opt,name=version,proto3,oneof" json:"version,omitempty"`
 	Limits        *AgentProgramLimits    `protobuf:"bytes,15,opt,name=limits,proto3,oneof" json:"limits,omitempty"`
 	Logs          *AgentLogLimits        `protobuf:"bytes,16,opt,name=logs,proto3,oneof" json:"logs,omitempty"`
-	Verify        *ScalarList            `protobuf:"bytes,17,opt,name=verify,proto3,oneof" json:"verify,omitempty"` // a command that succeeds once the program runs its changed files
-	Init          *ScalarList            `protobuf:"bytes,18,opt,name=init,proto3,oneof" json:"init,omitempty"`     // a command that runs once for a data folder, before the first start
+	Verify        *ScalarList            `protobuf:"bytes,17,opt,name=verify,proto3,oneof" json:"verify,omitempty"`   // a command that succeeds once the program runs its changed files
+	Init          *ScalarList            `protobuf:"bytes,18,opt,name=init,proto3,oneof" json:"init,omitempty"`       // a command that runs once for a data folder, before the first start
+	Metrics       *string                `protobuf:"bytes,30,opt,name=metrics,proto3,oneof" json:"metrics,omitempty"` // where it serves Prometheus metrics: `PORT` or `PORT/path`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1338,6 +1339,13 @@ func (x *AgentProgram) GetInit() *ScalarList {
 		return x.Init
 	}
 	return nil
+}
+
+func (x *AgentProgram) GetMetrics() string {
+	if x != nil && x.Metrics != nil {
+		return *x.Metrics
+	}
+	return ""
 }
 
 // Resource limits of a process.
@@ -4480,7 +4488,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\a_age_msB\r\n" +
 	"\v_peak_bytesB\a\n" +
 	"\x05_portB\x06\n" +
-	"\x04_pid\"\x9e\b\n" +
+	"\x04_pid\"\xc9\b\n" +
 	"\fAgentProgram\x12\x18\n" +
 	"\acommand\x18\x01 \x03(\tR\acommand\x129\n" +
 	"\bartefact\x18\x02 \x01(\v2\x18.keeper.v1.AgentArtefactH\x00R\bartefact\x88\x01\x01\x12\x17\n" +
@@ -4502,7 +4510,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x06limits\x18\x0f \x01(\v2\x1d.keeper.v1.AgentProgramLimitsH\rR\x06limits\x88\x01\x01\x122\n" +
 	"\x04logs\x18\x10 \x01(\v2\x19.keeper.v1.AgentLogLimitsH\x0eR\x04logs\x88\x01\x01\x122\n" +
 	"\x06verify\x18\x11 \x01(\v2\x15.keeper.v1.ScalarListH\x0fR\x06verify\x88\x01\x01\x12.\n" +
-	"\x04init\x18\x12 \x01(\v2\x15.keeper.v1.ScalarListH\x10R\x04init\x88\x01\x01\"h\n" +
+	"\x04init\x18\x12 \x01(\v2\x15.keeper.v1.ScalarListH\x10R\x04init\x88\x01\x01\x12\x1d\n" +
+	"\ametrics\x18\x1e \x01(\tH\x11R\ametrics\x88\x01\x01\"h\n" +
 	"\bOnChange\x12\x19\n" +
 	"\x15ON_CHANGE_UNSPECIFIED\x10\x00\x12\x15\n" +
 	"\x11ON_CHANGE_RESTART\x10\x01\x12\x14\n" +
@@ -4526,7 +4535,9 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\a_limitsB\a\n" +
 	"\x05_logsB\t\n" +
 	"\a_verifyB\a\n" +
-	"\x05_init\"o\n" +
+	"\x05_initB\n" +
+	"\n" +
+	"\b_metrics\"o\n" +
 	"\x12AgentProgramLimits\x12\x1b\n" +
 	"\x06memory\x18\x01 \x01(\x04H\x00R\x06memory\x88\x01\x01\x12\"\n" +
 	"\n" +

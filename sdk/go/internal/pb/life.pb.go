@@ -290,12 +290,14 @@ type Assignment struct {
 	KeepWhenCutOff bool                   `protobuf:"varint,6,opt,name=keep_when_cut_off,json=keepWhenCutOff,proto3" json:"keep_when_cut_off,omitempty"` // keep running when no keeper responds
 	// This and the next two fields limit how long a start, a drain and a stop may go without progress. A keeper without
 	// bit 8 of `Welcome.serves` sends 0 for the defaults: 60, 30 and 15 s.
-	StartMs       uint32 `protobuf:"varint,7,opt,name=start_ms,json=startMs,proto3" json:"start_ms,omitempty"`
-	DrainMs       uint32 `protobuf:"varint,8,opt,name=drain_ms,json=drainMs,proto3" json:"drain_ms,omitempty"`
-	StopMs        uint32 `protobuf:"varint,9,opt,name=stop_ms,json=stopMs,proto3" json:"stop_ms,omitempty"`
-	Reason        string `protobuf:"bytes,10,opt,name=reason,proto3" json:"reason,omitempty"`    // why it is stopped, for people
-	Slots         uint32 `protobuf:"varint,11,opt,name=slots,proto3" json:"slots,omitempty"`     // the number of slots for which `epoch` was given
-	Resized       bool   `protobuf:"varint,12,opt,name=resized,proto3" json:"resized,omitempty"` // it is stopped only because the number of slots changed
+	StartMs       uint32            `protobuf:"varint,7,opt,name=start_ms,json=startMs,proto3" json:"start_ms,omitempty"`
+	DrainMs       uint32            `protobuf:"varint,8,opt,name=drain_ms,json=drainMs,proto3" json:"drain_ms,omitempty"`
+	StopMs        uint32            `protobuf:"varint,9,opt,name=stop_ms,json=stopMs,proto3" json:"stop_ms,omitempty"`
+	Reason        string            `protobuf:"bytes,10,opt,name=reason,proto3" json:"reason,omitempty"`    // why it is stopped, for people
+	Slots         uint32            `protobuf:"varint,11,opt,name=slots,proto3" json:"slots,omitempty"`     // the number of slots for which `epoch` was given
+	Resized       bool              `protobuf:"varint,12,opt,name=resized,proto3" json:"resized,omitempty"` // it is stopped only because the number of slots changed
+	Sampled       []*MetricSelector `protobuf:"bytes,13,rep,name=sampled,proto3" json:"sampled,omitempty"`  // each `Sample` should have a reading of these, unless the process has a metric of that name
+	Counted       []*MetricSelector `protobuf:"bytes,14,rep,name=counted,proto3" json:"counted,omitempty"`  // the process should send `TelemetryBatch.totals` of these about every 5 s
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -414,6 +416,150 @@ func (x *Assignment) GetResized() bool {
 	return false
 }
 
+func (x *Assignment) GetSampled() []*MetricSelector {
+	if x != nil {
+		return x.Sampled
+	}
+	return nil
+}
+
+func (x *Assignment) GetCounted() []*MetricSelector {
+	if x != nil {
+		return x.Counted
+	}
+	return nil
+}
+
+// Selects series among the program's Prometheus metrics.
+type MetricSelector struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"` // as the role file has it; it names the readings
+	Metric        string                 `protobuf:"bytes,2,opt,name=metric,proto3" json:"metric,omitempty"`
+	Matchers      []*LabelMatcher        `protobuf:"bytes,3,rep,name=matchers,proto3" json:"matchers,omitempty"` // a series must meet all
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MetricSelector) Reset() {
+	*x = MetricSelector{}
+	mi := &file_keeper_v1_life_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MetricSelector) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MetricSelector) ProtoMessage() {}
+
+func (x *MetricSelector) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_life_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MetricSelector.ProtoReflect.Descriptor instead.
+func (*MetricSelector) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_life_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *MetricSelector) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *MetricSelector) GetMetric() string {
+	if x != nil {
+		return x.Metric
+	}
+	return ""
+}
+
+func (x *MetricSelector) GetMatchers() []*LabelMatcher {
+	if x != nil {
+		return x.Matchers
+	}
+	return nil
+}
+
+// A condition on one label. A label that a series lacks is empty.
+type LabelMatcher struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Label         string                 `protobuf:"bytes,1,opt,name=label,proto3" json:"label,omitempty"`
+	Value         string                 `protobuf:"bytes,2,opt,name=value,proto3" json:"value,omitempty"`
+	IsRegex       bool                   `protobuf:"varint,3,opt,name=is_regex,json=isRegex,proto3" json:"is_regex,omitempty"` // `value` is a regular expression for the whole label, valid in RE2 and JavaScript
+	IsNegated     bool                   `protobuf:"varint,4,opt,name=is_negated,json=isNegated,proto3" json:"is_negated,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LabelMatcher) Reset() {
+	*x = LabelMatcher{}
+	mi := &file_keeper_v1_life_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LabelMatcher) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LabelMatcher) ProtoMessage() {}
+
+func (x *LabelMatcher) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_life_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LabelMatcher.ProtoReflect.Descriptor instead.
+func (*LabelMatcher) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_life_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *LabelMatcher) GetLabel() string {
+	if x != nil {
+		return x.Label
+	}
+	return ""
+}
+
+func (x *LabelMatcher) GetValue() string {
+	if x != nil {
+		return x.Value
+	}
+	return ""
+}
+
+func (x *LabelMatcher) GetIsRegex() bool {
+	if x != nil {
+		return x.IsRegex
+	}
+	return false
+}
+
+func (x *LabelMatcher) GetIsNegated() bool {
+	if x != nil {
+		return x.IsNegated
+	}
+	return false
+}
+
 // Subscribes to the instances of a role. The keeper sends a `presence` with the whole list, then one for each change.
 type Discover struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
@@ -432,7 +578,7 @@ type Discover struct {
 
 func (x *Discover) Reset() {
 	*x = Discover{}
-	mi := &file_keeper_v1_life_proto_msgTypes[3]
+	mi := &file_keeper_v1_life_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -444,7 +590,7 @@ func (x *Discover) String() string {
 func (*Discover) ProtoMessage() {}
 
 func (x *Discover) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_life_proto_msgTypes[3]
+	mi := &file_keeper_v1_life_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -457,7 +603,7 @@ func (x *Discover) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Discover.ProtoReflect.Descriptor instead.
 func (*Discover) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_life_proto_rawDescGZIP(), []int{3}
+	return file_keeper_v1_life_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Discover) GetId() uint64 {
@@ -527,7 +673,7 @@ type Omission struct {
 
 func (x *Omission) Reset() {
 	*x = Omission{}
-	mi := &file_keeper_v1_life_proto_msgTypes[4]
+	mi := &file_keeper_v1_life_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -539,7 +685,7 @@ func (x *Omission) String() string {
 func (*Omission) ProtoMessage() {}
 
 func (x *Omission) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_life_proto_msgTypes[4]
+	mi := &file_keeper_v1_life_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -552,7 +698,7 @@ func (x *Omission) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Omission.ProtoReflect.Descriptor instead.
 func (*Omission) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_life_proto_rawDescGZIP(), []int{4}
+	return file_keeper_v1_life_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Omission) GetInstance() string {
@@ -586,7 +732,7 @@ type Presence struct {
 
 func (x *Presence) Reset() {
 	*x = Presence{}
-	mi := &file_keeper_v1_life_proto_msgTypes[5]
+	mi := &file_keeper_v1_life_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -598,7 +744,7 @@ func (x *Presence) String() string {
 func (*Presence) ProtoMessage() {}
 
 func (x *Presence) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_life_proto_msgTypes[5]
+	mi := &file_keeper_v1_life_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -611,7 +757,7 @@ func (x *Presence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Presence.ProtoReflect.Descriptor instead.
 func (*Presence) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_life_proto_rawDescGZIP(), []int{5}
+	return file_keeper_v1_life_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Presence) GetRole() string {
@@ -687,7 +833,7 @@ type Peer struct {
 
 func (x *Peer) Reset() {
 	*x = Peer{}
-	mi := &file_keeper_v1_life_proto_msgTypes[6]
+	mi := &file_keeper_v1_life_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -699,7 +845,7 @@ func (x *Peer) String() string {
 func (*Peer) ProtoMessage() {}
 
 func (x *Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_life_proto_msgTypes[6]
+	mi := &file_keeper_v1_life_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -712,7 +858,7 @@ func (x *Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peer.ProtoReflect.Descriptor instead.
 func (*Peer) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_life_proto_rawDescGZIP(), []int{6}
+	return file_keeper_v1_life_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Peer) GetNumber() uint32 {
@@ -841,7 +987,7 @@ const file_keeper_v1_life_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12 \n" +
 	"\vdescription\x18\x02 \x01(\tR\vdescription\x12\x1f\n" +
 	"\vschema_json\x18\x03 \x01(\tR\n" +
-	"schemaJson\"\xc8\x02\n" +
+	"schemaJson\"\xb2\x03\n" +
 	"\n" +
 	"Assignment\x12\x18\n" +
 	"\astopped\x18\x01 \x01(\bR\astopped\x12\x17\n" +
@@ -856,7 +1002,19 @@ const file_keeper_v1_life_proto_rawDesc = "" +
 	"\x06reason\x18\n" +
 	" \x01(\tR\x06reason\x12\x14\n" +
 	"\x05slots\x18\v \x01(\rR\x05slots\x12\x18\n" +
-	"\aresized\x18\f \x01(\bR\aresized\"\xe3\x01\n" +
+	"\aresized\x18\f \x01(\bR\aresized\x123\n" +
+	"\asampled\x18\r \x03(\v2\x19.keeper.v1.MetricSelectorR\asampled\x123\n" +
+	"\acounted\x18\x0e \x03(\v2\x19.keeper.v1.MetricSelectorR\acounted\"q\n" +
+	"\x0eMetricSelector\x12\x12\n" +
+	"\x04text\x18\x01 \x01(\tR\x04text\x12\x16\n" +
+	"\x06metric\x18\x02 \x01(\tR\x06metric\x123\n" +
+	"\bmatchers\x18\x03 \x03(\v2\x17.keeper.v1.LabelMatcherR\bmatchers\"t\n" +
+	"\fLabelMatcher\x12\x14\n" +
+	"\x05label\x18\x01 \x01(\tR\x05label\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value\x12\x19\n" +
+	"\bis_regex\x18\x03 \x01(\bR\aisRegex\x12\x1d\n" +
+	"\n" +
+	"is_negated\x18\x04 \x01(\bR\tisNegated\"\xe3\x01\n" +
 	"\bDiscover\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x12\n" +
 	"\x04role\x18\x02 \x01(\tR\x04role\x12\x1a\n" +
@@ -926,36 +1084,41 @@ func file_keeper_v1_life_proto_rawDescGZIP() []byte {
 }
 
 var file_keeper_v1_life_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_keeper_v1_life_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
+var file_keeper_v1_life_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_keeper_v1_life_proto_goTypes = []any{
-	(LifeState)(0),      // 0: keeper.v1.LifeState
-	(*Life)(nil),        // 1: keeper.v1.Life
-	(*CommandInfo)(nil), // 2: keeper.v1.CommandInfo
-	(*Assignment)(nil),  // 3: keeper.v1.Assignment
-	(*Discover)(nil),    // 4: keeper.v1.Discover
-	(*Omission)(nil),    // 5: keeper.v1.Omission
-	(*Presence)(nil),    // 6: keeper.v1.Presence
-	(*Peer)(nil),        // 7: keeper.v1.Peer
-	nil,                 // 8: keeper.v1.Life.MetadataEntry
-	nil,                 // 9: keeper.v1.Peer.LabelsEntry
-	nil,                 // 10: keeper.v1.Peer.AddressesEntry
-	nil,                 // 11: keeper.v1.Peer.MetadataEntry
+	(LifeState)(0),         // 0: keeper.v1.LifeState
+	(*Life)(nil),           // 1: keeper.v1.Life
+	(*CommandInfo)(nil),    // 2: keeper.v1.CommandInfo
+	(*Assignment)(nil),     // 3: keeper.v1.Assignment
+	(*MetricSelector)(nil), // 4: keeper.v1.MetricSelector
+	(*LabelMatcher)(nil),   // 5: keeper.v1.LabelMatcher
+	(*Discover)(nil),       // 6: keeper.v1.Discover
+	(*Omission)(nil),       // 7: keeper.v1.Omission
+	(*Presence)(nil),       // 8: keeper.v1.Presence
+	(*Peer)(nil),           // 9: keeper.v1.Peer
+	nil,                    // 10: keeper.v1.Life.MetadataEntry
+	nil,                    // 11: keeper.v1.Peer.LabelsEntry
+	nil,                    // 12: keeper.v1.Peer.AddressesEntry
+	nil,                    // 13: keeper.v1.Peer.MetadataEntry
 }
 var file_keeper_v1_life_proto_depIdxs = []int32{
 	0,  // 0: keeper.v1.Life.state:type_name -> keeper.v1.LifeState
 	2,  // 1: keeper.v1.Life.commands:type_name -> keeper.v1.CommandInfo
-	8,  // 2: keeper.v1.Life.metadata:type_name -> keeper.v1.Life.MetadataEntry
-	5,  // 3: keeper.v1.Discover.omissions:type_name -> keeper.v1.Omission
-	7,  // 4: keeper.v1.Presence.peers:type_name -> keeper.v1.Peer
-	9,  // 5: keeper.v1.Peer.labels:type_name -> keeper.v1.Peer.LabelsEntry
-	10, // 6: keeper.v1.Peer.addresses:type_name -> keeper.v1.Peer.AddressesEntry
-	0,  // 7: keeper.v1.Peer.state:type_name -> keeper.v1.LifeState
-	11, // 8: keeper.v1.Peer.metadata:type_name -> keeper.v1.Peer.MetadataEntry
-	9,  // [9:9] is the sub-list for method output_type
-	9,  // [9:9] is the sub-list for method input_type
-	9,  // [9:9] is the sub-list for extension type_name
-	9,  // [9:9] is the sub-list for extension extendee
-	0,  // [0:9] is the sub-list for field type_name
+	10, // 2: keeper.v1.Life.metadata:type_name -> keeper.v1.Life.MetadataEntry
+	4,  // 3: keeper.v1.Assignment.sampled:type_name -> keeper.v1.MetricSelector
+	4,  // 4: keeper.v1.Assignment.counted:type_name -> keeper.v1.MetricSelector
+	5,  // 5: keeper.v1.MetricSelector.matchers:type_name -> keeper.v1.LabelMatcher
+	7,  // 6: keeper.v1.Discover.omissions:type_name -> keeper.v1.Omission
+	9,  // 7: keeper.v1.Presence.peers:type_name -> keeper.v1.Peer
+	11, // 8: keeper.v1.Peer.labels:type_name -> keeper.v1.Peer.LabelsEntry
+	12, // 9: keeper.v1.Peer.addresses:type_name -> keeper.v1.Peer.AddressesEntry
+	0,  // 10: keeper.v1.Peer.state:type_name -> keeper.v1.LifeState
+	13, // 11: keeper.v1.Peer.metadata:type_name -> keeper.v1.Peer.MetadataEntry
+	12, // [12:12] is the sub-list for method output_type
+	12, // [12:12] is the sub-list for method input_type
+	12, // [12:12] is the sub-list for extension type_name
+	12, // [12:12] is the sub-list for extension extendee
+	0,  // [0:12] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_life_proto_init() }
@@ -964,14 +1127,14 @@ func file_keeper_v1_life_proto_init() {
 		return
 	}
 	file_keeper_v1_life_proto_msgTypes[0].OneofWrappers = []any{}
-	file_keeper_v1_life_proto_msgTypes[6].OneofWrappers = []any{}
+	file_keeper_v1_life_proto_msgTypes[8].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{TypeRegistry: types,
 		File: protoimpl.DescBuilder{FileRegistry: files,
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_keeper_v1_life_proto_rawDesc), len(file_keeper_v1_life_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   11,
+			NumMessages:   13,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -3229,6 +3229,7 @@ type TelemetryBatch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Samples       []byte                 `protobuf:"bytes,1,opt,name=samples,proto3" json:"samples,omitempty"` // not used
 	List          []*Sample              `protobuf:"bytes,2,rep,name=list,proto3" json:"list,omitempty"`
+	Totals        []*MetricReading       `protobuf:"bytes,3,rep,name=totals,proto3" json:"totals,omitempty"` // for each of `Assignment.counted`: the sum of its series as `value`, or a `fault`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3273,6 +3274,13 @@ func (x *TelemetryBatch) GetSamples() []byte {
 func (x *TelemetryBatch) GetList() []*Sample {
 	if x != nil {
 		return x.List
+	}
+	return nil
+}
+
+func (x *TelemetryBatch) GetTotals() []*MetricReading {
+	if x != nil {
+		return x.Totals
 	}
 	return nil
 }
@@ -3412,6 +3420,7 @@ type MetricReading struct {
 	//	*MetricReading_Value
 	//	*MetricReading_Rate
 	//	*MetricReading_Histogram
+	//	*MetricReading_Fault
 	Kind          isMetricReading_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3488,6 +3497,15 @@ func (x *MetricReading) GetHistogram() *Histogram {
 	return nil
 }
 
+func (x *MetricReading) GetFault() string {
+	if x != nil {
+		if x, ok := x.Kind.(*MetricReading_Fault); ok {
+			return x.Fault
+		}
+	}
+	return ""
+}
+
 type isMetricReading_Kind interface {
 	isMetricReading_Kind()
 }
@@ -3504,11 +3522,17 @@ type MetricReading_Histogram struct {
 	Histogram *Histogram `protobuf:"bytes,4,opt,name=histogram,proto3,oneof"`
 }
 
+type MetricReading_Fault struct {
+	Fault string `protobuf:"bytes,5,opt,name=fault,proto3,oneof"` // why a `MetricSelector` gives no reading, for people
+}
+
 func (*MetricReading_Value) isMetricReading_Kind() {}
 
 func (*MetricReading_Rate) isMetricReading_Kind() {}
 
 func (*MetricReading_Histogram) isMetricReading_Kind() {}
+
+func (*MetricReading_Fault) isMetricReading_Kind() {}
 
 // The observations of a histogram since the last sample.
 type Histogram struct {
@@ -4525,10 +4549,11 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x05state\x18\x02 \x01(\x0e2\x13.keeper.v1.AckStateR\x05state\x12\x16\n" +
 	"\x06reason\x18\x03 \x01(\tR\x06reason\x12\x16\n" +
 	"\x06result\x18\x04 \x01(\fR\x06result\x12\x1a\n" +
-	"\bprogress\x18\x05 \x01(\rR\bprogress\"Q\n" +
+	"\bprogress\x18\x05 \x01(\rR\bprogress\"\x83\x01\n" +
 	"\x0eTelemetryBatch\x12\x18\n" +
 	"\asamples\x18\x01 \x01(\fR\asamples\x12%\n" +
-	"\x04list\x18\x02 \x03(\v2\x11.keeper.v1.SampleR\x04list\"\xd9\x02\n" +
+	"\x04list\x18\x02 \x03(\v2\x11.keeper.v1.SampleR\x04list\x120\n" +
+	"\x06totals\x18\x03 \x03(\v2\x18.keeper.v1.MetricReadingR\x06totals\"\xd9\x02\n" +
 	"\x06Sample\x12\x10\n" +
 	"\x03cpu\x18\x01 \x01(\rR\x03cpu\x12\x1b\n" +
 	"\trss_bytes\x18\x02 \x01(\x04R\brssBytes\x12\x15\n" +
@@ -4546,12 +4571,13 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	" \x01(\rR\n" +
 	"goroutines\x12\x1d\n" +
 	"\n" +
-	"mutex_wait\x18\v \x01(\rR\tmutexWait\"\x8f\x01\n" +
+	"mutex_wait\x18\v \x01(\rR\tmutexWait\"\xa7\x01\n" +
 	"\rMetricReading\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x05value\x18\x02 \x01(\x01H\x00R\x05value\x12\x14\n" +
 	"\x04rate\x18\x03 \x01(\x01H\x00R\x04rate\x124\n" +
-	"\thistogram\x18\x04 \x01(\v2\x14.keeper.v1.HistogramH\x00R\thistogramB\x06\n" +
+	"\thistogram\x18\x04 \x01(\v2\x14.keeper.v1.HistogramH\x00R\thistogram\x12\x16\n" +
+	"\x05fault\x18\x05 \x01(\tH\x00R\x05faultB\x06\n" +
 	"\x04kind\"A\n" +
 	"\tHistogram\x124\n" +
 	"\abuckets\x18\x01 \x03(\v2\x1a.keeper.v1.HistogramBucketR\abuckets\"H\n" +
@@ -4789,43 +4815,44 @@ var file_keeper_v1_session_proto_depIdxs = []int32{
 	34, // 60: keeper.v1.CommandAckBatch.acks:type_name -> keeper.v1.CommandAck
 	1,  // 61: keeper.v1.CommandAck.state:type_name -> keeper.v1.AckState
 	36, // 62: keeper.v1.TelemetryBatch.list:type_name -> keeper.v1.Sample
-	37, // 63: keeper.v1.Sample.readings:type_name -> keeper.v1.MetricReading
-	38, // 64: keeper.v1.MetricReading.histogram:type_name -> keeper.v1.Histogram
-	39, // 65: keeper.v1.Histogram.buckets:type_name -> keeper.v1.HistogramBucket
-	41, // 66: keeper.v1.CallBatch.calls:type_name -> keeper.v1.Call
-	61, // 67: keeper.v1.Call.kv_watch:type_name -> keeper.v1.KvWatchRequest
-	62, // 68: keeper.v1.Call.lock_acquire:type_name -> keeper.v1.LockAcquire
-	63, // 69: keeper.v1.Call.lock_release:type_name -> keeper.v1.LockRelease
-	64, // 70: keeper.v1.Call.life_hidden:type_name -> keeper.v1.LifeHidden
-	65, // 71: keeper.v1.Call.profile_part:type_name -> keeper.v1.ProfilePart
-	66, // 72: keeper.v1.Call.discover_ask:type_name -> keeper.v1.StrategyQuestion
-	67, // 73: keeper.v1.Call.command_run:type_name -> keeper.v1.CommandRun
-	68, // 74: keeper.v1.Call.handlers_serve:type_name -> keeper.v1.HandlersServe
-	69, // 75: keeper.v1.Call.handlers_done:type_name -> keeper.v1.HandlersDone
-	70, // 76: keeper.v1.Call.strategy_answer:type_name -> keeper.v1.StrategyAnswer
-	71, // 77: keeper.v1.Call.agent_follow:type_name -> keeper.v1.AgentFollow
-	72, // 78: keeper.v1.Call.agent_report:type_name -> keeper.v1.AgentReport
-	73, // 79: keeper.v1.Call.agent_drain:type_name -> keeper.v1.AgentDrain
-	74, // 80: keeper.v1.Call.agent_login:type_name -> keeper.v1.AgentLogin
-	75, // 81: keeper.v1.Call.agent_answer:type_name -> keeper.v1.AgentAnswer
-	76, // 82: keeper.v1.Call.agent_stack:type_name -> keeper.v1.AgentStack
-	43, // 83: keeper.v1.ResultBatch.results:type_name -> keeper.v1.Result
-	26, // 84: keeper.v1.Result.error:type_name -> keeper.v1.Status
-	77, // 85: keeper.v1.Result.kv_watch:type_name -> keeper.v1.KvWatchResponse
-	78, // 86: keeper.v1.Result.lock_acquire:type_name -> keeper.v1.LockGrant
-	79, // 87: keeper.v1.Result.discover_ask:type_name -> keeper.v1.StrategyChoice
-	80, // 88: keeper.v1.Result.command_run:type_name -> keeper.v1.CommandAnswers
-	81, // 89: keeper.v1.Result.handlers_serve:type_name -> keeper.v1.HandlersWork
-	82, // 90: keeper.v1.Result.agent_follow:type_name -> keeper.v1.AgentMessage
-	83, // 91: keeper.v1.Result.agent_login:type_name -> keeper.v1.AgentLoginAnswer
-	84, // 92: keeper.v1.Result.agent_stack:type_name -> keeper.v1.ProcessStack
-	2,  // 93: keeper.v1.Sessions.Attach:input_type -> keeper.v1.ClientFrame
-	3,  // 94: keeper.v1.Sessions.Attach:output_type -> keeper.v1.ServerFrame
-	94, // [94:95] is the sub-list for method output_type
-	93, // [93:94] is the sub-list for method input_type
-	93, // [93:93] is the sub-list for extension type_name
-	93, // [93:93] is the sub-list for extension extendee
-	0,  // [0:93] is the sub-list for field type_name
+	37, // 63: keeper.v1.TelemetryBatch.totals:type_name -> keeper.v1.MetricReading
+	37, // 64: keeper.v1.Sample.readings:type_name -> keeper.v1.MetricReading
+	38, // 65: keeper.v1.MetricReading.histogram:type_name -> keeper.v1.Histogram
+	39, // 66: keeper.v1.Histogram.buckets:type_name -> keeper.v1.HistogramBucket
+	41, // 67: keeper.v1.CallBatch.calls:type_name -> keeper.v1.Call
+	61, // 68: keeper.v1.Call.kv_watch:type_name -> keeper.v1.KvWatchRequest
+	62, // 69: keeper.v1.Call.lock_acquire:type_name -> keeper.v1.LockAcquire
+	63, // 70: keeper.v1.Call.lock_release:type_name -> keeper.v1.LockRelease
+	64, // 71: keeper.v1.Call.life_hidden:type_name -> keeper.v1.LifeHidden
+	65, // 72: keeper.v1.Call.profile_part:type_name -> keeper.v1.ProfilePart
+	66, // 73: keeper.v1.Call.discover_ask:type_name -> keeper.v1.StrategyQuestion
+	67, // 74: keeper.v1.Call.command_run:type_name -> keeper.v1.CommandRun
+	68, // 75: keeper.v1.Call.handlers_serve:type_name -> keeper.v1.HandlersServe
+	69, // 76: keeper.v1.Call.handlers_done:type_name -> keeper.v1.HandlersDone
+	70, // 77: keeper.v1.Call.strategy_answer:type_name -> keeper.v1.StrategyAnswer
+	71, // 78: keeper.v1.Call.agent_follow:type_name -> keeper.v1.AgentFollow
+	72, // 79: keeper.v1.Call.agent_report:type_name -> keeper.v1.AgentReport
+	73, // 80: keeper.v1.Call.agent_drain:type_name -> keeper.v1.AgentDrain
+	74, // 81: keeper.v1.Call.agent_login:type_name -> keeper.v1.AgentLogin
+	75, // 82: keeper.v1.Call.agent_answer:type_name -> keeper.v1.AgentAnswer
+	76, // 83: keeper.v1.Call.agent_stack:type_name -> keeper.v1.AgentStack
+	43, // 84: keeper.v1.ResultBatch.results:type_name -> keeper.v1.Result
+	26, // 85: keeper.v1.Result.error:type_name -> keeper.v1.Status
+	77, // 86: keeper.v1.Result.kv_watch:type_name -> keeper.v1.KvWatchResponse
+	78, // 87: keeper.v1.Result.lock_acquire:type_name -> keeper.v1.LockGrant
+	79, // 88: keeper.v1.Result.discover_ask:type_name -> keeper.v1.StrategyChoice
+	80, // 89: keeper.v1.Result.command_run:type_name -> keeper.v1.CommandAnswers
+	81, // 90: keeper.v1.Result.handlers_serve:type_name -> keeper.v1.HandlersWork
+	82, // 91: keeper.v1.Result.agent_follow:type_name -> keeper.v1.AgentMessage
+	83, // 92: keeper.v1.Result.agent_login:type_name -> keeper.v1.AgentLoginAnswer
+	84, // 93: keeper.v1.Result.agent_stack:type_name -> keeper.v1.ProcessStack
+	2,  // 94: keeper.v1.Sessions.Attach:input_type -> keeper.v1.ClientFrame
+	3,  // 95: keeper.v1.Sessions.Attach:output_type -> keeper.v1.ServerFrame
+	95, // [95:96] is the sub-list for method output_type
+	94, // [94:95] is the sub-list for method input_type
+	94, // [94:94] is the sub-list for extension type_name
+	94, // [94:94] is the sub-list for extension extendee
+	0,  // [0:94] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_session_proto_init() }
@@ -4883,6 +4910,7 @@ func file_keeper_v1_session_proto_init() {
 		(*MetricReading_Value)(nil),
 		(*MetricReading_Rate)(nil),
 		(*MetricReading_Histogram)(nil),
+		(*MetricReading_Fault)(nil),
 	}
 	file_keeper_v1_session_proto_msgTypes[39].OneofWrappers = []any{
 		(*Call_KvWatch)(nil),

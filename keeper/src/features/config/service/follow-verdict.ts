@@ -44,7 +44,9 @@ export function withVerdict(
   if (verdict.is === 'inconclusive') return { ...seen, verdict, enough: false, cannotSucceed: !seen.isRollingOut }
   if (verdict.is !== 'pending') return { ...seen, verdict }
   // Failures end the wait only by their verdict, because the keepers may be about to take the change back.
-  const isAwaited = hearing.isHarming || seen.awaitsCure
+  // The leader says `watching` once it has the first counts of requests, and they look well.
+  const awaitsCounts = hearing.countsErrors && !isPartial && verdict.cause !== 'watching'
+  const isAwaited = hearing.isHarming || seen.awaitsCure || awaitsCounts
   return {
     ...seen,
     verdict,

@@ -53,6 +53,8 @@ export interface Hearing {
   readonly revisions: readonly number[]
   /** True while the change shuts out a process that does not get it, or leaves one out of a list. */
   readonly isHarming: boolean
+  /** True if a role of the processes names its `errors`. */
+  readonly countsErrors: boolean
 }
 
 export const readsNone: Delivery = { state: 'has', isUnchanged: true }
@@ -120,7 +122,9 @@ export class SettlingProcesses {
     const wentBack = this.#last?.revisions.filter((one) => readWatched(store, one)?.record.end?.as === 'went-back')
     const revisions =
       revision > 0 ? [revision] : [...new Set([...(wentBack ?? []), ...unprovenRevisions(store, names).values()])]
-    const withMetrics = [...paths.keys()].filter((role) => readRole(store, role).expect.length > 0)
+    const withMetrics = [...paths.keys()].filter(
+      (role) => readRole(store, role).expect.length > 0 || readRole(store, role).errors,
+    )
     const at = clock.monotonic()
     const [gathered, leader = noProgress] = await Promise.all([
       withMetrics[0] ? this.#context.rows.gather({ roles: withMetrics, change: { names, revision } }) : undefined,
@@ -140,7 +144,8 @@ export class SettlingProcesses {
       }
     }
     const isHarming = this.#old.bystandersOf(store, names, moment.nowMs).length > 0
-    this.#last = { at, settled, leader, revisions, isHarming }
+    const countsErrors = [...paths.keys()].some((role) => readRole(store, role).errors)
+    this.#last = { at, settled, leader, revisions, isHarming, countsErrors }
     return this.#last
   }
 

@@ -47,6 +47,7 @@ export interface AgentProgram {
   'logs'?: (_keeper_v1_AgentLogLimits | null);
   'verify'?: (_keeper_v1_ScalarList | null);
   'init'?: (_keeper_v1_ScalarList | null);
+  'metrics'?: (string);
   '_artefact'?: "artefact";
   '_user'?: "user";
   '_data'?: "data";
@@ -64,6 +65,7 @@ export interface AgentProgram {
   '_logs'?: "logs";
   '_verify'?: "verify";
   '_init'?: "init";
+  '_metrics'?: "metrics";
 }
 
 export interface AgentProgram__Output {
@@ -85,6 +87,7 @@ export interface AgentProgram__Output {
   'logs'?: (_keeper_v1_AgentLogLimits__Output | null);
   'verify'?: (_keeper_v1_ScalarList__Output | null);
   'init'?: (_keeper_v1_ScalarList__Output | null);
+  'metrics'?: (string);
   '_artefact'?: "artefact";
   '_user'?: "user";
   '_data'?: "data";
@@ -102,4 +105,5 @@ export interface AgentProgram__Output {
   '_logs'?: "logs";
   '_verify'?: "verify";
   '_init'?: "init";
+  '_metrics'?: "metrics";
 }

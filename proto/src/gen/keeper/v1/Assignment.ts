@@ -1,5 +1,6 @@
 // Original file: proto/keeper/v1/life.proto
 
+import type { MetricSelector as _keeper_v1_MetricSelector, MetricSelector__Output as _keeper_v1_MetricSelector__Output } from '../../keeper/v1/MetricSelector.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface Assignment {
@@ -15,6 +16,8 @@ export interface Assignment {
   'reason'?: (string);
   'slots'?: (number);
   'resized'?: (boolean);
+  'sampled'?: (_keeper_v1_MetricSelector)[];
+  'counted'?: (_keeper_v1_MetricSelector)[];
 }
 
 export interface Assignment__Output {
@@ -30,4 +33,6 @@ export interface Assignment__Output {
   'reason': (string);
   'slots': (number);
   'resized': (boolean);
+  'sampled': (_keeper_v1_MetricSelector__Output)[];
+  'counted': (_keeper_v1_MetricSelector__Output)[];
 }

@@ -18,6 +18,7 @@ export interface ChangeVerdict {
   'revision'?: (number | string | Long);
   'fate'?: (string);
   'watchLeftMs'?: (number);
+  'errors'?: (string);
 }
 
 export interface ChangeVerdict__Output {
@@ -36,4 +37,5 @@ export interface ChangeVerdict__Output {
   'revision': (string);
   'fate': (string);
   'watchLeftMs': (number);
+  'errors': (string);
 }

@@ -7,7 +7,8 @@ export interface MetricReading {
   'value'?: (number | string);
   'rate'?: (number | string);
   'histogram'?: (_keeper_v1_Histogram | null);
-  'kind'?: "value"|"rate"|"histogram";
+  'fault'?: (string);
+  'kind'?: "value"|"rate"|"histogram"|"fault";
 }
 
 export interface MetricReading__Output {
@@ -15,5 +16,6 @@ export interface MetricReading__Output {
   'value'?: (number);
   'rate'?: (number);
   'histogram'?: (_keeper_v1_Histogram__Output | null);
-  'kind'?: "value"|"rate"|"histogram";
+  'fault'?: (string);
+  'kind'?: "value"|"rate"|"histogram"|"fault";
 }

@@ -1,0 +1,45 @@
+/** Fetches a program's Prometheus metrics. Agents and `keeper exec` share it. */
+
+import { once } from 'node:events'
+import { get, type IncomingMessage } from 'node:http'
+import type { Socket } from 'node:net'
+import { reasonOf } from '../errors.js'
+import { limits } from '../limits.js'
+import { connectTo, type ProbeTarget } from './probe.js'
+
+/** Where Prometheus looks by default. */
+const METRICS_PATH = '/metrics'
+
+/** The program has answered, but not with its metrics. */
+class WrongPage extends Error {}
+
+/** Resolves with the text. Rejects with a reason for people, which quotes nothing of the answer. */
+export async function scrape(target: ProbeTarget): Promise<string> {
+  const { host, port, path = METRICS_PATH } = target
+  const signal = AbortSignal.timeout(limits.scrapeMs)
+  let socket: Socket | undefined
+  try {
+    // A connection that stayed open would hold up the program's stop, and always reach the same worker.
+    socket = await connectTo(target, signal)
+    const request = get({ host, port, path, createConnection: () => socket }).on('error', () => {})
+    const [response] = (await once(request, 'response')) as [IncomingMessage]
+    if (response.statusCode !== 200)
+      throw new WrongPage(`answers ${response.statusCode}: name the right page in deploy.metrics, or by --metrics`)
+    let text = ''
+    for await (const chunk of response.setEncoding('utf8')) {
+      text += chunk
+      if (text.length > limits.scrapeBytesMax)
+        throw new WrongPage(`has more than ${limits.scrapeBytesMax / 2 ** 20} MiB`)
+    }
+    // A body without a length ends with its connection, also with one that the timeout has closed.
+    signal.throwIfAborted()
+    return text
+  } catch (cause) {
+    const why = signal.aborted ? ` within ${limits.scrapeMs / 1_000} s` : `: ${reasonOf(cause)}`
+    throw new Error(`${path} on port ${port} ${cause instanceof WrongPage ? cause.message : `does not answer${why}`}`, {
+      cause,
+    })
+  } finally {
+    socket?.destroy()
+  }
+}

@@ -1,0 +1,114 @@
+/** Sorts the error reports of a role's processes into those with a change and those without it, and says what they show. */
+
+import { briefList } from '../../base/brief-list.js'
+import { limits } from '../../base/limits.js'
+import { type ErrorPeriod, type ErrorReport, type RequestCounts, rateOf, sumOf } from '../error-periods.js'
+import { type ErrorTest, type ProcessErrors, testErrors } from './error-test.js'
+import { type Finding, hasChange, MANY, type Witness } from './types.js'
+
+export interface ErrorEvidence extends ErrorTest {
+  readonly role: string
+  /** Why the change is bad, and else why it is not good yet. */
+  readonly fault?: Finding | undefined
+  readonly lack?: Finding | undefined
+  /** For people; undefined for `keeper.errors`, which has no counts. */
+  readonly summary: string | undefined
+}
+
+interface Known extends ProcessErrors {
+  readonly instance: string
+  readonly report: ErrorReport
+  /** Since when it is well with the change. */
+  readonly sinceMs: number | undefined
+}
+
+/** One is left out as a possible burst. */
+const PERIODS_MIN = 2
+
+export class RoleErrors {
+  readonly #role: string
+  readonly #isOfTakenBack: (wallMs: number) => boolean
+  /** By path. A process keeps its periods without the change here, because a restart or time takes them from its row. */
+  readonly #known = new Map<string, Known>()
+
+  constructor(role: string, isOfTakenBack: (wallMs: number) => boolean) {
+    this.#role = role
+    this.#isOfTakenBack = isOfTakenBack
+  }
+
+  learn(witnesses: readonly Witness[], excused: ReadonlySet<string>, nowMs: number): void {
+    const before = new Map(this.#known)
+    for (const [path, one] of before) this.#known.set(path, { ...one, changed: undefined, sinceMs: undefined })
+    for (const one of witnesses) {
+      const { path, instance, errorReport: report, count = 1 } = one
+      if (!report) continue
+      const known = before.get(path)?.report.kind === report.kind ? before.get(path) : undefined
+      const periods = report.periods.map(([fromAgoMs, toAgoMs, failed, all]): ErrorPeriod => {
+        return { fromMs: nowMs - fromAgoMs, toMs: nowMs - toAgoMs, failed: failed * count, all: all * count }
+      })
+      const isChanged = one.isConcerned && hasChange(one)
+      const isWell = one.says === 'well' && !one.isStandby && !excused.has(instance)
+      const sinceMs = isWell ? (known?.sinceMs ?? nowMs) : undefined
+      const earlier = isChanged && known ? [] : periods.filter(({ toMs }) => !isChanged || toMs <= one.reachedMs)
+      // The errors of a change that has gone back would excuse the next one with the same mistake.
+      const without = earlier.filter(({ toMs, failed }) => failed === 0 || !this.#isOfTakenBack(toMs))
+      this.#known.set(path, {
+        instance,
+        report,
+        sinceMs,
+        without: without.length > 0 ? without : (known?.without ?? []),
+        changed: sinceMs === undefined ? undefined : periods.filter(({ fromMs }) => fromMs >= sinceMs),
+      })
+    }
+  }
+
+  /** Undefined while no process that is well with the change reports errors. `step` is as in `Evidence`. */
+  judge(step: number | undefined, nowMs: number): ErrorEvidence | undefined {
+    const role = this.#role
+    const kind = [...this.#known.values()].find(({ changed }) => changed)?.report.kind
+    if (!kind) return undefined
+    const all = [...this.#known.values()].filter(({ report }) => report.kind === kind)
+    const well = all.filter(({ changed }) => changed)
+    const test = testErrors(kind, all, nowMs)
+    const reason = `errors are ${textOf(test.changed, kind)} with the change, ${textOf(test.without, kind)} without it`
+    const why = well.find(({ report }) => report.fault)?.report.fault
+    const because = why ? `: ${why}` : ''
+    const isFew = Math.min(test.changed.all, test.without.all) < limits.errorRequestsMin
+    const summary = kind === 'counts' ? `${reason}${isFew ? ` · too few requests to judge${because}` : ''}` : undefined
+    const evidence = { ...test, role, summary }
+    const doubt = (cause: Finding['cause'], what: string): Finding => ({
+      cause,
+      role,
+      isDoubt: true,
+      reason: `${what} · that may have another cause`,
+    })
+    if (test.is === 'raised') {
+      const failuresOf = ({ changed = [] }: Known): number => sumOf(changed).failed
+      const worst = well.reduce((a, b) => (failuresOf(b) > failuresOf(a) ? b : a))
+      const others = all.map((one) => (one === worst ? { ...one, changed: undefined } : one))
+      const isLone =
+        step !== 1 &&
+        well.length > MANY &&
+        testErrors(kind, others, nowMs).is === 'fine' &&
+        failuresOf(worst) > sumOf(well.flatMap(({ changed = [] }) => changed)).failed / 2
+      if (!isLone) return { ...evidence, fault: { cause: 'errors', role, reason } }
+      return {
+        ...evidence,
+        lack: { ...doubt('lone-failure', `${worst.instance} fails: ${reason}`), doubted: [worst.instance] },
+      }
+    }
+    if (test.is === 'high') return { ...evidence, lack: doubt('no-evidence', reason) }
+    if (test.is === 'suspect') return { ...evidence, lack: { cause: 'counting', role, reason } }
+    const awaited = well.filter(({ changed = [] }) => kind === 'counts' && changed.length < PERIODS_MIN)
+    const names = briefList(awaited.map(({ instance }) => instance))
+    return {
+      ...evidence,
+      lack: awaited[0] && { cause: 'counting', role, reason: `counts the requests of ${names}${because}` },
+    }
+  }
+}
+
+function textOf(counts: RequestCounts, kind: ErrorReport['kind']): string {
+  const percent = counts.all > 0 ? `${Number((rateOf(counts) * 100).toFixed(2))} %` : 'unknown'
+  return kind === 'counts' ? `${percent} (${Math.round(counts.failed)} of ${Math.round(counts.all)})` : percent
+}

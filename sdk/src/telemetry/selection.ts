@@ -1,0 +1,100 @@
+/** One selector of the role file, applied to the program's metrics. */
+
+import { type Context, createContext, Script } from 'node:vm'
+import type { LabelMatcher__Output, MetricSelector__Output } from '@keeper/proto/wire'
+import { limits } from '../limits.js'
+import { labelNamesOf, labelPattern, type Metric, metricIn, type Series, unescaped } from './exposition.js'
+import { IS_SUMMARY, type Reading, readingOf } from './metrics.js'
+import { type PromValue, SeriesHistory } from './series.js'
+
+const bucketBound = labelPattern('le')
+
+export class Selection {
+  readonly text: string
+  readonly #selector: MetricSelector__Output
+  readonly #history = new SeriesHistory()
+  /** Timeouts of its regular expressions in a row, and when it may try again. One may be caused by a busy host. */
+  #timeouts = 0
+  #restsUntilMs = 0
+
+  constructor(selector: MetricSelector__Output) {
+    this.#selector = selector
+    this.text = selector.text
+  }
+
+  /** As a metric of `keeper.metric`. Throws with the reason for people if it has none. */
+  reading(metrics: MetricsByName, nowMs: number): Reading | undefined {
+    const { type, series } = this.#select(metrics, nowMs)
+    if (type === 'summary') throw new Error(`${this.#selector.metric} ${IS_SUMMARY}`)
+    if (series.length === 0 && type !== 'counter' && type !== 'histogram') throw new Error('it matches no series')
+    return readingOf(this.#history, { type, values: series.map(promValueOf) }, nowMs)
+  }
+
+  /** The sum of the selected counters. Throws as `reading`. */
+  total(metrics: MetricsByName, nowMs: number): Reading {
+    const { metric } = this.#selector
+    const { type, series } = this.#select(metrics, nowMs)
+    if (type === 'histogram' || type === 'summary') throw new Error(`${metric} is a ${type}: write ${metric}_count`)
+    if (type !== 'counter' && type !== 'untyped') throw new Error(`${metric} is a ${type}, not a counter`)
+    return { value: series.reduce((sum, { value }) => sum + value, 0) }
+  }
+
+  #select(metrics: MetricsByName, nowMs: number): Metric {
+    const { metric, matchers } = this.#selector
+    const { type, series: all } = metrics(metric)
+    let series = all
+    for (const matcher of matchers) {
+      const pattern = labelPattern(matcher.label)
+      // A misspelled label would otherwise count no failure, for ever.
+      if (all[0] && !all.some(({ labels }) => pattern.test(labels)))
+        throw new Error(`${metric} has no label ${matcher.label}, only: ${labelNamesOf(all[0]).join(', ') || 'none'}`)
+      const values = series.map(({ labels }) => pattern.exec(labels)?.[2] ?? '')
+      const matching = new Set(this.#matching(matcher, [...new Set(values)], nowMs))
+      series = series.filter((_, at) => matching.has(values[at] ?? '') !== matcher.isNegated)
+    }
+    this.#timeouts = 0
+    return { type, series }
+  }
+
+  #matching({ value, isRegex }: LabelMatcher__Output, values: readonly string[], nowMs: number): readonly string[] {
+    if (!isRegex) return values.filter((one) => unescaped(one) === value)
+    const regex = new RegExp(`^(?:${value})$`, 'su')
+    const found =
+      nowMs < this.#restsUntilMs ? undefined : inTime(() => values.filter((one) => regex.test(unescaped(one))))
+    if (found) return found
+    if (nowMs >= this.#restsUntilMs && ++this.#timeouts >= limits.metricSlowReadingsMax)
+      this.#restsUntilMs = nowMs + limits.metricRestMs
+    throw new Error(`the regular expression ${value} takes more than ${limits.labelRegexMs} ms: simplify it`)
+  }
+}
+
+/** Throws as `metricIn`. */
+export type MetricsByName = (name: string) => Metric
+
+/** Parses each metric of the text once, however many selectors name it. */
+export function metricsIn(text: string): MetricsByName {
+  const known = new Map<string, Metric>()
+  return (name) => {
+    const metric = known.get(name) ?? metricIn(text, name)
+    known.set(name, metric)
+    return metric
+  }
+}
+
+function promValueOf({ labels, value }: Series): PromValue {
+  const le = bucketBound.exec(labels)?.[2]
+  return { value, labels: le === undefined ? { labels } : { le, labels: labels.replace(bucketBound, '$1') } }
+}
+
+let sandbox: { readonly script: Script; readonly context: Context } | undefined
+
+/** Undefined after a timeout. Only a script of `node:vm` can be stopped inside a regular expression. */
+function inTime<Result>(work: () => Result): Result | undefined {
+  sandbox ??= { script: new Script('work()'), context: createContext() }
+  sandbox.context.work = work
+  try {
+    return sandbox.script.runInContext(sandbox.context, { timeout: limits.labelRegexMs })
+  } catch {
+    return undefined
+  }
+}

@@ -1,0 +1,32 @@
+/** Adds up the totals of a role's `errors` over the processes of one instance. */
+
+import type { MetricReading } from '@keeper/proto/wire'
+
+export class Totals {
+  /** By selector, the sum of all increases. It keeps those of ended workers, because a total must not fall. */
+  readonly #sums = new Map<string, number>()
+  /** By pid and selector, the last total. */
+  readonly #last = new Map<number, Map<string, number>>()
+
+  get isEmpty(): boolean {
+    return this.#sums.size === 0
+  }
+
+  /** Returns the totals of the instance. A primary serves no request, so the fault of a process that never had a value yields to the others. */
+  add(pid: number, totals: readonly MetricReading[]): MetricReading[] {
+    const last = this.#last.get(pid) ?? new Map<string, number>()
+    this.#last.set(pid, last)
+    return totals.map((reading) => {
+      const { name = '', value } = reading
+      if (typeof value === 'number' && Number.isFinite(value)) {
+        this.#sums.set(name, (this.#sums.get(name) ?? 0) + value - (last.get(name) ?? 0))
+        last.set(name, value)
+      } else if (last.has(name)) return reading
+      return this.#sums.has(name) ? { name, value: this.#sums.get(name) ?? 0 } : reading
+    })
+  }
+
+  forget(pid: number): void {
+    this.#last.delete(pid)
+  }
+}
