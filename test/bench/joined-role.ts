@@ -55,6 +55,7 @@ export async function openRole(
         logger: { info() {}, warn() {} },
       })
       joined.push(keeper)
+      keeper.metricsText(() => `requests_total{status="200"} ${Math.round(performance.now() / 10)}`)
       const validate = ({ refusedBy }: Value) => {
         if (!refusedBy?.includes(at)) return
         seen.refusedAt ||= performance.now()

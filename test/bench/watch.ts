@@ -13,8 +13,10 @@ Three keepers, and a role without \`rollout\` or agents. What the minute in whic
 The minute begins when all processes have the change, so it lacks the push.
 
   --processes N     (3000)
+  --errors          the role names its errors
   --output json     the figures as JSON instead of the table`
 
+const COUNTED = JSON.stringify({ errors: { failed: 'requests_total{status=~"5.."}', all: 'requests_total' } })
 const SETTLE_MS = 10_000
 /** Measured before the watch and after it, because a machine's speed drifts. */
 const REST_MS = 30_000
@@ -23,13 +25,19 @@ export async function watchBench(argv: readonly string[]): Promise<void> {
   const { json, output } = commonOptions
   const { values } = parseArgs({
     args: [...argv],
-    options: { processes: { type: 'string', default: '3000' }, json, output, help: commonOptions.help },
+    options: {
+      processes: { type: 'string', default: '3000' },
+      errors: { type: 'boolean' },
+      json,
+      output,
+      help: commonOptions.help,
+    },
   })
   if (values.help) return console.log(help)
   const processes = positive('processes', values.processes)
   const { restCores, watchCores } = await withFolder(async (folder) => {
     const cluster = await KeeperCluster.begin(folder)
-    return await measure(cluster, folder, processes).finally(() => cluster.end())
+    return await measure(cluster, folder, processes, values.errors ? COUNTED : '{}').finally(() => cluster.end())
   })
   const addedCores = watchCores - restCores
   const share = (cores: number): string => `${(cores * 100).toFixed(1)} % of a core`
@@ -45,8 +53,9 @@ async function measure(
   cluster: KeeperCluster,
   folder: string,
   count: number,
+  roleFile: string,
 ): Promise<{ restCores: number; watchCores: number }> {
-  const { apply, leave } = await openRole(cluster, folder, 'large', count, '{}')
+  const { apply, leave } = await openRole(cluster, folder, 'large', count, roleFile)
   const during = (what: string, ms: number): Promise<number> => {
     progress(what)
     return coresDuring(cluster, () => pause(ms))

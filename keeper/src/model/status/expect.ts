@@ -78,7 +78,8 @@ function valueText({ min, max }: Measure): string {
 }
 
 /** Why a process that its role's `errors` concerns says nothing of its requests. */
-export const UNCOUNTED = 'an SDK needs the program’s registry, and a program without one needs deploy.up'
+export const UNCOUNTED =
+  'a program with the SDK must give it its registry, and one without needs deploy.up. Both need 0.15.0'
 
 /** Says for people what is wrong with a metric that is `unmet` or `missing`. */
 export function metricText(metric: ExpectedMetric): string {

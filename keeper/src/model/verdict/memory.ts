@@ -136,7 +136,10 @@ export class Memory {
       wellMs: now - (this.#wellAt ?? now),
       unappliedMs: now - (row?.silentMs ?? 0) - (this.#owingAt ?? now),
       hasMissedBefore: this.oldFaults.has('unmet'),
-      errorReport: row?.errorReport,
+      // A keeper of 0.14.0 has only the newest share. That holds a step, and takes nothing back.
+      errorReport:
+        row?.errorReport ??
+        (row?.errors === undefined ? undefined : { kind: 'shares', periods: [[0, 0, row.errors, 1]] }),
     }
   }
 

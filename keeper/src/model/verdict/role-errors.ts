@@ -86,11 +86,7 @@ export class RoleErrors {
       const failuresOf = ({ changed = [] }: Known): number => sumOf(changed).failed
       const worst = well.reduce((a, b) => (failuresOf(b) > failuresOf(a) ? b : a))
       const others = all.map((one) => (one === worst ? { ...one, changed: undefined } : one))
-      const isLone =
-        step !== 1 &&
-        well.length > MANY &&
-        testErrors(kind, others, nowMs).is === 'fine' &&
-        failuresOf(worst) > sumOf(well.flatMap(({ changed = [] }) => changed)).failed / 2
+      const isLone = step !== 1 && well.length > MANY && testErrors(kind, others, nowMs).is === 'fine'
       if (!isLone) return { ...evidence, fault: { cause: 'errors', role, reason } }
       return {
         ...evidence,

@@ -4,6 +4,7 @@ import type { CompileOutput, Diagnostic } from '../../../compiler/types.js'
 import type { Stored } from '../../../model/read.js'
 import type { Guard, SourceRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
+import { decodeRole, roleOfFile } from '../../../model/role.js'
 import { markOperating } from '../../../model/rollout/operating.js'
 import type { Rollout } from '../../../model/rollout/record.js'
 import type { Change, Draft, Staging } from '../../../model/rollout/staging.js'
@@ -61,6 +62,11 @@ function planFiles(
   if (options.skipsSteps && view.hasOlderKeepers)
     return refused(new KeeperError('E_UNSUPPORTED', '--now needs all keepers upgraded: see `keeper member list`'))
   const proposal = propose(view, output, source?.record, options)
+  const countsErrors = ({ record }: Draft): boolean =>
+    roleOfFile(record.name) !== undefined && !!decodeRole(record, (hash) => output.blobs.get(hash)).errors
+  // An older leader would ignore the key, and call a failing release done.
+  if (view.hasOlderKeepers && proposal.drafts.some(countsErrors))
+    return refused(new KeeperError('E_UNSUPPORTED', '`errors` needs all keepers upgraded: see `keeper member list`'))
   const foreign = foreignRemovals(
     source?.record,
     output.configs.map(({ name }) => name),
