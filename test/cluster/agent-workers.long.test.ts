@@ -112,7 +112,7 @@ describe.each([
     const { said, row, isUp, pidOf, child, closed } = await started(role, flags, before)
     await isUp(3)
     expect(await publish(role, 'new', '--wait')).toMatchObject({ code: 0 })
-    expect(said(/ has /)).toEqual(ofAll('has new'))
+    await expect.poll(() => said(/ has /)).toEqual(ofAll('has new'))
     expect(await json('ps', `shop/${role}`)).toMatchObject([{ state: 'active' }])
     expect(said(/worker 3 E_UNSUPPORTED .*cannot share a command/)).toHaveLength(1)
 
@@ -188,9 +188,9 @@ test('workers start from their last good values without a keeper, and are one in
   await isUp(3)
   await site.cluster.start('n1')
   await expect.poll(() => said(/ is live/)).toHaveLength(3)
+  await expect.poll(() => json('ps', 'shop/offline')).toMatchObject([{ state: 'active' }])
   expect(await publish('offline', 'new', '--wait')).toMatchObject({ code: 0 })
   await expect.poll(() => said(/ has /)).toEqual(ofAll('has new'))
-  expect(await json('ps', 'shop/offline')).toMatchObject([{ state: 'active' }])
 })
 
 test('`keeper stop` and `keeper start` reach every worker, and the samples are those of all', async () => {
@@ -230,7 +230,7 @@ test('a service drains at SIGTERM and ends by it, unless it listens itself', asy
   own.child.kill('SIGTERM')
   await expect.poll(() => own.said(/handles it/)).toHaveLength(1)
   expect(await publish('own', 'new', '--wait')).toMatchObject({ code: 0 })
-  expect(own.said(/ (drains|has)/)).toEqual(['primary has new'])
+  await expect.poll(() => own.said(/ (drains|has)/)).toEqual(['primary has new'])
 })
 
 test('an agent keeps the program when a worker dies, and drains all workers at a restart', async () => {
