@@ -18,7 +18,7 @@ const web = `const [port, file] = process.argv.slice(2)
 // Its heartbeats go on while it hangs, as those of a Go program do in a deadlock.
 const service = `import { Keeper } from '@keeper/sdk'
   import './web.cjs'
-  const keeper = await Keeper.join()
+  const keeper = await Keeper.join({ handleSignals: false })
   console.log('joined')
   keeper.run({})`
 // It notes when it works. Its port is closed until it gets the slot.
