@@ -21,7 +21,6 @@ export type PreflightResult = Plain.AgentTrialResult
 export type RunState = Plain.AgentRunState
 export type ProcessCause = Plain.ProcessCause
 export type HighMemory = Plain.AgentHighMemory
-export type Exit = Plain.AgentExit
 export type KeptExit = Plain.KeptExit
 export type Stack = Plain.ProcessStack
 export type Report = Plain.AgentRun

@@ -17,7 +17,6 @@ const windowBytes = 4 * 1024
 
 /** One stream between a process and a keeper: in order both ways, with a small window, until it breaks. */
 export class Pipe implements Connection {
-  readonly remote = 'sim'
   readonly #parts: PipeParts
   #broken = false
   #queued = 0

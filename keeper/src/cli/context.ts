@@ -52,9 +52,6 @@ export interface GlobalOptions extends ConnectionOptions {
 /** The options that the file of sites gives a command. */
 type FromFile = Partial<ConnectionOptions> & { readonly sitesFile: SitesFile }
 
-/** A command's action. It resolves with the exit code. `never[]` admits a function with any further parameters. */
-export type Action = (context: Context, ...rest: never[]) => Promise<number | undefined>
-
 /** Wraps an action for commander: creates its context, records its exit code, and closes the client. */
 export function withContext<Options, Args extends unknown[]>(
   body: Body<Context, Options, Args>,

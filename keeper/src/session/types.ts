@@ -18,7 +18,6 @@ export interface EncodedFrame {
 
 /** One attached stream. All calls are synchronous; a closed connection ignores them. */
 export interface Connection {
-  readonly remote: string
   /** Queues a frame. Returns false when the peer is slow: wait for `onWritable` before pushing more. */
   send(frame: EncodedFrame): boolean
   /** Bytes accepted by `send` and not yet taken by the peer's window or socket. */

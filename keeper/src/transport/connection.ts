@@ -94,15 +94,6 @@ export class Connection {
     if (atOnce) this.#uncork()
   }
 
-  /** Resolves when the send buffer has drained or the connection has closed. */
-  async drained(): Promise<void> {
-    while (!this.#isClosed && this.#socket.writableNeedDrain)
-      await new Promise<void>((resolve) => {
-        this.#socket.once('drain', resolve)
-        this.#socket.once('close', resolve)
-      })
-  }
-
   /** Closes the connection immediately. */
   close(error: KeeperError): void {
     this.#error ??= error

@@ -43,10 +43,6 @@ export class ChunkWriter {
     return frame('snapshotEnd', body.finish())
   }
 
-  get chunks(): number {
-    return this.#chunks
-  }
-
   #chunk(kind: 'snapshotBegin' | 'snapshotChunk', body: Buffer): Buffer {
     this.#chunks++
     this.#sum = addSum(this.#sum, body)

@@ -154,10 +154,6 @@ export class Client {
     return this.#deps.log
   }
 
-  get sessionId(): bigint {
-    return this.session.id
-  }
-
   /** True once there were as many failed attempts as there are endpoints. */
   get everyEndpointFailed(): boolean {
     return this.#connection.failedAttempts >= this.#endpoints.size

@@ -23,10 +23,6 @@ export class EndpointRing {
     return this.#all().length
   }
 
-  get configured(): readonly string[] {
-    return this.#configured
-  }
-
   next(): string {
     if (this.#round.length === 0) this.#round = this.#newRound()
     return this.#round.shift() ?? this.#configured[0] ?? ''

@@ -147,10 +147,3 @@ export function placesOf(format: Format, text: string, pointers: ReadonlySet<str
   })
   return places
 }
-
-/** The pointers of all values, in the order of the text. */
-export function pointersOf(format: Format, text: string): string[] {
-  const pointers: string[] = []
-  parsers[format](text, (pointer) => pointers.push(pointer))
-  return pointers
-}

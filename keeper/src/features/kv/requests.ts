@@ -27,7 +27,6 @@ import { rangeFromWire, rangeToWire, txnFromWire, txnToWire } from './wire.js'
 export interface Requester {
   readonly principal: string
   readonly requestId?: RequestId
-  readonly traceparent?: string
   readonly signal?: AbortSignal
 }
 
@@ -94,21 +93,13 @@ export class KvRequests {
     await this.#propose({ kind: 'compact', keyspace: 'user', revision }, requester)
   }
 
-  async #propose(body: CommandBody, { principal, requestId, traceparent, signal }: Requester): Promise<Done> {
+  async #propose(body: CommandBody, { principal, requestId, signal }: Requester): Promise<Done> {
     const command = requestId ? { requestId, principal, body } : { principal, body }
-    const result = await this.#member.propose(
-      command,
-      signal || traceparent ? optionsOf(signal, traceparent) : undefined,
-    )
+    const result = await this.#member.propose(command, signal && { signal })
     if (!result.ok) throw new KeeperError(result.code, result.message)
     return result
   }
 }
-
-const optionsOf = (signal: AbortSignal | undefined, traceparent: string | undefined) => ({
-  ...(signal && { signal }),
-  ...(traceparent && { trace: { traceparent } }),
-})
 
 /**
  * Creates the executor of session request batches. Each request has its own result and id (session, sequence), so a
@@ -132,8 +123,7 @@ export function createRequestExecutor(
     try {
       const sequence = uint('sequence', request.sequence)
       const requestId = { session: session.id, sequence, lowWater }
-      const { traceparent } = request
-      const requester = { principal: session.principal, requestId, traceparent }
+      const requester = { principal: session.principal, requestId }
       return [{ ...(await execute(requests, request, requester)), sequence: request.sequence }]
     } catch (thrown) {
       return [refuse(request.sequence, thrown)]

@@ -65,10 +65,6 @@ export class ReadRounds {
     this.#applied = options.applied
   }
 
-  get waiting(): boolean {
-    return this.#waiting.length > 0
-  }
-
   /** Ticks for which the leader of this term has not answered the round in flight. */
   get unansweredTicks(): number {
     return this.#round ? this.#round.ticks - this.#round.askedAtTick : 0

@@ -77,11 +77,6 @@ export class SessionStream implements Connection {
     stream.on('data', onData)
   }
 
-  /** The client's address. It is read on demand, because it is seldom needed and costs a system call. */
-  get remote(): string {
-    return this.#stream.session?.socket.remoteAddress ?? ''
-  }
-
   get queuedBytes(): number {
     return this.#stream.writableLength
   }

@@ -19,7 +19,6 @@ import type { Connection, EncodedFrame } from '../types.js'
 export const bytesOf = ({ bytes, rest = [] }: EncodedFrame): Buffer => Buffer.concat([bytes, ...rest])
 
 export class TestConnection implements Connection {
-  readonly remote = 'test'
   readonly sent: EncodedFrame[] = []
   queuedBytes = 0
   ended = false

@@ -57,10 +57,6 @@ export class OverflowValues {
     return this.#inMemory.has(id) || this.#onDisk.has(id)
   }
 
-  bytesOf(id: number): number {
-    return this.#inMemory.get(id)?.length ?? this.#onDisk.get(id) ?? 0
-  }
-
   /** Bytes of the values in memory. */
   get heldBytes(): number {
     let bytes = 0

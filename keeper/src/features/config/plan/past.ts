@@ -14,11 +14,10 @@ export function deltaAt(
   namespace: string,
   name: string,
   revision: number,
-  revisions = historyRevisions(store, namespace, name),
 ): ConfigDelta | undefined {
   const after = historyAt(store, namespace, name, revision)
   if (!after) return undefined
-  const earlier = revisions.filter((one) => one < revision).at(-1)
+  const earlier = historyRevisions(store, namespace, name).findLast((one) => one < revision)
   const before = earlier === undefined ? undefined : historyAt(store, namespace, name, earlier)
   return deltaOf(storedOf(before, earlier), after.config, noTouches, { fresh: new Map(), stored: store })
 }

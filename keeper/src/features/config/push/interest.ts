@@ -276,11 +276,6 @@ export class InterestIndex<S extends Subscriber> {
     this.#source = source
   }
 
-  /** By the text of a config record's key. */
-  byKey(key: string): Interest<S> | undefined {
-    return this.#interests.get(key)
-  }
-
   find(namespace: string, name: string): Interest<S> | undefined {
     return this.#interests.get(configKey(namespace, name))
   }

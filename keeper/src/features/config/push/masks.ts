@@ -4,7 +4,6 @@
  */
 
 import { Mask } from '@keeper/agent/mask'
-import type { Clock } from '../../../base/clock.js'
 import { asKeeperError, type KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { countRecords, readRecord } from '../../../model/read.js'
@@ -24,7 +23,6 @@ interface SecretValue extends RetiredValue {
 
 interface MaskDeps {
   readonly member: Member
-  readonly clock: Pick<Clock, 'wall'>
   readonly secrets: SecretValues
 }
 

@@ -78,6 +78,6 @@ export function makeParts(options: ConfigPushOptions): PushParts {
     blob: (hash) => store.blob(hash),
     pieces: (hash) => store.blobPieces(hash),
   })
-  const masks = new Masks({ member, clock, secrets })
+  const masks = new Masks({ member, secrets })
   return { onRefused: () => {}, ...options, limits, storeEpoch, index, cache, readers, ledger, masks }
 }
