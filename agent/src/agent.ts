@@ -30,7 +30,7 @@ export class Agent {
   readonly #logMasking: LogMasking
   /** The keepers' newest list of all that belongs on this host; undefined until the first one arrives. */
   #inventory: Inventory | undefined
-  #resolveFirstOrders: () => void = () => {}
+  readonly #firstOrders = Promise.withResolvers<void>()
 
   constructor(options: AgentOptions, machine: Machine, allowed: AllowList, survivors: ReadonlySet<string>) {
     this.#link = new Link(options, machine)
@@ -48,9 +48,7 @@ export class Agent {
       exits: machine.openExits(options.dataDir, options.tell),
       stack: (path) => this.#link.stack(path),
       secrets: new Secrets(),
-      firstOrders: new Promise((resolve) => {
-        this.#resolveFirstOrders = resolve
-      }),
+      firstOrders: this.#firstOrders.promise,
       states: () => this.#supervisors.all.map(({ saved }) => saved),
       drain: (request, signal) => this.#drain(request, signal),
       report: () => this.#reporter.report(),
@@ -78,7 +76,7 @@ export class Agent {
     this.#startPeriodicWork()
     machine.setTimer(limits.firstOrdersMs, () => {
       if (!this.#inventory) tell(`no orders from ${connection.endpoints.join(', ')} yet: following the saved ones`)
-      this.#resolveFirstOrders()
+      this.#firstOrders.resolve()
     })
     const onStream = (): Following => {
       this.#reporter.onNewStream()
@@ -156,7 +154,7 @@ export class Agent {
     this.#supervisors.dismissUnlisted(inventory)
     this.#prefetches.follow(inventory.fetch)
     this.#preflights.follow(inventory.trials ?? [])
-    this.#resolveFirstOrders()
+    this.#firstOrders.resolve()
     void this.#reporter.report()
   }
 

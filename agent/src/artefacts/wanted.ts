@@ -26,9 +26,7 @@ export function wantedBy(program: Program, role?: string): WantedArtefact | unde
   const words = commandsOf(program).flatMap(([key, all]) => (key === 'command' ? all.slice(1) : all))
   const args = [...words, ...Object.values(env).map(String)]
   // Matches the file name as a whole word. A name without a dot does not match before a `/`, where it is a folder.
-  const mention = new RegExp(
-    `(?<![\\w.-])${name.replace(/[^\w]/g, '\\$&')}(?![\\w.-]${name.includes('.') ? '' : '|/'})`,
-  )
+  const mention = new RegExp(`(?<![\\w.-])${RegExp.escape(name)}(?![\\w.-]${name.includes('.') ? '' : '|/'})`)
   const staysFile = !isTarName(name) && (packageNames.test(name) || args.some((arg) => mention.test(arg)))
   // Without a sum, only the version says that the files behind a path are others.
   const copy = version !== undefined && artefact.sha256 === undefined && { version }

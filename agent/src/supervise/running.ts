@@ -85,7 +85,7 @@ export class Running {
   /** Set when the stop timeout has expired, to a text such as `ignoring SIGTERM for 10 s`. */
   #ignored: string | undefined
   #cancelDeadline: (() => void) | undefined
-  #resolveEnded: (exit: ProcessExit) => void = () => {}
+  readonly #ended = Promise.withResolvers<ProcessExit>()
 
   constructor(options: RunningOptions) {
     const { machine, started, child } = options
@@ -99,9 +99,7 @@ export class Running {
     const byWallMs = machine.monotonicMs() - Math.max(0, machine.wallMs() - started.wallMs)
     this.#beganMs = isSameBoot ? started.monotonicMs : byWallMs
     this.#measured = { ...(child && { cpuSeconds: 0 }), atMs: machine.monotonicMs() }
-    this.ended = new Promise<ProcessExit>((resolve) => {
-      this.#resolveEnded = resolve
-    })
+    this.ended = this.#ended.promise
     this.gone = this.ended.then(async (exit) => {
       await this.#endDescendants(exit)
       return started.background === undefined ? exit : withBackground(exit, started.background)
@@ -287,7 +285,7 @@ export class Running {
       wasKilled: killed !== undefined,
       wasWithHost: this.#hasEndedWithHost,
     }
-    this.#resolveEnded(this.exit)
+    this.#ended.resolve(this.exit)
   }
 }
 

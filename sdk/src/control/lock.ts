@@ -32,10 +32,7 @@ export class Locks {
   async acquire(name: string, signal: AbortSignal): Promise<Lock> {
     const previousTail = this.#queueTails.get(name)
     // `own` resolves when this call has released the lock or given up. The next call for the name waits for it.
-    let done = () => {}
-    const own = new Promise<void>((resolve) => {
-      done = resolve
-    })
+    const { promise: own, resolve: done } = Promise.withResolvers<void>()
     const tail = Promise.resolve(previousTail).then(() => own)
     this.#queueTails.set(name, tail)
     void tail.then(() => this.#queueTails.get(name) === tail && this.#queueTails.delete(name))

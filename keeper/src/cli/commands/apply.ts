@@ -160,13 +160,9 @@ async function isAccepted({ output }: Context, message: string, path: string): P
 
 /** Asks at the terminal. Every answer but yes means no, also Ctrl-C and Ctrl-D. */
 async function confirm(question: string): Promise<boolean> {
-  const terminal = createInterface({ input: process.stdin, output: process.stdout })
+  using terminal = createInterface({ input: process.stdin, output: process.stdout })
   const ended = new Promise<string>((resolve) => terminal.once('close', () => resolve('')))
   terminal.on('SIGINT', () => terminal.close())
-  try {
-    const answer = await Promise.race([terminal.question(`${question} [y/N] `), ended])
-    return /^y(es)?$/i.test(answer.trim())
-  } finally {
-    terminal.close()
-  }
+  const answer = await Promise.race([terminal.question(`${question} [y/N] `), ended])
+  return /^y(es)?$/i.test(answer.trim())
 }

@@ -45,10 +45,9 @@ export class Supervisor {
   /** Resolves when the last run has exited and `#files` has been notified. */
   #lastRunEnded: Promise<void> | undefined
   #feedError = (): unknown => undefined
+  readonly #started = Promise.withResolvers<Child>()
   /** Resolves once the command runs. Rejects with the reason when it cannot start. */
-  readonly started: Promise<Child>
-  #resolveStarted: (child: Child) => void = () => {}
-  #rejectStarted: (error: unknown) => void = () => {}
+  readonly started: Promise<Child> = this.#started.promise
   #child: Child | undefined
   #firstStart: Promise<void> | undefined
   #prober: Prober | undefined
@@ -62,10 +61,6 @@ export class Supervisor {
 
   constructor(options: SupervisorOptions) {
     this.#options = options
-    this.started = new Promise((resolve, reject) => {
-      this.#resolveStarted = resolve
-      this.#rejectStarted = reject
-    })
     this.started.catch(ignore)
   }
 
@@ -116,10 +111,7 @@ export class Supervisor {
     this.#prober?.stop()
     await this.started
     if (again && !this.#stopping && !this.#suspension) {
-      let end = (): void => {}
-      const over = new Promise<void>((resolve) => {
-        end = resolve
-      })
+      const { promise: over, resolve: end } = Promise.withResolvers<void>()
       this.#suspension = { over, end }
     }
     const kill = (): void => {
@@ -145,10 +137,7 @@ export class Supervisor {
   async keepFiles(program: ProgramLink, instance: string): Promise<void> {
     const isRunning = (): boolean => this.#child !== undefined && this.#child.code === undefined
     const tell = this.#options.child.log
-    let ready = ignore
-    const written = new Promise<void>((resolve) => {
-      ready = resolve
-    })
+    const { promise: written, resolve: ready } = Promise.withResolvers<unknown>()
     const { up, onChange, verify } = this.#options
     // Only a service has these options.
     const isJob = !up && !onChange && !verify
@@ -256,7 +245,7 @@ export class Supervisor {
       const marker = process.env.KEEPER_PROCESS ? undefined : `keeper-exec-${randomUUID()}`
       this.#child = await Child.start(command, { ...options, marker, diesWithParent: this.#hasSlot })
     } catch (error) {
-      this.#rejectStarted(error)
+      this.#started.reject(error)
       this.#files?.ended(error)
       throw error
     }
@@ -264,7 +253,7 @@ export class Supervisor {
     // Forwards a signal that arrived during the start.
     if (this.#stopping) void child.stop()
     this.#options.onStarted(child.pid)
-    this.#resolveStarted(child)
+    this.#started.resolve(child)
     const settled = this.#settled(child, this.#revision, true)
     // Without an `up` probe, the command counts as up once it has survived the settle time.
     settled.then(() => !up && child.code === undefined && this.#becomeUp(), ignore)

@@ -7,10 +7,6 @@ export async function confirmed(question: string, yes: boolean | undefined): Pro
   if (yes) return true
   if (!process.stdin.isTTY)
     throw new KeeperError('E_INVALID_ARGUMENT', `${question} There is no terminal to ask at: add --yes.`)
-  const terminal = createInterface({ input: process.stdin, output: process.stderr })
-  try {
-    return /^y(es)?$/i.test((await terminal.question(`${safeLine(question)} [y/N] `)).trim())
-  } finally {
-    terminal.close()
-  }
+  using terminal = createInterface({ input: process.stdin, output: process.stderr })
+  return /^y(es)?$/i.test((await terminal.question(`${safeLine(question)} [y/N] `)).trim())
 }

@@ -81,10 +81,7 @@ export class FolderWatch implements FolderFollower {
 
   #start(path: string, real: string, id: string): WatchedFolder {
     const watcher = new FolderEvents(real)
-    let onReady = (): void => {}
-    const ready = new Promise<void>((done) => {
-      onReady = done
-    })
+    const { promise: ready, resolve: onReady } = Promise.withResolvers<void>()
     const followed: WatchedFolder = { path, id, ready, close: () => void watcher.close().then(onReady) }
     watcher.on('ready', onReady)
     watcher.on('raw', (event, name) => this.#options.onEvent(event, [followed.path, name].filter(Boolean).join('/')))

@@ -146,11 +146,7 @@ export function groupProblems(group: ConfigGroup): Finding[] {
   }
   findings.push(...twice(group.bases, `config ${group.name}`))
   findings.push(...twice(group.overlayLists, `overlays of ${group.name}`))
-  const sameLabels = new Map<string, OverlayFile[]>()
-  for (const overlay of group.overlays) {
-    const key = Object.entries(overlay.when).flat().join('=')
-    sameLabels.set(key, [...(sameLabels.get(key) ?? []), overlay])
-  }
+  const sameLabels = Map.groupBy(group.overlays, ({ when }) => Object.entries(when).flat().join('='))
   for (const [key, overlays] of sameLabels) findings.push(...twice(overlays, `overlay ${group.name}@${key}`))
   return findings
 }

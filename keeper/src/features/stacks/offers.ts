@@ -89,12 +89,10 @@ export class Offers {
       if (running.id === undefined) this.#endIn(Object.assign(running, { holder: wanted.holder }), limits.stackWaitMs)
       return running.result
     }
-    let resolve: Capture['end'] = () => {}
+    const { promise: result, resolve } = Promise.withResolvers<Offered | undefined>()
     const capture: Capture = {
       ...wanted,
-      result: new Promise((done) => {
-        resolve = done
-      }),
+      result,
       cancelTimer() {},
       end: (offered) => {
         capture.cancelTimer()

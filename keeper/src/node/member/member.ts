@@ -41,18 +41,15 @@ class RunningMember implements StartedMember {
   readonly #logger: Logger
   readonly #parts: MemberParts
   readonly #leadershipListeners = new Listeners<[leading: boolean, term: number]>()
-  readonly halted: Promise<void>
+  readonly #halted = Promise.withResolvers<void>()
+  readonly halted: Promise<void> = this.#halted.promise
   readonly #ticker: Ticker
   readonly #firstVersion: FirstVersion
   #fault: KeeperError | undefined
-  #resolveHalted: () => void = () => {}
   #stopping: Promise<void> | undefined
 
   constructor(options: MemberOptions, settings: Settings, engine: Engine) {
     this.store = engine.store
-    this.halted = new Promise((resolve) => {
-      this.#resolveHalted = resolve
-    })
     this.#options = options
     this.#settings = settings
     this.#engine = engine
@@ -313,7 +310,7 @@ class RunningMember implements StartedMember {
     void this.#parts.loop.end()
     this.#rejectAll(this.#fault)
     this.#parts.leadership.note()
-    this.#resolveHalted()
+    this.#halted.resolve()
   }
 
   #rejectAll(error: KeeperError): void {

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { isDeepStrictEqual } from 'node:util'
 import type { Plain } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
@@ -57,9 +58,7 @@ export class Serving implements Controller {
     this.#streams.set(id, { stream, rights: session.rights })
     this.#sendTasks(roleOf(pathOf(session.identity)), id)
     try {
-      await new Promise<void>((resolve) => {
-        stream.signal.addEventListener('abort', () => resolve(), { once: true })
-      })
+      await once(stream.signal, 'abort')
     } finally {
       if (this.#streams.get(id)?.stream === stream) this.#streams.delete(id)
     }
