@@ -1,3 +1,4 @@
+import { unlessAborted } from './core/unless-aborted.js'
 import type { KeeperParts } from './keeper-parts.js'
 import type { ResolvedOptions } from './options.js'
 
@@ -67,14 +68,4 @@ function keyOf(options: ResolvedOptions): string {
   const seal = lastGoodKey ? Buffer.from(lastGoodKey).toString('base64') : lastGoodKeyFile
   const rest = [tls, options.token, stateDir, seal, `${joinTimeoutMs}`, ttlMs]
   return JSON.stringify([nameOf(options), ...sorted, ...rest])
-}
-
-/** Waits for `promise`. Rejects with the signal's reason if the signal aborts first. */
-function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
-  if (!signal) return promise
-  return new Promise((resolve, reject) => {
-    const onAbort = () => reject(signal.reason)
-    signal.addEventListener('abort', onAbort, { once: true })
-    promise.then(resolve, reject).finally(() => signal.removeEventListener('abort', onAbort))
-  })
 }

@@ -1,8 +1,7 @@
 import type { Random } from '../../keeper/src/base/random.js'
-import type { FoundingMember } from '../../keeper/src/features/members/types.js'
 import type { MemberOptions } from '../../keeper/src/node/options.js'
 import type { Member } from '../../keeper/src/node/types.js'
-import type { Identity } from '../../keeper/src/storage/types.js'
+import type { Founder, Identity } from '../../keeper/src/storage/types.js'
 import type { AppliedEntry } from '../../keeper/src/store/types.js'
 import type { RaftChecker } from './checkers/raft.js'
 import type { Encounters } from './encounters.js'
@@ -20,7 +19,7 @@ export interface ProcessParts {
   readonly lostDisk: boolean
   readonly cluster: Pick<Identity, 'clusterId' | 'storeEpoch'>
   /** Members of the cluster when it began. */
-  readonly founders: readonly FoundingMember[]
+  readonly founders: readonly Founder[]
   readonly time: VirtualTime
   readonly random: Random
   readonly trace: Trace

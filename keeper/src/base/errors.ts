@@ -383,6 +383,8 @@ export class KeeperError extends Error {
   }
 }
 
+export const invalidArgument = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
+
 /** Returns a KeeperError unchanged, and wraps anything else as E_INTERNAL with its cause. */
 export function asKeeperError(thrown: unknown): KeeperError {
   if (thrown instanceof KeeperError) return thrown

@@ -1,6 +1,6 @@
 /** The one grammar for naming processes: on the command line, over HTTP, from the SDK and in role files. */
 
-import { KeeperError } from '../base/errors.js'
+import { invalidArgument, type KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
 import { matches } from './audience.js'
@@ -31,10 +31,11 @@ export function parseLabels(what: string, text: string): Record<string, string> 
   const pairs = text.split(',').map((pair): [string, string] => {
     const at = pair.indexOf('=')
     const name = pair.slice(0, Math.max(0, at)).trim()
-    if (name === '') throw invalid(`${what}: expected label=value,…, got "${text}"`)
+    if (name === '') throw invalidArgument(`${what}: expected label=value,…, got "${text}"`)
     return [name, pair.slice(at + 1).trim()]
   })
-  if (pairs.length > limits.labelsMax) throw invalid(`${what}: ${pairs.length} labels, at most ${limits.labelsMax}`)
+  if (pairs.length > limits.labelsMax)
+    throw invalidArgument(`${what}: ${pairs.length} labels, at most ${limits.labelsMax}`)
   return Object.fromEntries(pairs)
 }
 
@@ -86,10 +87,8 @@ export const selectPaths = (store: StoreReader, target: string | Labels): string
   ...new Set([...selectLive(store, target).map(({ path }) => path), ...selectPlaced(store, target)]),
 ]
 
-const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
-
 const invalidTarget = (target: string | Labels): KeeperError =>
-  invalid(
+  invalidArgument(
     `target ${JSON.stringify(target)}: expected a role (push/room), an instance (room-7) or labels (role=room,zone=bj)`,
   )
 

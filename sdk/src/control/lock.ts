@@ -1,4 +1,5 @@
 import type { Calls } from '../core/calls.js'
+import { unlessAborted } from '../core/unless-aborted.js'
 import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
 import { Hold, type SessionLease } from './hold.js'
@@ -39,7 +40,7 @@ export class Locks {
     this.#deps.holdingChanged()
     let hasRequested = false
     try {
-      await unlessAborted(previousTail, signal)
+      await unlessAborted(Promise.resolve(previousTail), signal)
       hasRequested = true
       const { calls, runtime, lease } = this.#deps
       for (;;) {
@@ -87,17 +88,4 @@ export class Locks {
   async #release(name: string, epoch: number): Promise<void> {
     await this.#deps.calls.call('lock.release', { name, epoch }, { retriesWhenBusy: true }).catch(() => {})
   }
-}
-
-/** Waits for `promise`. Rejects with the signal's reason if the signal aborts first. */
-function unlessAborted(promise: Promise<void> | undefined, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve, reject) => {
-    if (signal.aborted) return reject(signal.reason)
-    const onAbort = () => reject(signal.reason)
-    signal.addEventListener('abort', onAbort, { once: true })
-    void Promise.resolve(promise).then(() => {
-      signal.removeEventListener('abort', onAbort)
-      resolve()
-    })
-  })
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { AgentOptions, LocalExits, LocalOrder, LocalProcess, LocalRequest, LogPage } from '@keeper/agent'
 import { TOKEN_PREFIX } from '@keeper/proto/wire'
 import { Command } from 'commander'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { version } from '../../base/version.js'
 import { parseEndpoints, tlsFiles } from '../../client/connection.js'
@@ -15,7 +15,7 @@ import { storedCauseOf } from '../../model/old-records.js'
 import { instanceOf } from '../../model/process.js'
 import { type Context, type GlobalOptions, withContext } from '../context.js'
 import { agentName, withNameAdvice } from '../input/agent-name.js'
-import { parseLabelOption } from '../input/arguments.js'
+import { collect, parseLabelOption } from '../input/arguments.js'
 import { typedError } from '../input/as-process.js'
 import { ago, table } from '../output/output.js'
 import { printExitList } from '../profile/print-stacks.js'
@@ -33,8 +33,6 @@ interface Options extends GlobalOptions {
 }
 
 const localTargetHelp = 'one instance on this host (room-7 or push/room/room-7)'
-
-const collect = (value: string, before: string[] = []): string[] => [...before, value]
 
 /** `keeper agent`, with the subcommands that query the agent on this host. */
 export const agentCommand = (): Command =>
@@ -111,15 +109,14 @@ const joins = async (options: Options): Promise<Joining> => ({
   waitMs: Number.POSITIVE_INFINITY,
 })
 
-const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
-
 function agentOptions({ output, namespace }: Context, options: Options): AgentOptions {
   const { name = hostname(), label } = options
-  if (!/^\w[\w.-]*$/.test(name)) throw usageError(`--name: expected letters, digits, ".", "_" or "-", got "${name}"`)
-  if (namespace !== 'default') throw usageError('--namespace: agents run processes of the default namespace only')
+  if (!/^\w[\w.-]*$/.test(name))
+    throw invalidArgument(`--name: expected letters, digits, ".", "_" or "-", got "${name}"`)
+  if (namespace !== 'default') throw invalidArgument('--namespace: agents run processes of the default namespace only')
   const labels = label ? parseLabelOption('--label', label.join(',')) : {}
   const reserved = ['cluster', 'role', 'instance', 'host', 'deployed'].find((one) => one in labels)
-  if (reserved) throw usageError(`--label: the agent itself gives each process the label ${reserved}`)
+  if (reserved) throw invalidArgument(`--label: the agent itself gives each process the label ${reserved}`)
   const endpoints = parseEndpoints(options.endpoints)
   const isOneMachine = endpoints.every((endpoint) => /^(?:127\.|localhost:|\[::1\])/.test(endpoint))
   const tls = tlsFiles(options)
@@ -164,7 +161,7 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
 /** Sends a request to the local agent. Without --name and --data-dir, that is this user's only agent. */
 async function askAgent<Answer>({ dataDir, name }: Options, request: LocalRequest): Promise<Answer> {
   const known = dataDir || name ? [] : await readdir(stateHome()).catch(() => [])
-  if (known.length > 1) throw usageError(`this host has several agents: give --name ${known.join(' or --name ')}`)
+  if (known.length > 1) throw invalidArgument(`this host has several agents: give --name ${known.join(' or --name ')}`)
   const { askLocally } = await import('@keeper/agent')
   return askLocally<Answer>(dataDir ?? join(stateHome(), name ?? known[0] ?? hostname()), request).catch(
     (error: unknown) => {

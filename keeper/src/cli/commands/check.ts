@@ -10,6 +10,7 @@ import { withContext } from '../context.js'
 import { compileDirectory, printCompilerDiagnostics } from '../files/compiled.js'
 import { readDirectory } from '../files/read-directory.js'
 import { parseLabelOption } from '../input/arguments.js'
+import { counted } from '../output/counted.js'
 import { type Output, paint } from '../output/output.js'
 
 /** `keeper check`: compiles a directory locally and runs its tests. */
@@ -87,5 +88,3 @@ function printVerdict(output: Output, configs: number, tests: TestReport, errors
     output.line(`${paint(output, 'green', 'ok')} · ${counted(configs, 'config')}${ran}`)
   }
 }
-
-const counted = (count: number, what: string): string => `${count} ${what}${count === 1 ? '' : 's'}`

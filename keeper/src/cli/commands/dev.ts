@@ -12,7 +12,7 @@ import { type Context, withContext } from '../context.js'
 import { Child } from '../exec/child.js'
 import { compileDirectory } from '../files/compiled.js'
 import { readDirectory } from '../files/read-directory.js'
-import { parseDuration, parseLabelOption } from '../input/arguments.js'
+import { collect, parseDuration, parseLabelOption } from '../input/arguments.js'
 import { processIdentity } from '../input/as-process.js'
 import { configPollOption, parseConfigPoll } from '../input/config-poll.js'
 import { keepNewlineOption, readSecret, withoutNewline } from '../input/secret-input.js'
@@ -38,7 +38,7 @@ export function devCommand(): Command {
     .option(
       '--secret <name=file>',
       'a secret that the configs refer to as ${secret:NAME}; repeatable',
-      (value: string, before: string[]) => [...before, value],
+      collect,
       [] as string[],
     )
     .addOption(keepNewlineOption())

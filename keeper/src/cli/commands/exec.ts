@@ -15,7 +15,7 @@ import { ProgramUsage } from '../exec/program-usage.js'
 import { Supervisor } from '../exec/supervisor.js'
 import { claimTargets, parseTargets, type Target } from '../exec/targets.js'
 import { parseUp } from '../exec/up.js'
-import { parseDuration } from '../input/arguments.js'
+import { collect, parseDuration } from '../input/arguments.js'
 import { processIdentity, typedError } from '../input/as-process.js'
 
 interface Options extends GlobalOptions {
@@ -35,7 +35,6 @@ interface Options extends GlobalOptions {
 }
 
 const seconds = (ms: number): string => `${ms / 1_000}s`
-const collect = (value: string, before: string[] = []): string[] => [...before, value]
 
 /** `keeper exec`: runs a program that reads config files, and keeps the files current. */
 export function execCommand(): Command {

@@ -17,6 +17,7 @@ import {
   zooKeeperEndpointOf,
 } from '../init/hosts.js'
 import { shellWord, siteEntry, zooKeeperLines } from '../init/texts.js'
+import { collect } from '../input/arguments.js'
 import { table } from '../output/output.js'
 import { rootOf } from '../process-io.js'
 
@@ -27,7 +28,6 @@ interface Options extends HostOptions {
 
 const FOLDER = 'keeper-cluster'
 const ARCHIVE = `keeper-${versionNumber}-linux-ARCH.tar.gz`
-const collect = (value: string, before: string[] = []): string[] => [...before, value]
 const load = () => import('../init/cluster.js')
 
 const addExamples = `  keeper init add cluster --agents h3=10.0.0.6 --team push/ --allow-user push --label zone=bj

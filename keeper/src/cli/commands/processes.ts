@@ -9,6 +9,7 @@ import { type Context, withContext } from '../context.js'
 import { parseDuration, parseLabelOption, targetHelp } from '../input/arguments.js'
 import { confirmed } from '../input/confirm.js'
 import { refuseWaveOptions, skipOption, type WaveOptions, watchOption } from '../input/waves.js'
+import { counted } from '../output/counted.js'
 import type { Several } from '../sites/several.js'
 import { waitForRestart } from '../waiting/actions.js'
 import { waitForStop } from '../waiting/processes.js'
@@ -26,8 +27,6 @@ interface StopOptions extends WaitOptions {
   timeout: string
 }
 
-const counted = ({ length }: readonly string[]): string => `${length} ${length === 1 ? 'process' : 'processes'}`
-
 async function askStop({ client, namespace }: ClientContext, target: string, options: StopOptions, dryRun: boolean) {
   const { reason, now: atOnce = false } = options
   const request = { namespace, target, stopped: true, reason, atOnce, author: await authorOf(), dryRun }
@@ -43,7 +42,7 @@ async function stop(context: Context, [target]: [string], options: StopOptions):
   const answer = await askStop(context, target, options, false)
   const { processes, revision } = answer
   if (output.json) output.value({ target, stopped: true, processes, revision: Number(revision) })
-  else output.line(`${target} stops · ${counted(processes)}`)
+  else output.line(`${target} stops · ${counted(processes.length, 'process')}`)
   const code = options.wait ? await waitForStop(context, answer, timeoutMs) : ExitCode.done
   if (code !== ExitCode.done || output.json) return code
   const until = `until \`keeper start ${shellWord(target)}${output.siteOption}\``
@@ -71,7 +70,7 @@ async function start(context: Context, [target]: [string], { reason }: { reason:
   const request = { namespace, target, stopped: false, reason, author: await authorOf() }
   const { processes, revision } = await client.call('operations', 'SetStopped', request)
   if (output.json) output.value({ target, stopped: false, processes, revision: Number(revision) })
-  else output.line(`${target} may run · ${counted(processes)}`)
+  else output.line(`${target} may run · ${counted(processes.length, 'process')}`)
   return ExitCode.done
 }
 
@@ -159,7 +158,7 @@ async function restart(
   if (length > 1 && !(await confirmed(`Restart ${length} processes (${target})?`, options.yes))) return ExitCode.failed
   const { processes, verdictRevision } = await askRestart(context, target, options, { watchMs: wave?.watchMs ?? 0 })
   if (output.json) output.value({ target, processes })
-  else output.line(`${target} restarts · ${counted(processes)}`)
+  else output.line(`${target} restarts · ${counted(processes.length, 'process')}`)
   if (options.wait === false) return ExitCode.done
   const code = await waitForRestart(context, {
     target,

@@ -1,5 +1,5 @@
 import { Command } from 'commander'
-import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { asKeeperError, ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { authorOf } from '../../client/git/author.js'
 import { fetchFiles, type LiveText } from '../../client/live-files.js'
@@ -36,7 +36,7 @@ async function scale(context: Context, [role, given]: [string, string], options:
   const { output, namespace } = context
   const count = Number(given)
   if (!/^\d+$/.test(given) || count > limits.deployCountMax)
-    throw invalid(`count: expected a whole number from 0 to ${limits.deployCountMax}, got "${given}"`)
+    throw invalidArgument(`count: expected a whole number from 0 to ${limits.deployCountMax}, got "${given}"`)
   const wait = parseWait(options, output)
   const name = roleFileName(role)
   const files = await fetchRoleFiles(context, role)
@@ -57,7 +57,7 @@ async function scale(context: Context, [role, given]: [string, string], options:
   const code = printPublished(output, result)
   if (!result.changed && !result.parked) return code
   if (!result.deltas.some(({ paths }) => paths.length > 0))
-    throw invalid(
+    throw invalidArgument(
       `an overlay decides the count here, so ${file.path} has no effect: change it with \`keeper edit ${name} --file FILE\``,
     )
   const print = output.json ? output.error : output.line
@@ -66,10 +66,9 @@ async function scale(context: Context, [role, given]: [string, string], options:
   return code === ExitCode.done && wait && result.changed ? waitForPublished(context, result, wait) : code
 }
 
-const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
-
 async function fetchRoleFiles(context: Context, role: string): Promise<[LiveText, ...LiveText[]]> {
-  if (!/^[^/]+\/[^/]+$/.test(role)) throw invalid(`role: expected cluster/role, such as push/room, got "${role}"`)
+  if (!/^[^/]+\/[^/]+$/.test(role))
+    throw invalidArgument(`role: expected cluster/role, such as push/room, got "${role}"`)
   const files = await fetchFiles(context, [roleFileName(role)]).catch((thrown: unknown) => {
     if (asKeeperError(thrown).code !== 'E_NOT_FOUND') throw thrown
     return []

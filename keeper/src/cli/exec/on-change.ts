@@ -1,19 +1,18 @@
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import type { SupervisorOptions } from './supervisor.js'
-
-const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
 /** Parses `--on-change`, which defaults to `signal` if a signal is given. Throws E_INVALID_ARGUMENT. */
 export function parseOnChange(given: string | undefined, hasSignal: boolean): SupervisorOptions['onChange'] {
   if (given === undefined) return hasSignal ? 'signal' : undefined
   if (given === 'restart')
-    throw usageError(
+    throw invalidArgument(
       '--on-change restart: only an agent restarts a role’s processes one after the other. Use deploy.onChange, or --signal',
     )
   if (given !== 'signal' && given !== 'reread')
-    throw usageError(`--on-change: expected signal or reread, got "${given}"`)
-  if (given === 'signal' && !hasSignal) throw usageError('--on-change signal: name it, as in --signal HUP')
-  if (given === 'reread' && hasSignal) throw usageError('--on-change reread sends no signal: leave one of the two out')
+    throw invalidArgument(`--on-change: expected signal or reread, got "${given}"`)
+  if (given === 'signal' && !hasSignal) throw invalidArgument('--on-change signal: name it, as in --signal HUP')
+  if (given === 'reread' && hasSignal)
+    throw invalidArgument('--on-change reread sends no signal: leave one of the two out')
   return given
 }
 
@@ -22,6 +21,8 @@ export function parseCommand(option: string, text: string): string[] {
   const word = /(?:[^\s'"]|'[^']*'|"[^"]*")+/g
   const words = text.match(word)
   if (!words || text.replace(word, '').trim() !== '')
-    throw usageError(`${option}: expected a command such as 'nginx -t -c {file}', with closed quotes, got "${text}"`)
+    throw invalidArgument(
+      `${option}: expected a command such as 'nginx -t -c {file}', with closed quotes, got "${text}"`,
+    )
   return words.map((one) => one.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'))
 }

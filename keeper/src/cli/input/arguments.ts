@@ -6,6 +6,9 @@ import { parseLabels } from '../../model/selector.js'
 /** The grammar of `<target>`, which `parseSelector` reads. */
 export const targetHelp = 'a role (push/room), an instance (room-7 or push/room/room-7) or labels (role=room,zone=bj)'
 
+/** The parser of a repeatable option. */
+export const collect = (value: string, before: string[] = []): string[] => [...before, value]
+
 /** Parses `n1=127.0.0.1:7401,n2=…` into members and their peer addresses. */
 export function parseCluster(text: string): { name: string; peer: string }[] {
   const members = text.split(',').map((part) => {

@@ -3,7 +3,8 @@ import { ExitCode } from '../../base/errors.js'
 import type { Diagnostic } from '../../compiler/types.js'
 import { changesBesideValues } from '../../features/config/review/beside-values.js'
 import { changedPairs } from '../../features/config/review/value-pairs.js'
-import type { HeldName, Published, PublishResult } from '../../features/config/types.js'
+import type { Published, PublishResult } from '../../features/config/types.js'
+import { heldOf } from '../../features/config/watched-directory/source-report.js'
 import type { SourceOutcome } from '../../features/config/watched-directory/types.js'
 import type { LedgerEntry } from '../../session/types.js'
 import { fileOf, partSummary } from './diff-view.js'
@@ -147,11 +148,6 @@ export class Narrator {
     const { line = 0, column = 0, pointer = '' } = diagnostic
     return diagnosticLine({ ...diagnostic, line, column, pointer }, this.#keeper.configDir)
   }
-}
-
-function heldOf(outcome: SourceOutcome): readonly HeldName[] {
-  if (outcome.kind === 'published') return outcome.result.held ?? []
-  return outcome.kind === 'unchanged' ? outcome.held : []
 }
 
 function deltaLine(

@@ -2,7 +2,7 @@
 
 import { stat } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, type KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { readInput } from '../../base/read-input.js'
@@ -25,8 +25,6 @@ export interface Choice {
   readonly memory: TokenMemory
 }
 
-const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
-
 /** The path of the file of sites, if there is one. Rejects with E_INVALID_ARGUMENT. */
 export const findSitesFile = async (env: NodeJS.ProcessEnv): Promise<string | undefined> =>
   env.KEEPER_SITES ? resolve(env.KEEPER_SITES) : findFile(process.cwd())
@@ -43,7 +41,7 @@ export async function chooseSites(
   if (text === undefined || text === ALL_SITES) {
     const leftOut = file.sites.filter((site) => !isInService(site))
     if (leftOut.length === file.sites.length)
-      throw usageError(`${leftOut.map(outOfServiceText).join('; ')} · no site is left: name one with --site NAME`)
+      throw invalidArgument(`${leftOut.map(outOfServiceText).join('; ')} · no site is left: name one with --site NAME`)
     return { file, sites: file.sites.filter(isInService), leftOut, only: undefined, env, memory }
   }
   const sites = sitesNamed('--site', text, file)
@@ -56,7 +54,7 @@ export const outOfServiceText = ({ name, outOfService = '' }: Site): string =>
   `${name} is out of service: ${oneLine(outOfService)}`
 
 export const noFileError = (): KeeperError =>
-  usageError(
+  invalidArgument(
     `there is no ${SITES_FILE} in this folder or above: change to the config repository, or name the file in KEEPER_SITES`,
   )
 
@@ -64,7 +62,7 @@ export const noFileError = (): KeeperError =>
 export function sitesNamed(option: string, list: string, { path, sites }: SitesFile): Site[] {
   const names = list.split(',').map((name) => name.trim())
   const unknown = names.find((name) => !sites.some((site) => site.name === name))
-  if (unknown !== undefined) throw usageError(`${option}: ${unknownSite(unknown, sites)} in ${path}`)
+  if (unknown !== undefined) throw invalidArgument(`${option}: ${unknownSite(unknown, sites)} in ${path}`)
   return sites.filter(({ name }) => names.includes(name))
 }
 
@@ -77,7 +75,7 @@ async function findFile(folder: string): Promise<string | undefined> {
   if (!found) return dirname(folder) === folder ? undefined : findFile(dirname(folder))
   // The file says where tokens go, and anybody may put one into a folder such as /tmp.
   if (found.uid !== (process.getuid?.() ?? found.uid) && (await stat(folder)).mode & WORLD_WRITABLE)
-    throw usageError(
+    throw invalidArgument(
       `${path} belongs to another user, in a folder that all may write to: to trust it, name it in KEEPER_SITES`,
     )
   return path

@@ -1,6 +1,6 @@
 /** Creates, lists and revokes tokens. A keeper learns only their hashes here: the client makes the token. */
 
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readRecords } from '../../model/read.js'
 import type { TokenRecord } from '../../model/records/access.js'
@@ -43,10 +43,10 @@ export class Tokens {
   async create({ hash, ttlMs, ...token }: NewToken): Promise<TokenRecord> {
     const { name, author, init } = token
     if (!/^[\p{L}\p{N}][\p{L}\p{N}_.@-]{0,127}$/u.test(name))
-      throw invalid('name: expected up to 128 letters, digits, "_", ".", "@" or "-", as in oncall-li')
-    if (!/^[0-9a-f]{64}$/.test(hash)) throw invalid('hash: expected the SHA-256 of the token, in hex')
+      throw invalidArgument('name: expected up to 128 letters, digits, "_", ".", "@" or "-", as in oncall-li')
+    if (!/^[0-9a-f]{64}$/.test(hash)) throw invalidArgument('hash: expected the SHA-256 of the token, in hex')
     if (ttlMs > limits.tokenTtlMsMax)
-      throw invalid(`a token is valid for at most ${limits.tokenTtlMsMax / 86_400_000} days`)
+      throw invalidArgument(`a token is valid for at most ${limits.tokenTtlMsMax / 86_400_000} days`)
     return transact(this.#platform, bySystem, (tx) => {
       const known = tx.list('token').find(({ path }) => path === hash)
       if (known) return known.record
@@ -98,5 +98,3 @@ export class Tokens {
     })
   }
 }
-
-const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)

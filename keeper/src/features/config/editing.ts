@@ -1,6 +1,6 @@
 /** Helpers with which the command line and the console edit the files of a live config. */
 
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { formatOf, parseConfig } from '../../compiler/formats/parse.js'
 import { setInText } from '../../compiler/rewrite/set-value.js'
 import { at, type Json } from '../../compiler/text/json.js'
@@ -9,8 +9,6 @@ import type { SourceFile } from '../../compiler/types.js'
 import { roleFileName } from '../../model/role.js'
 import { plainName } from '../../model/sources.js'
 import { type LiveSource, siteEditOf } from './site-edit.js'
-
-const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
 /** Finds the config's base file, as opposed to its overlays and schema. */
 export function baseOf<File extends SourceFile>(name: string, files: readonly File[]): File | undefined {
@@ -56,7 +54,7 @@ export function withCount(
   const stems = Object.entries(labels).map(([label, value]) => `${name}@${label}=${value}`)
   const counting = [base, ...files.filter(({ path }) => stems.includes(path.replace(/\.\w+$/, '')))]
   if (!counting.some((one) => valueIn(one, '/deploy')))
-    throw invalid(`${base.path} has no deploy, so no agent runs ${role}`)
+    throw invalidArgument(`${base.path} has no deploy, so no agent runs ${role}`)
   const deciding = counting.findLast((one) => valueIn(one, '/deploy/count') !== undefined) ?? base
   const text = sourceText(deciding.bytes)
   if (String(valueIn(deciding, '/deploy/count') ?? 1) === String(count))
@@ -66,5 +64,5 @@ export function withCount(
   const edited = setInText(formatOf(shown.path) ?? 'yaml', sourceText(shown.bytes), ['deploy', 'count'], count)
   const after = edit && edited !== undefined ? edit.overlayOf(edited) : edited
   if (after !== undefined) return { path: file.path, before: sourceText(file.bytes), after }
-  throw invalid(`deploy.count of ${shown.path} cannot be changed alone: \`keeper edit ${name}\` opens the file`)
+  throw invalidArgument(`deploy.count of ${shown.path} cannot be changed alone: \`keeper edit ${name}\` opens the file`)
 }

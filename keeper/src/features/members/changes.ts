@@ -7,14 +7,15 @@ import type { ClientRequest } from '../../model/records/request.js'
 import { DEFAULT_NAMESPACE, type MemberRecord } from '../../model/records.js'
 import type { Member, MemberEntry } from '../../node/types.js'
 import { bySystem, transact } from '../../runtime/transact.js'
+import type { Founder } from '../../storage/types.js'
 import { foundingRecord, readMember, viewMembers } from './records.js'
-import type { FoundingMember, MemberAddition, MemberView } from './types.js'
+import type { MemberAddition, MemberView } from './types.js'
 
 export interface MemberChangesOptions {
   readonly member: Member
   readonly random: Random
   readonly clock: Clock
-  readonly founders: readonly FoundingMember[]
+  readonly founders: readonly Founder[]
 }
 
 /**
@@ -25,7 +26,7 @@ export class MemberChanges {
   readonly #member: Member
   readonly #random: Random
   readonly #clock: Clock
-  readonly #founders: readonly FoundingMember[]
+  readonly #founders: readonly Founder[]
   #queue: Promise<unknown> = Promise.resolve()
 
   constructor({ member, random, clock, founders }: MemberChangesOptions) {

@@ -10,10 +10,10 @@ import type { Controller } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { Actor, Tx } from '../../runtime/transact.js'
 import { bySystem, transact } from '../../runtime/transact.js'
+import type { Founder } from '../../storage/types.js'
 import { MemberChanges } from './changes.js'
 import { foundingRecord, readMembers } from './records.js'
 import type {
-  FoundingMember,
   JoinAnswer,
   JoinRequest,
   MemberAddition,
@@ -31,7 +31,7 @@ export interface MembersOptions {
   /** This member's description. It stays the same while the controllers run. */
   readonly own: () => OwnDescription
   /** The configuration with which the log begins. */
-  readonly founders: readonly FoundingMember[]
+  readonly founders: readonly Founder[]
   /** Compares the members' settings. Called when a member's record changes. */
   readonly compare?: () => void
   /** The time between two rounds while something is unfinished; default limits.membersIntervalMs. */
@@ -237,7 +237,7 @@ const isRepeatable = (request: MembersRequest): boolean =>
 async function answerJoin(
   request: JoinRequest,
   context: Actor & {
-    readonly founders: readonly FoundingMember[]
+    readonly founders: readonly Founder[]
     readonly members: readonly MemberView[]
   },
 ): Promise<JoinAnswer> {

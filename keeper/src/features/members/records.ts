@@ -3,8 +3,9 @@
 import { readRecord, readRecords, type Stored } from '../../model/read.js'
 import { DEFAULT_NAMESPACE, type MemberRecord } from '../../model/records.js'
 import type { Member } from '../../node/types.js'
+import type { Founder } from '../../storage/types.js'
 import type { StoreReader } from '../../store/types.js'
-import type { FoundingMember, MemberView } from './types.js'
+import type { MemberView } from './types.js'
 
 export const readMembers = (store: StoreReader): MemberRecord[] =>
   readRecords(store, DEFAULT_NAMESPACE, 'member').map(({ record }) => record)
@@ -13,7 +14,7 @@ export const readMember = (store: StoreReader, id: number): Stored<MemberRecord>
   readRecord(store, DEFAULT_NAMESPACE, 'member', String(id))
 
 /** Builds the default record of a founding member that has not written its own record yet. */
-export const foundingRecord = ({ id, name, peer, folder }: FoundingMember): MemberRecord => ({
+export const foundingRecord = ({ id, name, peer, folder }: Founder): MemberRecord => ({
   v: 1,
   id,
   name,
@@ -26,7 +27,7 @@ export const foundingRecord = ({ id, name, peer, folder }: FoundingMember): Memb
 })
 
 /** The members in the Raft configuration and those being added, sorted by name. */
-export function viewMembers(member: Member, founders: readonly FoundingMember[]): MemberView[] {
+export function viewMembers(member: Member, founders: readonly Founder[]): MemberView[] {
   const records = new Map(founders.map((founder) => [founder.id, foundingRecord(founder)]))
   for (const record of readMembers(member.store)) records.set(record.id, record)
   const entries = new Map(member.memberList().map((entry) => [entry.id, entry]))

@@ -1,6 +1,6 @@
 /** The filters of the timeline, for the command line and the console. */
 
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { parseTimeRange } from '../../base/times.js'
 import type { ProcessIdentity } from '../records/process.js'
 import { type TimelineKind, timelineKinds } from '../records.js'
@@ -33,7 +33,7 @@ export function timelineFilter(
   const kinds = kind?.split(',').map((one) => one.trim())
   const unknown = kinds?.find((one) => !timelineKinds.includes(one as TimelineKind))
   if (unknown !== undefined)
-    throw invalid(`${prefix}kind: there is no kind "${unknown}"; there are ${timelineKinds.join(', ')}`)
+    throw invalidArgument(`${prefix}kind: there is no kind "${unknown}"; there are ${timelineKinds.join(', ')}`)
   const isFound = searchFor(search)
   const passes = (line: Line): boolean =>
     line.wallMs >= sinceMs &&
@@ -42,8 +42,6 @@ export function timelineFilter(
     (!search || isFound([line.text, line.author, line.reason, ...(line.names ?? [])].join(' ')))
   return { sinceMs, untilMs, passes }
 }
-
-const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
 /** Returns a test of whether a text has all words of `search`, ignoring case. */
 export function searchFor(search = ''): (text: string) => boolean {

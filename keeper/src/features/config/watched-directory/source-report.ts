@@ -94,7 +94,7 @@ export class SourceReport {
   }
 }
 
-function heldOf(outcome: SourceOutcome): readonly HeldName[] {
+export function heldOf(outcome: SourceOutcome): readonly HeldName[] {
   if (outcome.kind === 'published') return outcome.result.held ?? []
   return outcome.kind === 'unchanged' ? outcome.held : []
 }

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { roleOf } from '../../../model/process.js'
 import { readRecord, readRecords } from '../../../model/read.js'
@@ -168,22 +168,22 @@ export async function cancelCommand(actor: Actor, id: string, author: string, ca
 
 function checkRequest({ id, name, args, atOnce, timeoutMs }: CommandRequest): void {
   if (!idPattern.test(id))
-    throw invalid(`id ${JSON.stringify(id)}: expected 1 to 128 letters, digits, "_", "-", "." or ":"`)
-  if (!idPattern.test(name)) throw invalid(`command ${JSON.stringify(name)}: expected a name as onCommand has it`)
-  if (name.startsWith('keeper:')) throw invalid(`command ${name}: names that begin with "keeper:" are reserved`)
+    throw invalidArgument(`id ${JSON.stringify(id)}: expected 1 to 128 letters, digits, "_", "-", "." or ":"`)
+  if (!idPattern.test(name))
+    throw invalidArgument(`command ${JSON.stringify(name)}: expected a name as onCommand has it`)
+  if (name.startsWith('keeper:')) throw invalidArgument(`command ${name}: names that begin with "keeper:" are reserved`)
   if (Buffer.byteLength(args) > limits.commandBytesMax)
     throw new KeeperError('E_TOO_LARGE', `the arguments have more than ${limits.commandBytesMax} bytes`)
   for (const [what, value] of Object.entries({ atOnce, timeoutMs }))
-    if (!Number.isSafeInteger(value) || value < 0 || value > 2 ** 31) throw invalid(`${what}: expected a whole number`)
+    if (!Number.isSafeInteger(value) || value < 0 || value > 2 ** 31)
+      throw invalidArgument(`${what}: expected a whole number`)
   try {
     if (args !== '') JSON.parse(args)
   } catch {
-    throw invalid('the arguments are not valid JSON')
+    throw invalidArgument('the arguments are not valid JSON')
   }
 }
 
 const rolesOf = (all: readonly { readonly path: string }[]): string[] => [
   ...new Set(all.map(({ path }) => roleOf(path))),
 ]
-
-const invalid = (message: string) => new KeeperError('E_INVALID_ARGUMENT', message)

@@ -1,7 +1,7 @@
 /** keeper.v1.ZooKeeper: the keeper's side of `keeper import zookeeper --tree` and `keeper export zookeeper`. */
 
 import type { ImportedNode__Output, ListedNode__Output, TreeMove, ZooKeeperHandlers } from '@keeper/proto'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { readMoves } from '../../../model/read.js'
 import { movePurposes, type TreeMoveRecord } from '../../../model/records/tree-move.js'
@@ -42,7 +42,7 @@ export function moveService(platform: Platform, calls: Calls, { port, ports }: P
       const tree = await newestTree(root)
       // `sourceSession` is the command's session at the source. If it exists here, the source is this cluster.
       if (tree.session(BigInt(sourceSession)))
-        throw invalid('the source is this cluster itself: give the addresses of ZooKeeper’s own servers')
+        throw invalidArgument('the source is this cluster itself: give the addresses of ZooKeeper’s own servers')
       const moves = readMoves(store)
       // A subtree that was exported back to ZooKeeper no longer counts as moved.
       const hasGoneBack = (path: string): boolean => moves.some((one) => isExportedBy(one, path))
@@ -65,18 +65,18 @@ export function moveService(platform: Platform, calls: Calls, { port, ports }: P
     }),
     ListNodes: calls.unary(async ({ root, after }) => {
       const tree = await newestTree(root)
-      if (after && !isWithin(after, root)) throw invalid(`after: expected a path below ${root}`)
+      if (after && !isWithin(after, root)) throw invalidArgument(`after: expected a path below ${root}`)
       return { nodes: listNodes(tree, root, after, limits.zkStepNodes) }
     }),
     CloseSubtree: calls.unary(async ({ root, run, source, excluded, author, ...given }, caller) => {
       const purpose = movePurposes.find((known) => known === given.purpose)
-      if (!purpose) throw invalid(`purpose: expected ${movePurposes.join(', ')}`)
-      if (!/^[\w-]{1,64}$/.test(run)) throw invalid('run: expected 1 to 64 letters, digits and dashes')
+      if (!purpose) throw invalidArgument(`purpose: expected ${movePurposes.join(', ')}`)
+      if (!/^[\w-]{1,64}$/.test(run)) throw invalidArgument('run: expected 1 to 64 letters, digits and dashes')
       expectLength('the servers of the source', source, limits.zkSourceChars)
       expectLength('the excluded paths', excluded.join(''), limits.zkExcludedChars)
       excluded.forEach(expectPath)
       if (excluded.some((path) => path === root || !isWithin(path, root)))
-        throw invalid(`excluded: expected paths below ${root}`)
+        throw invalidArgument(`excluded: expected paths below ${root}`)
       await newestTree(root)
       const closing = { run, purpose, source, excluded, author: author || caller.principal }
       return moveOf(await transact(platform, caller, (tx) => closeSubtree(tx, root, closing, given.movesDigest)))
@@ -85,7 +85,7 @@ export function moveService(platform: Platform, calls: Calls, { port, ports }: P
       const count = given.nodes.length + deletes.length
       if (count > limits.zkStepNodes)
         throw new KeeperError('E_TOO_MANY', `${count} nodes in one request, limit ${limits.zkStepNodes}`)
-      if (!run) throw invalid('run: expected the id that CloseSubtree got')
+      if (!run) throw invalidArgument('run: expected the id that CloseSubtree got')
       const tree = await newestTree(root)
       const [zxid, nodes] = [numberOf(given.zxid), given.nodes.map((node) => importedOf(node, root, tree))]
       await transact(platform, { principal, skipsBarrier: true }, (tx) =>
@@ -96,7 +96,7 @@ export function moveService(platform: Platform, calls: Calls, { port, ports }: P
     OpenSubtree: calls.unary(async (request, caller) => {
       expectPath(request.root)
       if (request.prefix && !isWithin(request.root, request.prefix))
-        throw invalid('prefix: expected the root or an ancestor')
+        throw invalidArgument('prefix: expected the root or an ancestor')
       await transact(platform, caller, (tx) =>
         openSubtree(tx, { ...request, sourceZxid: numberOf(request.sourceZxid) }),
       )
@@ -131,11 +131,9 @@ export const listNodes = (tree: TreeReader, root: string, after: string, limit: 
     return { path, origin, ephemeral: lifetime === 'ephemeral', ctime: String(node.ctime), aversion, creates, ...zxids }
   })
 
-const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
-
 function expectPath(path: string): void {
-  if (!isValidPath(path)) throw invalid(`${JSON.stringify(path.slice(0, 200))} is not a valid path`)
-  if (isWithin(path, '/zookeeper')) throw invalid('/zookeeper belongs to the server and cannot move')
+  if (!isValidPath(path)) throw invalidArgument(`${JSON.stringify(path.slice(0, 200))} is not a valid path`)
+  if (isWithin(path, '/zookeeper')) throw invalidArgument('/zookeeper belongs to the server and cannot move')
 }
 
 function expectLength(what: string, { length }: string, most: number): void {
@@ -143,15 +141,16 @@ function expectLength(what: string, { length }: string, most: number): void {
 }
 
 function numberOf(text: string): number {
-  if (Number(text) > NUMBER_MAX) throw invalid(`the zxid or time ${text} is above 2^52`)
+  if (Number(text) > NUMBER_MAX) throw invalidArgument(`the zxid or time ${text} is above 2^52`)
   return Number(text)
 }
 
 function importedOf(given: ImportedNode__Output, root: string, tree: TreeReader): ImportedZnode {
   const { path, acl, version, aversion, creates } = given
   expectPath(path)
-  if (!isWithin(path, root) && !isWithin(root, path)) throw invalid(`${path} is neither below ${root} nor above it`)
-  if (acl.length === 0) throw invalid(`${path} has no ACL`)
+  if (!isWithin(path, root) && !isWithin(root, path))
+    throw invalidArgument(`${path} is neither below ${root} nor above it`)
+  if (acl.length === 0) throw invalidArgument(`${path} has no ACL`)
   const node = {
     ...newZnode(numberOf(given.czxid), numberOf(given.ctime), acl),
     mzxid: numberOf(given.mzxid),
