@@ -119,6 +119,9 @@ export const limits = {
   /** How long a lead waits for the samples of its workers. One that misses more in a row is unhealthy. */
   workerAnswerMs: 500,
   workerUnansweredMax: 1,
+  /** The time in which crashes of workers add up, and that after the last in which their instance stays unhealthy. */
+  workerCrashesMs: 60_000,
+  workerRecoveryMs: 10_000,
   ttlMsMax: 3_600_000,
   /** A process gives up slots and locks this share of the TTL early, because each clock may be 5 % off. */
   clockDriftShare: 0.1,

@@ -18,6 +18,7 @@ const service = `import cluster from 'node:cluster'
     if (flags.includes('primary')) (await Keeper.join()).onCommand('ping', () => 'pong')
     cluster.on('message', (worker) => worker.id < 3 && cluster.fork()).fork()
     process.on('SIGUSR2', () => cluster.fork())
+    if (flags.includes('reforks')) cluster.on('exit', () => cluster.fork())
   } else {
     const keeper = await Keeper.join()
     const is = ({ text }, what) => text === what + ' ' + id
@@ -34,6 +35,7 @@ const service = `import cluster from 'node:cluster'
     if (flags.includes('listens')) process.on('SIGTERM', () => say('handles it'))
     keeper.run({ start: () => say('starts as', process.pid), drain: () => say('drains'), stop: () => say('stops') })
     if (flags.includes('ballast')) globalThis.ballast = Buffer.alloc(150e6, 1)
+    if (flags.includes('reforks')) setInterval(() => /^exit/.test(app.value.text) && process.exit(+app.value.text[5]), 1_000 + 300 * (id % 3))
     process.send?.('up')
   }`
 
@@ -156,6 +158,29 @@ test('the session outlives the first worker, and a value that ends a worker is n
   const events = (await json('events')).filter((one) => JSON.stringify(one).includes('shop/dying'))
   expect(events.filter(({ kind }) => ['joined', 'left', 'lost'].includes(kind))).toMatchObject([{ kind: 'joined' }])
 })
+
+test.each([[[]], [['primary']]])(
+  'workers that keep crashing take their change back, and those that exit with 0 do not: %j',
+  async (flags) => {
+    const role = `reforks${flags.length}`
+    const { said, isUp } = await started(role, ['reforks', ...flags])
+    const reasons = async () =>
+      (await json('events')).filter((one) => JSON.stringify(one).includes('its workers keep ending'))
+    await isUp(3)
+    const before = (await reasons()).length
+    await publish(role, 'exit 0')
+    await expect.poll(() => said(/ starts /).length).toBeGreaterThan(9)
+    expect(await json('ps', `shop/${role}`)).not.toMatchObject([{ health: 'unhealthy' }])
+    expect(said(/without leaving/)).toEqual([])
+    expect(await publish(role, 'new', '--wait')).toMatchObject({ code: 0 })
+    await writeTree(site.folder, { [`config/shop/${role}.json`]: JSON.stringify({ text: 'exit 3' }) })
+    await site.apply({})
+    await expect.poll(async () => (await site.keeper('get', `shop/${role}`)).stdout).toContain('new')
+    expect((await reasons()).length).toBeGreaterThan(before)
+    await site.keeper('release', `shop/${role}`, '--yes')
+    await publish(role, 'new')
+  },
+)
 
 test('the other workers get a change while the lead hangs, and one that hangs makes the instance unhealthy', async () => {
   const { said, row, isUp, pidOf } = await started('hung')

@@ -6,7 +6,17 @@ import { type ConfigVersion, withinFrame } from '../core/config-version.js'
 import type { Entry } from '../core/entry.js'
 import { hashOf } from '../core/values.js'
 import { limits } from '../limits.js'
-import { link, type Send, type Tap, type ToLead, type ToWorker, tapped, type WorkerReport } from './link.js'
+import type { CancelTimer } from '../runtime.js'
+import {
+  link,
+  type Send,
+  type Succession,
+  type Tap,
+  type ToLead,
+  type ToWorker,
+  tapped,
+  type WorkerReport,
+} from './link.js'
 import { mergedConfig, mergedLife, mergedSample, type WorkerConfig } from './merge.js'
 import { Totals } from './totals.js'
 
@@ -19,6 +29,8 @@ interface Peer {
 }
 
 const noSharedSlot = 'workers cannot share a slot: call `run` only in the primary, or give each its own instance name'
+
+const keepEnding = 'its workers keep ending: see its log'
 
 /** Has the session of an instance. It merges the reports of the workers into its own, and passes orders on to them. */
 export class Lead implements Tap {
@@ -33,17 +45,29 @@ export class Lead implements Tap {
   #totalsDueMs = 0
   /** The sample or the totals of all processes, which `sent` lets pass. */
   #total: ClientFrame | undefined
+  /** When processes of the instance have lately ended without leaving, by the wall clock that they share. */
+  #crashes: readonly number[] = []
+  #isCrashing = false
+  #cancelRecovery: CancelTimer = () => {}
   #life: Life = {}
   #orders: Pick<ServerFrame__Output, 'assignment'> = {}
   /** By subject, the JSON of the last state that was passed on. */
   readonly #told = new Map<string, string>()
 
-  /** `pids` are the workers of the lead before this one. */
-  constructor(deps: ClientDeps, pids: readonly number[] = []) {
+  /** `before` is what the lead before this one has left. */
+  constructor(deps: ClientDeps, before?: Succession) {
     this.#deps = deps
-    for (const pid of pids) this.#peers.set(pid, { report: { pid, configs: [], life: {} }, unanswered: 0 })
+    for (const pid of before?.pids ?? [])
+      this.#peers.set(pid, { report: { pid, configs: [], life: {} }, unanswered: 0 })
     this.client = new Client({ ...deps, transport: tapped(deps.transport, this) })
     this.client.watch(({ state }) => state === 'fenced' && this.#broadcast({ event: 'fenced' }))
+    this.#crashes = before?.crashes ?? []
+    if (before && !before.hasLeft) this.#noteCrash()
+  }
+
+  /** Tells the workers that the end of this process is no crash. */
+  exiting(): void {
+    this.#broadcast({ event: 'leaves' })
   }
 
   accept(socket: Socket): void {
@@ -59,7 +83,8 @@ export class Lead implements Tap {
   sent(frame: ClientFrame): ClientFrame | undefined {
     const { hello, subscribe, acks, life, telemetry, leave } = frame
     if (life) this.#life = life
-    if (this.#peers.size + this.#fatal.length === 0 || frame.requests || frame === this.#total) return frame
+    if ((this.#peers.size + this.#fatal.length === 0 && !this.#isCrashing) || frame.requests || frame === this.#total)
+      return frame
     this.#deps.runtime.defer(() => this.#update())
     if (hello) return { hello: { ...hello, held: this.#toSend(hello.held) } }
     if (subscribe) return { subscribe: { ...subscribe, held: this.#toSend(subscribe.held) } }
@@ -69,6 +94,7 @@ export class Lead implements Tap {
     if (telemetry?.totals && this.#deps.writesFiles) return this.#totals.isEmpty ? frame : undefined
     if (telemetry?.totals) return void this.#count(process.pid, telemetry.totals)
     if (telemetry) return void this.#gather(telemetry.list ?? [])
+    if (leave) this.exiting()
     return leave && this.#peers.size > 0 && this.#canBeResumed ? undefined : frame
   }
 
@@ -106,9 +132,24 @@ export class Lead implements Tap {
     if (!unapplied) return
     this.#peers.delete(pid)
     this.#deps.log.warn({ pid }, `keeper: worker ${pid} has ended without leaving`)
+    this.#noteCrash()
     const about = { who: `worker ${pid} (ended)`, survivors: [...this.#peers.keys()] }
     this.#fatal = [...this.#fatal, ...unapplied.map((one) => ({ ...one, ...about }))]
     this.#update()
+  }
+
+  /** A primary that forks anew hides a crash loop from its agent. One crash for each worker within a minute is one. */
+  #noteCrash(): void {
+    const { runtime } = this.#deps
+    const nowMs = runtime.wallMs()
+    this.#crashes = [...this.#crashes.filter((atMs) => nowMs - atMs < limits.workerCrashesMs), nowMs]
+    if (this.#crashes.length <= Math.max(1, this.#peers.size)) return
+    this.#isCrashing = true
+    this.#cancelRecovery()
+    this.#cancelRecovery = runtime.setTimer(limits.workerRecoveryMs, () => {
+      this.#isCrashing = false
+      this.#update()
+    })
   }
 
   /** Passes on whatever has changed, to the keepers and to the workers. */
@@ -119,7 +160,9 @@ export class Lead implements Tap {
     configs.followForWorkers(new Set(wanted.map(({ name }) => name)))
     const pids = [...this.#peers.keys()]
     const resumed = this.#canBeResumed ? { ...session.resumable, incarnation: identity.incarnation ?? '' } : undefined
-    if (this.#isNews('workers', [pids, resumed?.session])) this.#broadcast({ succession: { pids, resumed } })
+    const crashes = this.#crashes
+    if (this.#isNews('workers', [pids, resumed?.session, crashes]))
+      this.#broadcast({ succession: { pids, resumed, crashes } })
     if (!session.isLive) return
     applier.report(configs.entries().filter((entry) => entry.held && this.#hasNews(entry)))
     if (this.#isNews('life', this.#mergedLife())) session.send({ life: this.#life })
@@ -174,7 +217,8 @@ export class Lead implements Tap {
     }))
     const wantsSlot =
       this.client.control.lifecycle.takesSlots && workers.some(({ state }) => state === 'LIFE_STATE_STANDBY')
-    return wantsSlot ? { ...this.#life, probeFault: noSharedSlot } : mergedLife(this.#life, workers)
+    if (wantsSlot) return { ...this.#life, probeFault: noSharedSlot }
+    return { ...mergedLife(this.#life, workers), ...(this.#isCrashing && { probeFault: keepEnding }) }
   }
 
   #count(pid: number, own: readonly MetricReading[]): void {
