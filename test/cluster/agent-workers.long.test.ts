@@ -177,8 +177,7 @@ test.each([[[]], [['primary']]])(
     await site.apply({})
     await expect.poll(async () => (await site.keeper('get', `shop/${role}`)).stdout).toContain('new')
     expect((await reasons()).length).toBeGreaterThan(before)
-    await site.keeper('release', `shop/${role}`, '--yes')
-    await publish(role, 'new')
+    expect(await publish(role, 'new')).toMatchObject({ code: 0 })
   },
 )
 

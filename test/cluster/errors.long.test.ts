@@ -121,6 +121,8 @@ describe.concurrent('`--wait`', () => {
     const { code, stdout, stderr } = await apply('good', filesOf(1e6, { rollout: { watch: '1s' } }), '--wait')
     expect(code, stderr).toBe(0)
     expect(stdout).toMatch(/errors are 0 % \(0 of \d{3,}\) with the change, 0 % \(0 of \d+\) without it/)
+    expect(stdout).toContain('no request has matched http_requests_total{status=~"5.."} yet')
+    expect(await site.keeper('restart', 'good/web')).toMatchObject({ code: 0 })
   })
 
   test('fails for a config without steps under `keeper exec`', async ({ expect, onTestFinished }) => {
@@ -170,6 +172,6 @@ test('`expect` selects series, and a selector that cannot count says why', async
     .poll(async () => (await reasons()).sort(), { timeout: 120_000, interval: 1_000 })
     .toEqual([
       'http_request_seconds{route="/export"} has a p99 between 5 and 7.5, and should be below 5',
-      'http_requests_total does not arrive: http_requests_total has no label code, only: status',
+      'the count of requests does not arrive: http_requests_total has no label code, only: status',
     ])
 })

@@ -19,7 +19,7 @@ export interface ErrorReport {
   readonly kind: 'counts' | 'shares'
   /** The oldest first, and short because rows are many. The times are ages. */
   readonly periods: readonly (readonly [fromAgoMs: number, toAgoMs: number, failed: number, all: number])[]
-  /** Why the newest report had no counts, or no request. */
+  /** Why the newest report had no counts, or which selector has never matched. */
   readonly fault?: string | undefined
 }
 

@@ -11,6 +11,8 @@ const PLAIN_NAME = /^[a-zA-Z_][\w:.-]*$/
 /** Look-arounds and back references, which Go's regular expressions lack. */
 const NOT_IN_RE2 = /^(?:[^\\]|\\.)*?(?:\(\?<?[=!]|\\[1-9k])/s
 
+const LIKE_REGEX = /\d\.[.*+]|\\d|\[\d|\w\|\w/
+
 /** Throws with a message for people. */
 export function parseMetricSelector(text: string): MetricSelector {
   if (PLAIN_NAME.test(text)) return { text, metric: text, matchers: [] }
@@ -25,6 +27,9 @@ export function parseMetricSelector(text: string): MetricSelector {
     const value = unquoted(textOf(node.getChild('StringLiteral')))
     const isRegex = operator.endsWith('~')
     if (isRegex) checkRegex(value)
+    // It would match nothing, so no failure would ever count.
+    else if (LIKE_REGEX.test(value))
+      throw new Error(`${value} looks like a regular expression: write ${operator[0]}~ for ${operator}`)
     return { label: textOf(node.getChild('LabelName')), value, isRegex, isNegated: operator.startsWith('!') }
   })
   return { text, metric: textOf(name), matchers }

@@ -93,7 +93,7 @@ func (s *selections) family(selector *pb.MetricSelector) (*dto.MetricFamily, err
 		whole = countOf(s.source.family(name))
 	}
 	if whole == nil {
-		return nil, fmt.Errorf("the program has no metric %s: check the name, and create its series at the start", selector.Metric)
+		return nil, fmt.Errorf("the program has no metric %s: check the name. Some clients show a metric only after its first use", selector.Metric)
 	}
 	series := slices.Clone(whole.Metric)
 	for _, matcher := range selector.Matchers {

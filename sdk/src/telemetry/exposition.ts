@@ -48,7 +48,9 @@ export function metricIn(text: string, name: string): Metric {
       throw new Error(`${name} has more than ${limits.selectedSeriesMax} series`)
   }
   if (!declared && series.length === 0)
-    throw new Error(`the program has no metric ${name}: check the name, and create its series at the start`)
+    throw new Error(
+      `the program has no metric ${name}: check the name. Some clients show a metric only after its first use`,
+    )
   const isUntyped = !declared || declared === 'untyped' || declared === 'unknown'
   return { type: isUntyped && family !== name ? 'counter' : (declared ?? 'untyped'), series }
 }

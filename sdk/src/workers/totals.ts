@@ -3,7 +3,7 @@
 import type { MetricReading } from '@keeper/proto/wire'
 
 export class Totals {
-  /** By selector, the sum of all increases. It keeps those of ended workers, because a total must not fall. */
+  /** By selector, the sum of all increases since each process's first total. It keeps those of ended workers, because a total must not fall. */
   readonly #sums = new Map<string, number>()
   /** By pid and selector, the last total. */
   readonly #last = new Map<number, Map<string, number>>()
@@ -19,7 +19,7 @@ export class Totals {
     return totals.map((reading) => {
       const { name = '', value } = reading
       if (typeof value === 'number' && Number.isFinite(value)) {
-        this.#sums.set(name, (this.#sums.get(name) ?? 0) + value - (last.get(name) ?? 0))
+        this.#sums.set(name, (this.#sums.get(name) ?? 0) + value - (last.get(name) ?? value))
         last.set(name, value)
       } else if (last.has(name)) return reading
       return this.#sums.has(name) ? { name, value: this.#sums.get(name) ?? 0 } : reading

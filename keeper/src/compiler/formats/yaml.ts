@@ -23,7 +23,7 @@ export function parseYaml(text: string, onPlace?: OnPlace, onLiteral?: OnLiteral
   if (hasTooManyScalars(text)) return tooLarge
   const composed = compose(withLineFeeds(text))
   if ('issue' in composed) return { issues: [composed.issue] }
-  const broken = composed.documents.map(problems).find(Boolean)
+  const broken = composed.documents.map((document) => problems(document, text)).find(Boolean)
   if (broken) return broken
   // A `---` with nothing after it does not count as a document.
   const roots = composed.documents.flatMap(({ contents }) => (contents && !isEmpty(contents) ? [contents] : []))
@@ -87,8 +87,14 @@ function compose(text: string): { documents: Documents } | { issue: Issue } {
   return { documents: [...composer.compose(tokens, true, text.length)] }
 }
 
-function problems(document: Document.Parsed): Parsed | undefined {
+function problems(document: Document.Parsed, text: string): Parsed | undefined {
   const found: YAMLError[] = [...document.errors, ...document.warnings]
+  const [offset = 0] = document.errors[0]?.pos ?? []
+  // The library's errors about a selector or a placeholder in flow style do not name the cause.
+  if (offset > 0 && /^[\w$]\{/.test(text.slice(offset - 1, offset + 1)))
+    return {
+      issues: [{ rule: 'yaml/braces', offset, message: 'inside [ ] or { }, put a text with { in single quotes' }],
+    }
   // Report only the tabs, because the library lists their follow-up errors first.
   const tabs = found.filter(({ code }) => code === 'TAB_AS_INDENT')
   const issues: Issue[] = (tabs.length > 0 ? tabs : found).map((error) => ({

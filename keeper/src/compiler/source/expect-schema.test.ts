@@ -26,6 +26,8 @@ test.each([
   ['rate(requests_total[5m])', 'no function'],
   ['requests_total{status=500}', 'expected a metric'],
   ['requests_total{status=~"5.."} > 0', 'expected a metric'],
+  ['requests_total{status="5.."}', 'write =~ for ='],
+  ['requests_total{code!="OK|Canceled"}', 'write !~ for !='],
   ['{status="500"}', 'expected a metric'],
   ['requests_total{"a.b"="500"}', 'expected a metric'],
   ['requests_total{status=~"5\\d\\d"}', 'write the backslash twice'],
@@ -45,3 +47,12 @@ test('`errors` needs two different selectors, and `deploy.metrics` a port that a
     expect.stringContaining('no port'),
   ])
 })
+
+test.each(['errors: { failed: a{status=~"5.."}, all: a }', 'expect: { a{route="/"}: { below: 1 } }'])(
+  'a selector in flow style gets one error that says to quote it: %s',
+  (text) => {
+    expect(diagnosticsOf({ '_keeper/roles/push/room.yaml': text })).toEqual([
+      expect.stringContaining('in single quotes'),
+    ])
+  },
+)

@@ -8,7 +8,7 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { decodeRole, type RoleSpec, roleFileName } from '../../model/role.js'
 import { desiredConfig, readRollout } from '../../model/rollout/record.js'
 import { labelsOfPath } from '../../model/selector.js'
-import { type ExpectedMetric, UNCOUNTED } from '../../model/status/expect.js'
+import { type ExpectedMetric, REQUEST_COUNT, UNCOUNTED } from '../../model/status/expect.js'
 import type { Delivery, LiveRow, RowDetails, RowFilter } from '../../model/status/row.js'
 import { OVERDUE_MS } from '../../model/verdict/types.js'
 import type { RemoteSession } from '../../session/hub/remote-sessions.js'
@@ -229,6 +229,6 @@ export class RowMaker {
     })
     const absentMs = this.#agoMs(Math.max(requests?.at ?? 0, workingAt))
     if (!errors || absentMs <= limits.metricMissingMs) return expected
-    return [...expected, { metric: errors.all, values: [], absentMs, fault: requests ? requests.fault : UNCOUNTED }]
+    return [...expected, { metric: REQUEST_COUNT, values: [], absentMs, fault: requests ? requests.fault : UNCOUNTED }]
   }
 }

@@ -37,7 +37,8 @@ export function countRequests(session: Session, { selectors, readings, faults, a
   const hasFallen = totals.failed < last.failed || totals.all < last.all
   requests.last = { ...totals, at, doubts: hasFallen ? DOUBTED_REPORTS : Math.max(0, last.doubts - 1) }
   const isDoubted = hasFallen || last.doubts > 0
-  requests.fault = isDoubted ? WENT_DOWN : totals.all === 0 ? `${selectors.all} has counted no request` : undefined
+  const unmatched = totals.all === 0 ? selectors.all : totals.failed === 0 ? selectors.failed : undefined
+  requests.fault = isDoubted ? WENT_DOWN : unmatched && `no request has matched ${unmatched} yet`
   if (isDoubted || last.at === at || (workingSince(session) ?? at) > last.at) return
   const failed = totals.failed - last.failed
   // Two counters are not read at one moment.

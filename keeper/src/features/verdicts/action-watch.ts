@@ -93,7 +93,8 @@ export class ActionWatch implements Watch {
     const reached = { delivery: { state: 'has' }, isReached: true, isConcerned: true, reachedMs: wallMs } as const
     return this.#trial.hear(scene, role, {
       sightings: some.map(({ path }) => ({ ...reached, path, wait: waitOf(path) })),
-      statuses: new Map(some.map((one) => [one.path, statuses.of(one)])),
+      // Without rows, no metric would ever arrive.
+      statuses: new Map(some.map((one) => [one.path, { ...statuses.of(one), ...(!scene.rows && { expected: [] }) }])),
       terms: {
         watchMs,
         startMs: statuses.roleAt(role).startMs,

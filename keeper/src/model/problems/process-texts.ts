@@ -145,7 +145,9 @@ export const processTexts = {
       problem,
     ),
     detail: [withReason(problem)],
-    advice: [['Compare {0} in the role file with the metrics that the program gives to the SDK:', { name: 'expect' }]],
+    advice: [
+      ['Compare {0} and {1} in the role file with the metrics of the program:', { name: 'errors' }, { name: 'expect' }],
+    ],
     command: ['keeper', 'ps', problem.subject],
   }),
   memory: (problem) => ({

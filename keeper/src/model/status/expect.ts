@@ -77,6 +77,9 @@ function valueText({ min, max }: Measure): string {
   return min === undefined ? `has a p99 of at most ${max}` : `has a p99 between ${min} and ${max}`
 }
 
+/** Stands for the counters of a role's `errors` among the expected metrics. */
+export const REQUEST_COUNT = 'the count of requests'
+
 /** Why a process that its role's `errors` concerns says nothing of its requests. */
 export const UNCOUNTED =
   'a program with the SDK must give it its registry, and one without needs deploy.up. Both need 0.15.0'

@@ -4,7 +4,7 @@ import type { Health } from '../health.js'
 import { lifeStateOf, type Process, restartReasonOf } from '../process.js'
 import { isKept } from '../records/deploy.js'
 import { problemKinds } from '../records/problem.js'
-import { type ExpectedMetric, UNCOUNTED } from './expect.js'
+import { type ExpectedMetric, REQUEST_COUNT, UNCOUNTED } from './expect.js'
 import type { Fault } from './fault.js'
 import { faultsOfRecords, namesakeWarning, type Records } from './record-faults.js'
 import type { LiveRow } from './row.js'
@@ -71,7 +71,7 @@ function expectedOf({ process, health, role, rows, nowMs }: Evidence): readonly 
   if (reported || health.state !== 'healthy' || process.placement?.job) return reported ?? []
   // A program without a session sends no metric. Of one with a session, no keeper has said anything yet.
   const absentMs = process.live || !process.placement ? 0 : nowMs - health.sinceMs
-  const counted = role.errors ? [{ metric: role.errors.all, fault: UNCOUNTED }] : []
+  const counted = role.errors && !process.live ? [{ metric: REQUEST_COUNT, fault: UNCOUNTED }] : []
   return [...role.expect, ...counted].map((expectation) => ({ ...expectation, values: [], absentMs }))
 }
 

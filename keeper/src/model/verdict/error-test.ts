@@ -5,7 +5,8 @@ import { type ErrorPeriod, type ErrorReport, latestOf, type RequestCounts, rateO
 
 /** The periods of one process, the oldest first. */
 export interface ProcessErrors {
-  /** Its last minutes without the change. */
+  /** Its minutes before the change began anywhere, and its last ones without it. */
+  readonly first: readonly ErrorPeriod[]
   readonly without: readonly ErrorPeriod[]
   /** Those since it is well with the change. Undefined if it is not. */
   readonly changed: readonly ErrorPeriod[] | undefined
@@ -24,6 +25,8 @@ export interface ErrorTest {
 /** A rate counts as higher if it exceeds the other times `FACTOR`, plus `MARGIN`. */
 const FACTOR = 2
 const MARGIN = 0.005
+/** A canary counts as worse than the others from this factor on. */
+const WORSE_FACTOR = 1.25
 
 /** Bounds of the G statistic. Chance exceeds them in about 1 of 30,000, 1 of 200 and 1 of 50 looks. */
 const G = { certain: 16, suspect: 6.6, differs: 4 } as const
@@ -37,6 +40,8 @@ const problemLevel: RequestCounts = { failed: limits.problemErrorsPercent * 1e7,
 interface Rules {
   /** What remains of a process's periods without bursts. */
   steady(periods: readonly ErrorPeriod[]): RequestCounts
+  /** What is usual for a process, by its periods without the change. */
+  usual(periods: readonly ErrorPeriod[]): RequestCounts
   /** The G statistic for `a` having a higher rate than `b`; 0 if it has not. */
   surprise(a: RequestCounts, b: RequestCounts): number
   readonly failuresMin: number
@@ -44,12 +49,8 @@ interface Rules {
 
 const rules: Readonly<Record<ErrorReport['kind'], Rules>> = {
   counts: {
-    // The worst period is left out, and no other counts for much more than twice the median.
-    steady(periods) {
-      const sorted = periods.toSorted((a, b) => a.failed - b.failed)
-      const most = 2 * (sorted[(sorted.length - 1) >> 1]?.failed ?? 0) + 1
-      return sumOf(sorted.slice(0, -1).map(({ failed, all }) => ({ failed: Math.min(failed, most), all })))
-    },
+    steady: withoutBursts,
+    usual: withoutBursts,
     surprise: gOf,
     failuresMin: limits.errorFailuresMin,
   },
@@ -58,9 +59,17 @@ const rules: Readonly<Record<ErrorReport['kind'], Rules>> = {
       const last = periods.slice(-READINGS_MIN).map(({ failed }) => failed)
       return { failed: last.length < READINGS_MIN ? 0 : Math.min(...last), all: 1 }
     },
+    usual: (periods) => sumOf(periods.slice(-1)),
     surprise: (a, b) => (b.all > 0 && rateOf(a) > rateOf(b) ? Infinity : 0),
     failuresMin: 0,
   },
+}
+
+/** Leaves the worst period out, and lets no other count for much more than twice the median. */
+function withoutBursts(periods: readonly ErrorPeriod[]): RequestCounts {
+  const sorted = periods.toSorted((a, b) => a.failed - b.failed)
+  const most = 2 * (sorted[(sorted.length - 1) >> 1]?.failed ?? 0) + 1
+  return sumOf(sorted.slice(0, -1).map(({ failed, all }) => ({ failed: Math.min(failed, most), all })))
 }
 
 /** The G-test of a table of two by two counts. */
@@ -80,34 +89,58 @@ const scaled = ({ failed, all }: RequestCounts, by: number): RequestCounts => ({
 const lastEndOf = (periods: readonly ErrorPeriod[]): number =>
   periods.reduce((last, { toMs }) => Math.max(last, toMs), -Infinity)
 
+const minus = (a: RequestCounts, b: RequestCounts): RequestCounts => ({
+  failed: a.failed - b.failed,
+  all: a.all - b.all,
+})
+
+interface Reference {
+  readonly without: RequestCounts
+  readonly usual: RequestCounts
+  readonly isAfterOutage: boolean
+}
+
+/** Chooses the requests with which those of the change are compared. */
+function referenceOf({ usual, surprise }: Rules, processes: readonly ProcessErrors[]): Reference {
+  const endMs = lastEndOf(processes.flatMap(({ without }) => without))
+  const past = processes.map(({ without }) => without.filter(({ toMs }) => toMs > endMs - limits.errorWindowMs))
+  const whole = sumOf(past.flat())
+  const latest = latestOf(past.flat(), endMs)
+  const earlier = minus(whole, latest)
+  const isAfterOutage = latest.all > 0 && isHigher(earlier, latest) && surprise(earlier, latest) >= G.certain
+  const recent = isAfterOutage || surprise(latest, earlier) >= G.differs ? latest : whole
+  // A canary may always have been worse than the others. Each process weighs as much here as it does with the change.
+  const longest = processes.reduce((most, { changed = [] }) => Math.max(most, changed.length), 1)
+  const own = sumOf(processes.map(({ first, changed = [] }) => scaled(sumOf(first), changed.length / longest)))
+  const others = minus(sumOf(processes.flatMap(({ first }) => first)), own)
+  const isWorse =
+    rateOf(own) > Math.max(WORSE_FACTOR * rateOf(others), rateOf(recent)) && surprise(own, others) >= G.differs
+  return {
+    without: isWorse ? own : recent,
+    usual: sumOf(past.map(usual)),
+    isAfterOutage,
+  }
+}
+
 export function testErrors(kind: ErrorReport['kind'], processes: readonly ProcessErrors[], nowMs: number): ErrorTest {
   const { steady, surprise, failuresMin } = rules[kind]
-  const past = processes.flatMap(({ without }) => without)
-  const allPast = sumOf(past)
-  const latestPast = latestOf(past, lastEndOf(past))
+  const { without, usual, isAfterOutage } = referenceOf(rules[kind], processes)
   const lists = processes.flatMap(({ changed }) => (changed ? [changed] : []))
-  const longest = lists.reduce((most, { length }) => Math.max(most, length), 1)
-  // Each process weighs as much here as it does with the change.
-  const ownPast = sumOf(processes.map(({ without, changed = [] }) => scaled(sumOf(without), changed.length / longest)))
-  // An outage may have begun lately, and a canary may always have been worse than the others.
-  const without = [latestPast, ownPast].reduce((worst, part) => {
-    const rest = { failed: allPast.failed - part.failed, all: allPast.all - part.all }
-    return surprise(part, rest) >= G.differs && rateOf(part) > rateOf(worst) ? part : worst
-  }, allPast)
-
   const changed = sumOf(lists.flat())
   const latest = latestOf(lists.flat(), nowMs)
   // The whole window finds a small rise, and its end one that has begun late.
-  const windows = [lists, lists.map((periods) => periods.slice(-READINGS_MIN))].map((some) => sumOf(some.map(steady)))
+  const ends = lists.map((periods) => periods.slice(-READINGS_MIN))
+  const windows = (isAfterOutage ? [ends] : [lists, ends]).map((some) => sumOf(some.map(steady)))
   const exceeds = (reference: RequestCounts, test: typeof isHigher): boolean =>
     test(latest, reference) &&
     windows.some((one) => one.failed >= failuresMin && test(one, reference) && surprise(one, reference) >= G.certain)
   if (exceeds(without, isHigher))
     return { is: 'raised', without, changed: isHigher(changed, without) ? changed : latest }
-  if (isHigher(latest, without) && surprise(latest, without) >= G.suspect)
-    return { is: 'suspect', without, changed: latest }
-  // From this rate on, no change could double it.
-  const isUnexplained = isHigher(latest, latestPast) || rateOf(latest) >= 1 / FACTOR
-  const isHigh = isUnexplained && exceeds(problemLevel, (a, b) => rateOf(a) > rateOf(b))
-  return isHigh ? { is: 'high', without, changed: latest } : { is: 'fine', without, changed }
+  const isAbove: typeof isHigher = (a, b) => rateOf(a) > rateOf(b)
+  // From one half on, no change could double the rate.
+  const isUsual = !isHigher(latest, usual) && !isHigher(usual, latest) && rateOf(latest) < 1 / FACTOR
+  if (!isUsual && exceeds(problemLevel, isAbove)) return { is: 'high', without, changed: latest }
+  const mayBeHigh = !isUsual && latest.failed >= failuresMin && isAbove(latest, problemLevel)
+  const isSuspect = mayBeHigh || (isHigher(latest, without) && surprise(latest, without) >= G.suspect)
+  return isSuspect ? { is: 'suspect', without, changed: latest } : { is: 'fine', without, changed }
 }

@@ -56,6 +56,7 @@ export class RoleErrors {
         instance,
         report,
         sinceMs,
+        first: known?.first ?? without,
         without: without.length > 0 ? without : (known?.without ?? []),
         changed: sinceMs === undefined ? undefined : periods.filter(({ fromMs }) => fromMs >= sinceMs),
       })
@@ -72,9 +73,9 @@ export class RoleErrors {
     const test = testErrors(kind, all, nowMs)
     const reason = `errors are ${textOf(test.changed, kind)} with the change, ${textOf(test.without, kind)} without it`
     const why = well.find(({ report }) => report.fault)?.report.fault
-    const because = why ? `: ${why}` : ''
+    const because = why ? ` · ${why}` : ''
     const isFew = Math.min(test.changed.all, test.without.all) < limits.errorRequestsMin
-    const summary = kind === 'counts' ? `${reason}${isFew ? ` · too few requests to judge${because}` : ''}` : undefined
+    const summary = kind === 'counts' ? `${reason}${isFew ? ' · too few requests to judge' : ''}${because}` : undefined
     const evidence = { ...test, role, summary }
     const doubt = (cause: Finding['cause'], what: string): Finding => ({
       cause,

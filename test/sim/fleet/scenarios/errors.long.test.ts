@@ -66,6 +66,27 @@ describe.each([
     expect(await judge(2, 120_000)).toMatchObject({ state: 'good', errors })
   })
 
+  test.each([0, 10_000, 30_000])('that fails a tenth is never good %i ms after an outage', async (afterMs) => {
+    let isDown = false
+    const { fleet, judge } = await open(roleFile, (own) => (isDown ? 1 : own > 1 ? 0.1 : 0))
+    isDown = true
+    await fleet.pass(40_000)
+    isDown = false
+    await fleet.pass(afterMs)
+    // Without steps, only the time before the change can show that the outage is over.
+    const isProvable = roleFile === STEPS || afterMs > 20_000
+    expect(await judge(2, 90_000)).toMatchObject(isProvable ? wentBack : { state: 'inconclusive' })
+  })
+
+  test('is good right after an outage if nothing fails', async () => {
+    let isDown = false
+    const { fleet, judge } = await open(roleFile, () => Number(isDown))
+    isDown = true
+    await fleet.pass(40_000)
+    isDown = false
+    expect(await judge(2, 120_000)).toMatchObject({ state: 'good' })
+  })
+
   test('stays after a burst in all processes', async () => {
     let burstAt = Infinity
     const { fleet, time, change, verdictOn } = await open(roleFile, (_own, _name, now) =>
