@@ -171,7 +171,6 @@ test.each([[[]], [['primary']]])(
     await publish(role, 'exit 0')
     await expect.poll(() => said(/ starts /).length).toBeGreaterThan(9)
     expect(await json('ps', `shop/${role}`)).not.toMatchObject([{ health: 'unhealthy' }])
-    expect(said(/without leaving/)).toEqual([])
     expect(await publish(role, 'new', '--wait')).toMatchObject({ code: 0 })
     await writeTree(site.folder, { [`config/shop/${role}.json`]: JSON.stringify({ text: 'exit 3' }) })
     await site.apply({})

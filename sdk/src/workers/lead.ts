@@ -7,16 +7,8 @@ import type { Entry } from '../core/entry.js'
 import { hashOf } from '../core/values.js'
 import { limits } from '../limits.js'
 import type { CancelTimer } from '../runtime.js'
-import {
-  link,
-  type Send,
-  type Succession,
-  type Tap,
-  type ToLead,
-  type ToWorker,
-  tapped,
-  type WorkerReport,
-} from './link.js'
+import { crashAgesMs, isAlive } from './crashes.js'
+import { link, type Send, type Tap, type ToLead, type ToWorker, tapped, type WorkerReport } from './link.js'
 import { mergedConfig, mergedLife, mergedSample, type WorkerConfig } from './merge.js'
 import { Totals } from './totals.js'
 
@@ -45,8 +37,7 @@ export class Lead implements Tap {
   #totalsDueMs = 0
   /** The sample or the totals of all processes, which `sent` lets pass. */
   #total: ClientFrame | undefined
-  /** When processes of the instance have lately ended without leaving, by the wall clock that they share. */
-  #crashes: readonly number[] = []
+  #crashesFolder: string | undefined
   #isCrashing = false
   #cancelRecovery: CancelTimer = () => {}
   #life: Life = {}
@@ -54,20 +45,19 @@ export class Lead implements Tap {
   /** By subject, the JSON of the last state that was passed on. */
   readonly #told = new Map<string, string>()
 
-  /** `before` is what the lead before this one has left. */
-  constructor(deps: ClientDeps, before?: Succession) {
+  /** `pids` are the workers of the lead before this one. */
+  constructor(deps: ClientDeps, pids: readonly number[] = []) {
     this.#deps = deps
-    for (const pid of before?.pids ?? [])
-      this.#peers.set(pid, { report: { pid, configs: [], life: {} }, unanswered: 0 })
+    for (const pid of pids) this.#peers.set(pid, { report: { pid, configs: [], life: {} }, unanswered: 0 })
     this.client = new Client({ ...deps, transport: tapped(deps.transport, this) })
     this.client.watch(({ state }) => state === 'fenced' && this.#broadcast({ event: 'fenced' }))
-    this.#crashes = before?.crashes ?? []
-    if (before && !before.hasLeft) this.#noteCrash()
   }
 
-  /** Tells the workers that the end of this process is no crash. */
-  exiting(): void {
-    this.#broadcast({ event: 'leaves' })
+  /** `folder` is as in `crashes.ts`. */
+  countCrashesIn(folder: string): void {
+    this.#crashesFolder = folder
+    this.#countCrashes()
+    if (this.#isCrashing) this.#update()
   }
 
   accept(socket: Socket): void {
@@ -94,7 +84,6 @@ export class Lead implements Tap {
     if (telemetry?.totals && this.#deps.writesFiles) return this.#totals.isEmpty ? frame : undefined
     if (telemetry?.totals) return void this.#count(process.pid, telemetry.totals)
     if (telemetry) return void this.#gather(telemetry.list ?? [])
-    if (leave) this.exiting()
     return leave && this.#peers.size > 0 && this.#canBeResumed ? undefined : frame
   }
 
@@ -132,21 +121,21 @@ export class Lead implements Tap {
     if (!unapplied) return
     this.#peers.delete(pid)
     this.#deps.log.warn({ pid }, `keeper: worker ${pid} has ended without leaving`)
-    this.#noteCrash()
+    this.#countCrashes(pid)
     const about = { who: `worker ${pid} (ended)`, survivors: [...this.#peers.keys()] }
     this.#fatal = [...this.#fatal, ...unapplied.map((one) => ({ ...one, ...about }))]
     this.#update()
   }
 
-  /** A primary that forks anew hides a crash loop from its agent. One crash for each worker within a minute is one. */
-  #noteCrash(): void {
+  /** One crash for each worker within a minute is a crash loop. */
+  #countCrashes(lostPid?: number): void {
     const { runtime } = this.#deps
-    const nowMs = runtime.wallMs()
-    this.#crashes = [...this.#crashes.filter((atMs) => nowMs - atMs < limits.workerCrashesMs), nowMs]
-    if (this.#crashes.length <= Math.max(1, this.#peers.size)) return
+    const ages = this.#crashesFolder ? crashAgesMs(this.#crashesFolder, runtime.wallMs(), lostPid) : []
+    const leftMs = limits.workerRecoveryMs - Math.min(...ages)
+    if (ages.length <= Math.max(1, this.#peers.size) || leftMs <= 0) return
     this.#isCrashing = true
     this.#cancelRecovery()
-    this.#cancelRecovery = runtime.setTimer(limits.workerRecoveryMs, () => {
+    this.#cancelRecovery = runtime.setTimer(leftMs, () => {
       this.#isCrashing = false
       this.#update()
     })
@@ -160,9 +149,7 @@ export class Lead implements Tap {
     configs.followForWorkers(new Set(wanted.map(({ name }) => name)))
     const pids = [...this.#peers.keys()]
     const resumed = this.#canBeResumed ? { ...session.resumable, incarnation: identity.incarnation ?? '' } : undefined
-    const crashes = this.#crashes
-    if (this.#isNews('workers', [pids, resumed?.session, crashes]))
-      this.#broadcast({ succession: { pids, resumed, crashes } })
+    if (this.#isNews('workers', [pids, resumed?.session])) this.#broadcast({ succession: { pids, resumed } })
     if (!session.isLive) return
     applier.report(configs.entries().filter((entry) => entry.held && this.#hasNews(entry)))
     if (this.#isNews('life', this.#mergedLife())) session.send({ life: this.#life })
@@ -262,11 +249,3 @@ function bareHashOf(held: ConfigVersion): string {
 }
 
 const draining = { state: 'LIFE_STATE_DRAINING' } as const
-
-function isAlive(pid: number): boolean {
-  try {
-    return process.kill(pid, 0)
-  } catch {
-    return false
-  }
-}

@@ -19,9 +19,6 @@ export interface WorkerReport {
 export interface Succession {
   readonly pids: readonly number[]
   readonly resumed?: Resumed | undefined
-  /** The times of recent crashes, and whether the end of the lead is none. */
-  readonly crashes?: readonly number[]
-  readonly hasLeft?: true
 }
 
 export interface ToLead extends Pick<ClientFrame, 'telemetry'> {
@@ -31,8 +28,8 @@ export interface ToLead extends Pick<ClientFrame, 'telemetry'> {
 
 export interface ToWorker extends Pick<ServerFrame__Output, 'assignment'> {
   readonly succession?: Succession
-  /** `hidden`: its drain may begin. `released`: the answer to `leaves`. `leaves`: the lead does. */
-  readonly event?: 'sample' | 'hidden' | 'fenced' | 'released' | 'leaves'
+  /** `hidden`: its drain may begin. `released`: the answer to `leaves`. */
+  readonly event?: 'sample' | 'hidden' | 'fenced' | 'released'
 }
 
 export type Send<Message> = (message: Message) => void

@@ -13,6 +13,7 @@ import { privateTempDir } from '../edge/state-dir.js'
 import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { ResolvedOptions } from '../options.js'
+import { markRunning } from './crashes.js'
 import type { Lead } from './lead.js'
 
 const hasWorkers = (): boolean => Object.keys(cluster.workers ?? {}).length > 0
@@ -75,8 +76,22 @@ export class Meeting {
     this.#lock?.close()
   }
 
+  /** Makes the end of a worker count as a crash until `close`. Never rejects. */
+  async markWorker(): Promise<void> {
+    if (cluster.isWorker)
+      await this.#crashesFolder().then(
+        (folder) => this.#ends.push(markRunning(folder)),
+        () => {},
+      )
+  }
+
+  async #crashesFolder(): Promise<string> {
+    return join(await privateTempDir(), `${this.#name}.workers`)
+  }
+
   async #listen(lead: Lead): Promise<void> {
     const path = await this.#path()
+    lead.countCrashesIn(await this.#crashesFolder())
     if (platform.sockets !== 'pipe') await rm(path, { force: true })
     const server = createServer((socket) => {
       lead.accept(socket)

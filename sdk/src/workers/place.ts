@@ -21,14 +21,8 @@ export interface Place {
 export async function takePlace(options: ResolvedOptions): Promise<Place> {
   const meeting = new Meeting(options, options.execPid ?? (cluster.isWorker ? process.ppid : process.pid))
   const socket = await meeting.findLead()
+  await meeting.markWorker()
   const ends: (() => Promise<unknown>)[] = []
-  /** A worker may be replaced on purpose, by `process.exit(0)`. */
-  const tellExit = (place: Lead | Worker): void => {
-    if (!cluster.isWorker) return
-    const onExit = (code: number): void => void (code === 0 && place.exiting())
-    process.on('exit', onExit)
-    ends.push(async () => process.off('exit', onExit))
-  }
   return {
     newClient(deps) {
       /** For a further session of this process, which the program does not use. */
@@ -39,14 +33,12 @@ export async function takePlace(options: ResolvedOptions): Promise<Place> {
         takeUsage: () => ({ cores: 0, rssBytes: 0, lagMs: 0 }),
         goodChanged() {},
       })
-      const reconnect: Reconnect = async (before) => {
-        const { resumed } = before
+      const reconnect: Reconnect = async ({ pids, resumed }) => {
         const found = await meeting.findLead()
         if (found) return found
         deps.log.warn({}, `keeper: the lead of this instance has ended: pid ${process.pid} takes its session over`)
         const incarnation = resumed?.incarnation ?? `${deps.identity.incarnation}+`
-        const lead = new Lead({ ...bare(), resumed, identity: { ...deps.identity, incarnation } }, before)
-        tellExit(lead)
+        const lead = new Lead({ ...bare(), resumed, identity: { ...deps.identity, incarnation } }, pids)
         // The first hello should have the state of all workers.
         const cancelStart = deps.runtime.setTimer(limits.leadStartMs, () => lead.client.start())
         const welcomed = new Promise((resolve) =>
@@ -60,7 +52,6 @@ export async function takePlace(options: ResolvedOptions): Promise<Place> {
         return await meeting.connect()
       }
       const place = socket ? new Worker(deps, socket, reconnect) : new Lead(deps)
-      tellExit(place)
       if (place instanceof Worker) ends.push(() => place.leave())
       else void meeting.serve(place)
       // The keepers show a fenced process as a problem for as long as it keeps this session.

@@ -58,11 +58,6 @@ export class Worker implements Tap {
     this.#membership = 'ended'
   }
 
-  /** Tells the lead that the end of this process is no crash. */
-  exiting(): void {
-    this.#send({ leaves: true })
-  }
-
   #attach(socket: Socket): void {
     this.#send = link<ToWorker, ToLead>(socket, (message) => this.#take(message))
     this.#report()
@@ -78,7 +73,6 @@ export class Worker implements Tap {
 
   #take({ assignment, succession, event }: ToWorker): void {
     if (succession) this.#succession = succession
-    if (event === 'leaves') this.#succession = { ...this.#succession, hasLeft: true }
     if (assignment) this.client.control.receive({ assignment })
     if (event === 'sample') this.client.control.sample()
     if (event === 'fenced') this.#fence('a newer process has the name of its instance')
