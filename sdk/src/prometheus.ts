@@ -4,7 +4,6 @@ import { checkFunction, checkObject, invalidArgument, shown } from './arguments.
 import { cutReason, KeeperClientError } from './errors.js'
 import type { Keeper } from './keeper.js'
 import { limits } from './limits.js'
-import { FAMILY_SUFFIX } from './telemetry/exposition.js'
 import { IS_SUMMARY, type PromMetric } from './telemetry/metrics.js'
 
 /** The part of a registry of prom-client that is read. */
@@ -64,8 +63,7 @@ export function reportRegistry(
 
 /** Prints only the selected metrics, because a collector may be expensive, or reset what it has measured. */
 async function textOf(registry: PromRegistry, names: readonly string[]): Promise<string> {
-  const families = new Set(names.flatMap((name) => [name, name.replace(FAMILY_SUFFIX, '')]))
-  const known = [...families].filter((name) => registry.getSingleMetric?.(name))
+  const known = names.filter((name) => registry.getSingleMetric?.(name))
   const text = (await Promise.all(known.map((name) => registry.getSingleMetricAsString?.(name)))).join('\n')
   // A registry for OpenMetrics doubles the ending of a counter until it has been printed whole.
   return text.replace(/^(\w+_total)_total\b/gm, '$1')

@@ -282,7 +282,7 @@ export class ProxySession {
       },
     })
     this.#keeper = keeper
-    if (!isCompanion) keeper.metricsText(() => scrape(metricsTargetOf(this.launch)))
+    if (!isCompanion) keeper.metricsText((names) => scrape(metricsTargetOf(this.launch), names))
     if (isResumed) this.#run(keeper, true)
     await this.#awaitFiles(keeper)
     if (isCompanion) return this.#setState('wanted')

@@ -18,5 +18,20 @@ test.concurrent.for([
   onTestFinished(() => server.close())
   await once(server, 'listening')
   const { port } = server.address()
-  await expect(scrape({ name: 'http', host: '127.0.0.1', port })).rejects.toThrow(`/metrics on port ${port} ${reason}`)
+  await expect(scrape({ name: 'http', host: '127.0.0.1', port }, [])).rejects.toThrow(
+    `/metrics on port ${port} ${reason}`,
+  )
+})
+
+test('a page keeps each wanted line whole, wherever its chunks end', async ({ onTestFinished }) => {
+  const lines = Array.from(
+    { length: 50_000 },
+    (_, at) => `${at % 5_000 ? 'other' : 'wanted_total'}{name="房${at}"} ${at}`,
+  )
+  const server = createServer((_, response) => response.end(lines.join('\n'))).listen(0, '127.0.0.1')
+  onTestFinished(() => server.close())
+  await once(server, 'listening')
+  const kept = (await scrape({ name: 'http', host: '127.0.0.1', port: server.address().port }, ['wanted'])).split('\n')
+  expect(new Set(kept).isSubsetOf(new Set(lines))).toBe(true)
+  expect(kept.filter((line) => line.startsWith('wanted'))).toHaveLength(10)
 })

@@ -13,8 +13,8 @@ const METRICS_PATH = '/metrics'
 /** The program has answered, but not with its metrics. */
 class WrongPage extends Error {}
 
-/** Resolves with the text. Rejects with a reason for people, which quotes nothing of the answer. */
-export async function scrape(target: ProbeTarget): Promise<string> {
+/** Resolves with whole lines, among them all that have one of `names`. Rejects with a reason for people, which quotes nothing of the answer. */
+export async function scrape(target: ProbeTarget, names: readonly string[]): Promise<string> {
   const { host, port, path = METRICS_PATH } = target
   const signal = AbortSignal.timeout(limits.scrapeMs)
   let socket: Socket | undefined
@@ -25,15 +25,16 @@ export async function scrape(target: ProbeTarget): Promise<string> {
     const [response] = (await once(request, 'response')) as [IncomingMessage]
     if (response.statusCode !== 200)
       throw new WrongPage(`answers ${response.statusCode}: name the right page in deploy.metrics, or by --metrics`)
-    let text = ''
-    for await (const chunk of response.setEncoding('utf8')) {
-      text += chunk
-      if (text.length > limits.scrapeBytesMax)
-        throw new WrongPage(`has more than ${limits.scrapeBytesMax / 2 ** 20} MiB`)
+    const kept: Buffer[] = []
+    let size = 0
+    for await (const chunk of response) {
+      size += chunk.length
+      if (size > limits.scrapeBytesMax) throw new WrongPage(`has more than ${limits.scrapeBytesMax / 2 ** 20} MiB`)
+      kept.push(...withoutOtherLines(chunk, names))
     }
     // A body without a length ends with its connection, also with one that the timeout has closed.
     signal.throwIfAborted()
-    return text
+    return Buffer.concat(kept).toString()
   } catch (cause) {
     const why = signal.aborted ? ` within ${limits.scrapeMs / 1_000} s` : `: ${reasonOf(cause)}`
     throw new Error(`${path} on port ${port} ${cause instanceof WrongPage ? cause.message : `does not answer${why}`}`, {
@@ -42,4 +43,10 @@ export async function scrape(target: ProbeTarget): Promise<string> {
   } finally {
     socket?.destroy()
   }
+}
+
+/** Drops the whole lines of a chunk without a name, because the garbage of whole pages would cost most of the time. */
+function withoutOtherLines(chunk: Buffer, names: readonly string[]): Buffer[] {
+  if (names.some((name) => chunk.includes(name))) return [chunk]
+  return [chunk.subarray(0, chunk.indexOf('\n') + 1), chunk.subarray(chunk.lastIndexOf('\n') + 1)]
 }

@@ -1,5 +1,6 @@
 /** One selector of the role file, applied to the program's metrics. */
 
+import { isDeepStrictEqual } from 'node:util'
 import { type Context, createContext, Script } from 'node:vm'
 import type { LabelMatcher__Output, MetricSelector__Output } from '@keeper/proto/wire'
 import { limits } from '../limits.js'
@@ -16,6 +17,8 @@ export class Selection {
   /** Timeouts of its regular expressions in a row, and when it may try again. One may be caused by a busy host. */
   #timeouts = 0
   #restsUntilMs = 0
+  /** For each regular expression, the values of its label at the last reading, and those that it matched. */
+  readonly #tested = new Map<LabelMatcher__Output, Record<'values' | 'found', readonly string[]>>()
 
   constructor(selector: MetricSelector__Output) {
     this.#selector = selector
@@ -56,12 +59,18 @@ export class Selection {
     return { type, series }
   }
 
-  #matching({ value, isRegex }: LabelMatcher__Output, values: readonly string[], nowMs: number): readonly string[] {
+  #matching(matcher: LabelMatcher__Output, values: readonly string[], nowMs: number): readonly string[] {
+    const { value, isRegex } = matcher
     if (!isRegex) return values.filter((one) => unescaped(one) === value)
+    const tested = this.#tested.get(matcher)
+    if (tested && isDeepStrictEqual(tested.values, values)) return tested.found
     const regex = new RegExp(`^(?:${value})$`, 'su')
     const found =
       nowMs < this.#restsUntilMs ? undefined : inTime(() => values.filter((one) => regex.test(unescaped(one))))
-    if (found) return found
+    if (found) {
+      this.#tested.set(matcher, { values, found })
+      return found
+    }
     if (nowMs >= this.#restsUntilMs && ++this.#timeouts >= limits.metricSlowReadingsMax)
       this.#restsUntilMs = nowMs + limits.metricRestMs
     throw new Error(`the regular expression ${value} takes more than ${limits.labelRegexMs} ms: simplify it`)

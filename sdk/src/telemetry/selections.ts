@@ -4,10 +4,11 @@ import type { Assignment__Output, MetricSelector__Output } from '@keeper/proto/w
 import { cutReason, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
+import { FAMILY_SUFFIX } from './exposition.js'
 import { type Reading, withDeadline } from './metrics.js'
 import { type MetricsByName, metricsIn, Selection } from './selection.js'
 
-/** Gives a text in Prometheus's format that has at least these metrics, if the program has them. */
+/** Gives a text in Prometheus's format that has at least the families of these names, if the program has them. */
 export type MetricsText = (names: readonly string[]) => string | Promise<string>
 
 type Use = 'sampled' | 'counted'
@@ -36,7 +37,8 @@ export class Selections {
     const kept = (use: Use, selectors: readonly MetricSelector__Output[]): Selection[] =>
       selectors.map((one) => this.#all[use].find(({ text }) => text === one.text) ?? new Selection(one))
     this.#all = { sampled: kept('sampled', sampled), counted: kept('counted', counted) }
-    this.#names = [...new Set([...sampled, ...counted].map(({ metric }) => metric))]
+    const names = [...sampled, ...counted].flatMap(({ metric }) => [metric.replace(FAMILY_SUFFIX, ''), metric])
+    this.#names = [...new Set(names)]
   }
 
   /** By the selector's text, without those that `isHidden`. Never rejects: a selector without a value has a fault. */

@@ -149,8 +149,8 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
   const [cluster, role] = path.split('/')
   const shared = { cluster, role, instance, labels, endpoints, tls, tokenFile, namespace }
   env.KEEPER_EXEC_JOIN = JSON.stringify({ pid: process.pid, options: shared })
-  keeper.metricsText(() =>
-    metrics ? scrape(metrics) : Promise.reject(new Error('give keeper exec --metrics or --up')),
+  keeper.metricsText((names) =>
+    metrics ? scrape(metrics, names) : Promise.reject(new Error('give keeper exec --metrics or --up')),
   )
   signal.addEventListener('abort', () => supervisor.stopping(), { once: true })
   let reason = 'the command did not start'
