@@ -111,8 +111,8 @@ function referenceOf({ usual, surprise }: Rules, processes: readonly ProcessErro
   const recent = isAfterOutage || surprise(latest, earlier) >= G.differs ? latest : whole
   // A canary may always have been worse than the others. Each process weighs as much here as it does with the change.
   const longest = processes.reduce((most, { changed = [] }) => Math.max(most, changed.length), 1)
-  const own = sumOf(processes.map(({ first, changed = [] }) => scaled(sumOf(first), changed.length / longest)))
-  const others = minus(sumOf(processes.flatMap(({ first }) => first)), own)
+  const own = sumOf(processes.map(({ first, changed = [] }) => scaled(usual(first), changed.length / longest)))
+  const others = minus(sumOf(processes.map(({ first }) => usual(first))), own)
   const isWorse =
     rateOf(own) > Math.max(WORSE_FACTOR * rateOf(others), rateOf(recent)) && surprise(own, others) >= G.differs
   return {
