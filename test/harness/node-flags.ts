@@ -4,4 +4,4 @@
 export const largeYoungGeneration: readonly string[] = ['--min-semi-space-size=64', '--max-semi-space-size=64']
 
 /** V8 counts inlined functions, and code that it compiled before the capture, for their callers. */
-export const exactFrames: readonly string[] = ['--no-turbo-inlining', '--no-maglev', '--no-sparkplug', '--no-use-osr']
+export const exactFrames: readonly string[] = ['--no-turbo-inlining', '--no-maglev', '--no-sparkplug']

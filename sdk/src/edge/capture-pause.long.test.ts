@@ -23,13 +23,23 @@ async function resultOf(source, options = {}) {
     main().catch((error) => error.message).then((result) => { console.log(JSON.stringify(result)); process.exit() })`,
   )
   await build({ entryPoints: [file], outfile, bundle: true, platform: 'node', sourcemap: true, ...options })
-  const flags = ['--no-turbo-inlining', '--no-maglev', '--no-sparkplug', '--no-use-osr']
+  const flags = ['--no-turbo-inlining', '--no-maglev', '--no-sparkplug']
   return JSON.parse((await promisify(execFile)(process.execPath, [...flags, outfile])).stdout)
 }
 
 test('a large heap refuses an unasked profile', async () => {
   const result = await resultOf('globalThis.cache = objects(1e6); const main = () => capture(1, true)')
   expect(result).toMatch(/heap of \d+ MB pauses it for about \d+ ms/)
+})
+
+test('a loop that V8 has compiled before the capture counts for its own function', async () => {
+  const { frames, stacks } = await resultOf(
+    `function scan() { for (const end = Date.now() + 20; Date.now() < end; ); }
+    const main = async () => { for (let at = 0; at < 10; at++) await new Promise((done) => setTimeout(() => done(scan()), 1))
+      setInterval(scan, 1); return await capture(0.5) }`,
+  )
+  const spent = (all) => all.reduce((sum, [, us]) => sum + us, 0)
+  expect(spent(stacks.filter(([[leaf]]) => frames[leaf]?.[0] === 'scan')) / spent(stacks)).toBeGreaterThan(0.5)
 })
 
 test.each([

@@ -81,7 +81,11 @@ async function sampleTime(pauses: Pauses, wait: () => Promise<void>): Promise<Sa
   await pauses.during(async () => {
     await session.post('Profiler.enable')
     await session.post('Profiler.setSamplingInterval', { interval: SAMPLE_US })
-    await judge.measuring(() => session.post('Profiler.start'))
+    await judge.measuring(async () => {
+      // It fails while the program uses the heap sampler. The profile is then only less exact.
+      await Promise.try(dropCompiledLoops).catch(() => {})
+      await session.post('Profiler.start')
+    })
   })
   const [beganMs, cpuBefore] = [performance.now(), process.cpuUsage()]
   await wait().catch(() => {})
@@ -90,6 +94,14 @@ async function sampleTime(pauses: Pauses, wait: () => Promise<void>): Promise<Sa
     const { profile } = await session.post('Profiler.stop')
     return { ...busyStacks(profile), durationMs, wall: true, cpuMs: (user + system) / 1_000 }
   })
+}
+
+/**
+ * V8's profiler does not know the code of a long loop that was compiled before its start, and charges the caller. A full
+ * collection drops that code. This is the only call that runs one at once, and it shortens the profiler's walk of the heap.
+ */
+function dropCompiledLoops(): void {
+  v8.startHeapProfile({ forceGC: true }).stop()
 }
 
 function busyStacks({ nodes, samples = [], timeDeltas = [] }: Profiler.Profile): Pick<Sampled, 'stacks' | 'samples'> {

@@ -91,7 +91,7 @@ const fewSamplesWarning = (samples: number): string =>
   samples < RELIABLE_SAMPLES_MIN ? ' · too few samples to trust small shares' : ''
 
 const inlining =
-  'V8 inlines hot functions, which may then count for their callers; node --no-turbo-inlining --no-maglev --no-sparkplug --no-use-osr keeps them apart.'
+  'V8 inlines hot functions, which may then count for their callers; node --no-turbo-inlining --no-maglev --no-sparkplug keeps them apart.'
 
 function timeNotes(all: AddedProfile): string[] {
   const [busy, cores] = [wholeOf(all), coresOf(all)]

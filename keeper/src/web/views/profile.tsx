@@ -148,7 +148,7 @@ function notesOf(profile: Stacks, busyShare: number): string {
     externalBytes !== undefined && t('Such memory grew by {0}.', bytes(Math.max(0, externalBytes))),
     isNode &&
       t(
-        'V8 inlines hot functions, which may then count for their callers; node --no-turbo-inlining --no-maglev --no-sparkplug --no-use-osr keeps them apart.',
+        'V8 inlines hot functions, which may then count for their callers; node --no-turbo-inlining --no-maglev --no-sparkplug keeps them apart.',
       ),
   ]
     .filter(Boolean)
