@@ -16,6 +16,7 @@ import { KeeperError } from './base/errors.js'
 import { type Logger, silentLogger } from './base/logger.js'
 import { systemRandom } from './base/random.js'
 import { requireGuarded } from './features/access/exposure.js'
+import { commonVersion } from './features/members/records.js'
 import { setUpMember } from './features/members/setup.js'
 import { hasAccessFile } from './features/members/snapshots/restore.js'
 import { WaitingFor } from './features/members/waiting.js'
@@ -222,7 +223,8 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
     onPublished: config.onPublished,
     credentialFor: access.credentialFor,
     maskOf: (process) => config.maskOfProcess(process),
-    ready: () => until(isReady, clock),
+    // A change that comes before the cluster has its version is not watched.
+    ready: () => until(() => isReady() && commonVersion(member) <= member.store.clusterVersion(), clock),
     published: () => config.firstOutcome,
     failed: member.halted,
     failure: () => member.failure(),

@@ -12,7 +12,7 @@ import type { Actor, Tx } from '../../runtime/transact.js'
 import { bySystem, transact } from '../../runtime/transact.js'
 import type { Founder } from '../../storage/types.js'
 import { MemberChanges } from './changes.js'
-import { foundingRecord, readMembers } from './records.js'
+import { commonVersion, foundingRecord } from './records.js'
 import type {
   JoinAnswer,
   JoinRequest,
@@ -213,11 +213,9 @@ export class Members {
     })
   }
 
-  /** Raises the cluster version to the highest that all members understand. Each states its own in `format`. */
   async #raiseVersion(): Promise<void> {
     const { member, logger } = this.#options
-    const formats = new Map(readMembers(member.store).map(({ id, format }) => [id, format]))
-    const least = Math.min(...member.memberList().map(({ id }) => formats.get(id) ?? 0))
+    const least = commonVersion(member)
     if (least <= member.store.clusterVersion()) return
     await proposeBody(member, 'system', { kind: 'clusterVersion', version: least })
     logger.info({ version: least }, 'every member supports a newer cluster version: the cluster uses it')

@@ -13,6 +13,12 @@ export const readMembers = (store: StoreReader): MemberRecord[] =>
 export const readMember = (store: StoreReader, id: number): Stored<MemberRecord> | undefined =>
   readRecord(store, DEFAULT_NAMESPACE, 'member', String(id))
 
+/** The highest cluster version that all members understand. Each states its own in `format`; 0 until all have. */
+export function commonVersion(member: Member): number {
+  const formats = new Map(readMembers(member.store).map(({ id, format }) => [id, format]))
+  return Math.min(...member.memberList().map(({ id }) => formats.get(id) ?? 0))
+}
+
 /** Builds the default record of a founding member that has not written its own record yet. */
 export const foundingRecord = ({ id, name, peer, folder }: Founder): MemberRecord => ({
   v: 1,

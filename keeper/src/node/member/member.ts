@@ -68,6 +68,7 @@ class RunningMember implements StartedMember {
       store: engine.store,
       confirm: () => this.#confirmRead(),
       recheckPeers: () => options.transport?.recheckPeers?.(),
+      isOnlyMember: () => this.memberList().length === 1,
       propose: (body) => this.#parts.writePath.propose({ principal: 'system', body }),
     })
     this.#ticker = new Ticker(this.#parts, settings, {

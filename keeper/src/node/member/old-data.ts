@@ -1,6 +1,6 @@
 /** What a member does with data from before the previous release, and with the peers of such releases. */
 
-import { previousRelease, waysToUpgrade } from '../../base/cluster-versions.js'
+import { CLUSTER_VERSION, previousRelease, waysToUpgrade } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { versionNumber } from '../../base/version.js'
 import { readMemberName, readRecord, readRecords } from '../../model/read.js'
@@ -44,12 +44,13 @@ export interface FirstVersionParts {
   confirm(): Promise<void>
   /** Closes the streams of the peers that `refusalOfUnnamed` refuses by now. */
   recheckPeers(): void
+  isOnlyMember(): boolean
   propose(body: CommandBody): Promise<unknown>
 }
 
 /**
  * Raises a new or old cluster to the version of the previous release, without waiting for absent members. Reads and
- * writes wait for that entry, so no feature meets a lower version.
+ * writes wait for that entry, so no feature meets a lower version. A keeper without peers gets its own at once.
  */
 export class FirstVersion {
   readonly #parts: FirstVersionParts
@@ -73,7 +74,7 @@ export class FirstVersion {
   }
 
   async #raise(): Promise<void> {
-    const { store, confirm, recheckPeers, propose } = this.#parts
+    const { store, confirm, recheckPeers, isOnlyMember, propose } = this.#parts
     try {
       await confirm()
       if (this.#isReached) return
@@ -85,6 +86,7 @@ export class FirstVersion {
       const reason = oldDataReason(store)
       throw reason ? new KeeperError('E_UNAVAILABLE', reason, {}, { cause: thrown }) : thrown
     }
-    if (!this.#isReached) await propose({ kind: 'clusterVersion', version: previousRelease.clusterVersion })
+    const version = isOnlyMember() ? CLUSTER_VERSION : previousRelease.clusterVersion
+    if (!this.#isReached) await propose({ kind: 'clusterVersion', version })
   }
 }
