@@ -19,10 +19,6 @@ export class PeerBook {
     for (const entry of entries) this.#entries.set(entry.id, { ...this.#entries.get(entry.id), ...entry })
   }
 
-  forget(id: MemberId): void {
-    this.#entries.delete(id)
-  }
-
   knows(id: MemberId): boolean {
     return this.#entries.has(id)
   }

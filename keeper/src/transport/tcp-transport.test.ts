@@ -176,16 +176,6 @@ describe('members', () => {
     expect(one.receiver.commits).not.toContain(2)
   })
 
-  test('that were removed are heard no more and not dialled', async () => {
-    const [one, two] = await pair()
-    two.say(1, 1)
-    await soon(() => one.receiver.heard.length && one.transport.connected(2))
-    one.book.forget(2)
-    one.transport.forget(2)
-    await soon(() => two.refusals.includes('E_MEMBER_UNKNOWN'))
-    expect(one.transport.connected(2)).toBe(false)
-  })
-
   test('that stop end their connections, and the others learn of it', async () => {
     const [one, two] = await pair()
     two.say(1, 1)

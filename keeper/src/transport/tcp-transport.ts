@@ -106,16 +106,13 @@ export class TcpTransport implements Transport {
     return this.#outbound.get(id)?.connected ?? false
   }
 
-  /** Closes the streams of a member that left the cluster. */
-  forget(id: MemberId): void {
-    this.#announcedAddresses.delete(id)
-    this.#closeStreams(id, new KeeperError('E_MEMBER_UNKNOWN', `member ${id} is not in this cluster`))
-  }
-
   recheckPeers(): void {
     for (const id of this.#unnamed) {
       const refusal = this.#receiver?.refusalOfUnnamed?.(id)
-      if (refusal) this.#closeStreams(id, refusal)
+      if (!refusal) continue
+      this.#outbound.get(id)?.close(refusal)
+      this.#outbound.delete(id)
+      this.#inbound.get(id)?.close(refusal)
     }
   }
 
@@ -127,12 +124,6 @@ export class TcpTransport implements Transport {
     for (const outbound of this.#outbound.values()) outbound.close(reason)
     for (const inbound of [...this.#inbound.values()]) inbound.close(reason)
     for (const snapshot of [...this.#snapshots.values()]) snapshot.abort(reason)
-  }
-
-  #closeStreams(id: MemberId, reason: KeeperError): void {
-    this.#outbound.get(id)?.close(reason)
-    this.#outbound.delete(id)
-    this.#inbound.get(id)?.close(reason)
   }
 
   /** Notes what a peer's hello or welcome says of its release. Returns the error if the peer is too old. */

@@ -98,6 +98,7 @@ export class Peers implements PeerReceiver {
 
   receive(from: MemberId, messages: readonly PeerMessage[]): void {
     this.#parts.membership.recordMessageFrom(from)
+    if (this.#isRemoved(from)) this.#parts.removalNotices.heardFrom(from)
     for (const message of messages) {
       if (this.#parts.halted()) return
       this.#handle(from, message)
@@ -169,7 +170,7 @@ export class Peers implements PeerReceiver {
     if (incoming) raw.step(incoming)
   }
 
-  /** True if `id` was removed. Such a member needs a notice, or it may request votes forever. */
+  /** True if `id` was removed. Such a member needs a notice, or it may run forever. */
   #isRemoved(id: MemberId): boolean {
     return !this.#parts.state.takesPart(id) && wasRemoved(this.#parts.store, id)
   }

@@ -146,6 +146,21 @@ describe('who takes part', () => {
     await leader.linearizableRead()
     expect(leader.status()).toMatchObject({ role: 'leader', term })
   })
+
+  test('a learner that was down when it was removed stops when it is back', async () => {
+    cluster = await LocalCluster.begin(1)
+    const leader = await cluster.leader()
+    await leader.changeMembership(change('addLearnerNode', 2))
+    const before = await cluster.start(2)
+    await soon(() => before.memberList().length === 2)
+    await cluster.stop(2)
+    await leader.propose(recordOf(2, 'removed'))
+    await leader.changeMembership(change('removeNode', 2))
+    // The leader's own notice is lost before these writes end.
+    for (const value of ['1', '2']) await leader.propose(put('k', value))
+    const back = await cluster.start(2)
+    expect(await soon(() => back.failure())).toMatchObject({ code: 'E_MEMBER_REMOVED' })
+  })
 })
 
 describe('leadership', () => {

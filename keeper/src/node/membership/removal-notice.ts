@@ -41,8 +41,13 @@ export class RemovalNotices {
     if (ids.length > 0 && !this.#isPolling) void this.#poll()
   }
 
+  /** Handles any message from a removed member. A learner requests no votes, so `asked` would never reach it. */
+  heardFrom(id: MemberId): void {
+    if (this.#parts.leads()) this.to([id])
+  }
+
   /**
-   * Handles a message from a removed member. While others may still need its vote, only the leader sends the notice.
+   * Handles a Raft message from a removed member. While others may still need its vote, only the leader sends the notice.
    * A follower cannot tell whether a quorum knows of the removal.
    */
   asked(id: MemberId): void {
