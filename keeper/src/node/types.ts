@@ -15,7 +15,7 @@ export interface Proposer {
    * of the proposal). Rejects with E_PROPOSAL_DROPPED (was not accepted), E_UNCERTAIN (may still happen), E_TOO_MANY
    * (queue full), E_NO_SPACE, E_STOPPED.
    */
-  propose(command: Command, options?: { signal?: AbortSignal }): Promise<CommandResult>
+  propose(command: Command): Promise<CommandResult>
   /**
    * Resolves when no flush is running here. Bulk writers await it for backpressure, or their data would pile up in
    * memory on a slow disk.

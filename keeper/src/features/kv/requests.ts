@@ -27,7 +27,6 @@ import { rangeFromWire, rangeToWire, txnFromWire, txnToWire } from './wire.js'
 export interface Requester {
   readonly principal: string
   readonly requestId?: RequestId
-  readonly signal?: AbortSignal
 }
 
 type Done = Extract<CommandResult, { ok: true }>
@@ -93,9 +92,9 @@ export class KvRequests {
     await this.#propose({ kind: 'compact', keyspace: 'user', revision }, requester)
   }
 
-  async #propose(body: CommandBody, { principal, requestId, signal }: Requester): Promise<Done> {
+  async #propose(body: CommandBody, { principal, requestId }: Requester): Promise<Done> {
     const command = requestId ? { requestId, principal, body } : { principal, body }
-    const result = await this.#member.propose(command, signal && { signal })
+    const result = await this.#member.propose(command)
     if (!result.ok) throw new KeeperError(result.code, result.message)
     return result
   }

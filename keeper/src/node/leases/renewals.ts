@@ -10,8 +10,8 @@ type Message<Kind extends PeerMessage['kind']> = Extract<PeerMessage, { kind: Ki
 interface Batch {
   /** The leases, each with its delay. */
   readonly delays: Map<bigint, number>
-  /** The callers that wait. `unknown` has the ids of the leases that the leader could not renew. */
-  readonly answers: { resolve(unknown: ReadonlySet<bigint>): void; reject(error: unknown): void }[]
+  /** All callers wait for it. It has the ids of the leases that the leader could not renew. */
+  readonly unknown: PromiseWithResolvers<ReadonlySet<bigint>>
 }
 
 interface Sent {
@@ -70,9 +70,7 @@ export class Renewals {
   async renew(keyspace: Keyspace, ids: readonly bigint[], delays: Delays = noDelays): Promise<readonly bigint[]> {
     const batch = this.#openBatch(keyspace)
     for (const id of ids) batch.delays.set(id, Math.min(delays.get(id) ?? 0, batch.delays.get(id) ?? Infinity))
-    const unknown = await new Promise<ReadonlySet<bigint>>((resolve, reject) => {
-      batch.answers.push({ resolve, reject })
-    })
+    const unknown = await batch.unknown.promise
     return ids.filter((id) => unknown.has(id))
   }
 
@@ -89,9 +87,8 @@ export class Renewals {
   }
 
   renewed({ id, unknown }: Message<'renewed'>): void {
-    const sent = this.#sent.get(id)
+    this.#sent.get(id)?.batch.unknown.resolve(new Set(unknown))
     this.#sent.delete(id)
-    settle(sent?.batch, (answer) => answer.resolve(new Set(unknown)))
   }
 
   tick(): void {
@@ -99,7 +96,7 @@ export class Renewals {
       if (--sent.ticksLeft > 0) this.#resend(id, sent)
       else {
         this.#sent.delete(id)
-        settle(sent.batch, (answer) => answer.reject(unavailable()))
+        sent.batch.unknown.reject(unavailable())
       }
     }
   }
@@ -108,13 +105,13 @@ export class Renewals {
     const batches = [...Object.values(this.#open), ...[...this.#sent.values()].map((sent) => sent.batch)]
     this.#open = {}
     this.#sent.clear()
-    for (const batch of batches) settle(batch, (answer) => answer.reject(error))
+    for (const batch of batches) batch.unknown.reject(error)
   }
 
   #openBatch(keyspace: Keyspace): Batch {
     const open = this.#open[keyspace]
     if (open) return open
-    const batch: Batch = { delays: new Map(), answers: [] }
+    const batch: Batch = { delays: new Map(), unknown: Promise.withResolvers() }
     this.#open[keyspace] = batch
     this.#host.nextTurn(() => {
       if (this.#open[keyspace] !== batch) return
@@ -126,7 +123,7 @@ export class Renewals {
 
   #dispatch(keyspace: Keyspace, batch: Batch): void {
     const leader = this.#host.leader()
-    if (leader === undefined) settle(batch, (answer) => answer.reject(unavailable()))
+    if (leader === undefined) batch.unknown.reject(unavailable())
     else if (leader === 'self') this.#renewHere(keyspace, batch)
     else {
       const { incarnation, timeoutTicks } = this.#options
@@ -148,10 +145,9 @@ export class Renewals {
   }
 
   #renewHere(keyspace: Keyspace, batch: Batch): void {
-    this.#lessor.renew(keyspace, [...batch.delays.keys()], undefined, batch.delays).then(
-      (unknown) => settle(batch, (answer) => answer.resolve(new Set(unknown))),
-      (error) => settle(batch, (answer) => answer.reject(error)),
-    )
+    this.#lessor
+      .renew(keyspace, [...batch.delays.keys()], undefined, batch.delays)
+      .then((unknown) => batch.unknown.resolve(new Set(unknown)), batch.unknown.reject)
   }
 
   #send(id: string, sent: Sent): void {
@@ -167,7 +163,3 @@ export class Renewals {
 }
 
 const unavailable = () => new KeeperError('E_UNAVAILABLE', 'no leader renewed the leases in time')
-
-function settle(batch: Batch | undefined, how: (answer: Batch['answers'][number]) => void): void {
-  for (const answer of batch?.answers ?? []) how(answer)
-}

@@ -182,12 +182,6 @@ describe('a single voter', () => {
     expect(alone.store.bytesInUse()).toBeLessThan(quotaBytes * 1.21)
   })
 
-  test('lets go of one who gives up', async () => {
-    const alone = await start()
-    const proposal = alone.propose(put('a', '1'), { signal: AbortSignal.abort(new Error('no more')) })
-    await expect(proposal).rejects.toThrow('no more')
-  })
-
   test('flushes in the background, drops the log below, and replays the tail', async () => {
     const flush = { entries: 10, tailEntries: 3 }
     const first = await start({ flush })

@@ -61,7 +61,7 @@ class RunningMember implements StartedMember {
       fault: (error) => this.#halt(error),
       leadershipChanged: (leading, term) => this.#noteLeadership(leading, term),
       campaign: () => this.#campaign(),
-      propose: (body) => this.#parts.writePath.propose({ principal: 'system', body }),
+      propose: (body) => this.#parts.writePath.writes.propose({ principal: 'system', body }),
       confirm: () => this.#confirmRead(),
     })
     this.#firstVersion = new FirstVersion({
@@ -69,7 +69,7 @@ class RunningMember implements StartedMember {
       confirm: () => this.#confirmRead(),
       recheckPeers: () => options.transport?.recheckPeers?.(),
       isOnlyMember: () => this.memberList().length === 1,
-      propose: (body) => this.#parts.writePath.propose({ principal: 'system', body }),
+      propose: (body) => this.#parts.writePath.writes.propose({ principal: 'system', body }),
     })
     this.#ticker = new Ticker(this.#parts, settings, {
       clock: options.clock,
@@ -96,15 +96,13 @@ class RunningMember implements StartedMember {
     await this.linearizableRead()
   }
 
-  propose(command: Command, options: { signal?: AbortSignal } = {}): Promise<CommandResult> {
-    return this.#admit(() =>
-      timed(this.#options.timings?.commit, this.#parts.writePath.propose(command, options.signal)),
-    )
+  propose(command: Command): Promise<CommandResult> {
+    return this.#admit(() => timed(this.#options.timings?.commit, this.#parts.writePath.writes.propose(command)))
   }
 
   proposeTogether(commands: readonly Command[]): Promise<readonly (CommandResult | KeeperError)[]> {
     return this.#admit(() =>
-      timed(this.#options.timings?.commit, this.#parts.writePath.proposeTogether(commands), commands.length),
+      timed(this.#options.timings?.commit, this.#parts.writePath.writes.proposeTogether(commands), commands.length),
     )
   }
 

@@ -12,6 +12,7 @@ import { crc32 } from '../../base/checksum.js'
 import { ByteReader, ByteWriter, decodeText, encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import type { StateRecord } from '../../transport/types.js'
 
 export const SNAPSHOT_FORMAT = 1
 const magic = Buffer.from('KEEPSNAP', 'latin1')
@@ -37,12 +38,6 @@ export interface SnapshotHeader {
   readonly wallMs: number
   /** Version of the keeper that wrote it. */
   readonly version: string
-}
-
-/** One key and value of the store's state on disk. */
-interface StateRecord {
-  readonly key: Uint8Array
-  readonly value: Uint8Array
 }
 
 /** Yields the file in chunks, each with the number of records written so far. */

@@ -2,7 +2,9 @@ import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { limits } from '../../base/limits.js'
 import { seededRandom } from '../../base/testing/seeded-random.js'
-import { piecesOf } from './blob-pieces.js'
+import { piecesIn } from './blob-pieces.js'
+
+const piecesOf = (bytes: Uint8Array) => [...piecesIn(bytes)]
 
 const lines = (count: number, word = 'user') =>
   Buffer.from(Array.from({ length: count }, (_, at) => `"${word}-${String(at).padStart(8, '0')}"`).join())

@@ -32,9 +32,6 @@ export function* piecesIn(bytes: Uint8Array): Generator<Piece, void> {
   piecesCache.set(bytes, pieces)
 }
 
-/** `piecesIn` as an array. */
-export const piecesOf = (bytes: Uint8Array): readonly Piece[] => [...piecesIn(bytes)]
-
 const piecesCache = new WeakMap<Uint8Array, readonly Piece[]>()
 
 /** Size of the rolling hash's window. */

@@ -3,7 +3,7 @@ import { KeeperError } from '../../base/errors.js'
 import type { Random } from '../../base/random.js'
 import type { RawNode } from '../../raft/raw-node.js'
 import type { MemberId } from '../../raft/types.js'
-import type { AppliedEntry, Command, CommandResult } from '../../store/types.js'
+import type { AppliedEntry } from '../../store/types.js'
 import type { PeerMessage } from '../../transport/types.js'
 import { Forwarding } from './forwarding.js'
 import { GroupCommit } from './group-commit.js'
@@ -30,27 +30,22 @@ export interface WritePathParts extends Pick<WritesParts, 'quotaRefusal' | 'useR
 export class WritePath {
   readonly queue: ProposalQueue
   readonly forwarding: Forwarding
+  readonly writes: Writes
   readonly #parts: WritePathParts
   readonly #groupCommit: GroupCommit
   readonly #waiters: Waiters
-  readonly #writes: Writes
 
   constructor(parts: WritePathParts) {
-    const { timeoutTicks, incarnation, applied, send, quotaRefusal, useReserve, closed, wake } = parts
+    const { timeoutTicks, incarnation, applied, send, wake } = parts
     this.#parts = parts
     this.#groupCommit = new GroupCommit(parts.clock, wake)
     this.queue = new ProposalQueue(timeoutTicks)
     this.forwarding = new Forwarding({ send, incarnation, timeoutTicks })
     this.#waiters = new Waiters({ applied, timeoutTicks })
-    const { queue } = this
-    const waiters = this.#waiters
-    this.#writes = new Writes({
-      queue,
-      waiters,
-      quotaRefusal,
-      useReserve,
-      closed,
-      wake,
+    this.writes = new Writes({
+      ...parts,
+      queue: this.queue,
+      waiters: this.#waiters,
       forwarded: () => this.forwarding.count,
     })
   }
@@ -58,14 +53,6 @@ export class WritePath {
   /** Commands that have no result yet. */
   get inFlight(): number {
     return this.queue.count + this.#waiters.count + this.forwarding.count
-  }
-
-  propose(command: Command, signal?: AbortSignal): Promise<CommandResult> {
-    return this.#writes.propose(command, signal)
-  }
-
-  proposeTogether(commands: readonly Command[]): Promise<readonly (CommandResult | KeeperError)[]> {
-    return this.#writes.proposeTogether(commands)
   }
 
   /** Appends the queued proposals, or forwards them to the leader. */

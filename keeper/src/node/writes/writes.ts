@@ -33,12 +33,12 @@ export class Writes {
   }
 
   /** As `Proposer.propose`. */
-  propose(command: Command, signal?: AbortSignal): Promise<CommandResult> {
+  propose(command: Command): Promise<CommandResult> {
     try {
       this.#admit(command)
       const encoded = encodeCommand(command)
-      if (encoded.length <= commandsBytesMax) return this.#enqueue(inBatch(encoded), signal, first)
-      return proposeSpilled(command, encoded, (part) => this.#enqueue(encodeForBatch([part]), signal, first))
+      if (encoded.length <= commandsBytesMax) return this.#enqueue(inBatch(encoded), first)
+      return proposeSpilled(command, encoded, (part) => this.#enqueue(encodeForBatch([part]), first))
     } catch (thrown) {
       return Promise.reject(thrown)
     }
@@ -51,7 +51,7 @@ export class Writes {
   proposeTogether(commands: readonly Command[]): Promise<readonly (CommandResult | KeeperError)[]> {
     if (commands.length === 0) return Promise.resolve([])
     const encoded = this.#encodeTogether(commands)
-    if (encoded) return this.#enqueue(encoded, undefined, (results) => results)
+    if (encoded) return this.#enqueue(encoded, (results) => results)
     return Promise.all(commands.map((command) => this.propose(command).catch(asKeeperError)))
   }
 
@@ -78,21 +78,15 @@ export class Writes {
   /** `outcome` maps the commands' results to the value that the caller gets. */
   #enqueue<Outcome>(
     commands: EncodedCommands,
-    signal: AbortSignal | undefined,
     outcome: (results: readonly CommandResult[]) => Outcome,
   ): Promise<Outcome> {
     const { queue, waiters, forwarded, closed, wake } = this.#parts
     return new Promise((resolve, reject) => {
       const refusal = closed()
       if (refusal) return reject(refusal)
-      if (signal?.aborted) return reject(signal.reason)
       if (queue.count + waiters.count + forwarded() >= limits.proposalQueueMax)
         return reject(new KeeperError('E_TOO_MANY', `${limits.proposalQueueMax} proposals are in flight already`))
-      const onResults = (results: readonly CommandResult[]) => resolve(outcome(results))
-      const waiter = {
-        count: commands.count,
-        ...(signal ? abortable(signal, onResults, reject) : { resolve: onResults, reject }),
-      }
+      const waiter: Waiter = { count: commands.count, resolve: (results) => resolve(outcome(results)), reject }
       const placed = (place: EntryPlace) => waiters.place(place, waiter)
       queue.add({ commands, foreign: false, placed, refuse: waiter.reject })
       wake()
@@ -102,27 +96,6 @@ export class Writes {
 
 /** A waiter gets one result per command, so the first exists. */
 const first = (results: readonly CommandResult[]): CommandResult => results[0] as CommandResult
-
-/** A waiter that rejects when the signal aborts. */
-function abortable(
-  signal: AbortSignal,
-  resolve: Waiter['resolve'],
-  reject: (error: unknown) => void,
-): Pick<Waiter, 'resolve' | 'reject'> {
-  const onAbort = () => reject(signal.reason)
-  const removeListener = () => signal.removeEventListener('abort', onAbort)
-  signal.addEventListener('abort', onAbort, { once: true })
-  return {
-    resolve: (results) => {
-      removeListener()
-      resolve(results)
-    },
-    reject: (error) => {
-      removeListener()
-      reject(error)
-    },
-  }
-}
 
 /** True if the command is refused when the store is full. `model/kinds.ts` lists the records that are exempt. */
 export function countsForQuota(body: CommandBody): boolean {
