@@ -11,7 +11,7 @@ import {
 } from '@keeper/proto'
 import type { Random } from '../../keeper/src/base/random.js'
 import { decodeRecord } from '../../keeper/src/model/records.js'
-import type { Attached } from '../../keeper/src/session/hub/hub.js'
+import type { StreamHandler } from '../../keeper/src/session/grpc/types.js'
 import { allRights } from '../../keeper/src/session/rights.js'
 import { sessionKey } from '../../keeper/src/session/stream/session-records.js'
 import type { SessionChecker } from './checkers/sessions.js'
@@ -41,7 +41,7 @@ export interface Held {
 interface Stream {
   readonly process: SimProcess
   readonly pipe: Pipe
-  attached?: Attached
+  attached?: StreamHandler
   open: boolean
   /** In the session's record when the stream was welcomed. */
   attachment: number
@@ -249,7 +249,7 @@ interface FinalState {
   readonly who: string
   readonly session: string
   readonly process: SimProcess
-  readonly attached: Attached
+  readonly attached: StreamHandler
   /** Of the stream, as it was when the keeper welcomed it. */
   readonly attachment: number
   readonly ack: Uint8Array

@@ -117,21 +117,14 @@ export interface LedgerChange {
 export interface InstanceEntry {
   readonly namespace: string
   readonly identity: ProcessIdentity
-  readonly sessionId: bigint
+  /** In decimal. A keeper of 0.14.0 refuses a row without it. */
+  readonly sessionId: string
   /** True if the process has a stream to this member. */
   readonly connected: boolean
   /** Id of the member with its newest stream. */
   readonly member: number
   /** Only for a remote session: the revision at which it attached to `member`. */
   readonly since?: number
-  readonly startedUnixMs: number
-  /** Event-loop lag that its last heartbeat reported; 0 if none did. */
-  readonly lagMs: number
-  /** Time since the process's last frame; Infinity if none has arrived since this keeper started. */
-  readonly silentMs: number
-  /** How many configs the process has, and for how many of them it has applied the live value. */
-  readonly configs: number
-  readonly configsCurrent: number
 }
 
 /** How an agent delivered a config to a program that reads files. It counts as applied, unless it is `unread`. */

@@ -127,7 +127,7 @@ export class RowMaker {
   /** A session of which this member has only the record. The row of its own member replaces this one. */
   ofRemote({ id, record: { identity, member, openedWallMs }, since }: RemoteSession): LiveRow {
     const unknown = { lagMs: 0, load: 0, configs: 0, configsCurrent: 0 }
-    const details = { identity, sessionId: String(id), startedUnixMs: openedWallMs, ...unknown }
+    const details = { identity, sessionId: id, startedUnixMs: openedWallMs, ...unknown }
     return { path: pathOf(identity), member, connected: false, since, details }
   }
 

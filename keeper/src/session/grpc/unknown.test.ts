@@ -28,14 +28,9 @@ const entry = (instance: string, member: number) => ({
 
 const live = (instance: string, member: number) => ({
   namespace: 'default',
-  sessionId: 1n,
+  sessionId: '1',
   connected: member === 1,
   member,
-  startedUnixMs: 0,
-  lagMs: 0,
-  silentMs: 0,
-  configs: 1,
-  configsCurrent: 1,
   identity: {
     cluster: 'push',
     role: 'room',

@@ -41,11 +41,4 @@ export const statusTrailers = (error: KeeperError): Record<string, string> => ({
 })
 
 /** Encodes `grpc-message`: printable ASCII except `%` is kept, and every other UTF-8 byte becomes %XX. */
-export function percentEncode(text: string): string {
-  let encoded = ''
-  for (const byte of Buffer.from(text, 'utf8')) {
-    const plain = byte >= 0x20 && byte <= 0x7e && byte !== 0x25
-    encoded += plain ? String.fromCharCode(byte) : `%${byte.toString(16).toUpperCase().padStart(2, '0')}`
-  }
-  return encoded
-}
+const percentEncode = (text: string): string => text.toWellFormed().replace(/[^ -$&-~]+/g, encodeURIComponent)

@@ -21,11 +21,7 @@ export class AddressBook {
 
   /** Client addresses of the other members. */
   others(): string[] {
-    return this.otherMembers().flatMap((member) => member.clients)
-  }
-
-  otherMembers(): readonly MemberRecord[] {
-    return this.#members().filter((member) => member.id !== this.#ownId)
+    return this.#members().flatMap(({ id, clients }) => (id === this.#ownId ? [] : clients))
   }
 
   /** Returns the name of a member, or its id if it has no name yet. */

@@ -5,7 +5,9 @@ import { KeeperError } from '../../base/errors.js'
 import { hasRoom } from '../../base/shares.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Gathered } from '../../runtime/cluster-rows.js'
+import { ClusterRows } from '../../runtime/cluster-rows.js'
 import type { SessionFeature } from '../feature.js'
+import type { StreamHandler } from '../grpc/types.js'
 import { HeartbeatReplies } from '../liveness/heartbeat-replies.js'
 import { Renewals } from '../liveness/lease-renewals.js'
 import { ANONYMOUS, allRights, type Rights } from '../rights.js'
@@ -18,19 +20,12 @@ import type { Connection, InstanceEntry } from '../types.js'
 import type { SessionHubOptions } from '../wire/options.js'
 import { Admission } from './admission.js'
 import { AdmissionQueue } from './admission-queue.js'
-import { ClusterInstances } from './cluster-instances.js'
 import { FrameHandlers } from './frame-handlers.js'
 import type { CheckedHello } from './hello.js'
 import { LogWatch } from './log-watch.js'
 import { type HubComponents, makeComponents } from './parts.js'
 import type { RemoteSession } from './remote-sessions.js'
 import { SessionTable } from './session-table.js'
-
-/** The callbacks for the transport of a stream. Calls after the stream's end are ignored. */
-export interface Attached {
-  onFrame(bytes: Uint8Array): void
-  onClosed(): void
-}
 
 export interface HubStats {
   readonly streams: number
@@ -59,7 +54,7 @@ export class SessionHub {
   readonly #handlers: FrameHandlers
   readonly #requests: Requests
   readonly #host: ClientStreamHost
-  readonly #cluster: ClusterInstances
+  readonly #cluster: ClusterRows<InstanceEntry>
   readonly #streams = new Set<ClientStream>()
   #lateFrames = 0
   #hellos = 0
@@ -97,7 +92,11 @@ export class SessionHub {
       calls,
     })
     this.#host = this.#makeHost()
-    this.#cluster = new ClusterInstances(parts, () => this.instances())
+    this.#cluster = new ClusterRows(parts, {
+      topic: 'push.instances',
+      rows: () => this.instances(),
+      keyOf: ({ namespace, identity }) => [namespace, identity.cluster, identity.role, identity.instance].join('\0'),
+    })
   }
 
   /** Registers a feature for its frames and for session events. Call it before the first stream is attached. */
@@ -118,7 +117,7 @@ export class SessionHub {
   }
 
   /** Takes over a stream. `rights` are those of the client that the transport identified. */
-  attach(connection: Connection, rights: Rights = allRights): Attached {
+  attach(connection: Connection, rights: Rights = allRights): StreamHandler {
     const stream = new ClientStream(this.#host, connection, rights)
     // The listener has already enforced the per-principal limit for authenticated clients, so they count as 0 here.
     const anonymousStreams = (): number => (rights.principal === ANONYMOUS ? this.#streams.size : 0)
@@ -158,7 +157,7 @@ export class SessionHub {
 
   /** Gathers all live processes, each from the member that has its stream. */
   clusterInstances(): Promise<Gathered<InstanceEntry>> {
-    return this.#cluster.gather()
+    return this.#cluster.gather({})
   }
 
   /** Sessions that have a record in the store but no stream at this member. */

@@ -10,7 +10,8 @@ import type { InstanceEntry } from '../types.js'
 
 export interface RemoteSession {
   readonly namespace: string
-  readonly id: bigint
+  /** In decimal. */
+  readonly id: string
   readonly record: SessionRecord
   /** Revision of the record. */
   readonly since: number
@@ -34,7 +35,7 @@ export class RemoteSessions {
 
   /** `id` is the session id in decimal, as in the last segment of the record's key. */
   put(namespace: string, id: string, record: SessionRecord, since: number): void {
-    if (!record.isCompanion) this.#sessions.set(id, { namespace, id: BigInt(id), record, since })
+    if (!record.isCompanion) this.#sessions.set(id, { namespace, id, record, since })
   }
 
   /** Returns the record of the removed session. */
@@ -56,18 +57,6 @@ export class RemoteSessions {
 
   *instances(): Iterable<InstanceEntry> {
     for (const { namespace, id, record, since } of this.#sessions.values())
-      yield {
-        namespace,
-        identity: record.identity,
-        sessionId: id,
-        connected: false,
-        member: record.member,
-        since,
-        startedUnixMs: record.openedWallMs,
-        lagMs: 0,
-        silentMs: Number.POSITIVE_INFINITY,
-        configs: 0,
-        configsCurrent: 0,
-      }
+      yield { namespace, identity: record.identity, sessionId: id, connected: false, member: record.member, since }
   }
 }

@@ -128,22 +128,8 @@ export class SessionTable implements LocalSessions {
   }
 
   *instances(): Iterable<InstanceEntry> {
-    const now = this.#parts.clock.monotonic()
-    for (const session of this.#sessions.values()) {
-      const configs = session.ledger
-      yield {
-        namespace: session.namespace,
-        identity: session.identity,
-        sessionId: session.id,
-        connected: session.connected,
-        member: session.member,
-        startedUnixMs: session.openedWallMs,
-        lagMs: session.lagMs,
-        silentMs: now - session.lastSeenAt,
-        configs: configs.length,
-        configsCurrent: configs.filter(({ current }) => current).length,
-      }
-    }
+    for (const [sessionId, { namespace, identity, connected, member }] of this.#sessions)
+      yield { namespace, identity, sessionId, connected, member }
   }
 
   #drop(session: Session): void {

@@ -291,7 +291,7 @@ describe('heartbeats', () => {
     clock.advance(100)
     expect(clients[1]?.got('heartbeat')).toMatchObject([{ sequence: '9', ttlMs: 15_000 }])
     expect(member.renewed.map((ids) => ids.length)).toEqual([3])
-    expect(hub.instances().map(({ lagMs, silentMs }) => [lagMs, silentMs])).toEqual([
+    expect(Array.from(hub.sessions.all(), ({ lagMs, lastSeenAt }) => [lagMs, clock.monotonic() - lastSeenAt])).toEqual([
       [0, 100],
       [10, 100],
       [20, 100],

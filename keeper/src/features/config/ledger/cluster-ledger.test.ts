@@ -117,14 +117,12 @@ describe('the ledger of all members', () => {
 })
 
 describe('the processes of all members', () => {
-  test('come with what is known of them where they are: lag, silence, sessions of every digit', async () => {
-    const { hub, far, clock } = await twoMembers()
-    far.say({ heartbeat: { sequence: 1, eventLoopLagMs: 70 } })
-    clock.advance(12_000)
+  test('come as their own member knows them, with the session id that 0.14.0 needs', async () => {
+    const { hub, far } = await twoMembers()
     const { rows } = await hub.clusterInstances()
     const found = rows.find(({ identity }) => identity.instance === 'room-2')
-    expect(found).toMatchObject({ connected: true, member: 2, lagMs: 70, silentMs: 12_000 })
-    expect(String(found?.sessionId)).toBe(far.welcome?.sessionId)
+    expect(found).toMatchObject({ connected: true, member: 2 })
+    expect(found?.sessionId).toBe(far.welcome?.sessionId)
   })
 })
 
