@@ -2,6 +2,7 @@ import type { KvEvent, KvWatchRequest__Output, KvWatchResponse } from '@keeper/p
 import { Changes } from '../../base/change-flag.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { batchesBySize } from '../../base/lists.js'
 import { inSpan, type KeySpan } from '../../node/events/user-events.js'
 import { type Caller, type Sink, uint } from '../../session/grpc/calls.js'
 import type { Event } from '../../store/types.js'
@@ -110,21 +111,8 @@ class Watch {
 }
 
 /** Splits events into messages below the client's size limit. */
-function messagesOf(events: readonly Event[], prevKv: boolean): KvEvent[][] {
-  const messages: KvEvent[][] = []
-  // The infinite start value makes the first event open a message.
-  let bytes = Number.POSITIVE_INFINITY
-  for (const event of events) {
-    const size = sizeOf(event)
-    if (bytes + size > limits.messageBytesMax / 2) {
-      messages.push([])
-      bytes = 0
-    }
-    messages.at(-1)?.push(eventToWire(event, prevKv))
-    bytes += size
-  }
-  return messages
-}
+const messagesOf = (events: readonly Event[], prevKv: boolean): KvEvent[][] =>
+  batchesBySize(events, limits.messageBytesMax / 2, sizeOf).map((some) => some.map((one) => eventToWire(one, prevKv)))
 
 const sizeOf = ({ kv, prevKv }: Event): number =>
   kv.key.length * 2 + kv.value.length + (prevKv?.value.length ?? 0) + EVENT_OVERHEAD_BYTES

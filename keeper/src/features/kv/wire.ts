@@ -12,6 +12,7 @@ import type {
 } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { batchesBySize } from '../../base/lists.js'
 import { id64, uint } from '../../session/grpc/calls.js'
 import type {
   Compare,
@@ -87,21 +88,12 @@ export const keyValueToWire = (kv: KeyValue): WireKeyValue => ({
 
 /** Converts a range result. If it is too large for one message, it is truncated and `more` is set. */
 export function rangeToWire(result: RangeResult): RangeResponse {
-  const { kvs, cut } = fitting(result.kvs)
-  return { kvs: kvs.map(keyValueToWire), more: result.more || cut, count: result.count, revision: result.revision }
+  const [kvs = []] = batchesBySize(result.kvs, limits.messageBytesMax - RESPONSE_SLACK_BYTES, sizeOf)
+  const more = result.more || kvs.length < result.kvs.length
+  return { kvs: kvs.map(keyValueToWire), more, count: result.count, revision: result.revision }
 }
 
-/** The first key-values that fit one message, and always at least one. `cut` is true if some were left out. */
-function fitting(kvs: readonly KeyValue[]): { kvs: readonly KeyValue[]; cut: boolean } {
-  let bytes = 0
-  const end = kvs.findIndex((kv) => {
-    bytes += kv.key.length + kv.value.length + KEY_VALUE_OVERHEAD_BYTES
-    return bytes > limits.messageBytesMax - RESPONSE_SLACK_BYTES
-  })
-  return end < 0
-    ? { kvs, cut: false }
-    : { kvs: kvs.slice(0, Math.max(end, 1)), cut: end < kvs.length && kvs.length > 1 }
-}
+const sizeOf = ({ key, value }: KeyValue): number => key.length + value.length + KEY_VALUE_OVERHEAD_BYTES
 
 const KEY_VALUE_OVERHEAD_BYTES = 64
 const RESPONSE_SLACK_BYTES = 64 * 1024

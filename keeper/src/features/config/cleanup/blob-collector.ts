@@ -1,5 +1,6 @@
 import { type Clock, delay } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
+import { batchesBySize } from '../../../base/lists.js'
 import { encodePendingDeletes, PENDING_DELETES_KEY, readPendingDeletes } from '../../../model/pending-deletes.js'
 import { everything } from '../../../model/read.js'
 import { decodeRecord, recordPath } from '../../../model/records.js'
@@ -78,29 +79,14 @@ export class BlobCollector {
     return deleted
   }
 
-  /** Splits hashes into batches of limited size, because applying a delete reads the blobs that it deletes. */
-  #batches(hashes: readonly string[]): string[][] {
-    const batches: string[][] = []
-    // The infinite start value makes the first hash open a batch.
-    let bytes = Number.POSITIVE_INFINITY
-    for (const hash of hashes) {
-      bytes += this.#member.store.blobBytes(hash)
-      if (bytes > limits.blobDeleteBytes) {
-        batches.push([])
-        bytes = this.#member.store.blobBytes(hash)
-      }
-      batches.at(-1)?.push(hash)
-    }
-    return batches
-  }
-
   /** Deletes the blobs on the list that are still unreferenced, then the list. */
   async #finish(): Promise<number> {
     const list = readPendingDeletes(this.#member.store)
     const referenced = await this.#referenced()
     const hashes = [...list.hashes].filter((hash) => !referenced.has(hash))
     if (this.#member.status().term !== this.#scope.term) return 0
-    for (const some of this.#batches(hashes))
+    // Applying a delete reads the blobs that it deletes.
+    for (const some of batchesBySize(hashes, limits.blobDeleteBytes, (hash) => this.#member.store.blobBytes(hash)))
       await proposeBody(this.#member, 'system', { kind: 'blobDelete', hashes: some })
     await this.#replaceList(list.modRevision, undefined)
     return hashes.length
