@@ -26,7 +26,7 @@ export class Client {
   }
 
   /** Calls a method and returns its first response. Rejects with the handler's KeeperError. */
-  call<
+  async call<
     Service extends ServiceName,
     Method extends MethodOf<Service, 'unary' | 'serverStream'>,
     Given extends RequestOf<Service, Method>,
@@ -35,27 +35,23 @@ export class Client {
     method: Method,
     request: Exact<Given, RequestOf<Service, Method>>,
   ): Promise<ResponseOf<Service, Method>> {
-    // The encoder drops `namespace` from a request that has no such field.
-    return this.#calls.call<Service, Method, Given>(this.#caller, service, method, {
-      ...request,
-      namespace: this.namespace,
-    })
+    const [first] = await this.all<Service, Method, Given>(service, method, request)
+    if (first !== undefined) return first
+    throw this.#caller.signal.reason ?? new KeeperError('E_INTERNAL', `${method} ended without an answer`)
   }
 
-  /** Calls a streaming method that ends by itself, and returns all its responses. */
-  async all<
+  /** Calls a method that ends by itself, and returns all its responses. `Exact` refuses an unknown field. */
+  all<
     Service extends ServiceName,
-    Method extends MethodOf<Service, 'serverStream'> & MethodOf<Service, 'unary' | 'serverStream'>,
+    Method extends MethodOf<Service, 'unary' | 'serverStream'>,
     Given extends RequestOf<Service, Method>,
   >(
     service: Service,
     method: Method,
     request: Exact<Given, RequestOf<Service, Method>>,
   ): Promise<ResponseOf<Service, Method>[]> {
-    const answers: ResponseOf<Service, Method>[] = []
-    const asked = { ...request, namespace: this.namespace }
-    await this.#calls.stream<Service, Method, Given>(this.#caller, service, method, asked, (one) => answers.push(one))
-    return answers
+    // The encoder drops `namespace` from a request that has no such field.
+    return this.#calls.call(this.#caller, service, method, [{ ...request, namespace: this.namespace }])
   }
 
   /** Sends the new text of one file of a live config. */
@@ -63,12 +59,12 @@ export class Client {
     const bytes = Buffer.from(text)
     const size = limits.blobChunkBytes
     const length = Math.ceil(bytes.length / size) || 1
-    const [result] = await this.#calls.exchange(this.#caller, 'changes', 'Edit', [
+    const [result] = await this.#calls.call(this.#caller, 'changes', 'Edit', [
       { header: { ...header, namespace: this.namespace } },
       ...Array.from({ length }, (_, at) => ({
         file: { path, bytes: bytes.subarray(at * size, (at + 1) * size), last: at === length - 1 },
       })),
-    ])
+    ] satisfies RequestOf<'changes', 'Edit'>[])
     if (!result) throw new KeeperError('E_UNCERTAIN', 'the edit ended without a result')
     return result
   }

@@ -1,5 +1,5 @@
 import type { MethodDefinition, ServiceDefinition } from '@grpc/grpc-js'
-import { type Exact, type MethodOf, type RequestOf, type ResponseOf, type ServiceName, services } from '@keeper/proto'
+import { type MethodOf, type ResponseOf, type ServiceName, services } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import type { Rights } from '../rights.js'
 import { type Caller, type Calls, callerOf } from './calls.js'
@@ -16,7 +16,7 @@ export interface LocalCaller {
 /**
  * Calls this keeper's gRPC methods without a connection, with the permissions of a client. Requests and answers are
  * encoded and decoded as on the wire, so omitted fields get their defaults. Calls reject with the handler's
- * KeeperError. The type `Exact` makes an unknown field in a request a compile error.
+ * KeeperError.
  */
 export class LocalCalls {
   readonly #served = new Map<ServiceDefinition, { calls: Calls; handlers: Readonly<Record<string, object>> }>()
@@ -26,59 +26,13 @@ export class LocalCalls {
     this.#served.set(service, { calls, handlers })
   }
 
-  /** Calls a method and returns its first answer. */
-  async call<
-    Service extends ServiceName,
-    Method extends MethodOf<Service, 'unary' | 'serverStream'>,
-    Given extends RequestOf<Service, Method>,
-  >(
+  /** Sends the requests of one call, and resolves with all answers when it ends. */
+  async call<Service extends ServiceName, Method extends MethodOf<Service>>(
     by: LocalCaller,
     service: Service,
     method: Method,
-    request: Exact<Given, RequestOf<Service, Method>>,
-  ): Promise<ResponseOf<Service, Method>> {
-    const answers: ResponseOf<Service, Method>[] = []
-    await this.stream<Service, Method, Given>(by, service, method, request, (answer) => answers.push(answer))
-    const [first] = answers
-    if (first === undefined)
-      throw by.signal.reason ?? new KeeperError('E_INTERNAL', `${method} ended without an answer`)
-    return first
-  }
-
-  /** Hands each answer to `take`. Resolves when the stream ends. */
-  stream<
-    Service extends ServiceName,
-    Method extends MethodOf<Service, 'unary' | 'serverStream'>,
-    Given extends RequestOf<Service, Method>,
-  >(
-    by: LocalCaller,
-    service: Service,
-    method: Method,
-    request: Exact<Given, RequestOf<Service, Method>>,
-    take: (answer: ResponseOf<Service, Method>) => void,
-  ): Promise<void> {
-    return this.#run(by, service, method, [request], take)
-  }
-
-  /** Sends a stream of requests, and resolves with all answers. */
-  async exchange<Service extends ServiceName, Method extends MethodOf<Service, 'bidi'>>(
-    by: LocalCaller,
-    service: Service,
-    method: Method,
-    requests: readonly RequestOf<Service, Method>[],
-  ): Promise<ResponseOf<Service, Method>[]> {
-    const answers: ResponseOf<Service, Method>[] = []
-    await this.#run<ResponseOf<Service, Method>>(by, service, method, requests, (answer) => answers.push(answer))
-    return answers
-  }
-
-  async #run<Answer>(
-    by: LocalCaller,
-    service: ServiceName,
-    method: string,
     requests: readonly object[],
-    take: (answer: Answer) => void,
-  ): Promise<void> {
+  ): Promise<ResponseOf<Service, Method>[]> {
     const served = this.#served.get(services[service])
     const codec: MethodDefinition<object, unknown> | undefined = services[service][method]
     // The plain function inside the grpc-js handler; undefined if the method has no handler.
@@ -88,9 +42,11 @@ export class LocalCalls {
     const done = new AbortController()
     const abort = (): void => done.abort(by.signal.reason)
     by.signal.addEventListener('abort', abort)
-    // Passes an answer to `take`. Returns false once the call has ended.
+    const answers: ResponseOf<Service, Method>[] = []
+    // Keeps an answer. Returns false once the call has ended.
     const send = (answer: unknown): boolean => {
-      if (!done.signal.aborted) take(codec.responseDeserialize(codec.responseSerialize(answer)) as Answer)
+      if (!done.signal.aborted)
+        answers.push(codec.responseDeserialize(codec.responseSerialize(answer)) as ResponseOf<Service, Method>)
       return !done.signal.aborted
     }
     try {
@@ -100,6 +56,7 @@ export class LocalCalls {
       // The requests with all their default fields.
       const whole = requests.map((request) => codec.requestDeserialize(codec.requestSerialize(request)))
       await run(codec.requestStream ? whole : (whole[0] ?? {}), sink, caller)
+      return answers
     } finally {
       by.signal.removeEventListener('abort', abort)
       done.abort()
