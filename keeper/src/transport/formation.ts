@@ -45,11 +45,8 @@ export interface FormationOptions {
 }
 
 /** The response of a member whose cluster already exists. */
-export interface FormedAnswer {
+export interface FormedAnswer extends Omit<Formed, 'lostDisk'> {
   readonly state: 'formed'
-  readonly clusterId: string
-  readonly storeEpoch: number
-  readonly founders: readonly KnownFounder[]
   /** The id of the data folder that the cluster has on record for the requesting member. */
   readonly folder: string
 }
@@ -73,10 +70,7 @@ export const formationTopic = 'form'
  *
  * Rejects with E_CLUSTER_FOREIGN (another list of members, or two clusters), E_MEMBER_UNKNOWN or E_STOPPED.
  */
-export async function findCluster(options: FormationOptions): Promise<Formed> {
-  const formation = new Formation(options)
-  return await formation.run()
-}
+export const findCluster = (options: FormationOptions): Promise<Formed> => new Formation(options).run()
 
 class Formation {
   readonly #options: FormationOptions

@@ -7,16 +7,20 @@ import type { Frame } from './frames.js'
 import { addSum, readBegin, readChunk, readEnd, takenFrame } from './snapshot-codec.js'
 import type { PeerReceiver, StateRecord } from './types.js'
 
+export interface SnapshotReceiverParts {
+  readonly from: MemberId
+  readonly receiver: PeerReceiver
+  readonly clock: Clock
+  readonly check: (message: Message) => void
+  readonly onDone: () => void
+}
+
 /**
  * Receives one snapshot, over one or more connections. A chunk is acknowledged when the disk writer asks for more,
  * so the sender is never further ahead than its window.
  */
 export class SnapshotReceiver {
-  readonly #from: MemberId
-  readonly #receiver: PeerReceiver
-  readonly #clock: Clock
-  readonly #check: (message: Message) => void
-  readonly #onDone: () => void
+  readonly #parts: SnapshotReceiverParts
   #connection: Connection | undefined
   /** Chunks that have arrived and wait for the disk writer. */
   #arrived: (readonly StateRecord[])[] = []
@@ -32,18 +36,8 @@ export class SnapshotReceiver {
   #wake: () => void = () => {}
   #cancelWait: CancelTimer = () => {}
 
-  constructor(parts: {
-    from: MemberId
-    receiver: PeerReceiver
-    clock: Clock
-    check: (message: Message) => void
-    onDone: () => void
-  }) {
-    this.#from = parts.from
-    this.#receiver = parts.receiver
-    this.#clock = parts.clock
-    this.#check = parts.check
-    this.#onDone = parts.onDone
+  constructor(parts: SnapshotReceiverParts) {
+    this.#parts = parts
   }
 
   /** The chunk with which the sender must resume. */
@@ -72,13 +66,13 @@ export class SnapshotReceiver {
     this.#error ??= error
     this.#connection?.refuse(new KeeperError('E_FENCED', error.message))
     this.#wake()
-    this.#onDone()
+    this.#parts.onDone()
   }
 
   #awaitResume(): void {
     this.#connection = undefined
-    this.#cancelWait = this.#clock.setTimer(limits.snapshotResumeMs, () =>
-      this.abort(new KeeperError('E_CONNECTION', `the snapshot of member ${this.#from} did not go on`)),
+    this.#cancelWait = this.#parts.clock.setTimer(limits.snapshotResumeMs, () =>
+      this.abort(new KeeperError('E_CONNECTION', `the snapshot of member ${this.#parts.from} did not go on`)),
     )
   }
 
@@ -92,20 +86,20 @@ export class SnapshotReceiver {
   #begin(body: Buffer): void {
     const { number, message } = readBegin(body)
     this.#expectInOrder(number)
-    this.#check(message)
+    this.#parts.check(message)
     this.#next = 1
     this.#sum = addSum(0, body)
-    this.#receiver.receiveSnapshot(this.#from, message, this.#read()).then(
+    this.#parts.receiver.receiveSnapshot(this.#parts.from, message, this.#read()).then(
       () => {
         this.#isComplete = true
         this.#connection?.send(takenFrame(this.#nextToWrite, true))
         // Keep the transfer for a while, in case the sender misses this acknowledgement and reconnects.
-        this.#clock.setTimer(limits.snapshotResumeMs, () => this.#onDone())
+        this.#parts.clock.setTimer(limits.snapshotResumeMs, () => this.#parts.onDone())
       },
       (thrown) => {
         this.#error ??= asKeeperError(thrown)
         this.#connection?.refuse(thrown)
-        this.#onDone()
+        this.#parts.onDone()
       },
     )
   }

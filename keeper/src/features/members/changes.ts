@@ -15,6 +15,7 @@ export interface MemberChangesOptions {
   readonly member: Member
   readonly random: Random
   readonly clock: Clock
+  /** The configuration with which the log begins. */
   readonly founders: readonly Founder[]
 }
 

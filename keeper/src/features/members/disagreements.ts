@@ -48,16 +48,15 @@ export const labelFlags = (labels: MemberSettings['labels']): string =>
 
 /** The members with the most common labels. In a tie, the group of the first name wins. */
 export function commonest(members: readonly Announced[]): readonly Announced[] {
-  const groups = [...grouped(members, ({ settings }) => labelText(settings.labels)).values()]
-  const [most = []] = groups.sort((a, b) => b.length - a.length)
-  return members.filter(({ name }) => most.includes(name))
+  const groups = Map.groupBy(members, ({ settings }) => labelText(settings.labels))
+  return [...groups.values()].sort((a, b) => b.length - a.length)[0] ?? []
 }
 
 /** Do more members have `labels` than any other labels? False in a tie. */
 export function isCommon(labels: MemberSettings['labels'], members: readonly Announced[]): boolean {
-  const groups = grouped(members, ({ settings }) => labelText(settings.labels))
+  const groups = Map.groupBy(members, ({ settings }) => labelText(settings.labels))
   const ownGroupSize = groups.get(labelText(labels))?.length ?? 0
-  return [...groups].every(([text, names]) => text === labelText(labels) || names.length < ownGroupSize)
+  return [...groups].every(([text, some]) => text === labelText(labels) || some.length < ownGroupSize)
 }
 
 /**
@@ -65,12 +64,12 @@ export function isCommon(labels: MemberSettings['labels'], members: readonly Ann
  * rotation all members must have the new key before any puts it first.
  */
 function sealing(members: readonly Announced[]): Disagreement[] {
-  const sealers = grouped(members, ({ settings }) => settings.sealingKeys[0] ?? '')
-  return [...sealers].flatMap(([key, names]) => {
+  const sealers = Map.groupBy(members, ({ settings }) => settings.sealingKeys[0] ?? '')
+  return [...sealers].flatMap(([key, some]) => {
     const without = lacking(members, key)
     // An empty key stands for the members that have no key, and so encrypt nothing.
     if (key === '' || without.length === 0) return []
-    const text = `sealing keys differ: ${listed(names)} would seal secrets with key ${key}, which ${listed(without)} cannot open`
+    const text = `sealing keys differ: ${listed(some)} would seal secrets with key ${key}, which ${without.join(', ')} cannot open`
     return [{ code: 'E_SECRET_KEY', text } as const]
   })
 }
@@ -95,18 +94,11 @@ function backupAgeText({ backupMaxAgeMs }: MemberSettings): string {
 }
 
 function differing(members: readonly Announced[], { what, format }: ComparedSetting): Disagreement[] {
-  const groups = grouped(members, ({ settings }) => format(settings))
+  const groups = Map.groupBy(members, ({ settings }) => format(settings))
   groups.delete('')
   if (groups.size < 2) return []
-  const text = [...groups].map(([value, names]) => `${value} at ${listed(names)}`).join('; ')
+  const text = [...groups].map(([value, some]) => `${value} at ${listed(some)}`).join('; ')
   return [{ code: 'E_SETTINGS_DIFFER', text: `${what}: ${text}` }]
 }
 
-/** Groups the names of the members by the value that `of` returns. */
-function grouped(members: readonly Announced[], of: (one: Announced) => string): Map<string, string[]> {
-  const groups = new Map<string, string[]>()
-  for (const one of members) groups.set(of(one), [...(groups.get(of(one)) ?? []), one.name])
-  return groups
-}
-
-const listed = (names: readonly string[]): string => names.join(', ')
+const listed = (members: readonly Announced[]): string => members.map(({ name }) => name).join(', ')

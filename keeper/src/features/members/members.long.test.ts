@@ -132,7 +132,7 @@ describe('adding', () => {
     await fixture.any().add(addition('n2'))
     expect(named(await fixture.any().list(), 'n2')).toMatchObject({ voter: false, joined: false, wanted: 'voter' })
     const answer = await fixture.join('n2')
-    expect(answer).toMatchObject({ learner: true, lostDisk: false, clusterId: 'c1', founders: [{ name: 'n1' }] })
+    expect(answer).toMatchObject({ lostDisk: false, clusterId: 'c1', founders: [{ name: 'n1' }] })
     await soon(() => leader.memberList().every(({ voter }) => voter) && leader.memberList().length === 2)
     await (await fixture.follower()).add(addition('n3'))
     const third = await fixture.join('n3')

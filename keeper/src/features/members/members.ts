@@ -1,17 +1,14 @@
-import { type Clock, delay } from '../../base/clock.js'
+import { delay } from '../../base/clock.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
-import type { Random } from '../../base/random.js'
 import type { ClientRequest } from '../../model/records/request.js'
-import type { Member } from '../../node/types.js'
 import { proposeBody } from '../../node/writes/propose.js'
 import type { Controller } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
-import type { Actor, Tx } from '../../runtime/transact.js'
+import type { Tx } from '../../runtime/transact.js'
 import { bySystem, transact } from '../../runtime/transact.js'
-import type { Founder } from '../../storage/types.js'
-import { MemberChanges } from './changes.js'
+import { MemberChanges, type MemberChangesOptions } from './changes.js'
 import { commonVersion, foundingRecord } from './records.js'
 import type {
   JoinAnswer,
@@ -23,15 +20,10 @@ import type {
   OwnDescription,
 } from './types.js'
 
-export interface MembersOptions {
-  readonly member: Member
-  readonly clock: Clock
-  readonly random: Random
+export interface MembersOptions extends MemberChangesOptions {
   readonly logger: Logger
   /** This member's description. It stays the same while the controllers run. */
   readonly own: () => OwnDescription
-  /** The configuration with which the log begins. */
-  readonly founders: readonly Founder[]
   /** Compares the members' settings. Called when a member's record changes. */
   readonly compare?: () => void
   /** The time between two rounds while something is unfinished; default limits.membersIntervalMs. */
@@ -104,7 +96,7 @@ export class Members {
 
   /** Answers a keeper that starts with --join. Rejects with E_MEMBER_UNKNOWN, E_MEMBER_DUPLICATE or E_UNSUPPORTED. */
   async join(request: JoinRequest): Promise<JoinAnswer> {
-    return await answerJoin(request, { ...this.#options, members: await this.list() })
+    return await answerJoin(request, await this.list(), this.#options)
   }
 
   /** Sends the request to the leader, and retries if the leader changes. */
@@ -234,12 +226,10 @@ const isRepeatable = (request: MembersRequest): boolean =>
  */
 async function answerJoin(
   request: JoinRequest,
-  context: Actor & {
-    readonly founders: readonly Founder[]
-    readonly members: readonly MemberView[]
-  },
+  members: readonly MemberView[],
+  context: MemberChangesOptions,
 ): Promise<JoinAnswer> {
-  const { member, founders, members } = context
+  const { member, founders } = context
   const { name, format } = request
   await member.linearizableRead()
   const found = members.find((one) => one.name === name && one.wanted !== 'removed')
@@ -259,7 +249,6 @@ async function answerJoin(
     id: found.id,
     lostDisk,
     founders,
-    learner: !found.voter,
     members: members.map(({ id, name: other, peer }) => ({ id, name: other, peer })),
   }
 }

@@ -16,7 +16,7 @@ import { openReopeningDisk } from '../../storage/reopening-disk.js'
 import type { Home, MemberDisk } from '../../storage/types.js'
 import { isNewest } from '../../store/tables.js'
 import { askAddress, dialTimeoutMs } from '../../transport/dial.js'
-import { type Formed, type Founder, findCluster, formationTopic } from '../../transport/formation.js'
+import { type Formed, type Founder, findCluster, formationTopic, type KnownFounder } from '../../transport/formation.js'
 import { PeerBook } from '../../transport/peer-book.js'
 import { PeerListener } from '../../transport/peer-listener.js'
 import { TcpTransport } from '../../transport/tcp-transport.js'
@@ -75,7 +75,8 @@ export async function setUpMember(options: ClusterOptions): Promise<MemberSetup>
   const folder = await claimFolder(disk, options.name, () => Buffer.from(random.bytes(16)).toString('hex'))
   const listener = await PeerListener.open({ ...listenPeer, tls, clock, random, logger })
   try {
-    const joined = await joinedBy(options, folder)
+    const { join } = options
+    const joined = join === undefined || folder.identity ? undefined : await askToJoin(join, folder.folder, options)
     const own = joined?.members.find(({ id }) => id === joined.id)
     const peerAddress = options.advertisePeer ?? own?.peer ?? advertised(options, listener.port)
     const opened = await openDisk(options, { ...folder, disk }, listener, peerAddress, joined)
@@ -84,19 +85,6 @@ export async function setUpMember(options: ClusterOptions): Promise<MemberSetup>
     await listener.close()
     throw thrown
   }
-}
-
-/** Gets this member's identity from the --join address. Undefined without --join, or if the folder has data. */
-async function joinedBy(
-  { join, name, clock, logger, tls, signal, electionTimeoutMs }: ClusterOptions,
-  { folder, identity }: Awaited<ReturnType<typeof claimFolder>>,
-): Promise<JoinAnswer | undefined> {
-  if (join === undefined || identity) return undefined
-  const timeoutMs = dialTimeoutMs(electionTimeoutMs)
-  return await askToJoin(
-    { address: join, clock, logger, tls, signal, timeoutMs },
-    { name, folder, format: CLUSTER_VERSION },
-  )
 }
 
 function advertised({ name, initialCluster, listenPeer }: ClusterOptions, port: number): string {
@@ -136,7 +124,7 @@ async function openDisk(
 /** Waits for the other founding members, and forms the keeper cluster with them. Undefined for a cluster of one. */
 async function findOthers(
   { name, initialCluster = [], clock, logger, tls, signal, electionTimeoutMs, onWaiting }: ClusterOptions,
-  own: Founder & { folder: string },
+  own: KnownFounder,
   listener: PeerListener,
 ): Promise<Formed | undefined> {
   if (initialCluster.length === 0) return undefined
@@ -201,29 +189,20 @@ function openTransport(
 
 const topic = 'join'
 
-interface JoinOptions {
-  /** Peer address of any member. */
-  readonly address: string
-  readonly clock: Clock
-  readonly logger: Logger
-  readonly tls?: Certificates | undefined
-  /** The timeout of one attempt. */
-  readonly timeoutMs?: number | undefined
-  readonly signal?: AbortSignal | undefined
-}
-
 /**
- * Requests this member's identity, and retries for limits.memberJoinTimeoutMs while no member answers. Rejects with
- * E_MEMBER_UNKNOWN (this member was not added), E_MEMBER_DUPLICATE, E_UNSUPPORTED (this version is too old),
- * E_CONNECTION (no answer) or E_STOPPED.
+ * Requests this member's identity at the peer address of any member, and retries for limits.memberJoinTimeoutMs while
+ * none answers. Rejects with E_MEMBER_UNKNOWN (this member was not added), E_MEMBER_DUPLICATE, E_UNSUPPORTED (this
+ * version is too old), E_CONNECTION (no answer) or E_STOPPED.
  */
-async function askToJoin(options: JoinOptions, request: JoinRequest): Promise<JoinAnswer> {
-  const { address, clock, logger, signal } = options
+async function askToJoin(address: string, folder: string, options: ClusterOptions): Promise<JoinAnswer> {
+  const { name, clock, logger, tls, signal } = options
+  const request: JoinRequest = { name, folder, format: CLUSTER_VERSION }
+  const timeoutMs = dialTimeoutMs(options.electionTimeoutMs)
   const until = clock.monotonic() + limits.memberJoinTimeoutMs
   for (let loggedCode = ''; ;) {
     if (signal?.aborted) throw new KeeperError('E_STOPPED', 'stopped while it was discovering its cluster')
     try {
-      return (await askAddress(options, topic, request)) as unknown as JoinAnswer
+      return (await askAddress({ address, clock, tls, signal, timeoutMs }, topic, request)) as unknown as JoinAnswer
     } catch (thrown) {
       const error = asKeeperError(thrown)
       if (!error.kind.retry) throw error

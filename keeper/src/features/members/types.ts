@@ -58,7 +58,6 @@ export interface JoinAnswer {
   readonly clusterId: string
   readonly storeEpoch: number
   readonly id: number
-  readonly learner: boolean
   /** True if the member had another data folder before. It has lost what it acknowledged, and must recover. */
   readonly lostDisk: boolean
   /** The configuration with which the log begins. */
