@@ -1,5 +1,5 @@
 import { canonicalText } from '../text/canonical.js'
-import { child, isArray, isObject, type Json } from '../text/json.js'
+import { below, child, isArray, isObject, type Json } from '../text/json.js'
 
 export interface ValueChange {
   readonly pointer: string
@@ -22,7 +22,8 @@ export function diffValues(before: Json | undefined, after: Json | undefined): V
 function compare(before: Json | undefined, after: Json | undefined, pointer: string, changes: ValueChange[]): void {
   if (before === after) return
   if (isObject(before) && isObject(after)) {
-    compareObjects(before, after, pointer, changes)
+    for (const key of [...new Set([...Object.keys(before), ...Object.keys(after)])].sort())
+      compare(below(before, key), below(after, key), child(pointer, key), changes)
     return
   }
   if (isArray(before) && isArray(after) && before.length === after.length) {
@@ -33,18 +34,4 @@ function compare(before: Json | undefined, after: Json | undefined, pointer: str
   }
   if (before !== undefined && after !== undefined && canonicalText(before) === canonicalText(after)) return
   changes.push({ pointer, ...(before !== undefined && { before }), ...(after !== undefined && { after }) })
-}
-
-function compareObjects(
-  before: { readonly [key: string]: Json },
-  after: { readonly [key: string]: Json },
-  pointer: string,
-  changes: ValueChange[],
-): void {
-  const keys = [...new Set([...Object.keys(before), ...Object.keys(after)])].sort()
-  for (const key of keys) {
-    const left = Object.hasOwn(before, key) ? before[key] : undefined
-    const right = Object.hasOwn(after, key) ? after[key] : undefined
-    compare(left, right, child(pointer, key), changes)
-  }
 }

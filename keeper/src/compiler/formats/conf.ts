@@ -26,10 +26,9 @@ const asText = 'give the file the format text to keep it as it is'
 export function parseConf(text: string, onPlace?: OnPlace): Parsed {
   const tree = new TextTree(onPlace)
   const settings = settingsOf(text, tree)
-  const counts = new Map<string, number>()
-  for (const { path } of settings) counts.set(path.join('\n'), (counts.get(path.join('\n')) ?? 0) + 1)
+  const byPath = Map.groupBy(settings, ({ path }) => path.join('\n'))
   for (const { path, value, span } of settings) {
-    if (counts.get(path.join('\n')) === 1) tree.put(path, value, span)
+    if (byPath.get(path.join('\n'))?.length === 1) tree.put(path, value, span)
     else tree.push(path, value, span)
   }
   return tree.parsed

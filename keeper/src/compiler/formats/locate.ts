@@ -15,12 +15,7 @@ export function locate(
   findings: readonly Finding[],
   textOf: (file: string) => LocatableText | undefined,
 ): Diagnostic[] {
-  const byFile = new Map<string, Finding[]>()
-  for (const finding of findings) {
-    const group = byFile.get(finding.file)
-    if (group) group.push(finding)
-    else byFile.set(finding.file, [finding])
-  }
+  const byFile = Map.groupBy(findings, ({ file }) => file)
   return [...byFile].flatMap(([file, found]) => locateIn(found, textOf(file)))
 }
 

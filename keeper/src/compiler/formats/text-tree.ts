@@ -125,14 +125,13 @@ export class TextTree {
       return { name: '', pointer }
     }
     for (const [depth, name] of path.entries()) {
-      const above = pointer
       pointer = child(pointer, name)
       const refused = keyProblem(name)
       if (refused) {
         this.error('value/unsafe-key', offset, refused, pointer)
         return { name, pointer }
       }
-      if (depth === path.length - 1) return { object, name, pointer: child(above, name) }
+      if (depth === path.length - 1) return { object, name, pointer }
       const next = Object.hasOwn(object, name) ? object[name] : undefined
       if (next === undefined) {
         object[name] = {}

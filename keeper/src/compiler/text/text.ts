@@ -75,40 +75,14 @@ function tidied(raw: string): string {
 /** Turns each carriage return that ends a line alone into a line feed. Offsets stay the same. */
 export const withLineFeeds = (text: string): string => text.replace(/\r(?!\n)/g, '\n')
 
+/** Invalid bytes decode to U+FFFD, so the text differs from the file where they begin. */
 function invalidUtf8(bytes: Uint8Array): Issue {
-  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
-  let start = 0
-  for (let line = 1; ; line++) {
-    const newline = buffer.indexOf(10, start)
-    const end = newline < 0 ? buffer.length : newline
-    const part = buffer.subarray(start, end)
-    if (!isUtf8(part))
-      return { rule: 'text/utf8', line, column: firstInvalid(part) + 1, message: 'not UTF-8: save the file as UTF-8' }
-    if (newline < 0) return { rule: 'text/utf8', message: 'not UTF-8: save the file as UTF-8' }
-    start = newline + 1
-  }
-}
-
-/** Characters before the first byte that is not UTF-8. */
-function firstInvalid(line: Buffer): number {
-  let low = 0
-  let high = line.length
-  // With `stream`, a character that is cut in two at the end is no error.
-  const fatal = (end: number) => {
-    try {
-      new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(line.subarray(0, end), { stream: true })
-      return false
-    } catch {
-      return true
-    }
-  }
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (fatal(middle)) high = middle
-    else low = middle + 1
-  }
-  const valid = line.subarray(0, Math.max(0, low - 1))
-  return new TextDecoder('utf-8', { ignoreBOM: true }).decode(valid, { stream: true }).length
+  const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
+  const end = Buffer.from(decoder.decode(bytes)).findIndex((byte, at) => byte !== bytes[at])
+  // With `stream`, a character that is cut in two at the end is left out.
+  const valid = end < 0 ? undefined : decoder.decode(bytes.subarray(0, end), { stream: true })
+  const place = valid !== undefined && new LineIndex(valid).position(valid.length)
+  return { rule: 'text/utf8', ...place, message: 'not UTF-8: save the file as UTF-8' }
 }
 
 /** Turns offsets into lines and columns, both 1-based, columns in UTF-16 code units. */
