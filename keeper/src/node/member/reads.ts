@@ -2,15 +2,13 @@ import { ByteReader, ByteWriter } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import type { ReadState } from '../../raft/types.js'
 
-interface Reader {
-  resolve(): void
-  reject(error: KeeperError): void
-}
+/** The reads that share a round all wait for one promise. */
+type Readers = PromiseWithResolvers<void>
 
 interface Round {
   /** Sequence number of the round's first ReadIndex request. Each retry gets a new number. */
   readonly firstSequence: number
-  readonly readers: readonly Reader[]
+  readonly readers: Readers
   ticks: number
   /** The term in which the leader was asked; undefined while there was no leader. */
   askedTerm: number | undefined
@@ -19,7 +17,7 @@ interface Round {
 
 interface Confirmed {
   readonly index: number
-  readonly readers: readonly Reader[]
+  readonly readers: Readers
   readonly untilTick: number
 }
 
@@ -41,7 +39,7 @@ export class ReadRounds {
   readonly #timeouts: ReadTimeouts
   /** Distinguishes this process's rounds from those before a restart. */
   readonly #incarnation: Uint8Array
-  #waiting: Reader[] = []
+  #waiting: Readers | undefined
   #round: Round | undefined
   /** In the order in which they were confirmed. */
   #confirmed: Confirmed[] = []
@@ -75,21 +73,14 @@ export class ReadRounds {
    * on timeout.
    */
   read(signal?: AbortSignal): Promise<void> {
+    if (signal?.aborted) return Promise.reject(signal.reason)
+    this.#waiting ??= Promise.withResolvers()
+    const { promise } = this.#waiting
+    if (!signal) return promise
     return new Promise((resolve, reject) => {
-      if (signal?.aborted) return reject(signal.reason)
-      const onAbort = () => reject(signal?.reason)
-      const done = () => signal?.removeEventListener('abort', onAbort)
-      signal?.addEventListener('abort', onAbort, { once: true })
-      this.#waiting.push({
-        resolve: () => {
-          done()
-          resolve()
-        },
-        reject: (error) => {
-          done()
-          reject(error)
-        },
-      })
+      const onAbort = () => reject(signal.reason)
+      signal.addEventListener('abort', onAbort, { once: true })
+      promise.then(resolve, reject).then(() => signal.removeEventListener('abort', onAbort))
     })
   }
 
@@ -103,10 +94,10 @@ export class ReadRounds {
    * changed.
    */
   start(): void {
-    if (!this.#round && this.#waiting.length > 0) {
+    if (!this.#round && this.#waiting) {
       const fresh = { ticks: 0, askedTerm: undefined, askedAtTick: 0 }
       this.#round = { ...fresh, firstSequence: this.#sequence + 1, readers: this.#waiting }
-      this.#waiting = []
+      this.#waiting = undefined
     }
     if (this.#round && this.#round.askedTerm !== this.#term()) this.#askNext(this.#round)
   }
@@ -127,7 +118,7 @@ export class ReadRounds {
     if (this.#confirmed.length === 0) return
     const ready = this.#confirmed.filter((confirmed) => confirmed.index <= index)
     this.#confirmed = this.#confirmed.filter((confirmed) => confirmed.index > index)
-    for (const { readers } of ready) for (const reader of readers) reader.resolve()
+    for (const { readers } of ready) readers.resolve()
   }
 
   /** Retries the round in flight, and times out unconfirmed rounds and unapplied indexes. */
@@ -139,7 +130,7 @@ export class ReadRounds {
     round.ticks++
     if (round.ticks >= this.#timeouts.failTicks) {
       this.#round = undefined
-      rejectReaders(round.readers, new KeeperError('E_UNAVAILABLE', 'no quorum confirmed the read in time'))
+      round.readers.reject(new KeeperError('E_UNAVAILABLE', 'no quorum confirmed the read in time'))
     } else if (round.ticks % this.#timeouts.retryTicks === 0) this.#askNext(round)
   }
 
@@ -147,15 +138,16 @@ export class ReadRounds {
     const late = this.#confirmed.filter(({ untilTick }) => untilTick <= this.#ticks)
     if (late.length === 0) return
     this.#confirmed = this.#confirmed.filter(({ untilTick }) => untilTick > this.#ticks)
-    for (const { index, readers } of late) rejectReaders(readers, behind(index, this.#applied))
+    for (const { index, readers } of late) readers.reject(behind(index, this.#applied))
   }
 
   rejectAll(error: KeeperError): void {
-    const readers = [this.#waiting, this.#round?.readers ?? [], ...this.#confirmed.map((one) => one.readers)].flat()
-    this.#waiting = []
+    this.#waiting?.reject(error)
+    this.#round?.readers.reject(error)
+    for (const { readers } of this.#confirmed) readers.reject(error)
+    this.#waiting = undefined
     this.#round = undefined
     this.#confirmed = []
-    rejectReaders(readers, error)
   }
 
   #askNext(round: Round): void {
@@ -180,7 +172,3 @@ const behind = (index: number, applied: number): KeeperError =>
     `this keeper is behind: it has applied entry ${applied}, and the read waits for entry ${index}`,
     { applied, index },
   )
-
-const rejectReaders = (readers: readonly Reader[], error: KeeperError) => {
-  for (const reader of readers) reader.reject(error)
-}
