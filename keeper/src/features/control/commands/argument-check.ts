@@ -3,12 +3,6 @@ import type { CancelTimer, Clock } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
 import { threadFile } from '../../../base/thread-file.js'
 
-interface Job {
-  readonly schema: string
-  readonly args: string
-  readonly resolve: (fault: string | undefined) => void
-}
-
 /**
  * Validates command arguments against the schemas that processes declared. Both are untrusted, so a worker thread
  * does it, with a timeout and a heap limit.
@@ -18,8 +12,7 @@ export class ArgumentCheck {
   #worker: Worker | undefined
   /** Resolves when the thread is ready, or has exited. */
   #ready: Promise<unknown> = Promise.resolve()
-  readonly #queue: Job[] = []
-  #busy = false
+  #isClosed = false
   /** Caches the last check, so that a command for a thousand processes is validated once. */
   #last: { readonly schema: string; readonly args: string; readonly answer: Promise<string | undefined> } | undefined
 
@@ -31,27 +24,19 @@ export class ArgumentCheck {
   faultOf(schema: string, args: string): Promise<string | undefined> {
     if (schema === '') return Promise.resolve(undefined)
     if (this.#last?.schema === schema && this.#last.args === args) return this.#last.answer
-    const answer = new Promise<string | undefined>((resolve) => {
-      this.#queue.push({ schema, args, resolve })
-      void this.#next()
-    })
+    // The thread takes one check at a time.
+    const answer = Promise.resolve(this.#last?.answer).then(() => this.#run(schema, args))
     this.#last = { schema, args, answer }
     return answer
   }
 
   async close(): Promise<void> {
-    for (const { resolve } of this.#queue.splice(0)) resolve('this keeper stops')
+    this.#isClosed = true
     await this.#worker?.terminate()
   }
 
-  async #next(): Promise<void> {
-    if (this.#busy) return
-    this.#busy = true
-    for (let job = this.#queue.shift(); job; job = this.#queue.shift()) job.resolve(await this.#run(job))
-    this.#busy = false
-  }
-
-  async #run({ schema, args }: Job): Promise<string | undefined> {
+  async #run(schema: string, args: string): Promise<string | undefined> {
+    if (this.#isClosed) return 'this keeper stops'
     const worker = this.#worker ?? this.#open()
     // The timeout excludes the thread's start, which is slow on a busy machine.
     await this.#ready
