@@ -40,17 +40,11 @@ export interface MemberOptions {
   readonly cpuMs?: () => number
 }
 
+type Surroundings = 'disk' | 'clock' | 'random' | 'logger' | 'timings' | 'createStore' | 'voters' | 'transport'
+
 /** The options with all defaults filled in. */
-export interface Settings {
-  readonly tickMs: number
-  readonly electionTimeoutTicks: number
-  readonly heartbeatTicks: number
-  readonly messageBytesMax: number
+export interface Settings extends Required<Omit<MemberOptions, Surroundings | 'flush'>> {
   readonly flush: FlushPolicy
-  readonly compaction: CompactionPolicy
-  readonly quotaBytes: number
-  readonly nextTurn: (run: () => void) => void
-  readonly cpuMs: () => number
   /** How long a proposal or a read waits for a leader or an answer. */
   readonly timeoutTicks: number
 }

@@ -139,11 +139,7 @@ function encodePage<T>(
 }
 
 /** All pages from one member, as of `revision` or later. */
-interface Answer<T> {
-  readonly revision: number
-  readonly joining: number
-  readonly items: readonly T[]
-}
+type Answer<T> = Omit<Page<T>, 'next'>
 
 /** Fetches all pages. Rejects like `ask`, or with E_FRAME_GARBAGE for a malformed page. */
 async function readPages<T>(ask: (after: string) => Promise<unknown>): Promise<Answer<T>> {

@@ -16,6 +16,7 @@ export interface ConfigContext extends Platform {
   readonly rows: Pick<Rows, 'gather'>
   readonly publisher: Publisher
   readonly checkChange?: CheckChange | undefined
+  /** Warnings about a change set that need an asynchronous check. */
   readonly collectChangeWarnings?: CollectChangeWarnings | undefined
   /** The nodes of the ZooKeeper bridge that lack the value of one of these configs. */
   readonly unbridged?: ((namespace: string, names: readonly string[]) => Unbridged[]) | undefined

@@ -16,7 +16,6 @@ import { labelsOfPath } from '../../model/selector.js'
 import { watchRecords } from '../../runtime/record-watch.js'
 import type { SessionHub } from '../../session/hub/hub.js'
 import type { Masking } from '../../session/wire/free-text.js'
-import type { CheckChange, CollectChangeWarnings } from '../access/types.js'
 import type { ProcessSecrets } from '../deploy/types.js'
 import type { Feature, Platform } from '../feature.js'
 import type { ProblemSources } from '../problems/types.js'
@@ -41,18 +40,15 @@ import { DirectorySource } from './watched-directory/directory-source.js'
 import { PublisherLease } from './watched-directory/publisher-lease.js'
 import type { SourceOutcome, SourceState } from './watched-directory/types.js'
 
-export interface ConfigFeatureOptions extends WatchedOptions, Pick<SweeperOptions, 'surplusEvents'> {
+export interface ConfigFeatureOptions
+  extends WatchedOptions,
+    Pick<SweeperOptions, 'surplusEvents'>,
+    Pick<ConfigContext, 'rows' | 'checkChange' | 'collectChangeWarnings' | 'unbridged' | 'progressAtLeader'> {
   readonly hub: SessionHub
-  readonly rows: ConfigContext['rows']
   readonly dataDir: string
   /** Compiles what clients apply. Default: a worker thread. */
   readonly compiler?: TreeCompiler | undefined
   readonly onRefused: NonNullable<ConfigPushOptions['onRefused']>
-  readonly checkChange?: CheckChange | undefined
-  /** Warnings about a change set that need an asynchronous check. */
-  readonly collectChangeWarnings?: CollectChangeWarnings | undefined
-  readonly unbridged?: ConfigContext['unbridged']
-  readonly progressAtLeader?: ConfigContext['progressAtLeader']
   readonly sealingKeys?: SealingKeys | undefined
   /** Labels that every process of this keeper cluster has, e.g. `env`. */
   readonly labels?: Readonly<Record<string, string>> | undefined
@@ -214,12 +210,11 @@ function watchedSource(deps: SourceDeps, options: WatchedOptions): DirectorySour
   const directory = options.configDir
   if (directory === undefined) return undefined
   const { publisher, compiler, clock, logger, outcomes, member } = deps
-  const namespace = DEFAULT_NAMESPACE
+  // The default is as in `keeper apply`.
   const source = options.configSource ?? `dir:${resolve(directory)}`
   return new DirectorySource({
     directory,
     source,
-    namespace,
     author: author(),
     place: placeOf(directory),
     takeover: options.configTakeover ?? false,
@@ -230,7 +225,7 @@ function watchedSource(deps: SourceDeps, options: WatchedOptions): DirectorySour
     logger,
     watch: (dir, given) => watchTree(dir, { ...given, pollMs: options.configPollMs }),
     commitOf: gitCommitOf,
-    records: (listener) => watchRecords(member, namespace, ['hold', 'pending', 'source', 'member'], listener),
+    records: (listener) => watchRecords(member, DEFAULT_NAMESPACE, ['hold', 'pending', 'source', 'member'], listener),
     lease: (onChange) => new PublisherLease({ ...deps, source, directory: resolve(directory), onChange }),
     onOutcome: (outcome) => outcomes.call(outcome),
   })

@@ -2,9 +2,7 @@
 
 import type { CompileOutput, SourceFile, SourceTree } from '../../compiler/types.js'
 import type { Checkout } from '../../model/records/config.js'
-import type { ClientRequest } from '../../model/records/request.js'
 import type { Wave } from '../../model/waves.js'
-import type { Rights } from '../../session/rights.js'
 import type { Compare } from '../../store/types.js'
 import type { ChangeRequest, OnlyBack, Owners, PlannedName } from './types.js'
 
@@ -63,25 +61,20 @@ export interface EditRequest extends ChangeRequest {
   readonly onCompiled?: (output: CompileOutput) => void
 }
 
-export interface ReleaseRequest {
-  readonly namespace?: string
+/** Who asks, and where. */
+type Requested = Pick<ChangeRequest, 'namespace' | 'principal' | 'rights' | 'request'>
+
+export interface ReleaseRequest extends Requested {
   readonly name: string
   readonly author?: string
-  readonly principal?: string
-  readonly rights?: Rights
-  readonly request?: ClientRequest
 }
 
 /** The decision on a parked change set. */
-export interface VerdictRequest {
-  readonly namespace?: string
+export interface VerdictRequest extends Requested {
   /** An id or an id prefix. */
   readonly id: string
   /** As `Verdict.stops`. */
   readonly stop?: boolean
   readonly author: string
   readonly reason: string
-  readonly principal?: string
-  readonly rights?: Rights
-  readonly request?: ClientRequest
 }

@@ -4,19 +4,11 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { readRollouts } from '../../model/rollout/record.js'
 import { Leading } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
-import type { RolloutConfigs } from '../config/types.js'
 import type { Feature, Platform } from '../feature.js'
-import type { Rows } from '../processes/types.js'
-import type { CompareCanary } from '../telemetry/types.js'
-import { RolloutSteps, waitingChanges } from './controller.js'
+import { type ControllerOptions, RolloutSteps, waitingChanges } from './controller.js'
 import { liftBrakes, rolloutsService, type ServiceContext } from './service.js'
-import type { Deployments } from './types.js'
 
-export interface RolloutOptions {
-  readonly rows: Rows
-  readonly configs: RolloutConfigs
-  readonly deployments: Deployments
-  readonly compareCanary: CompareCanary
+export interface RolloutOptions extends Omit<ControllerOptions, keyof Platform> {
   readonly watchProgress: ServiceContext['watchProgress']
 }
 

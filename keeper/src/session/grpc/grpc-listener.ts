@@ -27,10 +27,11 @@ import { Windows } from './windows.js'
 import { publicError, statusTrailers } from './wire-status.js'
 
 export interface GrpcListenerOptions {
+  /** Port 0: any free one. */
   readonly address: HostPort
   /** Without TLS, the address must be loopback, or `insecure` must be set. */
   readonly tls?: Certificates | undefined
-  readonly insecure: boolean
+  readonly insecure?: boolean
   /** Serves every path but the session stream. */
   readonly server: Server
   readonly accept: (connection: Connection, rights: Rights) => StreamHandler
@@ -84,7 +85,7 @@ export class GrpcListener implements StreamHost {
   #emptied: (() => void) | undefined
 
   constructor(options: GrpcListenerOptions) {
-    requireSecure(options.address, { tls: options.tls !== undefined, insecure: options.insecure })
+    requireSecure(options.address, { tls: options.tls !== undefined, insecure: options.insecure === true })
     this.#options = options
     this.#inner = innerServer(options.server)
     this.#windows = new Windows(options.access ?? openGate, options.clock)

@@ -1,13 +1,9 @@
 import { type handleUnaryCall, Server, status, type UntypedServiceImplementation } from '@grpc/grpc-js'
 import { services } from '@keeper/proto'
-import type { HostPort } from '../../base/address.js'
-import type { Clock } from '../../base/clock.js'
 import { previousRelease } from '../../base/cluster-versions.js'
 import type { Timings } from '../../base/durations.js'
 import { limits } from '../../base/limits.js'
-import type { Logger } from '../../base/logger.js'
 import type { SessionHub } from '../hub/hub.js'
-import type { Gate } from '../rights.js'
 import { Calls } from './calls.js'
 import { GrpcListener, type GrpcListenerOptions } from './grpc-listener.js'
 import { Health } from './health-service.js'
@@ -15,26 +11,16 @@ import type { LocalCalls } from './local-calls.js'
 import { addReflection } from './reflection.js'
 import type { Service } from './types.js'
 
-export interface ApiOptions {
+export interface ApiOptions extends Omit<GrpcListenerOptions, 'server' | 'accept' | 'onBacklog'> {
   readonly hub: Pick<SessionHub, 'attach' | 'drain' | 'yieldToBacklog'>
   readonly services: readonly Service[]
-  /** Port 0: any free one. */
-  readonly address: HostPort
-  readonly tls?: GrpcListenerOptions['tls']
-  /** Listen beyond loopback without TLS. */
-  readonly insecure?: boolean
-  readonly clock: Clock
-  readonly logger: Logger
   /** The readiness that the gRPC health service reports. */
   readonly ready: () => boolean
-  /** Default: open to all. */
-  readonly access?: Gate
   /** Gets the time of each unary call. */
   readonly timings?: Timings
   /** The handlers are also registered here, for in-process calls. */
   readonly localCalls?: LocalCalls
-  /** Both limits default to the values in base/limits.ts. */
-  readonly sessionsMax?: number
+  /** Default: limits.watchersMax. */
   readonly watchersMax?: number
 }
 
@@ -57,21 +43,15 @@ export interface Api {
  * Rejects with E_INSECURE_LISTEN, E_ADDRESS_IN_USE or E_INVALID_ARGUMENT.
  */
 export async function startApi(options: ApiOptions): Promise<Api> {
-  const { hub, clock, logger, address, tls, insecure = false } = options
+  const { hub, logger } = options
   const health = new Health(options.ready)
   const calls = new Calls(logger, (call) => listener.rightsOf(call), options.watchersMax, options.timings)
   const server = makeServer(options, calls, health)
   const listener: GrpcListener = new GrpcListener({
-    address,
-    ...(tls && { tls }),
-    insecure,
+    ...options,
     server,
-    access: options.access,
     accept: (connection, rights) => hub.attach(connection, rights),
     onBacklog: () => hub.yieldToBacklog(),
-    clock,
-    logger,
-    ...(options.sessionsMax !== undefined && { sessionsMax: options.sessionsMax }),
   })
   const port = await listener.listen()
   return {

@@ -1,28 +1,17 @@
 /** Turns a hello into an open session, or into a goodbye that gives the reason. */
 
 import type { Hello__Output } from '@keeper/proto'
-import type { Clock } from '../../base/clock.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
-import type { Logger } from '../../base/logger.js'
 import { labelsOf } from '../../model/records/process.js'
-import type { Member } from '../../node/types.js'
 import { type ClientStream, garbageNumber } from '../stream/client-stream.js'
 import { Session } from '../stream/session.js'
-import type { Opened, SessionLog } from '../stream/session-records.js'
-import type { SessionLimits } from '../wire/options.js'
+import type { Opened } from '../stream/session-records.js'
 import type { AdmissionQueue } from './admission-queue.js'
-import type { SessionFeatures } from './features.js'
 import { type CheckedHello, checkHello, readHeld, TAKES_QUEUED } from './hello.js'
+import type { HubComponents } from './parts.js'
 
-export interface AdmissionOptions {
-  readonly member: Member
-  readonly clock: Pick<Clock, 'monotonic'>
-  readonly log: SessionLog
-  readonly features: Pick<SessionFeatures, 'mask'>
+export interface AdmissionOptions extends HubComponents {
   readonly queue: AdmissionQueue
-  readonly limits: SessionLimits
-  readonly logger: Logger
-  readonly namespaces: (namespace: string) => boolean
   /** Welcomes the process once its session is committed. Throws when a newer stream took over meanwhile. */
   install(stream: ClientStream, session: Session, hello: CheckedHello, opened: Opened): void
 }

@@ -3,18 +3,13 @@
 import type { AckBatch__Output, HeldConfig__Output } from '@keeper/proto'
 import { toSafe } from '@keeper/proto'
 import { differs } from '../../../model/clocks.js'
-import { noKeys, restartKeysOf, runningOf } from '../../../session/hub/hello.js'
+import { noKeys, type ReportedVersion, restartKeysOf, runningOf } from '../../../session/hub/hello.js'
 import { isRefusal, State, type StateNumber, stateOfAck, takenOf } from '../../../session/types.js'
 import { cutReason } from '../../../session/wire/names.js'
 import type { Outbox, Subscription } from '../push/outbox.js'
 
 /** An ack for a whole push. */
-interface PushAck {
-  readonly revision: number
-  readonly state: StateNumber
-  readonly reason: string
-  readonly atUnixMs: number
-}
+type PushAck = Pick<ReportedVersion, 'revision' | 'state' | 'reason' | 'atUnixMs'>
 
 /** Called for a config that a process refuses or fails on. */
 export type OnRefused = (subscription: Subscription) => void

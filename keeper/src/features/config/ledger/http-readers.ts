@@ -117,7 +117,7 @@ export class Readers {
     const entries: LedgerEntry[] = []
     for (const [key, row] of rows) {
       const silentMs = clock.monotonic() - row.lastSeenAt
-      if (silentMs > limits.httpReaderForgottenMs) this.#forget(namespace, name, key)
+      if (silentMs > limits.httpReaderForgottenMs) this.#delete(configKey(namespace, name), key)
       else if (!known.has(key)) entries.push(...this.#entry({ ...row, namespace, name }, row, silentMs))
     }
     return entries
@@ -203,10 +203,6 @@ export class Readers {
       for (const [key, row] of rows)
         if (clock.monotonic() - row.lastSeenAt > limits.httpReaderSilentMs) this.#delete(config, key)
     return this.#shares.hasRoom(cluster, limits.httpReadersMax)
-  }
-
-  #forget(namespace: string, name: string, key: string): void {
-    this.#delete(configKey(namespace, name), key)
   }
 
   #delete(config: string, key: string): void {

@@ -3,9 +3,9 @@
 import type { Clock } from '../../../base/clock.js'
 import { inAudience } from '../../../model/audience.js'
 import { pathOf, readSession } from '../../../model/process.js'
-import { everything } from '../../../model/read.js'
+import { readPaths } from '../../../model/read.js'
 import { labelsOf } from '../../../model/records/process.js'
-import { DEFAULT_NAMESPACE, recordPath, recordRange } from '../../../model/records.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { desiredConfig } from '../../../model/rollout/record.js'
 import type { RemoteSession } from '../../../session/hub/remote-sessions.js'
 import type { Session } from '../../../session/stream/session.js'
@@ -140,9 +140,7 @@ export class Ledger {
   }
 
   #names(namespace: string): string[] {
-    const { store } = this.#options
-    const range = { ...everything, ...recordRange(namespace, 'config'), keysOnly: true }
-    const stored = store.range('system', range).kvs.map((kv) => recordPath(kv.key).path)
+    const stored = readPaths(this.#options.store, namespace, 'config')
     return [...new Set([...stored, ...this.#subscribedNames(namespace)])].sort()
   }
 

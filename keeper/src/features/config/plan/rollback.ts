@@ -2,16 +2,13 @@ import { KeeperError } from '../../../base/errors.js'
 import type { Stored } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { blobsOf, contentOf } from '../records/digest.js'
+import type { RollbackRequest } from '../requests.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { removedRecord } from './drafts.js'
 import { planIntervention } from './intervention.js'
 import { carryRevisions } from './variants.js'
 
-export interface RollbackTarget {
-  readonly name: string
-  readonly toRevision?: number
-  readonly stepsBack?: number
-}
+type RollbackTarget = Pick<RollbackRequest, 'name' | 'toRevision' | 'stepsBack'>
 
 /**
  * Plans a rollback: it publishes an old revision's values as a new revision, and puts a hold on the config so that its

@@ -110,7 +110,7 @@ export class ConfigPush implements SessionFeature {
     this.cluster = new ClusterLedger(parts)
     this.keys = new TakenKeys(parts)
     this.restartRequests = new RestartRequests(parts.member.store, parts.hub.sessions)
-    this.fileReports = new FileReports(parts, (session) => this.#reported(session))
+    this.fileReports = new FileReports(parts, (session) => this.restartRequests.check(session))
     this.wentBack = new WentBack(parts.member.store, parts.clock, parts.logger)
     this.#ahead = new Ahead(parts, this.wentBack)
     this.#findStartOnly = startOnlyFinder(parts.member.store)
@@ -202,7 +202,7 @@ export class ConfigPush implements SessionFeature {
     })
     this.keys.record(outbox, hello.types)
     this.fileReports.opened(session)
-    this.#reported(session)
+    this.restartRequests.check(session)
     this.#parts.ledger.changedAll()
     return subscribed
   }
@@ -240,11 +240,6 @@ export class ConfigPush implements SessionFeature {
     this.masks.close()
   }
 
-  /** Updates the records that follow from the rows of a process. */
-  #reported(session: Session): void {
-    this.restartRequests.check(session)
-  }
-
   *#outboxes(): Iterable<Outbox> {
     for (const session of this.#parts.hub.streamed()) {
       const outbox = outboxOf(session)
@@ -263,7 +258,7 @@ export class ConfigPush implements SessionFeature {
     const refused = (row: Subscription) => onRefused(row.entry(), session.namespace)
     this.#acksIgnored += applyAckBatch(outbox, batch, clock.wall(), limits.reasonBytesMax, refused)
     if (this.#ahead.acks(outbox, batch)) this.#changes.pump(outbox)
-    this.#reported(session)
+    this.restartRequests.check(session)
     this.fileReports.check(session)
     ledger.changed()
   }
@@ -282,7 +277,7 @@ export class ConfigPush implements SessionFeature {
     const held = readHeld(frame.held, limits)
     const subscribed = subscribe(this.#parts, outbox, frame.names, held, () => this.#ahead.subscribe(outbox, held))
     this.keys.record(outbox, frame.types)
-    this.#reported(session)
+    this.restartRequests.check(session)
     this.fileReports.check(session)
     session.stream?.control({ subscribed: { id: frame.id, ...subscribed } })
     this.#changes.pump(outbox)

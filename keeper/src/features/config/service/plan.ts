@@ -29,7 +29,7 @@ import { viewOf } from '../records/view.js'
 import { reviewPublish } from '../review/review.js'
 import type { LiveProcess, Outcome, Review, ReviewedConfig } from '../review/types.js'
 import type { PublishView } from '../types.js'
-import { gather, wireDiagnostics } from './apply.js'
+import { gather, wireDiagnostics, wirePath } from './apply.js'
 import { checkCluster, publishRequest, requireDirectory } from './publish-request.js'
 import { wireFiles, wireUnseen } from './wire-checkout.js'
 import { differFor, type ReviewedDiffs } from './wire-difference.js'
@@ -181,9 +181,5 @@ const wireOutcome = ({ compared: _, ...outcome }: Outcome): PlannedOutcome => ({
   overlays: [...outcome.overlays],
   overlaysBefore: [...outcome.overlaysBefore],
   instances: [...outcome.instances],
-  paths: outcome.paths.map(({ pointer, before = '', after = '' }) => ({
-    pointer,
-    beforeJson: before,
-    afterJson: after,
-  })),
+  paths: outcome.paths.map(wirePath),
 })

@@ -1,4 +1,3 @@
-import { resolve } from 'node:path'
 import { type Clock, delay } from '../../../base/clock.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
@@ -20,9 +19,7 @@ export type WatchTree = (directory: string, options: WatchOptions) => Pick<TreeW
 
 export interface DirectorySourceOptions {
   readonly directory: string
-  /** Default: `dir:` and the directory's absolute path, as in `keeper apply`. */
-  readonly source?: string
-  readonly namespace?: string
+  readonly source: string
   readonly author?: string
   /** If true, the first publish takes over configs that other sources own. */
   readonly takeover?: boolean
@@ -63,7 +60,6 @@ const memberSpecificRefusals = new Set(['E_STALE_SOURCE', 'E_SETTINGS_DIFFER'])
  */
 export class DirectorySource {
   readonly #options: DirectorySourceOptions
-  readonly #source: string
   readonly #stop = new AbortController()
   readonly #report: SourceReport
   readonly #lease: ReturnType<NonNullable<DirectorySourceOptions['lease']>> | undefined
@@ -81,9 +77,8 @@ export class DirectorySource {
 
   constructor(options: DirectorySourceOptions) {
     this.#options = options
-    this.#source = options.source ?? `dir:${resolve(options.directory)}`
     this.#takeover = options.takeover ?? false
-    this.#report = new SourceReport({ ...options, source: this.#source })
+    this.#report = new SourceReport(options)
     this.#lease = options.lease?.(() => this.#schedulePublish())
   }
 
@@ -113,8 +108,8 @@ export class DirectorySource {
   }
 
   state(): SourceState {
-    const { directory, namespace = DEFAULT_NAMESPACE } = this.#options
-    return { source: this.#source, directory, namespace, ...this.#report.state() }
+    const { source, directory } = this.#options
+    return { source, directory, namespace: DEFAULT_NAMESPACE, ...this.#report.state() }
   }
 
   /** Does another member hold the publisher lease? */
@@ -141,10 +136,9 @@ export class DirectorySource {
   }
 
   async #onRefused(error: KeeperError): Promise<void> {
-    const { publisher, namespace } = this.#options
     if (memberSpecificRefusals.has(error.code)) await this.#lease?.pass()
     if (!recordedByPublisher.has(error.code) && this.#report.isNewRefusal(error))
-      await publisher.noteRefusal({ ...this.#attribution(), ...(namespace !== undefined && { namespace }) }, error)
+      await this.#options.publisher.noteRefusal(this.#attribution(), error)
   }
 
   /** Publishes a tree, with retries. Returns undefined if the tree is obsolete or the watch has stopped. */
@@ -178,8 +172,8 @@ export class DirectorySource {
     const holder = lease.holder()
     const since = holder ? new Date(holder.sinceWallMs).toISOString() : ''
     const reason = holder
-      ? `${holder.name} publishes for ${this.#source} since ${since}, from ${holder.directory}`
-      : `no member publishes for ${this.#source} yet`
+      ? `${holder.name} publishes for ${this.#options.source} since ${since}, from ${holder.directory}`
+      : `no member publishes for ${this.#options.source} yet`
     return { kind: 'standby', reason, diagnostics: [] }
   }
 
@@ -202,9 +196,8 @@ export class DirectorySource {
   }
 
   async #request(output: CompileOutput, tree: SourceTree): Promise<PublishRequest> {
-    const { namespace, place, directory, commitOf, compiler, affected = defaultAffectedLimit } = this.#options
+    const { place, directory, commitOf, compiler, affected = defaultAffectedLimit } = this.#options
     return {
-      ...(namespace !== undefined && { namespace }),
       ...this.#attribution(),
       output,
       action: 'watch',
@@ -217,8 +210,8 @@ export class DirectorySource {
   }
 
   #attribution() {
-    const { author = 'watcher', directory } = this.#options
-    return { source: this.#source, author, reason: `changed in ${directory}` }
+    const { author = 'watcher', source, directory } = this.#options
+    return { source, author, reason: `changed in ${directory}` }
   }
 
   /** Publishes the newest tree again if this record change may affect the outcome. */
@@ -230,7 +223,7 @@ export class DirectorySource {
     const isHoldReleased = kind === 'hold' && !kv && held.includes(path)
     if ((all || isHoldReleased) && held.length > 0) this.#schedulePublish()
     // Another source took its prefixes over, or somebody published for this source by hand.
-    if ((all || kind === 'source') && path === this.#source && !this.#running) this.#schedulePublish()
+    if ((all || kind === 'source') && path === this.#options.source && !this.#running) this.#schedulePublish()
     // Records that this source writes itself arrive before its outcome is known. No error is set then, so nothing
     // happens.
     // A refusal may end when a source, a member or a parked change set is written.

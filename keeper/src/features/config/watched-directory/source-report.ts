@@ -45,7 +45,7 @@ export class SourceReport {
   /** A publish failed and will be retried. */
   onRetry(error: KeeperError): void {
     this.#error = error
-    this.#warnOnce({ source: this.#options.source, code: error.code }, `publishing waits: ${error.message}`)
+    this.#logOnce('warn', { source: this.#options.source, code: error.code }, `publishing waits: ${error.message}`)
   }
 
   /** Remembers a refusal. Returns false if the previous refusal had the same code and message. */
@@ -72,24 +72,23 @@ export class SourceReport {
     const fields = { source, diagnostics: outcome.diagnostics.slice(0, 20) }
     const held = this.#held.map(({ name }) => name)
     if (outcome.kind === 'refused')
-      this.#warnOnce({ ...fields, code: outcome.error.code }, `refused: ${outcome.error.message}`)
-    else if (outcome.kind === 'standby') this.#infoOnce(fields, `stands by: ${outcome.reason}`)
+      this.#logOnce('warn', { ...fields, code: outcome.error.code }, `refused: ${outcome.error.message}`)
+    else if (outcome.kind === 'standby') this.#logOnce('info', fields, `stands by: ${outcome.reason}`)
     else if (outcome.kind === 'published') {
       const { revision, deltas, changeSet } = outcome.result
       this.#logged = ''
       logger.info({ ...fields, revision, changeSet, configs: deltas.map(({ name }) => name) }, `published r${revision}`)
     }
     if (held.length > 0)
-      this.#warnOnce({ ...fields, code: 'E_HELD', held }, `left unchanged, because they are held: ${held.join(', ')}`)
+      this.#logOnce(
+        'warn',
+        { ...fields, code: 'E_HELD', held },
+        `left unchanged, because they are held: ${held.join(', ')}`,
+      )
   }
 
-  #warnOnce(fields: object, message: string): void {
-    if (message !== this.#logged) this.#options.logger.warn(fields, message)
-    this.#logged = message
-  }
-
-  #infoOnce(fields: object, message: string): void {
-    if (message !== this.#logged) this.#options.logger.info(fields, message)
+  #logOnce(level: 'info' | 'warn', fields: object, message: string): void {
+    if (message !== this.#logged) this.#options.logger[level](fields, message)
     this.#logged = message
   }
 }
