@@ -1,7 +1,4 @@
-import { child, isArray, isObject, type Json } from '../text/json.js'
-
-/** The name of a JSON type. */
-export type TypeName = 'object' | 'array' | 'string' | 'number' | 'boolean' | 'null'
+import { child, isArray, isObject, type Json, type TypeName, typeName } from '../text/json.js'
 
 export interface TypeChange {
   readonly pointer: string
@@ -46,10 +43,4 @@ function itemType(items: readonly Json[]): TypeName | undefined {
   if (first === undefined) return undefined
   const firstType = typeName(first)
   return items.every((item) => typeName(item) === firstType) ? firstType : undefined
-}
-
-function typeName(value: Json): TypeName {
-  if (value === null) return 'null'
-  if (isArray(value)) return 'array'
-  return typeof value === 'bigint' ? 'number' : (typeof value as TypeName)
 }

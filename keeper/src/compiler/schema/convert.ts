@@ -4,7 +4,17 @@ import { parseJson } from '../formats/json.js'
 import type { Format } from '../formats/parse.js'
 import { octalOf } from '../formats/yaml-ambiguities.js'
 import { doubt, type Issue } from '../text/finding.js'
-import { child, copy, int64Of, isArray, isObject, type Json, type JsonObject, numberProblem } from '../text/json.js'
+import {
+  child,
+  copy,
+  int64Of,
+  isArray,
+  isObject,
+  type Json,
+  type JsonObject,
+  numberProblem,
+  typeName,
+} from '../text/json.js'
 import { toUnit } from '../text/units.js'
 import { walkSchema } from './walk.js'
 
@@ -113,16 +123,7 @@ export function typesOf({ type, enum: values, const: only }: JsonObject): string
   return [...new Set(allowed.map(typeOf))]
 }
 
-const typeOf = (value: Json): string =>
-  value === null
-    ? 'null'
-    : isArray(value)
-      ? 'array'
-      : isObject(value)
-        ? 'object'
-        : typeof value === 'bigint'
-          ? 'integer'
-          : typeof value
+const typeOf = (value: Json): string => (typeof value === 'bigint' ? 'integer' : typeName(value))
 
 const decimal = /^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i
 

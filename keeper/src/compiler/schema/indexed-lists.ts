@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/lists.js'
 import { hasIndexedKeys, splitKey } from '../formats/indexed-keys.js'
 import type { Parsed } from '../formats/json.js'
 import type { Format } from '../formats/parse.js'
@@ -65,36 +66,27 @@ const isListSchema = (schema: JsonObject): boolean =>
 
 type Items = [Item, ...Item[]]
 
-function add<Key>(groups: Map<Key, Items>, key: Key, item: Item): void {
-  const group = groups.get(key)
-  if (group) group.push(item)
-  else groups.set(key, [item])
-}
-
 /** Groups keys like `hosts[0]` by list name. It skips a key that the schema declares with its brackets. */
 function itemsByName(schemas: readonly JsonObject[], object: JsonObject): Map<string, Items> {
-  const groups = new Map<string, Items>()
-  for (const [key, value] of Object.entries(object)) {
+  const items = Object.entries(object).flatMap(([key, value]) => {
     const split = splitKey(key)
-    if (split && schemas.every(({ properties }) => below(properties, key) === undefined))
-      add(groups, split.name, { key, indices: split.indices, value })
-  }
-  return groups
+    return split && schemas.every(({ properties }) => below(properties, key) === undefined)
+      ? { key, value, ...split }
+      : []
+  })
+  return groupBy(items, ({ name }) => name)
 }
 
 /** Builds a list, or one item's value, from items that agree in their first `depth` indices. */
 function valueOfItems(items: Items, depth: number, report: Report): Json {
-  const groups = new Map<number, Items>()
-  for (const item of items) {
-    const index = item.indices[depth]
-    // This key has no further index, so it is the value itself, and no other key may share its indices.
-    if (index === undefined) {
-      const other = items.find((one) => one !== item)
-      if (other) report(other, 'error', `and ${item.key} set the same item: keep one of them`)
-      return item.value
-    }
-    add(groups, index, item)
+  // A key without a further index is the value itself, and no other key may share its indices.
+  const item = items.find(({ indices }) => indices.length === depth)
+  if (item) {
+    const other = items.find((one) => one !== item)
+    if (other) report(other, 'error', `and ${item.key} set the same item: keep one of them`)
+    return item.value
   }
+  const groups = groupBy(items, ({ indices }) => indices[depth] ?? 0)
   const sorted = [...groups].sort(([a], [b]) => a - b)
   const gap = sorted.findIndex(([index], at) => index !== at)
   const afterGap = sorted[gap]?.[1][0]

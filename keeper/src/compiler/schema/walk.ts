@@ -1,6 +1,6 @@
 /** Finds the subschemas that apply to a value. */
 
-import { at, below, isArray, isObject, type Json, type JsonObject, steps } from '../text/json.js'
+import { at, below, isArray, isObject, itemsOf, type Json, type JsonObject, steps } from '../text/json.js'
 
 /** Under these keywords, the keys are names that the user chose. */
 export const namingKeywords = /(?:^|\/)(?:properties|patternProperties|definitions|\$defs|dependentSchemas)$/
@@ -58,7 +58,7 @@ export const targetOf = (root: Json, { $ref }: JsonObject): Json | undefined =>
 
 function ofItem({ items, prefixItems, additionalItems }: JsonObject, index: number): Json | undefined {
   // In draft-07, an array in `items` describes a tuple. In 2020-12, `prefixItems` does.
-  return isArray(items) ? (items[index] ?? additionalItems) : (list(prefixItems)[index] ?? items)
+  return isArray(items) ? (items[index] ?? additionalItems) : (itemsOf(prefixItems)[index] ?? items)
 }
 
 function ofMember(
@@ -80,14 +80,12 @@ export function withBranches(root: Json, schemas: readonly (Json | undefined)[])
     all.push(schema)
     const { allOf, anyOf, oneOf } = schema
     add(targetOf(root, schema))
-    for (const branches of [allOf, anyOf, oneOf]) list(branches).forEach(add)
+    for (const branches of [allOf, anyOf, oneOf]) itemsOf(branches).forEach(add)
     for (const branch of [schema.if, schema.then, schema.else]) add(branch)
   }
   schemas.forEach(add)
   return all
 }
-
-const list = (value: Json | undefined): readonly Json[] => (isArray(value) ? value : [])
 
 function decode(ref: string): string {
   try {

@@ -11,6 +11,18 @@ export const isObject = (value: Json | undefined): value is JsonObject =>
 
 export const isArray = (value: Json | undefined): value is readonly Json[] => Array.isArray(value)
 
+/** The items of an array; none for any other value. */
+export const itemsOf = (value: Json | undefined): readonly Json[] => (isArray(value) ? value : [])
+
+/** The name of a JSON type. */
+export type TypeName = 'object' | 'array' | 'string' | 'number' | 'boolean' | 'null'
+
+export function typeName(value: Json): TypeName {
+  if (value === null) return 'null'
+  if (isArray(value)) return 'array'
+  return typeof value === 'bigint' ? 'number' : (typeof value as TypeName)
+}
+
 /** `child('/a', 'b/c')` is `/a/b~1c`. */
 export const child = (pointer: string, key: string | number): string =>
   `${pointer}/${typeof key === 'number' ? key : key.includes('~') || key.includes('/') ? escapeKey(key) : key}`

@@ -4,7 +4,8 @@
  * doubt speaks for a struct.
  */
 
-import { isArray, isObject, type Json, type JsonObject } from '../text/json.js'
+import { groupBy } from '../../base/lists.js'
+import { isObject, type Json, type JsonObject, typeName } from '../text/json.js'
 
 /** Where a table stands: it is the config itself, has a key, or is an item of a list or a value of a map. */
 export type Position = 'top' | 'member' | 'item'
@@ -37,26 +38,24 @@ export function hasDataKeys(
 /** Whether tables look like records of one kind: a key is in most of them. */
 export function areAlike(tables: readonly JsonObject[]): boolean {
   const filled = tables.map((table) => Object.keys(table)).filter((keys) => keys.length > 0)
-  return filled.length < 2 || [...counts(filled.flat()).values()].some((count) => count > filled.length / 2)
+  return (
+    filled.length < 2 ||
+    [...groupBy(filled.flat(), (key) => key).values()].some(({ length }) => length > filled.length / 2)
+  )
 }
 
 /** Counts keys such as `42`, `db.example.org`, `/api`, `us-east-1`, or `node1` beside `node2`. */
 function idsAmong(keys: readonly string[]): number {
   const stem = (key: string) => key.replace(/\d+/g, '0')
-  const stems = counts(keys.map(stem))
-  return keys.filter((key) => /^[^\p{L}_$]|[./:@*[]|[-_]\d+[a-z]?$/u.test(key) || (stems.get(stem(key)) ?? 0) > 1)
-    .length
-}
-
-function counts(texts: readonly string[]): Map<string, number> {
-  const found = new Map<string, number>()
-  for (const text of texts) found.set(text, (found.get(text) ?? 0) + 1)
-  return found
+  const stems = groupBy(keys, stem)
+  return keys.filter(
+    (key) => /^[^\p{L}_$]|[./:@*[]|[-_]\d+[a-z]?$/u.test(key) || (stems.get(stem(key))?.length ?? 0) > 1,
+  ).length
 }
 
 /** The JSON type, or what a text stands for in a format that has only texts. */
 function apparentType(value: Json): string {
-  if (typeof value !== 'string') return isArray(value) ? 'array' : typeof value === 'bigint' ? 'number' : typeof value
+  if (typeof value !== 'string') return typeName(value)
   if (/^-?\d+(?:\.\d+)?$/.test(value)) return 'number'
   return /^(?:true|false)$/i.test(value) ? 'boolean' : 'string'
 }

@@ -1,4 +1,4 @@
-import { at, child, isArray, isObject, type Json, type JsonObject, steps } from '../text/json.js'
+import { at, child, isArray, isObject, itemsOf, type Json, type JsonObject, steps } from '../text/json.js'
 
 /** How a schema is changed during the translation. */
 export interface Dialect {
@@ -53,14 +53,14 @@ class Translation {
     if (typeof reference !== 'string') return dialect.finish(out, pointer)
     const target = { $ref: dialect.refer(this.#pointer(reference)) }
     // Draft-07 ignores the keywords beside a $ref.
-    return Object.keys(out).length === 0 ? target : { ...out, allOf: [...list(out.allOf), target] }
+    return Object.keys(out).length === 0 ? target : { ...out, allOf: [...itemsOf(out.allOf), target] }
   }
 
   #keyword(keyword: string, value: Json, pointer: string, dialect: Dialect): Json {
     const each = (part: Json, step: string | number) => this.schema(part, child(pointer, step), dialect)
     if (singleSchemaKeywords.includes(keyword) || (keyword === 'items' && !isArray(value)))
       return this.schema(value, pointer, dialect)
-    if (schemaListKeywords.includes(keyword) || keyword === 'items') return list(value).map(each)
+    if (schemaListKeywords.includes(keyword) || keyword === 'items') return itemsOf(value).map(each)
     if (!isObject(value)) return value
     if (schemaMapKeywords.includes(keyword))
       return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, each(part, name)]))
@@ -119,5 +119,4 @@ function anchorsIn(schema: Json, pointer = '', found = new Map<string, string>()
   return found
 }
 
-const list = (value: Json | undefined): readonly Json[] => (isArray(value) ? value : [])
 const objectOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {})

@@ -1,4 +1,4 @@
-import { isArray, isObject, type Json, type JsonObject } from '../text/json.js'
+import { isArray, isObject, itemsOf, type JsonObject } from '../text/json.js'
 import { quantityPattern, units } from '../text/units.js'
 import { type Dialect, toDraft07 } from './draft-07.js'
 
@@ -85,7 +85,7 @@ const overlayDialect = (whole: string): Dialect => ({
   finish: (schema, pointer) => {
     const { oneOf, ...rest } = pointer === '' ? schema : allowPlaceholders(schema)
     // A partial object may fit several branches, so `oneOf` becomes `anyOf`.
-    const choice = oneOf === undefined ? rest : { ...rest, allOf: [...list(rest.allOf), { anyOf: oneOf }] }
+    const choice = oneOf === undefined ? rest : { ...rest, allOf: [...itemsOf(rest.allOf), { anyOf: oneOf }] }
     return isObject(choice.properties) ? { ...choice, properties: deletable(choice.properties) } : choice
   },
   below: (keyword) => {
@@ -127,7 +127,5 @@ function looser(schema: JsonObject): JsonObject {
   if (strict.length === 0) return schema
   const rest = Object.fromEntries(Object.entries(schema).filter(([keyword]) => !exact.includes(keyword)))
   const choice = { anyOf: [Object.fromEntries(strict), { type: 'string', pattern: reference }] }
-  return 'anyOf' in rest ? { ...rest, allOf: [...list(rest.allOf), choice] } : { ...rest, ...choice }
+  return 'anyOf' in rest ? { ...rest, allOf: [...itemsOf(rest.allOf), choice] } : { ...rest, ...choice }
 }
-
-const list = (value: Json | undefined): readonly Json[] => (isArray(value) ? value : [])

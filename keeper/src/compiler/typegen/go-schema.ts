@@ -1,5 +1,5 @@
 import { plainJson } from '@keeper/proto/wire'
-import { at, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
+import { at, isArray, isObject, itemsOf, type Json, type JsonObject, typeName } from '../text/json.js'
 import { GO_DURATION } from '../text/units.js'
 import { any, type DurationUnit, type GoField, type GoType, plain } from './go-types.js'
 
@@ -67,10 +67,10 @@ class GoSchema {
     const { $ref } = schema
     if (typeof $ref === 'string' && !hasMembers(schema)) return this.#reference($ref, path)
     const whole = this.#flat(schema)
-    const choices = [...list(whole.anyOf), ...list(whole.oneOf)]
+    const choices = [...itemsOf(whole.anyOf), ...itemsOf(whole.oneOf)]
     if (choices.length > 0 && !hasMembers(whole)) return this.#choice(choices, path)
     const types = typesOf(whole)
-    const type = this.#typeNamed(typeName(types), whole, path, name)
+    const type = this.#typeNamed(singleType(types), whole, path, name)
     return types.includes('null') ? nullable(type) : type
   }
 
@@ -103,7 +103,7 @@ class GoSchema {
 
   #fields({ properties, required }: JsonObject, struct: string): GoField[] {
     const members = isObject(properties) ? properties : {}
-    const always = new Set(list(required))
+    const always = new Set(itemsOf(required))
     const nameFor = distinctNames()
     return Object.keys(members)
       .sort()
@@ -155,7 +155,9 @@ class GoSchema {
   /** Merges the properties of `allOf` parts and of a `$ref` into the schema. */
   #flat(schema: JsonObject, depth = 0): JsonObject {
     const { allOf, $ref, ...own } = schema
-    const parts = [...list(allOf), ...(typeof $ref === 'string' ? [this.#lookUp($ref) ?? null] : [])].filter(isObject)
+    const parts = [...itemsOf(allOf), ...(typeof $ref === 'string' ? [this.#lookUp($ref) ?? null] : [])].filter(
+      isObject,
+    )
     if (parts.length === 0 || depth > mergeDepthMax) return schema
     return parts.map((part) => this.#flat(part, depth + 1)).reduce(merged, own)
   }
@@ -165,11 +167,9 @@ const mergeDepthMax = 8
 
 const merged = (a: JsonObject, b: JsonObject): JsonObject => {
   const properties = { ...(isObject(b.properties) && b.properties), ...(isObject(a.properties) && a.properties) }
-  const required = [...new Set([...list(a.required), ...list(b.required)])]
+  const required = [...new Set([...itemsOf(a.required), ...itemsOf(b.required)])]
   return { ...b, ...a, ...(Object.keys(properties).length > 0 && { properties }), required }
 }
-
-const list = (value: Json | undefined): readonly Json[] => (isArray(value) ? value : [])
 
 const hasMembers = ({ properties }: JsonObject): boolean => isObject(properties) && Object.keys(properties).length > 0
 
@@ -187,15 +187,11 @@ function typesOf(schema: JsonObject): readonly string[] {
   return schema.unit ? ['number'] : []
 }
 
-function valueType(value: Json): string {
-  if (value === null) return 'null'
-  if (typeof value === 'bigint') return 'integer'
-  if (typeof value === 'number') return Number.isInteger(value) ? 'integer' : 'number'
-  return isArray(value) ? 'array' : typeof value
-}
+const valueType = (value: Json): string =>
+  typeof value === 'bigint' || Number.isInteger(value) ? 'integer' : typeName(value)
 
 /** The single type apart from null, or '' if there is none. */
-function typeName(types: readonly string[]): string {
+function singleType(types: readonly string[]): string {
   const named = types.filter((type) => type !== 'null')
   if (named.length === 1) return named[0] as string
   return named.length > 1 && named.every((type) => type === 'integer' || type === 'number') ? 'number' : ''

@@ -1,3 +1,4 @@
+import { briefList } from '../../base/brief-list.js'
 import type { CompileOutput, SourceTree } from '../types.js'
 import { earlierTypes, typeNamesIn } from './go-earlier.js'
 import { goHandles, sdkImport } from './go-handles.js'
@@ -71,10 +72,8 @@ export function goOf(
 
 const keptShownMax = 3
 
-function keptNote(name: string, kept: readonly string[]): string {
-  const more = kept.length > keptShownMax ? ` and ${kept.length - keptShownMax} more` : ''
-  return `${name} keeps the file's types for ${kept.slice(0, keptShownMax).join(', ')}${more}, so that your code compiles; to get maps, floats and durations there, delete the file and generate it again`
-}
+const keptNote = (name: string, kept: readonly string[]): string =>
+  `${name} keeps the file's types for ${briefList(kept, keptShownMax)}, so that your code compiles; to get maps, floats and durations there, delete the file and generate it again`
 
 const paragraphs = (parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join('\n\n')
 

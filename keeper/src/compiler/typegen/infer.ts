@@ -1,7 +1,7 @@
 /** Drafts a schema from the values of a config. docs/reference/drafts.md has the rules. */
 
 import { INT64 } from '../schema/int64.js'
-import { child, hasBigInt, isArray, isObject, type Json, type JsonObject, shown } from '../text/json.js'
+import { child, hasBigInt, isArray, isObject, type Json, type JsonObject, shown, typeName } from '../text/json.js'
 import { GO_DURATION, isGoDuration, toUnit } from '../text/units.js'
 import { areAlike, hasDataKeys, type Position, type Purpose, wordsOf } from './data-keys.js'
 import type { TypedConfig } from './typed-configs.js'
@@ -165,9 +165,6 @@ function byKey(values: readonly Json[]): Map<string, Json[]> {
 }
 
 const isNumber = (value: Json): boolean => typeof value === 'number' || typeof value === 'bigint'
-
-const typeName = (value: Json): string =>
-  value === null ? 'null' : isArray(value) ? 'array' : isNumber(value) ? 'number' : typeof value
 
 /** `cpu: 500m` and `heap: 512m` are no minutes. */
 function mayBeMilliOrMega(texts: readonly string[], names: readonly string[]): boolean {

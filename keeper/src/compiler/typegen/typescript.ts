@@ -1,6 +1,6 @@
 import { INT64 } from '../schema/int64.js'
 import { withBranches } from '../schema/walk.js'
-import { at, hasBigInt, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
+import { at, hasBigInt, isArray, isObject, itemsOf, type Json, type JsonObject } from '../text/json.js'
 import type { CompileOutput, SourceTree } from '../types.js'
 import { withInferredRequired } from './infer-required.js'
 import { type GeneratedTypes, readConfigs, type Section } from './typed-configs.js'
@@ -122,9 +122,9 @@ class SchemaTypes {
     const parts = [
       ...(typeof schema.$ref === 'string' ? [this.#reference(schema.$ref, number)] : []),
       ...this.#shape(schema, number),
-      ...list(schema.allOf).map((part) => this.typeOf(part, number)),
+      ...itemsOf(schema.allOf).map((part) => this.typeOf(part, number)),
       ...['anyOf', 'oneOf'].flatMap((word) =>
-        isArray(schema[word]) ? [union(list(schema[word]).map((part) => this.typeOf(part, number)))] : [],
+        isArray(schema[word]) ? [union(itemsOf(schema[word]).map((part) => this.typeOf(part, number)))] : [],
       ),
     ].filter((part) => part !== 'unknown')
     if (parts.length < 2) return parts[0] ?? 'unknown'
@@ -159,7 +159,7 @@ class SchemaTypes {
 
   #object(schema: JsonObject): string {
     const properties = isObject(schema.properties) ? schema.properties : {}
-    const required = new Set(list(schema.required))
+    const required = new Set(itemsOf(schema.required))
     const members = Object.keys(properties)
       .sort()
       .map((key) => {
@@ -185,7 +185,7 @@ class SchemaTypes {
 
   #array(schema: JsonObject): string {
     // `first` are the items of a tuple: an array in `items` in draft-07, or `prefixItems` in 2020-12.
-    const first = isArray(schema.items) ? schema.items : list(schema.prefixItems)
+    const first = isArray(schema.items) ? schema.items : itemsOf(schema.prefixItems)
     const rest = isArray(schema.items) ? schema.additionalItems : schema.items
     if (first.length === 0) return arrayOf(this.typeOf(rest))
     const items = first.map((item) => `${this.typeOf(item)}${Number(schema.minItems ?? 0) >= first.length ? '' : '?'}`)
@@ -198,8 +198,6 @@ class SchemaTypes {
 const mayExceedDouble = ({ format, minimum, maximum }: JsonObject): boolean =>
   format === INT64 &&
   ![minimum, maximum].every((bound) => typeof bound === 'number' && Math.abs(bound) <= Number.MAX_SAFE_INTEGER)
-
-const list = (value: Json | undefined): readonly Json[] => (isArray(value) ? value : [])
 
 const guess = (schema: JsonObject): string[] => {
   if (isObject(schema.properties) || isObject(schema.patternProperties)) return ['object']
