@@ -1,3 +1,4 @@
+import { aborted } from 'node:util'
 import { fileNameTrouble } from '@keeper/proto/wire'
 import { Command } from 'commander'
 import { parse as parseYaml } from 'yaml'
@@ -16,7 +17,7 @@ import { type ZooKeeperFlags, zooKeeperOptions } from '../input/zookeeper-option
 import { Narrator } from '../output/narrator.js'
 import type { Output } from '../output/output.js'
 
-interface Options extends ZooKeeperFlags {
+interface Options extends ZooKeeperFlags, TlsOptions {
   name: string
   dataDir: string
   configDir?: string
@@ -34,13 +35,6 @@ interface Options extends ZooKeeperFlags {
   electionTimeout: string
   advertiseClient?: string
   advertisePeer?: string
-  certFile?: string
-  keyFile?: string
-  trustedCaFile?: string
-  clientCertAuth?: boolean
-  peerCertFile?: string
-  peerKeyFile?: string
-  peerTrustedCaFile?: string
   insecure?: boolean
   closed?: boolean
   backupMaxAge?: string
@@ -52,50 +46,14 @@ interface Options extends ZooKeeperFlags {
   file?: string
 }
 
-/** Options that a `-f` file may set: the flags' own names in camelCase. */
-const fileOptions = [
-  'name',
-  'dataDir',
-  'configDir',
-  'configPoll',
-  'source',
-  'takeover',
-  'maxAffected',
-  'label',
-  'listenClient',
-  'listenPeer',
-  'listenHttp',
-  'listenZookeeper',
-  'zookeeperTls',
-  'zookeeperMaxRequest',
-  'zookeeperMaxTimeout',
-  'zookeeperSuperDigest',
-  'zookeeperJaasFile',
-  'zookeeperSuperUser',
-  'initialCluster',
-  'join',
-  'heartbeatInterval',
-  'electionTimeout',
-  'advertiseClient',
-  'advertisePeer',
-  'certFile',
-  'keyFile',
-  'trustedCaFile',
-  'clientCertAuth',
-  'peerCertFile',
-  'peerKeyFile',
-  'peerTrustedCaFile',
-  'insecure',
-  'closed',
-  'backupMaxAge',
-  'clientCrlFile',
-  'httpHost',
-  'secretKeyFile',
-  'run',
-  'logLevel',
-] as const
-/** The file options that are booleans. All others are strings. */
-const flags: readonly string[] = ['insecure', 'closed', 'clientCertAuth', 'takeover']
+/** The type of each option that a `-f` file may set, by the flag's name in camelCase. */
+const fileOptions = (): Map<string, 'boolean' | 'string'> =>
+  new Map(
+    serveCommand()
+      .options.filter(({ long }) => long !== '--file')
+      .map((option) => [option.attributeName(), option.isBoolean() ? 'boolean' : 'string']),
+  )
+
 const logLevels: readonly string[] = ['debug', 'info', 'warn', 'error']
 
 /** `keeper serve`: runs a keeper until SIGTERM or Ctrl-C. */
@@ -253,7 +211,7 @@ async function serve({ output, signal }: Context, options: Options): Promise<num
   const { startKeeper } = await import('../../main.js')
   const keeper = await startKeeper(keeperOptions)
   const printer = output.terminal ? new Narrator(keeper, output) : undefined
-  const ended = Promise.race([aborted(signal), keeper.failed])
+  const ended = Promise.race([aborted(signal, keeper), keeper.failed])
   isReady = await Promise.race([keeper.ready().then(() => true), ended.then(() => false)])
   if (isReady) printReady(keeper, output, printer)
   const beside = isReady && options.run !== undefined ? await runBeside(options.run, keeper, keeperOptions) : undefined
@@ -298,13 +256,6 @@ function printReady({ name, addresses }: RunningKeeper, output: Output, printer:
   else output.line(`keeper ${name} ready · ${addresses.client}`)
 }
 
-/** Resolves when `signal` aborts, or at once if it already has, as during the keeper's start. */
-const aborted = (signal: AbortSignal): Promise<void> =>
-  new Promise((resolve) => {
-    if (signal.aborted) resolve()
-    else signal.addEventListener('abort', () => resolve(), { once: true })
-  })
-
 function checkedAddress(text: string): string {
   parseHostPort(text)
   return text
@@ -312,8 +263,8 @@ function checkedAddress(text: string): string {
 
 /** Validates the options before any file or port is opened. Throws E_INVALID_ARGUMENT. */
 function checked(options: Options): Options {
-  for (const key of fileOptions) {
-    const [value, expected] = [options[key], flags.includes(key) ? 'boolean' : 'string']
+  for (const [key, expected] of fileOptions()) {
+    const value = options[key as keyof Options]
     if (value !== undefined && typeof value !== expected) throw usage(`${key}: expected a ${expected}, got ${value}`)
     if (value === '') throw usage(`${key}: expected something, got nothing`)
     const fault = /File$|Dir$/.test(key) && fileNameTrouble(key, String(value))
@@ -339,12 +290,9 @@ async function withFile(given: Options, command: Command): Promise<Options> {
   if (typeof read !== 'object' || read === null || Array.isArray(read))
     throw new KeeperError('E_INVALID_ARGUMENT', `${given.file}: expected a map of options`)
   const merged: Record<string, unknown> = { ...given }
+  const known = [...fileOptions().keys()]
   for (const [key, value] of Object.entries(read)) {
-    if (!fileOptions.some((option) => option === key))
-      throw new KeeperError(
-        'E_INVALID_ARGUMENT',
-        `${given.file}: unknown option "${key}"; there are ${fileOptions.join(', ')}`,
-      )
+    if (!known.includes(key)) throw usage(`${given.file}: unknown option "${key}"; there are ${known.join(', ')}`)
     if (command.getOptionValueSource(key) !== 'cli') merged[key] = value
   }
   // YAML reads a size without a unit as a number, and `checked` requires a string.
