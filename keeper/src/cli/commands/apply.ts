@@ -15,6 +15,7 @@ import { type Context, withContext } from '../context.js'
 import { isPlanFile, readPlanFile } from '../files/plan-file.js'
 import { readDirectory } from '../files/read-directory.js'
 import { type ApplyOptions, releaseCorrectedOption, runHeader } from '../input/applying.js'
+import { collect } from '../input/arguments.js'
 import { guardOption } from '../input/guarded.js'
 import { parseWait, waitAndSpreadOptions } from '../input/waiting.js'
 import { refuseWaveOptions, type WaveOptions, waveOptions } from '../input/waves.js'
@@ -40,12 +41,7 @@ export function applyCommand(): Command {
     )
   guardOption(command)
     .option('--accept-types', 'allow a value without a schema to change its type')
-    .option(
-      '--release <name>',
-      'end the hold on a config with this change set; repeatable',
-      (name: string, all: string[]) => [...all, name],
-      [],
-    )
+    .option('--release <name>', 'end the hold on a config with this change set; repeatable', collect, [])
     .addOption(releaseCorrectedOption())
     .option('--now', 'skip the steps of all roles, and keep the change even if processes fail')
     .option('--only-revert', 'publish only files that revert a change which is still on its way; for pipelines')

@@ -12,7 +12,7 @@ import { exact } from '../../client/exact.js'
 import { authorOf } from '../../client/git/author.js'
 import { followStream } from '../../client/repeating.js'
 import { type Context, withContext } from '../context.js'
-import { parseDuration, targetHelp } from '../input/arguments.js'
+import { COUNT_MAX, parseDuration, parseWhole, targetHelp } from '../input/arguments.js'
 import { ago, paint, table } from '../output/output.js'
 
 interface Options {
@@ -55,7 +55,7 @@ async function run(
     target,
     name,
     argsJson: checkedJson(json),
-    atOnce: parseCount('--at-once', options.atOnce),
+    atOnce: options.atOnce === undefined ? 0 : parseWhole('--at-once', options.atOnce, 1, COUNT_MAX),
     timeoutMs: parseDuration('--timeout', options.timeout),
     author: await authorOf(),
     attempt: randomBytes(6).toString('hex'),
@@ -193,11 +193,4 @@ function checkedJson(text: string): string {
   } catch {
     throw new KeeperError('E_INVALID_ARGUMENT', `the arguments are not valid JSON: ${text}`)
   }
-}
-
-/** Parses a positive count. Returns 0, which means no limit, if the option is absent. */
-function parseCount(option: string, text: string | undefined): number {
-  if (text === undefined) return 0
-  if (/^[1-9]\d{0,5}$/.test(text)) return Number(text)
-  throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected a whole number of at least 1, got "${text}"`)
 }

@@ -1,5 +1,5 @@
 import { Command } from 'commander'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode } from '../../base/errors.js'
 import { KeeperClient } from '../../client/client.js'
 import { connectionOf } from '../../client/connection.js'
 import { ALL_SITES, UNNAMED_SITE } from '../../client/sites/overview-types.js'
@@ -7,6 +7,7 @@ import { SiteReadings } from '../console/readings.js'
 import { serveConsole } from '../console/server.js'
 import { Upstream } from '../console/upstream.js'
 import { type Context, type GlobalOptions, withContext } from '../context.js'
+import { parseWhole } from '../input/arguments.js'
 import { ioOf } from '../process-io.js'
 import type { Several } from '../sites/several.js'
 
@@ -41,10 +42,7 @@ Examples:
 
 const PORT_MAX = 65_535
 
-function portOf({ port }: Options): number {
-  if (/^\d{1,5}$/.test(port) && Number(port) <= PORT_MAX) return Number(port)
-  throw new KeeperError('E_INVALID_ARGUMENT', `--port: expected a number up to ${PORT_MAX}, got "${port}"`)
-}
+const portOf = ({ port }: Options): number => parseWhole('--port', port, 0, PORT_MAX)
 
 async function serveOne(context: Context, options: Options & GlobalOptions, env: NodeJS.ProcessEnv): Promise<number> {
   const port = portOf(options)

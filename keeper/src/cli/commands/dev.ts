@@ -35,12 +35,7 @@ export function devCommand(): Command {
     .argument('<dir>', 'the config directory')
     .argument('<command...>', 'the command and its arguments, run without a shell')
     .option('--as <who>', 'the command’s identity: cluster=push,role=room[,instance=room-1][,zone=bj]')
-    .option(
-      '--secret <name=file>',
-      'a secret that the configs refer to as ${secret:NAME}; repeatable',
-      collect,
-      [] as string[],
-    )
+    .option('--secret <name=file>', 'a secret that the configs refer to as ${secret:NAME}; repeatable', collect, [])
     .addOption(keepNewlineOption())
     .addOption(configPollOption())
     .option('--kill-after <duration>', 'the delay between SIGTERM and SIGKILL', `${limits.childKillAfterMs / 1_000}s`)

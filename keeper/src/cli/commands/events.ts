@@ -1,6 +1,5 @@
 import type { EventsRequest, EventView__Output } from '@keeper/proto'
 import { Command } from 'commander'
-import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { listProcesses } from '../../client/processes.js'
 import { followStream } from '../../client/repeating.js'
@@ -11,7 +10,7 @@ import { roleFileName } from '../../model/role.js'
 import { processRequest, timelineFilter } from '../../model/timeline/filter.js'
 import { foldsWithoutEarlier } from '../../model/timeline/folding.js'
 import { type Context, withContext } from '../context.js'
-import { targetHelp } from '../input/arguments.js'
+import { parseWhole, targetHelp } from '../input/arguments.js'
 import { warnIfStale } from '../output/stale.js'
 import { type EventLine, TimelineView } from '../output/timeline-view.js'
 
@@ -66,7 +65,7 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
   const { target } = options
   const [limit, folds] = [limitOf(options), options.fold && !output.json]
   const view = new TimelineView(output, { last: limit, folds })
-  let after = options.after === undefined ? 0 : count('--after', options.after)
+  let after = options.after === undefined ? 0 : parseWhole('--after', options.after.replace(/^r/, ''))
   // With a client-side filter, the last n matching events are known only after reading all events.
   const needsAll =
     folds ||
@@ -134,7 +133,7 @@ async function newestEvents(context: Context, request: EventsRequest): Promise<E
 }
 
 function limitOf({ after, since, last = since ? 'all' : '50' }: Options): number {
-  return after !== undefined || last === 'all' ? Infinity : count('--last', last)
+  return after !== undefined || last === 'all' ? Infinity : parseWhole('--last', last)
 }
 
 function abortedAt(wallMs: number, signal: AbortSignal): AbortSignal {
@@ -171,9 +170,4 @@ function isBy({ author }: EventView__Output, name: string | undefined): boolean 
   // A filter such as `token:ci` matches only the authenticated principal, never an author that a client claims.
   if (name === undefined || principalOf(name) === name) return name === undefined || principal === name
   return [author, author.replace(` (${principal})`, ''), principal.replace(/^\w+:/, '')].includes(name)
-}
-
-function count(option: string, text: string): number {
-  if (/^r?\d{1,15}$/.test(text)) return Number(text.replace('r', ''))
-  throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected a whole number of at least 0, got "${text}"`)
 }

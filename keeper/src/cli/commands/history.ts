@@ -14,7 +14,7 @@ import { authorOf } from '../../client/git/author.js'
 import { storedName } from '../../client/stored-name.js'
 import { verdictWord } from '../../client/verdict-text.js'
 import { type Context, withContext } from '../context.js'
-import { parseRevision } from '../input/arguments.js'
+import { COUNT_MAX, parseRevision, parseWhole } from '../input/arguments.js'
 import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.js'
 import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions } from '../input/waiting.js'
 import { changeLines, plainLines, wholeDiffCommand } from '../output/diff-view.js'
@@ -47,16 +47,12 @@ export function historyCommand(): Command {
       withContext<HistoryOptions, [string | undefined]>(
         async (context, [given], options) => {
           const name = given && (await storedName(context, given))
-          const { limit, diff = false, changesets = false } = options
-          if (!/^\d{1,6}$/.test(limit))
-            throw new KeeperError(
-              'E_INVALID_ARGUMENT',
-              `--limit: expected a whole number of at least 1, got "${limit}"`,
-            )
+          const { diff = false, changesets = false } = options
+          const limit = parseWhole('--limit', options.limit, 0, COUNT_MAX)
           // Exactly one of a name and `--changesets` is required.
           if (changesets === (name !== undefined))
             throw new KeeperError('E_INVALID_ARGUMENT', 'give the name of a config, or --changesets')
-          const what = { namespace: context.namespace, limit: Number(limit), diff }
+          const what = { namespace: context.namespace, limit, diff }
           if (name === undefined) printChangeSets(context.output, await fetchChangeSets(context, what))
           else
             await listRevisions(context, { ...what, name }).catch((error) =>

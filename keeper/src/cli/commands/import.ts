@@ -16,6 +16,7 @@ import { openNacos } from '../import/nacos.js'
 import type { Note } from '../import/notes.js'
 import { parseSourceAddress } from '../import/source-address.js'
 import { openZooKeeper } from '../import/zookeeper.js'
+import { collect } from '../input/arguments.js'
 import { type Output, paint } from '../output/output.js'
 import { printDiagnostics } from '../output/published.js'
 import type { TreeImportOptions } from '../zookeeper/import-setup.js'
@@ -138,7 +139,7 @@ function addTreeOptions(command: Command): void {
     new Option(
       '--exclude <path>',
       'with --tree: leave this subtree unchanged on both sides; repeatable; it includes the prefix',
-    ).argParser((path, before: string[] = []) => [...before, path]),
+    ).argParser(collect),
     new Option('--wait', 'with --replace: wait for the source’s sessions to end (default)'),
     new Option('--no-wait', 'with --replace: fail at once if a session holds an ephemeral node'),
     new Option(

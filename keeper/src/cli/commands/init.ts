@@ -17,7 +17,7 @@ import {
   zooKeeperEndpointOf,
 } from '../init/hosts.js'
 import { shellWord, siteEntry, zooKeeperLines } from '../init/texts.js'
-import { collect } from '../input/arguments.js'
+import { collect, parseWhole } from '../input/arguments.js'
 import { table } from '../output/output.js'
 import { rootOf } from '../process-io.js'
 
@@ -107,11 +107,8 @@ function siteOf(root: Command): string | undefined {
   throw usageError(`--site: expected one name of letters, digits, "_", "." and "-" other than "all", got "${name}"`)
 }
 
-function daysOf({ days }: Options): number {
-  const most = Math.floor(limits.initAuthorityMs / 86_400_000) - 1
-  if (!/^[1-9]\d*$/.test(days) || Number(days) > most) throw usageError(`--days: expected 1 to ${most}, got "${days}"`)
-  return Number(days)
-}
+const daysOf = ({ days }: Options): number =>
+  parseWhole('--days', days, 1, Math.floor(limits.initAuthorityMs / 86_400_000) - 1)
 
 const pathOf = (folder: string, ...below: string[]): string => shellWord(join(folder, ...below))
 const installStep = (folder: string): string =>

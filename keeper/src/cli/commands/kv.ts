@@ -8,17 +8,18 @@ import { readInput } from '../../base/read-input.js'
 import { exact } from '../../client/exact.js'
 import { followStream } from '../../client/repeating.js'
 import { withContext } from '../context.js'
+import { parseWhole } from '../input/arguments.js'
 import type { Output } from '../output/output.js'
 
 interface RangeOptions {
   prefix?: boolean
-  limit?: string
+  limit: string
   keysOnly?: boolean
-  revision?: string
+  revision: string
 }
 
 interface WatchOptions extends RangeOptions {
-  epoch?: string
+  epoch: string
 }
 
 /** `keeper kv`: the key-value store for users, with etcd's data model. */
@@ -87,8 +88,8 @@ function getCommand(): Command {
       withContext<RangeOptions, [string]>(async ({ client, output }, [key], options) => {
         const request = {
           ...range(key, options.prefix),
-          limit: count('--limit', options.limit),
-          revision: count('--revision', options.revision),
+          limit: parseWhole('--limit', options.limit),
+          revision: parseWhole('--revision', options.revision),
           keysOnly: options.keysOnly ?? false,
         }
         const ask = (page: RangeRequest) => client.call('kv', 'Range', page)
@@ -140,8 +141,8 @@ function watchCommand(): Command {
     .action(
       withContext<WatchOptions, [string]>(async (context, [key], options) => {
         const { output } = context
-        let startRevision = count('--revision', options.revision)
-        let epoch = count('--epoch', options.epoch)
+        let startRevision = parseWhole('--revision', options.revision)
+        let epoch = parseWhole('--epoch', options.epoch)
         const printed = new EventDeduplicator()
         const request = () => ({ ...range(key, options.prefix), startRevision, storeEpoch: epoch })
         const responses = followStream(context, 'kv', 'Watch', request)
@@ -203,12 +204,6 @@ function range(key: string, prefix = false): { key: Buffer; rangeEnd?: Buffer } 
   }
   // As in etcd, a range end of one zero byte means all keys from the start key on.
   return { key: start.length === 0 ? Buffer.from([0]) : start, rangeEnd: Buffer.from([0]) }
-}
-
-function count(option: string, text = '0'): number {
-  if (!/^\d{1,15}$/.test(text))
-    throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected a whole number of at least 0, got "${text}"`)
-  return Number(text)
 }
 
 function printKey(output: Output, kv: KeyValue__Output, named: boolean, keysOnly: boolean): void {

@@ -4,6 +4,7 @@ import type { LogsResponse__Output } from '@keeper/proto'
 import { Command, Option } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { type Context, withContext } from '../context.js'
+import { parseWhole } from '../input/arguments.js'
 import { typedError } from '../input/as-process.js'
 import { warnIfStale } from '../output/stale.js'
 import { logPages } from '../profile/log-text.js'
@@ -19,6 +20,7 @@ export interface LogOptions {
 type ReadPage = (from: { lines: number; cursor: string }) => Promise<Omit<LogsResponse__Output, 'oldSinceMs'>>
 
 const POLL_MS = 250
+const LINES_MAX = 999_999_999
 
 /** The argument and options that `keeper logs` and `keeper agent logs` share. */
 export const bareLogsCommand = (targetHelp: string): Command =>
@@ -86,7 +88,4 @@ export async function printLog(
 }
 
 /** Reads `--lines`. Throws E_INVALID_ARGUMENT. */
-export function linesOf(lines: string): number {
-  if (/^\d{1,9}$/.test(lines)) return Number(lines)
-  throw new KeeperError('E_INVALID_ARGUMENT', `--lines: expected a whole number, got "${lines}"`)
-}
+export const linesOf = (lines: string): number => parseWhole('--lines', lines, 0, LINES_MAX)

@@ -1,11 +1,10 @@
 import type { MemberStatus__Output, MembersResponse__Output } from '@keeper/proto'
 import { Command } from 'commander'
-import { parseHostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
 import { hostsIfKnown } from '../../client/fleet.js'
 import { runningVersion, versionGroups } from '../../model/versions.js'
 import { type Context, withContext } from '../context.js'
-import { parseDuration } from '../input/arguments.js'
+import { parseDuration, parseMember } from '../input/arguments.js'
 import { type Output, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { warnIfStale } from '../output/stale.js'
@@ -166,13 +165,4 @@ function stateOf({ role, joined, active, replication, match, lag, wanted }: Memb
   return Number(match) === 0
     ? 'behind: it has confirmed no write'
     : `${lag} ${Number(lag) === 1 ? 'entry' : 'entries'} behind`
-}
-
-/** `n4=10.0.0.4:7401`. */
-function parseMember(text: string): { name: string; peer: string } {
-  const at = text.indexOf('=')
-  const [name, peer] = [text.slice(0, at), text.slice(at + 1)]
-  if (at < 1) throw new KeeperError('E_INVALID_ARGUMENT', `expected NAME=HOST:PORT, got "${text}"`)
-  parseHostPort(peer)
-  return { name, peer }
 }

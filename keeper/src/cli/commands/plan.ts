@@ -15,7 +15,7 @@ import { writePlanFile } from '../files/plan-file.js'
 import { plannedTexts } from '../files/planned-lists.js'
 import { readDirectory } from '../files/read-directory.js'
 import { releaseCorrectedOption } from '../input/applying.js'
-import { parseShare } from '../input/arguments.js'
+import { collect, parseShare } from '../input/arguments.js'
 import { refuseWaveOptions, skipOption, type WaveOptions } from '../input/waves.js'
 import { hasDiffering } from '../output/files-state.js'
 import { plain } from '../output/plain.js'
@@ -50,12 +50,7 @@ export function planCommand(): Command {
     .option('--source <name>', 'the name of the publishing source (default: the absolute path of the directory)')
     .option('--max-affected <share>', 'plan an apply that needs approval above this share of the processes')
     .option('--takeover', 'plan as if the configs of another source were taken over')
-    .option(
-      '--release <name>',
-      'plan as if the hold on a config had ended; repeatable',
-      (name: string, all: string[]) => [...all, name],
-      [],
-    )
+    .option('--release <name>', 'plan as if the hold on a config had ended; repeatable', collect, [])
     .addOption(releaseCorrectedOption())
     .option('--now', 'plan an apply that skips the steps of all roles, and stays even if processes fail')
     .option(

@@ -1,12 +1,12 @@
 import type { RestartRequest, RestartResponse__Output } from '@keeper/proto'
 import { Command } from 'commander'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { shellWord } from '../../base/safe-text.js'
 import { authorOf } from '../../client/git/author.js'
 import type { ClientContext } from '../../client/types.js'
 import { type Context, withContext } from '../context.js'
-import { parseDuration, parseLabelOption, targetHelp } from '../input/arguments.js'
+import { COUNT_MAX, parseDuration, parseLabelOption, parseWhole, targetHelp } from '../input/arguments.js'
 import { confirmed } from '../input/confirm.js'
 import { refuseWaveOptions, skipOption, type WaveOptions, watchOption } from '../input/waves.js'
 import { counted } from '../output/counted.js'
@@ -213,7 +213,5 @@ export function discoverCommand(): Command {
 /** How many instances to ask for. 0 means all active ones. */
 function countOf({ count, key }: DiscoverOptions): number {
   if (count === undefined) return key === undefined ? 0 : 1
-  if (!/^[1-9]\d{0,5}$/.test(count))
-    throw new KeeperError('E_INVALID_ARGUMENT', `--count: expected a whole number of at least 1, got "${count}"`)
-  return Number(count)
+  return parseWhole('--count', count, 1, COUNT_MAX)
 }

@@ -4,7 +4,7 @@ import { limits } from '../../base/limits.js'
 import { parseTimeRange } from '../../base/times.js'
 import { authorOf } from '../../client/git/author.js'
 import { type Context, withContext } from '../context.js'
-import { parseRevision, targetHelp } from '../input/arguments.js'
+import { parseRevision, parseWhole, targetHelp } from '../input/arguments.js'
 import { fetchMerged, fetchStored, type ProfileQuery, takeProfiles } from '../profile/fetch-profiles.js'
 import { printKept } from '../profile/print-kept.js'
 import { printProfiles } from '../profile/print-profiles.js'
@@ -98,11 +98,7 @@ function queryOf(target: string, { before, out, heap, goroutine, mutex }: Option
   return { target, kind: `PROFILE_KIND_${kind}`, beforeRevision, withPprof: out !== undefined }
 }
 
-/** Throws E_INVALID_ARGUMENT. */
-function secondsOf({ seconds }: Options): number {
-  if (/^[1-9]\d?$/.test(seconds) && Number(seconds) <= limits.profileSecondsMax) return Number(seconds)
-  throw new KeeperError('E_INVALID_ARGUMENT', `--seconds: expected 1 to ${limits.profileSecondsMax}, got "${seconds}"`)
-}
+const secondsOf = ({ seconds }: Options): number => parseWhole('--seconds', seconds, 1, limits.profileSecondsMax)
 
 function withHint(thrown: unknown): never {
   const { code, message, details } = asKeeperError(thrown)

@@ -1,11 +1,11 @@
 import type { JobRun__Output } from '@keeper/proto'
 import { toPlain } from '@keeper/proto'
 import { Command } from 'commander'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { type Context, withContext } from '../context.js'
-import { targetHelp } from '../input/arguments.js'
+import { parseWhole, targetHelp } from '../input/arguments.js'
 import { table } from '../output/output.js'
 
 /** `keeper runs`: lists the runs of jobs. */
@@ -22,11 +22,7 @@ async function list(
   [target = '']: [string | undefined],
   options: { limit: string },
 ): Promise<number> {
-  const limit = Number(options.limit)
-  if (!/^[1-9]\d*$/.test(options.limit) || limit > limits.jobRunsListedMax) {
-    const expected = `a whole number from 1 to ${limits.jobRunsListedMax}`
-    throw new KeeperError('E_INVALID_ARGUMENT', `--limit: expected ${expected}, got "${options.limit}"`)
-  }
+  const limit = parseWhole('--limit', options.limit, 1, limits.jobRunsListedMax)
   const { runs, more } = await client.call('deploy', 'Runs', { namespace, target, limit })
   if (output.json) {
     for (const { endCause, ...run } of runs)

@@ -8,6 +8,7 @@ import { withCount } from '../../features/config/editing.js'
 import { roleFileName } from '../../model/role.js'
 import { type Context, withContext } from '../context.js'
 import { commitAdvice, editedSite } from '../files/editing-at-site.js'
+import { parseWhole } from '../input/arguments.js'
 import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions } from '../input/waiting.js'
 import { printPublished } from '../output/published.js'
 import { waitForChange, waitForPublished } from '../waiting/change.js'
@@ -34,9 +35,7 @@ export function scaleCommand(): Command {
 
 async function scale(context: Context, [role, given]: [string, string], options: Options): Promise<number> {
   const { output, namespace } = context
-  const count = Number(given)
-  if (!/^\d+$/.test(given) || count > limits.deployCountMax)
-    throw invalidArgument(`count: expected a whole number from 0 to ${limits.deployCountMax}, got "${given}"`)
+  const count = parseWhole('count', given, 0, limits.deployCountMax)
   const wait = parseWait(options, output)
   const name = roleFileName(role)
   const files = await fetchRoleFiles(context, role)

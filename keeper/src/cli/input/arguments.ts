@@ -1,6 +1,6 @@
 import { parseHostPort } from '../../base/address.js'
 import { durationOf } from '../../base/duration-text.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { parseLabels } from '../../model/selector.js'
 
 /** The grammar of `<target>`, which `parseSelector` reads. */
@@ -9,20 +9,34 @@ export const targetHelp = 'a role (push/room), an instance (room-7 or push/room/
 /** The parser of a repeatable option. */
 export const collect = (value: string, before: string[] = []): string[] => [...before, value]
 
-/** Parses `n1=127.0.0.1:7401,n2=…` into members and their peer addresses. */
+/** Parses `n4=10.0.0.4:7401` into a member and its peer address. */
+export function parseMember(text: string): { name: string; peer: string } {
+  const at = text.indexOf('=')
+  const [name, peer] = [text.slice(0, at).trim(), text.slice(at + 1).trim()]
+  if (at < 1 || name === '') throw invalidArgument(`expected name=host:port, got "${text}"`)
+  parseHostPort(peer)
+  return { name, peer }
+}
+
+/** Parses `n1=127.0.0.1:7401,n2=…`. */
 export function parseCluster(text: string): { name: string; peer: string }[] {
-  const members = text.split(',').map((part) => {
-    const at = part.indexOf('=')
-    const [name, peer] = [part.slice(0, at).trim(), part.slice(at + 1).trim()]
-    if (at < 1 || name === '') throw new KeeperError('E_INVALID_ARGUMENT', `expected name=host:port, got "${part}"`)
-    parseHostPort(peer)
-    return { name, peer }
-  })
+  const members = text.split(',').map(parseMember)
   for (const field of ['name', 'peer'] as const) {
     const twice = members.find((one, at) => members.findIndex((other) => other[field] === one[field]) !== at)
     if (twice) throw new KeeperError('E_INVALID_ARGUMENT', `--initial-cluster has ${twice[field]} twice`)
   }
   return members
+}
+
+/** The bound of an option that counts processes or rows. */
+export const COUNT_MAX = 999_999
+
+/** Parses a whole number from `min` to `max`. Throws E_INVALID_ARGUMENT. */
+export function parseWhole(option: string, text: string, min = 0, max = Number.POSITIVE_INFINITY): number {
+  const number = /^\d{1,15}$/.test(text) ? Number(text) : Number.NaN
+  if (number >= min && number <= max) return number
+  const range = Number.isFinite(max) ? `from ${min} to ${max}` : `of at least ${min}`
+  throw invalidArgument(`${option}: expected a whole number ${range}, got "${text}"`)
 }
 
 /** `30s`, `500ms`, `2m` → milliseconds. Throws E_INVALID_ARGUMENT. */

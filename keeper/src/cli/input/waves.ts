@@ -1,5 +1,6 @@
 import { type Command, Option } from 'commander'
 import { KeeperError } from '../../base/errors.js'
+import { collect } from './arguments.js'
 
 export interface WaveOptions {
   skip?: string[]
@@ -8,9 +9,7 @@ export interface WaveOptions {
 }
 
 export const skipOption = (): Option =>
-  new Option('--skip <sites>', 'with several sites: leave these out; repeatable').argParser<string[]>(
-    (list, all = []) => [...all, list],
-  )
+  new Option('--skip <sites>', 'with several sites: leave these out; repeatable').argParser(collect)
 
 export const watchOption = (): Option =>
   new Option(
