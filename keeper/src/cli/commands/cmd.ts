@@ -13,6 +13,7 @@ import { authorOf } from '../../client/git/author.js'
 import { followStream } from '../../client/repeating.js'
 import { type Context, withContext } from '../context.js'
 import { COUNT_MAX, parseDuration, parseWhole, targetHelp } from '../input/arguments.js'
+import { counted } from '../output/counted.js'
 import { ago, paint, table } from '../output/output.js'
 
 interface Options {
@@ -107,7 +108,7 @@ function print({ output }: Context, answer: CommandAnswer__Output): void {
 
 function printStarted({ output }: Context, { id, targets }: CommandView__Output): number {
   if (output.json) output.value({ id, targets })
-  else output.line(`${id} started · ${targets} ${targets === 1 ? 'process' : 'processes'} · keeper cmd list`)
+  else output.line(`${id} started · ${counted(targets, 'process')} · keeper cmd list`)
   return ExitCode.done
 }
 

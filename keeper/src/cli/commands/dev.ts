@@ -8,6 +8,7 @@ import { systemRandom } from '../../base/random.js'
 import { newSealingKey, readSealingKeys } from '../../base/sealing.js'
 import { KeeperClient } from '../../client/client.js'
 import type { RunningKeeper } from '../../main.js'
+import { labelText } from '../../model/selector.js'
 import { type Context, withContext } from '../context.js'
 import { Child } from '../exec/child.js'
 import { compileDirectory } from '../files/compiled.js'
@@ -146,12 +147,11 @@ async function identityOf(dir: string, as: string | undefined): Promise<Record<s
   const given = processIdentity(as)
   const cluster = given.cluster ?? (process.env.KEEPER_CLUSTER || (await onlyCluster(dir)))
   const role = given.role ?? (process.env.KEEPER_ROLE || (cluster && (await onlyRole(dir, cluster))))
-  const labels = Object.entries(given.labels ?? {}).map(([label, value]) => `${label}=${value}`)
   return {
     KEEPER_INSTANCE: given.instance ?? (process.env.KEEPER_INSTANCE || 'dev-1'),
     ...(cluster ? { KEEPER_CLUSTER: cluster } : {}),
     ...(role ? { KEEPER_ROLE: role } : {}),
-    ...(labels.length > 0 ? { KEEPER_LABELS: labels.join(',') } : {}),
+    ...(given.labels && { KEEPER_LABELS: labelText(given.labels) }),
   }
 }
 

@@ -2,6 +2,7 @@ import type { ExplainedLayer__Output, ExplainResponse__Output, Explanation__Outp
 import { Command } from 'commander'
 import { oneLine } from '../../base/one-line.js'
 import { storedName } from '../../client/stored-name.js'
+import { labelText } from '../../model/selector.js'
 import { withContext } from '../context.js'
 import { parseAs } from '../input/arguments.js'
 import { type Output, paint } from '../output/output.js'
@@ -68,10 +69,10 @@ function layerText(
   { kind, file, line, column, pointer, when, effect, valueJson }: ExplainedLayer__Output,
 ): string {
   const place = line > 0 ? `${file}:${line}:${column}` : file
-  const labels = Object.entries(when).map(([label, value]) => `${label}=${value}`)
+  const labels = labelText(when)
   const notes = [
     kind === 'default' ? 'the default of the schema' : '',
-    labels.length > 0 ? `overlay ${labels.join(',')}` : '',
+    labels && `overlay ${labels}`,
     effect === 'merged' ? 'merged' : '',
     effect === 'deleted' ? '' : paint(output, 'dim', cut(valueJson)),
   ].filter(Boolean)

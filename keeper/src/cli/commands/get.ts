@@ -1,4 +1,3 @@
-import type { ConfigView__Output } from '@keeper/proto'
 import { parseExact, plainJson } from '@keeper/proto/wire'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
@@ -7,7 +6,7 @@ import { safeJson } from '../../base/safe-text.js'
 import { storedName } from '../../client/stored-name.js'
 import { withContext } from '../context.js'
 import { parseAs, parseRevision } from '../input/arguments.js'
-import { warnIfStale } from '../output/stale.js'
+import { staleJson, warnIfStale } from '../output/stale.js'
 
 interface Options {
   as?: string
@@ -15,9 +14,6 @@ interface Options {
   path?: string
   raw?: boolean
 }
-
-/** `oldSinceMs` is 0 for a current answer. Otherwise a keeper without a quorum answered from its own copy. */
-const oldSince = ({ oldSinceMs }: ConfigView__Output) => (oldSinceMs === '0' ? {} : { oldSinceMs: Number(oldSinceMs) })
 
 /** `keeper get`: the effective value of a config, as JSON. */
 export function getCommand(): Command {
@@ -55,7 +51,8 @@ export function getCommand(): Command {
           const part = path === undefined ? value : atPointer(value, path)
           if (part === undefined) throw new KeeperError('E_NOT_FOUND', `${name} has nothing at ${path}`)
           if (options.raw && typeof part === 'string') output.data(part)
-          else if (output.json) output.value({ name, revision: Number(view.revision), value: part, ...oldSince(view) })
+          else if (output.json)
+            output.value({ name, revision: Number(view.revision), value: part, ...staleJson(view.oldSinceMs) })
           else output.data(output.terminal ? safeJson(plainJson(part, 2)) : plainJson(part))
           return 0
         },

@@ -22,7 +22,7 @@ import type { Output } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { printPublished } from '../output/published.js'
 import { secretText } from '../output/secret-change.js'
-import { warnIfStale } from '../output/stale.js'
+import { staleJson, warnIfStale } from '../output/stale.js'
 import { RevisionUsage } from '../profile/revision-usage.js'
 import { waitForPublished } from '../waiting/change.js'
 
@@ -79,11 +79,7 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
   if (output.json) {
     for (const entry of entries) {
       const usage = used.json(entry.revision, entry === entries[0])
-      output.value({
-        ...(plain(entry) as object),
-        ...usage,
-        ...oldJson(oldSinceMs),
-      })
+      output.value({ ...(plain(entry) as object), ...usage, ...staleJson(oldSinceMs) })
     }
     return
   }
@@ -146,7 +142,7 @@ const fetchChangeSets = ({ client }: Context, request: Listing): Promise<ChangeS
 function printChangeSets(output: Output, { sets, oldSinceMs }: ChangeSetsResponse__Output): void {
   warnIfStale(output, oldSinceMs)
   if (output.json) {
-    for (const set of sets) output.value({ ...(plain(set) as object), ...oldJson(oldSinceMs) })
+    for (const set of sets) output.value({ ...(plain(set) as object), ...staleJson(oldSinceMs) })
     return
   }
   const rows = sets.map((set) => [
@@ -174,9 +170,6 @@ function deltaLines(output: Output, delta: ConfigDelta__Output, revision: string
     return lines.map(({ text }) => `    ${name}${text}`)
   return [`    ${name} ${kind}`, ...plainLines(lines, 6)]
 }
-
-/** `oldSinceMs` is 0 for a current answer. Otherwise a keeper without a quorum answered from its own copy. */
-const oldJson = (sinceMs: string): object => (sinceMs === '0' ? {} : { oldSinceMs: Number(sinceMs) })
 
 const reasonText = (reason: string, approvedBy: string): string =>
   approvedBy === '' ? reason : `${reason}${reason === '' ? '' : ' · '}approved by ${approvedBy}`

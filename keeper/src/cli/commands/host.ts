@@ -4,6 +4,7 @@ import { ExitCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { membersIfKnown } from '../../client/fleet.js'
 import { authorOf } from '../../client/git/author.js'
+import { labelText } from '../../model/selector.js'
 import { versionGroups } from '../../model/versions.js'
 import { type Context, withContext } from '../context.js'
 import { parseDuration } from '../input/arguments.js'
@@ -96,9 +97,7 @@ async function list(context: Context): Promise<number> {
     host.state,
     ago(Number(host.sinceMs), Date.now()),
     `${host.up}/${host.processes}`,
-    Object.entries(host.labels)
-      .map((pair) => pair.join('='))
-      .join(',') || '-',
+    labelText(host.labels) || '-',
     drainedText(host) || '-',
     versionText(host.version),
   ])

@@ -2,9 +2,10 @@ import { Command, Option } from 'commander'
 import { briefList } from '../../base/brief-list.js'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import type { CompileOutput, Diagnostic } from '../../compiler/types.js'
+import type { CompileOutput } from '../../compiler/types.js'
 import { CompileWorker } from '../../compiler/worker/worker.js'
 import { type Context, withContext } from '../context.js'
+import { printCompilerDiagnostics } from '../files/compiled.js'
 import { readDirectory } from '../files/read-directory.js'
 import { openApollo } from '../import/apollo.js'
 import { ConfigWriter, type ImportBounds, type ImportCounts, skippedFile } from '../import/config-writer.js'
@@ -17,8 +18,8 @@ import type { Note } from '../import/notes.js'
 import { parseSourceAddress } from '../import/source-address.js'
 import { openZooKeeper } from '../import/zookeeper.js'
 import { collect } from '../input/arguments.js'
+import { counted } from '../output/counted.js'
 import { type Output, paint } from '../output/output.js'
-import { printDiagnostics } from '../output/published.js'
 import type { TreeImportOptions } from '../zookeeper/import-setup.js'
 
 interface Options extends Login, TreeImportOptions {
@@ -238,13 +239,8 @@ function printSummary(
     if (paths.length > 0) output.line(`  ${briefList(paths, notePathsShown)}`)
   }
   const problems = diagnostics.filter(({ severity }) => severity !== 'note')
-  const place = ({ line = 0, column = 0, pointer = '' }: Diagnostic) => ({ line, column, pointer })
-  printDiagnostics(
-    output,
-    problems.map((one) => ({ ...one, ...place(one) })),
-    out,
-  )
-  const some = `${configs.length} ${configs.length === 1 ? 'config' : 'configs'}`
+  printCompilerDiagnostics(output, problems, out)
+  const some = counted(configs.length, 'config')
   if (ok) output.line(`${paint(output, 'green', 'ok')} · ${some} · look at them, then: keeper apply ${out}`)
   else output.line(`${paint(output, 'red', 'invalid')} · correct the errors above, then: keeper check ${out}`)
 }

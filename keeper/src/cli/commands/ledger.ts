@@ -12,7 +12,6 @@ import { ago, type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { deliveryCounts, fencedIn, isUnconfirmed, ledgerSummary } from '../output/published.js'
 import { warnIfStale } from '../output/stale.js'
-import { someNames } from '../output/touches.js'
 
 /** `keeper ledger`: shows which process runs which revision, and why a process rejected one. */
 export function ledgerCommand(): Command {
@@ -92,9 +91,9 @@ function stateText(row: LedgerRow__Output, now: number): string {
 /** Says where a value and the type of some processes differ. */
 function keyLines({ name, role, processes, instances, ...report }: KeyReport__Output): string[] {
   const line = (what: string, keys: KeyList__Output | null): string[] =>
-    keys?.count ? [`  ${what}: ${oneLine(someNames(keys.first, keys.count, keys.first.length))}`] : []
+    keys?.count ? [`  ${what}: ${oneLine(briefList(keys.first, keys.first.length, keys.count))}`] : []
   return [
-    `${name} in ${role} (${someNames(instances, processes, INSTANCES_SHOWN)})`,
+    `${name} in ${role} (${briefList(instances, INSTANCES_SHOWN, processes)})`,
     ...line('ignored, because no field takes them', report.ignored),
     ...line('fields without a key', report.unset),
   ]
@@ -108,17 +107,15 @@ function printLedger(output: Output, view: LedgerView__Output): void {
     return
   }
   const now = Date.now()
-  const rows = view.rows.map((row) => {
-    return [
-      row.instance,
-      row.name,
-      row.revision === '0' ? '-' : `r${row.revision}`,
-      `r${row.wantedRevision}`,
-      stateText(row, now),
-      ago(Number(row.atUnixMs), now),
-      row.reason,
-    ]
-  })
+  const rows = view.rows.map((row) => [
+    row.instance,
+    row.name,
+    row.revision === '0' ? '-' : `r${row.revision}`,
+    `r${row.wantedRevision}`,
+    stateText(row, now),
+    ago(Number(row.atUnixMs), now),
+    row.reason,
+  ])
   const head = ['INSTANCE', 'CONFIG', 'RUNS', 'WANTED', 'STATE', 'SINCE', 'REASON']
   output.table({ head, rows, empty: 'no process concerned' })
   output.line(paint(output, view.rejected + view.failed + fencedIn(view) > 0 ? 'red' : 'dim', ledgerSummary(view)))

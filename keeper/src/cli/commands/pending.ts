@@ -1,5 +1,6 @@
 import type { PendingSet__Output, VerdictRequest } from '@keeper/proto'
 import { Command } from 'commander'
+import { briefList } from '../../base/brief-list.js'
 import { ExitCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { authorOf } from '../../client/git/author.js'
@@ -56,7 +57,7 @@ function printAll(output: Output, sets: readonly PendingSet__Output[]): void {
     ago(Number(set.wallMs), now),
     set.author,
     set.source,
-    set.names.slice(0, 3).join(', ') + (set.changes > 3 ? ` and ${set.changes - 3} more` : ''),
+    briefList(set.names, 3, set.changes),
     set.guards.map(({ message }) => message).join('; '),
   ])
   const head = ['ID', 'STATE', 'SINCE', 'AUTHOR', 'SOURCE', 'CONFIGS', 'WHY']

@@ -257,10 +257,7 @@ function printProcesses({ output }: Context, rows: readonly Row[], empty: string
 export function printPeers({ output }: Context, peers: readonly ProcessView__Output[], empty: string): void {
   const head = ['INSTANCE', 'ROLE', 'STATE', 'SLOT', 'LOAD']
   const isAdvertised = peers.some(({ weight, metadata }) => weight !== undefined || Object.keys(metadata).length > 0)
-  const pairs = (map: object): string =>
-    Object.entries(map)
-      .map((pair) => pair.join('='))
-      .join(',') || '-'
+  const pairs = (map: Record<string, string>): string => labelText(map) || '-'
   const rows = peers.map((live) => {
     const cells = new Map(cellsOf({ role: live.role, name: live.name, live }, false, []))
     const advertised = isAdvertised ? [String(live.weight ?? '-'), pairs(live.metadata)] : []

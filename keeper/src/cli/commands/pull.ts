@@ -13,6 +13,7 @@ import { type Context, withContext } from '../context.js'
 import { type Pulled, requirePublished } from '../files/unpublished.js'
 import { requireOut } from '../input/arguments.js'
 import { typedError } from '../input/as-process.js'
+import { counted } from '../output/counted.js'
 import { NO_LARGER_DIFF, plainLines } from '../output/diff-view.js'
 import { configLines } from '../output/plan-view.js'
 import { planAgainstLive } from './plan.js'
@@ -141,7 +142,7 @@ function printWritten({ output }: Context, dir: string, changed: readonly string
     return
   }
   for (const path of changed) output.line(`wrote ${join(dir, path)}`)
-  if (changed.length === 0) output.line(`${dir} matches live: ${files.length} ${files.length === 1 ? 'file' : 'files'}`)
+  if (changed.length === 0) output.line(`${dir} matches live: ${counted(files.length, 'file')}`)
 }
 
 /** Writes the files and returns the changed paths. Writes nothing when one path is refused. */

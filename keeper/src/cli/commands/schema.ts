@@ -17,6 +17,7 @@ import { type Context, withContext } from '../context.js'
 import { compileDirectory, printCompilerDiagnostics } from '../files/compiled.js'
 import { exportSchemas } from '../files/editor-files.js'
 import { readDirectory } from '../files/read-directory.js'
+import { counted } from '../output/counted.js'
 
 /** `keeper schema`: generates schemas from values (`init`), or for editors (`export`). */
 export function schemaCommand(): Command {
@@ -140,7 +141,7 @@ Other settings in .vscode/settings.json are kept, with their comments. YAML file
         if (output.json) output.value({ workspace: written.workspace, schemas: written.schemas })
         else
           output.line(
-            `${join(written.workspace, '.vscode/settings.json')}: schemas of ${written.schemas} config${written.schemas === 1 ? '' : 's'}`,
+            `${join(written.workspace, '.vscode/settings.json')}: schemas of ${counted(written.schemas, 'config')}`,
           )
         return ExitCode.done
       }),

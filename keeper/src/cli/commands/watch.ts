@@ -1,6 +1,7 @@
 import type { ConfigView__Output, GetConfigRequest } from '@keeper/proto'
 import { parseExact } from '@keeper/proto/wire'
 import { Command } from 'commander'
+import { briefList } from '../../base/brief-list.js'
 import { exact } from '../../client/exact.js'
 import { followStream } from '../../client/repeating.js'
 import { storedName } from '../../client/stored-name.js'
@@ -75,16 +76,12 @@ async function viewsBetween(
   return found
 }
 
-/** How many existing names are listed when the name does not exist. */
-const NAMES_SHOWN = 5
-
 /** Warns if the config does not exist: its name may be misspelled, or it may be published later. */
 async function warnIfAbsent({ client, output, namespace }: Context, name: string): Promise<void> {
   const prefix = name.slice(0, name.indexOf('/') + 1)
   const { configs } = await client.call('configs', 'List', { namespace, prefix })
   const live = configs.filter(({ removed }) => !removed).map((config) => config.name)
   if (live.includes(name)) return
-  const more = live.length > NAMES_SHOWN ? ` and ${live.length - NAMES_SHOWN} more` : ''
-  const others = live.length > 0 ? `; there is ${live.slice(0, NAMES_SHOWN).join(', ')}${more}` : ''
+  const others = live.length > 0 ? `; there is ${briefList(live)}` : ''
   output.error(`no config ${name} yet: waiting for it${others}`)
 }

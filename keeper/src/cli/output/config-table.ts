@@ -1,4 +1,5 @@
 import type { ListConfigsResponse__Output } from '@keeper/proto'
+import { labelText } from '../../model/selector.js'
 import { type Output, type Table, unbroken } from './output.js'
 import { statusOfAll } from './problem-view.js'
 
@@ -27,9 +28,8 @@ function printTroubled(output: Output, configs: Configs): void {
 
 /** The cells APPLIED and AUDIENCE. No process applies a role file or another of Keeper's own files. */
 function readersOf(output: Output, { name, applied, processes, audience }: Configs[number]): string[] {
-  const labels = Object.entries(audience).map(([label, value]) => `${label}=${value}`)
   if (output.terminal && name.startsWith('_keeper/')) return ['-', 'the keepers']
-  return [`${applied}/${processes}`, labels.join(',') || 'nobody']
+  return [`${applied}/${processes}`, labelText(audience) || 'nobody']
 }
 
 function tableOf(output: Output, configs: Configs): Table {

@@ -4,10 +4,11 @@ import { briefList } from '../../base/brief-list.js'
 import { summary, unfinishedText } from '../../client/summary.js'
 import type { ClientEvent, Notify } from '../../client/types.js'
 import { lackingText } from '../../model/commits.js'
+import { counted } from './counted.js'
 import type { Output } from './output.js'
 import { printDiagnostics } from './published.js'
 import { showRollouts } from './rollout-view.js'
-import { awaitedText, bar, processesText } from './wait-view.js'
+import { awaitedText, bar } from './wait-view.js'
 import { whileSlow } from './while-slow.js'
 
 /** A context whose results and events go to `output`. */
@@ -42,7 +43,7 @@ export function eventPrinter(output: Output): Notify {
         return showRollouts(output, event.rollouts, event.before)
       case 'selected':
         return output.line(
-          output.json ? [] : `${processesText(event.processes)} get it · waiting for ${event.needed} of them`,
+          output.json ? [] : `${counted(event.processes, 'process')} get it · waiting for ${event.needed} of them`,
         )
       case 'followed':
         return output.progress(`${bar(event.view)} ${summary(event.view)}${awaitedText(event.view)}`)

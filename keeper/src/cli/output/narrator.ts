@@ -6,22 +6,12 @@ import { changedPairs } from '../../features/config/review/value-pairs.js'
 import type { Published, PublishResult } from '../../features/config/types.js'
 import { heldOf } from '../../features/config/watched-directory/source-report.js'
 import type { SourceOutcome } from '../../features/config/watched-directory/types.js'
+import type { RunningKeeper } from '../../main.js'
 import type { LedgerEntry } from '../../session/types.js'
 import { fileOf, partSummary } from './diff-view.js'
 import { type Output, paint } from './output.js'
 import { pathChange } from './path-change.js'
 import { diagnosticLine } from './published.js'
-
-/** The part of a running keeper that `Narrator` needs. */
-export interface Narrated {
-  readonly name: string
-  readonly configDir?: string
-  readonly addresses: { readonly client: string; readonly http: string }
-  ledger(name?: string): readonly LedgerEntry[]
-  onLedgerChange(listener: () => void): () => void
-  onOutcome(listener: (outcome: SourceOutcome) => void): () => void
-  onPublished(listener: (published: Published) => void): () => void
-}
 
 /** How long to wait for processes to apply a change before printing the count. */
 const applyWaitMs = 5_000
@@ -29,7 +19,7 @@ const namesShown = 3
 
 /** Prints events at the terminal: what was published, which process applied it when, what was refused and why. */
 export class Narrator {
-  readonly #keeper: Narrated
+  readonly #keeper: RunningKeeper
   readonly #output: Output
   readonly #stops: (() => void)[] = []
   /** True if the config directory's last publish was refused. */
@@ -40,7 +30,7 @@ export class Narrator {
   /** The newest outcome from before the keeper was ready. */
   #outcomeBeforeReady: SourceOutcome | undefined
 
-  constructor(keeper: Narrated, output: Output) {
+  constructor(keeper: RunningKeeper, output: Output) {
     this.#keeper = keeper
     this.#output = output
     const onOutcome = (outcome: SourceOutcome) => {
@@ -85,15 +75,20 @@ export class Narrator {
 
   #printWarnings(outcome: SourceOutcome): void {
     for (const warning of outcome.diagnostics.filter((one) => one.severity === 'warning')) {
-      this.#output.line(`${paint(this.#output, 'yellow', 'warning')} · ${this.#diagnosticLine(warning)}`)
+      this.#output.line(
+        `${paint(this.#output, 'yellow', 'warning')} · ${diagnosticLine(warning, this.#keeper.configDir)}`,
+      )
     }
   }
 
   #refused({ error, diagnostics }: Extract<SourceOutcome, { kind: 'refused' }>): void {
+    const { configDir } = this.#keeper
     const head = paint(this.#output, 'red', 'refused')
     const errors = diagnostics.filter((one) => one.severity === 'error')
     for (const [at, one] of errors.entries())
-      this.#output.line(`${head} · ${this.#diagnosticLine(one)}${at === errors.length - 1 ? this.#stays(one) : ''}`)
+      this.#output.line(
+        `${head} · ${diagnosticLine(one, configDir)}${at === errors.length - 1 ? this.#stays(one) : ''}`,
+      )
     if (errors.length > 0) return
     const remedy = error.kind.exit === ExitCode.conflict ? [`        ${error.kind.fix}`] : []
     this.#output.line([`${head} · ${error.message} (${error.code})`, ...remedy])
@@ -142,11 +137,6 @@ export class Narrator {
         if (!pending()) done()
       })
     })
-  }
-
-  #diagnosticLine(diagnostic: Diagnostic): string {
-    const { line = 0, column = 0, pointer = '' } = diagnostic
-    return diagnosticLine({ ...diagnostic, line, column, pointer }, this.#keeper.configDir)
   }
 }
 

@@ -6,10 +6,12 @@ import type {
   PlanSummary__Output,
   TypeChange__Output,
 } from '@keeper/proto'
+import { briefList } from '../../base/brief-list.js'
 import { errorKinds, isErrorCode } from '../../base/errors.js'
 import type { FetchedPlan } from '../../client/applying.js'
 import { watchText } from '../../client/verdict-text.js'
 import { joined } from '../../model/difference.js'
+import { labelText } from '../../model/selector.js'
 import type { PlannedText } from '../files/planned-lists.js'
 import { counted } from './counted.js'
 import {
@@ -28,7 +30,7 @@ import { withLists } from './lists-view.js'
 import { ago, type Output, paint } from './output.js'
 import type { Notice, PlanDescription } from './plan-description.js'
 import { plannedLines } from './rollout-view.js'
-import { someNames, touchLines } from './touches.js'
+import { touchLines } from './touches.js'
 
 const namesShown = 3
 
@@ -124,10 +126,8 @@ const typeLine = (output: Output, { pointer, before, after, overlays }: TypeChan
   return `${paint(output, 'red', '!')} ${pointer || '/'} ${before} → ${after}${where}: no schema says which is right, so apply asks`
 }
 
-const audienceOf = ({ audience, nobody }: PlannedConfig__Output): string => {
-  const labels = Object.entries(audience).map(([label, value]) => `${label}=${value}`)
-  return nobody ? 'for references only' : `for ${labels.join(',') || 'everyone'}`
-}
+const audienceOf = ({ audience, nobody }: PlannedConfig__Output): string =>
+  nobody ? 'for references only' : `for ${labelText(audience) || 'everyone'}`
 
 function outcomeLines(
   output: Output,
@@ -169,7 +169,7 @@ function effectOf(
 function affectedProcesses({ processes, instances, away, unknown }: PlannedOutcome__Output): string {
   if (processes === 0) return 'no live process'
   const notes = [away > 0 ? `${away} away` : '', unknown > 0 ? `${unknown} unknown` : ''].filter(Boolean)
-  return `${counted(processes, 'process')}: ${someNames(instances, processes, namesShown)}${notes.length > 0 ? ` (${notes.join(', ')})` : ''}`
+  return `${counted(processes, 'process')}: ${briefList(instances, namesShown, processes)}${notes.length > 0 ? ` (${notes.join(', ')})` : ''}`
 }
 
 const releases = ({ released }: PlanSummary__Output): Notice[] =>

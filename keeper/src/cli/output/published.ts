@@ -9,6 +9,7 @@ import { ExitCode, errorKinds, isErrorCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { shellWord } from '../../base/safe-text.js'
 import { deliverySummary } from '../../client/summary.js'
+import type { Diagnostic } from '../../compiler/types.js'
 import { TO_COMMIT_RULE } from '../../model/sources.js'
 import { counted } from './counted.js'
 import { changeLines, fitsSummary, liveDiffCommand, partSummary, plainLines, wholeDiffCommand } from './diff-view.js'
@@ -22,14 +23,19 @@ import { touchLines } from './touches.js'
 
 /** `config/push/room.yaml:4:11 /maxConnections: expected integer, got "lots"`. */
 export function diagnosticLine(
-  diagnostic: Pick<Diagnostic__Output, 'file' | 'line' | 'column' | 'pointer' | 'message'>,
+  {
+    file,
+    line = 0,
+    column = 0,
+    pointer,
+    message,
+  }: Pick<Diagnostic, 'file' | 'line' | 'column' | 'pointer' | 'message'>,
   folder = '',
 ): string {
   // A diagnostic without a file is about the request.
-  if (diagnostic.file === '') return diagnostic.message
-  const file = folder === '' ? diagnostic.file : `${folder.replace(/\/+$/, '')}/${diagnostic.file}`
-  const place = diagnostic.line > 0 ? `${file}:${diagnostic.line}:${diagnostic.column}` : file
-  return `${place}${diagnostic.pointer ? ` ${diagnostic.pointer}` : ''}: ${diagnostic.message}`
+  if (file === '') return message
+  const path = folder === '' ? file : `${folder.replace(/\/+$/, '')}/${file}`
+  return `${line > 0 ? `${path}:${line}:${column}` : path}${pointer ? ` ${pointer}` : ''}: ${message}`
 }
 
 /** The same, with the lines of a diff below it. */

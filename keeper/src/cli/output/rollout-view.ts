@@ -33,10 +33,7 @@ const NAMES_SHOWN = 20
 /** Lists the processes of each step, for `keeper plan`. */
 export const plannedLines = (output: Output, planned: PlannedRollout__Output): string[] => [
   `${paint(output, 'bold', `rollout of ${planned.role}`)}: ${stepsSummary(planned)}`,
-  ...planned.steps.map(({ instances }, at) => {
-    const more = instances.length > NAMES_SHOWN ? ` and ${instances.length - NAMES_SHOWN} more` : ''
-    return `    step ${at + 1}: ${instances.slice(0, NAMES_SHOWN).join(', ')}${more}`
-  }),
+  ...planned.steps.map(({ instances }, at) => `    step ${at + 1}: ${briefList(instances, NAMES_SHOWN)}`),
 ]
 
 /** `push/room  r51 "room 1.8.2"  step 2 of 4  3/30  good for 4 of 10 min · exits 0` */
@@ -114,8 +111,8 @@ function wellLines(verdict: ChangeVerdict__Output | null): string[] {
   const { changed, changedWell, unchanged, unchangedWell, sickBefore, sickBeforeCount, idleStandbys } = verdict
   if (verdict.state === 'good' && changedWell === changed && sickBeforeCount + idleStandbys === 0) return []
   const without = unchanged > 0 ? `, ${unchangedWell} of ${unchanged} without` : ''
-  const more = sickBeforeCount > sickBefore.length ? ` and ${sickBeforeCount - sickBefore.length} more` : ''
-  const sick = sickBefore.length > 0 ? ` · sick before: ${sickBefore.join(', ')}${more}` : ''
+  const sick =
+    sickBefore.length > 0 ? ` · sick before: ${briefList(sickBefore, sickBefore.length, sickBeforeCount)}` : ''
   const idle = idleStandbys > 0 ? ` · unproven: ${counted(idleStandbys, 'standby')} without a program` : ''
   return [`  well: ${changedWell} of ${changed} with the change${without}${idle}${sick}`]
 }

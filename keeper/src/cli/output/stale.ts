@@ -9,3 +9,6 @@ export function warnIfStale(output: Output, sinceMs: string): void {
   const since = `${new Date(Number(sinceMs)).toISOString()} (${ago(Number(sinceMs), Date.now())})`
   output.error(paint(output, 'yellow', `old · no leader since ${since}: this keeper’s data may be outdated`))
 }
+
+/** The same for JSON: the field `oldSinceMs`, which a current response lacks. */
+export const staleJson = (sinceMs: string): object => (sinceMs === '0' ? {} : { oldSinceMs: Number(sinceMs) })

@@ -184,7 +184,7 @@ function backupLines(status: StatusResponse__Output): string[] {
 }
 
 function sessionCounts({ sessions, sessionsHere, agents, agentsHere }: StatusResponse__Output): string {
-  const ofAgents = agents > 0 ? ` · ${agents} ${agents === 1 ? 'agent' : 'agents'}` : ''
+  const ofAgents = agents > 0 ? ` · ${counted(agents, 'agent')}` : ''
   return `${Math.max(0, sessions - agents)} processes, ${Math.max(0, sessionsHere - agentsHere)} of them here${ofAgents}`
 }
 

@@ -1,6 +1,7 @@
 /** Prints the processes that a change touches, and how. */
 
 import type { ProcessTouches__Output } from '@keeper/proto'
+import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
 import { instanceOf } from '../../model/process.js'
 import { startOnlyText } from '../../model/start-only.js'
@@ -38,13 +39,7 @@ export function touchLines(touches: ProcessTouches__Output | null): string[] {
   return groups.map(({ how, count, processes, startOnly }) => {
     // A newer keeper may know further kinds.
     const phrase = phrases.get(how)?.replace('N', String(count)) ?? `touches ${count} (${how})`
-    const names = processes.length === 0 ? '' : `: ${someNames(processes.map(instanceOf), count, NAMES_SHOWN)}`
+    const names = processes.length === 0 ? '' : `: ${briefList(processes.map(instanceOf), NAMES_SHOWN, count)}`
     return `${phrase}${names}${startOnly.length > 0 ? ` · ${oneLine(startOnlyText(startOnly))}` : ''}`
   })
-}
-
-/** `a, b and 4 more`, where `names` has only the first of `count` names. */
-export function someNames(names: readonly string[], count: number, shown: number): string {
-  const some = names.slice(0, shown)
-  return `${some.join(', ')}${count > some.length ? ` and ${count - some.length} more` : ''}`
 }

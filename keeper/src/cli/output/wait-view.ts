@@ -4,12 +4,11 @@ import type { FollowView__Output, UnsettledProcess__Output } from '@keeper/proto
 import { oneLine } from '../../base/one-line.js'
 import { headline } from '../../client/summary.js'
 import { pathOf } from '../../model/process.js'
+import { counted } from './counted.js'
 import { deliveryAdvice } from './delivery.js'
 import { type Output, paint } from './output.js'
 import { isUnconfirmed } from './published.js'
 import { troubledLine } from './rollout-view.js'
-
-export const processesText = (count: number): string => (count === 1 ? '1 process' : `${count} processes`)
 
 /** What the wait is for at the moment. */
 export function awaitedText({ settling }: FollowView__Output): string {
@@ -35,7 +34,7 @@ export function resultLines(view: FollowView__Output): string[] {
   return [
     headline(view),
     ...deliveryAdvice(view),
-    ...(unchecked ? [`not checked: ${processesText(unchecked)}, ${advice}`] : []),
+    ...(unchecked ? [`not checked: ${counted(unchecked, 'process')}, ${advice}`] : []),
   ]
 }
 

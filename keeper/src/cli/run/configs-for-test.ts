@@ -14,8 +14,7 @@ import { diagnosticLine } from '../output/published.js'
 async function configsFor(directory: string, labels: Readonly<Record<string, string>>): Promise<object> {
   const { compiled } = await compileDirectory(directory, labels.env === undefined ? undefined : { env: labels.env })
   const errors = compiled.diagnostics.filter(({ severity }) => severity === 'error')
-  if (!compiled.ok)
-    throw new Error(errors.map((one) => diagnosticLine({ line: 0, column: 0, pointer: '', ...one })).join('\n'))
+  if (!compiled.ok) throw new Error(errors.map((one) => diagnosticLine(one)).join('\n'))
   const values: [string, unknown][] = []
   const refused: string[] = []
   const own: [string, unknown][] = []
