@@ -3,6 +3,7 @@ import type { AgentOptions, Answering } from '@keeper/agent'
 import { type AgentAnswer, fromPlain, type Plain, toPlain } from '@keeper/proto'
 import { limits } from '../base/limits.js'
 import { KeeperClient } from './client.js'
+import { untilStopped } from './until-stopped.js'
 
 /** Answers each keeper's requests to an agent that has no session, until `signal` aborts. Never rejects. */
 export async function answerKeepers(
@@ -15,19 +16,12 @@ export async function answerKeepers(
   const options = { tls, token: process.env.KEEPER_TOKEN || undefined, tokenFile, takesAnyRelease: true }
   const follow = async (client: KeeperClient): Promise<void> => {
     const asks = await client.watch('deploy', 'Questions', { host })
-    if (signal.aborted) asks.cancel()
-    const cancel = (): void => asks.cancel()
-    signal.addEventListener('abort', cancel)
-    try {
-      for await (const ask of asks)
-        answer(toPlain('AgentAsk', ask) as Plain.AgentAsk)
-          .then((reply) =>
-            client.call('deploy', 'Answer', { host, answer: fromPlain('AgentAnswer', reply) as AgentAnswer }),
-          )
-          .catch(() => {})
-    } finally {
-      signal.removeEventListener('abort', cancel)
-    }
+    for await (const ask of untilStopped(asks, signal, 'the agent has a session again'))
+      answer(toPlain('AgentAsk', ask) as Plain.AgentAsk)
+        .then((reply) =>
+          client.call('deploy', 'Answer', { host, answer: fromPlain('AgentAnswer', reply) as AgentAnswer }),
+        )
+        .catch(() => {})
   }
   const serve = async (endpoint: string): Promise<void> => {
     for (; !signal.aborted; await sleep(limits.agentAnswerMs)) {

@@ -76,23 +76,17 @@ export class KeeperClient {
   readonly #passedOver = new Set<string>()
   #answeredLast = ''
   readonly #clients = new Map<string, grpc.Client>()
-  readonly #token: TokenSource
+  readonly #options: ClientOptions
   readonly #deadlineMs: number
-  readonly #tls: TlsFiles | undefined
-  readonly #admit: ClientOptions['admit']
   readonly #admitted = new Set<string>()
-  readonly #takesAnyRelease: boolean
   /** By endpoint, so that each is asked once. */
   readonly #identities = new Map<string, ResponseOf<'cluster', 'Identify'>>()
   readonly #releaseChecks = new Map<string, Promise<void>>()
 
   constructor(endpoints: readonly string[], options: ClientOptions = {}) {
-    this.#token = options
+    this.#options = options
     this.#endpoints = endpoints
     this.#deadlineMs = options.deadlineMs ?? 10_000
-    this.#tls = options.tls
-    this.#admit = options.admit
-    this.#takesAnyRelease = options.takesAnyRelease ?? false
   }
 
   /** The endpoint that gave the last response. */
@@ -113,8 +107,9 @@ export class KeeperClient {
   }
 
   async #admitAt(endpoint: string): Promise<void> {
-    if (!this.#admit || this.#admitted.has(endpoint)) return
-    await this.#admit(endpoint, { identity: (...asked) => this.#identity(...asked) })
+    const { admit } = this.#options
+    if (!admit || this.#admitted.has(endpoint)) return
+    await admit(endpoint, { identity: (...asked) => this.#identity(...asked) })
     this.#admitted.add(endpoint)
   }
 
@@ -129,7 +124,7 @@ export class KeeperClient {
 
   /** Calls share one check of an admitted endpoint. One that has failed is repeated by the next call. */
   async #checkRelease(endpoint: string, waitMs = this.#deadlineMs): Promise<void> {
-    if (this.#takesAnyRelease) return
+    if (this.#options.takesAnyRelease) return
     const call = { request: {}, waitMs }
     const check =
       this.#releaseChecks.get(endpoint) ??
@@ -232,7 +227,7 @@ export class KeeperClient {
       request,
       this.#metadata(endpoint),
     )
-    return wrapStream(call, call, (error) => this.#markFailed(endpoint, error))
+    return wrapStream(call, (error) => this.#markFailed(endpoint, error))
   }
 
   /** Opens a bidirectional stream. With `requestId` the request can safely be sent again in another stream. */
@@ -251,7 +246,7 @@ export class KeeperClient {
       definition.responseDeserialize,
       this.#metadata(endpoint, requestId),
     )
-    return wrapStream(call, call, (error) => this.#markFailed(endpoint, error))
+    return wrapStream(call, (error) => this.#markFailed(endpoint, error))
   }
 
   /** After a keeper failure, moves its endpoint to the end, because a hung keeper still looks connected. */
@@ -328,7 +323,7 @@ export class KeeperClient {
   /** Reads the token anew, because its file may change. Throws E_INVALID_ARGUMENT if that fails. */
   #metadata(endpoint: string, requestId?: string): grpc.Metadata {
     try {
-      const header = tokenHeader(readToken(this.#token), endpoint, this.#tls !== undefined)
+      const header = tokenHeader(readToken(this.#options), endpoint, this.#options.tls !== undefined)
       return grpc.Metadata.fromHttp2Headers({
         ...OWN_RELEASE,
         ...header,
@@ -344,7 +339,7 @@ export class KeeperClient {
 
   #security(endpoint: string): ChannelSecurity {
     try {
-      return channelSecurity(endpoint, this.#tls)
+      return channelSecurity(endpoint, this.#options.tls)
     } catch (cause) {
       const reason = cause instanceof Error ? cause.message : String(cause)
       throw new KeeperError('E_INVALID_ARGUMENT', `--cacert, --cert, --key: ${reason}`, {}, { cause })
@@ -354,7 +349,7 @@ export class KeeperClient {
   /** Finds out whether TLS is the reason, because gRPC reports an untrusted certificate as a missing keeper. */
   async #withTlsDiagnosis(error: KeeperError, endpoint: string): Promise<KeeperError> {
     if (error.code !== 'E_CONNECTION') return error
-    const tlsFault = await tlsTrouble(endpoint, this.#tls, limits.tlsDiagnosisMs)
+    const tlsFault = await tlsTrouble(endpoint, this.#options.tls, limits.tlsDiagnosisMs)
     return tlsFault === undefined ? error : new KeeperError('E_TLS', tlsFault, { endpoint }, { cause: error })
   }
 
@@ -401,10 +396,9 @@ const methodDefinition = (service: ServiceName, method: string) => {
 
 function wrapStream<Request, Response>(
   call: AsyncIterable<Response> & { cancel(): void; getPeer(): string },
-  writer: object,
   onError: (error: KeeperError) => void,
 ): StreamCall<Request, Response> {
-  const duplex = writer as grpc.ClientDuplexStream<Request, Response>
+  const duplex = call as grpc.ClientDuplexStream<Request, Response>
   let isCancelled = false
   return {
     write: (request) =>

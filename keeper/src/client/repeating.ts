@@ -4,6 +4,7 @@ import type { Exact, MethodOf, RequestOf, ResponseOf, ServiceName } from '@keepe
 import { asKeeperError } from '../base/errors.js'
 import { retryDelay } from './retry.js'
 import type { ClientContext } from './types.js'
+import { untilStopped } from './until-stopped.js'
 
 /** The caller gets an event after this long without a response. */
 const WARN_AFTER_MS = 2_000
@@ -32,17 +33,10 @@ export async function* followStream<
     try {
       const stream = await client.watch<Service, Method, Given>(service, method, request())
       isReached = true
-      const stop = () => stream.cancel()
-      signal.addEventListener('abort', stop)
-      try {
-        for await (const response of stream) {
-          yield response
-          failingSince = undefined
-          hasWarned = false
-        }
-      } finally {
-        signal.removeEventListener('abort', stop)
-        stream.cancel()
+      for await (const response of untilStopped(stream, signal, 'stopped')) {
+        yield response
+        failingSince = undefined
+        hasWarned = false
       }
     } catch (thrown) {
       const error = asKeeperError(thrown)

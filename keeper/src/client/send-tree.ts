@@ -7,40 +7,42 @@ import type { ClientContext } from './types.js'
 import { untilStopped } from './until-stopped.js'
 
 type TreeStream<Answer> = StreamCall<Sendable<ApplyRequest>, Answer>
+type Sender = Pick<ClientContext, 'client' | 'notify' | 'signal'>
 
-/**
- * Sends a header and the files of a directory on the stream that `open` creates, and returns the responses. If the
- * keeper fails during the call, the next keeper gets the same request under the same id. Every stream is closed when
- * this resolves. Rejects as the call does, or with E_CONNECTION if no keeper responds.
- */
-export async function sendTree<Answer, Header extends Sendable<ApplyHeader>>(
-  { client, notify, signal }: Pick<ClientContext, 'client' | 'notify' | 'signal'>,
+/** Sends a header and the files of a directory, as `sendStreamed` does. */
+export function sendTree<Answer, Header extends Sendable<ApplyHeader>>(
+  context: Sender,
   open: (requestId: string) => Promise<TreeStream<Answer>>,
   header: Exact<Header, ApplyHeader>,
   tree: SourceTree,
+): Promise<Answer[]> {
+  const sent: Sent = { files: 0 }
+  const ended = sendStreamed(context, open, (stream) => write(stream, header, tree, sent))
+  context.notify({ kind: 'sending', files: tree.files.length, sent: () => sent.files, ended })
+  return ended
+}
+
+/**
+ * Writes a request on the stream that `open` creates, and returns the responses. If the keeper fails during the call,
+ * the next keeper gets the same request under the same id. Every stream is closed when this resolves. Rejects as the
+ * call does, or with E_CONNECTION if no keeper responds.
+ */
+export function sendStreamed<Request, Answer>(
+  { client, notify, signal }: Sender,
+  open: (requestId: string) => Promise<StreamCall<Request, Answer>>,
+  writeTo: (stream: StreamCall<Request, Answer>) => Promise<void>,
 ): Promise<Answer[]> {
   const requestId = newRequestId()
   const send = async (reached: () => void): Promise<Answer[]> => {
     const stream = await open(requestId)
     reached()
-    const sent: Sent = { files: 0 }
-    const ended = collect(stream, write(stream, header, tree, sent), signal)
-    notify({ kind: 'sending', files: tree.files.length, sent: () => sent.files, ended })
-    return await ended
+    // A keeper that refuses early ends the call. Its response is more informative than the write error.
+    writeTo(stream).catch(() => {})
+    const answers: Answer[] = []
+    for await (const answer of untilStopped(stream, signal, stopped)) answers.push(answer)
+    return answers
   }
-  return await withRetries(send, { client, signal, onRetry: (error) => notify({ kind: 'retrying', error }) })
-}
-
-async function collect<Answer>(
-  stream: TreeStream<Answer>,
-  writing: Promise<void>,
-  signal: AbortSignal,
-): Promise<Answer[]> {
-  // A keeper that refuses early ends the call. Its response is more informative than the write error.
-  writing.catch(() => {})
-  const answers: Answer[] = []
-  for await (const answer of untilStopped(stream, signal, stopped)) answers.push(answer)
-  return answers
+  return withRetries(send, { client, signal, onRetry: (error) => notify({ kind: 'retrying', error }) })
 }
 
 const stopped =
@@ -57,6 +59,7 @@ async function write(
   sent: Sent,
 ): Promise<void> {
   const pace = windowed()
+  sent.files = 0
   await pace(stream.write({ header }), 0)
   // Only the compiler sets `missingRef` and `doubt`, so a read error has neither.
   for (const { missingRef: _, doubt: _doubt, ...problem } of tree.problems) await pace(stream.write({ problem }), 0)

@@ -1,3 +1,4 @@
+import { addAbortListener } from 'node:events'
 import { KeeperError } from '../base/errors.js'
 import type { ResponseStream } from './client.js'
 
@@ -7,15 +8,12 @@ export async function* untilStopped<Response>(
   signal: AbortSignal,
   message: string,
 ): AsyncGenerator<Response> {
-  const cancel = (): void => call.cancel()
-  signal.addEventListener('abort', cancel)
+  // A cancelled call is read too, because its error needs a listener.
+  using _ = addAbortListener(signal, () => call.cancel())
   try {
-    // A cancelled call is read too, because its error needs a listener.
-    if (signal.aborted) cancel()
     yield* call
     if (signal.aborted) throw new KeeperError('E_INTERRUPTED', message)
   } finally {
-    signal.removeEventListener('abort', cancel)
-    cancel()
+    call.cancel()
   }
 }
