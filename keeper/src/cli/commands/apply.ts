@@ -1,4 +1,3 @@
-import { createInterface } from 'node:readline/promises'
 import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { briefList } from '../../base/brief-list.js'
@@ -16,6 +15,7 @@ import { isPlanFile, readPlanFile } from '../files/plan-file.js'
 import { readDirectory } from '../files/read-directory.js'
 import { type ApplyOptions, releaseCorrectedOption, runHeader } from '../input/applying.js'
 import { collect } from '../input/arguments.js'
+import { confirmed } from '../input/confirm.js'
 import { guardOption } from '../input/guarded.js'
 import { parseWait, waitAndSpreadOptions } from '../input/waiting.js'
 import { refuseWaveOptions, type WaveOptions, waveOptions } from '../input/waves.js'
@@ -151,14 +151,5 @@ async function checkStillLive(
 async function isAccepted({ output }: Context, message: string, path: string): Promise<boolean> {
   if (!output.terminal || process.stdin.isTTY !== true) return false
   output.line([message, `no schema says which is right (\`keeper schema init ${path}\` writes one to review)`])
-  return confirm('publish it anyway?')
-}
-
-/** Asks at the terminal. Every answer but yes means no, also Ctrl-C and Ctrl-D. */
-async function confirm(question: string): Promise<boolean> {
-  using terminal = createInterface({ input: process.stdin, output: process.stdout })
-  const ended = new Promise<string>((resolve) => terminal.once('close', () => resolve('')))
-  terminal.on('SIGINT', () => terminal.close())
-  const answer = await Promise.race([terminal.question(`${question} [y/N] `), ended])
-  return /^y(es)?$/i.test(answer.trim())
+  return confirmed('publish it anyway?', false)
 }
