@@ -63,19 +63,15 @@ export function withContext<Options, Args extends unknown[]>(
     const io = ioOf(command)
     const abort = new AbortController()
     const stop = () => abort.abort()
-    const unlisten = stopOnSignals(io, stop)
+    using listening = new DisposableStack()
+    listening.defer(stopOnSignals(io, stop))
     // Under `npx`, also stop when the parent shell ends, because `npx` kills only that shell.
-    const unfollow = followShell(stop)
+    listening.defer(followShell(stop))
     if (!how.outlivesReader) io.stdout.once('error', stop)
-    try {
-      const run = { command, body, how, args: received.slice(0, -2) as Args, signal: abort.signal }
-      // `exitWith` only records the code. The process does not exit here.
-      exitWith(command, (await runWhereChosen(run)) ?? 0)
-    } finally {
-      unlisten()
-      unfollow()
-      io.stdout.off('error', stop)
-    }
+    listening.defer(() => io.stdout.off('error', stop))
+    const run = { command, body, how, args: received.slice(0, -2) as Args, signal: abort.signal }
+    // `exitWith` only records the code. The process does not exit here.
+    exitWith(command, (await runWhereChosen(run)) ?? 0)
   }
 }
 

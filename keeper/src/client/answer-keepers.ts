@@ -25,10 +25,9 @@ export async function answerKeepers(
   }
   const serve = async (endpoint: string): Promise<void> => {
     for (; !signal.aborted; await sleep(limits.agentAnswerMs)) {
-      const client = new KeeperClient([endpoint], options)
+      using client = new KeeperClient([endpoint], options)
       // The agent's session already logs why a keeper is unreachable.
       await follow(client).catch(() => {})
-      client.close()
     }
   }
   await Promise.all(endpoints.map(serve))

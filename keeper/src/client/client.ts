@@ -266,6 +266,10 @@ export class KeeperClient {
     for (const client of this.#clients.values()) client.close()
   }
 
+  [Symbol.dispose](): void {
+    this.close()
+  }
+
   #unary<Response>(endpoint: string, call: UnaryCall): Promise<Response> {
     const { service, method, request, requestId, waitMs, isAnonymous } = call
     const definition = methodDefinition(service, method)

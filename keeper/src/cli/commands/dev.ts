@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, rm } from 'node:fs/promises'
+import { mkdtempDisposable, readdir } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Command } from 'commander'
@@ -44,46 +44,28 @@ export function devCommand(): Command {
       'after',
       '\nExamples:\n  keeper dev ./config -- node server.js\n  keeper dev ./config --as cluster=push,role=room,zone=bj -- npm test\n  keeper dev ./config --secret redis/password=pw.txt -- node server.js\n\nThe command gets the keeper’s address in KEEPER_ENDPOINTS, and its identity in KEEPER_CLUSTER, KEEPER_ROLE, KEEPER_INSTANCE\nand KEEPER_LABELS. The identity comes from --as, or from the directory if it has only one cluster and role.\n`keeper dev` exits with the command’s exit code.',
     )
-    .action(
-      withContext<Options, [string, string[]]>(
-        (context, [dir, command], options) => dev(context, dir, command, options),
-        {
-          outlivesReader: true,
-        },
-      ),
-    )
+    .action(withContext<Options, [string, string[]]>(dev, { outlivesReader: true }))
 }
 
-async function dev(
-  { output, signal }: Context,
-  dir: string,
-  command: readonly string[],
-  options: Options,
-): Promise<number> {
+async function dev({ output, signal }: Context, [dir, command]: [string, string[]], options: Options): Promise<number> {
   const killAfterMs = parseDuration('--kill-after', options.killAfter)
   const configPollMs = parseConfigPoll(options.configPoll, dir)
   const identity = await identityOf(dir, options.as)
   const secrets = await devSecrets(dir, options)
-  const folder = await mkdtemp(join(tmpdir(), 'keeper-dev-'))
+  await using cleanup = new AsyncDisposableStack()
+  const { path: folder } = cleanup.use(await mkdtempDisposable(join(tmpdir(), 'keeper-dev-')))
   // Standard output belongs to the command.
   const errorOutput = createOutput(output.json, process.stderr, process.stderr)
-  let keeper: RunningKeeper | undefined
-  try {
-    keeper = await startDevKeeper(dir, folder, environmentOf(identity.KEEPER_LABELS), configPollMs)
-    // It listens from the start, because the first publish has the warnings about the files.
-    const printer = new Narrator(keeper, errorOutput)
-    await firstPublish(keeper, secrets)
-    printer.ready()
-    const env = { ...process.env, ...identity, ...keeperVariables(keeper, folder) }
-    const child = await Child.start(command, { env, killAfterMs, log: (line) => errorOutput.error(`keeper: ${line}`) })
-    if (signal.aborted) void child.stop()
-    const code = await child.ended
-    printer.stop()
-    return code
-  } finally {
-    await keeper?.close()
-    await rm(folder, { recursive: true, force: true })
-  }
+  const keeper = await startDevKeeper(dir, folder, environmentOf(identity.KEEPER_LABELS), configPollMs)
+  cleanup.defer(() => keeper.close())
+  // It listens from the start, because the first publish has the warnings about the files.
+  const printer = new Narrator(keeper, errorOutput)
+  await firstPublish(keeper, secrets)
+  printer.ready()
+  const env = { ...process.env, ...identity, ...keeperVariables(keeper, folder) }
+  const child = await Child.start(command, { env, killAfterMs, log: (line) => errorOutput.error(`keeper: ${line}`) })
+  if (signal.aborted) void child.stop()
+  return await child.ended.finally(() => printer.stop())
 }
 
 /** Returns the temporary keeper's labels: the command's `env` label, because no other process joins it. */
@@ -117,21 +99,14 @@ async function startDevKeeper(
 
 /** Waits until the directory is published. Throws the error with which the keeper refused it. */
 async function firstPublish(keeper: RunningKeeper, secrets: ReadonlyMap<string, Uint8Array>): Promise<void> {
-  const refused = firstRefusal(keeper)
+  let refusal: KeeperError | undefined
+  keeper.onOutcome((outcome) => {
+    if (outcome.kind === 'refused') refusal = outcome.error
+  })
   await keeper.ready()
   await putSecrets(keeper.addresses.client, secrets)
   await keeper.published()
-  const refusal = refused()
   if (refusal) throw refusal
-}
-
-/** Returns a getter for the error with which the keeper refused the directory, if it did. */
-function firstRefusal(keeper: RunningKeeper): () => KeeperError | undefined {
-  let error: KeeperError | undefined
-  keeper.onOutcome((outcome) => {
-    if (outcome.kind === 'refused') error = outcome.error
-  })
-  return () => error
 }
 
 const keeperVariables = ({ addresses }: RunningKeeper, folder: string): Record<string, string> => ({
@@ -206,10 +181,6 @@ async function readSecretOption(text: string): Promise<[string, Buffer]> {
 
 async function putSecrets(endpoint: string, secrets: ReadonlyMap<string, Uint8Array>): Promise<void> {
   if (secrets.size === 0) return
-  const client = new KeeperClient([endpoint])
-  try {
-    for (const [name, value] of secrets) await client.call('secrets', 'Put', { name, value, author: 'keeper dev' })
-  } finally {
-    client.close()
-  }
+  using client = new KeeperClient([endpoint])
+  for (const [name, value] of secrets) await client.call('secrets', 'Put', { name, value, author: 'keeper dev' })
 }

@@ -86,12 +86,7 @@ export function execCommand(): Command {
       'after',
       "\nExamples:\n  keeper exec --as cluster=push,role=gate --up 8080/healthz --pprof http://127.0.0.1:6060 -- ./gate\n  keeper exec --as cluster=push,role=room --render push/room=/run/room.json --signal HUP -- /usr/sbin/room --config /run/room.json\n  keeper exec --render push/edge#/conf=/run/nginx.conf --check 'nginx -t -c {file}' --signal HUP --up 8080/healthz -- nginx -c /run/nginx.conf\n  keeper exec --render shop/lb=/run/haproxy.cfg --check 'haproxy -c -f {file}' --signal USR2 -- haproxy -W -db -f /run/haproxy.cfg\n  keeper exec --render push/room#/redis=/run/redis.env --render push/common=/run/common.yaml -- ./start.sh\n\nThe command starts once all files are written. `keeper exec` exits with its exit code, or 128 + n after signal n.\nEach signal reaches the command once. If every keeper is down, it starts from the last good values, unless its role has slots.\nThe instance name defaults to the host name, with a number if several run there.\nThe instance is discoverable while the command runs. `keeper stop` ends both the command and `keeper exec`.",
     )
-    .action(
-      withContext<Options, [string[]]>((context, [command], options) => exec(context, command, options), {
-        outlivesReader: true,
-        joins,
-      }),
-    )
+    .action(withContext<Options, [string[]]>(exec, { outlivesReader: true, joins }))
 }
 
 async function joins({ timeout }: Options): Promise<Joining> {
@@ -100,7 +95,7 @@ async function joins({ timeout }: Options): Promise<Joining> {
   return { folder, mode: 0o700, waitMs: parseDuration('--timeout', timeout) }
 }
 
-async function exec({ output, signal }: Context, command: readonly string[], options: Options): Promise<number> {
+async function exec({ output, signal }: Context, [command]: [string[]], options: Options): Promise<number> {
   // Without a listener SIGUSR1 opens Node's debugger.
   process.on('SIGUSR1', () => {})
   const targets = parseTargets(options.render)
@@ -160,8 +155,8 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
     reason = usage?.ended(code) ?? `exit code ${code}`
     return code
   } catch (error) {
-    if (throwUnlessAborted(error, signal) === undefined) return endedBySignal
-    throw error
+    throwUnlessAborted(error, signal)
+    return endedBySignal
   } finally {
     supervisor.close()
     await keeper.leave(reason)

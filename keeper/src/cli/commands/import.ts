@@ -3,9 +3,8 @@ import { briefList } from '../../base/brief-list.js'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { CompileOutput } from '../../compiler/types.js'
-import { CompileWorker } from '../../compiler/worker/worker.js'
 import { type Context, withContext } from '../context.js'
-import { printCompilerDiagnostics } from '../files/compiled.js'
+import { compileTree, printCompilerDiagnostics } from '../files/compiled.js'
 import { readDirectory } from '../files/read-directory.js'
 import { openApollo } from '../import/apollo.js'
 import { ConfigWriter, type ImportBounds, type ImportCounts, skippedFile } from '../import/config-writer.js'
@@ -201,21 +200,12 @@ async function importFrom({ output, signal }: Context, source: ImportSource, opt
     progress: ({ items, files, skipped }) =>
       output.progress(`${source.title} · ${items} values · ${files} files · ${skipped} left out`),
   })
-  const compiled = await compile(out)
+  // An import may be larger than an apply, so the compiler gets more time.
+  const compiled = await compileTree(await readDirectory(out), { deadlineMs: limits.importCompileMs })
   const { counts, notes } = imported
   if (output.json) output.value({ out, ...counts, configs: compiled.configs.length, ok: compiled.ok, notes })
   else printSummary(output, source, options, imported, compiled)
   return compiled.ok ? ExitCode.done : ExitCode.invalidConfig
-}
-
-async function compile(out: string): Promise<CompileOutput> {
-  // An import may be larger than an apply, so the compiler gets more time.
-  const worker = new CompileWorker({ deadlineMs: limits.importCompileMs })
-  try {
-    return await worker.compile(await readDirectory(out))
-  } finally {
-    await worker.close()
-  }
 }
 
 const notePathsShown = 10

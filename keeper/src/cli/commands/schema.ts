@@ -12,9 +12,8 @@ import {
 } from '../../compiler/typegen/draft-files.js'
 import { typedConfigs } from '../../compiler/typegen/typed-configs.js'
 import type { CompileOutput, SourceTree } from '../../compiler/types.js'
-import { CompileWorker } from '../../compiler/worker/worker.js'
 import { type Context, withContext } from '../context.js'
-import { compileDirectory, printCompilerDiagnostics } from '../files/compiled.js'
+import { compileDirectory, compileTree, printCompilerDiagnostics } from '../files/compiled.js'
 import { exportSchemas } from '../files/editor-files.js'
 import { readDirectory } from '../files/read-directory.js'
 import { counted } from '../output/counted.js'
@@ -75,19 +74,14 @@ async function compileForDrafts(
     const more = provisionalSchemas(withDrafts(tree, provisional), compiled)
     if (more.length === 0) return { tree, compiled, provisional }
     provisional.push(...more)
-    compiled = await compile(withDrafts(tree, provisional))
+    compiled = await compileTree(withDrafts(tree, provisional))
   }
-}
-
-function compile(tree: SourceTree): Promise<CompileOutput> {
-  const worker = new CompileWorker()
-  return worker.compile(tree).finally(() => worker.close())
 }
 
 /** Compiles the directory with the drafts, and throws unless every value stays as it is. */
 async function refuseChanges(tree: SourceTree, before: CompileOutput, drafts: readonly DraftFile[]): Promise<void> {
   if (drafts.length === 0) return
-  const problem = draftProblem(before, await compile(withDrafts(tree, drafts)))
+  const problem = draftProblem(before, await compileTree(withDrafts(tree, drafts)))
   if (problem)
     throw new KeeperError(
       'E_INVALID_CONFIG',

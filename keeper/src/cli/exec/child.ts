@@ -64,7 +64,7 @@ export class Child {
       if (signal === 'SIGTERM') this.#beginEnd(childReceivedIt ? undefined : signal)
       if (!childReceivedIt) this.signal(signal)
       // Only SIGTERM escalates. A program may survive other signals: Java prints its threads at SIGQUIT.
-      if (signal === 'SIGTERM') this.#escalateAfter(signal)
+      if (signal === 'SIGTERM') this.#escalate()
     })
   }
 
@@ -106,13 +106,13 @@ export class Child {
     return true
   }
 
-  /** Sends the signal, then SIGKILL when the child does not end in time. */
-  async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<number> {
-    this.#beginEnd(signal)
-    this.signal(signal)
+  /** Sends SIGTERM, then SIGKILL when the child does not end in time. */
+  async stop(): Promise<number> {
+    this.#beginEnd('SIGTERM')
+    this.signal('SIGTERM')
     // A stopped process handles the signal only after SIGCONT.
     if (platform.hasSignals) this.signal('SIGCONT')
-    this.#escalateAfter(signal)
+    this.#escalate()
     return this.ended
   }
 
@@ -132,11 +132,11 @@ export class Child {
     void this.#tree.find()
   }
 
-  #escalateAfter(signal: NodeJS.Signals): void {
+  #escalate(): void {
     const { killAfterMs, log } = this.#options
     if (this.#code !== undefined || killAfterMs === undefined) return
     this.#escalation ??= setTimeout(() => {
-      log(`the command did not end within ${killAfterMs} ms of ${signal}: killing it`)
+      log(`the command did not end within ${killAfterMs} ms of SIGTERM: killing it`)
       this.signal('SIGKILL')
     }, killAfterMs)
   }

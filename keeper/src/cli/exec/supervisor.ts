@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { setImmediate as nextTurn } from 'node:timers/promises'
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import {
   ConfigFiles,
   confirmUp,
@@ -270,12 +270,9 @@ export class Supervisor {
   async #settled(child: Child, revision: number, mayEnd: boolean): Promise<void> {
     const { settleMs } = this.#options
     if (settleMs === 0) return
-    let timer: NodeJS.Timeout | undefined
-    const quiet = new Promise<undefined>((resolve) => {
-      timer = setTimeout(() => resolve(undefined), settleMs)
-    })
-    const code = await Promise.race([child.ended, quiet])
-    clearTimeout(timer)
+    const quiet = new AbortController()
+    const code = await Promise.race([child.ended, sleep(settleMs, undefined, { signal: quiet.signal })])
+    quiet.abort()
     if (code !== undefined && (code !== 0 || !mayEnd) && !this.#isLeaving)
       throw new Error(`the command ended with exit code ${code} within ${settleMs} ms of r${revision}`)
   }

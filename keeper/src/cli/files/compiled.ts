@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto'
+import { addAbortListener } from 'node:events'
 import { mkdirSync, realpathSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { KeeperError } from '../../base/errors.js'
@@ -28,6 +29,12 @@ export const compileDirectory = (
     return { tree, compiled: await compiler.compile(tree) }
   })
 
+/** Compiles a tree once, without the results of earlier runs. */
+export function compileTree(tree: SourceTree, options: { readonly deadlineMs?: number } = {}): Promise<CompileOutput> {
+  const worker = new CompileWorker(options)
+  return worker.compile(tree).finally(() => worker.close())
+}
+
 /** Whoever waits for the compile. */
 interface User {
   readonly output?: Progress
@@ -43,9 +50,8 @@ export async function withCompiler<Result>(
   const file = cacheFileOf(dir)
   const cache = new ResultCache({ file })
   const worker = new CompileWorker({ cache, ...(labels && { labels }) })
-  const stop = (): void => void worker.close()
   worker.prepare()
-  signal?.addEventListener('abort', stop)
+  using _ = signal && addAbortListener(signal, () => void worker.close())
   try {
     return await body({
       compile: (tree) =>
@@ -58,7 +64,6 @@ export async function withCompiler<Result>(
   } catch (thrown) {
     throw signal?.aborted ? new KeeperError('E_INTERRUPTED', 'the compile was stopped') : thrown
   } finally {
-    signal?.removeEventListener('abort', stop)
     await Promise.all([worker.close(), cache.save()])
     if (file !== undefined) removeOldFiles(dirname(file), limits.compileCachesMax)
   }

@@ -34,11 +34,6 @@ async function promptHidden(prompt: string): Promise<string> {
     )
   process.stderr.write(prompt)
   const silent = new Writable({ write: (_chunk, _encoding, done) => done() })
-  const lines = createInterface({ input: process.stdin, output: silent, terminal: true })
-  try {
-    return await lines.question('')
-  } finally {
-    lines.close()
-    process.stderr.write('\n')
-  }
+  using lines = createInterface({ input: process.stdin, output: silent, terminal: true })
+  return await lines.question('').finally(() => process.stderr.write('\n'))
 }

@@ -93,18 +93,14 @@ async function isAdmitted(name: string, setting: Setting, takesAnyRelease = fals
     tlsServerName: setting('--tls-server-name', 'KEEPER_TLS_SERVER_NAME'),
   }
   const tls = tlsFiles(files as ConnectionOptions)
-  const client = new KeeperClient(endpointsOf(setting), {
+  using client = new KeeperClient(endpointsOf(setting), {
     tls,
     tokenFile,
     deadlineMs: limits.installAskMs,
     takesAnyRelease,
   })
-  try {
-    const who = `${tokenFile ? 'token' : 'cert'}:${name}`
-    return (await client.call('access', 'Check', { who, action: 'agent', name })).allowed
-  } finally {
-    client.close()
-  }
+  const who = `${tokenFile ? 'token' : 'cert'}:${name}`
+  return (await client.call('access', 'Check', { who, action: 'agent', name })).allowed
 }
 
 /** What keeps the agent from joining. Undefined if nothing does. */

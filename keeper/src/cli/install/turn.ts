@@ -45,12 +45,12 @@ export class Turn {
   async findings(): Promise<UpgradeFindings> {
     if (!this.#hasToken) await this.#getToken()
     const { endpoint, tls } = this.#keeper
-    const client = new KeeperClient([endpoint], { tls, token: this.#token })
+    using client = new KeeperClient([endpoint], { tls, token: this.#token })
     this.#operator.tell('reading the releases of the connected SDKs and agents')
     const look = async (): Promise<Look<UpgradeFindings>> => ({
       result: await findForUpgrade(client, this.#operator.signal),
     })
-    return await this.#waitFor(limits.installCheckMs, look).finally(() => client.close())
+    return await this.#waitFor(limits.installCheckMs, look)
   }
 
   /** Takes the turn, or keeps it, and checks the quorum anew. Rejects with E_QUORUM_AT_RISK. */

@@ -13,8 +13,8 @@ export async function askForChanges(choice: Choice, isJoining: boolean): Promise
   const check = async (site: Site): Promise<void> => {
     const connection = siteConnection(site, choice, new Map(), isJoining)
     if (!connection.refusalOf) return
-    const client = new KeeperClient(connection.endpoints, connection)
-    await requireOwnEndpoints(client, connection, limits.siteBatchMs).finally(() => client.close())
+    using client = new KeeperClient(connection.endpoints, connection)
+    await requireOwnEndpoints(client, connection, limits.siteBatchMs)
   }
   const errors = await Promise.all(choice.sites.map((site) => check(site).catch((thrown: unknown) => thrown)))
   for (const [at, { name }] of choice.sites.entries()) {

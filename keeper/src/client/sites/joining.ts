@@ -55,7 +55,7 @@ const mayPass = (error: KeeperError): boolean => isKeeperFailure(error) || error
 
 /** Asks all endpoints once. Returns the error of each that is not known as the site's. */
 async function doubtsOf(site: Site, connection: Connection, around: JoinContext): Promise<Map<string, KeeperError>> {
-  const client = new KeeperClient(connection.endpoints, connection)
+  using client = new KeeperClient(connection.endpoints, connection)
   const doubts = new Map<string, KeeperError>()
   const check = async (endpoint: string): Promise<void> => {
     const error = await within(limits.siteAnswerMs, client.identify(endpoint)).then(() => undefined, asKeeperError)
@@ -73,6 +73,6 @@ async function doubtsOf(site: Site, connection: Connection, around: JoinContext)
       await rm(mark, { force: true }).catch(warn)
     } else if (!existsSync(mark) || connection.refusalOf?.(endpoint)) doubts.set(endpoint, error)
   }
-  await Promise.all(connection.endpoints.map(check)).finally(() => client.close())
+  await Promise.all(connection.endpoints.map(check))
   return doubts
 }
