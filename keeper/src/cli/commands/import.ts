@@ -39,8 +39,6 @@ interface SourceKind {
   readonly open: Open
 }
 
-const schemeOf = (from: string): 'http' | 'https' => (from.startsWith('https://') ? 'https' : 'http')
-
 /** The login from the options, or else from the source system's own variables. A user may be `name:password`. */
 function loginOf(options: Options, variables: Login = {}): Login {
   const [user, password] = (options.user ?? options.auth ?? variables.user)?.split(/:(.*)/s) ?? []
@@ -77,7 +75,6 @@ const kinds: readonly SourceKind[] = [
     open: (from, options) =>
       openEtcd(
         parseSourceAddress(from, 2379),
-        schemeOf(from),
         loginOf(options, {
           user: process.env.ETCDCTL_USER,
           password: process.env.ETCDCTL_PASSWORD,
@@ -271,7 +268,7 @@ export async function runImport(source: ImportSource, options: ImportOptions): P
     const notes = [...(source.notes?.list() ?? []), ...writer.notes.list()]
     return { counts: writer.counts, examples: writer.examples, notes }
   } finally {
-    source.close()
+    source.close?.()
   }
 }
 

@@ -40,7 +40,7 @@ const fullName = ({ name, extension }: NamespaceFile): string =>
  */
 export async function openApollo(from: string, env: string | undefined): Promise<ImportSource> {
   const environment = new Environment(await readApolloExport(from, env))
-  return { title: `apollo ${from}`, items: () => environment.entries(), notes: environment.notes, close: () => {} }
+  return { title: `apollo ${from}`, items: () => environment.entries(), notes: environment.notes }
 }
 
 class Environment {

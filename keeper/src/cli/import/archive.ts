@@ -4,7 +4,6 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { withSlashes } from '../../base/platform.js'
 import { readInput } from '../../base/read-input.js'
-import type { ImportEntry } from './item.js'
 import { type ArchivedFile, readZip } from './zip.js'
 
 /**
@@ -42,12 +41,3 @@ async function folderFiles(folder: string): Promise<ArchivedFile[]> {
 }
 
 const byPath = (a: ArchivedFile, b: ArchivedFile): number => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0)
-
-/** Converts a file with `use`. If reading or converting fails, returns a skipped entry with the reason. */
-export async function readOrSkip(file: ArchivedFile, use: (bytes: Buffer) => ImportEntry): Promise<ImportEntry> {
-  try {
-    return use(await file.read())
-  } catch (error) {
-    return { path: file.path, reason: (error as Error).message }
-  }
-}

@@ -5,7 +5,7 @@ import { readInput } from '../../base/read-input.js'
 import { type HttpAnswer, HttpServers, jsonOf, type Login } from './http.js'
 import { type ImportEntry, type ImportSource, segmentsOf } from './item.js'
 import { Notes } from './notes.js'
-import { parseSourceAddress, type SourceAddress } from './source-address.js'
+import { droppedOf, parseSourceAddress, type SourceAddress } from './source-address.js'
 
 interface Exported {
   readonly key: string
@@ -31,25 +31,18 @@ const scopeOf = ({ partition, namespace }: Exported): string => `${partition || 
 export async function openConsul(from: string, { user, password = '', token }: Login = {}): Promise<ImportSource> {
   const file = await stat(from).catch(() => undefined)
   if (file?.isFile())
-    return {
-      title: `consul ${from}`,
-      items: () => exported(from, file.size),
-      notes: new Notes('consulSessions'),
-      close: () => {},
-    }
+    return { title: `consul ${from}`, items: () => exported(from, file.size), notes: new Notes('consulSessions') }
   // An argument that looks like a file's path is not tried as a host.
   if (/^[./]|^[^:/]*\.json$/.test(from))
     throw new KeeperError('E_INVALID_ARGUMENT', `cannot read ${from}: there is no such file`, { from })
-  const scheme = from.startsWith('https://') ? 'https' : 'http'
   const place = parseSourceAddress(from, 8500)
-  const origins = place.hosts.map((host) => `${scheme}://${host}`)
   const servers = new HttpServers(
-    origins,
+    place,
     'Consul wants a --token that may read these keys, or its proxy --user and --password',
   )
   if (token) servers.headers['x-consul-token'] = token
   if (user) servers.headers.authorization = `Basic ${Buffer.from(`${user}:${password}`).toString('base64')}`
-  return { title: `consul ${place.text}`, items: () => walk(servers, place), close: () => {} }
+  return { title: `consul ${place.text}`, items: () => walk(servers, place) }
 }
 
 async function* exported(file: string, size: number): AsyncIterable<ImportEntry> {
@@ -77,9 +70,9 @@ function parseExport(file: string, text: string): Exported[] {
   throw new KeeperError('E_INVALID_ARGUMENT', `${file} is not an export of \`consul kv export\``, { file })
 }
 
-async function* walk(servers: HttpServers, { path, isContent, text }: SourceAddress): AsyncIterable<ImportEntry> {
-  // The number of leading segments to remove from each key.
-  const dropped = isContent ? path.length : path.length - 1
+async function* walk(servers: HttpServers, place: SourceAddress): AsyncIterable<ImportEntry> {
+  const { path, isContent, text } = place
+  const dropped = droppedOf(place)
   const prefix = path.map((segment) => `${segment}/`).join('')
   const names = await read(servers, prefix, keysQuery)
   // `own` is the key with the folder's own name. It is not wanted if only the folder's contents are imported.

@@ -3,6 +3,7 @@ import { limits } from '../../base/limits.js'
 import { HttpServers, jsonOf, type Login } from './http.js'
 import { type ImportEntry, type ImportSource, nameless, segmentsOf } from './item.js'
 import type { SourceAddress } from './source-address.js'
+import { droppedOf } from './source-address.js'
 
 interface RangeAnswer {
   readonly header?: { readonly revision?: string }
@@ -19,13 +20,8 @@ const pageMax = 2_000
  * Reads all keys with a prefix at one revision, through etcd's JSON gateway (`/v3/kv/range` on its client port). Keys
  * with a lease belong to running processes, and are skipped.
  */
-export function openEtcd(
-  place: SourceAddress,
-  scheme: 'http' | 'https',
-  { user, password = '', token }: Login = {},
-): ImportSource {
-  const origins = place.hosts.map((host) => `${scheme}://${host}`)
-  const servers = new HttpServers(origins, 'etcd wants the --user and --password of a user who may read these keys')
+export function openEtcd(place: SourceAddress, { user, password = '', token }: Login = {}): ImportSource {
+  const servers = new HttpServers(place, 'etcd wants the --user and --password of a user who may read these keys')
   if (token) servers.headers.authorization = token
   let revision: string | undefined
   const range: ReadRange = async (body) => {
@@ -43,10 +39,11 @@ export function openEtcd(
       servers.headers.authorization = (jsonOf(answer) as { token: string }).token
       return range(body)
     })
-  return { title: `etcd ${place.text}`, items: () => keys(ask, place), close: () => {} }
+  return { title: `etcd ${place.text}`, items: () => keys(ask, place) }
 }
 
-async function* keys(ask: ReadRange, { path, isContent, text }: SourceAddress): AsyncIterable<ImportEntry> {
+async function* keys(ask: ReadRange, place: SourceAddress): AsyncIterable<ImportEntry> {
+  const { path, text } = place
   // etcd's keys are plain bytes, so `/push` and `push` are different keys. Read both.
   const names = [`/${path.join('/')}`, path.join('/')]
   // Each name has two ranges: the key itself, and the keys below it (`0` follows `/` in ASCII). An etcd role may grant
@@ -64,7 +61,7 @@ async function* keys(ask: ReadRange, { path, isContent, text }: SourceAddress): 
   for (const [from = '', end = ''] of ranges) {
     const before = count
     try {
-      for await (const found of between(ask, from, end, isContent ? path.length : path.length - 1)) {
+      for await (const found of between(ask, from, end, droppedOf(place))) {
         count++
         yield found
       }

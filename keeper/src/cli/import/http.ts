@@ -1,6 +1,7 @@
 import { download } from '../../base/download.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import type { SourceAddress } from './source-address.js'
 
 /** The credentials for the source. */
 export interface Login {
@@ -21,8 +22,8 @@ export class HttpServers {
   #origins: readonly string[]
   readonly #howToLogIn: string
 
-  constructor(origins: readonly string[], howToLogIn: string) {
-    this.#origins = origins
+  constructor({ scheme, hosts }: SourceAddress, howToLogIn: string) {
+    this.#origins = hosts.map((host) => `${scheme}://${host}`)
     this.#howToLogIn = howToLogIn
   }
 

@@ -33,7 +33,8 @@ export interface ImportSource {
   items(): AsyncIterable<ImportEntry>
   /** Complete when `items` has ended. */
   readonly notes?: Notes
-  close(): void
+  /** Ends its connection, if it has one. */
+  close?(): void
 }
 
 export const isSkipped = (found: ImportEntry): found is Skipped => 'reason' in found

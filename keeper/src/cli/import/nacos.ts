@@ -1,6 +1,6 @@
 import { parse as parseYaml } from 'yaml'
 import { sourceText } from '../../compiler/text/text.js'
-import { openArchive, readOrSkip } from './archive.js'
+import { openArchive } from './archive.js'
 import { extensionOf } from './content.js'
 import type { ImportEntry, ImportSource } from './item.js'
 import { Notes } from './notes.js'
@@ -21,12 +21,7 @@ const encryptedReason =
  */
 export async function openNacos(from: string): Promise<ImportSource> {
   const files = await openArchive(from)
-  return {
-    title: `nacos ${from}`,
-    items: () => items(files),
-    notes: new Notes('nacosBeta', 'nacosLayers'),
-    close: () => {},
-  }
+  return { title: `nacos ${from}`, items: () => items(files), notes: new Notes('nacosBeta', 'nacosLayers') }
 }
 
 async function* items(files: readonly ArchivedFile[]): AsyncIterable<ImportEntry> {
@@ -37,16 +32,14 @@ async function* items(files: readonly ArchivedFile[]): AsyncIterable<ImportEntry
     const dataId = rest.join('/')
     const type = extensionOf(dataId) === '' ? types.get(`${group}\0${dataId}`) : undefined
     if (encryptedId.test(dataId)) yield { path: file.path, reason: encryptedReason }
-    else yield await readOrSkip(file, (bytes) => item([group, ...rest], bytes, type))
+    // Types such as `text` and `html` are not config formats, so their content decides.
+    else
+      yield await file.read().then(
+        (bytes) => ({ path: [group, ...rest], bytes, extension: type ?? '' }),
+        ({ message }: Error) => ({ path: file.path, reason: message }),
+      )
   }
 }
-
-const item = (path: readonly string[], bytes: Buffer, type: string | undefined): ImportEntry => ({
-  path,
-  bytes,
-  // Types such as `text` and `html` are not config formats, so their content decides.
-  ...(type === undefined ? {} : { extension: type }),
-})
 
 async function typesOf(file: ArchivedFile | undefined): Promise<Map<string, string>> {
   const types = new Map<string, string>()

@@ -92,7 +92,7 @@ test.each(
           .map(([key, value]) => ({ key: base64(key), value: base64(isFirst ? value : 'later') }))
         response.end(JSON.stringify({ header: { revision: String(newest++) }, kvs, more: all.length > 3 }))
       })
-      return openEtcd(parseSourceAddress(`http://${await failing()},http://${host}/push`, 0), 'http')
+      return openEtcd(parseSourceAddress(`http://${await failing()},http://${host}/push`, 0))
     },
   }),
 )('%s gives back its values', async (_, open) => {

@@ -5,6 +5,7 @@ import { KeeperError } from '../../base/errors.js'
 export interface SourceAddress {
   /** As it was given. */
   readonly text: string
+  readonly scheme: 'http' | 'https'
   /** `host:port`, one at least. */
   readonly hosts: readonly string[]
   /** The segments of the path: `['push', 'room']`. */
@@ -25,14 +26,9 @@ export function parseSourceAddress(text: string, defaultPort: number): SourceAdd
   const segments = path.split('/').filter((segment) => segment !== '')
   if (segments.includes('..') || segments.includes('.'))
     throw new KeeperError('E_INVALID_ARGUMENT', `expected HOST:PORT/path without dots, got "${text}"`)
-  return { text: bare, hosts: all, path: segments, isContent: path === '' || path.endsWith('/') }
+  const scheme = text.startsWith('https://') ? 'https' : 'http'
+  return { text: bare, scheme, hosts: all, path: segments, isContent: path === '' || path.endsWith('/') }
 }
 
-/**
- * The path to read (`root`), and its name in the directory (`shown`). As in rsync, `/push` keeps the folder's name and
- * `/push/` drops it.
- */
-export const startOf = ({ path, isContent }: SourceAddress): { root: readonly string[]; shown: readonly string[] } => ({
-  root: path,
-  shown: isContent ? [] : path.slice(-1),
-})
+/** The number of leading segments to remove from each name. As in rsync, `/push` keeps the folder's name and `/push/` drops it. */
+export const droppedOf = ({ path, isContent }: SourceAddress): number => (isContent ? path.length : path.length - 1)

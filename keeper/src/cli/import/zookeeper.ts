@@ -1,12 +1,13 @@
 import { isUtf8 } from 'node:buffer'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { batchesOf } from '../../base/lists.js'
 import type { Stat } from '../../features/zookeeper/wire.js'
 import { Code } from '../../store/tree/types.js'
 import { NodeError, ZooKeeperReader } from '../zookeeper/reader.js'
-import { type ImportEntry, type ImportSource, nameless } from './item.js'
+import { type ImportEntry, type ImportSource, nameless, type Skipped } from './item.js'
 import { Notes } from './notes.js'
-import { type SourceAddress, startOf } from './source-address.js'
+import { droppedOf, type SourceAddress } from './source-address.js'
 
 interface Node {
   readonly path: readonly string[]
@@ -22,80 +23,57 @@ export function openZooKeeper(place: SourceAddress, credentials?: string): Impor
   const client = new ZooKeeperReader(place.hosts, credentials)
   return {
     title: `zookeeper ${place.text}`,
-    items: () => new Walk(client, startOf(place)).all(),
+    items: () => walk(client, place),
     notes: new Notes('zookeeperNodes'),
     close: () => client.close(),
   }
 }
 
-class Walk {
-  readonly #client: ZooKeeperReader
-  readonly #root: readonly string[]
-  readonly #shown: readonly string[]
-
-  constructor(client: ZooKeeperReader, start: { root: readonly string[]; shown: readonly string[] }) {
-    this.#client = client
-    this.#root = start.root
-    this.#shown = start.shown
-  }
-
-  async *all(): AsyncIterable<ImportEntry> {
-    const top = await this.#read(this.#root)
-    if ('reason' in top)
-      throw new KeeperError('E_NOT_FOUND', `${absolute(this.#root)}: ${top.reason}`, { path: absolute(this.#root) })
-    yield* this.#node(top)
-  }
-
-  /** Yields a node and its descendants. Children are read in concurrent batches. */
-  async *#node(node: Node): AsyncIterable<ImportEntry> {
-    const { path, data, stat } = node
-    const shown = [...this.#shown, ...path.slice(this.#root.length)]
-    // `owner` is the session of an ephemeral node, and 0 for a persistent one.
-    if (stat.owner !== 0n) yield { path: absolute(path), reason: 'ephemeral: it belongs to a process that runs' }
-    // A node is a value if it has data or is a leaf. An empty node with children is only a folder.
-    else if (shown.length > 0 && (data.length > 0 || stat.children === 0)) yield { path: shown, bytes: data }
-    else if (data.length > 0) yield nameless(absolute(path))
-    if (stat.children > 0) yield* this.#below(path)
-  }
-
-  async *#below(path: readonly string[]): AsyncIterable<ImportEntry> {
-    const names = await this.#names(path)
-    if (!Array.isArray(names)) {
-      yield names
-      return
-    }
-    for (let at = 0; at < names.length; at += limits.importRequestsAtOnce) {
-      const some = names.slice(at, at + limits.importRequestsAtOnce)
-      const nodes = await Promise.all(some.map((name) => this.#child(path, name)))
-      for (const node of nodes)
-        if ('reason' in node) yield node
-        else yield* this.#node(node)
-    }
-  }
-
-  /** Lists a node's children, sorted by bytes, so that two imports of the same tree give the same result. */
-  async #names(path: readonly string[]): Promise<Buffer[] | { path: string; reason: string }> {
-    try {
-      const names = await this.#client.getChildren(absolute(path))
-      return names.filter((name) => path.length > 0 || name.toString() !== metadataNode).sort(Buffer.compare)
-    } catch (error) {
-      return { path: absolute(path), reason: reasonOf(error) }
-    }
-  }
-
-  async #child(path: readonly string[], name: Buffer): Promise<Node | { path: string; reason: string }> {
-    if (!isUtf8(name)) return { path: absolute([...path, name.toString()]), reason: 'its name is not UTF-8' }
-    return this.#read([...path, name.toString()])
-  }
-
-  async #read(path: readonly string[]): Promise<Node | { path: string; reason: string }> {
-    try {
-      return { path, ...(await this.#client.getData(absolute(path))) }
-    } catch (error) {
-      return { path: absolute(path), reason: reasonOf(error) }
-    }
-  }
+async function* walk(client: ZooKeeperReader, place: SourceAddress): AsyncIterable<ImportEntry> {
+  const top = await read(client, place.path)
+  if ('reason' in top) throw new KeeperError('E_NOT_FOUND', `${top.path}: ${top.reason}`, { path: top.path })
+  yield* entriesOf(client, top, droppedOf(place))
 }
+
+/** Yields a node and its descendants. Children are read in concurrent batches. */
+async function* entriesOf(client: ZooKeeperReader, node: Node, dropped: number): AsyncIterable<ImportEntry> {
+  const { path, data, stat } = node
+  const shown = path.slice(dropped)
+  // `owner` is the session of an ephemeral node, and 0 for a persistent one.
+  if (stat.owner !== 0n) yield { path: absolute(path), reason: 'ephemeral: it belongs to a process that runs' }
+  // A node is a value if it has data or is a leaf. An empty node with children is only a folder.
+  else if (shown.length > 0 && (data.length > 0 || stat.children === 0)) yield { path: shown, bytes: data }
+  else if (data.length > 0) yield nameless(absolute(path))
+  const names = stat.children > 0 ? await namesBelow(client, path) : []
+  if ('reason' in names) return yield names
+  for (const batch of batchesOf(names, limits.importRequestsAtOnce))
+    for (const child of await Promise.all(batch.map((name) => readChild(client, path, name))))
+      if ('reason' in child) yield child
+      else yield* entriesOf(client, child, dropped)
+}
+
+/** Lists a node's children, sorted by bytes, so that two imports of the same tree give the same result. */
+const namesBelow = (client: ZooKeeperReader, path: readonly string[]): Promise<Buffer[] | Skipped> =>
+  client.getChildren(absolute(path)).then(
+    (names) => names.filter((name) => path.length > 0 || name.toString() !== metadataNode).sort(Buffer.compare),
+    (error) => skipped(path, error),
+  )
+
+async function readChild(client: ZooKeeperReader, parent: readonly string[], name: Buffer): Promise<Node | Skipped> {
+  const path = [...parent, name.toString()]
+  return isUtf8(name) ? read(client, path) : { path: absolute(path), reason: 'its name is not UTF-8' }
+}
+
+const read = (client: ZooKeeperReader, path: readonly string[]): Promise<Node | Skipped> =>
+  client.getData(absolute(path)).then(
+    (node) => ({ path, ...node }),
+    (error) => skipped(path, error),
+  )
+
+const skipped = (path: readonly string[], error: unknown): Skipped => ({
+  path: absolute(path),
+  reason: reasonOf(error),
+})
 
 const absolute = (path: readonly string[]): string => `/${path.join('/')}`
 
