@@ -22,7 +22,6 @@ export interface PollTarget<Outcome> {
 interface Group<Outcome> {
   /** Each waiting request, with the function that releases its share of the limit. */
   readonly offers: Map<Offer<Outcome>, () => void>
-  readonly current: () => Outcome
   readonly stop: () => void
 }
 
@@ -60,7 +59,7 @@ export class LongPolls<Outcome> {
     response: ServerResponse,
   ): Promise<Outcome | undefined> {
     if (waitMs <= 0) return Promise.resolve(undefined)
-    return new Promise((resolve, reject) => {
+    return new Promise((resolve) => {
       const finish = (seen: Outcome | undefined) => {
         cancel()
         leave()
@@ -73,15 +72,9 @@ export class LongPolls<Outcome> {
         finish(seen)
         return true
       }
-      let cancel = () => {}
-      let leave = () => {}
-      try {
-        leave = this.wait(target, offer)
-        cancel = this.#clock.setTimer(waitMs, gone)
-        response.once('close', gone)
-      } catch (error) {
-        reject(error)
-      }
+      const leave = this.wait(target, offer)
+      const cancel = this.#clock.setTimer(waitMs, gone)
+      response.once('close', gone)
     })
   }
 
@@ -91,8 +84,8 @@ export class LongPolls<Outcome> {
   }
 
   #open({ key, listen, current }: PollTarget<Outcome>): Group<Outcome> {
-    const stop = listen(() => this.#offer(key, group, group.current()))
-    const group: Group<Outcome> = { offers: new Map(), current, stop }
+    const stop = listen(() => this.#offer(key, group, current()))
+    const group: Group<Outcome> = { offers: new Map(), stop }
     this.#groups.set(key, group)
     return group
   }

@@ -35,36 +35,9 @@ export function createRegistry(readings: readonly (Reading | LabelledReading | H
   collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: NEVER_MS })
   for (const reading of readings) {
     registry.removeSingleMetric(reading.name)
-    if ('histograms' in reading) {
-      registry.registerMetric(histogramOf(reading))
-      continue
-    }
-    if ('readAll' in reading) {
-      addLabelled(registry, reading)
-      continue
-    }
-    const { name, help, type, read } = reading
-    if (type === 'gauge') {
-      new Gauge({
-        name,
-        help,
-        registers: [registry],
-        collect() {
-          this.set(read())
-        },
-      })
-    } else {
-      // A Counter has no `set`, and the count is kept elsewhere. So each scrape resets it and adds the total.
-      new Counter({
-        name,
-        help,
-        registers: [registry],
-        collect() {
-          this.reset()
-          this.inc(read())
-        },
-      })
-    }
+    if ('histograms' in reading) registry.registerMetric(histogramOf(reading))
+    else if ('readAll' in reading) addLabelled(registry, reading)
+    else addLabelled(registry, { ...reading, labels: [], readAll: () => [{ labels: {}, value: reading.read() }] })
   }
   return registry
 }
@@ -92,7 +65,7 @@ function addLabelled(registry: Registry, { name, help, type, labels, readAll }: 
     labelNames: labels,
     registers: [registry],
     collect() {
-      // The reset drops label combinations that no longer exist.
+      // A Counter has no `set`, so each scrape resets it and adds the total. That also drops the labels that are gone.
       metric.reset()
       for (const one of readAll()) metric.inc(one.labels, one.value)
     },
